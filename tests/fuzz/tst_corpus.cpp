@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "fuzz/fuzztargets.h"
+#include "support/testseed.h"
 #include "support/testsupport.h"
 
 #include <QDir>
@@ -74,10 +75,7 @@ void CorpusTest::neitherDoChangesOfIt()
 {
     QFETCH(size_t, index);
     const FuzzTarget& target = fuzzTargets()[index];
-    // A run that failed is repeated with the seed that it told.
-    const QByteArray given = qgetenv("LOCKSCOPE_FUZZ_SEED");
-    const quint32 seed = given.isEmpty() ? QRandomGenerator::global()->generate() : given.toUInt();
-    qInfo("LOCKSCOPE_FUZZ_SEED=%u", seed);
+    const quint32 seed = testSeed();
     QRandomGenerator random(seed);
     const QByteArrayList corpus = readAll(target);
     for (int i = 0; i < 1000; ++i) {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/structurefamilies.h"
+#include "support/testseed.h"
 #include "support/testsupport.h"
 #include "support/watchfixture.h"
 
@@ -277,10 +278,7 @@ void TestTruth::pictureEqualsServer()
     QFETCH(ListenChoice, listen);
     QFETCH(ListenMode, mode);
     QFETCH(double, share);
-    quint32 seed = quint32(qEnvironmentVariableIntValue("LOCKSCOPE_TRUTH_SEED"));
-    if (seed == 0)
-        seed = QRandomGenerator::global()->generate();
-    qInfo("seed %u (LOCKSCOPE_TRUTH_SEED)", seed);
+    const quint32 seed = testSeed();
     m_random.seed(seed);
 
     SandboxServer::Options serverOptions;

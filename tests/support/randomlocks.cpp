@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/randomlocks.h"
 
-#include <QtDebug>
-
 #include <algorithm>
 
 namespace lockscope {
@@ -12,14 +10,6 @@ using namespace std::chrono_literals;
 RandomLocks::RandomLocks(quint32 seed)
     : m_random(seed)
 {
-    qInfo("LOCKSCOPE_SEED=%u", seed);
-}
-
-quint32 RandomLocks::seedFromEnvironment()
-{
-    bool isSet = false;
-    const uint seed = qEnvironmentVariable("LOCKSCOPE_SEED").toUInt(&isSet);
-    return isSet ? seed : std::random_device()();
 }
 
 int RandomLocks::below(int limit) { return std::uniform_int_distribution(0, limit - 1)(m_random); }

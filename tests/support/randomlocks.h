@@ -12,10 +12,7 @@ namespace lockscope {
 /// A crowd of locks that are acquired, renewed, released and whose slots are used again, told as deltas.
 class RandomLocks {
 public:
-    /// Prints the seed, so that a failure can be run again.
     explicit RandomLocks(quint32 seed);
-    /// LOCKSCOPE_SEED, or a new one.
-    [[nodiscard]] static quint32 seedFromEnvironment();
 
     /// `changes` random transitions, merged as the engine merges them.
     [[nodiscard]] LockDelta next(int changes);

@@ -2,6 +2,7 @@
 #include "base/inifile.h"
 
 #include "base/textfile.h"
+#include "support/testseed.h"
 #include "support/testsupport.h"
 
 #include <QRandomGenerator>
@@ -62,7 +63,7 @@ private Q_SLOTS:
 
 void IniFileTest::readsWhatQtWrites()
 {
-    const quint32 seed = QRandomGenerator::global()->generate();
+    const quint32 seed = testSeed();
     QRandomGenerator random(seed);
     const QTemporaryDir folder;
     for (int i = 0; i < 300; ++i) {
@@ -81,7 +82,7 @@ void IniFileTest::readsWhatQtWrites()
 
 void IniFileTest::qtReadsWhatItWrites()
 {
-    const quint32 seed = QRandomGenerator::global()->generate();
+    const quint32 seed = testSeed();
     QRandomGenerator random(seed);
     const QTemporaryDir folder;
     for (int i = 0; i < 300; ++i) {

@@ -4,6 +4,7 @@
 #include "connections/passwordcommand.h"
 #include "connections/savedconnections.h"
 #include "support/testfiles.h"
+#include "support/testseed.h"
 
 #include <QFile>
 #include <QRandomGenerator>
@@ -403,8 +404,7 @@ void SavedConnectionsTest::hostileExportsAreSafe()
     QCOMPARE(parseConnectionExport(R"([{"host":"[::1]","port":1}])")->connections.first().connection.uris(),
         QStringList { QStringLiteral("redis://[::1]:1/0") });
     QVERIFY(!parseConnectionExport(QByteArray(10001 * 3, ' ').replace("   ", "{},").prepend('[').append("{}]")));
-    const quint32 seed = QRandomGenerator::global()->generate();
-    qInfo("seed %u", seed);
+    const quint32 seed = testSeed();
     QRandomGenerator random(seed);
     const QByteArray good
         = R"([{"host":"h","port":1,"name":"n","sslOptions":{"ca":"/x"},"nodes":[{"host":"a","port":2}],

@@ -4,6 +4,7 @@
 #include "families/declaredfamily.h"
 #include "families/familyfile.h"
 #include "families/familyregistry.h"
+#include "support/testseed.h"
 #include "support/testsupport.h"
 
 #include <QDir>
@@ -605,8 +606,7 @@ void TestFamilyFile::corpus()
 
 void TestFamilyFile::mutations()
 {
-    const quint32 seed = QRandomGenerator::global()->generate();
-    qInfo("seed %u", seed);
+    const quint32 seed = testSeed();
     QRandomGenerator random(seed);
     QByteArray base = familyFileTemplate();
     base.replace("\n#", "\n");

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/histogram.h"
+#include "support/testseed.h"
 
 #include <QRandomGenerator>
 #include <QTest>
@@ -34,8 +35,7 @@ void HistogramTest::everyValueKeepsThreeDigits()
 
 void HistogramTest::quantilesAreThoseOfTheSortedValues()
 {
-    const quint32 seed = QRandomGenerator::global()->generate();
-    qInfo("seed %u", seed);
+    const quint32 seed = testSeed();
     QRandomGenerator random(seed);
     Histogram histogram;
     std::vector<qint64> values;

@@ -2,6 +2,7 @@
 #include "locks/lockmirror.h"
 #include "support/randomlocks.h"
 #include "support/steppedclock.h"
+#include "support/testseed.h"
 
 #include <QTest>
 
@@ -19,7 +20,7 @@ private Q_SLOTS:
 
 void TestLockMirror::followsEveryDelta()
 {
-    RandomLocks locks(RandomLocks::seedFromEnvironment());
+    RandomLocks locks(testSeed());
     LockMirror mirror;
     for (int i = 0; i < 200; ++i) {
         mirror.apply(locks.next(50));

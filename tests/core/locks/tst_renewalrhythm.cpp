@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locks/renewalrhythm.h"
 #include "support/randomlocks.h"
+#include "support/testseed.h"
 
 #include <QTest>
 
@@ -161,8 +162,7 @@ void TestLockRhythm::checksBecomeRarer()
 
 void TestLockRhythm::agreesWithTheNaiveModel()
 {
-    const quint32 seed = RandomLocks::seedFromEnvironment();
-    qInfo("seed %u", seed);
+    const quint32 seed = testSeed();
     std::mt19937 random(seed);
     const auto below = [&](int limit) { return int(random() % unsigned(limit)); };
     for (int round = 0; round < 200; ++round) {

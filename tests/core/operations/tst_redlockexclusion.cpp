@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/redlockfixture.h"
+#include "support/testseed.h"
 #include "support/testsupport.h"
 
 #include <QHash>
@@ -32,8 +33,7 @@ void RedlockExclusionTest::neverTwoAtOnce()
 {
     QFETCH(int, masters);
     QFETCH(bool, disturbed);
-    const quint32 seed = QRandomGenerator::system()->generate();
-    qInfo("seed %u", seed);
+    const quint32 seed = testSeed();
     QRandomGenerator random(seed);
     constexpr int clients = 64;
     constexpr int keys = 4;

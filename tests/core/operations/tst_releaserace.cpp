@@ -3,6 +3,7 @@
 #include "operations/locktarget.h"
 #include "redis/sandboxserver.h"
 #include "support/blockingclient.h"
+#include "support/testseed.h"
 #include "support/testsupport.h"
 
 #include <QRandomGenerator>
@@ -120,8 +121,7 @@ void ReleaseRaceTest::tenThousandHandOversLoseNothing()
     const QByteArray handOver = "if redis.call('GET', KEYS[1]) == 'old' then redis.call('SET', KEYS[1], 'new', 'PX', "
                                 "600000) return 1 end return 0";
     std::vector<bool> handedOver(locks, false);
-    const quint32 seed = QRandomGenerator::global()->generate();
-    qInfo("seed %u", seed);
+    const quint32 seed = testSeed();
     // Both sides work on the same few locks at the same time.
     std::atomic<int> open = 0;
     std::thread holder([&] {

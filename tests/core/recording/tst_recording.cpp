@@ -7,6 +7,7 @@
 #include "recording/replay.h"
 #include "support/randomlocks.h"
 #include "support/steppedclock.h"
+#include "support/testseed.h"
 #include "support/testsupport.h"
 
 #include <QTemporaryDir>
@@ -167,7 +168,7 @@ void RecordingTest::theTableOfAnyMomentIsAsItWas()
     m_writer.reset();
     m_folder = std::make_unique<QTemporaryDir>();
     begin({ 0, Milliseconds(30'000) }); // so that there are many segments
-    RandomLocks locks(RandomLocks::seedFromEnvironment());
+    RandomLocks locks(testSeed());
     std::map<qint64, QByteArrayList> tables;
     for (int step = 0; step < 200; ++step) {
         m_clock.advance(50ms);
@@ -450,7 +451,7 @@ void RecordingTest::theStatisticsAddUp()
 
 void RecordingTest::aReplayTellsTheSameAgain()
 {
-    RandomLocks locks(RandomLocks::seedFromEnvironment());
+    RandomLocks locks(testSeed());
     std::map<qint64, QByteArrayList> tables;
     for (int step = 0; step < 200; ++step) {
         m_clock.advance(50ms);
@@ -484,7 +485,7 @@ void RecordingTest::aReplayTellsTheSameAgain()
 
 void RecordingTest::aCutHoldsItsPart()
 {
-    RandomLocks locks(RandomLocks::seedFromEnvironment());
+    RandomLocks locks(testSeed());
     std::map<qint64, QByteArrayList> tables;
     for (int step = 0; step < 150; ++step) {
         m_clock.advance(50ms);
@@ -642,7 +643,7 @@ void RecordingTest::aFollowerKnowsWhatAReaderDoes()
     m_writer.reset();
     m_folder = std::make_unique<QTemporaryDir>();
     begin({ 0, Milliseconds(30'000) }); // old segments go, and new ones begin
-    RandomLocks locks(RandomLocks::seedFromEnvironment());
+    RandomLocks locks(testSeed());
     HistoryFollower follower(path(), HistoryFollower::Wish::All);
     HistoryFollower gaps(path(), HistoryFollower::Wish::OnlyGaps);
     const auto told = [](const LockHistory& all) {
@@ -818,8 +819,7 @@ void RecordingTest::happensToOne(std::vector<std::optional<LockRecord>>& locks, 
 
 void RecordingTest::twoThreadsTellWhatOneDoes()
 {
-    const quint32 seed = RandomLocks::seedFromEnvironment();
-    qInfo("LOCKSCOPE_SEED=%u", seed);
+    const quint32 seed = testSeed();
     QRandomGenerator random(seed);
     for (int run = 0; run < 20; ++run) {
         m_writer.reset();

@@ -6,6 +6,7 @@
 #include "support/connectionsupport.h"
 #include "support/steppedclock.h"
 #include "support/tcpproxy.h"
+#include "support/testseed.h"
 #include "support/testsupport.h"
 
 #include <QSignalSpy>
@@ -94,7 +95,7 @@ void LinkPulseTest::halfAnIdleHourKeepsTheLinkReady()
 
 void LinkPulseTest::aDeadLinkIsFoundWithinTenSeconds()
 {
-    const unsigned seed = std::random_device()();
+    const unsigned seed = testSeed();
     std::mt19937 random(seed);
     for (int i = 0; i < 2000; ++i) {
         PaperLink link;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redis/link/respreader.h"
+#include "support/testseed.h"
 #include "support/testsupport.h"
 
 #include <QDir>
@@ -361,10 +362,7 @@ void RespReaderTest::corpusReadsTheSameHoweverItIsSplit()
     const QByteArray bytes = input.readAll();
     const QList<QByteArray> whole = readInPieces(bytes, {});
 
-    bool given = false;
-    const uint seedGiven = qEnvironmentVariable("LOCKSCOPE_TEST_SEED").toUInt(&given);
-    const uint seed = given ? seedGiven : QRandomGenerator::global()->generate();
-    qInfo("seed %u", seed);
+    const quint32 seed = testSeed();
     QRandomGenerator random(seed);
     for (int round = 0; round < 50; ++round) {
         QList<qsizetype> cuts;

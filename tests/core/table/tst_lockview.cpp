@@ -2,6 +2,7 @@
 #include "table/lockview.h"
 
 #include "support/randomlocks.h"
+#include "support/testseed.h"
 #include "support/testsupport.h"
 
 #include <algorithm>
@@ -95,7 +96,7 @@ void TestLockView::followsRandomDeltas()
     QFETCH(QString, filter);
     const LockSort sort { LockColumn(column), descending ? Qt::DescendingOrder : Qt::AscendingOrder };
     const LockFilter compiled = LockFilter::parse(filter);
-    RandomLocks locks(RandomLocks::seedFromEnvironment());
+    RandomLocks locks(testSeed());
     LockView view;
     rearrange(view, compiled, sort, start);
     for (int step = 0; step < 120; ++step) {
@@ -111,7 +112,7 @@ void TestLockView::followsRandomDeltas()
 
 void TestLockView::rowsAreFoundWhileStructureWaits()
 {
-    RandomLocks locks(RandomLocks::seedFromEnvironment());
+    RandomLocks locks(testSeed());
     LockView view;
     view.absorb(locks.next(300), start);
     view.carryOut(view.plan(start));
@@ -294,7 +295,7 @@ void TestLockView::cuesTellWhatHappened()
 
 void TestLockView::followsRandomDeltasWithGhosts()
 {
-    RandomLocks locks(RandomLocks::seedFromEnvironment());
+    RandomLocks locks(testSeed());
     LockView view;
     view.setGhostTime(1s);
     SteadyTime now = start;
@@ -401,7 +402,7 @@ void TestLockView::renewalIsAPermutation()
 
 void TestLockView::arrangementMergesWhatChangedMeanwhile()
 {
-    RandomLocks locks(RandomLocks::seedFromEnvironment());
+    RandomLocks locks(testSeed());
     LockView view;
     view.absorb(locks.next(400), start);
     view.carryOut(view.plan(start));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/state/deadlinequeue.h"
 
+#include "support/testseed.h"
 #include "support/testsupport.h"
 
 #include <QRandomGenerator>
@@ -84,8 +85,7 @@ void TestDeadlineQueue::runsForYears()
 
 void TestDeadlineQueue::agreesWithASortedMap()
 {
-    const quint32 seed = QRandomGenerator::global()->generate();
-    qInfo("seed %u", seed);
+    const quint32 seed = testSeed();
     QRandomGenerator random(seed);
     DeadlineQueue queue(at(0));
     std::map<quint32, qint64> model;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/state/lockstore.h"
 
+#include "support/testseed.h"
 #include "support/testsupport.h"
 
 #include <QHash>
@@ -88,8 +89,7 @@ void TestLockStore::clearIsAReset()
 
 void TestLockStore::agreesWithANaiveModel()
 {
-    const quint32 seed = QRandomGenerator::global()->generate();
-    qInfo("seed %u", seed);
+    const quint32 seed = testSeed();
     QRandomGenerator random(seed);
     LockStore store;
     QMap<std::pair<qint32, QByteArray>, QByteArray> model;

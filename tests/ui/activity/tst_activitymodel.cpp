@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "activity/activitymodel.h"
 
+#include "support/testseed.h"
 #include "support/testsupport.h"
 
 #include <QAbstractItemModelTester>
@@ -133,8 +134,7 @@ void ActivityModelTest::bytesAreEscaped()
 
 void ActivityModelTest::randomUseIsConsistent()
 {
-    const quint32 seed = QRandomGenerator::global()->generate();
-    qInfo("seed %u", seed);
+    const quint32 seed = testSeed();
     QRandomGenerator random(seed);
     ActivityModel model(50);
     QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::Fatal);

@@ -5,6 +5,7 @@
 #include "locktable/locktableview.h"
 #include "support/randomlocks.h"
 #include "support/steppedclock.h"
+#include "support/testseed.h"
 #include "support/testsupport.h"
 
 using namespace lockscope;
@@ -22,7 +23,7 @@ void TestEvenRowHeader::rowsAreCountedThroughAllChanges()
     LockTableView view(&model);
     view.resize(600, 300);
     view.show();
-    RandomLocks traffic(RandomLocks::seedFromEnvironment());
+    RandomLocks traffic(testSeed());
     const auto isInStep = [&] {
         const QHeaderView* header = view.verticalHeader();
         const int rows = model.rowCount();

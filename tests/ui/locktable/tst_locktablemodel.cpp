@@ -3,6 +3,7 @@
 
 #include "support/randomlocks.h"
 #include "support/steppedclock.h"
+#include "support/testseed.h"
 #include "support/testsupport.h"
 #include "table/lockorder.h"
 
@@ -76,7 +77,7 @@ void TestLockTableModel::followsRandomDeltas()
 {
     LockTableModel model(*m_clock);
     const QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::Fatal);
-    RandomLocks locks(RandomLocks::seedFromEnvironment());
+    RandomLocks locks(testSeed());
     const char* filters[] = { "", "state:held", "key:*7*", "worker" };
     LockFilter filter;
     for (int step = 0; step < 300; ++step) {
@@ -92,7 +93,7 @@ void TestLockTableModel::followsRandomDeltas()
                 return delta;
             }());
         if (step % 100 == 99)
-            locks = RandomLocks(RandomLocks::seedFromEnvironment());
+            locks = RandomLocks(testSeed());
         if (step % 2 == 0)
             continue;
         flush(model);
@@ -103,7 +104,7 @@ void TestLockTableModel::followsRandomDeltas()
 void TestLockTableModel::persistentIndexesFollowTheirLocks()
 {
     LockTableModel model(*m_clock);
-    RandomLocks locks(RandomLocks::seedFromEnvironment());
+    RandomLocks locks(testSeed());
     model.apply(locks.next(200));
     std::vector<std::pair<QPersistentModelIndex, LockId>> watched;
     for (int row = 0; row < model.rowCount(); ++row)
@@ -227,7 +228,7 @@ void TestLockTableModel::frozenLosesNothing()
 {
     LockTableModel model(*m_clock);
     const QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::Fatal);
-    RandomLocks locks(RandomLocks::seedFromEnvironment());
+    RandomLocks locks(testSeed());
     model.apply(locks.next(300));
     flush(model);
     const std::vector<LockId> before = shownOrder(model);

@@ -7,6 +7,7 @@
 #include "locktable/locktablemodel.h"
 #include "support/randomlocks.h"
 #include "support/steppedclock.h"
+#include "support/testseed.h"
 #include "support/testsupport.h"
 
 #include <QAbstractItemModelTester>
@@ -156,7 +157,7 @@ void TestLockTableView::selectionStaysWithItsLocks()
 
 void TestLockTableView::selectionSurvivesRandomTraffic()
 {
-    const quint32 seed = RandomLocks::seedFromEnvironment();
+    const quint32 seed = testSeed();
     RandomLocks traffic(seed);
     std::mt19937 random(seed);
     m_model->apply(traffic.next(150));
