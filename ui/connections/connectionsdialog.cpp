@@ -156,7 +156,7 @@ void ConnectionsDialog::wire()
         updateButtons();
     });
     connect(m_tree, &QTreeWidget::itemSelectionChanged, this, &ConnectionsDialog::updateButtons);
-    connect(m_tree, &QTreeWidget::itemDoubleClicked, this, [this] { open(false); });
+    connect(m_tree, &QTreeWidget::itemDoubleClicked, this, [this] { openSelected(false); });
     connect(m_tree, &ConnectionTree::moveRequested, this, &ConnectionsDialog::move);
     connect(m_asideButton, &QPushButton::clicked, this, &ConnectionsDialog::setAside);
     connect(m_undoButton, &QPushButton::clicked, this, &ConnectionsDialog::undo);
@@ -166,8 +166,8 @@ void ConnectionsDialog::wire()
     connect(qApp, &QGuiApplication::lastWindowClosed, this, &ConnectionsDialog::forgetRemoved);
     m_retry->setSingleShot(true);
     connect(m_retry, &QTimer::timeout, this, &ConnectionsDialog::writeChanges);
-    connect(m_open, &QPushButton::clicked, this, [this] { open(false); });
-    connect(m_openNew, &QPushButton::clicked, this, [this] { open(true); });
+    connect(m_open, &QPushButton::clicked, this, [this] { openSelected(false); });
+    connect(m_openNew, &QPushButton::clicked, this, [this] { openSelected(true); });
 }
 
 ConnectionEditor* ConnectionsDialog::editor() const { return m_editor; }
@@ -456,7 +456,7 @@ void ConnectionsDialog::shift(int by)
     });
 }
 
-void ConnectionsDialog::open(bool inNewWindow)
+void ConnectionsDialog::openSelected(bool inNewWindow)
 {
     const SavedConnection* connection = current();
     if (!connection || m_wait->isOn())
@@ -567,7 +567,7 @@ bool ConnectionsDialog::eventFilter(QObject* watched, QEvent* event)
     else if (key->matches(QKeySequence::Undo) && !m_removed.isEmpty())
         undo();
     else if (key->key() == Qt::Key_Return || key->key() == Qt::Key_Enter)
-        open(key->modifiers().testFlag(Qt::ControlModifier));
+        openSelected(key->modifiers().testFlag(Qt::ControlModifier));
     else
         return QDialog::eventFilter(watched, event);
     return true;

@@ -78,7 +78,7 @@ private:
     void forgetRemoved();
     void move(const QStringList& ids, const QString& group, const QString& before);
     void shift(int by);
-    void open(bool inNewWindow);
+    void openSelected(bool inNewWindow);
     void test();
     void chooseImport();
     void endImport(const QList<SavedConnection>& connections, const QString& note, bool isSaved);

@@ -139,7 +139,7 @@ void AcquireDialog::buildForm(const Start& start)
 void AcquireDialog::giveBack(const Result<AcquireGrant>& grant)
 {
     if (grant && m_deployment)
-        m_deployment->release(
+        std::ignore = m_deployment->release(
             { grant->key, grant->token, grant->place, QStringLiteral("given back: nobody waited for it any more") });
     deleteLater();
 }
