@@ -31,9 +31,15 @@ target_precompile_headers(lockscope_fuzztargets REUSE_FROM lockscope_testsupport
 set_target_properties(lockscope_fuzztargets PROPERTIES UNITY_BUILD ON)
 
 # `tests_of_core` and the others build the tests of one folder.
-foreach(label core app ui architecture docs fuzz integration)
+foreach(label core app ui architecture docs fuzz integration sanitized)
     add_custom_target(tests_of_${label})
 endforeach()
+
+# CI runs these under ASan and UBSan too: parsers, recordings and operations.
+set(sanitized_tests
+    "/tests/(fuzz|core/(recording|operations|base|families|table))/"
+    "/tst_(respreader|connectionuri|connectionimport|savedconnectionsfile|alertfile|keyevent|markfile|monitor[a-z]*|traceanalysis)\\.cpp$")
+list(JOIN sanitized_tests "|" sanitized_tests)
 
 # A program of one test, or of several: it then runs the one by whose name it is called.
 function(lockscope_add_tests program label sources)
@@ -80,6 +86,10 @@ function(lockscope_add_tests program label sources)
         set_tests_properties(${name} PROPERTIES
             LABELS "${label}" TIMEOUT 300
             ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8;XDG_CONFIG_HOME=${CMAKE_BINARY_DIR}/test-home/${name}/config;XDG_DATA_HOME=${CMAKE_BINARY_DIR}/test-home/${name}/data")
+        if(source MATCHES "${sanitized_tests}")
+            set_property(TEST ${name} APPEND PROPERTY LABELS sanitized)
+            add_dependencies(tests_of_sanitized ${program})
+        endif()
         file(STRINGS "${source}" paths REGEX "LOCKSCOPE_[A-Z]" LIMIT_COUNT 1)
         string(APPEND namesPaths "${paths}")
     endforeach()
@@ -137,6 +147,8 @@ set_tests_properties(tst_watchload tst_overload tst_truth tst_corpus PROPERTIES 
 foreach(name tst_watchload tst_overload tst_truth tst_corpus)
     set_property(TEST ${name} APPEND PROPERTY LABELS alone)
 endforeach()
+# These assert rates that a stalled machine cannot reach. They are the only tests that test.sh retries.
+set_property(TEST tst_watchload tst_overload APPEND PROPERTY LABELS timing)
 # The longest first, also where ctest has not yet seen how long they take.
 set_tests_properties(tst_clibetween tst_clialerts tst_connectionprobe tst_watchload tst_scanreplica tst_clisentinel tst_stressrun
     tst_outages tst_cliillserver tst_clilockedchild tst_changefeed tst_clusterwatch tst_stresstopologies tst_acl tst_labfaults PROPERTIES COST 30)

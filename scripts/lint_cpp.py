@@ -1,0 +1,112 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""lint_cpp.py BUILD FILE...: runs clang-tidy and clazy on exactly these C++ files. Called by lint.sh.
+
+Parsing Qt's headers takes most of the time, so several files are checked as one translation unit.
+Findings in other files are not reported.
+"""
+import json
+import os
+import re
+import shlex
+import subprocess
+import sys
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+BATCH_SIZE = 24
+ROOT = Path.cwd()
+
+
+def compile_flags(build: Path) -> list[str]:
+    """Returns the include paths and macros of all targets, so that one command line fits every file."""
+    includes: dict[str, None] = {}
+    macros: dict[str, str] = {}
+    for entry in json.loads((build / "compile_commands.json").read_text()):
+        words = shlex.split(entry["command"])
+        for word, following in zip(words, words[1:]):
+            if word == "-isystem":
+                includes[word + following] = None
+            elif word.startswith("-I"):
+                includes[word] = None
+            elif word.startswith("-D"):
+                macros.setdefault(word.partition("=")[0], word)
+    return ["-std=c++20", "-fPIC", "-fno-exceptions", *includes, *macros.values()]
+
+
+def is_test(file: str) -> bool:
+    return file.startswith("tests/")
+
+
+def batches(files: list[str]) -> list[list[str]]:
+    """Groups the files by top folder, with the headers first. Test support code stays apart from the tests."""
+    groups: dict[tuple[str, bool], list[str]] = {}
+    for file in sorted(files):
+        groups.setdefault((file.partition("/")[0], is_program(file)), []).append(file)
+    result = []
+    for group in groups.values():
+        stems = list(dict.fromkeys(file.rpartition(".")[0] for file in group))
+        for start in range(0, len(stems), BATCH_SIZE):
+            chosen = stems[start:start + BATCH_SIZE]
+            members = [file for file in group if file.rpartition(".")[0] in chosen]
+            result.append(sorted(members, key=lambda file: not file.endswith(".h")))
+    return result
+
+
+def is_program(file: str) -> bool:
+    return Path(file).name.startswith(("tst_", "bench_")) and file.endswith(".cpp")
+
+
+def write_unit(build: Path, files: list[str]) -> Path:
+    unit = build / "units" / f"{files[0].replace('/', '_')}_{len(files)}.cpp"
+    unit.parent.mkdir(exist_ok=True)
+    paths = [str(ROOT / file) for file in files]
+    if is_program(files[0]) and len(files) > 1:  # each has a main(), so each needs a namespace of its own
+        subprocess.run(["cmake", f"-DOUTPUT={unit}", "-DFILES=" + "|".join(paths), "-P", "cmake/batchtests.cmake"],
+                       check=True)
+    else:
+        unit.write_text("".join(f'#include "{path}"\n' for path in paths))
+    return unit
+
+
+def findings(command: list[str], files: list[str], marker: str) -> tuple[list[str], list[str]]:
+    """Runs one linter. Returns its findings in these files, and the errors that kept it from checking them."""
+    done = subprocess.run(command, capture_output=True, text=True, errors="replace")
+    lines = [line.replace(f"{ROOT}/", "") for line in (done.stdout + done.stderr).splitlines()]
+    errors = [line for line in lines if re.search(r"(^|: )(fatal )?error: ", line)]
+    if done.returncode != 0 and not errors:
+        errors = [f"{command[0]} exited with status {done.returncode} on {files[0]}", *lines[-10:]]
+    found = [line for line in lines if line.partition(":")[0] in files and re.search(marker, line)]
+    return found, errors
+
+
+def check(build: Path, flags: list[str], files: list[str]) -> list[str]:
+    unit = str(write_unit(build, files))
+    wanted = "(" + "|".join(file.replace(".", r"\.") for file in files) + ")$"
+    found, errors = findings(["clazy-standalone", "--checks=level1", f"--header-filter={wanted}", unit, "--", *flags],
+                             files, r": warning: .*\[-Wclazy")
+    if errors and len(files) > 1:  # names of two files can collide in one unit
+        half = len(files) // 2
+        return check(build, flags, files[:half]) + check(build, flags, files[half:])
+    if errors:
+        return errors
+    config = "tests/.clang-tidy" if is_test(files[0]) else ".clang-tidy"
+    tidy, errors = findings(["clang-tidy", "--quiet", f"--config-file={config}", f"--header-filter={wanted}", unit,
+                             "--", *flags], files, r": warning: ")
+    return found + tidy + errors
+
+
+def main() -> int:
+    build = Path(sys.argv[1]).resolve()
+    files = [os.path.relpath(file) for file in sys.argv[2:]]
+    flags = compile_flags(build)
+    units = batches(files)
+    print(f"lint.sh: clang-tidy and clazy on {len(files)} files in {len(units)} batches", flush=True)
+    with ThreadPoolExecutor(os.cpu_count()) as pool:
+        lines = [line for result in pool.map(lambda unit: check(build, flags, unit), units) for line in result]
+    for line in dict.fromkeys(lines):
+        print(line)
+    return 1 if lines else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
