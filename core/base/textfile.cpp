@@ -114,6 +114,28 @@ uchar firstStrayByte(QByteArrayView bytes)
     return uchar(bytes[std::min(at, bytes.size() - 1)]);
 }
 
+/// A warning about a character that looks like another one and therefore matches different keys. Empty if there is
+/// none.
+QString lookalikeWarning(const QString& text)
+{
+    // U+FF01 to U+FF5E are the full-width forms of printable ASCII. Input methods for Chinese and Japanese type them.
+    constexpr char16_t firstFullWidth = 0xFF01;
+    constexpr char16_t lastFullWidth = 0xFF5E;
+    for (const QChar c : text) {
+        if (c.unicode() >= firstFullWidth && c.unicode() <= lastFullWidth)
+            return ReadingText::tr("the full-width character %1 (%2) does not match the ASCII character %3")
+                .arg(QString(c), nameOf(c.unicode()), QString(QChar(c.unicode() - firstFullWidth + u'!')));
+    }
+    for (qsizetype i = 1; i < text.size(); ++i) {
+        const QString composed
+            = text[i].isMark() ? text.sliced(i - 1, 2).normalized(QString::NormalizationForm_C) : text;
+        if (composed.size() == 1)
+            return ReadingText::tr("%1 is written with a decomposed accent (%2) and does not match the usual form (%3)")
+                .arg(composed, nameOf(text[i].unicode()), nameOf(composed.front().unicode()));
+    }
+    return {};
+}
+
 struct Mistake {
     qsizetype offset = -1;
     const char* advice = nullptr;
@@ -183,6 +205,8 @@ QByteArray plainText(QByteArrayView bytes)
     text.replace("\r\n", "\n");
     if (isUtf8(text)) // a token of arbitrary bytes may have this one
         text.replace('\r', '\n');
+    // Files joined with cat keep their byte-order marks.
+    text.replace("\n\xEF\xBB\xBF", "\n");
     return text;
 }
 
@@ -225,7 +249,7 @@ QString typedDoubt(QByteArrayView text)
     }
     if (isAtAnEnd(" ") || isAtAnEnd("\t"))
         return ReadingText::tr("the blank at its end is taken for a part of the name");
-    return {};
+    return lookalikeWarning(QString::fromUtf8(text));
 }
 
 Result<QJsonDocument> parseJson(const QByteArray& text)

@@ -28,6 +28,9 @@ private Q_SLOTS:
     void whatNobodySeesIsAFault();
     void whatIsHardlyMeantIsADoubt_data();
     void whatIsHardlyMeantIsADoubt();
+    void lookalikesAreReported_data();
+    void lookalikesAreReported();
+    void joinedFilesAreRead();
     void expressionsAndProseStayAsTheyAre();
     void everything();
     void templateWorksWhenUncommented();
@@ -274,6 +277,40 @@ void TestFamilyFile::whatIsHardlyMeantIsADoubt()
     QCOMPARE(contents.doubts.size(), isDoubted ? 1 : 0);
     if (isDoubted)
         QCOMPARE(contents.doubts.first().line, 2 + int(entry.count('\n')));
+}
+
+void TestFamilyFile::lookalikesAreReported_data()
+{
+    QTest::addColumn<QByteArray>("key");
+    QTest::addColumn<QString>("named");
+    QTest::newRow("full-width colon") << QByteArray("billing\uFF1A<order>\uFF1Alock") << QStringLiteral("\uFF1A");
+    QTest::newRow("full-width asterisk") << QByteArray("billing:\uFF0A") << QStringLiteral("U+FF0A");
+    QTest::newRow("decomposed umlaut") << QByteArray("ku\u0308che:<nr>:lock") << QStringLiteral("U+0308");
+    QTest::newRow("decomposed kana") << QByteArray("lock:\u304B\u3099:*") << QStringLiteral("U+3099");
+    QTest::newRow("composed umlaut") << QByteArray("k\u00FCche:<nr>:lock") << QString();
+    QTest::newRow("Chinese") << QByteArray("\u8BA2\u5355:<nr>:lock") << QString();
+    QTest::newRow("Devanagari vowel sign") << QByteArray("\u0915\u093E:*") << QString();
+}
+
+void TestFamilyFile::lookalikesAreReported()
+{
+    QFETCH(QByteArray, key);
+    QFETCH(QString, named);
+    const FamilyFileContents contents = parseFamilyFile("[family a]\nkey = " + key + '\n', QStringLiteral("f"));
+    QVERIFY(contents.faults.isEmpty());
+    QCOMPARE(contents.doubts.size(), named.isEmpty() ? 0 : 1);
+    for (const FamilyFileFault& doubt : contents.doubts) {
+        QCOMPARE(doubt.line, 2);
+        QVERIFY2(doubt.message.contains(named), qPrintable(doubt.message));
+    }
+}
+
+void TestFamilyFile::joinedFilesAreRead()
+{
+    const FamilyFileContents contents = parseFamilyFile(
+        "\uFEFF[family a]\r\nkey = a:*\r\n\uFEFF[family b]\nkey = b:*\n\uFEFF# comment\n", QStringLiteral("f"));
+    QVERIFY(contents.faults.isEmpty());
+    QCOMPARE(contents.families.size(), 2);
 }
 
 void TestFamilyFile::expressionsAndProseStayAsTheyAre()
