@@ -16,7 +16,7 @@ enum class LockEventKind : quint8 {
     Evicted,
     LostTtl,
     Gap,
-    Forgotten, ///< the server was started again, or is another one, and does not have it: nobody released it
+    Forgotten, ///< lost in a restart, failover or flush (LockEvent::loss): nobody released it
 };
 [[nodiscard]] QLatin1StringView lockEventName(LockEventKind kind);
 
@@ -26,9 +26,12 @@ enum class LockEventSource : quint8 { Notification, Verify, Pass, Tracking };
 /// `notification`, `verify`, `pass`, `tracking`.
 [[nodiscard]] QLatin1StringView lockEventSourceName(LockEventSource source);
 
+/// Why a server dropped a lock that was neither released nor expired. Recordings store these numbers.
+enum class LossCause : quint8 { None, Eviction, Restart, Failover, Flush };
+
 struct LockEvent {
     qint64 atMs = 0; ///< wall clock, ms since the epoch
-    qint64 sinceMs = 0; ///< Gap: when the stream broke
+    qint64 sinceMs = 0; ///< Gap: when the stream broke. Acquired and `unread`: when the server announced the hold
     LockEventKind kind = LockEventKind::Found;
     LockEventSource source = LockEventSource::Notification;
     FamilyId family = FamilyId::None;
@@ -44,6 +47,12 @@ struct LockEvent {
     /// False where the kind is a conclusion: a read found a lock gone, or in other hands, and nobody said how that
     /// came.
     bool certain = true;
+    /// Evicted, Forgotten: the cause. Released, HolderChanged: a loss of this kind cannot be ruled out.
+    LossCause loss = LossCause::None;
+    bool forced = false; ///< Released, HolderChanged: the audit log has a force-release of this hold
+    bool unread = false; ///< the hold was announced but ended before it could be read, so the holder is unknown
+    bool inGap = false; ///< the hold ended at an unknown time while changes could not be received
+    QString forcedBy; ///< `user@host` if `forced`; empty in a replay
 };
 
 } // namespace lockscope

@@ -39,6 +39,8 @@ QString holdEndText(HoldEnd end)
         return RecordingText::tr("ended by force");
     case HoldEnd::Evicted:
         return RecordingText::tr("evicted");
+    case HoldEnd::Lost:
+        return RecordingText::tr("lost by the server");
     case HoldEnd::HandedOver:
         return RecordingText::tr("went to another holder");
     case HoldEnd::StillHeld:

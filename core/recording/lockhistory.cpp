@@ -99,27 +99,6 @@ LockHistory wantedOf(LockHistory history, const HistoryQuery& query)
 
 } // namespace
 
-QLatin1StringView holdEndName(HoldEnd end)
-{
-    switch (end) {
-    case HoldEnd::Released:
-        return QLatin1StringView("released");
-    case HoldEnd::Expired:
-        return QLatin1StringView("expired");
-    case HoldEnd::Forced:
-        return QLatin1StringView("forced");
-    case HoldEnd::Evicted:
-        return QLatin1StringView("evicted");
-    case HoldEnd::HandedOver:
-        return QLatin1StringView("handed_over");
-    case HoldEnd::Unknown:
-        return QLatin1StringView("unknown");
-    case HoldEnd::StillHeld:
-        break;
-    }
-    return QLatin1StringView("still_held");
-}
-
 HistoryQuery HistoryQuery::in(Recording& recording) const
 {
     HistoryQuery query = *this;

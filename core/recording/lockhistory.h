@@ -3,6 +3,7 @@
 
 #include "audit/auditentry.h"
 #include "base/largevector.h"
+#include "locks/holdend.h"
 #include "recording/recording.h"
 
 #include <functional>
@@ -10,11 +11,6 @@
 #include <memory>
 
 namespace lockscope {
-
-/// How a holder's time ended.
-enum class HoldEnd : quint8 { Released, Expired, Forced, Evicted, HandedOver, Unknown, StillHeld };
-/// `released`, `expired`, `forced`, `evicted`, `handed_over`, `unknown`, `still_held`.
-[[nodiscard]] QLatin1StringView holdEndName(HoldEnd end);
 
 /// So long after a change its outcome surely stands in the table of the moment: older versions have recorded it some
 /// time after the event.
