@@ -74,7 +74,7 @@ function(lockscope_add_tests program label sources)
         set(moc "${CMAKE_CURRENT_BINARY_DIR}/moc/${name}.moc")
         add_custom_command(OUTPUT "${moc}"
             COMMAND Qt6::moc $<$<BOOL:${LOCKSCOPE_GUI}>:-DLOCKSCOPE_GUI_PROGRAM> "${source}" -o "${moc}"
-            DEPENDS "${source}" VERBATIM)
+            DEPENDS "${source}" VERBATIM COMMAND_EXPAND_LISTS) # without the GUI, the empty argument must disappear
         set_property(GLOBAL APPEND PROPERTY LOCKSCOPE_TEST_MOCS "${moc}")
         set_property(SOURCE "${compiled}" APPEND PROPERTY OBJECT_DEPENDS "${moc}")
         if(NOT name STREQUAL program)
