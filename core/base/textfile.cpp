@@ -184,12 +184,16 @@ Result<QByteArray> readText(const QString& path, qint64 largest, TextPart part)
     QFile file(path);
     if (!(isInput ? file.open(stdin, QIODevice::ReadOnly) : file.open(QIODevice::ReadOnly)))
         return unreadable(file.errorString());
-    // One byte more tells that it is too large; a device has no end.
-    QByteArray bytes = file.read(largest + 1);
-    // Standard input gives what is there already.
-    const bool isLineEnough = part == TextPart::FirstLine;
-    for (QByteArray more = bytes; isInput && !more.isEmpty() && bytes.size() <= largest; bytes += more)
-        more = isLineEnough && bytes.contains('\n') ? QByteArray() : file.read(largest + 1 - bytes.size());
+    // QIODevice::read() allocates as much as it is asked for, so the limit is approached in chunks. One byte beyond
+    // the limit shows that the file is too large; a device has no end.
+    constexpr qint64 chunkBytes = 256 * 1024;
+    QByteArray bytes;
+    while (bytes.size() <= largest && !(isInput && part == TextPart::FirstLine && bytes.contains('\n'))) {
+        const QByteArray chunk = file.read(std::min(chunkBytes, largest + 1 - bytes.size()));
+        if (chunk.isEmpty())
+            break;
+        bytes += chunk;
+    }
     if (file.error() != QFileDevice::NoError)
         return unreadable(file.errorString());
     if (bytes.size() > largest)
