@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/alertkeeper.h"
+#include "base/callat.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
 #include "base/jsonwriter.h"
@@ -205,7 +206,7 @@ Result<int> RecordCommand::run(Session& session)
     if (m_metrics || m_alerts)
         looking.start(lookInterval);
     if (m_duration)
-        QTimer::singleShot(*m_duration, &loop, &QEventLoop::quit);
+        callAt(SystemClock::instance().now() + *m_duration, &loop, [&loop] { loop.quit(); });
     session.note(Cli::tr("recording to %1").arg(m_options.file));
     session.run(loop);
     m_metrics.reset();

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/callat.h"
 #include "base/diagnosis.h"
 #include "base/errortext.h"
 #include "base/savefile.h"
@@ -106,7 +107,6 @@ public:
 
 private:
     void followFamilies();
-    void waitForEnd();
     void openBoard();
     void pull();
     void look(const WatchStatus& status);
@@ -123,7 +123,6 @@ private:
     const bool m_onScreen;
     LockMirror m_mirror;
     std::unique_ptr<LockBoard> m_board;
-    SteadyTime m_endsAt = SteadyTime::max();
     QEventLoop m_loop;
     std::optional<Error> m_error;
     bool m_wasReady = false;
@@ -155,8 +154,9 @@ Result<int> Watch::run()
     connect(&deployment, &Deployment::failed, this, [this](const Error& error) { end(error); });
     followFamilies();
     if (m_wishes.duration) {
-        m_endsAt = SystemClock::instance().now() + *m_wishes.duration;
-        waitForEnd();
+        const SteadyTime endsAt = SystemClock::instance().now() + *m_wishes.duration;
+        m_session.setWriteDeadline(endsAt);
+        callAt(endsAt, this, [this] { m_loop.quit(); });
     }
     if (m_onScreen)
         openBoard();
@@ -193,17 +193,6 @@ void Watch::followFamilies()
                 : Cli::tr("%1 has faults: the families read before stay in use").arg(file.path()));
     });
     file.follow();
-}
-
-// In pieces: a timer cannot wait for months.
-void Watch::waitForEnd()
-{
-    const auto left = std::chrono::ceil<Milliseconds>(m_endsAt - SystemClock::instance().now());
-    m_session.setWriteDeadline(m_endsAt);
-    if (left <= 0ms)
-        m_loop.quit();
-    else
-        QTimer::singleShot(std::min<Milliseconds>(left, 24h), this, &Watch::waitForEnd);
 }
 
 void Watch::openBoard()
