@@ -30,8 +30,9 @@ inline constexpr char release[] = "release";
 inline constexpr char restore[] = "restore";
 inline constexpr char writeArmed[] = "write_armed";
 inline constexpr char ask[] = "ask";
+inline constexpr char trace[] = "trace";
 inline constexpr const char* all[] { forceRelease, shorten, addTtl, takeOver, handBack, killConnection, acquire, extend,
-    release, restore, writeArmed, ask };
+    release, restore, writeArmed, ask, trace };
 } // namespace auditaction
 
 /// What tells a server from another that answers at its address later; empty where it did not say.

@@ -7,6 +7,8 @@
 #include "locks/discovery.h"
 #include "locks/keymarks.h"
 #include "locks/lockdelta.h"
+#include "locks/tracereport.h"
+#include "locks/tracerequest.h"
 #include "locks/valuepage.h"
 #include "operations/holderask.h"
 #include "operations/lockoperation.h"
@@ -82,6 +84,23 @@ public:
     [[nodiscard]] virtual QFuture<Result<DoctorReport>> examine(const DoctorOptions& options) = 0;
     virtual void cancelExamination() = 0; ///< not those of the capabilities only
 
+    /// Measures the load of the servers that the request would trace. Takes about half a second and does not start
+    /// MONITOR. Errors: why no server could be reached; by default NotSupported.
+    [[nodiscard]] virtual QFuture<Result<TracePreflight>> preflightTrace(const TraceRequest& /*request*/)
+    {
+        return readyFuture(Result<TracePreflight>(fail(ErrorKind::NotSupported)));
+    }
+    /// Repeats the preflight, writes an audit entry and runs MONITOR. `traceProgressed` delivers live results. A trace
+    /// that stops early still returns a report. Errors: Usage (no consent, or a trace is running), Busy (the preflight
+    /// found a risk), Storage (audit log), connection errors; by default NotSupported.
+    [[nodiscard]] virtual QFuture<Result<TraceReport>> trace(const TraceRequest& /*request*/)
+    {
+        return readyFuture(Result<TraceReport>(fail(ErrorKind::NotSupported)));
+    }
+    /// Disconnects MONITOR; the future of trace() then finishes with the results so far. `reason` is Cancelled or
+    /// Suspended.
+    virtual void stopTrace(TraceStop /*reason*/) { }
+
     /// The size of a value, and one page of it if that is wanted.
     [[nodiscard]] virtual QFuture<Result<ValuePage>> readValue(const ValueRequest& request) = 0;
     /// What the server says of itself at this moment.
@@ -132,6 +151,8 @@ Q_SIGNALS:
     void deltaReady(); ///< takeDelta() has something; again only after it was called
     /// So many parts of the examination that runs (not of the capabilities only) are through.
     void examinationProgressed(int done, int parts);
+    /// The results of the running trace, about twice a second. A slow receiver gets only the latest.
+    void traceProgressed(const lockscope::TraceReport& report);
     void failed(const lockscope::Error& error); ///< permanent: authentication or permission; the status says the same
 };
 

@@ -27,6 +27,7 @@ constexpr AuditLabel actionLabels[] = {
     { auditaction::extend, QT_TRANSLATE_NOOP("lockscope::Audit", "Extend") },
     { auditaction::release, QT_TRANSLATE_NOOP("lockscope::Audit", "Release") },
     { auditaction::ask, QT_TRANSLATE_NOOP("lockscope::Audit", "Asked the holder") },
+    { auditaction::trace, QT_TRANSLATE_NOOP("lockscope::Audit", "Trace") },
 };
 
 constexpr AuditLabel outcomeLabels[] = {

@@ -326,7 +326,9 @@ bool ServerLink::fetch(quint64 generation)
     m_traffic.bytesReceived += quint64(size);
     m_firstByte = m_firstByte == 0 ? m_chunk.front() : m_firstByte;
     m_lastReceived = steadyNow();
-    m_reader->feed(QByteArrayView(m_chunk.data(), size));
+    const QByteArrayView bytes(m_chunk.data(), size);
+    if (m_state != State::Ready || !m_user.linkConsumed(bytes))
+        m_reader->feed(bytes);
     return true;
 }
 

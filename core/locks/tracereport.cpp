@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "locks/tracereport.h"
+
+#include "base/bytetext.h"
+
+#include <QCoreApplication>
+#include <QHash>
+
+#include <algorithm>
+#include <array>
+#include <string_view>
+
+namespace lockscope {
+
+namespace {
+
+class BlockingTreeBuilder {
+public:
+    explicit BlockingTreeBuilder(const TraceReport& report)
+        : m_locks(report.locks)
+        , m_visits(size_t(report.locks.size()), Visit::Never)
+    {
+        for (qsizetype i = 0; i < m_locks.size(); ++i)
+            m_indexOf.insert(m_locks[i].id, i);
+    }
+
+    [[nodiscard]] QList<BlockingRow> rows()
+    {
+        for (qsizetype i = 0; i < m_locks.size(); ++i)
+            add(i, 0);
+        return m_rows;
+    }
+
+private:
+    enum class Visit : quint8 { Never, Open, Done };
+    static constexpr int deepest = 40;
+
+    void add(qsizetype lock, int depth)
+    {
+        Visit& visit = m_visits[size_t(lock)];
+        if (visit == Visit::Open)
+            m_rows.append({ depth, lock, -1, true });
+        if (visit != Visit::Never || depth > deepest)
+            return;
+        visit = Visit::Open;
+        m_rows.append({ depth, lock, -1, false });
+        const QList<TracedWaiter>& waiters = m_locks[lock].waiters;
+        for (qsizetype i = 0; i < waiters.size(); ++i) {
+            m_rows.append({ depth + 1, lock, i, false });
+            for (const quint64 id : waiters[i].heldLocks) {
+                if (const qsizetype held = m_indexOf.value(id, -1); held >= 0)
+                    add(held, depth + 2);
+            }
+        }
+        visit = Visit::Done;
+    }
+
+    const QList<TracedLock>& m_locks;
+    std::vector<Visit> m_visits;
+    QHash<quint64, qsizetype> m_indexOf;
+    QList<BlockingRow> m_rows;
+};
+
+} // namespace
+
+bool TraceReport::hasWarnings() const
+{
+    return std::ranges::any_of(
+        findings, [](const TraceFinding& finding) { return finding.severity != TraceSeverity::Info; });
+}
+
+const TracedLock* TraceReport::find(qint32 database, const QByteArray& key) const
+{
+    const auto found = std::ranges::find_if(
+        locks, [&](const TracedLock& lock) { return lock.database == database && lock.key == key; });
+    return found == locks.end() ? nullptr : &*found;
+}
+
+QList<BlockingRow> blockingTree(const TraceReport& report) { return BlockingTreeBuilder(report).rows(); }
+
+quint64 traceTokenId(QByteArrayView token)
+{
+    return quint64(std::hash<std::string_view>()(std::string_view(token.data(), size_t(token.size())))) | 1U;
+}
+
+QLatin1StringView traceKindName(TraceFinding::Kind kind)
+{
+    static constexpr std::array names { "deadlock", "foreign_release", "work_outlasts_ttl", "non_atomic_release",
+        "non_atomic_acquire", "busy_retry", "silent_holder", "contention" };
+    return QLatin1StringView(names[size_t(kind)]);
+}
+
+QLatin1StringView traceSeverityName(TraceSeverity severity)
+{
+    static constexpr std::array names { "info", "warning", "critical" };
+    return QLatin1StringView(names[size_t(severity)]);
+}
+
+QLatin1StringView traceCertaintyName(TraceCertainty certainty)
+{
+    return QLatin1StringView(certainty == TraceCertainty::Observed ? "observed" : "probable");
+}
+
+QLatin1StringView traceStopName(TraceStop stop)
+{
+    static constexpr std::array names { "", "cancelled", "suspended", "byte_limit", "output_buffer", "memory",
+        "latency", "connection_lost", "monitor_refused", "truncated_input", "malformed_input" };
+    return QLatin1StringView(names[size_t(stop)]);
+}
+
+QString traceKindTitle(TraceFinding::Kind kind)
+{
+    static constexpr std::array titles { QT_TRANSLATE_NOOP("lockscope::Trace", "Deadlock"),
+        QT_TRANSLATE_NOOP("lockscope::Trace", "Release of another client's lock"),
+        QT_TRANSLATE_NOOP("lockscope::Trace", "Work outlasts the TTL"),
+        QT_TRANSLATE_NOOP("lockscope::Trace", "Non-atomic release"),
+        QT_TRANSLATE_NOOP("lockscope::Trace", "Non-atomic acquire"),
+        QT_TRANSLATE_NOOP("lockscope::Trace", "Busy retry"), QT_TRANSLATE_NOOP("lockscope::Trace", "Silent holder"),
+        QT_TRANSLATE_NOOP("lockscope::Trace", "Contention") };
+    return QCoreApplication::translate("lockscope::Trace", titles[size_t(kind)]);
+}
+
+QString tracedClientText(const TracedClient& client)
+{
+    constexpr int widest = 64;
+    QStringList details { displayText(client.host.toUtf8(), widest), displayText(client.name, widest),
+        displayText(client.library, widest) };
+    if (!client.thread.isEmpty())
+        details += QCoreApplication::translate("lockscope::Trace", "thread %1").arg(displayText(client.thread));
+    details.removeAll(QString());
+    details.removeDuplicates();
+    // The socket path is the same for all clients, so it identifies none of them.
+    const QString address = client.address.startsWith("unix:")
+        ? QCoreApplication::translate("lockscope::Trace", "Unix socket client")
+        : displayText(client.address, widest);
+    return details.isEmpty() ? address : QStringLiteral("%1 (%2)").arg(address, details.join(QStringLiteral(", ")));
+}
+
+} // namespace lockscope

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "base/clock.h"
+#include "base/result.h"
+
+#include <QHash>
+#include <QStringList>
+
+#include <optional>
+
+namespace lockscope {
+
+/// Maps client IP addresses to host or pod names. A value.
+class HostNames {
+public:
+    /// Parses the hosts format: an address and a name on each line; `#` starts a comment. Lines whose address is
+    /// `<none>`, as kubectl prints for a pending pod, are skipped. Errors: Usage, with the line number.
+    [[nodiscard]] static Result<HostNames> parse(const QByteArray& text);
+    /// Reads and parses a file. Blocks. Errors: Unreadable, Usage.
+    [[nodiscard]] static Result<HostNames> load(const QString& path);
+
+    /// The name for `IP:PORT` or `[IP]:PORT`; empty if there is none.
+    [[nodiscard]] QString nameOf(const QByteArray& address) const;
+
+private:
+    QHash<QString, QString> m_names; // by normalized IP address
+};
+
+inline constexpr Milliseconds defaultTraceDuration { 10'000 };
+inline constexpr Milliseconds longestTraceDuration { 300'000 };
+inline constexpr qint64 defaultTraceBytes = qint64(256) * 1024 * 1024;
+
+/// Selects the locks that a trace reports. The analysis always sees all keys, because a deadlock spans several.
+struct TraceScope {
+    /// Report only this key and the locks in its wait chain. In a cluster, trace only the node that owns it.
+    std::optional<QByteArray> key;
+    QList<qint32> databases; ///< empty: all
+    QList<QByteArray> matches; ///< globs; empty: all
+    QStringList families; ///< empty: all
+    HostNames names;
+};
+
+struct TraceRequest {
+    TraceScope scope;
+    Milliseconds duration = defaultTraceDuration; ///< at most longestTraceDuration
+    qint64 maxBytes = defaultTraceBytes; ///< of MONITOR output, over all nodes
+    bool hasConsent = false; ///< the operator has seen the preflight and agreed; required
+    bool force = false; ///< start even if the preflight finds a risk; the guards that stop a trace stay active
+    QString reason; ///< for the audit log; may be empty
+};
+
+/// The load of one server, measured before a trace. A figure is -1 if the server does not report it.
+struct TraceNodeLoad {
+    QString node;
+    qint64 commandsPerSecond = -1;
+    qint64 inputBytesPerSecond = -1;
+    int cpuPercent = -1; ///< of one core
+    qint64 freeBytes = -1; ///< below maxmemory, or below the machine's memory if maxmemory is not set
+    bool hasMemoryLimit = false;
+    QByteArray evictionPolicy;
+    qint64 bufferLimitBytes = -1; ///< hard client-output-buffer-limit of normal clients; 0 if unlimited
+    std::optional<Error> error; ///< why the load is unknown
+};
+
+/// What the operator must see before consenting to a trace.
+struct TracePreflight {
+    QList<TraceNodeLoad> nodes;
+    QStringList risks; ///< translated sentences; if there are any, the trace requires TraceRequest::force
+    /// INFO is refused, so the load is unknown. Without `force`, the trace then does not start MONITOR and reports
+    /// what idle time and CLIENT LIST suggest.
+    bool isLoadUnknown = false;
+};
+
+} // namespace lockscope
