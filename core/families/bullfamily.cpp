@@ -44,8 +44,10 @@ Recognition recogniseBull(const KeySample& sample)
 Recognition recogniseBullMq(const KeySample& sample)
 {
     const QByteArrayView value(sample.value);
-    const bool token = value.size() > 37 && value[36] == ':' && sample.ttlMs >= 0 && sample.key.endsWith(bullSuffix)
-        && isUuidV4(value.first(36)) && isDecimal(value.sliced(37));
+    const qsizetype colon = value.indexOf(':');
+    // The Python worker writes its UUID without dashes.
+    const bool token = colon > 0 && sample.ttlMs >= 0 && sample.key.endsWith(bullSuffix)
+        && (isUuidV4(value.first(colon)) || isUuidHex(value.first(colon), '4')) && isDecimal(value.sliced(colon + 1));
     // PREFIX:QUEUE:JOB:lock
     return token && sample.key.count(':') >= 3 ? Recognition { 0.92F, bullMqNameAndToken } : Recognition {};
 }
@@ -90,11 +92,11 @@ std::unique_ptr<LockFamily> makeBullMqFamily()
 {
     return std::make_unique<BullFamily>(StringFamily::Description {
         .name = "bullmq",
-        .facts = { "BullMQ (Node.js)", "`bull:QUEUE:JOB:lock`: string, beside the job's hash",
+        .facts = { "BullMQ (Node.js, Python)", "`bull:QUEUE:JOB:lock`: string, beside the job's hash",
             "`WORKER:COUNTER`: the worker's UUID", "30 s by default, renewed every 15 s", bullAfterwards, bullDanger,
             LockAct::Shorten },
         .recognise = recogniseBullMq,
-        .sizes = { 38, maximumTokenBytes },
+        .sizes = { 34, maximumTokenBytes },
         .ownerHints = hintsOfBullMq,
         .releaseExplanation = bullExplanation,
     });

@@ -6,6 +6,7 @@
 #include "families/elements.h"
 #include "families/ownerhints.h"
 #include "families/plainfamily.h"
+#include "families/releasescripts.h"
 #include "families/stringfamily.h"
 
 #include <QCoreApplication>
@@ -39,6 +40,9 @@ constexpr const char* deletesLock = QT_TRANSLATE_NOOP("lockscope::Recipes",
     "Deletes the lock if it still has this token, and its auxiliary keys with it, and wakes the waiters as the "
     "families "
     "file declares it. The holder is not told.");
+constexpr const char* deletesField = QT_TRANSLATE_NOOP("lockscope::Recipes",
+    "Deletes the lock's field if it still contains this token, and wakes the waiters as the families file declares. "
+    "The other fields of the hash are kept. The holder is not notified.");
 constexpr const char* removesHolder = QT_TRANSLATE_NOOP("lockscope::Recipes",
     "Removes this one holder if it is still there, and wakes the waiters as the families file declares it. When nobody "
     "is left, the lock and its auxiliary keys are gone. The holder is not told.");
@@ -135,7 +139,7 @@ DeclaredFamily::DeclaredFamily(FamilyDeclaration declaration)
     : m_declared(std::move(declaration))
     , m_keysFact(keysFactOf(m_declared))
     , m_tokenFact(tokenFactOf(m_declared))
-    , m_releaseScript(declaredReleaseScript(m_declared.type, m_declared.holder))
+    , m_releaseScript(declaredReleaseScript(m_declared.type, m_declared.holder, m_declared.deletesKey))
 {
     const auto add = [this](std::vector<NamePattern>& names, const NameTemplate& what) {
         for (const NamePattern& key : m_declared.keys)
@@ -406,6 +410,8 @@ ReleaseRecipe DeclaredFamily::releaseRecipe() const
 {
     const bool whole = m_declared.holder == HolderPlace::Value || m_declared.holder == HolderPlace::Field;
     ReleaseRecipe recipe { m_releaseScript, whole ? deletesLock : removesHolder };
+    if (m_declared.holder == HolderPlace::Field && !m_declared.deletesKey)
+        recipe.explanation = deletesField;
     if (touchesOnlyTheLock())
         recipe = m_declared.spansKeys ? StringFamily::togetherRecipe() : LockFamily::releaseRecipe();
     if (!m_declared.release.isEmpty())
@@ -439,7 +445,41 @@ QList<QByteArray> DeclaredFamily::releaseArguments(const QByteArray& key) const
         return {};
     QList<QByteArray> arguments { nameOf(m_declared.channel, key), m_declared.message, nameOf(m_declared.wakeList, key),
         m_declared.wakeValue, QByteArray::number(m_declared.wakeTtlMs), m_declared.holderField };
-    return arguments + m_declared.ignoredFields;
+    if (m_declared.holder != HolderPlace::Field)
+        return arguments + m_declared.ignoredFields;
+    if (!m_declared.countField.isEmpty())
+        arguments.append(m_declared.countField);
+    return arguments;
+}
+
+std::optional<ReleaseTransaction> DeclaredFamily::releaseTransaction(const QByteArray& key) const
+{
+    if (m_declared.type != KeyType::String)
+        return std::nullopt;
+    ReleaseTransaction transaction;
+    for (const NameTemplate& one : m_declared.auxiliary)
+        transaction.deletedKeys.append(nameOf(one, key));
+    if (m_declared.wakeList)
+        transaction.wakeUps = listWakeUps(nameOf(m_declared.wakeList, key), m_declared.wakeValue, m_declared.wakeTtlMs);
+    if (m_declared.channel) {
+        for (const char* publish : { "PUBLISH", "SPUBLISH" })
+            transaction.wakeUps.append({ publish, nameOf(m_declared.channel, key), m_declared.message });
+    }
+    return transaction;
+}
+
+HolderStorage DeclaredFamily::holderStorage(const QByteArray& token) const
+{
+    if (m_declared.holder == HolderPlace::First || m_declared.holder == HolderPlace::Last)
+        return { { token }, HolderStorage::Sharing::Exclusive };
+    if (m_declared.holder != HolderPlace::Field)
+        return LockFamily::holderStorage(token);
+    if (m_declared.deletesKey)
+        return {};
+    HolderStorage storage { { m_declared.holderField }, HolderStorage::Sharing::Independent };
+    if (!m_declared.countField.isEmpty())
+        storage.names.append(m_declared.countField);
+    return storage;
 }
 
 } // namespace lockscope

@@ -35,6 +35,8 @@ public:
     [[nodiscard]] ActRecipe actRecipe(LockAct act) const override;
     [[nodiscard]] QList<QByteArray> releaseKeys(const QByteArray& key) const override;
     [[nodiscard]] QList<QByteArray> releaseArguments(const QByteArray& key) const override;
+    [[nodiscard]] std::optional<ReleaseTransaction> releaseTransaction(const QByteArray& key) const override;
+    [[nodiscard]] HolderStorage holderStorage(const QByteArray& token) const override;
 
 private:
     [[nodiscard]] bool isToken(const QByteArray& token) const;
@@ -58,7 +60,8 @@ private:
 /// The script that ends a lock of such a family (LockFamily::releaseRecipe()). KEYS: the lock, then what is deleted
 /// with it and the list that wakes waiters, as far as they may be named. ARGV[3] channel, ARGV[4] message, ARGV[5] that
 /// list again, ARGV[6] what is pushed, ARGV[7] its TTL in ms or 0, ARGV[8] the holder's field, ARGV[9…] fields that
-/// hold nothing; what is not there is empty.
-[[nodiscard]] QByteArray declaredReleaseScript(KeyType type, HolderPlace place);
+/// hold nothing, or the count field of a holder in a field; what is not there is empty. `deletesKey`: as in
+/// FamilyDeclaration.
+[[nodiscard]] QByteArray declaredReleaseScript(KeyType type, HolderPlace place, bool deletesKey = false);
 
 } // namespace lockscope

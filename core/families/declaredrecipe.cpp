@@ -15,10 +15,15 @@ end
 local function take() redis.call('DEL', KEYS[1]) end
 )";
 
+// The other fields of the hash can be application data. take() returns true because the lock is free although the
+// key may remain.
 constexpr const char* field = R"(local holder = redis.call('HGET', KEYS[1], ARGV[8])
 if not holder then return {'gone'} end
 if not any and holder ~= wanted then return {'changed', string.sub(holder, 1, 1025)} end
-local function take() redis.call('DEL', KEYS[1]) end
+local function take()
+    if deletes_key then redis.call('DEL', KEYS[1]) else redis.call('HDEL', KEYS[1], unpack(ARGV, 8)) end
+    return true
+end
 )";
 
 constexpr const char* fields = R"(local holds_nothing = {}
@@ -94,8 +99,7 @@ for i = 2, #KEYS do
         if ARGV[7] ~= '0' then redis.call('PEXPIRE', KEYS[i], ARGV[7]) end
     end
 end
-take()
-if redis.call('EXISTS', KEYS[1]) == 0 then
+if take() or redis.call('EXISTS', KEYS[1]) == 0 then
     for i = 2, #KEYS do
         if KEYS[i] ~= ARGV[5] then redis.call('DEL', KEYS[i]) end
     end
@@ -126,10 +130,10 @@ const char* finderOf(KeyType type, HolderPlace place)
 
 } // namespace
 
-QByteArray declaredReleaseScript(KeyType type, HolderPlace place)
+QByteArray declaredReleaseScript(KeyType type, HolderPlace place, bool deletesKey)
 {
-    const QByteArray body
-        = QByteArray("local wanted, any = ARGV[1], ARGV[2] == '1'\n") + finderOf(type, place) + release;
+    const QByteArray body = QByteArray("local wanted, any, deletes_key = ARGV[1], ARGV[2] == '1', ")
+        + (deletesKey ? "true\n" : "false\n") + finderOf(type, place) + release;
     return wakingRecipeFor(type, body.constData());
 }
 

@@ -78,7 +78,7 @@ EventMeaning elementEventMeaning(QByteArrayView event)
             { "hset", "hincrby", "zadd", "zincr", "sadd", "set", "incrby", "rename_to", "restore", "copy_to",
                 "move_to" }))
         return EventMeaning::Acquired;
-    if (isOneOf(event, { "expire", "persist" }))
+    if (isOneOf(event, { "expire", "persist", "hexpire", "hpersist" }))
         return EventMeaning::Extended;
     const bool released = isOneOf(event,
         { "del", "expired", "evicted", "hdel", "hexpired", "zrem", "zremrangebyscore", "zremrangebyrank", "zpopmin",

@@ -75,6 +75,7 @@ struct FamilyDeclaration {
     ValueSizes sizes {}; ///< of a token
     LockMode mode = LockMode::Exclusive;
     QByteArray countField {}; ///< of a holder in a field
+    bool deletesKey = false; ///< holder in a field: the whole hash is the lock, and a release deletes it
     bool countInValue = false; ///< of holders in fields
     qint64 scoreUnitMs = 0; ///< sorted set: scores are deadlines in this unit; 0: they mean nothing
     qint64 valueUnitMs = 0; ///< string: the value is the deadline, in this unit; 0: it is not

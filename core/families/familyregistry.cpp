@@ -7,6 +7,7 @@
 #include "families/elements.h"
 #include "families/families.h"
 #include "families/familyfile.h"
+#include "families/fieldttl.h"
 #include "families/ownerhints.h"
 #include "families/plainfamily.h"
 #include "families/redissonnames.h"
@@ -311,6 +312,7 @@ bool FamilyRegistry::isAuxiliary(QByteArrayView key, KeyType type) const
 LockReading FamilyRegistry::read(FamilyId id, const KeySample& sample) const
 {
     LockReading reading = family(id).read(sample);
+    applyFieldTtls(family(id), sample, reading);
     const size_t others = sample.elements.size() - std::min(sample.elements.size(), reading.holders.size());
     // Beside the holders there may be one field more that says how they hold it.
     if (sample.size > sample.elements.size() && !reading.holders.empty() && others <= 1)

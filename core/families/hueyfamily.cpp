@@ -79,6 +79,11 @@ public:
 
     [[nodiscard]] EventMeaning meaningOf(QByteArrayView event) const override { return elementEventMeaning(event); }
 
+    [[nodiscard]] HolderStorage holderStorage(const QByteArray& token) const override
+    {
+        return { { token }, HolderStorage::Sharing::Independent };
+    }
+
     [[nodiscard]] ReleaseRecipe releaseRecipe() const override
     {
         static const QByteArray source = recipeFor(KeyType::Hash, hueyReleaseBody);

@@ -54,6 +54,19 @@ QList<QByteArray> LockFamily::releaseKeys(const QByteArray& key) const { return 
 
 QList<QByteArray> LockFamily::releaseArguments(const QByteArray& /*key*/) const { return {}; }
 
+std::optional<ReleaseTransaction> LockFamily::releaseTransaction(const QByteArray& /*key*/) const
+{
+    static const QByteArray simple = compareAndDeleteScript();
+    static const QByteArray together = releaseTogetherScript();
+    static const QByteArray sharedForm = sharedFormReleaseScript();
+    const QByteArray source = releaseRecipe().luaSource;
+    if (source != simple && source != together && source != sharedForm)
+        return std::nullopt;
+    return ReleaseTransaction { .isSharedForm = source == sharedForm };
+}
+
+HolderStorage LockFamily::holderStorage(const QByteArray& token) const { return { { token } }; }
+
 ActRecipe LockFamily::actRecipe(LockAct act) const
 {
     if (act == LockAct::Release) {

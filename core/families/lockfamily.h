@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "families/holderstorage.h"
 #include "families/lockact.h"
+#include "families/releasetransaction.h"
 #include "locks/keysample.h"
 #include "locks/lockrecord.h"
 
@@ -145,6 +147,11 @@ public:
     /// The lock first; by default nothing else.
     [[nodiscard]] virtual QList<QByteArray> releaseKeys(const QByteArray& key) const;
     [[nodiscard]] virtual QList<QByteArray> releaseArguments(const QByteArray& key) const;
+    /// The equivalent of releaseRecipe() without a script; no value if the release needs one. The default covers the
+    /// scripts in releasescripts.h that have no wake-up code of their own.
+    [[nodiscard]] virtual std::optional<ReleaseTransaction> releaseTransaction(const QByteArray& key) const;
+    /// Where a key that is not a string stores this holder. By default in the element that is named like the token.
+    [[nodiscard]] virtual HolderStorage holderStorage(const QByteArray& token) const;
     /// Release: releaseRecipe(). KillConnection: never possible as a script. By default the others are those of a
     /// string key that holds the token.
     [[nodiscard]] virtual ActRecipe actRecipe(LockAct act) const;

@@ -73,6 +73,10 @@ public:
             = compareAndDeleteScript("if KEYS[2] and KEYS[2] ~= KEYS[1] then redis.call('DEL', KEYS[2]) end\n");
         return { source, mlanettRedisLockExplanation };
     }
+    [[nodiscard]] std::optional<ReleaseTransaction> releaseTransaction(const QByteArray& key) const override
+    {
+        return ReleaseTransaction { .deletedKeys = { expiryOf(key) } };
+    }
     [[nodiscard]] QList<QByteArray> releaseKeys(const QByteArray& key) const override { return { key, expiryOf(key) }; }
     [[nodiscard]] ActRecipe actRecipe(LockAct act) const override
     {

@@ -60,6 +60,10 @@ public:
                                                                 "end\n");
         return { source, pythonRedisLockExplanation };
     }
+    [[nodiscard]] std::optional<ReleaseTransaction> releaseTransaction(const QByteArray& key) const override
+    {
+        return ReleaseTransaction { .wakeUps = listWakeUps(signalOf(key), "1", 1000) };
+    }
     [[nodiscard]] QList<QByteArray> releaseKeys(const QByteArray& key) const override { return { key, signalOf(key) }; }
     [[nodiscard]] ActRecipe actRecipe(LockAct act) const override
     {

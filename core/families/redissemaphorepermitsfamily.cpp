@@ -121,6 +121,11 @@ public:
             { "999a49a1d07671a8027165641001f5bad44608b3", "semaphore renewal", version } };
     }
 
+    [[nodiscard]] HolderStorage holderStorage(const QByteArray& token) const override
+    {
+        return { { token }, HolderStorage::Sharing::Limited, groupOf(token).toByteArray() };
+    }
+
     [[nodiscard]] ReleaseRecipe releaseRecipe() const override
     {
         static const QByteArray source = recipeFor(KeyType::SortedSet, redisSemaphorePermitsReleaseBody);

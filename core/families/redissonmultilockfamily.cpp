@@ -158,6 +158,12 @@ public:
 
     [[nodiscard]] EventMeaning meaningOf(QByteArrayView event) const override { return elementEventMeaning(event); }
 
+    [[nodiscard]] HolderStorage holderStorage(const QByteArray& token) const override
+    {
+        return { { token.left(token.indexOf(':')), token + expireTime.toByteArray(), token + lockCount.toByteArray() },
+            HolderStorage::Sharing::Independent };
+    }
+
     [[nodiscard]] ReleaseRecipe releaseRecipe() const override
     {
         static const QByteArray source = wakingRecipeFor(KeyType::Hash, redissonMultilockReleaseBody);

@@ -51,11 +51,11 @@ for _, reader in ipairs(readers) do
 end
 if holder == writer then
     wake(ARGV[3], '1')
-elseif longest <= 0 and not writer then
+elseif #readers == 1 and not writer then
     wake(ARGV[3], '0')
 else
     redis.call('HDEL', KEYS[1], holder)
-    if not writer then redis.call('PEXPIRE', KEYS[1], longest) end
+    if not writer and longest > 0 then redis.call('PEXPIRE', KEYS[1], longest) end
     table.remove(ended, 1)
 end
 if #ended > 0 then redis.call('DEL', unpack(ended)) end

@@ -43,6 +43,12 @@ end
 
 constexpr qsizetype mostChannels = 8;
 
+QByteArray pythonSignalList(const QByteArray& key)
+{
+    constexpr QByteArrayView prefix = "lock:";
+    return key.startsWith(prefix) ? "lock-signal:" + key.sliced(prefix.size()) : QByteArray();
+}
+
 } // namespace
 
 QByteArray compareAndDeleteScript(QByteArrayView wakeUp, QByteArrayView guard)
@@ -72,17 +78,44 @@ QByteArray sharedFormActScript(LockAct act) { return stringActScript(act, {}, {}
 
 QList<QByteArray> sharedFormArguments(const QByteArray& key)
 {
-    constexpr QByteArrayView prefix = "lock:";
-    const QByteArray signal = key.startsWith(prefix) ? "lock-signal:" + key.sliced(prefix.size()) : QByteArray();
-    return countArguments(key) + QList<QByteArray> { signal } + springChannels(key);
+    return countArguments(key) + QList<QByteArray> { pythonSignalList(key) } + springChannels(key);
 }
 
 QList<QByteArray> springChannels(const QByteArray& key)
 {
-    QList<QByteArray> channels;
-    for (qsizetype at = key.indexOf(':'); at > 0 && channels.size() < mostChannels; at = key.indexOf(':', at + 1))
-        channels.append(key.first(at) + "-channel:" + key);
-    return channels;
+    QList<QByteArray> perKey;
+    QList<QByteArray> perRegistry;
+    for (qsizetype at = key.indexOf(':'); at > 0 && perKey.size() < mostChannels; at = key.indexOf(':', at + 1)) {
+        perRegistry.append(key.first(at) + "-channel");
+        perKey.append(perRegistry.last() + ':' + key);
+    }
+    return perKey + perRegistry;
+}
+
+QList<QByteArrayList> springWakeUps(const QByteArray& key)
+{
+    QList<QByteArrayList> commands;
+    for (const QByteArray& channel : springChannels(key))
+        commands.append({ "PUBLISH", channel, key });
+    return commands;
+}
+
+QList<QByteArrayList> listWakeUps(const QByteArray& list, const QByteArray& value, qint64 ttlMs)
+{
+    QList<QByteArrayList> commands { { "DEL", list }, { "LPUSH", list, value } };
+    if (ttlMs > 0)
+        commands.append({ "PEXPIRE", list, QByteArray::number(ttlMs) });
+    return commands;
+}
+
+QList<QByteArrayList> sharedFormWakeUps(const QByteArray& key, const QByteArray& token, bool mayBeBlocked)
+{
+    constexpr qsizetype uuidLength = 36;
+    if (isDecimal(token))
+        return {};
+    const QByteArray list = mayBeBlocked ? pythonSignalList(key) : QByteArray();
+    return (list.isEmpty() ? QList<QByteArrayList>() : listWakeUps(list, "1", 1000))
+        + (token.size() == uuidLength ? springWakeUps(key) : QList<QByteArrayList>());
 }
 
 } // namespace lockscope

@@ -27,6 +27,17 @@ namespace lockscope {
 
 /// The channels on which Spring Integration's registries may wait for this key: the registry's own name may have
 /// colons, too. A message on a channel that nobody listens to is nothing, and a listener looks for the key's name.
+/// The first half are the per-key channels of Spring Integration 6.4.8, 6.5.3 and later. The second half are the
+/// per-registry channels of earlier versions.
 [[nodiscard]] QList<QByteArray> springChannels(const QByteArray& key);
+
+// Wake-up commands for ReleaseTransaction::wakeUps.
+
+[[nodiscard]] QList<QByteArrayList> springWakeUps(const QByteArray& key);
+/// Replaces the content of `list` with `value`, which wakes one blocked client. A `ttlMs` of 0 sets no TTL.
+[[nodiscard]] QList<QByteArrayList> listWakeUps(const QByteArray& list, const QByteArray& value, qint64 ttlMs);
+/// What sharedFormReleaseScript() sends for this token. `mayBeBlocked` is false if the server has no blocked client.
+[[nodiscard]] QList<QByteArrayList> sharedFormWakeUps(
+    const QByteArray& key, const QByteArray& token, bool mayBeBlocked);
 
 } // namespace lockscope

@@ -80,6 +80,10 @@ public:
             "end\n");
         return { source, rueidislockExplanation };
     }
+    [[nodiscard]] std::optional<ReleaseTransaction> releaseTransaction(const QByteArray& key) const override
+    {
+        return ReleaseTransaction { .siblingKeys = siblingsOf(key) };
+    }
     [[nodiscard]] QList<QByteArray> releaseKeys(const QByteArray& key) const override
     {
         return QList<QByteArray> { key } + siblingsOf(key);

@@ -130,11 +130,14 @@ public:
     {
         LockReading reading;
         for (const KeyElement& job : sample.elements) {
-            if (const qint64 taken = qint64(job.value.toDouble() * 1000); isEpochMs(double(taken)))
-                reading.sinceMs = reading.sinceMs == 0 ? taken : std::min(reading.sinceMs, taken);
+            // Version 8 stores the time of acquisition as the value, version 9 in a JSON object.
+            const QJsonObject described
+                = job.value.startsWith('{') ? QJsonDocument::fromJson(job.value).object() : QJsonObject();
+            const double takenMs = described.value(QLatin1StringView("time")).toDouble(job.value.toDouble()) * 1000;
+            if (isEpochMs(takenMs))
+                reading.sinceMs = reading.sinceMs == 0 ? qint64(takenMs) : std::min(reading.sinceMs, qint64(takenMs));
             reading.holders.push_back({ job.name, -1, 1, LockMode::Exclusive });
-            const bool several = job.value.startsWith('{')
-                && QJsonDocument::fromJson(job.value).object().value(QLatin1StringView("limit")).toInteger(1) > 1;
+            const bool several = described.value(QLatin1StringView("limit")).toInteger(1) > 1;
             if (several || sample.size > 1)
                 reading.mode = LockMode::Semaphore;
         }

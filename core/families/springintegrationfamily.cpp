@@ -28,6 +28,12 @@ constexpr const char* springIntegrationExplanation = QT_TRANSLATE_NOOP("lockscop
     "waiters wake: where the name has several colons, on each that the registry may have. The holder is not told "
     "before its next renewal.");
 
+// pcall for the channels of older versions: an ACL user that has only `&REGISTRY-channel:*` can still release.
+constexpr const char* springPublish = R"(local perKey = (#ARGV - 2) / 2
+for i = 3, 2 + perKey do redis.call('PUBLISH', ARGV[i], KEYS[1]) end
+for i = 3 + perKey, #ARGV do redis.pcall('PUBLISH', ARGV[i], KEYS[1]) end
+)";
+
 constexpr const char* springIntegrationVersion = "Spring Integration 7.1";
 
 // A UUID in a key with a TTL is all there is to see: the scripts in the server's cache decide (`served`).
@@ -52,9 +58,12 @@ public:
     }
     [[nodiscard]] ReleaseRecipe releaseRecipe() const override
     {
-        static const QByteArray source
-            = compareAndDeleteScript("for i = 3, #ARGV do redis.call('PUBLISH', ARGV[i], KEYS[1]) end\n");
+        static const QByteArray source = compareAndDeleteScript(springPublish);
         return { source, springIntegrationExplanation };
+    }
+    [[nodiscard]] std::optional<ReleaseTransaction> releaseTransaction(const QByteArray& key) const override
+    {
+        return ReleaseTransaction { .wakeUps = springWakeUps(key) };
     }
     [[nodiscard]] QList<QByteArray> releaseArguments(const QByteArray& key) const override
     {
@@ -74,8 +83,8 @@ std::unique_ptr<LockFamily> makeSpringIntegrationFamily()
 {
     return std::make_unique<SpringIntegrationFamily>(StringFamily::Description {
         .name = "spring-integration",
-        .facts
-        = { "Spring Integration `RedisLockRegistry` (Java)", "`REGISTRY:PATH`: string; channel `REGISTRY-channel:KEY`",
+        .facts = { "Spring Integration `RedisLockRegistry` (Java)",
+            "`REGISTRY:PATH`: string; channel `REGISTRY-channel:KEY`, in older versions `REGISTRY-channel`",
             "UUID version 4, one for all locks of a registry object: the same on many keys is one process",
             "60 s by default; every third of it where a task scheduler is set",
             QT_TRANSLATE_NOOP("lockscope::Afterwards",

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/structurereader.h"
 
+#include "families/fieldttl.h"
+
 #include <algorithm>
 #include <cmath>
 
@@ -155,7 +157,13 @@ private:
             m_reading.elements.insert(m_reading.elements.begin(), std::move(field));
         }
     }
-    void finish() { m_handler(std::move(m_reading)); }
+    void finish()
+    {
+        if (m_type == KeyType::Hash && m_reading.ttlMs == -1 && !m_reading.error)
+            readFieldTtls(m_connection, m_key, std::move(m_reading), m_asking, std::move(m_handler));
+        else
+            m_handler(std::move(m_reading));
+    }
 
     Connection& m_connection;
     const QByteArray m_key;

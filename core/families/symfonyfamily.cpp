@@ -55,12 +55,8 @@ public:
         return { "Symfony Lock RedisStore (PHP)",
             "`NAME`: sorted set of tokens with deadlines, and `__write__` when exclusive", "base64 of 32 random bytes",
             "300 s; renewed only by `refresh()`",
-            QT_TRANSLATE_NOOP("lockscope::Afterwards",
-                "keeps running; its next `refresh()` fails unless the lock is free, and then takes it again"),
-            QT_TRANSLATE_NOOP("lockscope::Afterwards",
-                "A holder that lives takes the lock back with its next `refresh()`, if nobody else has taken it by "
-                "then. Take over instead: a token in its place makes the refresh fail"),
-            LockAct::TakeOver };
+            QT_TRANSLATE_NOOP(
+                "lockscope::Afterwards", "keeps running; its next `refresh()` throws `LockConflictedException`") };
     }
 
     [[nodiscard]] Recognition recognise(const KeySample& sample) const override
@@ -97,6 +93,11 @@ public:
     }
 
     [[nodiscard]] EventMeaning meaningOf(QByteArrayView event) const override { return elementEventMeaning(event); }
+
+    [[nodiscard]] HolderStorage holderStorage(const QByteArray& token) const override
+    {
+        return { { token }, HolderStorage::Sharing::Independent, {}, writeMark.toByteArray() };
+    }
 
     [[nodiscard]] ReleaseRecipe releaseRecipe() const override
     {

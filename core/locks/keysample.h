@@ -15,6 +15,7 @@ struct KeyElement {
     QByteArray name;
     QByteArray value {}; ///< hashes only
     double score = 0; ///< sorted sets only
+    qint64 ttlMs = -1; ///< hashes only: the TTL of the field (Redis 7.4, Valkey 9); -1 if it has none
 
     friend bool operator==(const KeyElement&, const KeyElement&) = default;
 };

@@ -171,8 +171,10 @@ void DeclaredFamiliesTest::recognisedAndReleased_data()
     row("hash with a field",
         "key = imp:<n>\ntype = hash\nholder = field owner\ncount = field depth\ntoken = uuid\nsorted-queue = q:<n>\n"
         "wake-list = sig:<n>\n",
-        { "HSET imp:7 owner " + uuid + " depth 3 since 12", "ZADD q:7 1 a" }, "imp:7", uuid, 3, 1, { "imp:7" },
-        { "q:7", "sig:7" });
+        { "HSET imp:7 owner " + uuid + " depth 3 since 12", "ZADD q:7 1 a" }, "imp:7", uuid, 3, 1, {},
+        { "imp:7", "q:7", "sig:7" });
+    row("hash with only the lock's fields", "key = imp:<n>\ntype = hash\nholder = field owner\ncount = field depth\n",
+        { "HSET imp:7 owner t1 depth 3" }, "imp:7", "t1", 3, -1, { "imp:7" }, {});
     row("hash of fields", "key = own:<n>\ntype = hash\nignore = mode\ncount = value\n",
         { "HSET own:7 mode write t1 2", "PEXPIRE own:7 60000" }, "own:7", "t1", 2, -1, { "own:7" }, {});
     row("set", "key = own:<n>\ntype = set\nmode = semaphore\nauxiliary = <key>:aux\n",

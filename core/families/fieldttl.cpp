@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "families/fieldttl.h"
+
+#include "families/familyregistry.h"
+
+#include <QVariant>
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+constexpr const char* fieldTtlRefused = "lockscopeFieldTtlRefused"; // a dynamic property of the connection
+
+bool isLockHash(const QByteArray& key, const StructureReading& hash)
+{
+    KeySample sample;
+    sample.key = key;
+    sample.type = KeyType::Hash;
+    sample.elements = hash.elements;
+    sample.size = hash.size;
+    return !sample.elements.empty() && FamilyRegistry::instance().recognise(sample).id != FamilyId::None;
+}
+
+} // namespace
+
+void readFieldTtls(Connection& connection, const QByteArray& key, StructureReading hash, bool asking,
+    UniqueFunction<void(StructureReading)> handler)
+{
+    if (connection.property(fieldTtlRefused).toBool() || !isLockHash(key, hash)) {
+        handler(std::move(hash));
+        return;
+    }
+    QByteArrayList words { "HPTTL", key, "FIELDS", QByteArray::number(qsizetype(hash.elements.size())) };
+    for (const KeyElement& field : hash.elements)
+        words.append(field.name);
+    if (asking)
+        sendAsking(connection);
+    connection.send(Command(words),
+        [&connection, hash = std::move(hash), handler = std::move(handler)](const Result<ReplyView>& reply) mutable {
+            if (reply && size_t(reply->size()) == hash.elements.size()) {
+                auto field = hash.elements.begin();
+                for (const ReplyView ttl : *reply)
+                    (field++)->ttlMs = std::max<qint64>(ttl.toInteger(-1), -1);
+            } else if (!reply && isNoAnswer(reply.error())) {
+                hash.error = reply.error();
+            } else if (!reply) {
+                const ErrorKind kind = reply.error().kind;
+                connection.setProperty(
+                    fieldTtlRefused, kind == ErrorKind::NotSupported || kind == ErrorKind::Permission);
+            }
+            handler(std::move(hash));
+        });
+}
+
+void applyFieldTtls(const LockFamily& family, const KeySample& sample, LockReading& reading)
+{
+    const auto expires = [](const KeyElement& field) { return field.ttlMs >= 0; };
+    if (std::none_of(sample.elements.begin(), sample.elements.end(), expires))
+        return;
+    for (LockHolder& holder : reading.holders) {
+        const QByteArray name = family.holderStorage(holder.token).names.value(0);
+        const auto field = std::find_if(sample.elements.begin(), sample.elements.end(),
+            [&name](const KeyElement& element) { return element.name == name; });
+        if (field != sample.elements.end() && expires(*field) && (holder.ttlMs < 0 || field->ttlMs < holder.ttlMs))
+            holder.ttlMs = field->ttlMs;
+    }
+}
+
+} // namespace lockscope

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QByteArrayList>
+
+namespace lockscope {
+
+/// The release of a string lock with WATCH and MULTI, for servers that do not allow scripts. It has the same effect as
+/// the family's release script: the key is deleted only if it contains the expected token.
+struct ReleaseTransaction {
+    QByteArrayList deletedKeys {}; ///< deleted with the lock
+    QByteArrayList siblingKeys {}; ///< deleted with the lock if they contain the same token
+    /// Commands that wake waiters. They are sent after the lock is deleted, and their errors are ignored.
+    QList<QByteArrayList> wakeUps {};
+    /// The library is unknown: a counter is refused, and waiters are woken as sharedFormWakeUps() specifies.
+    bool isSharedForm = false;
+};
+
+} // namespace lockscope
