@@ -7,7 +7,7 @@ set(fast
     "families/(namepattern|nameindex|declaredfamily|familyregistry|plainfamily|stringfamily|tokenshape|valuekind|countednumber|serialisedtext)"
     "watch/(nodewatcher|watchengine|lockexaminer|quorumtable|watcheddatabases|load/[a-z]+|listening/[a-z]+|scanning/(scanner|passrunner|scanreplica))"
     "watch/state/(deadlinequeue|lockdeadlines|lockhabits|lockjudgement|lockstore|locktracker|lockverifier|verifyqueue|watchedlocks)"
-    "watch/tracing/(monitorparser|effectreader|keytrace|tracepeer|traceanalysis)"
+    "watch/tracing/(monitorparser|effectreader|keytrace[a-z]*|tracepeer|nodetrace)"
     "table/(brieflocks|lock[a-z]+)"
     "base/jsonwriter"
     "reports/lockjson"
