@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/command.h"
 
+#include "base/typedbytes.h"
+
 #include <iterator>
 
 namespace lockscope::cli {
@@ -9,6 +11,16 @@ Command::Command(Facts facts)
     : m_facts(std::move(facts))
 {
     m_invocation.command = name();
+    if (!QByteArrayView(m_facts.synopsis).contains("KEY"))
+        return;
+    const auto readKey = [this](const QString& typed) -> Status {
+        if (!m_invocation.arguments.isEmpty())
+            return usage(Cli::tr("the key is also given as an argument"));
+        m_invocation.arguments += argumentText(bytesOfEscaped(argumentBytes(typed)));
+        m_invocation.isKeyExact = true;
+        return {};
+    };
+    add({ "key", "KEY", Cli::tr("the exact key, with \\xHH escapes; it may begin with a dash"), readKey });
 }
 
 void Command::add(std::vector<Option> options)

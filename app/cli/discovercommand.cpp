@@ -2,6 +2,7 @@
 #include "base/bytetext.h"
 #include "base/durationtext.h"
 #include "cli/commands.h"
+#include "cli/commandtarget.h"
 #include "cli/locktext.h"
 #include "cli/session.h"
 #include "cli/sharedoptions.h"
@@ -58,23 +59,7 @@ QString patternTable(const QList<PatternProposal>& proposals)
     return text;
 }
 
-/// As a shell takes it; what a terminal should not see, in the form `$'\xHH'`.
-QString shellQuoted(const QByteArray& bytes)
-{
-    const QString text = QString::fromUtf8(bytes);
-    if (isUtf8(bytes) && displayText(bytes) == text)
-        return QLatin1Char('\'') + QString(text).replace(QLatin1Char('\''), QLatin1StringView("'\\''"))
-            + QLatin1Char('\'');
-    QString quoted = QStringLiteral("$'");
-    for (char c : bytes) {
-        const bool plain = c >= 0x20 && c < 0x7f && c != '\'' && c != '\\';
-        quoted += plain ? QString(QLatin1Char(c))
-                        : QStringLiteral("\\x") + QString::number(uchar(c), 16).rightJustified(2, QLatin1Char('0'));
-    }
-    return quoted + QLatin1Char('\'');
-}
-
-QString nextCommand(const QList<PatternProposal>& proposals)
+QString nextCommand(const QList<PatternProposal>& proposals, const Invocation& invocation)
 {
     QList<QByteArray> globs;
     for (const PatternProposal& proposal : proposals) {
@@ -82,10 +67,12 @@ QString nextCommand(const QList<PatternProposal>& proposals)
         if (wanted && globs.size() < mostMatches && !globs.contains(proposal.match))
             globs.append(proposal.match);
     }
-    QString command = QStringLiteral("lockscope-cli watch");
+    SuggestedCommand command("watch");
     for (const QByteArray& glob : std::as_const(globs))
-        command += QStringLiteral(" --match ") + shellQuoted(glob);
-    return command;
+        command.match(glob);
+    if (!invocation.typed.databases.isEmpty())
+        command.option("db", invocation.typed.databases.toUtf8());
+    return command.text(commandTarget(invocation));
 }
 
 QString sampleText(const DiscoveryReport& report)
@@ -145,7 +132,7 @@ Result<int> DiscoverCommand::run(Session& session)
         session.writeLine(nothingText(*report));
     } else {
         session.write(patternTable(report->proposals).toUtf8());
-        session.writeLine(QLatin1Char('\n') + nextCommand(report->proposals));
+        session.writeLine(QLatin1Char('\n') + nextCommand(report->proposals, invocation()));
     }
     session.note(
         sampleText(*report) + scanSourceText(report->server) + QStringLiteral(" - ") + serverText(report->server));

@@ -28,6 +28,7 @@ struct TypedTargets {
 struct Invocation {
     QString command;
     QStringList arguments; ///< after the command: the key
+    bool isKeyExact = false; ///< the key came from `--key`, and has no other reading
 
     // What the command is like.
     bool isForOwnLock = false; ///< its family is plain or redlock

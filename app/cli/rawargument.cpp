@@ -28,13 +28,17 @@ bool isEscape(QChar c) { return c.unicode() >= escapeBase + 0x80 && c.unicode() 
 
 QString argumentText(QByteArrayView bytes)
 {
-    if (isUtf8(bytes))
+    // QString::fromUtf8() drops a byte order mark at the start, but a key may contain one.
+    constexpr QByteArrayView byteOrderMark("\xEF\xBB\xBF");
+    if (isUtf8(bytes) && !bytes.startsWith(byteOrderMark))
         return QString::fromUtf8(bytes);
     QString text;
     for (qsizetype at = 0; at < bytes.size();) {
         const qsizetype length = characterLength(bytes, at);
         if (length == 0)
             text += QChar(char16_t(escapeBase + uchar(bytes[at])));
+        else if (bytes.sliced(at).startsWith(byteOrderMark))
+            text += QChar(QChar::ByteOrderMark);
         else
             text += QString::fromUtf8(bytes.sliced(at, length));
         at += std::max<qsizetype>(length, 1);

@@ -40,7 +40,7 @@ Status findTypedKey(Session& session)
 {
     const QByteArray typed = session.invocation().key();
     const QByteArrayList readings = readingsOf(typed);
-    if (readings.size() == 1 && !isShortened(typed))
+    if (session.invocation().isKeyExact || (readings.size() == 1 && !isShortened(typed)))
         return {};
     for (const QByteArray& reading : readings) {
         const Result<LockInspection> seen = session.await(session.deployment().inspect({ reading }));

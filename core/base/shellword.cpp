@@ -1,22 +1,40 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/shellword.h"
 
+#include "base/bytetext.h"
 #include "base/letters.h"
 
 #include <algorithm>
 
 namespace lockscope {
 
+namespace {
+
+QString singleQuotedShellWord(const QString& text)
+{
+    QString word(u'\'');
+    for (qsizetype i = 0; i < text.size(); ++i) {
+        // Unlike POSIX shells, fish reads \\ and \' as escapes inside single quotes.
+        const bool isFishEscape
+            = text[i] == u'\\' && (i + 1 == text.size() || text[i + 1] == u'\\' || text[i + 1] == u'\'');
+        if (text[i] == u'\'' || isFishEscape)
+            word += QStringLiteral("'\\") + text[i] + u'\'';
+        else
+            word += text[i];
+    }
+    return word + u'\'';
+}
+
+} // namespace
+
 QString shellWord(const QByteArray& bytes)
 {
-    const auto isOf = [&bytes](auto test) { return std::all_of(bytes.begin(), bytes.end(), test); };
     const auto isPlain = [](char c) { return isLetter(c) || isDigit(c) || QByteArrayView("-_.,:/@%+=").contains(c); };
-    if (!bytes.isEmpty() && isOf(isPlain))
+    // zsh expands =NAME to a path, and fish expands %self to a process id.
+    if (!bytes.isEmpty() && std::ranges::all_of(bytes, isPlain) && bytes.front() != '=' && bytes.front() != '%')
         return QString::fromLatin1(bytes);
-    // Every shell reads this; the form below not every one.
-    if (isOf([](char c) { return c >= ' ' && c <= '~'; }))
-        return QLatin1Char('\'') + QString::fromLatin1(bytes).replace(QLatin1Char('\''), QStringLiteral("'\\''"))
-            + QLatin1Char('\'');
+    if (const QString text = displayText(bytes); text.toUtf8() == bytes)
+        return singleQuotedShellWord(text);
     QString word = QStringLiteral("$'");
     for (const char c : bytes) {
         if (c >= ' ' && c <= '~' && c != '\'' && c != '\\')

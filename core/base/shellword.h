@@ -6,7 +6,8 @@
 
 namespace lockscope {
 
-/// One word of a shell, whatever the bytes are: as it is, in quotes, or with escapes as bash, ksh and zsh know them.
+/// The only shell quoter. Printable text becomes one word that sh, bash, zsh and fish all read literally. Other bytes
+/// use `$'\xHH'`, which needs bash, ksh or zsh; no shell can pass a NUL byte.
 [[nodiscard]] QString shellWord(const QByteArray& bytes);
 
 } // namespace lockscope

@@ -37,7 +37,9 @@ QByteArray withoutEscapes(const QByteArray& text)
             i += 3;
         } else if (end > 3 && end <= 9 && isHexadecimal(rest.sliced(3, end - 3))) {
             const char32_t point = rest.sliced(3, end - 3).toByteArray().toUInt(nullptr, 16);
-            bytes += point <= 0x10FFFF ? QString::fromUcs4(&point, 1).toUtf8() : rest.first(end + 1).toByteArray();
+            // QString::fromUcs4() would drop U+FEFF as a byte order mark.
+            bytes
+                += point <= 0x10FFFF ? QStringView(QChar::fromUcs4(point)).toUtf8() : rest.first(end + 1).toByteArray();
             i += end;
         } else {
             bytes += text[i];
@@ -131,6 +133,24 @@ QByteArrayList readingsOf(const QByteArray& typed)
     return readings;
 }
 
+QString escapedText(const QByteArray& bytes)
+{
+    return displayText(QByteArray(bytes).replace("\\x", "\\x5cx").replace("\\u{", "\\x5cu{"));
+}
+
+QByteArray bytesOfEscaped(const QByteArray& text) { return withoutEscapes(text); }
+
+QByteArray literalPattern(const QByteArray& bytes)
+{
+    QByteArray pattern;
+    for (const char c : bytes) {
+        if (QByteArrayView("*?[]^\\").contains(c))
+            pattern += '\\';
+        pattern += c;
+    }
+    return pattern;
+}
+
 QByteArray patternOfTyped(const QByteArray& typed)
 {
     if (typed.size() > 1 && typed.startsWith('"') && typed.endsWith('"'))
@@ -180,15 +200,7 @@ bool isShortenedFrom(const QByteArray& typed, const QByteArray& bytes)
 QByteArray patternOfShortened(const QByteArray& typed)
 {
     const qsizetype at = typed.indexOf(ellipsis);
-    const auto literal = [](const QByteArray& shown) {
-        QByteArray pattern;
-        for (const char c : withoutEscapes(shown)) {
-            if (QByteArrayView("*?[]^\\").contains(c))
-                pattern += '\\';
-            pattern += c;
-        }
-        return pattern;
-    };
+    const auto literal = [](const QByteArray& shown) { return literalPattern(withoutEscapes(shown)); };
     return literal(typed.first(at)) + '*' + literal(typed.sliced(at + qsizetype(sizeof ellipsis) - 1));
 }
 

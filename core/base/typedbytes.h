@@ -15,6 +15,13 @@ namespace lockscope {
 /// All that a typed key or token may mean, each once. What was typed comes first: exact bytes win.
 [[nodiscard]] QByteArrayList readingsOf(const QByteArray& typed);
 
+/// Like displayText(), but reversible: a backslash that could be read as an escape is written as `\x5c`.
+[[nodiscard]] QString escapedText(const QByteArray& bytes);
+/// Decodes `\xHH` and `\u{H…}`; any other backslash is literal.
+[[nodiscard]] QByteArray bytesOfEscaped(const QByteArray& text);
+/// The Redis pattern that matches only these bytes.
+[[nodiscard]] QByteArray literalPattern(const QByteArray& bytes);
+
 /// A Redis pattern as people type it: `\xHH` and `\u{H…}` stand for what nobody sees, and the quotes of redis-cli
 /// around all of it hold blanks.
 [[nodiscard]] QByteArray patternOfTyped(const QByteArray& typed);

@@ -25,6 +25,7 @@ struct ConnectionChoice {
     Environment environment = Environment::Unspecified;
     QList<ConnectionSpec> furtherMasters {}; ///< with `spec` they are the independent masters of one quorum group
     DatabaseChoice databases {}; ///< none: the one of the URI
+    QString savedName {}; ///< `NAME` or `GROUP/NAME` of the saved connection; empty: not saved
 
     /// All of them, `spec` first.
     [[nodiscard]] QList<ConnectionSpec> masters() const { return QList<ConnectionSpec> { spec } + furtherMasters; }

@@ -48,6 +48,7 @@ ConnectionChoice choiceOf(const SavedConnection& connection, const Secret& passw
     choice.furtherMasters = specs;
     choice.readOnly = connection.readOnly;
     choice.environment = connection.environment;
+    choice.savedName = connection.group.isEmpty() ? connection.name : connection.group + u'/' + connection.name;
     return choice;
 }
 

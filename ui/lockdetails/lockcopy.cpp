@@ -2,6 +2,7 @@
 #include "lockdetails/lockcopy.h"
 
 #include "base/bytetext.h"
+#include "base/shellword.h"
 #include "families/familyregistry.h"
 #include "reports/lockjson.h"
 
@@ -12,12 +13,6 @@
 namespace lockscope {
 
 namespace {
-
-QString shellQuoted(QString text)
-{
-    text.replace(QLatin1Char('\''), QStringLiteral("'\\''"));
-    return QLatin1Char('\'') + text + QLatin1Char('\'');
-}
 
 bool isPlain(const QByteArray& bytes)
 {
@@ -41,14 +36,14 @@ Node nodeOf(const QString& name)
 QString nodeOptions(const QString& node)
 {
     if (node.startsWith(QLatin1Char('/')))
-        return QStringLiteral(" -s ") + shellQuoted(node);
+        return QStringLiteral(" -s ") + shellWord(node.toUtf8());
     const qsizetype colon = node.lastIndexOf(QLatin1Char(':'));
     if (colon < 0)
         return {};
     QString host = node.left(colon);
     if (host.startsWith(QLatin1Char('[')) && host.endsWith(QLatin1Char(']')))
         host = host.mid(1, host.size() - 2);
-    return QStringLiteral(" -h ") + shellQuoted(host) + QStringLiteral(" -p ") + node.mid(colon + 1);
+    return QStringLiteral(" -h ") + shellWord(host.toUtf8()) + QStringLiteral(" -p ") + node.mid(colon + 1);
 }
 
 /// What shows a whole value of this type; %1: the key.
@@ -90,9 +85,8 @@ QString lockRedisCliText(const LockRecord& record, const WatchStatus& status)
     const QList<QByteArray> words = release ? release->keys + release->arguments : QList<QByteArray> { record.key };
     // Bytes that a shell cannot carry go as redis-cli's own quoting.
     const bool quoted = !std::all_of(words.begin(), words.end(), isPlain);
-    const auto argument = [quoted](const QByteArray& bytes) {
-        return shellQuoted(quoted ? redisCliQuoted(bytes) : QString::fromUtf8(bytes));
-    };
+    const auto argument
+        = [quoted](const QByteArray& bytes) { return shellWord(quoted ? redisCliQuoted(bytes).toUtf8() : bytes); };
     const Node node = nodeOf(status.nodeName(record.node));
     QString client = QStringLiteral("redis-cli") + nodeOptions(node.address) + QStringLiteral(" -n ")
         + QString::number(record.database);
@@ -109,8 +103,8 @@ QString lockRedisCliText(const LockRecord& record, const WatchStatus& status)
     }
     if (!node.via.isEmpty()) {
         for (QString& line : lines)
-            line = QStringLiteral("ssh ") + shellQuoted(QStringLiteral("ssh://") + node.via) + QLatin1Char(' ')
-                + shellQuoted(line);
+            line = QStringLiteral("ssh ") + shellWord("ssh://" + node.via.toUtf8()) + QLatin1Char(' ')
+                + shellWord(line.toUtf8());
     }
     return lines.join(QLatin1Char('\n'));
 }

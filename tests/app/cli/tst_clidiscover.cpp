@@ -129,7 +129,7 @@ void CliDiscoverTest::oddNamesAreQuotedForTheShell()
     m_cli->ask({ "FLUSHALL" });
     m_cli->ask({ "SET", "lock:\xe2\x80\xae:evil", redsyncToken, "PX", "600000" }); // right-to-left override
     const CliResult escaped = run(QStringLiteral("discover"));
-    QVERIFY2(escaped.out.contains("--match $'lock:\\xe2\\x80\\xae:evil'"), escaped.out.constData());
+    QVERIFY2(escaped.out.contains("--match 'lock:\\u{202e}:evil'"), escaped.out.constData());
     QVERIFY(!escaped.out.contains("\xe2\x80\xae"));
 }
 

@@ -21,12 +21,12 @@ void LockCopyTest::eachTypeIsReadAsWhatItIs_data()
 {
     QTest::addColumn<KeyType>("type");
     QTest::addColumn<QString>("command");
-    QTest::newRow("string") << KeyType::String << QStringLiteral("GET 'k'");
-    QTest::newRow("hash") << KeyType::Hash << QStringLiteral("HGETALL 'k'");
-    QTest::newRow("list") << KeyType::List << QStringLiteral("LRANGE 'k' 0 -1");
-    QTest::newRow("set") << KeyType::Set << QStringLiteral("SMEMBERS 'k'");
-    QTest::newRow("sorted set") << KeyType::SortedSet << QStringLiteral("ZRANGE 'k' 0 -1 WITHSCORES");
-    QTest::newRow("other") << KeyType::Other << QStringLiteral("TYPE 'k'");
+    QTest::newRow("string") << KeyType::String << QStringLiteral("GET k");
+    QTest::newRow("hash") << KeyType::Hash << QStringLiteral("HGETALL k");
+    QTest::newRow("list") << KeyType::List << QStringLiteral("LRANGE k 0 -1");
+    QTest::newRow("set") << KeyType::Set << QStringLiteral("SMEMBERS k");
+    QTest::newRow("sorted set") << KeyType::SortedSet << QStringLiteral("ZRANGE k 0 -1 WITHSCORES");
+    QTest::newRow("other") << KeyType::Other << QStringLiteral("TYPE k");
 }
 
 void LockCopyTest::eachTypeIsReadAsWhatItIs()
@@ -38,7 +38,7 @@ void LockCopyTest::eachTypeIsReadAsWhatItIs()
     record.type = type;
     const QStringList lines = lockRedisCliText(record, {}).split(QLatin1Char('\n'));
     QCOMPARE(lines.at(0), QStringLiteral("redis-cli -n 0 ") + command);
-    QCOMPARE(lines.at(1), QStringLiteral("redis-cli -n 0 PTTL 'k'"));
+    QCOMPARE(lines.at(1), QStringLiteral("redis-cli -n 0 PTTL k"));
 }
 
 void LockCopyTest::releasedAsItsLibraryWould_data()
@@ -65,9 +65,9 @@ void LockCopyTest::releasedAsItsLibraryWould()
     QString script = QString::fromUtf8(library.releaseRecipe().luaSource);
     script.replace(QLatin1Char('\''), QStringLiteral("'\\''"));
     const QString start
-        = QStringLiteral("EVAL '%1' %2 'k' ").arg(script, QString::number(library.releaseKeys("k").size()));
+        = QStringLiteral("EVAL '%1' %2 k ").arg(script, QString::number(library.releaseKeys("k").size()));
     QVERIFY2(text.contains(start), qPrintable(text));
-    QVERIFY(text.contains(QStringLiteral(" 'the-token' '0'")));
+    QVERIFY(text.contains(QStringLiteral(" the-token 0")));
 }
 
 void LockCopyTest::whatNoLibraryKnowsIsOnlyRead()

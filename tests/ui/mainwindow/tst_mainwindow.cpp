@@ -296,7 +296,7 @@ void MainWindowTest::copies()
     QCOMPARE(json.value(QStringLiteral("key")).toString(), QStringLiteral("lock:it's"));
     QCOMPARE(json.value(QStringLiteral("token")).toString(), QStringLiteral("token-1"));
     const QString commands = copied(ActionId::CopyRedisCli);
-    QVERIFY2(commands.contains(QStringLiteral("redis-cli -h 'cache-1.example.net' -p 6379 -n 0 GET 'lock:it'\\''s'")),
+    QVERIFY2(commands.contains(QStringLiteral("redis-cli -h cache-1.example.net -p 6379 -n 0 GET 'lock:it'\\''s'")),
         qPrintable(commands));
     QVERIFY(commands.contains(QStringLiteral("EVAL")));
     fixture.fake->put(QByteArray("lock:\x00\xff", 7), "t", 60s);
@@ -305,8 +305,8 @@ void MainWindowTest::copies()
     // Behind ssh the address is the far machine's own.
     fixture.fake->changeStatus(
         [](WatchStatus& status) { status.nodes[0].name = QStringLiteral("127.0.0.1:6379 via ops@bastion"); });
-    QTRY_VERIFY(copied(ActionId::CopyRedisCli)
-                    .startsWith(QStringLiteral("ssh 'ssh://ops@bastion' 'redis-cli -h '\\''127.0.0.1'")));
+    QTRY_VERIFY(
+        copied(ActionId::CopyRedisCli).startsWith(QStringLiteral("ssh ssh://ops@bastion 'redis-cli -h 127.0.0.1 ")));
 }
 
 void MainWindowTest::activityFollowsTheSelection()

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/commandtarget.h"
+
+#include <QFileInfo>
+
+namespace lockscope::cli {
+
+CommandTarget commandTarget(const Invocation& invocation)
+{
+    const TypedTargets& typed = invocation.typed;
+    CommandTarget target = CommandTarget::of(invocation.deployment.specs);
+    if (!target.uris.isEmpty())
+        target.savedName = typed.connection.value_or(QString());
+    target.environment = invocation.deployment.environment;
+    target.readOnly = invocation.deployment.readOnly;
+    // Standard input and pipes cannot be read a second time.
+    for (const QString& file : typed.passwordFiles) {
+        if (const QFileInfo info(file); info.isFile() && !file.startsWith(QLatin1StringView("/dev/")))
+            target.passwordFiles += info.absoluteFilePath();
+    }
+    if (target.passwordFiles.size() != typed.passwordFiles.size())
+        target.passwordFiles.clear();
+    const QString familiesFile
+        = typed.familiesFile.isEmpty() ? qEnvironmentVariable("LOCKSCOPE_FAMILIES_FILE") : typed.familiesFile;
+    if (const QFileInfo info(familiesFile); info.isFile())
+        target.familiesFile = info.absoluteFilePath();
+    target.matches = invocation.deployment.watch.matches;
+    target.families = typed.families;
+    return target;
+}
+
+} // namespace lockscope::cli

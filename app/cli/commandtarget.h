@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "cli/invocation.h"
+#include "connections/suggestedcommand.h"
+
+namespace lockscope::cli {
+
+/// The target for commands that this invocation suggests. Call it after settleTargets().
+[[nodiscard]] CommandTarget commandTarget(const Invocation& invocation);
+
+} // namespace lockscope::cli

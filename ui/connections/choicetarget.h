@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "connections/connectionchoice.h"
+#include "connections/suggestedcommand.h"
+
+namespace lockscope {
+
+/// The target for commands that a window suggests while it is connected with this choice.
+[[nodiscard]] inline CommandTarget commandTarget(const ConnectionChoice& choice)
+{
+    CommandTarget target = CommandTarget::of(choice.masters());
+    if (!target.uris.isEmpty())
+        target.savedName = choice.savedName;
+    target.environment = choice.environment;
+    target.readOnly = choice.readOnly;
+    target.matches = choice.matches;
+    return target;
+}
+
+} // namespace lockscope
