@@ -2,13 +2,14 @@
 #include "base/durationtext.h"
 #include "cli/alerttexts.h"
 #include "cli/commands.h"
+#include "cli/commandtarget.h"
 #include "cli/pastoptions.h"
 #include "cli/session.h"
 #include "cli/sharedoptions.h"
+#include "cli/silencecommand.h"
 #include "recording/replay.h"
 
 #include <QFileInfo>
-#include <QHostInfo>
 
 #include <algorithm>
 
@@ -60,6 +61,8 @@ AlertsCommand::AlertsCommand()
     add({ "until", "WHEN", Cli::tr("--rehearse: before then"), moment(m_until) });
     add({ "for", "TIME", Cli::tr("silence: how long; 0 ends one; a bare number counts seconds"),
         duration(m_for, { Milliseconds(1000) }) });
+    add({ "dry-run", "", Cli::tr("silence: show what the silence matches without saving it"),
+        flag(invocation().dryRun) });
     add(reasonOption(invocation()));
 }
 
@@ -74,6 +77,10 @@ Status AlertsCommand::check()
     arguments.removeFirst();
     if (arguments.value(0).trimmed().isEmpty())
         return usage(Cli::tr("write alerts silence MATCH: the name of a rule, or a filter like 'orders:*'"));
+    if (invocation().dryRun) {
+        m_for = m_for.value_or(Milliseconds(1));
+        return {};
+    }
     if (!m_for)
         return usage(Cli::tr("a silence has an end: --for 2h"));
     if (*m_for > Milliseconds(0) && invocation().reason.isEmpty())
@@ -98,9 +105,9 @@ Result<int> AlertsCommand::checkRules(Session& session) const
     if (!contents)
         return fail(contents.error());
     const QString path = rulesFile(m_rulesFile);
-    for (const AlertFileFault& fault : contents->faults + contents->doubts)
+    for (const AlertFileFault& fault : contents->faults + contents->filterErrors + contents->doubts)
         session.complain(faultText(fault, path));
-    if (!contents->faults.isEmpty())
+    if (!contents->faults.isEmpty() || !contents->filterErrors.isEmpty())
         return faultyRulesStatus;
     const auto on = std::count_if(
         contents->rules.begin(), contents->rules.end(), [](const AlertRule& rule) { return rule.isOn; });
@@ -115,7 +122,7 @@ Result<int> AlertsCommand::show(Session& session) const
     if (!state)
         return fail(state.error());
     const qint64 nowMs = SystemClock::instance().wallNow().toMSecsSinceEpoch();
-    const QList<Notice> notices = presentNotices(*state, nowMs);
+    const QList<Notice> notices = presentNotices(*state, nowMs, commandTarget(invocation()));
     for (const Notice& notice : notices)
         session.write(noticeOutput(notice, invocation().json));
     if (invocation().json)
@@ -142,6 +149,8 @@ Result<int> AlertsCommand::rehearse(Session& session) const
         return fail(contents.error());
     if (!contents->faults.isEmpty())
         return fail(ErrorKind::Usage, faultText(contents->faults.first(), rulesFile(m_rulesFile)));
+    for (const AlertFileFault& error : contents->filterErrors)
+        session.complain(faultText(error, rulesFile(m_rulesFile)));
     Result<Recording> recording = openRecording(session, m_recording);
     if (!recording)
         return fail(recording.error());
@@ -192,19 +201,9 @@ Result<int> AlertsCommand::rehearse(Session& session) const
 
 Result<int> AlertsCommand::silence(Session& session) const
 {
-    Silence silence;
-    silence.match = invocation().arguments.first().trimmed();
-    silence.madeMs = SystemClock::instance().wallNow().toMSecsSinceEpoch();
-    silence.untilMs = silence.madeMs + m_for->count();
-    silence.reason = invocation().reason;
-    silence.by = qEnvironmentVariable("USER", QStringLiteral("?")) + QLatin1Char('@') + QHostInfo::localHostName();
-    if (const Status added = addSilence(alertFiles(invocation()), silence); !added)
-        return fail(added.error());
-    if (*m_for == Milliseconds(0))
-        session.note(Cli::tr("%1 is not silenced any more").arg(silence.match));
-    else
-        session.note(Cli::tr("silenced until %1: %2").arg(wallTimeText(silence.untilMs), silence.match));
-    return 0;
+    // A damaged rules file must not keep anybody from silencing an alert.
+    const Result<AlertFileContents> contents = readRules();
+    return runSilence(session, *m_for, contents ? contents->rules : shippedAlertRules());
 }
 
 Result<int> AlertsCommand::run(Session& session)

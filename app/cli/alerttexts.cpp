@@ -3,9 +3,11 @@
 
 #include "alerts/noticejson.h"
 #include "base/durationtext.h"
-#include "base/shellword.h"
+#include "cli/commandtarget.h"
 #include "deployment/markfile.h"
 #include "deployment/recordingplace.h"
+
+#include <QFileInfo>
 
 namespace lockscope::cli {
 
@@ -57,20 +59,21 @@ AlertSetting alertSetting(const Invocation& invocation)
 {
     AlertSetting setting;
     setting.server = MarkFile::serverName(invocation.deployment.specs);
-    // Whoever named it again would start another one.
-    if (invocation.deployment.specs.first().topology == Topology::Sandbox) {
+    if (invocation.deployment.specs.first().topology == Topology::Sandbox)
         setting.server = QStringLiteral("sandbox");
-        return setting;
-    }
-    if (invocation.typed.connection) {
-        setting.connection = QStringLiteral("--connection ") + shellWord(invocation.typed.connection->toUtf8());
-        return setting;
-    }
-    QStringList words;
-    for (const ConnectionSpec& spec : invocation.deployment.specs)
-        words += QStringLiteral("--uri ") + shellWord(spec.redactedUri().toUtf8());
-    setting.connection = words.join(QLatin1Char(' '));
+    setting.target = commandTarget(invocation);
     return setting;
+}
+
+QStringList ruleFilterErrors(const QString& path)
+{
+    QStringList errors;
+    if (!QFileInfo(path).isFile())
+        return errors;
+    const QByteArray written = readAlertFile(path).value_or(std::nullopt).value_or(QByteArray());
+    for (const AlertFileFault& error : parseAlertFile(written).filterErrors)
+        errors += faultText(error, path);
+    return errors;
 }
 
 QByteArray noticeOutput(const Notice& notice, bool json)

@@ -79,12 +79,12 @@ tl::unexpected<Error> unknownCommand(const QString& typed, const std::vector<Com
                                 : Cli::tr("unknown command '%1'; did you mean %2?").arg(typed, near));
 }
 
-/// Gives each option that was typed its value.
-Status readOptions(const QCommandLineParser& parser, const std::vector<Option>& options)
+/// Gives each option that was typed its value; `hasTargets` selects those for before or after settleTargets().
+Status readOptions(const QCommandLineParser& parser, const std::vector<Option>& options, bool hasTargets = false)
 {
     for (const Option& option : options) {
         const QString name = QString::fromLatin1(option.name);
-        if (!parser.isSet(name))
+        if (!parser.isSet(name) || option.needsTargets != hasTargets)
             continue;
         QStringList values = option.value[0] ? parser.values(name) : QStringList { QString() };
         if (!option.isRepeatable)
@@ -139,6 +139,8 @@ Status readCommand(const QCommandLineParser& parser, Command& command, const std
         status = readOptions(parser, command.options());
     if (status)
         status = settleTargets(command.invocation());
+    if (status)
+        status = readOptions(parser, command.options(), true);
     if (status)
         status = command.check();
     return status ? checkArguments(command) : status;

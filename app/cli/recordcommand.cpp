@@ -100,7 +100,7 @@ Status RecordCommand::judge(Session& session)
     if (!keeper)
         return fail(keeper.error());
     m_alerts = std::move(*keeper);
-    for (const QString& fault : m_alerts->faults())
+    for (const QString& fault : m_alerts->faults() + ruleFilterErrors(rulesFile(m_rulesFile)))
         session.complain(fault);
     QObject::connect(m_alerts.get(), &AlertKeeper::told, &session,
         [this, &session](const Notice& notice) { session.write(noticeOutput(notice, invocation().json)); });

@@ -72,10 +72,14 @@ Option filterOption(std::optional<LockFilter>& filter)
         const LockFilter parsed = LockFilter::parse(typed);
         if (parsed.isEmpty())
             return usage(Cli::tr("a filter is needed, like 'holder:web-3 ttl<5m'"));
+        if (!parsed.errors().isEmpty())
+            return usage(parsed.errors().first());
         filter = parsed;
         return {};
     };
-    return { "filter", "TEXT", Cli::tr("only locks that fit, as in the window: 'holder:web-3 held>10m'"), read };
+    Option option { "filter", "TEXT", Cli::tr("only locks that fit, as in the window: 'holder:web-3 held>10m'"), read };
+    option.needsTargets = true;
+    return option;
 }
 
 std::vector<Option> tableOptions(TableChoice& choice)

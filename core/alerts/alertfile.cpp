@@ -6,9 +6,7 @@
 #include "base/conftext.h"
 #include "base/textfile.h"
 #include "base/typedduration.h"
-#include "families/familyregistry.h"
-#include "locks/keytype.h"
-#include "locks/suspicion.h"
+#include "table/filtersyntax.h"
 
 #include <QRegularExpression>
 
@@ -71,52 +69,6 @@ QStringList namesOf(int count, const std::function<QLatin1StringView(int)>& name
     for (int i = 0; i < count; ++i)
         names += name(i);
     return names;
-}
-
-/// The values of which a typed word of the filter takes the beginning.
-QStringList filterValues(QStringView field)
-{
-    if (field == QLatin1StringView("state"))
-        return namesOf(int(LockState::Minority) + 1, [](int i) { return lockStateName(LockState(i)); });
-    if (field == QLatin1StringView("mode"))
-        return namesOf(int(LockMode::Semaphore) + 1, [](int i) { return lockModeName(LockMode(i)); });
-    if (field == QLatin1StringView("type"))
-        return namesOf(int(KeyType::Other) + 1, [](int i) { return keyTypeName(KeyType(i)); });
-    if (field == QLatin1StringView("stuck"))
-        return namesOf(suspicionKindCount, [](int i) { return suspicionName(SuspicionKind(i)); });
-    QStringList names;
-    for (const QByteArray& name : FamilyRegistry::instance().names())
-        names += QString::fromLatin1(name);
-    return names;
-}
-
-/// What is wrong with a word of a filter that the table would seek as text; empty: nothing.
-QString filterFault(const QString& word)
-{
-    static const QRegularExpression measured(QStringLiteral("^([a-z]+)([<>])(.*)$"));
-    static const QRegularExpression named(QStringLiteral("^(state|mode|type|stuck|family):(.*)$"));
-    static const QStringList durations { QStringLiteral("ttl"), QStringLiteral("held") };
-    static const QStringList counts { QStringLiteral("renewals"), QStringLiteral("waiters"), QStringLiteral("missed") };
-    if (const QRegularExpressionMatch match = measured.match(word); match.hasMatch()) {
-        const QString field = match.captured(1);
-        bool isNumber = false;
-        match.captured(3).toLongLong(&isNumber);
-        if (durations.contains(field))
-            return typedDuration(match.captured(3), 1s)
-                ? QString()
-                : AlertText::tr("'%1': a time is 500ms, 30s, 5m, 2h or 1d").arg(word);
-        if (counts.contains(field) && match.captured(2) == QLatin1StringView(">"))
-            return isNumber ? QString() : AlertText::tr("'%1': a whole number belongs there").arg(word);
-        return AlertText::tr("'%1' is not known; there are ttl< ttl> held< held> renewals> waiters> missed>").arg(word);
-    }
-    const QRegularExpressionMatch match = named.match(word);
-    if (!match.hasMatch())
-        return {};
-    const QStringList values = filterValues(match.capturedView(1));
-    const QString value = match.captured(2);
-    const bool isKnown = std::any_of(values.begin(), values.end(),
-        [&value](const QString& name) { return name.startsWith(value, Qt::CaseInsensitive); });
-    return isKnown ? QString() : AlertText::tr("'%1': there is only %2").arg(word, values.join(QStringLiteral(", ")));
 }
 
 class AlertFileParser {
@@ -332,13 +284,22 @@ void AlertFileParser::addUnknown(const QString& key, const QStringList& known)
 
 void AlertFileParser::readFilter(const QString& value)
 {
-    for (const QString& word : value.simplified().split(QLatin1Char(' '))) {
-        if (const QString wrong = filterFault(word); !wrong.isEmpty())
-            fault(wrong);
+    // Earlier versions refused only these terms. A file with other errors must still load after an upgrade.
+    static const QRegularExpression alwaysRefused(
+        QStringLiteral("\\A(?:[a-z]+[<>]|(?:state|mode|type|stuck|family):\\S)"));
+    const QList<FilterClause> clauses = parseFilterClauses(value);
+    for (const FilterClause& clause : clauses) {
+        if (clause.error.isEmpty())
+            continue;
+        if (clause.text.contains(alwaysRefused) && !clause.text.endsWith(u','))
+            fault(clause.error);
+        else
+            m_contents.filterErrors.append({ m_line, clause.error });
     }
-    if (const QString doubt = typedDoubt(value.toUtf8()); !doubt.isEmpty())
+    const bool endsQuoted = clauses.last().value.startsWith(u'"') || clauses.first().value.startsWith(u'"');
+    if (const QString doubt = endsQuoted ? QString() : typedDoubt(value.toUtf8()); !doubt.isEmpty())
         m_contents.doubts.append({ m_line, doubt });
-    m_rule.filterText = value.simplified();
+    m_rule.filterText = upgradedFilter(value.simplified());
     m_rule.filter = LockFilter::parse(m_rule.filterText);
     m_saysSomething = true;
 }

@@ -155,7 +155,7 @@ void AlertJudge::setSilences(const QList<Silence>& silences)
 {
     m_silences.clear();
     for (const Silence& silence : silences)
-        m_silences.push_back({ silence, LockFilter::parse(silence.match) });
+        m_silences.push_back({ silence, SilenceMatcher(silence) });
 }
 
 const Silence* AlertJudge::silenceOf(
@@ -163,8 +163,8 @@ const Silence* AlertJudge::silenceOf(
 {
     const auto found = std::find_if(m_silences.begin(), m_silences.end(), [&](const ReadSilence& one) {
         return one.silence.untilMs > moment.wallMs
-            && (one.silence.match == m_rules[finding.rule].name
-                || (!subject.isRule() && finding.lock && one.filter.accepts(*finding.lock, moment.now)));
+            && one.matcher.covers(
+                m_rules[finding.rule].name, !subject.isRule() && finding.lock ? &*finding.lock : nullptr, moment.now);
     });
     return found == m_silences.end() ? nullptr : &found->silence;
 }
@@ -323,9 +323,7 @@ Notice AlertJudge::blindNotice(const AlertMoment& moment) const
                                   : AlertText::tr("Nothing is known of the locks: %1"))
                            .arg(m_blindness->why);
     notice.evidence = AlertText::tr("Of locks that are not seen no notice begins, fires or is resolved.");
-    notice.look = QStringLiteral("lockscope-cli doctor");
-    if (!m_setting.connection.isEmpty())
-        notice.look += QLatin1Char(' ') + m_setting.connection;
+    notice.look = SuggestedCommand("doctor").text(m_setting.target.orNode(m_locks.status().nodeName(0)));
     return notice;
 }
 

@@ -2,6 +2,8 @@
 #pragma once
 
 #include "alerts/alertsubject.h"
+#include "alerts/silencematch.h"
+#include "connections/suggestedcommand.h"
 #include "locks/fencing.h"
 #include "locks/lockmirror.h"
 
@@ -17,8 +19,7 @@ namespace lockscope {
 /// Whose locks are judged.
 struct AlertSetting {
     QString server; ///< as notices name it
-    QString
-        connection; ///< options of lockscope-cli that lead there, as a shell reads them; empty: by the server's address
+    CommandTarget target; ///< of suggested commands; if it names no server, they use the address of the first node
     bool isPast = false; ///< records are of a recording: tokens are fingerprints
     /// The fencing number of a token, if it has one.
     std::function<std::optional<qint64>(const QByteArray& token)> fenceOf
@@ -97,7 +98,7 @@ private:
     };
     struct ReadSilence {
         Silence silence;
-        LockFilter filter;
+        SilenceMatcher matcher;
     };
 
     // alertmemory.cpp

@@ -126,10 +126,10 @@ Result<bool> AlertKeeper::readRules()
     const QByteArray written = text->value_or(QByteArray(""));
     if (m_rulesText == written)
         return false; // something else in that folder
-    m_rulesText = written;
+    const bool isReload = std::exchange(m_rulesText, written).has_value();
     const AlertFileContents contents = parseAlertFile(written);
     m_faults.clear();
-    for (const AlertFileFault& fault : contents.faults)
+    for (const AlertFileFault& fault : isReload ? contents.faults + contents.filterErrors : contents.faults)
         m_faults += faultText(fault, QFileInfo(m_options.rulesFile).fileName());
     if (!m_faults.isEmpty())
         return true;

@@ -60,6 +60,9 @@ struct AlertFileContents {
     QList<AlertRule> rules; ///< the shipped ones first, as the file has changed them
     QList<AlertHook> hooks;
     QList<AlertFileFault> faults; ///< by line
+    /// Invalid filter terms that earlier versions took for search text. They are errors wherever rules are checked or
+    /// edited, but the file still loads at startup, with the earlier meaning.
+    QList<AlertFileFault> filterErrors;
     QList<AlertFileFault> doubts; ///< by line: what is used as it stands, though it is probably not what was meant
 };
 

@@ -155,7 +155,7 @@ Result<AlertState> readAlertState(const AlertFiles& files)
     return state;
 }
 
-QList<Notice> presentNotices(const AlertState& state, qint64 nowMs)
+QList<Notice> presentNotices(const AlertState& state, qint64 nowMs, const CommandTarget& target)
 {
     QList<Notice> notices = state.notices;
     const bool isTold = std::any_of(notices.begin(), notices.end(), [](const Notice& notice) {
@@ -177,11 +177,11 @@ QList<Notice> presentNotices(const AlertState& state, qint64 nowMs)
     blind.sinceMs = blind.changedMs = state.savedMs > 0 ? state.savedMs : nowMs;
     blind.cause = state.savedMs > 0 ? AlertText::tr("Nothing is known of the locks: nobody judges them any more")
                                     : AlertText::tr("Nothing is known of the locks: nobody has judged them yet");
-    blind.look = blind.mend = QStringLiteral("lockscope-cli record --alerts");
+    blind.look = blind.mend = SuggestedCommand("record").flag("alerts").inScope().text(target);
     if (state.isWatched) {
         blind.sinceMs = blind.changedMs = state.blindness->sinceMs;
         blind.cause = AlertText::tr("Nothing is known of the locks: %1").arg(state.blindness->why);
-        blind.look = QStringLiteral("lockscope-cli doctor");
+        blind.look = SuggestedCommand("doctor").text(target);
         blind.mend.clear();
     }
     notices.prepend(blind);

@@ -3,6 +3,7 @@
 
 #include "alerts/hookrunner.h"
 #include "base/result.h"
+#include "connections/suggestedcommand.h"
 
 #include <QJsonObject>
 
@@ -33,7 +34,7 @@ struct AlertState {
 [[nodiscard]] Result<AlertState> readAlertState(const AlertFiles& files);
 /// What can be said at `nowMs`: where nobody judges, or he does not see the locks, that is said first, and nothing is
 /// called firing. Never empty unless all is well.
-[[nodiscard]] QList<Notice> presentNotices(const AlertState& state, qint64 nowMs);
+[[nodiscard]] QList<Notice> presentNotices(const AlertState& state, qint64 nowMs, const CommandTarget& target);
 /// `memory`: AlertJudge::memory(). Errors: Storage.
 [[nodiscard]] Status saveAlertState(const AlertFiles& files, const AlertState& state, QByteArrayView memory);
 

@@ -37,6 +37,8 @@ struct Silence {
     qint64 untilMs = 0;
     QString reason;
     QString by; ///< who, of which machine
+    /// Replaces `match` where that named one rule or one key when the silence was made: `rule==NAME` or `key==KEY`.
+    QString selector {};
 
     friend bool operator==(const Silence&, const Silence&) = default;
 };

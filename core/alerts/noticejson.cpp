@@ -72,6 +72,10 @@ void writeSilence(JsonWriter& json, const Silence& silence)
     json.string(silence.match);
     json.name("reason");
     json.string(silence.reason);
+    if (!silence.selector.isEmpty()) {
+        json.name("selector");
+        json.string(silence.selector);
+    }
     json.name("until");
     writeMoment(json, silence.untilMs);
     json.endObject();
@@ -80,7 +84,8 @@ void writeSilence(JsonWriter& json, const Silence& silence)
 Silence silenceFromJson(const QJsonObject& json)
 {
     return { text(json, "match"), momentFromJson(json.value(QStringLiteral("made_at"))),
-        momentFromJson(json.value(QStringLiteral("until"))), text(json, "reason"), text(json, "by") };
+        momentFromJson(json.value(QStringLiteral("until"))), text(json, "reason"), text(json, "by"),
+        text(json, "selector") };
 }
 
 void writeNotice(JsonWriter& json, const Notice& notice)

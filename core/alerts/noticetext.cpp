@@ -5,11 +5,10 @@
 #include "alerts/alerttext.h"
 #include "base/bytetext.h"
 #include "base/durationtext.h"
-#include "base/shellword.h"
 #include "base/typedbytes.h"
 #include "locks/suspicion.h"
 #include "recording/recordedlock.h"
-#include "table/lockgroups.h"
+#include "table/filterterms.h"
 
 #include <QLocale>
 
@@ -80,7 +79,7 @@ private:
     [[nodiscard]] QString holderOf(const LockRecord& record) const;
     /// The words of a filter that let through what he holds, and nobody else's; empty: there are none.
     [[nodiscard]] QString holderFilter() const;
-    [[nodiscard]] QString command(const QString& words) const;
+    [[nodiscard]] QString command(const SuggestedCommand& suggested) const;
     [[nodiscard]] const AlertRule& leading() const { return m_rules[m_leading]; }
 
     const AlertCause& m_cause;
@@ -256,66 +255,56 @@ void NoticeWriter::writeCause()
             = displayText(m_notice.locks.first().key, longestNoticedKey) + QStringLiteral(": ") + m_notice.evidence;
 }
 
-QString NoticeWriter::command(const QString& words) const
+QString NoticeWriter::command(const SuggestedCommand& suggested) const
 {
-    QString connection = m_setting.connection;
-    const QString node = m_status.nodeName(0);
-    if (connection.isEmpty() && !node.isEmpty())
-        connection = QStringLiteral("--uri ")
-            + QLatin1StringView(node.startsWith(QLatin1Char('/')) ? "unix://" : "redis://") + node;
-    return QStringLiteral("lockscope-cli ") + words + QLatin1Char(' ') + connection;
+    return suggested.text(m_setting.target.orNode(m_status.nodeName(0)));
 }
 
 // worker-7 must not stand for worker-70: the name is compared to its end.
 QString NoticeWriter::holderFilter() const
 {
     const LockRecord& record = *m_troubles.front().finding->lock;
-    LockGroup his;
-    his.name = m_notice.holder.toUtf8();
-    const QString word = QLatin1Char(' ') + lockGroupWord(his, LockGrouping::Holder);
-    if (record.extras->owner == m_notice.holder || (record.hasToken && record.token == his.name))
-        return word;
-    const char next = record.hasToken && record.token.startsWith(his.name) ? record.token[his.name.size()] : '\0';
-    return next != '\0' && QByteArrayView(":@/#").contains(next) ? word + QLatin1Char(next) + QLatin1Char('*')
-                                                                 : QString();
+    const QByteArray name = m_notice.holder.toUtf8();
+    if (record.extras->owner == m_notice.holder || (record.hasToken && record.token == name))
+        return exactHolderTerm(name);
+    const char next = record.hasToken && record.token.startsWith(name) ? record.token[name.size()] : '\0';
+    return next != '\0' && QByteArrayView(":@/#").contains(next) ? holderPrefixTerm(name + next) : QString();
 }
 
 void NoticeWriter::writeCommands()
 {
     if (m_notice.locks.isEmpty()) {
-        const QString filter = leading().filterText;
-        m_notice.look = command(
-            filter.isEmpty() ? QStringLiteral("list") : QStringLiteral("list --filter ") + shellWord(filter.toUtf8()));
+        SuggestedCommand list("list");
+        if (!leading().filterText.isEmpty())
+            list.option("filter", leading().filterText.toUtf8());
+        m_notice.look = command(list.inScope());
         return;
     }
     const NoticedLock& worst = m_notice.locks.first();
     const AlertFinding& finding = *m_troubles.front().finding;
-    const QString key = shellWord(worst.key);
-    const QString database = worst.database > 0 ? QStringLiteral(" --db %1").arg(worst.database) : QString();
     m_notice.look
-        = command((worst.id.isValid() ? QStringLiteral("show ") : QStringLiteral("history ")) + key + database);
+        = command(SuggestedCommand(worst.id.isValid() ? "show" : "history").key(worst.key).database(worst.database));
     if (leading().condition == AlertCondition::Lost || leading().condition == AlertCondition::FenceBack) {
         // Releasing it would help nobody: the server has to keep what it is told.
-        m_notice.mend = command(QStringLiteral("doctor"));
+        m_notice.mend = command(SuggestedCommand("doctor"));
         return;
     }
     if (finding.isOver())
         return;
-    // Of a holder who lives not all locks are in trouble.
-    if (const QString his = m_leadingCount > 1 && m_isGone ? holderFilter() : QString(); !his.isEmpty()) {
-        const QString filter = shellWord(QString(leading().filterText + his).trimmed().toUtf8());
-        m_notice.look = command(QStringLiteral("list --filter ") + filter + database);
-        m_notice.mend
-            = command(QStringLiteral("force-release --filter ") + filter + QStringLiteral(" --reason TEXT") + database);
-        return;
-    }
+    SuggestedCommand release("force-release");
     const LockRecord& record = *finding.lock;
-    const QByteArray token
-        = m_setting.isPast || isFingerprint(record.token) ? record.token : shownPrint(tokenPrintOf(record.token));
-    const QString expected
-        = record.hasToken ? QStringLiteral(" --expect-token ") + shellWord(token) : QStringLiteral(" --any-token");
-    m_notice.mend
-        = command(QStringLiteral("force-release ") + key + expected + QStringLiteral(" --reason TEXT") + database);
+    // Of a holder who lives not all locks are in trouble.
+    if (const QString holder = m_leadingCount > 1 && m_isGone ? holderFilter() : QString(); !holder.isEmpty()) {
+        const QByteArray filter = QString(leading().filterText + u' ' + holder).trimmed().toUtf8();
+        m_notice.look = command(SuggestedCommand("list").option("filter", filter).inScope().database(worst.database));
+        release.option("filter", filter).inScope();
+    } else if (record.hasToken) {
+        const bool isPrint = m_setting.isPast || isFingerprint(record.token);
+        release.key(worst.key).option("expect-token", isPrint ? record.token : shownPrint(tokenPrintOf(record.token)));
+    } else {
+        release.key(worst.key).flag("any-token");
+    }
+    m_notice.mend = command(release.option("reason", "TEXT").database(worst.database));
 }
 
 Notice NoticeWriter::write()

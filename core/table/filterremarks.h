@@ -6,8 +6,7 @@
 
 namespace lockscope {
 
-/// How a filter was understood, for people, where a word of it could mean something else or nothing at all; a sentence
-/// a word, none where all is plain.
+/// One sentence for each valid term that could mean something else. Invalid terms are in LockFilter::errors().
 [[nodiscard]] QStringList filterRemarks(const QString& text);
 
 } // namespace lockscope

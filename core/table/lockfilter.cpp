@@ -6,10 +6,11 @@
 #include "families/familyregistry.h"
 #include "locks/suspicion.h"
 #include "table/brieflocks.h"
+#include "table/filtersyntax.h"
 #include "table/lockorder.h"
 
 #include <algorithm>
-#include <array>
+#include <limits>
 #include <optional>
 
 namespace lockscope {
@@ -48,28 +49,6 @@ bool matchesAnyCase(QByteArrayView pattern, QByteArrayView text)
     return std::all_of(pattern.begin() + p, pattern.end(), [](char c) { return c == '*'; });
 }
 
-// `250ms`, `5s`, `1m`, `2h`, `3d`, fractions too; a bare number means seconds.
-std::optional<Milliseconds> parseDuration(const QString& text)
-{
-    static constexpr std::array<std::pair<const char*, int>, 5> units { { { "ms", 1 }, { "s", 1000 }, { "m", 60'000 },
-        { "h", 3'600'000 }, { "d", 86'400'000 } } };
-    qsizetype digits = 0;
-    while (digits < text.size() && (text[digits].isDigit() || text[digits] == QLatin1Char('.')))
-        ++digits;
-    bool isNumber = false;
-    const double number = text.left(digits).toDouble(&isNumber);
-    if (!isNumber)
-        return {};
-    const QString unit = text.mid(digits).toLower();
-    if (unit.isEmpty())
-        return Milliseconds(qint64(number * 1000));
-    for (const auto& [name, factor] : units) {
-        if (unit == QLatin1StringView(name))
-            return Milliseconds(qint64(number * factor));
-    }
-    return {};
-}
-
 bool isGlob(const QString& text) { return text.contains(QLatin1Char('*')) || text.contains(QLatin1Char('?')); }
 
 QByteArray lowered(const QString& text) { return text.toUtf8().toLower(); }
@@ -77,19 +56,6 @@ QByteArray lowered(const QString& text) { return text.toUtf8().toLower(); }
 bool ownerContains(const QString& owner, const QByteArray& lowerNeedle)
 {
     return !owner.isEmpty() && owner.contains(QString::fromUtf8(lowerNeedle), Qt::CaseInsensitive);
-}
-
-} // namespace
-
-namespace {
-
-// What stands behind the prefix, if it is this prefix and something does.
-std::optional<QString> after(const QString& word, const char* prefix)
-{
-    const QLatin1StringView start(prefix);
-    if (!word.startsWith(start, Qt::CaseInsensitive) || word.size() == start.size())
-        return {};
-    return word.mid(start.size());
 }
 
 bool isSuspect(const LockRecord& record, const QByteArray& beginning)
@@ -104,58 +70,58 @@ bool isSuspect(const LockRecord& record, const QByteArray& beginning)
 
 } // namespace
 
-std::optional<LockFilter::Term> LockFilter::measureTerm(const QString& word)
+LockFilter::Term LockFilter::comparisonTerm(const FilterClause& clause)
 {
     using Kind = Term::Kind;
-    static constexpr std::array<std::pair<const char*, Kind>, 4> durations { { { "ttl<", Kind::TtlBelow },
-        { "ttl>", Kind::TtlAbove }, { "held<", Kind::HeldBelow }, { "held>", Kind::HeldAbove } } };
-    for (const auto& [prefix, kind] : durations) {
-        const auto value = after(word, prefix);
-        if (const auto duration = value ? parseDuration(*value) : std::nullopt)
-            return Term { kind, {}, *duration, 0 };
+    using Op = FilterOperator;
+    const bool isAbove = clause.op == Op::Greater || clause.op == Op::GreaterOrEqual;
+    Term term;
+    if (clause.field == FilterField::Ttl || clause.field == FilterField::Held) {
+        const bool isTtl = clause.field == FilterField::Ttl;
+        term.kind = isAbove ? (isTtl ? Kind::TtlAbove : Kind::HeldAbove) : (isTtl ? Kind::TtlBelow : Kind::HeldBelow);
+        const int widening = clause.op == Op::LessOrEqual ? 1 : clause.op == Op::GreaterOrEqual ? -1 : 0;
+        term.duration = Milliseconds(clause.number + widening);
+        return term;
     }
-    static constexpr std::array<std::pair<const char*, Kind>, 3> counts { { { "renewals>", Kind::RenewalsAbove },
-        { "waiters>", Kind::WaitersAbove }, { "missed>", Kind::MissedAbove } } };
-    for (const auto& [prefix, kind] : counts) {
-        const auto value = after(word, prefix);
-        bool isNumber = false;
-        const qint64 number = value ? value->toLongLong(&isNumber) : 0;
-        if (isNumber && number >= 0)
-            return Term { kind, {}, {}, number };
-    }
-    return {};
+    term.kind = clause.field == FilterField::Renewals ? Kind::Renewals
+        : clause.field == FilterField::Waiters        ? Kind::Waiters
+        : clause.field == FilterField::Missed         ? Kind::Missed
+                                                      : Kind::Database;
+    constexpr qint64 unlimited = std::numeric_limits<qint64>::max();
+    const qint64 number = std::min(clause.number, unlimited - 1);
+    term.least = clause.op == Op::Greater ? number + 1 : isAbove || clause.op == Op::Exact ? number : 0;
+    term.most = isAbove ? unlimited : clause.op == Op::Less ? number - 1 : number;
+    return term;
 }
 
-std::optional<LockFilter::Term> LockFilter::typedTerm(const QString& word)
+LockFilter::Term LockFilter::keyTerm(const FilterClause& clause)
 {
-    using Kind = Term::Kind;
-    if (auto term = measureTerm(word))
-        return term;
-    if (word.startsWith(QLatin1StringView("stuck:"), Qt::CaseInsensitive))
-        return Term { Kind::Stuck, lowered(word.mid(6)), {}, 0 };
-    static constexpr std::array<std::pair<const char*, Kind>, 5> names { { { "state:", Kind::State },
-        { "family:", Kind::Family }, { "mode:", Kind::Mode }, { "type:", Kind::Type },
-        { "holder:=", Kind::HolderGlob } } };
-    for (const auto& [prefix, kind] : names) {
-        if (const auto value = after(word, prefix))
-            return Term { kind, lowered(*value), {}, 0 };
+    const QByteArray typed = clause.value.toUtf8();
+    if (clause.op == FilterOperator::Exact)
+        return { .kind = Term::Kind::KeyExact, .bytes = {}, .exact = ExactPattern(clause.value) };
+    if (isShortened(typed))
+        return { .kind = Term::Kind::KeyGlob, .bytes = patternOfShortened(typed), .shown = typed };
+    const QByteArray pattern = patternOfTyped(typed);
+    const bool isWhole = clause.op == FilterOperator::Whole || isGlob(clause.value);
+    return { Term::Kind::KeyGlob, isWhole ? pattern : QByteArray('*' + pattern + '*') };
+}
+
+LockFilter::Term LockFilter::holderTerm(const FilterClause& clause)
+{
+    Term term = textTerm(Term::Kind::Holder, clause.value);
+    if (clause.op == FilterOperator::Whole) {
+        term.kind = Term::Kind::HolderGlob;
+    } else if (clause.op == FilterOperator::Exact) {
+        term.kind = Term::Kind::HolderExact;
+        term.exact = ExactPattern(clause.value);
     }
-    for (const char* prefix : { "holder:", "owner:", "token:", "host:" }) {
-        if (const auto value = after(word, prefix))
-            return textTerm(Kind::Holder, *value);
-    }
-    if (const auto value = after(word, "key:")) {
-        const QByteArray typed = value->toUtf8();
-        const QByteArray pattern = isShortened(typed) ? patternOfShortened(typed) : patternOfTyped(typed);
-        return Term { Kind::KeyGlob, isGlob(*value) || isShortened(typed) ? pattern : "*" + pattern + "*", {}, 0 };
-    }
-    return {};
+    return term;
 }
 
 LockFilter::Term LockFilter::textTerm(Term::Kind kind, const QString& word)
 {
     const QByteArray typed = word.toUtf8();
-    Term term { kind, typed.toLower(), {}, 0 };
+    Term term { kind, typed.toLower() };
     for (const QByteArray& reading : readingsOf(typed).sliced(1))
         term.others += reading.toLower();
     if (isShortened(typed) || isFingerprint(typed))
@@ -163,23 +129,42 @@ LockFilter::Term LockFilter::textTerm(Term::Kind kind, const QString& word)
     return term;
 }
 
-LockFilter::Term LockFilter::termOf(const QString& word)
+LockFilter::Term LockFilter::termOf(const FilterClause& clause)
 {
-    if (auto term = typedTerm(word))
-        return *term;
-    if (isGlob(word))
-        return { Term::Kind::KeyGlob, patternOfTyped(word.toUtf8()), {}, 0 };
-    return textTerm(Term::Kind::Text, word);
+    using Kind = Term::Kind;
+    switch (clause.field) {
+    case FilterField::Text:
+        if (isGlob(clause.value))
+            return { Kind::KeyGlob, patternOfTyped(clause.value.toUtf8()) };
+        return textTerm(Kind::Text, clause.value);
+    case FilterField::Key:
+        return keyTerm(clause);
+    case FilterField::Holder:
+        return holderTerm(clause);
+    case FilterField::State:
+        return { Kind::State, lowered(clause.value) };
+    case FilterField::Family:
+        return { Kind::Family, lowered(clause.value) };
+    case FilterField::Mode:
+        return { Kind::Mode, lowered(clause.value) };
+    case FilterField::Type:
+        return { Kind::Type, lowered(clause.value) };
+    case FilterField::Stuck:
+        return { Kind::Stuck, lowered(clause.value) };
+    default:
+        return comparisonTerm(clause);
+    }
 }
 
 LockFilter LockFilter::parse(const QString& text)
 {
     LockFilter filter;
-    const QStringList words = text.simplified().split(QLatin1Char(' '), Qt::SkipEmptyParts);
-    for (const QString& word : words) {
-        const bool isExcluded = word.size() > 1 && word.startsWith(u'!');
-        filter.m_terms.append(termOf(isExcluded ? word.mid(1) : word));
-        filter.m_terms.last().isExcluded = isExcluded;
+    for (const FilterClause& clause : parseFilterClauses(text)) {
+        const bool isInvalid = !clause.error.isEmpty() && !clause.isUnknownName;
+        filter.m_terms += isInvalid ? Term { Term::Kind::Invalid, {} } : termOf(clause);
+        filter.m_terms.last().isExcluded = clause.isNegated && !isInvalid;
+        if (!clause.error.isEmpty())
+            filter.m_errors += clause.error;
     }
     return filter;
 }
@@ -193,11 +178,14 @@ bool LockFilter::dependsOnTime() const
 QByteArray LockFilter::soughtKeys() const
 {
     const auto isOfNames = [](const Term& term) {
-        return !term.isExcluded && (term.kind == Term::Kind::Text || term.kind == Term::Kind::KeyGlob);
+        return !term.isExcluded
+            && (term.kind == Term::Kind::Text || term.kind == Term::Kind::KeyGlob || term.kind == Term::Kind::KeyExact);
     };
     const auto first = std::find_if(m_terms.begin(), m_terms.end(), isOfNames);
     if (first == m_terms.end())
         return {};
+    if (first->kind == Term::Kind::KeyExact)
+        return first->exact.redisGlob();
     QByteArray glob; // the server's, where case matters
     for (const char c : first->bytes) {
         const char small = lowered(c);
@@ -218,27 +206,52 @@ bool LockFilter::accepts(const LockRecord& record, SteadyTime now) const
     }) && !(m_brief && m_brief->folds(record, now));
 }
 
+/// The terms about key, token and owner.
+bool LockFilter::holdsForText(const Term& term, const LockRecord& record)
+{
+    const auto anyReading
+        = [&term](const auto& matches) { return matches(term.bytes) || std::ranges::any_of(term.others, matches); };
+    const auto isShownSo = [&term](const QByteArray& bytes) {
+        return !term.shown.isEmpty() && (isShortenedFrom(term.shown, bytes) || hasFingerprint(bytes, term.shown));
+    };
+    const auto isIn = [&](const QByteArray& bytes) {
+        return anyReading([&bytes](const QByteArray& reading) { return contains(bytes, reading); }) || isShownSo(bytes);
+    };
+    const QString& owner = record.extras->owner;
+    const auto isInOwner
+        = [&] { return anyReading([&owner](const QByteArray& reading) { return ownerContains(owner, reading); }); };
+    const auto anyToken = [&record](const auto& matches) {
+        return (record.hasToken && matches(record.token))
+            || (record.extras->holders && std::ranges::any_of(*record.extras->holders, matches, &LockHolder::token));
+    };
+    const auto isWhole = [&](const QByteArray& bytes) {
+        if (term.kind == Term::Kind::HolderExact)
+            return term.exact.matches(bytes) || (!term.shown.isEmpty() && hasFingerprint(bytes, term.shown));
+        return anyReading([&bytes](const QByteArray& glob) { return matchesAnyCase(glob, bytes); }) || isShownSo(bytes);
+    };
+    if (term.kind == Term::Kind::Text)
+        return isIn(record.key) || (record.hasToken && isIn(record.token)) || isInOwner();
+    if (term.kind == Term::Kind::Holder)
+        return anyToken(isIn) || isInOwner();
+    return anyToken(isWhole) || (!owner.isEmpty() && isWhole(owner.toUtf8()));
+}
+
 bool LockFilter::holds(const Term& term, const LockRecord& record, SteadyTime now)
 {
-    const auto isIn = [&term](const QByteArray& bytes) {
-        return contains(bytes, term.bytes)
-            || std::ranges::any_of(term.others, [&](const QByteArray& other) { return contains(bytes, other); })
-            || (!term.shown.isEmpty() && isShortenedFrom(term.shown, bytes));
-    };
-    const auto isToken = [&](const QByteArray& token) {
-        return isIn(token) || (!term.shown.isEmpty() && hasFingerprint(token, term.shown));
-    };
-    const auto tokenContains = [&] { return record.hasToken && isToken(record.token); };
-    const auto anyHolder = [&](auto matches) {
-        return record.extras->holders
-            && std::any_of(record.extras->holders->begin(), record.extras->holders->end(),
-                [&](const LockHolder& holder) { return matches(holder.token); });
-    };
+    const auto isInRange = [&term](qint64 count) { return count >= term.least && count <= term.most; };
     switch (term.kind) {
+    case Term::Kind::Invalid:
+        return false;
     case Term::Kind::Text:
-        return isIn(record.key) || tokenContains() || ownerContains(record.extras->owner, term.bytes);
+    case Term::Kind::Holder:
+    case Term::Kind::HolderGlob:
+    case Term::Kind::HolderExact:
+        return holdsForText(term, record);
     case Term::Kind::KeyGlob:
-        return matchesAnyCase(term.bytes, record.key);
+        return matchesAnyCase(term.bytes, record.key)
+            || (!term.shown.isEmpty() && isShortenedFrom(term.shown, record.key));
+    case Term::Kind::KeyExact:
+        return term.exact.matches(record.key);
     case Term::Kind::State:
         return lockStateName(record.state).startsWith(QLatin1StringView(term.bytes));
     case Term::Kind::Family:
@@ -247,18 +260,14 @@ bool LockFilter::holds(const Term& term, const LockRecord& record, SteadyTime no
         return lockModeName(record.mode).startsWith(QLatin1StringView(term.bytes));
     case Term::Kind::Type:
         return keyTypeName(record.type).startsWith(QLatin1StringView(term.bytes));
-    case Term::Kind::Holder:
-        return tokenContains() || ownerContains(record.extras->owner, term.bytes) || anyHolder(isToken);
-    case Term::Kind::HolderGlob:
-        return (record.hasToken && matchesAnyCase(term.bytes, record.token))
-            || (!record.extras->owner.isEmpty() && matchesAnyCase(term.bytes, record.extras->owner.toUtf8()))
-            || anyHolder([&](const QByteArray& token) { return matchesAnyCase(term.bytes, token); });
-    case Term::Kind::RenewalsAbove:
-        return record.renewals > term.number;
-    case Term::Kind::WaitersAbove:
-        return record.extras->waiters > term.number;
-    case Term::Kind::MissedAbove:
-        return record.extras->rhythm && record.extras->rhythm->missed > term.number;
+    case Term::Kind::Renewals:
+        return isInRange(record.renewals);
+    case Term::Kind::Waiters:
+        return isInRange(record.extras->waiters); // -1, for unknown, is in no range
+    case Term::Kind::Missed:
+        return record.extras->rhythm && isInRange(record.extras->rhythm->missed);
+    case Term::Kind::Database:
+        return isInRange(record.database);
     case Term::Kind::Stuck:
         return isSuspect(record, term.bytes);
     case Term::Kind::TtlBelow:

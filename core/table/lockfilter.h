@@ -2,8 +2,9 @@
 #pragma once
 
 #include "locks/lockrecord.h"
+#include "table/filterterms.h"
 
-#include <QList>
+#include <QStringList>
 
 #include <memory>
 #include <optional>
@@ -11,24 +12,19 @@
 namespace lockscope {
 
 struct BriefNames;
+struct FilterClause;
 
-/// A compiled filter. Words separated by blanks, all must hold: plain words are sought in key, token and owner without
-/// regard to case (`*` and `?` make them globs over the key); `state:no_ttl`, `family:plain`, `key:orders:*`,
-/// `holder:worker-7`, `ttl<5s`, `held>1m` are typed; `state:` and `family:` take beginnings
-/// of names, as do `mode:read` and `type:hash`; `ttl>` is also true without TTL, durations are `250ms`, `5s`, `1.5m`,
-/// `2h`, `3d`, or bare seconds; `renewals>10` and `waiters>0` count, and unknown waiters are not more than any number.
-/// `missed>0` counts missed renewals; `stuck:` lets through what may be stuck, `stuck:no_ttl` by one suspicion.
-/// `!` before a word excludes what it lets through; `owner:`, `token:` and `host:` are other names of `holder:`.
-/// `holder:=worker-7` is the whole token or owner, where `*` and `?` stand for others. Keys and tokens are found in all
-/// forms in which they are shown (base/typedbytes.h).
+/// A compiled filter; all of its terms must match. The language is described in docs/window.md and parsed in
+/// filtersyntax.h. Keys and tokens are found in every form in which they are shown (base/typedbytes.h).
 /// Immutable value; thread-safe.
 class LockFilter {
 public:
     LockFilter() = default;
-    /// Never fails: what cannot be read as a typed word is sought as text.
+    /// Callers must report errors(). A filter with a syntax error matches nothing. Use upgradedFilter() first for text
+    /// that an earlier version may have stored.
     [[nodiscard]] static LockFilter parse(const QString& text);
-    /// Whether it is read as one of the typed words.
-    [[nodiscard]] static bool isTyped(const QString& word) { return typedTerm(word).has_value(); }
+    /// One translated message for each invalid term.
+    [[nodiscard]] const QStringList& errors() const { return m_errors; }
     [[nodiscard]] bool isEmpty() const { return m_terms.isEmpty(); }
     /// Whether time alone can change the answer (`ttl<`, `held>`).
     [[nodiscard]] bool dependsOnTime() const;
@@ -42,16 +38,20 @@ private:
     struct Term {
         enum class Kind : quint8 {
             Text,
+            Invalid,
             KeyGlob,
+            KeyExact,
             State,
             Family,
             Mode,
             Type,
             Holder,
             HolderGlob,
-            RenewalsAbove,
-            WaitersAbove,
-            MissedAbove,
+            HolderExact,
+            Renewals,
+            Waiters,
+            Missed,
+            Database,
             Stuck,
             TtlBelow, // from here on time changes the answer
             TtlAbove,
@@ -61,18 +61,23 @@ private:
         Kind kind = Kind::Text;
         QByteArray bytes; ///< lower-case for Text and Holder
         Milliseconds duration { 0 };
-        qint64 number = 0;
+        qint64 least = 0; ///< of a count
+        qint64 most = 0;
+        ExactPattern exact {};
         QByteArrayList others {}; ///< what else the bytes may mean; lower-case
         QByteArray shown {}; ///< as it was typed, where it is shortened or a fingerprint
         bool isExcluded = false; ///< lets through what it does not hold for
     };
-    [[nodiscard]] static std::optional<Term> typedTerm(const QString& word);
-    [[nodiscard]] static std::optional<Term> measureTerm(const QString& word);
-    [[nodiscard]] static Term termOf(const QString& word);
+    [[nodiscard]] static Term termOf(const FilterClause& clause);
+    [[nodiscard]] static Term comparisonTerm(const FilterClause& clause);
+    [[nodiscard]] static Term keyTerm(const FilterClause& clause);
+    [[nodiscard]] static Term holderTerm(const FilterClause& clause);
+    [[nodiscard]] static bool holdsForText(const Term& term, const LockRecord& record);
     [[nodiscard]] static Term textTerm(Term::Kind kind, const QString& word);
     [[nodiscard]] static bool holds(const Term& term, const LockRecord& record, SteadyTime now);
 
     QList<Term> m_terms;
+    QStringList m_errors;
     std::shared_ptr<const BriefNames> m_brief;
 };
 

@@ -2,6 +2,7 @@
 #include "table/lockgroups.h"
 
 #include "base/bytetext.h"
+#include "table/filterterms.h"
 
 #include <algorithm>
 #include <array>
@@ -255,22 +256,6 @@ void list(LockGroupJob& job, const std::vector<GroupEntry>& entries, const Level
     countOthers(job.result, topGroups, children);
 }
 
-// What cannot be typed becomes `?`, as many as it has bytes; the stars of a glob stay.
-QString typableWord(const QByteArray& name, bool isGlob)
-{
-    const bool isBinary = !isUtf8(name);
-    const QString text = isBinary ? QString::fromLatin1(name) : QString::fromUtf8(name);
-    QString word;
-    for (const char32_t c : text.toUcs4()) {
-        const bool isAscii = c < 0x80;
-        const bool isTyped = isAscii ? c > ' ' && (c != '*' || isGlob) && c != '?' && c != 0x7f
-                                     : !isBinary && QChar::isLetterOrNumber(c);
-        const QString one = QString::fromUcs4(&c, 1);
-        word += isTyped ? one : QString(isBinary ? 1 : one.toUtf8().size(), QLatin1Char('?'));
-    }
-    return word;
-}
-
 } // namespace
 
 void groupLocks(LockGroupJob& job)
@@ -290,12 +275,7 @@ void groupLocks(LockGroupJob& job)
 
 QString lockGroupWord(const LockGroup& group, LockGrouping grouping)
 {
-    const QString word = typableWord(group.name, false);
-    if (grouping == LockGrouping::Holder)
-        return QStringLiteral("holder:=") + word;
-    return QStringLiteral("key:") + word + QStringLiteral(":*");
+    return grouping == LockGrouping::Holder ? exactHolderTerm(group.name) : keyPrefixTerm(group.name + ':');
 }
-
-QString keyPatternWord(const QByteArray& pattern) { return QStringLiteral("key:") + typableWord(pattern, true); }
 
 } // namespace lockscope

@@ -56,10 +56,7 @@ struct LockGroupJob {
 /// Fills `result`. Takes the rows' mutex for slices well under a millisecond. Needs 64 bytes a lock meanwhile.
 void groupLocks(LockGroupJob& job);
 
-/// The filter word that lets through the locks of this group: `key:orders:*`, `holder:=worker-7`. What cannot be typed
-/// in one word becomes `?`.
+/// The filter term that matches exactly the locks of this group: `key==orders:*`, `holder==worker-7`.
 [[nodiscard]] QString lockGroupWord(const LockGroup& group, LockGrouping grouping);
-/// The same for keys of this pattern (locks/keypattern.h).
-[[nodiscard]] QString keyPatternWord(const QByteArray& pattern);
 
 } // namespace lockscope

@@ -3,6 +3,7 @@
 
 #include "base/typedbytes.h"
 #include "locks/suspicion.h"
+#include "table/filtersyntax.h"
 #include "table/lockfilter.h"
 #include "table/lockorder.h"
 
@@ -63,7 +64,7 @@ int distanceOf(const LockRecord& lock, const QByteArrayList& readings)
 
 void searchLocks(LockSearch& search)
 {
-    const LockFilter filter = LockFilter::parse(search.typed);
+    const LockFilter filter = LockFilter::parse(upgradedFilter(search.typed));
     const QByteArrayList readings = readingsOf(search.typed.trimmed().toUtf8());
     std::vector<RankedLock> nearest; // a heap, the farthest on top
     QHash<QString, quint64> owners;

@@ -22,9 +22,13 @@ public:
     // Widgets for the window to place.
     [[nodiscard]] AlertsPanel* panel() const { return m_panel; }
     [[nodiscard]] QToolButton* badge() const { return m_badge; } ///< hidden while all is quiet
+    [[nodiscard]] const AlertWatch& watch() const { return m_alerts; }
 
     /// As AlertWatch::setServers().
-    void setServers(const QList<ConnectionSpec>& masters) { m_alerts.setServers(masters); }
+    void setServers(const QList<ConnectionSpec>& masters, const CommandTarget& target)
+    {
+        m_alerts.setServers(masters, target);
+    }
     /// Every delta of the watch, in their order.
     void take(const LockDelta& delta) { m_alerts.take(delta); }
     /// Those that alerts name, each with the first line of its alert.

@@ -148,7 +148,7 @@ void AlertRulesDialog::check()
         item->setData(ruleLineRole, fault.line);
         item->setToolTip(plainTip(item->text()));
     };
-    for (const AlertFileFault& fault : contents.faults) {
+    for (const AlertFileFault& fault : contents.faults + contents.filterErrors) {
         add(fault, QStringLiteral("danger"));
         marks.append({ fault.line, fault.message });
     }
@@ -159,8 +159,8 @@ void AlertRulesDialog::check()
     m_faults->setVisible(rows > 0);
     if (rows > 0)
         m_faults->setFixedHeight(rows * m_faults->sizeHintForRow(0) + 2 * m_faults->frameWidth());
-    m_preview->setEnabled(contents.faults.isEmpty());
-    if (contents.faults.isEmpty())
+    m_preview->setEnabled(marks.isEmpty());
+    if (marks.isEmpty())
         m_alerts.preview(contents.rules);
     else
         m_previewTitle->setText(tr("Mend the faults to see what would fire now."));

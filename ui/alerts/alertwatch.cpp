@@ -2,7 +2,6 @@
 #include "alerts/alertwatch.h"
 
 #include "base/errortext.h"
-#include "base/shellword.h"
 #include "base/workerpool.h"
 #include "deployment/markfile.h"
 #include "deployment/recordingplace.h"
@@ -50,6 +49,7 @@ struct AlertJob {
     std::optional<QList<AlertRule>> rules; ///< new ones
     QList<Silence> silences;
     std::optional<QList<AlertRule>> previewRules;
+    std::optional<Silence> previewSilence;
     AlertSetting setting; ///< for the preview
     quint64 seenChanges = 0; ///< of the judge
     bool wantsNotices = false; ///< even if nothing has changed
@@ -58,6 +58,7 @@ struct AlertJob {
     QList<Notice> told;
     std::optional<QList<Notice>> notices; ///< the worst first
     std::optional<QList<Notice>> previewed;
+    QString silencePreview;
     SteadyTime::duration wordsTook {};
 };
 
@@ -91,6 +92,11 @@ void judgeAlerts(AlertJob& job)
     job.told += judge.look(now);
     if (job.previewRules)
         job.previewed = previewOf(job, now);
+    if (job.previewSilence) {
+        SilencePreview preview(*job.previewSilence);
+        judge.locks().each([&](const SharedLock& lock) { preview.examine(*lock, now.now); });
+        job.silencePreview = preview.text();
+    }
     if (job.isResting || (!job.wantsNotices && judge.changes() == job.seenChanges))
         return;
     job.notices = judge.notices(now);
@@ -124,7 +130,7 @@ AlertWatch::AlertWatch(const QString& rulesFile, QObject* parent)
 
 AlertWatch::~AlertWatch() { dropInPool(std::move(m_judge)); }
 
-void AlertWatch::setServers(const QList<ConnectionSpec>& masters)
+void AlertWatch::setServers(const QList<ConnectionSpec>& masters, const CommandTarget& target)
 {
     dropInPool(std::move(m_judge));
     ++m_watch;
@@ -137,16 +143,12 @@ void AlertWatch::setServers(const QList<ConnectionSpec>& masters)
     if (!masters.isEmpty()) {
         QString recording = standardRecording(masters);
         m_setting = {};
+        m_setting.target = target;
         if (masters.first().topology == Topology::Sandbox) {
-            // No command is named: its URI would start another one, and the server's own address leads there.
             m_ownFolder = std::make_unique<QTemporaryDir>();
             recording = m_ownFolder->filePath(QStringLiteral("sandbox.lockrec"));
             m_setting.server = tr("the sandbox");
         } else {
-            QStringList connection;
-            for (const ConnectionSpec& master : masters)
-                connection += QStringLiteral("--uri ") + shellWord(master.redactedUri().toUtf8());
-            m_setting.connection = connection.join(QLatin1Char(' '));
             m_setting.server = MarkFile::serverName(masters);
         }
         m_files = AlertFiles::beside(recording);
@@ -168,11 +170,13 @@ void AlertWatch::readRules()
         faults += errorMessage(text.error());
     for (const AlertFileFault& fault : contents.faults)
         faults += faultText(fault, QFileInfo(m_rulesFile).fileName());
-    m_trouble = faults.join(QLatin1Char('\n'));
     if (faults.isEmpty()) {
         m_rules = contents.rules;
         m_hasNewRules = true;
     }
+    for (const AlertFileFault& error : contents.filterErrors)
+        faults += faultText(error, QFileInfo(m_rulesFile).fileName());
+    m_trouble = faults.join(QLatin1Char('\n'));
     m_nextNotices = m_restsUntil = {};
     look();
 }
@@ -214,12 +218,13 @@ void AlertWatch::look()
         job.rules = m_rules;
     job.silences = m_silences;
     job.previewRules = std::exchange(m_previewRules, std::nullopt);
+    job.previewSilence = std::exchange(m_previewSilence, std::nullopt);
     job.setting = m_setting;
     job.seenChanges = m_seenChanges;
     const SteadyTime now = SystemClock::instance().now();
     job.wantsNotices = now >= m_nextNotices;
     job.isResting = now < m_restsUntil;
-    const Haste haste = job.rules || job.previewRules ? Haste::Awaited : Haste::Background;
+    const Haste haste = job.rules || job.previewRules || job.previewSilence ? Haste::Awaited : Haste::Background;
     auto done = [this, watch = m_watch](AlertJob judged) {
         if (watch == m_watch)
             finish(std::move(judged));
@@ -246,6 +251,8 @@ void AlertWatch::finish(AlertJob&& job)
         Q_EMIT told(notice);
     if (job.previewed)
         Q_EMIT previewed(*job.previewed);
+    if (job.previewSilence)
+        Q_EMIT silencePreviewed(job.previewSilence->match, job.silencePreview);
     if (job.notices || m_isBlind != wasBlind)
         Q_EMIT changed();
 }
@@ -257,6 +264,12 @@ void AlertWatch::preview(const QList<AlertRule>& rules)
         look();
     else
         Q_EMIT previewed({});
+}
+
+void AlertWatch::previewSilence(const Silence& silence)
+{
+    m_previewSilence = silence;
+    look();
 }
 
 const Notice* AlertWatch::find(const QString& id) const

@@ -26,7 +26,7 @@ public:
     ~AlertWatch() override;
 
     /// Whose locks the deltas from now on tell of; none: nobody's.
-    void setServers(const QList<ConnectionSpec>& masters);
+    void setServers(const QList<ConnectionSpec>& masters, const CommandTarget& target = {});
     /// Every delta of the watch, in their order.
     void take(const LockDelta& delta);
 
@@ -42,6 +42,9 @@ public:
     /// Asks what would be told by these rules of the locks as they are now, without waiting: `previewed` answers the
     /// last such question.
     void preview(const QList<AlertRule>& rules);
+    /// Asks what this silence would match now; `silencePreviewed` answers the last such question.
+    void previewSilence(const Silence& silence);
+    [[nodiscard]] const QList<AlertRule>& rules() const { return m_rules; }
 
     [[nodiscard]] const QString& rulesFile() const { return m_rulesFile; }
     [[nodiscard]] const QList<Silence>& silences() const { return m_silences; }
@@ -52,6 +55,7 @@ Q_SIGNALS:
     void changed(); ///< notices(), isBlind(), silences() or trouble()
     void told(const lockscope::Notice& notice); ///< it fires, is resolved, or nothing can be told any more
     void previewed(const QList<lockscope::Notice>& notices);
+    void silencePreviewed(const QString& match, const QString& text); ///< SilencePreview::text()
 
 private:
     void readRules();
@@ -74,6 +78,7 @@ private:
     std::vector<std::pair<LockDelta, AlertMoment>> m_deltas; // that it has not seen yet
     bool m_hasNewRules = false; // that it does not know yet
     std::optional<QList<AlertRule>> m_previewRules;
+    std::optional<Silence> m_previewSilence;
     bool m_isBlind = false;
     QList<Notice> m_notices;
     quint64 m_seenChanges = 0; // of the judge

@@ -2,11 +2,13 @@
 #include "alerts/silencesdialog.h"
 
 #include "alerts/alertwatch.h"
-#include "base/bytetext.h"
+#include "common/labels.h"
 #include "common/locktext.h"
 #include "common/messagestrip.h"
 #include "common/plaintip.h"
 #include "common/screenroom.h"
+#include "common/theme.h"
+#include "table/filterterms.h"
 
 #include <QComboBox>
 #include <QFormLayout>
@@ -31,10 +33,15 @@ enum SilenceColumn { MatchColumn, UntilColumn, ReasonColumn, ByColumn };
 QStringList matchesFor(const Notice& notice)
 {
     QStringList matches;
-    if (notice.keyCount == 1 && !notice.locks.isEmpty() && !notice.locks.first().key.contains(' '))
-        matches += QStringLiteral("key:") + displayText(notice.locks.first().key);
-    if (!notice.holder.isEmpty())
-        matches += QStringLiteral("holder:") + notice.holder;
+    const NoticedLock lock = notice.locks.value(0);
+    if (notice.keyCount == 1 && !notice.locks.isEmpty())
+        matches += exactKeyTerm(lock.key) + QStringLiteral(" db==") + QString::number(lock.database);
+    // The holder of an alert is the first part of its locks' owner.
+    const QString firstPart = notice.holder + QStringLiteral(" \u00B7 ");
+    if (!notice.holder.isEmpty() && lock.holder == notice.holder)
+        matches += exactHolderTerm(notice.holder.toUtf8());
+    else if (!notice.holder.isEmpty() && lock.holder.startsWith(firstPart))
+        matches += holderPrefixTerm(firstPart.toUtf8());
     matches += notice.rule;
     return matches;
 }
@@ -51,6 +58,7 @@ SilencesDialog::SilencesDialog(AlertWatch& alerts, const Notice* about, QWidget*
     : EnterSafeDialog(parent)
     , m_alerts(alerts)
     , m_match(new QComboBox(this))
+    , m_preview(textLabel({}, this))
     , m_time(new QComboBox(this))
     , m_reason(new QLineEdit(this))
     , m_message(new MessageStrip(this))
@@ -67,10 +75,33 @@ SilencesDialog::SilencesDialog(AlertWatch& alerts, const Notice* about, QWidget*
     connect(m_add, &QPushButton::clicked, this, &SilencesDialog::add);
     connect(m_end, &QPushButton::clicked, this, &SilencesDialog::end);
     connect(m_close, &QPushButton::clicked, this, &QDialog::reject);
-    connect(m_match, &QComboBox::editTextChanged, this, &SilencesDialog::updateButtons);
+    connect(m_match, &QComboBox::editTextChanged, this, &SilencesDialog::checkMatch);
+    connect(&m_alerts, &AlertWatch::silencePreviewed, this, [this](const QString& match, const QString& text) {
+        if (match == m_match->currentText().trimmed())
+            m_preview->setText(text);
+    });
     connect(m_reason, &QLineEdit::textChanged, this, &SilencesDialog::updateButtons);
     connect(m_list, &QTreeWidget::currentItemChanged, this, &SilencesDialog::updateButtons);
     fill();
+    checkMatch();
+}
+
+void SilencesDialog::checkMatch()
+{
+    Silence silence;
+    silence.match = m_match->currentText().trimmed();
+    const Result<QString> selector = silenceSelector(silence.match, m_alerts.rules(), alertedKeys(m_alerts.notices()));
+    m_selector = selector && !silence.match.isEmpty() ? std::optional(*selector) : std::nullopt;
+    QPalette colors;
+    if (!selector)
+        colors.setColor(QPalette::WindowText, currentColors().danger);
+    m_preview->setPalette(colors);
+    m_preview->setText(selector ? QString() : selector.error().detail);
+    if (m_selector) {
+        silence.selector = *m_selector;
+        m_alerts.previewSilence(silence);
+    }
+    updateButtons();
 }
 
 void SilencesDialog::build()
@@ -100,6 +131,10 @@ void SilencesDialog::build()
         button->setAutoDefault(false);
     auto* form = new QFormLayout;
     form->addRow(tr("&What:"), m_match);
+    m_preview->setObjectName(QStringLiteral("silencePreview"));
+    m_preview->setAlignment(Qt::AlignTop);
+    m_preview->setMinimumHeight(2 * m_preview->fontMetrics().lineSpacing());
+    form->addRow(QString(), m_preview);
     form->addRow(tr("&For:"), m_time);
     form->addRow(tr("&Reason (required):"), m_reason);
     form->addRow(QString(), m_add);
@@ -119,7 +154,8 @@ void SilencesDialog::build()
 void SilencesDialog::add()
 {
     Silence silence;
-    silence.match = m_match->currentText().simplified();
+    silence.match = m_match->currentText().trimmed();
+    silence.selector = m_selector.value_or(QString());
     silence.madeMs = SystemClock::instance().wallNow().toMSecsSinceEpoch();
     silence.untilMs = silence.madeMs + m_time->currentData().toLongLong();
     silence.reason = m_reason->text().trimmed();
@@ -161,7 +197,7 @@ void SilencesDialog::fill()
 
 void SilencesDialog::updateButtons()
 {
-    m_add->setEnabled(!m_match->currentText().trimmed().isEmpty() && !m_reason->text().trimmed().isEmpty());
+    m_add->setEnabled(m_selector && !m_reason->text().trimmed().isEmpty());
     m_end->setEnabled(m_list->currentItem());
 }
 

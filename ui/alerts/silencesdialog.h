@@ -3,6 +3,8 @@
 
 #include "common/entersafedialog.h"
 
+#include <optional>
+
 class QComboBox;
 class QLabel;
 class QLineEdit;
@@ -28,9 +30,11 @@ private:
     void end();
     void fill();
     void updateButtons();
+    void checkMatch();
 
     AlertWatch& m_alerts;
     QComboBox* m_match;
+    QLabel* m_preview;
     QComboBox* m_time;
     QLineEdit* m_reason;
     MessageStrip* m_message;
@@ -39,6 +43,7 @@ private:
     QPushButton* m_add;
     QPushButton* m_end;
     QPushButton* m_close;
+    std::optional<QString> m_selector; // of the typed match; empty optional: the match is invalid
 };
 
 } // namespace lockscope

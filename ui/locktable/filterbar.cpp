@@ -42,9 +42,10 @@ QStringList typedWords()
         words += QStringLiteral("mode:") + lockModeName(mode);
     for (const KeyType type : { KeyType::String, KeyType::Hash, KeyType::List, KeyType::Set, KeyType::SortedSet })
         words += QStringLiteral("type:") + keyTypeName(type);
-    words += { QStringLiteral("key:"), QStringLiteral("holder:"), QStringLiteral("holder:="), QStringLiteral("ttl<5s"),
-        QStringLiteral("ttl>1m"), QStringLiteral("held<5s"), QStringLiteral("held>1m"), QStringLiteral("renewals>10"),
-        QStringLiteral("waiters>0"), QStringLiteral("missed>0"), QStringLiteral("stuck:") };
+    words += { QStringLiteral("key:"), QStringLiteral("key=="), QStringLiteral("holder:"), QStringLiteral("holder=="),
+        QStringLiteral("holder:="), QStringLiteral("ttl<5s"), QStringLiteral("ttl>1m"), QStringLiteral("held<5s"),
+        QStringLiteral("held>1m"), QStringLiteral("renewals>10"), QStringLiteral("waiters>0"),
+        QStringLiteral("missed>0"), QStringLiteral("stuck:") };
     for (int kind = 0; kind < suspicionKindCount; ++kind)
         words += QStringLiteral("stuck:") + suspicionName(SuspicionKind(kind));
     return words;
@@ -203,10 +204,17 @@ void FilterBar::openViewsMenu()
 void FilterBar::publish()
 {
     m_debounce.stop();
-    const QString remarks = filterRemarks(m_edit->text()).join(QLatin1Char(' '));
+    const LockFilter filter = LockFilter::parse(m_edit->text());
+    const bool isValid = filter.errors().isEmpty();
+    const QString remarks = isValid ? filterRemarks(m_edit->text()).join(QLatin1Char(' '))
+                                    : tr("Invalid filter: %1").arg(filter.errors().first());
+    QPalette colors;
+    if (!isValid)
+        colors.setColor(QPalette::PlaceholderText, currentColors().danger);
+    m_remarks->setPalette(colors);
     m_remarks->setText(remarks);
     m_remarks->setHidden(remarks.isEmpty());
-    Q_EMIT filterChanged(LockFilter::parse(m_edit->text()));
+    Q_EMIT filterChanged(filter);
 }
 
 bool FilterBar::escape()

@@ -14,6 +14,7 @@
 #include "locktable/locktableview.h"
 #include "mainwindow/tablecontrol.h"
 #include "operations/inspectionrecord.h"
+#include "table/filterterms.h"
 
 #include <QPushButton>
 
@@ -114,7 +115,7 @@ void Guide::showLock(LockId id)
     m_table.view()->setFocus(Qt::OtherFocusReason);
     // A filter hides it, or it shares a row with others that come and go: its own word shows it.
     if (m_table.model()->rowOf(id) < 0)
-        m_table.filterBar()->setText(keyPatternWord(lock->key));
+        m_table.filterBar()->setText(exactKeyTerm(lock->key));
     selectWanted();
 }
 

@@ -10,6 +10,7 @@
 #include "common/screenroom.h"
 #include "common/settings.h"
 #include "connections/armstrip.h"
+#include "connections/choicetarget.h"
 #include "connections/completenessstrip.h"
 #include "connections/connectionstrip.h"
 #include "families/familiesdialog.h"
@@ -358,7 +359,8 @@ void MainWindow::followDeployment()
     m_frame->stop();
     m_activity->clear();
     m_activityPanel->setSelectedLock(std::nullopt);
-    m_alerts->setServers(deployment() ? m_connection->connector().choice().masters() : QList<ConnectionSpec>());
+    const ConnectionChoice& choice = m_connection->connector().choice();
+    m_alerts->setServers(deployment() ? choice.masters() : QList<ConnectionSpec>(), commandTarget(choice));
     if (deployment())
         connect(deployment(), &Deployment::deltaReady, this, [this] {
             if (!m_frame->isActive())

@@ -14,11 +14,14 @@
 #include "locktable/recentchangepaint.h"
 #include "locktable/viewsmenu.h"
 #include "mainwindow/emptytext.h"
+#include "table/filtersyntax.h"
+#include "table/filterterms.h"
 
 #include <QMenu>
 #include <QScrollBar>
 #include <QToolButton>
 
+#include <algorithm>
 #include <array>
 
 namespace lockscope {
@@ -109,13 +112,13 @@ void TableControl::wireFilter()
     });
     connect(m_groups, &GroupsPanel::groupChosen, this, &TableControl::putIntoFilter);
     connect(m_filterBar, &FilterBar::filterChanged, this, [this] {
-        if (m_groupWord.isEmpty() || m_filterBar->text().split(QLatin1Char(' ')).contains(m_groupWord))
+        if (m_groupWord.isEmpty() || filterTermTexts(m_filterBar->text()).contains(m_groupWord))
             return;
         m_groupWord.clear();
         m_groups->clearChoice();
     });
     connect(m_view, &LockTableView::briefActivated, this, [this](const QByteArray& pattern) {
-        m_filterBar->setText(keyPatternWord(pattern));
+        m_filterBar->setText(keyPatternTerm(pattern));
         m_filterBar->focusSearch(); // Escape leads back
     });
     connect(m_context.registry.action(ActionId::Filter), &QAction::triggered, m_filterBar, &FilterBar::focusSearch);
@@ -171,7 +174,9 @@ void TableControl::wireLooks()
     });
     connect(&Presentation::instance(), &Presentation::changed, this, [this] {
         // Who holds what may stand in the filter as well.
-        if (Presentation::isOn() && m_filterBar->text().contains(QLatin1StringView("holder:")))
+        if (Presentation::isOn()
+            && std::ranges::any_of(parseFilterClauses(m_filterBar->text()),
+                [](const FilterClause& clause) { return clause.field == FilterField::Holder; }))
             m_filterBar->setText({});
     });
     QAction* pause = m_context.registry.action(ActionId::PauseTable);
@@ -185,13 +190,13 @@ void TableControl::applyView(const SavedView& view)
         m_view->restoreLayout(view.layout);
     if (view.rankBy)
         m_view->rankBy(*view.rankBy);
-    m_filterBar->setText(view.filter);
+    m_filterBar->setText(upgradedFilter(view.filter));
 }
 
 // The word takes the place of the one before it; what else was typed stays.
 void TableControl::putIntoFilter(const QString& groupWord)
 {
-    QStringList words = m_filterBar->text().split(QLatin1Char(' '), Qt::SkipEmptyParts);
+    QStringList words = filterTermTexts(m_filterBar->text());
     if (!m_groupWord.isEmpty())
         words.removeAll(m_groupWord);
     words.removeAll(groupWord);
@@ -200,21 +205,17 @@ void TableControl::putIntoFilter(const QString& groupWord)
     m_filterBar->setText(words.join(QLatin1Char(' ')));
 }
 
+// The rest of the filter would hide some of the holder's locks, so the term replaces it.
 void TableControl::showAllOf(const LockRecord& holder)
 {
-    LockGroup group;
-    group.name = holder.extras->owner.isEmpty() ? holder.token : holder.extras->owner.toUtf8();
-    putIntoFilter(lockGroupWord(group, LockGrouping::Holder));
+    m_groupWord = exactHolderTerm(holder.extras->owner.isEmpty() ? holder.token : holder.extras->owner.toUtf8());
+    m_filterBar->setText(m_groupWord);
 }
 
 void TableControl::showOwner(const QString& owner, bool isPart)
 {
-    LockGroup group;
-    group.name = owner.toUtf8();
-    QString word = lockGroupWord(group, LockGrouping::Holder);
-    if (isPart)
-        word = word.insert(word.indexOf(u'=') + 1, u'*') + u'*';
-    putIntoFilter(word);
+    m_groupWord = isPart ? holderPartTerm(owner.toUtf8()) : exactHolderTerm(owner.toUtf8());
+    m_filterBar->setText(m_groupWord);
 }
 
 void TableControl::apply(LockDelta&& delta)

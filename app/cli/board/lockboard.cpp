@@ -470,6 +470,8 @@ void LockBoard::drawBottom(const RowRun& rows)
         m_terminal.write(topLines + 1, 0, size.width(),
             m_isStuckOnly ? Cli::tr("Nothing looks stuck.")
                           : Cli::tr("No lock is held now. Those that come appear here."));
+    else if (const QStringList errors = LockFilter::parse(m_filter).errors(); !errors.isEmpty())
+        m_terminal.write(topLines + 1, 0, size.width(), errors.first(), TextStyle::Warning);
     else if (isNothing && !m_filter.trimmed().isEmpty())
         m_terminal.write(topLines + 1, 0, size.width(),
             m_status.completeness.complete

@@ -162,7 +162,7 @@ void WatchBoardTest::itIsSortedGroupedAndNarrowed()
     board->terminal.type("\t");
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("LOCKS    NO TTL  NAMES")));
     board->terminal.type("\x1bOB\r"); // below lock: the orders
-    QVERIFY(board->terminal.waitForScreen(QStringLiteral("[key:lock:orders:*]")));
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("[key==lock:orders:*]")));
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("2 fit the filter")));
     leave(*board);
 }

@@ -127,9 +127,9 @@ void TestAlertFile::faultsHaveTheirLine_data()
     row("filter = a\n", 1, "begin with [rule NAME]");
     row("[rule a]\nfilter = a\n[rule a]\nfilter = b\n", 3, "line 1 already");
     row("[rule a]\nfiltr = a\n", 2, "did you mean 'filter'");
-    row("[rule a]\nfilter = held>soon\n", 2, "a time is");
-    row("[rule a]\nfilter = helt>5m\n", 2, "not known");
-    row("[rule a]\nfilter = state:lost\n", 2, "there is only");
+    row("[rule a]\nfilter = held>soon\n", 2, "expected a duration");
+    row("[rule a]\nfilter = helt>5m\n", 2, "unknown field");
+    row("[rule a]\nfilter = state:lost\n", 2, "expected one of");
     row("[rule a]\nfilter = a\nfor = ever\n", 3, "a time is");
     row("[rule a]\ncondition = held-lang\n", 2, "did you mean 'held-long'");
     row("[rule a]\ncondition = more-than\n", 2, "a number");

@@ -238,7 +238,7 @@ void TestAlertJudge::stormOfOneHolderIsOneNotice()
     QCOMPARE(notice.locks.first().key, QByteArray("orders:4711")); // the one most waited for
     QVERIFY(notice.evidence.contains(QStringLiteral("does not list any more")));
     QVERIFY2(notice.mend.startsWith(
-                 QStringLiteral("lockscope-cli force-release --filter 'state:no_ttl holder:=worker-7' --reason TEXT")),
+                 QStringLiteral("lockscope-cli force-release --filter 'state:no_ttl holder==worker-7' --reason TEXT")),
         qPrintable(notice.mend));
 }
 
@@ -852,7 +852,7 @@ void TestAlertJudge::commandMeansThisHolderAlone()
             continue;
         }
         const LockFilter filter = LockFilter::parse(notice.mend.section(QLatin1Char('\''), 1, 1));
-        QVERIFY2(notice.mend.contains(QStringLiteral("holder:=Web-7")), qPrintable(notice.mend));
+        QVERIFY2(notice.mend.contains(QStringLiteral("holder==Web-7")), qPrintable(notice.mend));
         QVERIFY2(filter.accepts(orphanOf("orders:1", "Web-7"), watch.moment().now), qPrintable(notice.mend));
         QVERIFY2(!filter.accepts(orphanOf("orders:1", "Web-70"), watch.moment().now), qPrintable(notice.mend));
     }

@@ -2,6 +2,7 @@
 #include "table/lockgroups.h"
 
 #include "support/testsupport.h"
+#include "table/filtersyntax.h"
 #include "table/lockfilter.h"
 
 #include <QtConcurrentRun>
@@ -170,7 +171,7 @@ void TestLockGroups::wordsOfOddNames()
         "\xf0\x9f\x94\x92" };
     for (const QByteArray& name : names) {
         const QString holder = lockGroupWord({ name, {}, 0, -1, 0, {} }, LockGrouping::Holder);
-        QVERIFY2(!holder.contains(QLatin1Char(' ')), qPrintable(holder));
+        QCOMPARE(filterTermTexts(holder), QStringList(holder));
         LockRecord lock = makeLock(0, name + ":1", name);
         QVERIFY2(LockFilter::parse(holder).accepts(lock, now), qPrintable(holder));
         const QString prefix = lockGroupWord({ name, {}, 0, -1, 0, {} }, LockGrouping::Prefix);

@@ -3,6 +3,7 @@
 #include "alerts/alertrulesdialog.h"
 #include "alerts/alertspanel.h"
 #include "alerts/alertwatch.h"
+#include "connections/connectionopener.h"
 #include "deployment/recordingplace.h"
 #include "support/secretservicefixture.h"
 #include "support/testsupport.h"
@@ -54,6 +55,8 @@ private Q_SLOTS:
     void cleanup();
     void aLockInTroubleIsToldQuietly();
     void aSilenceHasAnEndAndAReason();
+    void aSilenceShowsWhatItMatches();
+    void suggestedCommandsKeepTheConnection();
     void rulesAreEditedWithAPreview();
     void thePreviewKnowsNothingOfASilentServer();
     void rulesAreSavedSafely();
@@ -148,6 +151,44 @@ void AlertsPanelTest::aSilenceHasAnEndAndAReason()
     part<QPushButton>("endSilence")->click();
     QCOMPARE(list->topLevelItemCount(), 0);
     QTRY_VERIFY_WITH_TIMEOUT(badge()->isVisible(), patience);
+}
+
+void AlertsPanelTest::aSilenceShowsWhatItMatches()
+{
+    m_fixture->fake->put("lock:payments", "web-2:1", std::chrono::minutes(1));
+    m_fixture->fake->put("old:lock:Payments7", "web-3:1", std::chrono::minutes(1));
+    write("[rule paid-twice]\nfilter = key==lock:payments\nseverity = critical\n");
+    const AlertWatch& alerts = m_fixture->window.findChild<AlertControl*>()->watch();
+    QTRY_VERIFY_WITH_TIMEOUT(alerts.firingCount() == 1 && alerts.notices().first().keyCount == 1, patience);
+    badge()->click();
+    QTRY_VERIFY(part<QPushButton>("silenceNotice")->isVisible());
+    part<QPushButton>("silenceNotice")->click();
+    part<QLineEdit>("silenceReason")->setText(QStringLiteral("planned work"));
+    const auto* preview = part<QLabel>("silencePreview");
+    QTRY_VERIFY_WITH_TIMEOUT(preview->text().endsWith(QStringLiteral(": lock:payments")), patience);
+    part<QComboBox>("silenceMatch")->setEditText(QStringLiteral("key:lock:payments"));
+    QTRY_VERIFY_WITH_TIMEOUT(preview->text().contains(QStringLiteral("old:lock:Payments7")), patience);
+    QVERIFY(part<QPushButton>("addSilence")->isEnabled());
+    part<QComboBox>("silenceMatch")->setEditText(QStringLiteral("held > soon"));
+    QVERIFY(!part<QPushButton>("addSilence")->isEnabled());
+    QVERIFY(preview->text().contains(QStringLiteral("held > soon")));
+}
+
+void AlertsPanelTest::suggestedCommandsKeepTheConnection()
+{
+    SavedConnection saved;
+    saved.name = QStringLiteral("my shop");
+    saved.group = QStringLiteral("eu");
+    saved.specs = m_fixture->lastChoice.masters();
+    saved.environment = Environment::Production;
+    saved.readOnly = true;
+    m_fixture->window.connectTo(choiceOf(saved));
+    m_fixture->fake->put("lock:payments", "web-2:1", std::chrono::minutes(1));
+    const AlertWatch& alerts = m_fixture->window.findChild<AlertControl*>()->watch();
+    QTRY_VERIFY_WITH_TIMEOUT(alerts.firingCount() == 1, patience);
+    const QString release = alerts.notices().first().mend;
+    QVERIFY2(release.endsWith(QStringLiteral(" --connection 'eu/my shop' --environment production --read-only")),
+        qPrintable(release));
 }
 
 void AlertsPanelTest::rulesAreEditedWithAPreview()

@@ -245,9 +245,11 @@ void TestValueViewer::allOfOneHolder()
     fixture.fake->put("lock:one", "holder*x", 60s);
     fixture.fake->put("lock:two", "holder*x", 60s);
     fixture.fake->put("lock:three", "another", 60s);
+    fixture.fake->put("lock:four", "holder-x", 60s);
+    fixture.window.filterBar()->setText(QStringLiteral("lock:one"));
     QTRY_VERIFY(fixture.select("lock:one"));
     fixture.action(ActionId::ShowHolder)->trigger();
-    QCOMPARE(fixture.window.filterBar()->text(), QStringLiteral("holder:=holder?x"));
+    QCOMPARE(fixture.window.filterBar()->text(), QStringLiteral("holder==\"holder*x\""));
     QTRY_COMPARE(fixture.window.model()->rowCount(), 2);
 }
 

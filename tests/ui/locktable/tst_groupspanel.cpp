@@ -82,14 +82,14 @@ void GroupsPanelTest::choosingFilters()
     QTreeWidgetItem* item = child(root, QStringLiteral("worker-77"));
     panel->tree()->scrollToItem(item);
     QTest::mouseClick(panel->tree()->viewport(), Qt::LeftButton, {}, panel->tree()->visualItemRect(item).center());
-    QCOMPARE(fixture.window.filterBar()->text(), QStringLiteral("orders holder:=worker-77"));
+    QCOMPARE(fixture.window.filterBar()->text(), QStringLiteral("orders holder==worker-77"));
     QTRY_COMPARE(fixture.window.model()->rowCount(), 2);
     // Another takes its place, by keyboard, and what was typed stays.
     panel->setGrouping(LockGrouping::Prefix);
     QTRY_VERIFY(child(root, QStringLiteral("orders:")));
     panel->tree()->setCurrentItem(child(root, QStringLiteral("orders:")));
     QTest::keyClick(panel->tree(), Qt::Key_Return);
-    QCOMPARE(fixture.window.filterBar()->text(), QStringLiteral("orders key:orders:*"));
+    QCOMPARE(fixture.window.filterBar()->text(), QStringLiteral("orders key==orders:*"));
     fixture.window.filterBar()->setText({});
     QVERIFY(panel->tree()->selectedItems().isEmpty());
 }
