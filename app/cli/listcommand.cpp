@@ -236,11 +236,15 @@ void ListCommand::arrange(LockSnapshot& snapshot) const
     });
     if (invocation().json && !m_stuck && !m_choice.sort)
         return;
-    std::sort(snapshot.locks.begin(), snapshot.locks.end(), [this](const LockRecord& one, const LockRecord& other) {
+    std::sort(snapshot.locks.begin(), snapshot.locks.end(), [&](const LockRecord& one, const LockRecord& other) {
         const int difference = m_stuck && !m_choice.sort ? suspicionScore(one) - suspicionScore(other) : 0;
         if (difference != 0)
             return difference > 0;
-        return m_stuck && !m_choice.sort ? one.key < other.key : m_choice.isBefore(one, other);
+        if (!m_stuck || m_choice.sort)
+            return m_choice.isBefore(one, other);
+        // Whole seconds, so that the order in which keys were read does not decide.
+        const auto age = [&snapshot](const LockRecord& lock) { return lock.heldFor(snapshot.takenAt).count() / 1000; };
+        return age(one) != age(other) ? age(one) > age(other) : one.key < other.key;
     });
 }
 

@@ -7,6 +7,7 @@
 #include "families/familyregistry.h"
 #include "families/lockholders.h"
 #include "locks/databasechoice.h"
+#include "locks/lockage.h"
 #include "locks/omissiontext.h"
 #include "locks/scantext.h"
 #include "locks/suspicion.h"
@@ -116,7 +117,7 @@ QString columnText(const LockRecord& record, LockColumn column, const WatchStatu
         return remainingText(record, now);
     case LockColumn::Held:
         // Only what was seen to be acquired is known: the rest is held for longer than we watch.
-        return (record.mayBeHeldLonger(now) ? QStringLiteral(">") : QString()) + durationText(record.heldFor(now));
+        return heldSign(record.heldBound(now)) + durationText(record.heldFor(now));
     case LockColumn::Renewals:
         return QString::number(record.renewals);
     case LockColumn::Database:

@@ -10,6 +10,7 @@
 #include "deployment/markfile.h"
 #include "deployment/recordingplace.h"
 #include "families/familyregistry.h"
+#include "locks/lockage.h"
 #include "operations/acttext.h"
 #include "reports/incidentnote.h"
 #include "reports/lockjson.h"
@@ -113,7 +114,8 @@ QString lookText(const ReleaseImpact& impact, std::optional<KeyMark> mark)
         line(QT_TRANSLATE_NOOP("lockscope::Cli", "owner"),
             QString::fromUtf8(hint.name) + QLatin1Char(' ') + displayText(hint.value.toUtf8()));
     if (seen.held && seen.heldMs >= 0)
-        line(QT_TRANSLATE_NOOP("lockscope::Cli", "held for"), durationText(Milliseconds(seen.heldMs)));
+        line(QT_TRANSLATE_NOOP("lockscope::Cli", "held for"),
+            heldSign(seen.heldBound) + durationText(Milliseconds(seen.heldMs)));
     if (seen.held && seen.family != FamilyId::None)
         line(QT_TRANSLATE_NOOP("lockscope::Cli", "alive?"), impactLines(impact).first().text);
     line(QT_TRANSLATE_NOOP("lockscope::Cli", "remaining"),

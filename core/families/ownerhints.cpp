@@ -156,14 +156,18 @@ QString ownerText(const QList<OwnerHint>& hints)
     return parts.join(QStringLiteral(" · "));
 }
 
-qint64 heldForMs(qint64 sinceMs, const QList<OwnerHint>& hints, qint64 serverMs)
+AgeEvidence ageEvidenceOf(qint64 sinceMs, const QList<OwnerHint>& hints, qint64 serverMs, qint64 idleSeconds)
 {
+    const auto ageOf = [serverMs](qint64 ms) {
+        constexpr qint64 year2001 = 978'307'200'000;
+        return ms < year2001 || ms > serverMs ? -1 : serverMs - ms;
+    };
+    AgeEvidence evidence { ageOf(sinceMs), -1, idleSeconds };
     for (const OwnerHint& hint : hints) {
-        if (sinceMs == 0 && hint.name == "created_at")
-            sinceMs = QDateTime::fromString(hint.value, Qt::ISODateWithMs).toMSecsSinceEpoch();
+        if (evidence.tokenMs < 0 && hint.name == "created_at")
+            evidence.tokenMs = ageOf(QDateTime::fromString(hint.value, Qt::ISODateWithMs).toMSecsSinceEpoch());
     }
-    constexpr qint64 year2001 = 978'307'200'000;
-    return sinceMs < year2001 || sinceMs > serverMs ? -1 : serverMs - sinceMs;
+    return evidence;
 }
 
 } // namespace lockscope

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "families/lockfamily.h"
+#include "locks/lockage.h"
 
 namespace lockscope {
 
@@ -14,8 +15,9 @@ void appendNewHints(QList<OwnerHint>& hints, const QList<OwnerHint>& more);
 /// The hints in a few words for a table cell: `build-7 · pid 4711 · thread main`. Empty without hints.
 [[nodiscard]] QString ownerText(const QList<OwnerHint>& hints);
 
-/// How long the lock is held, in ms, as the key stores it (`sinceMs`, LockReading::sinceMs) or the hints of its first
-/// holder tell; -1: neither does, or another clock wrote it that goes ahead of the server's (`serverMs`).
-[[nodiscard]] qint64 heldForMs(qint64 sinceMs, const QList<OwnerHint>& hints, qint64 serverMs);
+/// The ages implied by the time that the key stores (`sinceMs`, LockReading::sinceMs) and by the hints of its first
+/// holder. A time ahead of the server's clock (`serverMs`) is ignored. `idleSeconds` is passed through.
+[[nodiscard]] AgeEvidence ageEvidenceOf(
+    qint64 sinceMs, const QList<OwnerHint>& hints, qint64 serverMs, qint64 idleSeconds);
 
 } // namespace lockscope

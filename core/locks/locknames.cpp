@@ -22,6 +22,13 @@ QLatin1StringView lockStateName(LockState state)
     return QLatin1StringView("stale");
 }
 
+QLatin1StringView heldBoundName(HeldBound bound)
+{
+    if (bound == HeldBound::Exact)
+        return QLatin1StringView("exact");
+    return QLatin1StringView(bound == HeldBound::AtLeast ? "at_least" : "at_most");
+}
+
 QLatin1StringView lockModeName(LockMode mode)
 {
     switch (mode) {

@@ -51,6 +51,11 @@ enum class LockState : quint8 {
 [[nodiscard]] QLatin1StringView lockStateName(LockState state);
 [[nodiscard]] QLatin1StringView lockModeName(LockMode mode);
 
+/// How the true age of a hold relates to the age that is shown.
+enum class HeldBound : quint8 { Exact, AtLeast, AtMost };
+/// `exact`, `at_least`, `at_most`: the JSON field `held_bound`.
+[[nodiscard]] QLatin1StringView heldBoundName(HeldBound bound);
+
 /// Deadline of a lock without TTL; sorts behind all others.
 inline constexpr SteadyTime noDeadline = SteadyTime::max();
 /// "Not known", for acquiredAt.
@@ -192,12 +197,15 @@ struct LockRecord {
     qint32 database = 0;
     quint16 node = 0; ///< index into WatchStatus::nodes; in a quorum group the first one that votes for `token`
     FamilyId family = FamilyId::None;
-    LockMode mode = LockMode::Exclusive;
-    KeyType type = KeyType::String;
-    LockState state = LockState::Held;
     Confidence confidence;
+    LockMode mode : 2 = LockMode::Exclusive;
+    KeyType type : 3 = KeyType::String;
+    LockState state : 3 = LockState::Held;
     bool hasToken : 1 = true;
     Verdict ownVerdict : 2 = Verdict::Lock; ///< as verdictOf() tells it
+    /// `acquiredAt` is the creation time of the token. A client may create its token before it waits for the lock.
+    bool isAcquiredAtEarliest : 1 = false;
+    quint32 packedIdle : 20 = 0; ///< use idleSeconds() and setIdleSeconds()
 
     [[nodiscard]] bool hasDeadline() const { return deadline != noDeadline; }
     /// What is left of the lease at `now`, never negative; unspecified without a deadline.
@@ -210,16 +218,51 @@ struct LockRecord {
     {
         return state == LockState::Stale && hasDeadline() && deadline <= now;
     }
-    /// Since acquiredAt, or since firstSeen where that is not known (then it is a lower bound).
-    [[nodiscard]] SteadyTime heldSince() const { return acquiredAt != unknownTime ? acquiredAt : firstSeen; }
-    /// So long it was held for sure: where nobody knows its end, until it was last confirmed.
-    [[nodiscard]] Milliseconds heldFor(SteadyTime now) const
+    /// OBJECT IDLETIME of the key at `firstSeen`; -1: unknown.
+    [[nodiscard]] qint64 idleSeconds() const
     {
-        const SteadyTime until = hasUnknownEnd(now) ? std::max(verifiedAt, heldSince()) : now;
-        return std::chrono::duration_cast<Milliseconds>(until - heldSince());
+        return (packedIdle & idleInMinutes) != 0 ? qint64(packedIdle & ~idleInMinutes) * 60 : qint64(packedIdle) - 1;
     }
-    /// It may be longer than heldFor().
-    [[nodiscard]] bool mayBeHeldLonger(SteadyTime now) const { return acquiredAt == unknownTime || hasUnknownEnd(now); }
+    /// Keeps seconds up to six days, then whole minutes. Negative: unknown.
+    void setIdleSeconds(qint64 seconds)
+    {
+        packedIdle = seconds < qint64(idleInMinutes) - 1
+            ? quint32(std::max<qint64>(seconds + 1, 0))
+            : idleInMinutes | quint32(std::min<qint64>(seconds / 60, idleInMinutes - 1));
+    }
+    /// The last access to the key before `firstSeen`. An acquisition is an access, so the hold began no later.
+    [[nodiscard]] SteadyTime idleSince() const
+    {
+        // The server subtracts whole seconds and can report up to one too many, which matters for young locks only.
+        const qint64 idle = idleSeconds();
+        return firstSeen - std::chrono::seconds(idle < 60 ? std::max<qint64>(idle - 1, 0) : idle);
+    }
+    /// The start of the age that is shown, filtered and sorted. heldBound() qualifies it.
+    [[nodiscard]] SteadyTime heldSince() const { return acquiredAt != unknownTime ? acquiredAt : idleSince(); }
+    /// The age. It stops at the last confirmation while the server is unreachable.
+    [[nodiscard]] Milliseconds heldFor(SteadyTime now) const { return ageSince(heldSince(), now); }
+    /// The proven part of the age: less than heldFor() only if the bound is HeldBound::AtMost.
+    [[nodiscard]] Milliseconds surelyHeldFor(SteadyTime now) const
+    {
+        return ageSince(isAcquiredAtEarliest ? idleSince() : heldSince(), now);
+    }
+    [[nodiscard]] HeldBound heldBound(SteadyTime /*now*/) const
+    {
+        if (acquiredAt != unknownTime && isAcquiredAtEarliest)
+            return HeldBound::AtMost;
+        return acquiredAt == unknownTime || state == LockState::Stale ? HeldBound::AtLeast : HeldBound::Exact;
+    }
+    /// The true age may exceed heldFor().
+    [[nodiscard]] bool mayBeHeldLonger(SteadyTime now) const { return heldBound(now) == HeldBound::AtLeast; }
+
+    static constexpr quint32 idleInMinutes = 1U << 19U; ///< a flag in `packedIdle`
+
+private:
+    [[nodiscard]] Milliseconds ageSince(SteadyTime start, SteadyTime now) const
+    {
+        const SteadyTime until = state == LockState::Stale ? std::min(now, std::max(verifiedAt, start)) : now;
+        return std::chrono::duration_cast<Milliseconds>(until - start);
+    }
 };
 
 /// A record that the watch and its consumers own together, in any thread: one million locks are kept once, not once a

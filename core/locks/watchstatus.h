@@ -89,6 +89,7 @@ struct ServerStatus {
     Completeness completeness;
     ScanSource scan; ///< of several servers the one that is worst off
     quint64 unreadable = 0; ///< keys whose value or lease this user may not read
+    quint64 sampledOut = 0; ///< keys that were not read because a sample of their group held no lock
     bool gapOpen = false;
     qint64 gapSinceMs = 0; ///< wall clock
     std::optional<Milliseconds> clockOffset; ///< of one server: its wall clock less ours, as TIME tells

@@ -43,6 +43,11 @@ LockRecord recordOf(const LockInspection& seen)
     record.ownVerdict = ownVerdictOf(seen);
     record.database = seen.database;
     record.firstSeen = record.verifiedAt = seen.at;
+    record.setIdleSeconds(seen.idleSeconds);
+    if (seen.heldMs >= 0 && seen.heldBound != HeldBound::AtLeast) {
+        record.acquiredAt = seen.at - Milliseconds(seen.heldMs);
+        record.isAcquiredAtEarliest = seen.heldBound == HeldBound::AtMost;
+    }
     record.deadline = seen.ttlMs < 0 ? noDeadline : seen.at + Milliseconds(std::min(seen.ttlMs, maximumTtlMs));
     record.lease = Milliseconds(std::clamp<qint64>(seen.ttlMs, 0, maximumTtlMs));
     record.extras.set(&LockExtras::waiters, qint32(std::min<qint64>(seen.waiters, std::numeric_limits<qint32>::max())));

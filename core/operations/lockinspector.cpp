@@ -58,6 +58,7 @@ private:
             m_error = error;
     }
     void readElements(KeyType type);
+    void checkIdleTime();
     void conclude();
     void lookForQueue();
     void askTellingKey(const QByteArray& key);
@@ -120,8 +121,21 @@ void Inspection::readKey()
         if (isStructure && !self->m_error && self->m_seen.ttlMs != -2)
             self->readElements(type);
         else
-            self->conclude();
+            self->checkIdleTime();
     });
+}
+
+/// The idle time of a shared integer belongs to the value, not to the key.
+void Inspection::checkIdleTime()
+{
+    if (m_error || m_seen.idleSeconds <= 0 || !mayBeSharedInteger(m_sample.value))
+        return conclude();
+    m_connection.send(
+        { "OBJECT", "REFCOUNT", m_sample.key }, [self = shared_from_this()](const Result<ReplyView>& reply) {
+            if (!reply || reply->toInteger() != 1)
+                self->m_seen.idleSeconds = -1;
+            self->conclude();
+        });
 }
 
 void Inspection::readElements(KeyType type)
@@ -238,7 +252,11 @@ void Inspection::takeHolders(const LockReading& lock)
     m_seen.holders = listedHolders(record);
     if (m_seen.hasToken)
         m_seen.owner = m_registry.ownerHints(m_seen.family, m_seen.token);
-    m_seen.heldMs = heldForMs(lock.sinceMs, m_seen.owner, m_sample.serverMs);
+    record.firstSeen = m_seen.at;
+    setAge(record, ageEvidenceOf(lock.sinceMs, m_seen.owner, m_sample.serverMs, m_seen.idleSeconds));
+    m_seen.heldBound = record.heldBound(m_seen.at);
+    const qint64 heldMs = record.heldFor(m_seen.at).count();
+    m_seen.heldMs = heldMs == 0 && m_seen.heldBound == HeldBound::AtLeast ? -1 : heldMs;
 }
 
 void Inspection::ask(const Command& command, void (*reader)(LockInspection&, qsizetype, ReplyView), qsizetype index)

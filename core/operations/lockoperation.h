@@ -158,7 +158,8 @@ struct LockInspection {
     /// Other keys of the same lock, which its token holds, too. Looked for only where somebody weighs an act.
     QByteArrayList together;
     quint64 holderCount = 0; ///< also where not all of them were read
-    qint64 heldMs = -1; ///< for how long, as the key or the token tells; -1: not known
+    qint64 heldMs = -1; ///< the age by the key, the token or the idle time; -1: not known
+    HeldBound heldBound = HeldBound::Exact; ///< qualifies `heldMs`
     quint64 elements = 0; ///< of a hash, list, set or sorted set
     std::optional<qint64> freePermits; ///< of a semaphore that stores them
     qint64 waiters = -1; ///< -1: not known, `waitersReason` says why

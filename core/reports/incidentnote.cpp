@@ -80,12 +80,14 @@ QStringList holderLines(const LockInspection& seen)
 QString sinceLine(const IncidentFacts& facts)
 {
     const LockInspection& seen = facts.impact.seen;
-    if (seen.heldMs >= 0)
-        return NoteText::tr("%1, for %2")
+    if (seen.heldMs >= 0 && seen.heldBound != HeldBound::AtLeast)
+        return (seen.heldBound == HeldBound::Exact ? NoteText::tr("%1, for %2")
+                                                   : NoteText::tr("%1 or later, for at most %2"))
             .arg(instantText(facts.nowMs - seen.heldMs), durationText(Milliseconds(seen.heldMs)));
-    if (facts.sinceMs > 0)
+    const qint64 leastMs = std::max(seen.heldMs, facts.sinceMs > 0 ? facts.nowMs - facts.sinceMs : -1);
+    if (leastMs >= 0)
         return NoteText::tr("%1 or earlier, for %2 at least")
-            .arg(instantText(facts.sinceMs), durationText(Milliseconds(facts.nowMs - facts.sinceMs)));
+            .arg(instantText(facts.nowMs - leastMs), durationText(Milliseconds(leastMs)));
     return NoteText::tr("not known");
 }
 

@@ -111,7 +111,13 @@ void writeTimes(JsonWriter& json, const LockRecord& record, const JsonInstant& n
     writeOptionalTime(json, "acquired_at",
         record.acquiredAt != unknownTime ? std::optional(now.wallOf(record.acquiredAt)) : std::nullopt);
     json.name("held_ms");
-    json.integer(qMax<qint64>(0, now.wallMs - now.wallOf(record.heldSince())));
+    json.integer(qMax<qint64>(0,
+        record.state == LockState::Stale ? record.heldFor(now.steady).count()
+                                         : now.wallMs - now.wallOf(record.heldSince())));
+    json.name("held_bound");
+    json.string(heldBoundName(record.heldBound(now.steady)));
+    json.name("idle_s");
+    json.integerOrNull(record.idleSeconds() < 0 ? std::nullopt : std::optional(record.idleSeconds()));
     json.name("renewals");
     json.integer(record.renewals);
     writeRhythm(json, record.extras->rhythm.get(), now);
@@ -259,6 +265,7 @@ LockRecord seenOnce(const LockInspection& seen)
     record.confidence = seen.confidence;
     record.hasToken = seen.hasToken;
     record.firstSeen = seen.at;
+    record.setIdleSeconds(seen.idleSeconds);
     record.deadline = seen.ttlMs < 0 && seen.exists ? noDeadline : seen.at;
     return record;
 }
@@ -275,9 +282,13 @@ void writeInspectedFields(JsonWriter& json, const LockInspection& seen)
     json.integerOrNull(ttl);
     writeOptionalTime(json, "expires_at", ttl ? std::optional(seen.atMs + *ttl) : std::nullopt);
     writeOptionalTime(json, "first_seen", seen.atMs);
-    writeOptionalTime(json, "acquired_at", seen.heldMs < 0 ? std::nullopt : std::optional(seen.atMs - seen.heldMs));
+    const HeldBound bound = seen.heldMs < 0 ? HeldBound::AtLeast : seen.heldBound;
+    writeOptionalTime(
+        json, "acquired_at", bound == HeldBound::AtLeast ? std::nullopt : std::optional(seen.atMs - seen.heldMs));
     json.name("held_ms");
     json.integer(std::max<qint64>(seen.heldMs, 0));
+    json.name("held_bound");
+    json.string(heldBoundName(bound));
     json.name("renewals");
     json.integer(0);
     writeRhythm(json, nullptr, {});

@@ -23,7 +23,7 @@ double secondsOf(SteadyTime::duration time)
 /// Of one family now.
 struct LockMeter::Present {
     std::array<quint64, lockStateCount> byState {};
-    SteadyTime oldest = SteadyTime::max(); ///< since when its lock that is held longest is
+    Milliseconds oldest { 0 }; ///< the greatest age of its locks
     qint64 waiters = -1; ///< -1: nobody knows
 };
 
@@ -79,11 +79,12 @@ void LockMeter::take(const LockDelta& delta)
 void LockMeter::writeFamilies(MetricsWriter& writer)
 {
     std::array<Present, mostFamilies> present;
+    const SteadyTime now = m_clock.now();
     m_locks.each([&](const SharedLock& lock) {
         Present& family = present[placeOf(lock->family)];
         ++family.byState[size_t(lock->state)];
         if (lock->state != LockState::Minority)
-            family.oldest = std::min(family.oldest, lock->heldSince());
+            family.oldest = std::max(family.oldest, lock->heldFor(now));
         if (lock->extras->waiters >= 0)
             family.waiters = std::max<qint64>(family.waiters, 0) + lock->extras->waiters;
     });
@@ -97,13 +98,9 @@ void LockMeter::writeFamilies(MetricsWriter& writer)
                     double(locks), { { "family", m_counts[i].family }, { "state", { name.data(), name.size() } } });
         }
     }
-    const SteadyTime now = m_clock.now();
     writer.begin(Kind::Gauge, "lockscope_oldest_hold_seconds", "How long the lock is held that is held longest.");
-    for (size_t i = 0; i < m_counts.size(); ++i) {
-        const bool isHeld = present[i].oldest != SteadyTime::max();
-        writer.sample(
-            isHeld ? std::max(0.0, secondsOf(now - present[i].oldest)) : 0, { { "family", m_counts[i].family } });
-    }
+    for (size_t i = 0; i < m_counts.size(); ++i)
+        writer.sample(secondsOf(present[i].oldest), { { "family", m_counts[i].family } });
     writer.begin(Kind::Gauge, "lockscope_waiters", "Who waits for a lock, where its library stores it.");
     for (size_t i = 0; i < m_counts.size(); ++i) {
         if (present[i].waiters >= 0)

@@ -386,6 +386,9 @@ void QuorumTable::fillTimes(LockRecord& record, const Group& group, const Count&
 {
     std::vector<SteadyTime> seen;
     std::vector<SteadyTime> acquired;
+    std::vector<SteadyTime> accessed;
+    bool isEarliest = false;
+    bool hasIdleTime = false;
     record.deadline = noDeadline;
     record.verifiedAt = SteadyTime::max();
     for (const size_t master : supporters(group, votes)) {
@@ -393,6 +396,9 @@ void QuorumTable::fillTimes(LockRecord& record, const Group& group, const Count&
         if (!other)
             continue;
         seen.push_back(other->firstSeen);
+        accessed.push_back(other->firstSeen - std::chrono::seconds(std::max<qint64>(other->idleSeconds(), 0)));
+        isEarliest = isEarliest || other->isAcquiredAtEarliest;
+        hasIdleTime = hasIdleTime || other->idleSeconds() >= 0;
         if (other->acquiredAt != unknownTime)
             acquired.push_back(other->acquiredAt);
         record.deadline = std::min(record.deadline, other->deadline);
@@ -404,6 +410,10 @@ void QuorumTable::fillTimes(LockRecord& record, const Group& group, const Count&
     const auto needed = size_t(m_quorum - 1);
     record.firstSeen = seen[std::min(needed, seen.size() - 1)];
     record.acquiredAt = acquired.size() > needed ? acquired[needed] : unknownTime;
+    record.isAcquiredAtEarliest = isEarliest && record.acquiredAt != unknownTime;
+    std::sort(accessed.begin(), accessed.end());
+    const auto idle = record.firstSeen - accessed[std::min(needed, accessed.size() - 1)];
+    record.setIdleSeconds(hasIdleTime ? std::chrono::round<std::chrono::seconds>(idle).count() : -1);
 }
 
 LockState QuorumTable::stateOf(const LockRecord& record, const Count& votes) const

@@ -18,6 +18,7 @@ struct WatchOptions {
     QList<FamilyId> families; ///< only these; empty: all
     KeyMarks marks {}; ///< what is known of single keys
     bool possible = false; ///< also what may be a lock; it is only counted otherwise
+    bool deep = false; ///< reads every candidate key instead of sampling large groups
     DatabaseChoice databases; ///< none: the one of the URI
     Pace pace = Pace::Auto;
     bool follow = true; ///< false: one pass and nothing else (lockscope-cli list)

@@ -120,7 +120,9 @@ void LockFacts::show(const LockRecord& record, const WatchStatus& status, Steady
     set(Lease, record.lease.count() > 0 ? durationText(record.lease) : tr("none"));
     set(Held, gone ? unknownFigure() : heldText(record, now));
     set(Acquired,
-        record.acquiredAt == unknownTime ? tr("before Lockscope looked") : instantText(record.acquiredAt, m_clock));
+        record.acquiredAt == unknownTime  ? tr("before Lockscope looked")
+            : record.isAcquiredAtEarliest ? tr("%1 or later").arg(instantText(record.acquiredAt, m_clock))
+                                          : instantText(record.acquiredAt, m_clock));
     set(FirstSeen, instantText(record.firstSeen, m_clock));
     set(Renewals, record.renewals == 0 ? tr("none seen") : QLocale().toString(record.renewals));
     set(Connection, connectionText(record, status, now));

@@ -110,6 +110,8 @@ QString remainingCell(const LockRecord& lock, SteadyTime now)
 QString heldCell(const LockRecord& lock, SteadyTime now)
 {
     const QString text = calmDurationText(lock.heldFor(now));
+    if (lock.heldBound(now) == HeldBound::AtMost)
+        return QStringLiteral("≤ ") + text;
     return lock.mayBeHeldLonger(now) ? QStringLiteral("≥ ") + text : text;
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/board/boardcolumns.h"
+#include "locks/lockage.h"
 
 #include "base/durationtext.h"
 #include "cli/clitext.h"
@@ -100,10 +101,8 @@ QString boardCell(const LockRecord& lock, LockColumn column, const WatchStatus& 
         if (lock.hasUnknownEnd(now))
             return columnText(lock, column, status, now);
         return lock.hasDeadline() ? wholeSeconds(lock.remaining(now)) : Cli::tr("no TTL");
-    case LockColumn::Held: {
-        const QString least = lock.mayBeHeldLonger(now) ? QStringLiteral(">") : QString();
-        return least + wholeSeconds(lock.heldFor(now));
-    }
+    case LockColumn::Held:
+        return heldSign(lock.heldBound(now)) + wholeSeconds(lock.heldFor(now));
     case LockColumn::Owner:
         return columnText(lock, lock.extras->owner.isEmpty() ? LockColumn::Token : column, status, now);
     default:

@@ -55,16 +55,19 @@ QList<LockAnswer> whoHolds(const LockRecord* watched, const ReleaseImpact* impac
 
 QString heldSinceText(const LockRecord* watched, const ReleaseImpact* impact, SteadyTime now, qint64 nowMs)
 {
-    const bool isTold = impact && impact->seen.heldMs >= 0;
-    if (!isTold && !watched)
+    const bool isInspected = impact && impact->seen.heldMs >= 0;
+    if (!isInspected && !watched)
         return Cli::tr("not known: neither key nor token tells it");
-    // What was read is as old as the last look.
-    const SteadyTime since = isTold ? impact->seen.at - Milliseconds(impact->seen.heldMs) : watched->heldSince();
+    // The watch has the better evidence: it read the idle time first, and may have observed the acquisition.
+    const SteadyTime since = watched ? watched->heldSince() : impact->seen.at - Milliseconds(impact->seen.heldMs);
     const auto age = std::chrono::duration_cast<Milliseconds>(now - since);
-    const bool mayBeOver = watched && watched->hasUnknownEnd(now);
-    const QString held = wholeSeconds(mayBeOver ? watched->heldFor(now) : age);
-    if (!isTold && watched->acquiredAt == unknownTime)
+    const HeldBound bound = watched ? watched->heldBound(now) : impact->seen.heldBound;
+    const bool mayBeOver = watched && watched->state == LockState::Stale;
+    const QString held = wholeSeconds(watched ? watched->heldFor(now) : age);
+    if (watched ? watched->acquiredAt == unknownTime : bound == HeldBound::AtLeast)
         return Cli::tr("more than %1: it was held when watching began").arg(held);
+    if (bound == HeldBound::AtMost)
+        return Cli::tr("at most %1, by the time in the token").arg(held);
     const QDateTime then = QDateTime::fromMSecsSinceEpoch(nowMs - age.count());
     const bool isToday = then.date() == QDateTime::fromMSecsSinceEpoch(nowMs).date();
     return Cli::tr("%1, for %2")

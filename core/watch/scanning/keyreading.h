@@ -43,6 +43,7 @@ struct KeyReading {
     };
     Outcome outcome = Outcome::Missing;
     bool hasValue = true; ///< false where GETRANGE alone is denied
+    qint32 idleSeconds = -1; ///< OBJECT IDLETIME before this read; -1: not asked for, refused or meaningless
     KeySample sample; ///< beside the key meaningful only where it is Present
     SteadyTime sentAt {}; ///< the round that brought the TTL
     SteadyTime receivedAt {};
@@ -54,6 +55,7 @@ struct ChangeHints {
     KeyVerb finalVerb = KeyVerb::Ignored; ///< the key was gone at some instant since it was last read
     bool byEvent = false; ///< a notification, or tracking, led to this reading
     bool byPass = false; ///< a pass over the key space did
+    bool wasSkipped = false; ///< an earlier scan may have skipped the key, so a lock in it need not be new
     bool unnamed = false; ///< it went by without naming the key, and nothing was heard of it since
     bool written = false; ///< `set`, `hincrby`, `restore`…: possibly acquired
     bool extended = false; ///< `expire`: its deadline was set
@@ -70,6 +72,7 @@ struct ChangeHints {
         byEvent = byEvent || later.byEvent;
         hops = std::max(hops, later.hops);
         byPass = byPass || later.byPass;
+        wasSkipped = wasSkipped || later.wasSkipped;
         extended = extended || later.extended;
         touched = touched || later.touched;
         verbsHeard = verbsHeard || later.verbsHeard;

@@ -210,6 +210,8 @@ bool LockTracker::apply(const KeyReading& reading, const ChangeHints& hints)
     } else if (!examine(look, slot ? &slot->record() : nullptr)) {
         if (slot)
             removeGone(*slot, reading, hints);
+        else if (look.match.id != FamilyId::None)
+            m_idleTimes.keep(reading);
         return false;
     } else if (slot) {
         update(*slot, look);
@@ -252,7 +254,7 @@ QString LockTracker::ownerOf(const LockRecord& record) const
     return record.hasToken ? ownerText(registry().ownerHints(record.family, record.token)) : QString();
 }
 
-void LockTracker::setHolder(LockRecord& record, const LockLook& look) const
+void LockTracker::setHolder(LockRecord& record, const LockLook& look)
 {
     takeMatch(record, look.match);
     record.type = look.reading.sample.type;
@@ -263,8 +265,8 @@ void LockTracker::setHolder(LockRecord& record, const LockLook& look) const
     record.extras.set(&LockExtras::owner, ownerText(hints));
     record.renewals = 0;
     record.firstSeen = look.reading.receivedAt;
-    const qint64 heldMs = heldForMs(look.lock.sinceMs, hints, look.reading.sample.serverMs);
-    record.acquiredAt = heldMs < 0 ? unknownTime : look.reading.receivedAt - Milliseconds(heldMs);
+    setAge(
+        record, ageEvidenceOf(look.lock.sinceMs, hints, look.reading.sample.serverMs, m_idleTimes.take(look.reading)));
     record.lease = leaseOf(look.reading, look.deadline.at);
     record.extras.set(&LockExtras::rhythm, {});
     record.extras.set(&LockExtras::doubts, {});
@@ -278,11 +280,11 @@ void LockTracker::insert(const LockLook& look)
     record.node = m_node;
     setHolder(record, look);
     record.verifiedAt = look.reading.receivedAt;
-    const bool isNew = isAcquired(look);
+    const bool isNew = isAcquired(look) && (look.hints.byEvent || !look.hints.wasSkipped);
     if (record.key == m_newlyMarked)
         m_newlyMarked.clear();
     if (isNew && look.hints.written)
-        record.acquiredAt = look.hints.writtenAt;
+        setAcquired(record, look.hints.writtenAt);
     LockStore::Slot& slot = m_store.insert(std::move(record));
     forgetAwaited(slot);
     slot.pass = m_pass;
@@ -327,7 +329,8 @@ void LockTracker::setOtherHolders(LockStore::Slot& slot, const LockLook& look)
     const QByteArray tokenBefore = record.token;
     const FamilyId familyBefore = record.family;
     takeMatch(record, look.match);
-    const bool typeChanged = std::exchange(record.type, look.reading.sample.type) != look.reading.sample.type;
+    const bool typeChanged = record.type != look.reading.sample.type;
+    record.type = look.reading.sample.type;
     const auto elapsed = duration_cast<Milliseconds>(look.reading.receivedAt - slot.verifiedAt);
     const bool changed = setHolders(record, look.lock, elapsed);
     if (record.token != tokenBefore)
@@ -350,7 +353,7 @@ void LockTracker::changeHolder(LockStore::Slot& slot, const LockLook& look)
     LockRecord& record = m_store.edit(slot);
     setHolder(record, look);
     if (look.hints.written)
-        record.acquiredAt = look.hints.writtenAt;
+        setAcquired(record, look.hints.writtenAt);
     slot.verifiedAt = record.verifiedAt = look.reading.receivedAt;
     m_store.touch(slot);
     setDeadline(slot, look.deadline);

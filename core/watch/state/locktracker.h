@@ -6,6 +6,7 @@
 #include "watch/scanning/keycounter.h"
 #include "watch/state/deadlinequeue.h"
 #include "watch/state/holdhistory.h"
+#include "watch/state/idlememory.h"
 #include "watch/state/similarkeys.h"
 #include "watch/state/watchedlocks.h"
 
@@ -40,6 +41,13 @@ public:
     LockTracker(const Clock& clock, Options options, WatchedLocks books = {});
 
     [[nodiscard]] bool knows(QByteArrayView key) { return find(key) != nullptr; }
+    /// Whether the operator has marked this key, or Lockscope has acquired it.
+    [[nodiscard]] bool isMarked(QByteArrayView key) const
+    {
+        return !m_options.marks.isEmpty()
+            && m_options.marks.entryOf(m_database, QByteArray::fromRawData(key.data(), key.size()))
+            != KeyMarks::Entry();
+    }
     /// The type of a known lock; String of others.
     [[nodiscard]] KeyType typeOf(QByteArrayView key);
     [[nodiscard]] const FamilyRegistry& registry() const { return *m_options.registry; }
@@ -153,7 +161,7 @@ private:
     void reconsider(LockStore::Slot& slot, const KeyReading& reading);
     void setDeadline(LockStore::Slot& slot, const LeaseEnd& deadline);
     void setState(LockStore::Slot& slot, LockState state);
-    void setHolder(LockRecord& record, const LockLook& look) const;
+    void setHolder(LockRecord& record, const LockLook& look);
     [[nodiscard]] bool awaitVerb(LockStore::Slot& slot, const ChangeHints& hints);
     void forgetAwaited(const LockStore::Slot& slot);
     void noteBeat(LockStore::Slot& slot, const LeaseEnd& fresh, const ChangeHints& hints, SteadyTime now);
@@ -196,6 +204,7 @@ private:
     bool m_isCompanyKnown = false; ///< a pass has come upon all keys
     QByteArray m_newlyMarked;
     SimilarKeys m_similar;
+    IdleMemory m_idleTimes;
     QSet<size_t> m_registries; ///< of Spring Integration: LockTracker::registryOf()
     KeyCounter m_possible;
     KeyCounter m_unreadable;

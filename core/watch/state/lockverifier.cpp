@@ -46,6 +46,7 @@ LockVerifier::LockVerifier(
 {
     m_queue.setExplicitMatch(m_explicitMatch);
     m_queue.setTypeLookup([this](QByteArrayView key) { return m_tracker.typeOf(key); });
+    m_queue.setKnownTest([this](QByteArrayView key) { return m_tracker.knows(key); });
     m_queue.setNameTest([this](QByteArrayView key) { return m_tracker.registry().isDeclaredName(key); });
     m_queue.setTellingKey([this](const KeySample& sample) {
         const QByteArray telling = m_tracker.registry().tellingKey(sample);

@@ -4,6 +4,7 @@
 #include "base/heap.h"
 #include "families/plainfamily.h"
 #include "families/tokenshape.h"
+#include "locks/lockage.h"
 
 namespace lockscope {
 
@@ -137,7 +138,7 @@ void VerifyQueue::clear()
     forgetEntries();
     m_neededInFlight = m_optionalInFlight = 0;
     m_passBacklog = 0;
-    m_memoryRefused = false;
+    m_memoryRefused = m_idleRefused = false;
 }
 
 /// A pass leaves room for its backlog, which may be megabytes.
@@ -248,11 +249,31 @@ void VerifyQueue::send(quint32 index)
     Entry& entry = m_entries[index];
     entry.inFlight = true;
     ++(entry.optional ? m_optionalInFlight : m_neededInFlight);
+    // A key that an event has named was accessed a moment ago.
+    if (m_isKnown && !m_idleRefused && !entry.hints.byEvent && !m_isKnown(entry.reading.sample.key))
+        sendIdleRead(index);
     const KeyType known = m_knownType ? m_knownType(entry.reading.sample.key) : KeyType::String;
     if (known == KeyType::String || known == KeyType::Other)
         sendStringRead(index);
     else
         sendStructureRead(index, known);
+}
+
+/// Must precede every other read of the key, which would reset the idle time.
+void VerifyQueue::sendIdleRead(quint32 index)
+{
+    const Entry& entry = m_entries[index];
+    if (entry.asking)
+        sendAsking(m_connection);
+    m_connection.send({ "OBJECT", "IDLETIME", entry.reading.sample.key },
+        [this, index, ticket = entry.ticket](const Result<ReplyView>& reply) {
+            Entry* const asked = awaited(index, ticket);
+            if (!asked)
+                return;
+            asked->idleFailed = !reply && (isRefusal(reply.error()) || reply.error().serverCode == "ERR");
+            if (reply && reply->kind() == ReplyKind::Integer)
+                asked->reading.idleSeconds = qint32(std::clamp<qint64>(reply->toInteger(), -1, INT32_MAX));
+        });
 }
 
 void VerifyQueue::sendStringRead(quint32 index)
@@ -331,6 +352,8 @@ void VerifyQueue::receiveTtl(quint32 index, quint32 ticket, const Result<ReplyVi
         finish(index, outcomeOf(reply.error()));
         return;
     }
+    // The key is accessible, so the command was the problem: an LFU policy, an ACL or a proxy.
+    m_idleRefused = m_idleRefused || entry->idleFailed;
     reading.sample.ttlMs = reply->toInteger();
     if (reading.sample.ttlMs == -2)
         finish(index, KeyReading::Outcome::Missing); // also where GETRANGE still saw it: it went in between
@@ -339,7 +362,28 @@ void VerifyQueue::receiveTtl(quint32 index, quint32 ticket, const Result<ReplyVi
     else if (!reading.hasValue && outcomeOf(*reading.error) != KeyReading::Outcome::Hidden)
         finish(index, outcomeOf(*reading.error));
     else
-        finishOrAsk(index);
+        checkIdleTime(index);
+}
+
+/// The idle time of a shared integer belongs to the value, not to the key.
+void VerifyQueue::checkIdleTime(quint32 index)
+{
+    Entry& entry = m_entries[index];
+    if (!entry.reading.hasValue)
+        entry.reading.idleSeconds = -1;
+    if (entry.reading.idleSeconds <= 0 || !mayBeSharedInteger(entry.reading.sample.value))
+        return finishOrAsk(index);
+    if (entry.asking)
+        sendAsking(m_connection);
+    m_connection.send({ "OBJECT", "REFCOUNT", entry.reading.sample.key },
+        [this, index, ticket = entry.ticket](const Result<ReplyView>& reply) {
+            Entry* const asked = awaited(index, ticket);
+            if (!asked)
+                return;
+            if (!reply || reply->toInteger() != 1)
+                asked->reading.idleSeconds = -1;
+            finishOrAsk(index);
+        });
 }
 
 void VerifyQueue::receiveKind(quint32 index, const KeyKind& kind)

@@ -46,8 +46,10 @@ public:
     /// The type of a key that is known already; String for all others.
     using TypeLookup = UniqueFunction<KeyType(QByteArrayView)>;
     void setTypeLookup(TypeLookup lookup) { m_knownType = std::move(lookup); }
-    /// Whether a key of this name may have a long token, too.
     using NameTest = UniqueFunction<bool(QByteArrayView)>;
+    /// Whether a key is a known lock. Other keys are asked for their idle time before they are read; none without it.
+    void setKnownTest(NameTest test) { m_isKnown = std::move(test); }
+    /// Whether a key of this name may have a long token, too.
     void setNameTest(NameTest test) { m_isLockName = std::move(test); }
     [[nodiscard]] LoadBudget& budget() { return m_budget; }
     /// The key that tells what this one is (FamilyRegistry::tellingKey()), empty for most.
@@ -94,6 +96,7 @@ private:
         bool again = false;
         bool ignored = false;
         bool asking = false;
+        bool idleFailed = false;
     };
     struct Place {
         quint32 entry;
@@ -114,6 +117,7 @@ private:
     void pumpWithinBudget();
     [[nodiscard]] bool isWaiting(Priority priority) const { return waiting(priority) > 0; }
     void send(quint32 index);
+    void sendIdleRead(quint32 index);
     void sendStringRead(quint32 index);
     void sendKindRead(quint32 index);
     void sendStructureRead(quint32 index, KeyType type, qint64 bytes = -1);
@@ -122,6 +126,7 @@ private:
     void receiveTtl(quint32 index, quint32 ticket, const Result<ReplyView>& reply);
     void receiveKind(quint32 index, const KeyKind& kind);
     void receiveStructure(quint32 index, KeyType type, StructureReading structure);
+    void checkIdleTime(quint32 index);
     void finishOrAsk(quint32 index);
     void finish(quint32 index, KeyReading::Outcome outcome);
     void servePass(Entry& entry);
@@ -139,6 +144,7 @@ private:
     std::array<std::deque<Place>, 6> m_queues;
     quint32 m_lastTicket = 0;
     TypeLookup m_knownType;
+    NameTest m_isKnown;
     NameTest m_isLockName;
     TellingKey m_tellingKey;
     ServerClock m_serverClock;
@@ -149,6 +155,7 @@ private:
     quint64 m_merged = 0;
     bool m_explicitMatch = false;
     bool m_memoryRefused = false; ///< MEMORY USAGE, on this link
+    bool m_idleRefused = false; ///< OBJECT IDLETIME, on this connection
     bool m_passShrunk = false;
 };
 

@@ -72,8 +72,8 @@ void LockRecordTest::nobodyKnowsTheEndOfALeaseThatRanOutUnseen()
     record.verifiedAt = now - 2s;
     QCOMPARE(record.heldFor(now + 60s), Milliseconds(7s));
     QVERIFY(record.mayBeHeldLonger(now + 60s));
-    QCOMPARE(record.heldFor(now - 1ms), Milliseconds(8999));
-    QVERIFY(!record.mayBeHeldLonger(now - 1ms));
+    QCOMPARE(record.heldFor(now - 1ms), Milliseconds(7s));
+    QVERIFY(record.mayBeHeldLonger(now - 1ms));
     record.deadline = noDeadline;
     QVERIFY(!record.hasUnknownEnd(now));
 }

@@ -90,6 +90,8 @@ void LockJsonTest::aLockHasEveryFieldOfTheContract()
         { QStringLiteral("first_seen"), QStringLiteral("2026-11-22T19:59:58.500Z") },
         { QStringLiteral("acquired_at"), QJsonValue::Null },
         { QStringLiteral("held_ms"), 2000 },
+        { QStringLiteral("held_bound"), QStringLiteral("at_least") },
+        { QStringLiteral("idle_s"), QJsonValue::Null },
         { QStringLiteral("renewals"), 3 },
         { QStringLiteral("renewal_period_ms"), QJsonValue() },
         { QStringLiteral("last_renewal"), QJsonValue() },
