@@ -277,15 +277,15 @@ void RespReaderTest::manyStringsOfOneReplyAreBounded()
             reader.feed(piece);
             const bool isLast = i + 1 == strings;
             if (reader.next() != (isLast ? RespReader::Progress::Reply : RespReader::Progress::NeedMore))
-                return QPair(-1, -1);
+                return std::pair(-1, -1);
         }
         QPair<int, int> kept;
         for (const ReplyView string : reader.reply())
             ++(string.isTooLong() ? kept.second : kept.first);
         return kept;
     };
-    QCOMPARE(read(100), QPair(100, 0));
-    QCOMPARE(read(103), QPair(100, 3));
+    QCOMPARE(read(100), std::pair(100, 0));
+    QCOMPARE(read(103), std::pair(100, 3));
 }
 
 void RespReaderTest::claimsCostNoMemory_data()
