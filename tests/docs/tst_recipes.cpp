@@ -39,24 +39,21 @@ QList<Recipe> readRecipes()
 const QHash<QString, QList<QByteArray>>& expectedTexts()
 {
     static const QHash<QString, QList<QByteArray>> texts {
-        { QStringLiteral("Who holds this lock, and does he live?"),
+        { QStringLiteral("Find the holder of a lock"),
             { "token        web-3:2231:", "alive?", "to be released", "\"event\":\"found\"" } },
-        { QStringLiteral("What is stuck?"),
+        { QStringLiteral("Find stuck locks"),
             { "no_ttl: ", "lock:orders:42", "lock:forever", "KEY\tOWNER\tHELD\nlock:forever\t" } },
-        { QStringLiteral("A host has died: end its locks"),
+        { QStringLiteral("Release the locks of a failed host"),
             { "lock:orders:42", "lock:orders:42: to be released", "lock:orders:42: released",
                 "lock:orders:43: released" } },
-        { QStringLiteral("That was the wrong lock"),
-            { "lock:orders:42", "to be put back", "lock:orders:42: put back" } },
-        { QStringLiteral("A lock without TTL keeps everybody out"),
-            { "lock:forever", "lock:orders:42: done", "remaining    " } },
-        { QStringLiteral("One backup at a time"), { "backed up\n", "backed up\n", "backed up\n" } },
-        { QStringLiteral("Tell me when a lock is held for too long"),
+        { QStringLiteral("Undo a force-release"), { "lock:orders:42", "to be put back", "lock:orders:42: put back" } },
+        { QStringLiteral("Add a missing TTL"), { "lock:forever", "lock:orders:42: done", "remaining    " } },
+        { QStringLiteral("Run one backup at a time"), { "backed up\n", "backed up\n", "backed up\n" } },
+        { QStringLiteral("Report long-held locks from cron"),
             { "lock:orders:42\tweb-3", "lock:orders:42\t20", "held for too long\n" } },
-        { QStringLiteral("Is it still renewed?"), { "lock:orders:42\t0", "STATE", "\tfound" } },
-        { QStringLiteral("My lock was lost: expired, or taken by somebody else?"),
-            { "lock:orders:42", "web-3", "lock:orders:42" } },
-        { QStringLiteral("How often is which lock taken, and for how long?"), { "lock:orders:42", "web-3" } },
+        { QStringLiteral("Check renewals"), { "lock:orders:42\t0", "STATE", "\tfound" } },
+        { QStringLiteral("Find out why a lock was lost"), { "lock:orders:42", "web-3", "lock:orders:42" } },
+        { QStringLiteral("Get lock usage statistics"), { "lock:orders:42", "web-3" } },
     };
     return texts;
 }
@@ -104,9 +101,9 @@ void RecipesTest::prepare(const QString& job)
     m_cli->ask({ "SET", "lock:forever", "web-7:99:" + minutesAgo(19) });
     m_cli->ask({ "SET", "lock:billing:7", "web-31:5:" + QByteArray::number(QDateTime::currentMSecsSinceEpoch()), "PX",
         "3600000" });
-    if (job.startsWith(QLatin1StringView("A lock without TTL")))
+    if (job.startsWith(QLatin1StringView("Add a missing TTL")))
         m_cli->ask({ "PERSIST", "lock:orders:42" });
-    if (job == QLatin1StringView("That was the wrong lock")) {
+    if (job == QLatin1StringView("Undo a force-release")) {
         for (const char* end : { "", "-wal", "-shm", ".head" })
             QFile::remove(m_cli->auditFile() + QLatin1StringView(end));
         QCOMPARE(m_cli
@@ -151,7 +148,7 @@ void RecipesTest::workAsTheyStand()
     shell.start(QStringLiteral("/bin/sh"), { QStringLiteral("-c"), script });
     const CliResult result = CliFixture::finish(shell);
     QVERIFY2(result.status == 0, QByteArray(result.err + result.out).constData());
-    if (job.startsWith(QLatin1StringView("A host")))
+    if (job.startsWith(QLatin1StringView("Release the locks of a failed host")))
         QCOMPARE(m_cli->ask({ "EXISTS", "lock:orders:42", "lock:orders:43", "lock:billing:7" }), QByteArray("1"));
     qsizetype from = 0;
     for (const QByteArray& text : expectedTexts().value(job)) {
