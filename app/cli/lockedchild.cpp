@@ -2,6 +2,7 @@
 #include "cli/lockedchild.h"
 #include "cli/clitext.h"
 
+#include "base/diagnosis.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
 
@@ -107,10 +108,12 @@ void LockedChild::onRenewed(const Result<AcquireGrant>& grant)
         return;
     if (grant) {
         m_grant = *grant;
+        m_renewalError.reset();
         m_renewal.start(renewalTime(m_grant.ttl));
         m_end.start(nextLook(m_grant.validUntil));
     } else if (mayPass(grant.error())) {
         // The lease still runs: prolonging it again is harmless, and m_end says when it is too late.
+        m_renewalError = grant.error();
         m_renewal.start(std::clamp<Milliseconds>(m_grant.ttl / 20, 20ms, 1000ms));
     } else {
         lose(grant.error());
@@ -127,6 +130,17 @@ void LockedChild::lose(const Error& error)
         Cli::tr("the lock was lost while the command ran; it gets SIGTERM, and SIGKILL five seconds later"));
     if (const QString reason = error.kind == lost.kind ? error.detail : errorMessage(error); !reason.isEmpty())
         lost.detail += QStringLiteral(" (%1)").arg(reason);
+    if (m_renewalError && error.kind == ErrorKind::Expired) {
+        // The cause is the failed renewal, and so is the remedy: a longer TTL would not have helped.
+        lost.trouble = troubleOf(*m_renewalError);
+        lost.command = m_renewalError->command;
+        lost.elsewhere = m_renewalError->elsewhere;
+        lost.detail += QStringLiteral("; ")
+            + Cli::tr("the last renewal failed: %1")
+                  .arg(lost.trouble == Trouble::None ? errorMessage(*m_renewalError) : m_renewalError->detail);
+    } else if (m_renewing && error.kind == ErrorKind::Expired) {
+        lost.detail += QStringLiteral("; ") + Cli::tr("the server did not reply to the last renewal in time");
+    }
     m_session.streams().err->write(errorText(lost, m_session.invocation().command, m_session.invocation().json));
     m_process.end(killGrace);
 }

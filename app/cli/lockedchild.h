@@ -37,6 +37,7 @@ private:
     CommandProcess m_process;
     QTimer m_renewal;
     QTimer m_end; // of the validity
+    std::optional<Error> m_renewalError; ///< since the last successful renewal
     bool m_renewing = false;
     bool m_lost = false;
     bool m_isGivingUp = false; // a signal came after the command had ended

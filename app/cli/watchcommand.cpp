@@ -52,6 +52,14 @@ QString listenNote(const WatchStatus& status)
     const bool isDenied = !status.notifyFlags.isEmpty() && status.missingNotifyFlags.isEmpty();
     if (status.notifications == NotificationSetting::Forbidden && isDenied)
         return Cli::tr("the server sends keyspace events, but this user may not subscribe to them: %1").arg(result);
+    // A readable setting lists what is missing. Without CONFIG GET both lists are empty.
+    if (status.notifications == NotificationSetting::Forbidden && status.missingNotifyFlags.isEmpty())
+        return status.notificationsRefusal
+            ? Cli::tr("this user may not subscribe to keyspace events: %1").arg(result)
+            : Cli::tr(
+                "CONFIG GET is not available, so it is unknown whether keyspace events are enabled; they are used "
+                "if they arrive. Until then: %1")
+                  .arg(result);
     if (status.notifications == NotificationSetting::Forbidden)
         return Cli::tr("the server sends no keyspace events, and this user may not switch them on: %1").arg(result);
     if (status.readOnly)

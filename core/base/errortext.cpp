@@ -204,6 +204,14 @@ QString hintOfKind(ErrorKind kind)
 
 QString errorHint(const Error& error)
 {
+    // The BUSY reply names the command that applies. SCRIPT KILL does not stop a function.
+    if (error.kind == ErrorKind::Busy && error.detail.contains(QLatin1StringView("FUNCTION KILL")))
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
+            "a function is blocking the server; FUNCTION KILL stops it unless it has already written data"));
+    if (error.kind == ErrorKind::Busy && !error.detail.isEmpty() && error.serverCode == "BUSY"
+        && !error.detail.contains(QLatin1StringView("script"), Qt::CaseInsensitive))
+        return translated(QT_TRANSLATE_NOOP(
+            "lockscope::ErrorText", "a long-running command is blocking the server; wait until it finishes"));
     const Diagnosis diagnosis = diagnose(error);
     if (diagnosis.next.isEmpty())
         return hintOfKind(error.kind);

@@ -3,6 +3,7 @@
 #include "doctor/doctortext.h"
 
 #include <algorithm>
+#include <map>
 
 namespace lockscope {
 
@@ -46,6 +47,50 @@ SlowScripts slowScriptsOf(const KeptReply& log)
     return slow;
 }
 
+struct SlowCommand {
+    QByteArray name;
+    int count = 0;
+    qint64 worstUs = 0;
+};
+
+/// Commands of other clients in the slow log, except scripts; the slowest first. Arguments may hold tokens and are
+/// ignored.
+std::vector<SlowCommand> slowCommandsOf(const KeptReply& log)
+{
+    std::map<QByteArray, SlowCommand> byName;
+    for (const KeptReply& entry : log.items) {
+        const QByteArray name = entry.at(3).at(0).bytes.toUpper();
+        if (isScript(name) || entry.at(5).bytes.startsWith("lockscope"))
+            continue;
+        SlowCommand& command = byName[name];
+        command = { name, command.count + 1, std::max(command.worstUs, entry.at(2).toInteger()) };
+    }
+    std::vector<SlowCommand> commands;
+    for (const auto& [name, command] : byName)
+        commands.push_back(command);
+    std::ranges::stable_sort(commands, std::greater(), &SlowCommand::worstUs);
+    return commands;
+}
+
+void judgeSlowCommands(const std::vector<SlowCommand>& commands, FindingList& findings)
+{
+    constexpr size_t mostNamed = 5;
+    if (commands.empty())
+        return;
+    QStringList parts;
+    for (size_t i = 0; i < std::min(commands.size(), mostNamed); ++i)
+        parts += DoctorText::tr("%1 (count %2, max %3 ms)")
+                     .arg(serverText(commands[i].name), QString::number(commands[i].count),
+                         QString::number(double(commands[i].worstUs) / 1000, 'f', 1));
+    Finding& finding = findings.add(commands.front().worstUs > slowScriptUs ? Severity::Warning : Severity::Info,
+        DoctorText::tr("Slow commands are in the slow log"), parts.join(QStringLiteral(", ")));
+    finding.why
+        = DoctorText::tr("The server runs one command at a time, so a slow command delays every lock operation.");
+    finding.mend = DoctorText::tr("Find the client in the slow log. Replace KEYS with SCAN, and read or delete large "
+                                  "values in batches.");
+    finding.commands = { QStringLiteral("SLOWLOG GET 64") };
+}
+
 /// How long an operation on a lock takes, and what has held up the server.
 class LatencyCheck final : public Check {
 public:
@@ -62,6 +107,8 @@ public:
             judgeScripts(node, slowScriptsOf(*log), findings);
         else
             findings.addUnreadable(DoctorText::tr("Slow scripts"), { "SLOWLOG", "GET" }, log.error());
+        if (const Result<KeptReply>& log = node.answer(slowlog()); log)
+            judgeSlowCommands(slowCommandsOf(*log), findings);
         if (const Result<KeptReply>& events = node.answer(latest()); events)
             judgeStalls(node, *events, findings);
         else
