@@ -143,6 +143,9 @@ Status readCommand(const QCommandLineParser& parser, Command& command, const std
         status = readOptions(parser, command.options(), true);
     if (status)
         status = command.check();
+    // After the check: saved patterns narrow a bulk selection, but must never count as one.
+    if (command.invocation().worksInOneDatabase && command.invocation().arguments.isEmpty())
+        applySavedPatterns(command.invocation());
     return status ? checkArguments(command) : status;
 }
 

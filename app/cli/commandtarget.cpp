@@ -14,11 +14,11 @@ CommandTarget commandTarget(const Invocation& invocation)
     target.environment = invocation.deployment.environment;
     target.readOnly = invocation.deployment.readOnly;
     // Standard input and pipes cannot be read a second time.
-    for (const QString& file : typed.passwordFiles) {
+    for (const QString& file : typed.credentials.passwordFiles) {
         if (const QFileInfo info(file); info.isFile() && !file.startsWith(QLatin1StringView("/dev/")))
             target.passwordFiles += info.absoluteFilePath();
     }
-    if (target.passwordFiles.size() != typed.passwordFiles.size())
+    if (target.passwordFiles.size() != typed.credentials.passwordFiles.size())
         target.passwordFiles.clear();
     const QString familiesFile
         = typed.familiesFile.isEmpty() ? qEnvironmentVariable("LOCKSCOPE_FAMILIES_FILE") : typed.familiesFile;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cli/rawargument.h"
+#include "connections/givenpassword.h"
 #include "deployment/livedeployment.h"
 #include "families/familyfilewatcher.h"
 
@@ -16,7 +17,7 @@ namespace lockscope::cli {
 struct TypedTargets {
     QStringList uris;
     std::optional<QString> connection;
-    QStringList passwordFiles;
+    CredentialOptions credentials;
     std::optional<QString> environment;
     bool readOnly = false;
     QString databases;
@@ -33,12 +34,15 @@ struct Invocation {
     // What the command is like.
     bool isForOwnLock = false; ///< its family is plain or redlock
     bool worksInOneDatabase = false; ///< nobody has to guess which lock of that name was meant
+    bool scansDatabases = false; ///< the databases and key patterns of a saved connection apply
     bool needsGoodFamilies = true; ///< a families file with faults is told, and one that was named ends the command
 
     TypedTargets typed;
     std::shared_ptr<FamilyFileWatcher> families; ///< loaded
     DeploymentOptions deployment;
     QString keychainConnection; ///< saved, and its password is where we do not read it; empty: none such
+    DatabaseChoice savedDatabases; ///< of the saved connection
+    QList<QByteArray> savedMatches; ///< of the saved connection
     bool json = false;
     bool quiet = false;
     bool verbose = false;

@@ -114,18 +114,16 @@ Result<std::optional<SavedConnection>> savedConnection(const TypedTargets& typed
 }
 
 /// A password that is given for this run goes before the one that the connection's command prints.
-Status readSavedPassword(const SavedConnection& connection, QList<ConnectionSpec>& specs)
+Status applySaved(const SavedConnection& connection, Invocation& invocation)
 {
-    const bool isGiven
-        = std::all_of(specs.cbegin(), specs.cend(), [](const ConnectionSpec& spec) { return !spec.wantsPassword(); });
-    if (connection.passwordSource != PasswordSource::Command || isGiven)
+    invocation.savedDatabases = connection.databases;
+    invocation.savedMatches = connection.matches;
+    if (connection.passwordSource == PasswordSource::Keychain)
+        invocation.keychainConnection = displayText(connection.name.toUtf8());
+    if (connection.passwordSource != PasswordSource::Command)
         return {};
-    const Result<Secret> password = runPasswordCommand(connection.passwordCommand);
-    if (!password)
-        return fail(password.error());
-    for (ConnectionSpec& spec : specs)
-        spec.givePassword(*password);
-    return {};
+    return applyPasswordCommand(invocation.deployment.specs, connection.passwordCommand,
+        invocation.typed.credentials.passwordRefresh.value_or(connection.passwordRefresh));
 }
 
 Result<Environment> saidEnvironment(const std::optional<QString>& typed)
@@ -155,14 +153,10 @@ Status settleServers(Invocation& invocation)
     if (!specs)
         return fail(specs.error());
     deployment.specs = *specs;
-    if (const Status read = givePasswords(deployment.specs, typed.passwordFiles, qgetenv("REDISCLI_AUTH")); !read)
+    if (const Status read = applyCredentials(deployment.specs, typed.credentials, qgetenv("REDISCLI_AUTH")); !read)
         return read;
-    if (*saved) {
-        if (const Status read = readSavedPassword(**saved, deployment.specs); !read)
-            return read;
-        if ((*saved)->passwordSource == PasswordSource::Keychain)
-            invocation.keychainConnection = displayText((*saved)->name.toUtf8());
-    }
+    if (const Status read = *saved ? applySaved(**saved, invocation) : Status(); !read)
+        return read;
     deployment.readOnly = typed.readOnly || (*saved && (*saved)->readOnly);
     const Result<Environment> said = saidEnvironment(typed.environment);
     if (!said)
@@ -172,9 +166,21 @@ Status settleServers(Invocation& invocation)
     return {};
 }
 
+/// --db, or else the databases of the saved connection.
+Result<DatabaseChoice> chosenDatabases(const Invocation& invocation)
+{
+    const DatabaseChoice& saved = invocation.savedDatabases;
+    if (!invocation.typed.databases.isEmpty() || (!invocation.scansDatabases && !invocation.worksInOneDatabase))
+        return parseDatabaseChoice(invocation.typed.databases);
+    // A command that works in one database uses the URI's, provided that it is one of the saved ones.
+    const bool usesUri = invocation.worksInOneDatabase
+        && (saved.all || saved.numbers.contains(invocation.deployment.specs.constFirst().database));
+    return usesUri ? DatabaseChoice() : saved;
+}
+
 Status settleDatabases(Invocation& invocation)
 {
-    const Result<DatabaseChoice> databases = parseDatabaseChoice(invocation.typed.databases);
+    const Result<DatabaseChoice> databases = chosenDatabases(invocation);
     if (!databases)
         return fail(databases.error());
     if (!invocation.worksInOneDatabase) {
@@ -220,12 +226,22 @@ std::vector<Option> sharedOptions(Invocation& invocation)
         deployment.watch.matches.append(patternOfTyped(argumentBytes(glob)));
         return {};
     };
+    const auto readRefresh = [&typed](const QString& interval) -> Status {
+        return parsePasswordRefresh(interval).map(
+            [&typed](Milliseconds read) { typed.credentials.passwordRefresh = read; });
+    };
     return {
         { "uri", "URI", Cli::tr("the server (else $LOCKSCOPE_URI); several: a Redlock"), texts(typed.uris), true },
         { "connection", "NAME", Cli::tr("a saved connection instead of --uri: NAME or GROUP/NAME"),
             text(typed.connection) },
-        { "password-file", "FILE", Cli::tr("reads the password from the file's first line"), texts(typed.passwordFiles),
-            true },
+        { "password-file", "FILE", Cli::tr("reads the password from the file's first line"),
+            texts(typed.credentials.passwordFiles), true },
+        { "password-command", "COMMAND", Cli::tr("run this command to get the password; it runs again if rejected"),
+            text(typed.credentials.passwordCommand) },
+        { "password-refresh", "TIME", Cli::tr("how often to renew the password from its command, or off (4m)"),
+            readRefresh },
+        { "sentinel-password-file", "FILE", Cli::tr("read the Sentinels' password from this file"),
+            text(typed.credentials.sentinelPasswordFile) },
         { "match", "GLOB", Cli::tr("only keys like this are locks; repeatable"), addMatch, true },
         { "family", "NAME", Cli::tr("only locks of this library; repeatable"), texts(typed.families), true },
         { "families-file", "FILE", Cli::tr("your own lock families; else $LOCKSCOPE_FAMILIES_FILE"),
@@ -250,6 +266,7 @@ std::vector<Option> sharedOptions(Invocation& invocation)
 
 Option databasesOption(Invocation& invocation)
 {
+    invocation.scansDatabases = true;
     return { "db", "LIST", Cli::tr("the databases, like 0,3-5, or all; else the URI's own"),
         text(invocation.typed.databases) };
 }
@@ -322,12 +339,20 @@ std::vector<Option> confirmationOptions(Invocation& invocation)
         { "yes", "", Cli::tr("does not ask"), flag(invocation.yes) } };
 }
 
+void applySavedPatterns(Invocation& invocation)
+{
+    if (invocation.deployment.watch.matches.isEmpty())
+        invocation.deployment.watch.matches = invocation.savedMatches;
+}
+
 Status settleTargets(Invocation& invocation)
 {
     for (const auto step : { &loadFamilies, &settleServers, &settleFamilies, &settleDatabases }) {
         if (const Status settled = step(invocation); !settled)
             return settled;
     }
+    if (invocation.scansDatabases)
+        applySavedPatterns(invocation);
     invocation.deployment.auditFile = qEnvironmentVariable("LOCKSCOPE_AUDIT_FILE");
     return checkConsent(invocation);
 }

@@ -25,5 +25,7 @@ namespace lockscope::cli {
 /// Once all options are read: looks up servers, passwords, families and databases. Also reads `$LOCKSCOPE_URI`,
 /// `$REDISCLI_AUTH`, `$LOCKSCOPE_AUDIT_FILE`, `$LOCKSCOPE_ENVIRONMENT`. Errors: Usage, Unreadable, Storage.
 [[nodiscard]] Status settleTargets(Invocation& invocation);
+/// Uses the key patterns of the saved connection unless --match was given.
+void applySavedPatterns(Invocation& invocation);
 
 } // namespace lockscope::cli

@@ -71,6 +71,17 @@ void prepareScreenshot(QApplication& application, MainWindow& window, const QStr
     });
 }
 
+/// Passwords from the command line or the environment replace those of the saved connection.
+SavedConnection withGivenPasswords(SavedConnection saved, const ConnectionChoice& choice)
+{
+    saved.specs = choice.masters();
+    if (!choice.spec.password.isEmpty()) {
+        saved.passwordSource = PasswordSource::None;
+        saved.environment = choice.environment;
+    }
+    return saved;
+}
+
 /// Connects as the command line says. Where it says nothing and connections are saved, the operator chooses first.
 void beginWatching(
     MainWindow& window, const GuiOptions& options, const ConnectionChoice& choice, const SavedConnectionsFile& book)
@@ -83,8 +94,8 @@ void beginWatching(
     const bool mayChoose = !options.isAddressed && options.screenshotFile.isEmpty();
     if (mayChoose && (!saved || !saved->connections.isEmpty()))
         window.openConnections();
-    else if (options.saved && options.choice.spec.password.isEmpty())
-        window.connectSaved(*options.saved, choice);
+    else if (options.saved)
+        window.connectSaved(withGivenPasswords(*options.saved, choice), choice);
     else
         window.connectTo(choice);
 }

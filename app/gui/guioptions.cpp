@@ -61,6 +61,17 @@ void addOptions(QCommandLineParser& parser)
         QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Consent to switch on the smallest set of keyspace event classes."));
     add("password-file",
         QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Read the password from the first line of this file."), "FILE");
+    add("password-command",
+        QT_TRANSLATE_NOOP("lockscope::GuiOptions",
+            "Run this command to get the password. It runs again if the server rejects the password."),
+        "COMMAND");
+    add("password-refresh",
+        QT_TRANSLATE_NOOP(
+            "lockscope::GuiOptions", "How often to renew the password from its command, or off. Default: 4m."),
+        "TIME");
+    add("sentinel-password-file",
+        QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Read the Sentinels' password from the first line of this file."),
+        "FILE");
     add("families-file",
         QT_TRANSLATE_NOOP("lockscope::GuiOptions",
             "Your own lock families; without it $LOCKSCOPE_FAMILIES_FILE, else lockscope/families.conf."),
@@ -137,7 +148,8 @@ Status readSaved(GuiOptions& options, const QCommandLineParser& parser)
 /// Anybody may have written a link: it gets no password that was meant for another server.
 Status readLink(GuiOptions& options, const QString& typed, const QCommandLineParser& parser)
 {
-    for (const char* other : { "uri", "connection", "sandbox", "password-file" }) {
+    for (const char* other :
+        { "uri", "connection", "sandbox", "password-file", "password-command", "sentinel-password-file" }) {
         if (parser.isSet(QString::fromLatin1(other)))
             return fail(ErrorKind::Usage,
                 QCoreApplication::translate("lockscope::GuiOptions", "a link excludes --%1: it names its server")
@@ -198,6 +210,29 @@ Result<QList<ConnectionSpec>> chosenSpecs(const QCommandLineParser& parser, cons
         specs.append(std::move(*spec));
     }
     return specs;
+}
+
+Status readCredentials(GuiOptions& options, QList<ConnectionSpec> specs, const QCommandLineParser& parser,
+    const QByteArray& environmentPassword)
+{
+    CredentialOptions given;
+    given.passwordFiles = parser.values(QStringLiteral("password-file"));
+    given.sentinelPasswordFile = parser.value(QStringLiteral("sentinel-password-file"));
+    if (parser.isSet(QStringLiteral("password-command")))
+        given.passwordCommand = parser.value(QStringLiteral("password-command"));
+    if (parser.isSet(QStringLiteral("password-refresh"))) {
+        const Result<Milliseconds> refresh = parsePasswordRefresh(parser.value(QStringLiteral("password-refresh")));
+        if (!refresh)
+            return fail(refresh.error());
+        given.passwordRefresh = *refresh;
+        if (options.saved)
+            options.saved->passwordRefresh = *refresh;
+    }
+    if (const Status status = applyCredentials(specs, given, environmentPassword); !status)
+        return status;
+    options.choice.spec = specs.takeFirst();
+    options.choice.furtherMasters = specs;
+    return {};
 }
 
 Status readWatchOptions(GuiOptions& options, const QCommandLineParser& parser)
@@ -309,12 +344,8 @@ Result<GuiOptions> parseGuiOptions(
         = options.saved ? Result<QList<ConnectionSpec>>(options.saved->specs) : chosenSpecs(parser, environmentUri);
     if (!addressed)
         return fail(addressed.error());
-    QList<ConnectionSpec> specs = *addressed;
-    if (const Status status = givePasswords(specs, parser.values(QStringLiteral("password-file")), environmentPassword);
-        !status)
+    if (const Status status = readCredentials(options, *addressed, parser, environmentPassword); !status)
         return fail(status.error());
-    options.choice.spec = specs.takeFirst();
-    options.choice.furtherMasters = specs;
     if (const Status status = readSwitches(options, parser); !status)
         return fail(status.error());
     if (const Status status = readEnvironment(options, parser); !status)

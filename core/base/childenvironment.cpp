@@ -10,7 +10,7 @@ namespace lockscope {
 
 namespace {
 
-constexpr std::array secretVariables { "REDISCLI_AUTH", "LOCKSCOPE_URI" };
+constexpr std::array secretVariables { "REDISCLI_AUTH", "LOCKSCOPE_URI", "LOCKSCOPE_SENTINEL_PASSWORD" };
 
 } // namespace
 

@@ -111,6 +111,16 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
             "%2 named it: reach it as they do, through ssh (ssh=HOST in the URI), or let them announce an address "
             "that is known here (cluster-announce-ip, replica-announce-ip)") },
+    { "password_rejected",
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the server rejected the password from the password command"),
+        nullptr,
+        QT_TRANSLATE_NOOP(
+            "lockscope::Diagnosis", "check the user name, and that the command prints a valid password") },
+    { "sentinel_credentials", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "authentication with the Sentinel failed"),
+        nullptr,
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis",
+            "if the Sentinels have their own credentials, set sentinel_username and sentinel_password in the URI, or "
+            "use --sentinel-password-file") },
     { "command_missing", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "%1 is not to be had here"), nullptr, nullptr },
     { "closed_at_command",
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the connection is closed at %1, so that it is not to be had here"),

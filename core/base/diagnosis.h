@@ -35,6 +35,8 @@ enum class Trouble : quint8 {
     TlsWanted,
     ClosedAtOnce, ///< before the first answer
     ToldOutOfReach, ///< a Sentinel or a cluster named an address that does not answer here
+    PasswordRejected, ///< the output of the password command, even after the command ran again
+    SentinelCredentials, ///< a Sentinel requires credentials, or rejects them
     // Something stands between, or the server is no whole Redis.
     CommandMissing, ///< it answers that it does not know the command
     ClosedAtCommand, ///< it ends the connection at that command

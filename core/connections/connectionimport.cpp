@@ -151,9 +151,12 @@ void ImportedEntryReader::readSentinelPassword()
     const QString nodePassword = m_fields.text({ "sentinelMaster.password", "sentinelOptions.nodePassword",
         "sentinelOptions.sentinelPassword", "sentinel.password" });
     const QString nodeUser = m_fields.text({ "sentinelMaster.username", "sentinel.username" });
-    if (!nodePassword.isEmpty() && !m_result.password.isEmpty() && nodePassword.toUtf8() != m_result.password.reveal())
-        m_result.notes.append(
-            ConnectionText::tr("The Sentinels have a password of their own; that of the master is kept."));
+    const bool differ
+        = nodePassword.toUtf8() != m_result.password.reveal() || (!nodeUser.isEmpty() && nodeUser != m_spec.user);
+    if (!nodePassword.isEmpty() && !m_result.password.isEmpty() && differ) {
+        m_result.sentinelPassword = m_result.password;
+        m_spec.sentinelUser = std::exchange(m_spec.user, {});
+    }
     if (!nodePassword.isEmpty())
         m_result.password = Secret(nodePassword.toUtf8());
     if (!nodeUser.isEmpty())

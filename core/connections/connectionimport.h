@@ -9,6 +9,7 @@ namespace lockscope {
 struct ImportedConnection {
     SavedConnection connection; ///< with an id of its own; `specs` without passwords
     Secret password;
+    Secret sentinelPassword; ///< empty unless it differs from the master's
     QStringList notes; ///< what could not be taken over, for people
     bool isUsable = false; ///< else `notes` says why not, and `specs` may be empty
 };

@@ -5,6 +5,7 @@
 #include "connections/probeadvice.h"
 #include "connections/savedconnections.h"
 #include "redis/link/linkoptions.h"
+#include "redis/topology/sentinelspec.h"
 
 #include <QHostAddress>
 #include <QHostInfo>
@@ -90,7 +91,7 @@ ConnectionProbe::ConnectionProbe(const QList<ConnectionSpec>& specs, Millisecond
             server.spec.endpoints = { endpoint };
             server.spec.sentinelMaster.clear();
             if (server.part == ProbePart::Sentinel)
-                server.spec.database = 0;
+                server.spec = oneTrySentinelSpec(spec, endpoint);
             if (server.part == ProbePart::ClusterNode)
                 m_nodes += endpoint;
             m_queue.append(server);
@@ -248,7 +249,7 @@ void ConnectionProbe::serverLost(const Error& error)
         proveLink();
     const bool hadCredentials = !m_server.spec.password.isEmpty() || !m_server.spec.user.isEmpty();
     const bool isOwnDoor = m_server.part == ProbePart::Sentinel && error.serverCode == "WRONGPASS";
-    if (isOwnDoor && hadCredentials) {
+    if (isOwnDoor && hadCredentials && !m_first.hasSentinelCredentials()) {
         end(StepState::Warned, errorMessage(error),
             ConnectionText::tr("Those are the master's, then. The Sentinel is tried again without."));
         Server again = m_server;

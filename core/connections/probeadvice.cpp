@@ -82,8 +82,8 @@ QString passwordAdvice(const Error& error, const ConnectionSpec& spec, ProbePart
         return ConnectionText::tr("User and password of this connection are those of the master, not of the Sentinels: "
                                   "check them there.");
     if (part == ProbePart::Sentinel)
-        return ConnectionText::tr("The Sentinel wants a password of its own, and there is one for this connection: "
-                                  "give Sentinels and master the same, or let the Sentinels go without.");
+        return ConnectionText::tr("The Sentinel requires its own credentials. Check the Sentinel user and the Sentinel "
+                                  "password of this connection.");
     if (spec.password.isEmpty())
         return ConnectionText::tr("It was tried without a password: choose where the password comes from, or type it.");
     if (spec.user.isEmpty())

@@ -6,6 +6,7 @@
 #include "base/closestword.h"
 #include "base/textfile.h"
 #include "base/truthword.h"
+#include "base/typedbytes.h"
 
 #include <QDateTime>
 #include <QJsonDocument>
@@ -129,6 +130,8 @@ QJsonObject withoutPasswords(QJsonObject object)
             object.insert(key, withoutSecrets(object.value(key).toString(), LoneWord::Judged));
     }
     object.remove(QStringLiteral("password_value"));
+    if (textOf(object, "sentinel_password") != passwordSourceName(PasswordSource::Keychain))
+        object.remove(keyOf(object, "sentinel_password"));
     return object;
 }
 
@@ -146,8 +149,8 @@ bool readReadOnly(const QJsonValue& value, bool otherwise, QStringList& doubts)
 /// Names the fields that nobody knows. True where one of them was probably to guard the connection.
 bool doubtUnknownFields(const QJsonObject& object, QStringList& doubts)
 {
-    constexpr std::array<const char*, 10> fields { "id", "name", "group", "uris", "environment", "read_only",
-        "password", "password_command", "note", "last_used" };
+    constexpr std::array fields { "id", "name", "group", "uris", "environment", "read_only", "password",
+        "password_command", "note", "last_used", "password_refresh", "sentinel_password", "databases", "match" };
     const QStringList guardWords { QStringLiteral("env"), QStringLiteral("stage"), QStringLiteral("production"),
         QStringLiteral("prod"), QStringLiteral("protected"), QStringLiteral("writable") };
     QStringList known;
@@ -186,6 +189,46 @@ bool wantsOtherTls(const QJsonObject& object, const QList<ConnectionSpec>& specs
     return false;
 }
 
+/// An invalid scope is an error: ignoring it would show an incomplete list as complete.
+Status readScope(const QJsonObject& object, SavedConnection& connection)
+{
+    const QJsonValue written = fieldOf(object, "databases");
+    const QStringList parts
+        = written.isArray() ? written.toVariant().toStringList() : QStringList { written.toVariant().toString() };
+    const Result<DatabaseChoice> databases = parseDatabaseChoice(parts.join(QLatin1Char(',')));
+    if (!databases || written.isObject())
+        return fail(ErrorKind::Usage, ConnectionText::tr("'databases' must be a list such as 0,3-5, or all"));
+    connection.databases = *databases;
+    const QJsonValue match = fieldOf(object, "match");
+    const QJsonArray patterns = match.isArray() ? match.toArray()
+        : match.isUndefined() || match.isNull() ? QJsonArray()
+                                                : QJsonArray { match };
+    for (const QJsonValue& pattern : patterns) {
+        if (pattern.toString().isEmpty())
+            return fail(ErrorKind::Usage, ConnectionText::tr("'match' must be a list of key patterns"));
+        connection.matches.append(patternOfTyped(pattern.toString().toUtf8()));
+    }
+    return {};
+}
+
+void readPasswordOptions(const QJsonObject& object, SavedConnection& connection, QStringList& doubts)
+{
+    const QJsonArray words = fieldOf(object, "password_command").toArray();
+    for (const QJsonValue& word : words)
+        connection.passwordCommand.append(word.toString());
+    if (!keyOf(object, "password_refresh").isEmpty()) {
+        const auto refresh = parsePasswordRefresh(fieldOf(object, "password_refresh").toVariant().toString());
+        connection.passwordRefresh = refresh.value_or(defaultPasswordRefresh);
+        if (!refresh)
+            doubts.append(refresh.error().detail);
+    }
+    connection.hasSentinelPassword
+        = textOf(object, "sentinel_password") == passwordSourceName(PasswordSource::Keychain);
+    if (!connection.hasSentinelPassword && !keyOf(object, "sentinel_password").isEmpty())
+        doubts.append(
+            ConnectionText::tr("'sentinel_password' must be keychain; passwords are not read from this file"));
+}
+
 /// `doubts`: what was not understood, though the connection can be used.
 Result<SavedConnection> readConnection(const QJsonObject& object, QStringList& doubts)
 {
@@ -222,9 +265,9 @@ Result<SavedConnection> readConnection(const QJsonObject& object, QStringList& d
     connection.readOnly
         = readReadOnly(fieldOf(object, "read_only"), connection.environment == Environment::Production, doubts);
     connection.readOnly = doubtUnknownFields(object, doubts) || connection.readOnly;
-    const QJsonArray words = fieldOf(object, "password_command").toArray();
-    for (const QJsonValue& word : words)
-        connection.passwordCommand.append(word.toString());
+    readPasswordOptions(object, connection, doubts);
+    if (const Status scope = readScope(object, connection); !scope)
+        return fail(scope.error());
     connection.note = cleanLines(withoutSecrets(textOf(object, "note"), LoneWord::Judged));
     const QDateTime used = QDateTime::fromString(textOf(object, "last_used"), Qt::ISODateWithMs);
     connection.lastUsedMs = used.isValid() ? std::max<qint64>(0, used.toMSecsSinceEpoch()) : 0;
@@ -243,6 +286,17 @@ QJsonObject toJson(const SavedConnection& connection)
         object.insert(QStringLiteral("group"), connection.group);
     if (!connection.passwordCommand.isEmpty())
         object.insert(QStringLiteral("password_command"), QJsonArray::fromStringList(connection.passwordCommand));
+    if (connection.passwordRefresh != defaultPasswordRefresh)
+        object.insert(QStringLiteral("password_refresh"), passwordRefreshText(connection.passwordRefresh));
+    if (connection.hasSentinelPassword)
+        object.insert(QStringLiteral("sentinel_password"), QString(passwordSourceName(PasswordSource::Keychain)));
+    if (const QString databases = connection.databases.text(); !databases.isEmpty())
+        object.insert(QStringLiteral("databases"), databases);
+    QJsonArray patterns;
+    for (const QByteArray& pattern : connection.matches)
+        patterns.append(typedPattern(pattern));
+    if (!patterns.isEmpty())
+        object.insert(QStringLiteral("match"), patterns);
     if (!connection.note.isEmpty())
         object.insert(QStringLiteral("note"), connection.note);
     if (connection.lastUsedMs > 0)

@@ -2,6 +2,8 @@
 #pragma once
 
 #include "base/result.h"
+#include "connections/passwordcommand.h"
+#include "locks/databasechoice.h"
 #include "redis/connectionuri.h"
 #include "redis/environment.h"
 
@@ -51,7 +53,13 @@ struct SavedConnection {
     QString note;
     qint64 lastUsedMs = 0; ///< epoch; 0: never
     ConnectionEntry entry; ///< empty: not from a file
+    Milliseconds passwordRefresh
+        = defaultPasswordRefresh; ///< how often the password command runs; 0: only on rejection
+    bool hasSentinelPassword = false; ///< in the secret service, under sentinelSecretId()
+    DatabaseChoice databases {}; ///< to watch; none: the database of the URI
+    QList<QByteArray> matches {}; ///< key patterns, as for --match
 
+    [[nodiscard]] QString sentinelSecretId() const { return id + QLatin1StringView("/sentinel"); }
     [[nodiscard]] QStringList uris() const; ///< without passwords
     friend bool operator==(const SavedConnection&, const SavedConnection&) = default;
 };

@@ -93,7 +93,8 @@ void SuggestedCommand::addTarget(const CommandTarget& target)
         for (const QString& family : target.families)
             option("family", family.toUtf8());
     }
-    if (m_database && (*m_database != 0 || target.database != 0))
+    // A saved connection may select other databases than its URI.
+    if (m_database && (*m_database != 0 || target.database != 0 || !target.savedName.isEmpty()))
         option("db", QByteArray::number(*m_database));
     if (!target.savedName.isEmpty()) {
         option("connection", target.savedName.toUtf8());

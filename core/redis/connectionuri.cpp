@@ -82,6 +82,16 @@ QByteArray percentDecoded(const QString& text)
     return decoded;
 }
 
+/// Whether an `@` follows the first `/` or `?` outside the value of a known option. A password with one of these
+/// characters then ended the host part early.
+bool hasMisplacedAt(const QString& path, const QString& query)
+{
+    const QStringList options = query.split(QLatin1Char('&'));
+    return path.contains(QLatin1Char('@')) || std::ranges::any_of(options, [](const QString& option) {
+        return option.contains(QLatin1Char('@')) && !uriOptionByName(option.section(QLatin1Char('='), 0, 0));
+    });
+}
+
 /// One URI on its way into a spec; each step takes its part.
 class UriReader {
 public:
@@ -108,6 +118,7 @@ private:
     Status readVerification(const QString& name, const QString& value);
     Status readTlsText(const QString& name, const QString& value, QString& target);
     Status readSandboxOption(UriOption option, const QString& value);
+    void finishCredentials();
     Status finish();
 
     ConnectionSpec m_spec;
@@ -149,6 +160,9 @@ Result<ConnectionSpec> UriReader::read(const QString& text)
         authority.remove(0, at + 1);
     }
     for (const auto& step : { readEndpoints(authority), readPath(path), readQuery(query), finish() }) {
+        if (!step && m_spec.link != LinkKind::Unix && hasMisplacedAt(path, query))
+            return wrong(RedisText::tr("the user name or password seems to contain / or ?; write them as %2F and %3F, "
+                                       "or use --password-file"));
         if (!step)
             return fail(step.error());
     }
@@ -342,6 +356,12 @@ Status UriReader::readNetworkOption(UriOption option, const QString& name, const
     case UriOption::Master:
         m_spec.sentinelMaster = value;
         return {};
+    case UriOption::SentinelUser:
+        m_spec.sentinelUser = value;
+        return {};
+    case UriOption::SentinelPassword:
+        m_spec.sentinelPassword = Secret(value == hiddenPassword ? QByteArray() : value.toUtf8());
+        return {};
     case UriOption::Node:
         return readNode(value);
     case UriOption::Ssh:
@@ -461,17 +481,31 @@ Status UriReader::readSandboxOption(UriOption option, const QString& value)
     return wrong(RedisText::tr("the sandbox knows the options masters and workload"));
 }
 
-/// What only all parts together tell.
-Status UriReader::finish()
+void UriReader::finishCredentials()
 {
+    // go-redis puts the Sentinels' credentials before the host and the master's in the options.
+    const bool hasTwoPasswords = !m_spec.isLoneWord && !m_spec.password.isEmpty() && !m_givenPassword.isEmpty()
+        && m_spec.password != m_givenPassword;
+    if (m_spec.topology == Topology::Sentinel && hasTwoPasswords && !m_spec.hasSentinelCredentials()) {
+        m_spec.sentinelUser = std::exchange(m_spec.user, {});
+        m_spec.sentinelPassword = m_spec.password;
+    }
     if (m_givenUser) {
         m_spec.user = *m_givenUser;
         m_spec.isLoneWord = false;
     }
     if (!m_givenPassword.isEmpty())
         m_spec.givePassword(m_givenPassword);
+}
+
+/// What only all parts together tell.
+Status UriReader::finish()
+{
     if (m_spec.topology == Topology::Standalone && !m_spec.sentinelMaster.isEmpty())
         m_spec.topology = Topology::Sentinel;
+    finishCredentials();
+    if (m_spec.topology != Topology::Sentinel && m_spec.hasSentinelCredentials())
+        return wrong(RedisText::tr("Sentinel credentials require a Sentinel URI: redis-sentinel://HOST?master=NAME"));
     if (m_spec.topology == Topology::Standalone && m_spec.endpoints.size() > 1)
         m_spec.topology = Topology::Cluster;
     for (Endpoint& endpoint : m_spec.endpoints) {

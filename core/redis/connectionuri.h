@@ -8,7 +8,11 @@
 #include <QString>
 #include <QStringList>
 
+#include <memory>
+
 namespace lockscope {
+
+class PasswordProvider;
 
 enum class Topology : quint8 { Standalone, Sentinel, Cluster, Sandbox };
 enum class LinkKind : quint8 { Tcp, Tls, Unix };
@@ -66,6 +70,10 @@ struct ConnectionSpec {
     Topology memberOf = Topology::Standalone; ///< of a single server: what it belongs to (memberSpec())
     QString toldBy; ///< of a single server: who named its address, where no URI does
     QString followedFrom {}; ///< the address that was given and led here, for people; empty: this one was given
+    /// Supplies the current password; `password` is then only the first one. Null: the password never changes.
+    std::shared_ptr<PasswordProvider> passwordProvider {};
+    QString sentinelUser {}; ///< see hasSentinelCredentials()
+    Secret sentinelPassword {}; ///< never part of redactedUri()
 
     [[nodiscard]] Endpoint endpoint() const { return endpoints.isEmpty() ? Endpoint {} : endpoints.first(); }
     /// The URI with the password as `***`; fit for titles, logs and settings. Read again it is the same without the
@@ -74,7 +82,11 @@ struct ConnectionSpec {
     /// Whether a password from elsewhere has its place here.
     [[nodiscard]] bool wantsPassword() const { return password.isEmpty() || isLoneWord; }
     /// One that comes from elsewhere: a file, the environment, a person.
-    void givePassword(const Secret& given);
+    void givePassword(const Secret& given, std::shared_ptr<PasswordProvider> provider = {});
+    /// Removes the password, its provider and the Sentinel password.
+    void forgetPasswords();
+    /// Whether the Sentinels have their own credentials. Otherwise they use those of the master, or none.
+    [[nodiscard]] bool hasSentinelCredentials() const { return !sentinelUser.isEmpty() || !sentinelPassword.isEmpty(); }
     /// For an address out of a file or a list: a lone word that looksLikeUserName() is the user, any other is dropped.
     void settleLoneWord();
     friend bool operator==(const ConnectionSpec&, const ConnectionSpec&) = default;

@@ -147,6 +147,8 @@ private:
     Status put(QString& part, const QString& value);
 
     AddressParts m_parts;
+    QString m_sentinelUser;
+    QString m_sentinelPassword;
     bool m_isAddress = false; // something names a server
 };
 
@@ -169,9 +171,10 @@ Status SettingsReader::take(const PastedSetting& setting)
     const bool isPort = endsWithWord(name, { "port" });
     const bool isDatabase = endsWithWord(name, { "db", "database" });
     const bool isUser = endsWithWord(name, { "username", "user" });
-    // The Sentinels may have a password of their own; the locks are behind the other one.
-    if ((isPassword || isUser) && name.contains(QLatin1StringView("sentinel")))
+    if ((isPassword || isUser) && name.contains(QLatin1StringView("sentinel"))) {
+        (isPassword ? m_sentinelPassword : m_sentinelUser) = isVariable(value) ? QString() : value;
         return {};
+    }
     const bool isMaster = endsWithWord(name, { "sentinel.master", "master.name", "service.name", "sentinel.service" });
     const bool isSocket = endsWithWord(name, { "path", "socket", "unixsocket" }) && value.startsWith(QLatin1Char('/'));
     m_isAddress = m_isAddress || isPlace || isSocket || isRedisUri(value);
@@ -228,6 +231,10 @@ std::optional<Result<QString>> SettingsReader::read(const QString& text)
         return wrongSetting(RedisText::tr("no server stands in it; write redis://HOST:PORT"));
     if (m_parts.place.startsWith(QLatin1Char('/')) || m_parts.place.contains(QLatin1Char(',')))
         m_parts.port.clear();
+    if (!m_parts.master.isEmpty()) {
+        m_parts.add("sentinel_username", m_sentinelUser);
+        m_parts.add("sentinel_password", m_sentinelPassword);
+    }
     return m_parts.uri();
 }
 

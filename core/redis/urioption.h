@@ -13,6 +13,8 @@ enum class UriOption : quint8 {
     Master, ///< the name that Sentinels know
     User,
     Password,
+    SentinelUser,
+    SentinelPassword,
     Node, ///< one more host:port
     Ssh,
     Scan,

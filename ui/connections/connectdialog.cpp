@@ -3,11 +3,11 @@
 
 #include "base/bytetext.h"
 #include "base/textfile.h"
-#include "base/typedbytes.h"
 #include "common/formrow.h"
 #include "common/messagestrip.h"
 #include "common/settings.h"
 #include "common/taborder.h"
+#include "connections/keypatterntext.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -24,24 +24,6 @@ namespace lockscope {
 namespace {
 
 constexpr int dialogWidth = 680;
-
-QString matchesText(const QList<QByteArray>& matches)
-{
-    QStringList texts;
-    for (const QByteArray& match : matches)
-        texts += typedPattern(match);
-    return texts.join(QLatin1Char(' '));
-}
-
-/// Blanks separate them, but not inside of the quotes of redis-cli.
-QList<QByteArray> matchesOf(const QString& text)
-{
-    static const QRegularExpression words(QStringLiteral("\"(?:\\\\.|[^\"\\\\])*\"(?=\\s|$)|\\S+"));
-    QList<QByteArray> matches;
-    for (auto found = words.globalMatch(text); found.hasNext();)
-        matches += patternOfTyped(found.next().captured().toUtf8());
-    return matches;
-}
 
 /// What is odd in a pattern, or how it was understood where it is not as it was typed.
 QString matchesNote(const QString& text)
@@ -109,6 +91,8 @@ ConnectDialog::ConnectDialog(
     : QDialog(parent)
     , m_uri(new QComboBox(this))
     , m_password(new QLineEdit(this))
+    , m_sentinelUser(new QLineEdit(this))
+    , m_sentinelPassword(new QLineEdit(this))
     , m_databases(new QLineEdit(current.databases.text(), this))
     , m_matches(new QLineEdit(matchesText(current.matches), this))
     , m_uriNote(new QLabel(this))
@@ -158,6 +142,7 @@ ConnectDialog::ConnectDialog(
     addBareRow(form, m_uriNote);
     form->addRow(QString(), forms);
     form->addRow(tr("&Password:"), m_password);
+    addSentinelRows();
     form->addRow(tr("&Databases:"), m_databases);
     form->addRow(tr("&Keys that are locks:"), m_matches);
     addBareRow(form, m_matchesNote);
@@ -194,6 +179,10 @@ Result<ConnectionChoice> ConnectDialog::choice() const
     for (ConnectionSpec& spec : specs) {
         if ((specs.size() == 1 || spec.wantsPassword()) && !m_password->text().isEmpty())
             spec.givePassword(Secret(m_password->text().toUtf8()));
+        if (spec.topology == Topology::Sentinel && !m_sentinelUser->text().trimmed().isEmpty())
+            spec.sentinelUser = m_sentinelUser->text().trimmed();
+        if (spec.topology == Topology::Sentinel && !m_sentinelPassword->text().isEmpty())
+            spec.sentinelPassword = Secret(m_sentinelPassword->text().toUtf8());
     }
     const Result<DatabaseChoice> databases = parseDatabaseChoice(m_databases->text());
     if (!databases)
@@ -207,6 +196,17 @@ Result<ConnectionChoice> ConnectDialog::choice() const
     result.environment = environment();
     result.matches = matchesOf(m_matches->text());
     return result;
+}
+
+void ConnectDialog::addSentinelRows()
+{
+    m_sentinelUser->setObjectName(QStringLiteral("sentinelUser"));
+    m_sentinelUser->setPlaceholderText(tr("default"));
+    m_sentinelPassword->setObjectName(QStringLiteral("sentinelPassword"));
+    m_sentinelPassword->setEchoMode(QLineEdit::Password);
+    m_sentinelPassword->setPlaceholderText(tr("only if it differs from the master's; never stored"));
+    m_form->addRow(tr("Sentinel user:"), m_sentinelUser);
+    m_form->addRow(tr("Sentinel password:"), m_sentinelPassword);
 }
 
 void ConnectDialog::buildEnvironment(Environment environment)
@@ -252,6 +252,9 @@ void ConnectDialog::check()
     if (wanted)
         recallEnvironment(wanted->masters());
     m_connect->setEnabled(wanted.has_value());
+    const Result<ConnectionSpec> address = parseConnectionUri(m_uri->currentText());
+    for (QLineEdit* field : { m_sentinelUser, m_sentinelPassword })
+        showFormRow(m_form, field, address && address->topology == Topology::Sentinel);
     showNote(m_uriNote, wanted ? addressNote(m_uri->currentText(), wanted->masters()) : QString());
     showNote(m_matchesNote, matchesNote(m_matches->text()));
     if (wanted)
@@ -268,6 +271,7 @@ void ConnectDialog::choose()
         return;
     }
     m_password->clear();
+    m_sentinelPassword->clear();
     accept();
     Q_EMIT chosen(*wanted);
 }

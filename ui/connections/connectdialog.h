@@ -38,12 +38,15 @@ private:
     void check();
     void showNote(QLabel* note, const QString& text);
     void choose();
+    void addSentinelRows();
     void buildEnvironment(Environment environment);
     void recallEnvironment(const QList<ConnectionSpec>& masters);
     [[nodiscard]] Environment environment() const;
 
     QComboBox* m_uri;
     QLineEdit* m_password;
+    QLineEdit* m_sentinelUser;
+    QLineEdit* m_sentinelPassword;
     QLineEdit* m_databases;
     QLineEdit* m_matches;
     QLabel* m_uriNote; // how what stands above was understood

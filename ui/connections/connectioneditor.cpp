@@ -3,6 +3,7 @@
 
 #include "common/environmentstrip.h"
 #include "common/formarea.h"
+#include "common/formrow.h"
 #include "common/messagestrip.h"
 #include "common/screenroom.h"
 #include "common/taborder.h"
@@ -10,6 +11,7 @@
 #include "connections/connectionfields.h"
 #include "connections/connectiontest.h"
 #include "connections/dialogspacing.h"
+#include "connections/keypatterntext.h"
 #include "connections/masterpasswords.h"
 #include "connections/passwordwait.h"
 #include "connections/secretstore.h"
@@ -80,6 +82,9 @@ ConnectionEditor::ConnectionEditor(
     , m_masterPasswords(new MasterPasswords(this))
     , m_command(new QLineEdit(quotedCommand(connection.passwordCommand), this))
     , m_sourceNote(new QLabel(this))
+    , m_refresh(new QLineEdit(passwordRefreshText(connection.passwordRefresh), this))
+    , m_databases(new QLineEdit(connection.databases.text(), this))
+    , m_matches(new QLineEdit(matchesText(connection.matches), this))
     , m_note(new QLineEdit(connection.note, this))
     , m_area(new FormArea(this))
     , m_message(new MessageStrip(this))
@@ -122,6 +127,13 @@ void ConnectionEditor::build(const QStringList& groups)
     m_command->setPlaceholderText(tr("for example: pass show redis/orders"));
     m_name->setPlaceholderText(tr("what you call it"));
     m_name->setObjectName(QStringLiteral("name"));
+    m_refresh->setObjectName(QStringLiteral("passwordRefresh"));
+    m_refresh->setPlaceholderText(tr("for example: 10m, or off"));
+    m_refresh->setToolTip(tr("How often the command runs again. Open connections authenticate with the new password."));
+    m_databases->setObjectName(QStringLiteral("databases"));
+    m_databases->setPlaceholderText(tr("for example: 0,3-5 or all; default: the database above"));
+    m_matches->setObjectName(QStringLiteral("matches"));
+    m_matches->setPlaceholderText(tr("for example: lock:* jobs:*; default: detect locks automatically"));
     m_sourceNote->setWordWrap(true);
     m_sourceNote->setForegroundRole(QPalette::PlaceholderText);
 }
@@ -135,7 +147,7 @@ void ConnectionEditor::layOutFields()
     head->addRow(tr("&Group:"), m_group);
     head->addRow(tr("En&vironment:"), m_environment);
     head->addRow(QString(), m_readOnly);
-    auto* foot = new QFormLayout;
+    auto* foot = m_foot = new QFormLayout;
     foot->setSpacing(roomBetween);
     foot->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
     foot->addRow(tr("Pass&word:"), m_source);
@@ -145,6 +157,9 @@ void ConnectionEditor::layOutFields()
     for (QWidget* widget : std::initializer_list<QWidget*> { m_password, m_masterPasswords, m_command, m_sourceNote })
         secret->addWidget(widget);
     foot->addRow(QString(), secret);
+    foot->addRow(tr("Refresh interval:"), m_refresh);
+    foot->addRow(tr("Databases to watch:"), m_databases);
+    foot->addRow(tr("Key patterns:"), m_matches);
     foot->addRow(tr("N&ote:"), m_note);
     auto* body = new QVBoxLayout(m_area->widget());
     body->setSpacing(roomBetween);
@@ -185,7 +200,8 @@ void ConnectionEditor::layOut()
 void ConnectionEditor::wire()
 {
     connect(m_name, &QLineEdit::textChanged, this, &ConnectionEditor::check);
-    connect(m_command, &QLineEdit::textChanged, this, &ConnectionEditor::check);
+    for (QLineEdit* edit : { m_command, m_refresh, m_databases })
+        connect(edit, &QLineEdit::textChanged, this, &ConnectionEditor::check);
     connect(m_fields, &ConnectionFields::changed, this, &ConnectionEditor::check);
     connect(m_fields, &ConnectionFields::changed, this, &ConnectionEditor::showPasswordRows);
     connect(m_masterPasswords, &MasterPasswords::toggled, this, &ConnectionEditor::showPasswordRows);
@@ -212,6 +228,8 @@ void ConnectionEditor::showConnection()
     m_source->setCurrentIndex(m_source->findData(int(m_connection.passwordSource)));
     if (!m_connection.specs.isEmpty())
         m_fields->setSpecs(m_connection.specs);
+    if (m_connection.hasSentinelPassword)
+        m_fields->setSentinelPasswordStored();
 }
 
 PasswordSource ConnectionEditor::source() const { return PasswordSource(m_source->currentData().toInt()); }
@@ -254,8 +272,28 @@ Result<SavedConnection> ConnectionEditor::edited() const
         connection.passwordCommand = QProcess::splitCommand(m_command->text());
         if (connection.passwordCommand.isEmpty())
             return fail(ErrorKind::Usage, tr("name the command that prints the password"));
+        const QString interval = m_refresh->text().trimmed();
+        const Result<Milliseconds> refresh
+            = interval.isEmpty() ? defaultPasswordRefresh : parsePasswordRefresh(interval);
+        if (!refresh)
+            return fail(refresh.error());
+        connection.passwordRefresh = *refresh;
     }
+    const Result<DatabaseChoice> databases = parseDatabaseChoice(m_databases->text());
+    if (!databases)
+        return fail(databases.error());
+    connection.databases = *databases;
+    connection.matches = matchesOf(m_matches->text());
+    connection.hasSentinelPassword = m_fields->hasSentinelCredentials()
+        && (m_connection.hasSentinelPassword || !m_fields->sentinelPassword().isEmpty());
     return connection;
+}
+
+/// For a connection test: a typed Sentinel password replaces the stored one.
+void ConnectionEditor::takeSentinelPassword(SavedConnection& connection) const
+{
+    connection.specs.first().sentinelPassword = m_fields->sentinelPassword();
+    connection.hasSentinelPassword = m_connection.hasSentinelPassword && m_fields->hasSentinelCredentials();
 }
 
 void ConnectionEditor::check()
@@ -281,6 +319,7 @@ void ConnectionEditor::showPasswordRows()
     m_masterPasswords->setVisible(takesOne && m_masterPasswords->areSeveral());
     m_password->setVisible(takesOne && !m_masterPasswords->areOwn());
     m_command->setVisible(chosen == PasswordSource::Command);
+    showFormRow(m_foot, m_refresh, chosen == PasswordSource::Command);
     const bool isKept = m_connection.passwordSource == PasswordSource::Keychain && !m_connection.id.isEmpty();
     m_password->setPlaceholderText(chosen == PasswordSource::Ask ? tr("only for this test; not kept")
             : isKept                                             ? tr("kept; type here to replace it")
@@ -323,7 +362,29 @@ void ConnectionEditor::save()
             m_newId = newConnectionId();
         connection->id = m_newId;
     }
-    keepSecret(*connection);
+    keepSentinelSecret(*connection);
+}
+
+void ConnectionEditor::keepSentinelSecret(const SavedConnection& connection)
+{
+    const Secret password = m_fields->sentinelPassword();
+    if (password.isEmpty()) {
+        if (!connection.hasSentinelPassword && (m_connection.hasSentinelPassword || m_hasWrittenSentinelSecret))
+            forgetSecret(m_secrets, connection.sentinelSecretId());
+        keepSecret(connection);
+        return;
+    }
+    beginWait(PasswordSource::Keychain);
+    m_hasWrittenSentinelSecret = true;
+    m_secrets.write(connection.sentinelSecretId(), password, this, [this, connection](const Status& status) {
+        endWait();
+        if (status)
+            keepSecret(connection);
+        else
+            m_message->showMessage(Tone::Danger,
+                tr("The Sentinel password could not be saved: %1").arg(status.error().detail),
+                tr("Clear the field and save again. Lockscope then asks for the password when it connects."));
+    });
 }
 
 void ConnectionEditor::withPassword(const SavedConnection& connection, UniqueFunction<void(Result<Secret>)> handler)
@@ -404,6 +465,11 @@ void ConnectionEditor::reject()
 {
     if (!m_newId.isEmpty())
         forgetSecret(m_secrets, m_newId);
+    if (m_hasWrittenSentinelSecret && !m_connection.hasSentinelPassword) {
+        SavedConnection abandoned;
+        abandoned.id = m_connection.id.isEmpty() ? m_newId : m_connection.id;
+        forgetSecret(m_secrets, abandoned.sentinelSecretId());
+    }
     QDialog::reject();
 }
 
@@ -416,12 +482,16 @@ void ConnectionEditor::test()
     connection.specs = *specs;
     connection.passwordSource = source();
     connection.passwordCommand = QProcess::splitCommand(m_command->text());
+    takeSentinelPassword(connection);
     if (!typedPassword().isEmpty()) {
         beginWait(connection.passwordSource);
         withPassword(connection, [this, connection](const Result<Secret>& password) {
-            endWait();
             const QString note = password ? QString() : password.error().detail;
-            runTest(choiceOf(connection, password.value_or(typedPassword())), note);
+            addSentinelPassword(connection, { choiceOf(connection, password.value_or(typedPassword())), note },
+                m_secrets, this, [this](const OpenedConnection& opened) {
+                    endWait();
+                    runTest(opened.choice, opened.note);
+                });
         });
         return;
     }

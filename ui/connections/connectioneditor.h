@@ -9,6 +9,7 @@
 
 class QCheckBox;
 class QComboBox;
+class QFormLayout;
 class QLabel;
 class QLineEdit;
 class QPushButton;
@@ -47,6 +48,7 @@ private:
     void wire();
     void showConnection();
     [[nodiscard]] Result<SavedConnection> edited() const;
+    void takeSentinelPassword(SavedConnection& connection) const;
     [[nodiscard]] PasswordSource source() const;
     void takePassword(const Secret& password);
     [[nodiscard]] Secret typedPassword() const; ///< empty: none, or it has no place with this source
@@ -56,6 +58,7 @@ private:
     void save();
     /// Hands over what was typed; masters with passwords of their own whose fields are empty have those that are kept.
     void withPassword(const SavedConnection& connection, UniqueFunction<void(Result<Secret>)> handler);
+    void keepSentinelSecret(const SavedConnection& connection);
     void keepSecret(const SavedConnection& connection);
     void writeSecret(const SavedConnection& connection, const Secret& password);
     void showNotKept(const Error& error);
@@ -67,6 +70,7 @@ private:
     SavedConnection m_connection;
     QString m_newId; // under which the password of a new one was kept
     SecretStore& m_secrets;
+    bool m_hasWrittenSentinelSecret = false;
     bool m_readOnlyTouched = false;
 
     WindowFrame* m_frame = nullptr;
@@ -81,6 +85,10 @@ private:
     MasterPasswords* m_masterPasswords; ///< takes its place where the masters of a quorum do not share one
     QLineEdit* m_command;
     QLabel* m_sourceNote;
+    QLineEdit* m_refresh; ///< interval of the password command
+    QLineEdit* m_databases;
+    QLineEdit* m_matches;
+    QFormLayout* m_foot = nullptr;
     QLineEdit* m_note;
     FormArea* m_area; ///< of everything above the message and the buttons
     MessageStrip* m_message;

@@ -73,6 +73,9 @@ ConnectionFields::ConnectionFields(QWidget* parent)
     , m_path(new QLineEdit(this))
     , m_nodes(new QLineEdit(this))
     , m_master(new QLineEdit(this))
+    , m_sentinelLogin(new QCheckBox(tr("The Sentinels have their own credentials"), this))
+    , m_sentinelUser(new QLineEdit(this))
+    , m_sentinelPassword(new QLineEdit(this))
     , m_database(new QSpinBox(this))
     , m_user(new QLineEdit(this))
     , m_scan(new QCheckBox(tr("Scan the keys on a repl&ica, to spare the master"), this))
@@ -101,12 +104,12 @@ ConnectionFields::ConnectionFields(QWidget* parent)
         m_sshGiven = m_sshGiven || !m_updating;
     });
     connect(m_user, &QLineEdit::textChanged, this, [this] { m_userGiven = m_userGiven || !m_updating; });
-    for (QLineEdit* edit :
-        { m_host, m_path, m_nodes, m_master, m_user, m_ssh, m_caFile, m_certFile, m_keyFile, m_serverName })
+    for (QLineEdit* edit : { m_host, m_path, m_nodes, m_master, m_sentinelUser, m_user, m_ssh, m_caFile, m_certFile,
+             m_keyFile, m_serverName })
         connect(edit, &QLineEdit::textChanged, this, &ConnectionFields::readFields);
     for (QSpinBox* box : { m_port, m_database })
         connect(box, &QSpinBox::valueChanged, this, &ConnectionFields::readFields);
-    for (QCheckBox* box : { m_scan, m_tls, m_insecure })
+    for (QCheckBox* box : { m_sentinelLogin, m_scan, m_tls, m_insecure })
         connect(box, &QCheckBox::toggled, this, [this] {
             showRows();
             readFields();
@@ -152,6 +155,7 @@ void ConnectionFields::build()
     addFile(m_form, tr("Socket &path:"), m_path, tr("Unix socket"));
     m_form->addRow(tr("&Nodes:"), m_nodes);
     m_form->addRow(tr("&Master name:"), m_master);
+    addSentinelRows();
     m_form->addRow(tr("&Database:"), m_database);
     m_form->addRow(tr("Us&er:"), m_user);
     m_form->addRow(tr("Through SSH:"), m_ssh);
@@ -171,6 +175,32 @@ void ConnectionFields::build()
     m_tlsRows
         = { m_caFile->parentWidget(), m_certFile->parentWidget(), m_keyFile->parentWidget(), m_serverName, m_insecure };
     m_pathRow = m_path->parentWidget();
+}
+
+void ConnectionFields::addSentinelRows()
+{
+    m_sentinelLogin->setObjectName(QStringLiteral("sentinelLogin"));
+    m_sentinelUser->setObjectName(QStringLiteral("sentinelUser"));
+    m_sentinelUser->setPlaceholderText(tr("default"));
+    m_sentinelPassword->setObjectName(QStringLiteral("sentinelPassword"));
+    m_sentinelPassword->setEchoMode(QLineEdit::Password);
+    m_sentinelPassword->setPlaceholderText(tr("saved in the desktop keychain"));
+    addBareRow(m_form, m_sentinelLogin);
+    m_form->addRow(tr("Sentinel user:"), m_sentinelUser);
+    m_form->addRow(tr("Sentinel password:"), m_sentinelPassword);
+}
+
+void ConnectionFields::setSentinelPasswordStored()
+{
+    m_sentinelLogin->setChecked(true);
+    m_sentinelPassword->setPlaceholderText(tr("stored; type here to replace it"));
+}
+
+bool ConnectionFields::hasSentinelCredentials() const { return way() == Way::Sentinel && m_sentinelLogin->isChecked(); }
+
+Secret ConnectionFields::sentinelPassword() const
+{
+    return hasSentinelCredentials() ? Secret(m_sentinelPassword->text().toUtf8()) : Secret();
 }
 
 void ConnectionFields::addFile(QFormLayout* form, const QString& label, QLineEdit*& edit, const QString& title)
@@ -198,7 +228,7 @@ void ConnectionFields::setSpecs(const QList<ConnectionSpec>& specs)
 {
     m_specs = specs;
     for (ConnectionSpec& spec : m_specs)
-        spec.password = Secret();
+        spec.forgetPasswords();
     m_isGood = !m_specs.isEmpty();
     m_uri->setText(joined(m_specs));
     m_uri->setCursorPosition(0);
@@ -223,14 +253,17 @@ void ConnectionFields::readUri(const QString& text)
         return;
     }
     const Secret password = joinPasswords(*specs);
+    const Secret ofSentinels = specs->constFirst().sentinelPassword;
     for (ConnectionSpec& spec : *specs)
-        spec.password = Secret();
+        spec.forgetPasswords();
     m_specs = std::move(*specs);
+    if (!ofSentinels.isEmpty())
+        m_sentinelPassword->setText(QString::fromUtf8(ofSentinels.reveal()));
     showFields();
     if (!password.isEmpty())
         Q_EMIT passwordPasted(password);
     // Pasted in one go; while it is typed, the line stays as it is until it is left.
-    if (!password.isEmpty() && qAbs(text.size() - m_uri->property("last").toInt()) > 1)
+    if ((!password.isEmpty() || !ofSentinels.isEmpty()) && qAbs(text.size() - m_uri->property("last").toInt()) > 1)
         tidyUri();
     m_uri->setProperty("last", int(m_uri->text().size()));
     Q_EMIT changed();
@@ -286,6 +319,9 @@ void ConnectionFields::showFields()
     m_path->setText(spec.endpoint().path);
     m_nodes->setText(nodesText());
     m_master->setText(spec.sentinelMaster);
+    m_sentinelUser->setText(spec.sentinelUser);
+    if (!spec.sentinelUser.isEmpty() || !m_sentinelPassword->text().isEmpty())
+        m_sentinelLogin->setChecked(true);
     m_database->setValue(spec.database);
     m_user->setText(spec.user);
     m_scan->setChecked(spec.scanOnReplica);
@@ -310,6 +346,9 @@ void ConnectionFields::showRows()
     showFormRow(m_form, m_pathRow, shown == Way::Socket);
     showFormRow(m_form, m_nodes, shown == Way::Sentinel || shown == Way::Cluster || shown == Way::Quorum);
     showFormRow(m_form, m_master, shown == Way::Sentinel);
+    showFormRow(m_form, m_sentinelLogin, shown == Way::Sentinel);
+    showFormRow(m_form, m_sentinelUser, hasSentinelCredentials());
+    showFormRow(m_form, m_sentinelPassword, hasSentinelCredentials());
     showFormRow(m_form, m_database, shown != Way::Sandbox);
     showFormRow(m_form, m_user, shown != Way::Sandbox);
     showFormRow(m_form, m_scan, isNetwork);
@@ -380,6 +419,7 @@ Status ConnectionFields::checkFields()
     spec.isLoneWord = false;
     spec.database = chosen == Way::Sandbox ? 0 : m_database->value();
     spec.sentinelMaster = chosen == Way::Sentinel ? m_master->text().trimmed() : QString();
+    spec.sentinelUser = hasSentinelCredentials() ? m_sentinelUser->text().trimmed() : QString();
     if (chosen != Way::Sandbox)
         spec.sandbox = {};
     spec.tls = {};

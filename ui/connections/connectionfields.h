@@ -25,6 +25,12 @@ public:
     void setSpecs(const QList<ConnectionSpec>& specs);
     /// What line and fields say, without passwords. Errors: Usage, as the URI parser words it.
     [[nodiscard]] Result<QList<ConnectionSpec>> specs() const;
+    /// Shows that the secret service has a Sentinel password for this connection.
+    void setSentinelPasswordStored();
+    /// Whether the connection is to Sentinels that have their own credentials.
+    [[nodiscard]] bool hasSentinelCredentials() const;
+    /// As typed or pasted; empty unless hasSentinelCredentials().
+    [[nodiscard]] Secret sentinelPassword() const;
 
 Q_SIGNALS:
     void changed();
@@ -34,6 +40,7 @@ private:
     enum class Way : quint8 { Server, Socket, Sentinel, Cluster, Quorum, Sandbox };
 
     void build();
+    void addSentinelRows();
     void addFile(QFormLayout* form, const QString& label, QLineEdit*& edit, const QString& title);
     void readUri(const QString& text);
     void spreadPasted(const QString& text);
@@ -65,6 +72,9 @@ private:
     QWidget* m_pathRow = nullptr;
     QLineEdit* m_nodes;
     QLineEdit* m_master;
+    QCheckBox* m_sentinelLogin;
+    QLineEdit* m_sentinelUser;
+    QLineEdit* m_sentinelPassword;
     QSpinBox* m_database;
     QLineEdit* m_user;
     QCheckBox* m_scan;

@@ -3,6 +3,7 @@
 
 #include "base/errortext.h"
 #include "base/workerpool.h"
+#include "connections/commandpasswordprovider.h"
 #include "connections/masterpasswords.h"
 #include "connections/passwordcommand.h"
 #include "connections/secretstore.h"
@@ -26,9 +27,16 @@ QString noteOf(const SavedConnection& connection, const Error& error)
 
 OpenedConnection opened(const SavedConnection& connection, const Result<Secret>& password)
 {
-    if (password)
-        return { choiceOf(connection, *password), {} };
-    return { choiceOf(connection), noteOf(connection, password.error()) };
+    if (!password)
+        return { choiceOf(connection), noteOf(connection, password.error()) };
+    ConnectionChoice choice = choiceOf(connection, *password);
+    if (connection.passwordSource == PasswordSource::Command) {
+        choice.spec.passwordProvider
+            = makeCommandPasswordProvider(connection.passwordCommand, *password, connection.passwordRefresh);
+        for (ConnectionSpec& master : choice.furtherMasters)
+            master.passwordProvider = choice.spec.passwordProvider;
+    }
+    return { choice, {} };
 }
 
 } // namespace
@@ -46,6 +54,8 @@ ConnectionChoice choiceOf(const SavedConnection& connection, const Secret& passw
     }
     choice.spec = specs.takeFirst();
     choice.furtherMasters = specs;
+    choice.databases = connection.databases;
+    choice.matches = connection.matches;
     choice.readOnly = connection.readOnly;
     choice.environment = connection.environment;
     choice.savedName = connection.group.isEmpty() ? connection.name : connection.group + u'/' + connection.name;
@@ -62,6 +72,7 @@ ConnectionChoice withCredentials(ConnectionChoice choice, const QString& user, c
             return;
         master.user = user;
         master.password = password;
+        master.passwordProvider.reset();
         master.isLoneWord = false;
     };
     replace(choice.spec);
@@ -69,9 +80,37 @@ ConnectionChoice withCredentials(ConnectionChoice choice, const QString& user, c
     return choice;
 }
 
+ConnectionChoice withSentinelCredentials(ConnectionChoice choice, const QString& user, const Secret& password)
+{
+    if (choice.spec.password.isEmpty() && !choice.spec.hasSentinelCredentials())
+        choice = withCredentials(choice, choice.spec.user.isEmpty() ? user : choice.spec.user, password);
+    choice.spec.sentinelUser = user;
+    choice.spec.sentinelPassword = password;
+    return choice;
+}
+
+void addSentinelPassword(const SavedConnection& connection, OpenedConnection opened, SecretStore& secrets,
+    QObject* guard, UniqueFunction<void(OpenedConnection)> handler)
+{
+    if (!connection.hasSentinelPassword || !opened.choice.spec.sentinelPassword.isEmpty()) {
+        handler(std::move(opened));
+        return;
+    }
+    secrets.read(connection.sentinelSecretId(), guard,
+        [result = std::move(opened), done = std::move(handler)](const Result<Secret>& password) mutable {
+            result.choice.spec.sentinelPassword = password.value_or(Secret());
+            if (!password && result.note.isEmpty())
+                result.note = password.error().detail;
+            done(std::move(result));
+        });
+}
+
 void openSaved(const SavedConnection& connection, SecretStore& secrets, QObject* guard,
     UniqueFunction<void(OpenedConnection)> handler)
 {
+    handler = [connection, store = &secrets, guard, done = std::move(handler)](OpenedConnection result) mutable {
+        addSentinelPassword(connection, std::move(result), *store, guard, std::move(done));
+    };
     switch (connection.passwordSource) {
     case PasswordSource::None:
     case PasswordSource::Ask:

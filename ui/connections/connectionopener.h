@@ -21,9 +21,15 @@ struct OpenedConnection {
 /// gone by then. A password that cannot be had is a note: the server then asks for it. Never blocks.
 void openSaved(const SavedConnection& connection, SecretStore& secrets, QObject* guard,
     UniqueFunction<void(OpenedConnection)> handler);
+/// The last step of openSaved(): reads the Sentinel password into `opened`, if one is stored and `opened` has none.
+void addSentinelPassword(const SavedConnection& connection, OpenedConnection opened, SecretStore& secrets,
+    QObject* guard, UniqueFunction<void(OpenedConnection)> handler);
 /// The same with a password that is at hand.
 [[nodiscard]] ConnectionChoice choiceOf(const SavedConnection& connection, const Secret& password = {});
 /// The same choice after its server has refused user and password: these go to every master that had the same, or none.
 [[nodiscard]] ConnectionChoice withCredentials(ConnectionChoice choice, const QString& user, const Secret& password);
+/// The same choice after a Sentinel has refused it. The master gets these credentials too, unless it has a password.
+[[nodiscard]] ConnectionChoice withSentinelCredentials(
+    ConnectionChoice choice, const QString& user, const Secret& password);
 
 } // namespace lockscope

@@ -6,6 +6,7 @@
 #include "common/messagestrip.h"
 #include "common/screenroom.h"
 #include "common/windowframe.h"
+#include "connections/commandpasswordprovider.h"
 #include "connections/connectioneditor.h"
 #include "connections/connectiontest.h"
 #include "connections/connectiontree.h"
@@ -276,6 +277,10 @@ void ConnectionsDialog::saveNew(const ConnectionChoice& present)
     connection.passwordSource = PasswordSource::Ask;
     connection.environment = present.environment;
     connection.readOnly = present.readOnly;
+    connection.databases = present.databases;
+    connection.matches = present.matches;
+    if (present.spec.passwordProvider)
+        describePasswordCommand(*present.spec.passwordProvider, connection);
     for (ConnectionSpec spec : present.masters()) {
         spec.settleLoneWord(); // and forgets the password
         connection.specs.append(spec);
@@ -322,13 +327,15 @@ void ConnectionsDialog::duplicate()
     const auto insert = [copy, originalId](SavedConnections& book) {
         book.connections.insert(qMax(0, book.indexOf(originalId) + 1), copy);
     };
-    change(insert, [this, id = copy.id, originalId, isKept](bool isSaved) {
+    change(insert, [this, copy, originalId, isKept, sentinelId = original->sentinelSecretId()](bool isSaved) {
         if (!isSaved)
             return;
         m_tree->clearSelection();
-        m_tree->select(id);
+        m_tree->select(copy.id);
         if (isKept)
-            copySecret(originalId, id);
+            copySecret(originalId, copy.id);
+        if (copy.hasSentinelPassword)
+            copySecret(sentinelId, copy.sentinelSecretId());
     });
 }
 
@@ -410,10 +417,8 @@ void ConnectionsDialog::undo()
 // Only now: until then undo brings it back with its password.
 void ConnectionsDialog::forgetRemoved()
 {
-    for (const Removed& one : std::as_const(m_removed)) {
-        if (one.connection.passwordSource == PasswordSource::Keychain)
-            forgetSecret(m_secrets, one.connection.id);
-    }
+    for (const Removed& one : std::as_const(m_removed))
+        forgetSecrets(m_secrets, one.connection);
     m_removed.clear();
     m_undoButton->hide();
 }
@@ -523,10 +528,8 @@ void ConnectionsDialog::importFile(const QString& path)
 void ConnectionsDialog::endImport(const QList<SavedConnection>& connections, const QString& note, bool isSaved)
 {
     if (!isSaved) {
-        for (const SavedConnection& connection : connections) {
-            if (connection.passwordSource == PasswordSource::Keychain)
-                forgetSecret(m_secrets, connection.id);
-        }
+        for (const SavedConnection& connection : connections)
+            forgetSecrets(m_secrets, connection);
         return;
     }
     m_undoButton->hide();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/connector.h"
 
+#include "base/diagnosis.h"
 #include "common/environmentstrip.h"
 #include "common/messagestrip.h"
 #include "common/session.h"
@@ -15,6 +16,19 @@
 #include "operations/heldlocksquestion.h"
 
 namespace lockscope {
+
+namespace {
+
+/// Databases and key patterns that were given for this session replace the saved ones.
+void applyScope(ConnectionChoice& choice, const ConnectionChoice& wanted)
+{
+    if (!wanted.matches.isEmpty())
+        choice.matches = wanted.matches;
+    if (wanted.databases != DatabaseChoice())
+        choice.databases = wanted.databases;
+}
+
+} // namespace
 
 Connector::Connector(DeploymentFactory factory, Settings& settings, Session& session, HeldLocks& held,
     MessageStrip& notice, const Options& options, QWidget* window)
@@ -79,6 +93,7 @@ void Connector::adopt(std::unique_ptr<Deployment> deployment)
 /// An address that plainly leads further is followed, in the next turn: the deployment is still telling.
 void Connector::followOrFail(const Error& error)
 {
+    m_hasSentinelRefused = error.trouble == Trouble::SentinelCredentials;
     const std::optional<ConnectionSpec> followed = followedAddress(m_choice.masters(), error);
     if (!followed)
         return Q_EMIT failed(error);
@@ -115,8 +130,7 @@ void Connector::connectSaved(const SavedConnection& connection, const Connection
         wait->end();
         wait->deleteLater();
         ConnectionChoice choice = opened.choice;
-        choice.matches = wanted.matches;
-        choice.databases = wanted.databases;
+        applyScope(choice, wanted);
         choice.listen = wanted.listen;
         connectKnown(std::move(choice), opened.note);
     });
@@ -131,7 +145,7 @@ void Connector::changeTo(const SavedConnection& connection, const DatabaseChoice
         if (m_secrets)
             return connectSaved(connection, wanted);
         ConnectionChoice choice = choiceOf(connection);
-        choice.databases = wanted.databases;
+        applyScope(choice, wanted);
         connectNoted(choice, {});
     });
 }
@@ -161,7 +175,10 @@ void Connector::connectKnown(ConnectionChoice choice, const QString& note)
 
 void Connector::connectWithCredentials(const QString& user, const Secret& password)
 {
-    afterHeldLocks(m_held, m_window, [this, user, password] { connectTo(withCredentials(m_choice, user, password)); });
+    afterHeldLocks(m_held, m_window, [this, user, password] {
+        connectTo(m_hasSentinelRefused ? withSentinelCredentials(m_choice, user, password)
+                                       : withCredentials(m_choice, user, password));
+    });
 }
 
 void Connector::watchOnly(const QList<QByteArray>& matches)

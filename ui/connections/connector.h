@@ -69,6 +69,7 @@ private:
     const SavedConnectionsFile* m_book = nullptr;
     SecretStore* m_secrets = nullptr;
     ConnectionChoice m_choice;
+    bool m_hasSentinelRefused = false; ///< the last failure: typed credentials are for the Sentinels
     int m_verifyRate;
     std::unique_ptr<Deployment> m_deployment;
 };

@@ -137,6 +137,7 @@ void ImportDialog::take()
         connections.append(imported.connection);
         const bool keeps = m_withPasswords->isChecked() && !imported.password.isEmpty();
         m_pending.append(keeps ? imported.password : Secret());
+        m_pending.append(keeps ? imported.sentinelPassword : Secret());
         hasDropped = hasDropped || (!imported.password.isEmpty() && !keeps);
     }
     if (hasDropped)
@@ -148,22 +149,25 @@ void ImportDialog::take()
 // One after the other: some secret services ask the operator to unlock them at the first.
 void ImportDialog::keepNext(QList<SavedConnection> connections, int index)
 {
-    while (index < connections.size() && m_pending[index].isEmpty())
+    while (index < m_pending.size() && m_pending[index].isEmpty())
         ++index;
-    if (index == connections.size()) {
+    if (index == m_pending.size()) {
         m_pending.clear();
         m_import.connections.clear();
         accept();
         Q_EMIT imported(connections, m_note);
         return;
     }
-    m_kept.append(connections[index].id);
-    m_secrets.write(
-        connections[index].id, m_pending[index], this, [this, connections, index](const Status& status) mutable {
+    const bool isOfSentinels = index % 2 == 1;
+    m_kept.append(isOfSentinels ? connections[index / 2].sentinelSecretId() : connections[index / 2].id);
+    m_secrets.write(m_kept.constLast(), m_pending[index], this,
+        [this, connections, index, isOfSentinels](const Status& status) mutable {
             if (m_pending.isEmpty())
                 return; // given up meanwhile
-            if (status)
-                connections[index].passwordSource = PasswordSource::Keychain;
+            if (status && isOfSentinels)
+                connections[index / 2].hasSentinelPassword = true;
+            else if (status)
+                connections[index / 2].passwordSource = PasswordSource::Keychain;
             else
                 m_note = tr("Passwords were dropped; the windows ask for them (%1).").arg(status.error().detail);
             keepNext(connections, index + 1);

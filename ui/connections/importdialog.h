@@ -39,7 +39,8 @@ private:
 
     SecretStore& m_secrets;
     ConnectionImport m_import;
-    QList<Secret> m_pending; // passwords of what is being taken over
+    QList<Secret>
+        m_pending; // two per connection, the master's and the Sentinels': passwords of what is being taken over
     QStringList m_kept; // ids of connections whose password went to the secret service
     QString m_note;
     MessageStrip* m_message;

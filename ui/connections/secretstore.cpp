@@ -3,6 +3,7 @@
 
 #include "base/logging.h"
 #include "connections/keychaintask.h"
+#include "connections/savedconnections.h"
 
 #include <QCoreApplication>
 #include <QEventLoopLocker>
@@ -60,6 +61,14 @@ void forgetSecret(SecretStore& secrets, const QString& id)
         if (!status && status.error().serverCode != "NOTFOUND")
             qCWarning(logUi).noquote() << "a password that is not wanted any more stays:" << status.error().detail;
     });
+}
+
+void forgetSecrets(SecretStore& secrets, const SavedConnection& connection)
+{
+    if (connection.passwordSource == PasswordSource::Keychain)
+        forgetSecret(secrets, connection.id);
+    if (connection.hasSentinelPassword)
+        forgetSecret(secrets, connection.sentinelSecretId());
 }
 
 } // namespace lockscope

@@ -11,6 +11,8 @@
 
 namespace lockscope {
 
+struct SavedConnection;
+
 /// Where passwords of saved connections are kept, by the connection's id. Handlers are called exactly once, on the GUI
 /// thread, unless the guard is gone by then. Errors, whose detail says it all: NotSupported (no secret service is
 /// running), Permission (it is locked), Timeout (it says nothing), Storage (anything else; where it has no such secret,
@@ -49,5 +51,7 @@ private:
 
 /// Nobody waits for it: a secret that cannot be removed is logged.
 void forgetSecret(SecretStore& secrets, const QString& id);
+/// The same for every secret of a connection.
+void forgetSecrets(SecretStore& secrets, const SavedConnection& connection);
 
 } // namespace lockscope

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "mainwindow/connectioncontrol.h"
 
+#include "base/diagnosis.h"
 #include "common/environmentstrip.h"
 #include "common/messagestrip.h"
 #include "common/presentation.h"
@@ -144,7 +145,8 @@ void ConnectionControl::showFailure(const Error& error)
     if (error.kind == ErrorKind::Authentication) {
         ConnectionSpec refused = m_connector->choice().spec;
         refused.settleLoneWord();
-        m_credentials->ask(error, refused.user);
+        const bool isOfSentinel = error.trouble == Trouble::SentinelCredentials;
+        m_credentials->ask(error, isOfSentinel ? refused.sentinelUser : refused.user);
     }
     m_context.session.setFailed(error);
     Q_EMIT failed(error);

@@ -53,6 +53,11 @@ public:
     {
         return pending.empty() ? QByteArray() : pending.front().name;
     }
+    [[nodiscard]] bool linkReauthenticate(const Command& auth) override
+    {
+        q->send(auth, [this](const Result<ReplyView>& reply) { link.reauthenticated(reply.map([](ReplyView) {})); });
+        return true;
+    }
 
     void write(const Command& command, ReplyHandler handler, Milliseconds timeout);
     void judgeEnd(const Error& error);

@@ -60,6 +60,8 @@ QStringList optionsOf(const ConnectionSpec& spec)
     if (spec.link == LinkKind::Unix && spec.database != 0)
         add(QLatin1StringView("db"), QString::number(spec.database));
     add(QLatin1StringView("master"), spec.sentinelMaster);
+    if (spec.topology == Topology::Sentinel)
+        add(QLatin1StringView("sentinel_username"), spec.sentinelUser);
     add(QLatin1StringView("ssh"), spec.endpoint().via);
     if (spec.scanOnReplica)
         add(QLatin1StringView("scan"), QStringLiteral("replica"));
@@ -111,11 +113,19 @@ QString ConnectionSpec::redactedUri() const
     return options.isEmpty() ? uri : uri + QLatin1Char('?') + options.join(QLatin1Char('&'));
 }
 
-void ConnectionSpec::givePassword(const Secret& given)
+void ConnectionSpec::givePassword(const Secret& given, std::shared_ptr<PasswordProvider> provider)
 {
     if (std::exchange(isLoneWord, false))
         user = QString::fromUtf8(password.reveal());
     password = given;
+    passwordProvider = std::move(provider);
+}
+
+void ConnectionSpec::forgetPasswords()
+{
+    password = Secret();
+    passwordProvider.reset();
+    sentinelPassword = Secret();
 }
 
 void ConnectionSpec::settleLoneWord()
@@ -125,7 +135,7 @@ void ConnectionSpec::settleLoneWord()
         isLoneWord = false;
         user = word;
     }
-    password = Secret();
+    forgetPasswords();
 }
 
 } // namespace lockscope

@@ -5,6 +5,7 @@
 #include "base/logging.h"
 #include "base/secretfile.h"
 #include "redis/link/handshake.h"
+#include "redis/link/linkcredentials.h"
 #include "redis/servertroubles.h"
 
 #include <QRandomGenerator>
@@ -37,6 +38,9 @@ ServerLink::ServerLink(LinkUser& user, ConnectionSpec spec, std::shared_ptr<cons
     , m_connectTimer(this)
     , m_backoffTimer(this)
 {
+    if (m_spec.passwordProvider)
+        m_credentials = new LinkCredentials(
+            m_spec, [this](const Command& auth) { return sendAuth(auth); }, this);
     m_connectTimer.setSingleShot(true);
     m_backoffTimer.setSingleShot(true);
     connect(&m_backoffTimer, &QTimer::timeout, this, &ServerLink::connectNow);
@@ -56,6 +60,8 @@ void ServerLink::open()
     if (m_state != State::Idle && m_state != State::Closed)
         return;
     m_failedAttempts = 0;
+    if (m_credentials)
+        m_credentials->linkOpened();
     connectNow();
 }
 
@@ -78,6 +84,8 @@ void ServerLink::drop(const Error& reason)
         if (const QString doubt = secretDoubt(m_spec.password); !doubt.isEmpty())
             error.detail += QStringLiteral("; ") + doubt;
     }
+    if (m_credentials && LinkCredentials::isRejection(error, m_state == State::Authenticating))
+        error = m_credentials->loginError(error);
     if (!m_doubtedName.isEmpty())
         m_options.clientName = std::exchange(m_doubtedName, {}); // it was not to blame
     const bool wasReady = m_state == State::Ready;
@@ -218,17 +226,64 @@ void ServerLink::advance()
     if (generation != m_generation)
         return;
     if (state == State::Ready) {
+        if (m_credentials)
+            m_credentials->linkReady();
         m_user.linkReady();
         return;
     }
-    if (const Status sent = append(handshake::command(state, m_spec, m_options)); !sent)
+    const Command command = m_credentials && state == State::Authenticating
+        ? m_credentials->authCommand()
+        : handshake::command(state, m_spec, m_options);
+    if (const Status sent = append(command); !sent)
         drop(sent.error());
+}
+
+bool ServerLink::sendAuth(const Command& auth)
+{
+    if (m_state == State::Ready)
+        return m_user.linkReauthenticate(auth);
+    m_connectTimer.start(m_options.connectTimeout);
+    if (const Status sent = append(auth); !sent)
+        drop(sent.error());
+    return true;
+}
+
+/// Whether the reply to the handshake's AUTH leads to another AUTH with a new password.
+bool ServerLink::retriesLogin(const Status& judged)
+{
+    if (!m_credentials || m_state != State::Authenticating)
+        return false;
+    if (judged)
+        m_credentials->accepted();
+    if (judged || !LinkCredentials::isRejection(judged.error(), true) || !m_credentials->retryLogin())
+        return false;
+    m_connectTimer.stop(); // the password command has its own timeout
+    return true;
+}
+
+void ServerLink::reauthenticated(const Status& result)
+{
+    if (result)
+        m_credentials->accepted();
+    else
+        m_credentials->reauthenticationFailed(result.error());
+}
+
+void ServerLink::readyReply(ReplyView reply)
+{
+    // Some services keep the socket open when a token expires. A new connection logs in again.
+    if (m_credentials && reply.isError() && reply.bytes().startsWith("NOAUTH"))
+        drop(makeError(ErrorKind::ConnectionLost, errorFromReply(reply.toByteArray()).detail, m_endpoint));
+    else
+        m_user.linkReplied(reply);
 }
 
 void ServerLink::handshakeReply(ReplyView reply)
 {
     m_lastWords = reply.isError() ? reply.toByteArray() : QByteArray();
     Status judged = handshake::judge(m_state, reply, m_endpoint);
+    if (retriesLogin(judged))
+        return;
     if (m_state == State::Authenticating && m_spec.isLoneWord && reply.isError()) {
         // redis://X@host: X is no password here, and may be a user who needs none.
         if (!m_refusedAsPassword) {
@@ -286,7 +341,7 @@ void ServerLink::readOnce(bool everything)
         switch (reader.next()) {
         case RespReader::Progress::Reply:
             if (m_state == State::Ready)
-                m_user.linkReplied(reader.reply());
+                readyReply(reader.reply());
             else
                 handshakeReply(reader.reply());
             if (++replies % 64 == 0 && !everything && (steadyNow() > until || standsBack()))
@@ -361,6 +416,8 @@ void ServerLink::takeDown()
     ++m_generation;
     m_connectTimer.stop();
     m_backoffTimer.stop();
+    if (m_credentials)
+        m_credentials->linkDown();
     m_outgoing.clear();
     m_closedWhileReading.reset();
     if (m_transport) {

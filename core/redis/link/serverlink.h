@@ -14,6 +14,8 @@
 
 namespace lockscope {
 
+class LinkCredentials;
+
 /// Who uses a ServerLink. Called directly, on the link's thread; may close the link, never delete it.
 class LinkUser {
 public:
@@ -28,6 +30,9 @@ public:
     virtual void linkLost(const Error& error) = 0;
     /// The command whose answer has been awaited longest, when the link ends; empty: none.
     [[nodiscard]] virtual QByteArray awaitedCommand() const = 0;
+    /// The password has changed: send `auth` on the ready link and pass its result to ServerLink::reauthenticated().
+    /// Returns false if that is not possible now; the link then asks again later.
+    [[nodiscard]] virtual bool linkReauthenticate(const Command& /*auth*/) { return false; }
 
 protected:
     ~LinkUser() = default;
@@ -54,6 +59,8 @@ public:
     void hurry();
     /// Puts a command into the write of this turn, if the gate lets it pass.
     Status append(const Command& command);
+    /// The result of the command given to LinkUser::linkReauthenticate().
+    void reauthenticated(const Status& result);
 
     [[nodiscard]] State state() const { return m_state; }
     [[nodiscard]] const ConnectionSpec& spec() const { return m_spec; }
@@ -74,6 +81,9 @@ private:
     void setState(State state);
     void advance();
     void handshakeReply(ReplyView reply);
+    [[nodiscard]] bool sendAuth(const Command& auth);
+    [[nodiscard]] bool retriesLogin(const Status& judged);
+    void readyReply(ReplyView reply);
     void readAvailable(bool everything);
     void readOnce(bool everything);
     [[nodiscard]] bool standsBack() const;
@@ -94,6 +104,7 @@ private:
     const qsizetype m_stringLimit;
     const QString m_endpoint;
 
+    LinkCredentials* m_credentials = nullptr; ///< a child; null without a password provider
     State m_state = State::Idle;
     std::unique_ptr<Transport> m_transport;
     std::unique_ptr<RespReader> m_reader;

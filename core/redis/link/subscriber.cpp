@@ -15,6 +15,10 @@ namespace {
 /// A proxy that knows no subscriptions closes the connection at each of them; a cut that comes by chance does not come
 /// three times at the same place.
 constexpr int mostCuts = 3;
+/// The server runs the commands of one read without serving other clients in between. These sizes, in bytes, arrive in
+/// one read: a TCP segment, and a TLS record or a write to a Unix socket.
+constexpr qint64 atomicTcpWrite = 1200;
+constexpr qint64 atomicRecordWrite = 16'000;
 } // namespace
 
 class Subscriber::Private final : public LinkUser {
@@ -34,6 +38,8 @@ public:
     void linkReplied(ReplyView reply) override;
     void linkLost(const Error& error) override;
     [[nodiscard]] QByteArray awaitedCommand() const override;
+    [[nodiscard]] bool linkReauthenticate(const Command& auth) override;
+    void authReplied(const Status& result);
 
     /// What is asked before subscribing, where keys are to be tracked.
     enum class Prologue : quint8 { Done, AwaitingId, AwaitingTracking };
@@ -70,6 +76,7 @@ public:
     SteadyTime subscribedAt; ///< when the subscriptions were sent
     bool isReady = false;
     bool isSubscribed = false;
+    bool mayHaveMissedMessages = false; ///< during the last re-authentication
     int cuts = 0; ///< links that were closed at subscribing, one after the other
     quint64 pings = 0;
     std::deque<Ping> awaitedPongs;
@@ -130,6 +137,46 @@ void Subscriber::Private::subscribe(const char* verb, const QList<QByteArray>& n
         return;
     if (const Status sent = link.append(Command(QList<QByteArray> { verb } + names)); !sent)
         link.drop(sent.error());
+}
+
+// RESP2 forbids AUTH while subscribed. One write therefore unsubscribes, authenticates and subscribes again.
+bool Subscriber::Private::linkReauthenticate(const Command& auth)
+{
+    if (!isSubscribed || unconfirmed > 0)
+        return false;
+    const quint64 begin = link.writtenPosition();
+    const auto send = [this](const Command& command) {
+        if (const Status sent = isReady ? link.append(command) : Status(); !sent)
+            link.drop(sent.error());
+    };
+    if (!patterns.isEmpty())
+        send({ "PUNSUBSCRIBE" });
+    if (!channels.isEmpty())
+        send({ "UNSUBSCRIBE" });
+    // The reply to AUTH is the next one that is not an array, so it queues like a pong.
+    awaitedPongs.push_back({ [this](const Status& result) { authReplied(result); }, steadyNow() });
+    send(auth);
+    subscribe("PSUBSCRIBE", patterns);
+    subscribe("SUBSCRIBE", channels);
+    const qint64 atomicSize = link.spec().link == LinkKind::Tcp ? atomicTcpWrite : atomicRecordWrite;
+    mayHaveMissedMessages = qint64(link.appendedPosition() - begin) > atomicSize;
+    return true;
+}
+
+void Subscriber::Private::authReplied(const Status& result)
+{
+    link.reauthenticated(result);
+    if (!isReady)
+        return;
+    if (!result && result.error().kind != ErrorKind::Authentication) {
+        // For example, the ACL forbids UNSUBSCRIBE. A new connection authenticates with the new password.
+        link.drop(makeError(ErrorKind::ConnectionLost, result.error().detail, link.endpoint()));
+        link.hurry();
+    } else if (mayHaveMissedMessages) {
+        // `subscribed` follows the confirmations and tells the listener to read the keys again.
+        unconfirmed = patterns.size() + channels.size();
+        subscribedAt = steadyNow();
+    }
 }
 
 void Subscriber::Private::linkReplied(ReplyView reply)

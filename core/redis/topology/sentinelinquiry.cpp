@@ -3,7 +3,7 @@
 
 #include "redis/link/linkoptions.h"
 #include "redis/link/retire.h"
-#include "redis/topology/servertopology.h"
+#include "redis/topology/sentinelspec.h"
 
 #include <QTimer>
 
@@ -32,11 +32,8 @@ SentinelInquiry::~SentinelInquiry()
 
 void SentinelInquiry::start()
 {
-    for (size_t i = 0; i < m_answers.size(); ++i) {
-        ConnectionSpec spec = memberSpec(m_spec, m_spec.endpoints.at(qsizetype(i)));
-        spec.database = 0; // a Sentinel has none
-        ask(i, spec);
-    }
+    for (size_t i = 0; i < m_answers.size(); ++i)
+        ask(i, oneTrySentinelSpec(m_spec, m_spec.endpoints.at(qsizetype(i))));
 }
 
 void SentinelInquiry::ask(size_t index, const ConnectionSpec& spec)
@@ -68,7 +65,7 @@ void SentinelInquiry::handleLost(size_t index, const Error& error)
         QTimer::singleShot(0, this, [this, index, bare] { ask(index, bare); });
         return;
     }
-    note(index, fail(error));
+    note(index, fail(asSentinelError(error)));
 }
 
 void SentinelInquiry::note(size_t index, Result<QByteArray> words)

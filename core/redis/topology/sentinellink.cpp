@@ -3,6 +3,7 @@
 
 #include "redis/link/linkoptions.h"
 #include "redis/link/retire.h"
+#include "redis/topology/sentinelspec.h"
 
 namespace lockscope {
 
@@ -44,13 +45,17 @@ std::optional<Endpoint> endpointOf(const QByteArray& host, const QByteArray& por
 
 SentinelLink::SentinelLink(const ConnectionSpec& spec, const Endpoint& endpoint,
     std::shared_ptr<const CommandGate> gate, const TopologyOptions& options)
-    : m_spec(memberSpec(spec, endpoint))
+    : m_spec(sentinelSpec(spec, endpoint))
     , m_name(spec.sentinelMaster.toUtf8())
     , m_endpoint(endpoint)
     , m_gate(std::move(gate))
     , m_options(options)
 {
-    m_spec.database = 0; // a Sentinel has none
+    if (!m_spec.password.isEmpty() || !m_spec.user.isEmpty())
+        m_alternative = withoutCredentials(m_spec);
+    // A rejected token may only have expired, so a rejection does not show that the Sentinel needs none.
+    if (m_alternative && m_spec.passwordProvider)
+        std::swap(m_spec, *m_alternative);
     connect(&m_askTimer, &QTimer::timeout, this, &SentinelLink::ask);
 }
 
@@ -84,20 +89,33 @@ void SentinelLink::connectTo(const ConnectionSpec& spec)
     m_connection->open();
 }
 
+bool SentinelLink::tryOtherCredentials(const Error& error)
+{
+    if (!m_alternative)
+        return false;
+    const bool isRejected = error.kind == ErrorKind::Authentication && error.serverCode != "NOAUTH";
+    const bool needsLogin = error.kind == ErrorKind::Authentication || error.kind == ErrorKind::Permission;
+    if (m_alternative->passwordProvider ? !needsLogin : !isRejected)
+        return false;
+    if (isRejected)
+        m_rejection = error;
+    QTimer::singleShot(0, this, [this, spec = *m_alternative] {
+        m_isSwitching = false;
+        connectTo(spec);
+    });
+    m_alternative.reset();
+    m_isSwitching = true;
+    return true;
+}
+
 void SentinelLink::handleLost(const Error& error)
 {
     m_askTimer.stop();
     m_asking = false;
     m_subscriber->close();
-    const bool hasCredentials = !m_spec.password.isEmpty() || !m_spec.user.isEmpty();
-    if (error.kind == ErrorKind::Authentication && hasCredentials && error.serverCode != "NOAUTH") {
-        ConnectionSpec bare = m_spec;
-        bare.user.clear();
-        bare.password = Secret();
-        QTimer::singleShot(0, this, [this, bare] { connectTo(bare); });
+    if (m_isSwitching || tryOtherCredentials(error))
         return;
-    }
-    m_error = error;
+    m_error = asSentinelError(error.serverCode == "NOAUTH" ? m_rejection.value_or(error) : error);
     Q_EMIT told();
 }
 
@@ -137,6 +155,10 @@ void SentinelLink::readOthers(const Result<ReplyView>& reply)
 void SentinelLink::readEpoch(const Result<ReplyView>& reply)
 {
     m_asking = false;
+    if (m_isSwitching || (m_error && tryOtherCredentials(*m_error))) {
+        m_error.reset();
+        return;
+    }
     m_answered = m_answered || !m_error;
     if (!m_error)
         m_master = m_answer;

@@ -9,7 +9,7 @@
 namespace lockscope {
 
 /// One Sentinel: asked once a second, and at once when it publishes that something about a master has changed. A
-/// Sentinel that refuses the credentials of the URI is tried without any: they may be meant for the data servers alone.
+/// Sentinel may require no credentials even if the master does, so it is tried both with and without them.
 class SentinelLink final : public QObject {
     Q_OBJECT
 public:
@@ -33,12 +33,15 @@ Q_SIGNALS:
 
 private:
     void connectTo(const ConnectionSpec& spec);
+    [[nodiscard]] bool tryOtherCredentials(const Error& error);
     void handleLost(const Error& error);
     void readMaster(const Result<ReplyView>& reply);
     void readEpoch(const Result<ReplyView>& reply);
     void readOthers(const Result<ReplyView>& reply);
 
     ConnectionSpec m_spec;
+    std::optional<ConnectionSpec> m_alternative; ///< tried once if the Sentinel refuses `m_spec`
+    std::optional<Error> m_rejection; ///< of the credentials; explains more than the NOAUTH that follows without them
     const QByteArray m_name;
     const Endpoint m_endpoint;
     const std::shared_ptr<const CommandGate> m_gate;
@@ -52,6 +55,7 @@ private:
     std::optional<Error> m_error;
     QList<Endpoint> m_others;
     bool m_asking = false;
+    bool m_isSwitching = false; ///< to the alternative, in the next turn of the event loop
     bool m_answered = false;
     bool m_isMasterDown = false;
 };

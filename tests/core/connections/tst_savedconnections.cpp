@@ -278,6 +278,7 @@ void SavedConnectionsTest::redisInsightIsRead()
     QCOMPARE(found[2].connection.uris(),
         QStringList { QStringLiteral("redis-sentinel://u@s1:26379,s2:26379?master=mymaster") });
     QCOMPARE(found[2].password.reveal(), QByteArray("node-pw"));
+    QCOMPARE(found[2].sentinelPassword.reveal(), QByteArray("sentinel-pw"));
     QCOMPARE(found[3].connection.uris(), QStringList { QStringLiteral("redis-cluster://c1:7000,c2:7001") });
     QVERIFY(found[4].notes.join(QLatin1Char(' ')).contains(QStringLiteral("bastion")));
     QVERIFY(!found[4].connection.note.contains(QStringLiteral("key-text")));

@@ -310,7 +310,11 @@ void ConnectionUriTest::whatOthersHandOutIsRead_data()
     row("Spring, Sentinel",
         "spring.data.redis.sentinel.master=m\nspring.data.redis.sentinel.nodes=s1:1,s2:2\n"
         "spring.data.redis.sentinel.password=no\nspring.data.redis.password=pw",
-        "redis-sentinel://:pw@s1:1,s2:2?master=m");
+        "redis-sentinel://:pw@s1:1,s2:2?master=m&sentinel_password=no");
+    row("Gitea, Sentinel", "redis+sentinel://:pw@s1:1/0?mastername=m&sentinelusername=su&sentinelpassword=sp",
+        "redis-sentinel://:pw@s1:1?master=m&sentinel_username=su&sentinel_password=sp");
+    row("go-redis, Sentinel", "redis://su:sp@s1:1?master_name=m&username=u&password=pw",
+        "redis-sentinel://u:pw@s1:1?master=m&sentinel_username=su&sentinel_password=sp");
     row("Spring, cluster", "spring:\n  redis:\n    cluster:\n      nodes:\n        - a:7000\n        - b:7001",
         "redis-cluster://a:7000,b:7001");
     row("Rails", "production:\n  adapter: redis\n  url: redis://h:6379/1\n  channel_prefix: shop", "redis://h/1");

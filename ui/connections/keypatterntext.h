@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QByteArrayList>
+#include <QString>
+
+namespace lockscope {
+
+/// Key patterns as one editable line, separated by spaces.
+[[nodiscard]] QString matchesText(const QByteArrayList& matches);
+/// The inverse of matchesText(). Spaces inside double quotes belong to the pattern, as in redis-cli.
+[[nodiscard]] QByteArrayList matchesOf(const QString& text);
+
+} // namespace lockscope
