@@ -94,4 +94,6 @@ install(FILES "${manual}/lockscope-cli.zsh" DESTINATION "${CMAKE_INSTALL_DATADIR
 install(FILES "${manual}/lockscope-cli.fish" DESTINATION "${CMAKE_INSTALL_DATADIR}/fish/vendor_completions.d")
 
 # Examples of what alert rules can start.
-install(PROGRAMS hooks/alertmanager hooks/mail hooks/webhook DESTINATION "${CMAKE_INSTALL_DATADIR}/lockscope/hooks")
+install(PROGRAMS hooks/alertmanager hooks/mail hooks/pagerduty hooks/slack hooks/webhook
+    DESTINATION "${CMAKE_INSTALL_DATADIR}/lockscope/hooks")
+install(FILES hooks/lockscope_hooks.py DESTINATION "${CMAKE_INSTALL_DATADIR}/lockscope/hooks")
