@@ -19,6 +19,12 @@ constexpr auto firstWaiterLook = 150ms;
 /// Until the budget has something again.
 constexpr auto pauseTime = 50ms;
 constexpr size_t mostLocks = 500;
+constexpr auto rotationPause = 2000ms;
+/// Every refused command adds an entry to the server's ACL log.
+constexpr auto pauseAfterRefusal = 60'000ms;
+constexpr int rotatedPerTurn = 10;
+constexpr quint32 slotsPerRotationTurn = 2048;
+constexpr int mostUnansweredCounts = 100;
 
 } // namespace
 
@@ -30,11 +36,21 @@ WaiterWatch::WaiterWatch(Connection& connection, LockTracker& tracker, LoadBudge
 {
     m_timer.setSingleShot(true);
     connect(&m_timer, &QTimer::timeout, this, &WaiterWatch::ask);
+    m_rotation.setSingleShot(true);
+    connect(&m_rotation, &QTimer::timeout, this, &WaiterWatch::rotate);
 }
 
-void WaiterWatch::start() { m_timer.start(firstWaiterLook); }
+void WaiterWatch::start()
+{
+    m_timer.start(firstWaiterLook);
+    m_rotation.start(roundTime);
+}
 
-void WaiterWatch::stop() { m_timer.stop(); }
+void WaiterWatch::stop()
+{
+    m_timer.stop();
+    m_rotation.stop();
+}
 
 void WaiterWatch::setLocks(std::vector<LockId> ids)
 {
@@ -62,6 +78,24 @@ void WaiterWatch::ask()
     m_timer.start(isThrough ? roundTime : pauseTime);
 }
 
+void WaiterWatch::rotate()
+{
+    const LockStore& store = m_tracker.store();
+    // Half of the budget stays available for changed keys and for locks on screen.
+    const bool mayAsk = m_connection.isReady() && m_unanswered < mostUnansweredCounts;
+    int allowed = mayAsk ? std::min(rotatedPerTurn, (m_budget.available() + 1) / 2) : 0;
+    const quint32 end = std::min(store.slotCount(), m_nextSlot + slotsPerRotationTurn);
+    for (; m_nextSlot < end && allowed > 0; ++m_nextSlot) {
+        const LockStore::Slot& slot = store.slot(m_nextSlot);
+        if (m_tracker.owns(slot) && askFor(slot.record().id))
+            --allowed;
+    }
+    if (m_nextSlot < store.slotCount())
+        return m_rotation.start(pauseTime);
+    m_nextSlot = 0;
+    m_rotation.start(std::exchange(m_wasRefused, false) ? pauseAfterRefusal : rotationPause);
+}
+
 bool WaiterWatch::askFor(LockId id)
 {
     const LockStore::Slot* slot = m_tracker.store().find(id);
@@ -71,9 +105,13 @@ bool WaiterWatch::askFor(LockId id)
     if (source.kind == WaiterSource::Kind::None)
         return false;
     m_budget.charge(1);
+    ++m_unanswered;
     readWaiters(m_connection, source, 0, [self = QPointer(this), id](const WaiterReading& reading) {
-        if (self && !reading.error
-            && self->m_tracker.setWaiters(id, qint32(std::min<qint64>(reading.count, INT32_MAX))))
+        if (!self)
+            return;
+        --self->m_unanswered;
+        self->m_wasRefused = self->m_wasRefused || (reading.error && reading.error->kind == ErrorKind::Permission);
+        if (!reading.error && self->m_tracker.setWaiters(id, qint32(std::min<qint64>(reading.count, INT32_MAX))))
             Q_EMIT self->changed();
     });
     return true;

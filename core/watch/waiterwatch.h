@@ -10,7 +10,8 @@
 
 namespace lockscope {
 
-/// Counts, once a second, who waits for the locks that are on screen, as far as their families store it.
+/// Counts the waiters of every lock whose library stores them in Redis, within the load budget. Locks on screen are
+/// counted once a second; all locks are counted in rotation, at most 200 a second. Engine thread.
 class WaiterWatch final : public QObject {
     Q_OBJECT
 public:
@@ -18,6 +19,7 @@ public:
 
     void start();
     void stop();
+    /// The locks on screen.
     void setLocks(std::vector<LockId> ids);
 
 Q_SIGNALS:
@@ -25,14 +27,19 @@ Q_SIGNALS:
 
 private:
     void ask();
+    void rotate();
     [[nodiscard]] bool askFor(LockId id);
 
     Connection& m_connection;
     LockTracker& m_tracker;
     LoadBudget& m_budget;
     QTimer m_timer;
+    QTimer m_rotation;
     std::vector<LockId> m_ids;
     size_t m_next = 0; ///< how far this round has come: the budget may not last for all at once
+    quint32 m_nextSlot = 0; ///< of the rotation
+    int m_unanswered = 0;
+    bool m_wasRefused = false; ///< during this rotation
 };
 
 } // namespace lockscope
