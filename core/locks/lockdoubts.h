@@ -11,6 +11,14 @@ namespace lockscope {
 /// address was among the server's clients once.
 enum class HolderLink : quint8 { Unknown, Connected, Gone };
 
+/// How the length of a hold compares.
+enum class HoldLength : quint8 {
+    Unknown,
+    LikePeers, ///< similar keys were held about as long; set only for locks without a TTL
+    LongerThanPeers,
+    LongForItsTtl, ///< the holder has used most of a long TTL and never renewed it
+};
+
 /// What the watch has found out about a holder beside token and lease. Rare; a value that is replaced, never changed.
 struct LockDoubts {
     HolderLink link = HolderLink::Unknown;
@@ -19,13 +27,19 @@ struct LockDoubts {
     SteadyTime lastConnected {}; ///< when a listing showed it last
     SteadyTime goneSince {}; ///< Gone: when a listing first did without it
 
-    /// Held far beyond what is usual: 0 where it is not.
-    quint32 usualHoldMs = 0; ///< 99 of 100 holds of such names were no longer
-    quint32 usualHolds = 0; ///< how many holds that is known from
+    /// What the hold is too long for, in ms; 0 if it is not. With earlier holds their p99, else the lock's own TTL.
+    quint32 usualHoldMs = 0;
+    quint32 usualHolds = 0; ///< earlier holds that it was compared with
     quint8 holdFactorLog2 = 0; ///< how many times it doubles that, rounded down
     QByteArray pattern; ///< the names that were compared
 
-    [[nodiscard]] bool isEmpty() const { return link == HolderLink::Unknown && usualHoldMs == 0; }
+    [[nodiscard]] HoldLength holdLength() const
+    {
+        if (usualHoldMs == 0)
+            return usualHolds == 0 ? HoldLength::Unknown : HoldLength::LikePeers;
+        return usualHolds == 0 ? HoldLength::LongForItsTtl : HoldLength::LongerThanPeers;
+    }
+    [[nodiscard]] bool isEmpty() const { return link == HolderLink::Unknown && holdLength() == HoldLength::Unknown; }
     friend bool operator==(const LockDoubts&, const LockDoubts&) = default;
 };
 

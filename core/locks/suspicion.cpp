@@ -61,6 +61,12 @@ int beatScore(const LockRecord& record)
 {
     if (!record.extras->rhythm || record.extras->rhythm->overdue == 0)
         return 0;
+    // A job that renews after each item has no fixed period. A pause matters once it has used half of the lease.
+    const RenewalRhythm& rhythm = *record.extras->rhythm;
+    const Milliseconds lease
+        = std::min<Milliseconds>(record.lease, duration_cast<Milliseconds>(record.deadline - rhythm.lastBeat));
+    if (record.hasDeadline() && (2 * qint64(rhythm.overdue) + 1) * rhythm.periodMs < lease.count())
+        return 0;
     constexpr std::array scores { 0, 20, 50 };
     return record.extras->rhythm->overdue < scores.size() ? scores[record.extras->rhythm->overdue] : 70;
 }
@@ -87,6 +93,22 @@ int scoreOf(const LockRecord& record, SuspicionKind kind)
     return beatScore(record);
 }
 
+QString noTtlText(const LockRecord& record, SteadyTime now)
+{
+    const QString held = durationText(record.heldFor(now));
+    switch (record.heldBound(now)) {
+    case HeldBound::AtLeast:
+        return SuspicionText::tr("The lock has no TTL and never expires if its holder dies. Held for at least %1.")
+            .arg(held);
+    case HeldBound::AtMost:
+        return SuspicionText::tr("The lock has no TTL and never expires if its holder dies. Held for at most %1.")
+            .arg(held);
+    case HeldBound::Exact:
+        break;
+    }
+    return SuspicionText::tr("The lock has no TTL and never expires if its holder dies. Held for %1.").arg(held);
+}
+
 QString missedText(const RenewalRhythm& rhythm, SteadyTime now)
 {
     return SuspicionText::tr(
@@ -99,8 +121,11 @@ QString missedText(const RenewalRhythm& rhythm, SteadyTime now)
 QString heldLongText(const LockRecord& record, SteadyTime now)
 {
     const LockDoubts& doubts = *record.extras->doubts;
+    if (doubts.holdLength() == HoldLength::LongForItsTtl)
+        return SuspicionText::tr("Held for %1 without a renewal. The lock expires in %2.")
+            .arg(durationText(record.heldFor(now)), durationText(record.remaining(now)));
     return SuspicionText::tr("Held for %1. Of %2 holds seen of %3, 99 in 100 were over within %4.")
-        .arg(ago(record.heldSince(), now))
+        .arg(durationText(record.heldFor(now)))
         .arg(doubts.usualHolds)
         .arg(displayText(doubts.pattern, identityCharacters), durationText(Milliseconds(doubts.usualHoldMs)));
 }
@@ -142,6 +167,8 @@ QLatin1StringView suspicionName(SuspicionKind kind)
     return QLatin1StringView("missed_beats");
 }
 
+bool isSuspectedOf(const LockRecord& record, SuspicionKind kind) { return scoreOf(record, kind) > 0; }
+
 std::vector<Suspicion> suspicionsOf(const LockRecord& record)
 {
     std::vector<Suspicion> result;
@@ -171,12 +198,7 @@ QString suspicionEvidence(const LockRecord& record, SuspicionKind kind, SteadyTi
 {
     switch (kind) {
     case SuspicionKind::NoTtl:
-        return SuspicionText::tr(record.acquiredAt == unknownTime
-                ? QT_TRANSLATE_NOOP("lockscope::Suspicions",
-                    "It has no TTL: if its holder is dead, it stays for ever. Held for at least %1.")
-                : QT_TRANSLATE_NOOP(
-                    "lockscope::Suspicions", "It has no TTL: if its holder is dead, it stays for ever. Held for %1."))
-            .arg(ago(record.heldSince(), now));
+        return noTtlText(record, now);
     case SuspicionKind::RenewedWithoutHolder:
     case SuspicionKind::HolderGone:
         return record.extras->doubts ? linkText(record, now) : QString();

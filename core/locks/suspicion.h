@@ -12,8 +12,8 @@ enum class SuspicionKind : quint8 {
     NoTtl, ///< it never ends by itself
     RenewedWithoutHolder, ///< renewed although the holder's connection is gone
     HolderGone, ///< the connection that matched its token is gone
-    HeldLong, ///< far longer than others of such a name
-    MissedBeats, ///< its holder used to renew and has stopped
+    HeldLong, ///< far longer than others of such a name, or than its own TTL suggests
+    MissedBeats, ///< its holder has stopped renewing, and half of the lease is used
 };
 inline constexpr int suspicionKindCount = int(SuspicionKind::MissedBeats) + 1;
 /// `no_ttl`, `renewed_without_holder`, `holder_gone`, `held_long`, `missed_beats`: JSON and filter words.
@@ -28,6 +28,8 @@ struct Suspicion {
 /// All that speak against a lock, the strongest first. By its record alone: time changes nothing until the watch says
 /// so. Nothing is said of a stale lock but what it was before.
 [[nodiscard]] std::vector<Suspicion> suspicionsOf(const LockRecord& record);
+/// Whether suspicionsOf() has this kind. Alert rules use it, so that they agree with the table; cheap.
+[[nodiscard]] bool isSuspectedOf(const LockRecord& record, SuspicionKind kind);
 /// All together, 0 (none) to 100; cheap.
 [[nodiscard]] int suspicionScore(const LockRecord& record);
 /// What was seen, in words: one or two sentences, translated.

@@ -28,6 +28,7 @@ LockTracker::Options trackerOptions(const WatchOptions& options, bool keysMove)
     result.keepEvents = options.keepEvents;
     result.keepDeadlines = options.follow;
     result.keysMove = keysMove;
+    result.holds = options.holds;
     if (options.registry)
         result.registry = options.registry;
     return result;

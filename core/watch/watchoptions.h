@@ -11,6 +11,7 @@
 namespace lockscope {
 
 class FamilyRegistry;
+class HoldHistory;
 
 /// What is watched, and how hard the servers may be asked. A value.
 struct WatchOptions {
@@ -37,6 +38,7 @@ struct WatchOptions {
     Milliseconds commandTimeout { 5000 };
     const FamilyRegistry* registry = nullptr; ///< null: all that there are; outlives the engine
     std::shared_ptr<const AwaitedWork> standsBackFor {}; ///< nothing is read while this comes first; may be null
+    std::shared_ptr<HoldHistory> holds {}; ///< where usual hold times are learned; null: privately
 };
 
 } // namespace lockscope

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/state/locktracker.h"
 
+#include "watch/state/holdreview.h"
+
 #include <algorithm>
-#include <bit>
 
 // What the tracker learns of a lock's holder beside token and deadline: how it renews, how long it usually holds, and
 // whether its connection is still there.
@@ -16,10 +17,8 @@ using std::chrono::duration_cast;
 
 /// So many histories of renewals are kept without asking: ten megabytes at most.
 constexpr quint32 manyHistories = 20'000;
-/// Nobody looks for a lock that is held for less.
-constexpr auto shortestSuspect = 10s;
-/// How many times longer than usual is far longer.
-constexpr int suspiciousFactor = 4;
+/// A lock that ends this close to its deadline counts as expired.
+constexpr auto expiryTolerance = 20ms;
 
 qint32 boundedMs(SteadyTime::duration time)
 {
@@ -82,10 +81,22 @@ void LockTracker::giveBackHistory(const LockRecord& record)
         --*m_watched.histories;
 }
 
+HoldHistory& LockTracker::holds()
+{
+    // All masters of a quorum see the same holds. Only the first one shares them, so that each hold counts once.
+    return m_options.holds && (m_node == 0 || m_options.keysMove) ? *m_options.holds : m_holds;
+}
+
 void LockTracker::noteHold(const LockRecord& record, SteadyTime end)
 {
-    if (record.acquiredAt != unknownTime && m_options.keepDeadlines)
-        m_holds.note(record.key, duration_cast<Milliseconds>(end - record.acquiredAt));
+    if (!m_options.keepDeadlines || record.state == LockState::Stale)
+        return;
+    if (record.hasDeadline() && record.deadline <= end + expiryTolerance) {
+        holds().noteExpiry(record.key);
+    } else if (record.acquiredAt != unknownTime) {
+        const bool wasSuspected = record.extras->doubts && record.extras->doubts->usualHoldMs != 0;
+        holds().note(record.key, record.surelyHeldFor(end), wasSuspected);
+    }
 }
 
 bool LockTracker::reviewHolds(quint32 count)
@@ -105,20 +116,11 @@ bool LockTracker::reviewHolds(quint32 count)
 bool LockTracker::reviewHold(LockStore::Slot& slot, SteadyTime now)
 {
     const LockRecord& record = slot.record();
-    const auto held = duration_cast<Milliseconds>(now - record.heldSince());
-    if (held < shortestSuspect)
+    if (record.heldFor(now) < shortestSuspectHold)
         return false;
-    const std::optional<HoldHistory::Usual> usual = m_holds.usual(record.key);
-    LockDoubts doubts = record.extras->doubts ? *record.extras->doubts : LockDoubts();
-    const bool isFar = usual && held > usual->limit * suspiciousFactor;
-    const auto factor = isFar ? quint64(held / usual->limit) : 1;
-    const auto doublings = quint8(std::bit_width(factor) - 1);
-    if (isFar == (doubts.usualHoldMs != 0) && (!isFar || doublings == doubts.holdFactorLog2))
+    LockDoubts doubts = reviewedDoubts(record, holds().usual(record.key), now);
+    if (record.extras->doubts ? doubts == *record.extras->doubts : doubts.isEmpty())
         return false;
-    doubts.usualHoldMs = isFar ? quint32(std::clamp<qint64>(usual->limit.count(), 1, UINT32_MAX)) : 0;
-    doubts.usualHolds = isFar ? usual->holds : 0;
-    doubts.holdFactorLog2 = doublings;
-    doubts.pattern = isFar ? usual->pattern : QByteArray();
     m_store.edit(slot).extras.set(&LockExtras::doubts, shared(std::move(doubts)));
     m_store.touch(slot);
     return true;

@@ -28,6 +28,7 @@ public:
         KeyMarks marks {};
         const FamilyRegistry* registry = &FamilyRegistry::instance();
         bool keysMove = false; ///< cluster: a `del` may be a key on its way to another node, so it is asked for
+        std::shared_ptr<HoldHistory> holds {}; ///< null: the tracker learns on its own
     };
     /// What removeByEvent() did.
     enum class Removal : quint8 {
@@ -94,7 +95,7 @@ public:
     /// Looks at some of the locks, in turn, for those that are held far longer than others of such names. True if that
     /// brought news.
     bool reviewHolds(quint32 count);
-    [[nodiscard]] HoldHistory& holds() { return m_holds; }
+    [[nodiscard]] HoldHistory& holds();
 
     /// Records read from now on belong to this pass. Kept in sixteen bits; 0 stands for none.
     void beginPass(quint32 pass);

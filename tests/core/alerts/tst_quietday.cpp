@@ -21,7 +21,7 @@ struct Worker {
     Milliseconds hold;
     Milliseconds pause;
     bool renews = false;
-    bool crashes = false; ///< leaves the lock to its TTL
+    bool crashes = false; ///< leaves the lock to its TTL, as a throttle does
     QByteArray token {}; ///< of the lock that it holds; empty: none
 };
 
@@ -33,6 +33,9 @@ public:
         addWorkers();
         for (size_t i = 0; i < m_workers.size(); ++i)
             plan(i, varied(100ms));
+        // A deployment holds its lock, which has no TTL, for half an hour. That is healthy only once it is known.
+        m_tracker.holds().note("lock:deploy:production", 25min);
+        m_tracker.holds().note("lock:deploy:production", 30min);
         m_tracker.beginPass(1);
         m_tracker.completePass();
         m_status.link = LinkState::Ready;
@@ -106,7 +109,7 @@ private:
             add(key, 4, { {}, "api-", 8s, 1500ms, 400ms });
         add("lock:tenant:#:migration", 8, { {}, "tenant-", 10min, 5min, 10s });
         add("lock:deploy:production", 1, { {}, "ci-runner-", 0s, 30min, 20s });
-        add("lock:session-cleanup:#", 5, { {}, "cleaner-", 12s, 11s, 4s, false, true });
+        add("lock:session-cleanup:#", 5, { {}, "cleaner-", 12s, 11s, 30s, false, true });
     }
     [[nodiscard]] AlertMoment moment() const { return { m_clock.now(), m_clock.wallNow().toMSecsSinceEpoch() }; }
     Milliseconds varied(Milliseconds around)

@@ -68,7 +68,7 @@ private Q_SLOTS:
     void countingSemaphoresNeedNoTtl();
     void filterWords();
     void patternsOfNames();
-    void usualHoldsNeedEnoughOfThem();
+    void pauseWithMostOfTheLeaseLeftIsHealthy();
     void usualHoldsAreRobust();
     void memoryOfHoldsIsBounded();
     void clientsAreFoundInTokens_data();
@@ -182,15 +182,16 @@ void TestSuspicion::patternsOfNames()
     QVERIFY(keyPatternOf(QByteArray(5000, 'x')).size() <= 256);
 }
 
-void TestSuspicion::usualHoldsNeedEnoughOfThem()
+void TestSuspicion::pauseWithMostOfTheLeaseLeftIsHealthy()
 {
-    HoldHistory history;
-    for (quint32 i = 1; i < HoldHistory::fewestHolds; ++i)
-        history.note(QByteArray("lock:orders:" + QByteArray::number(i)), 1s);
-    QVERIFY(!history.usual("lock:orders:9"));
-    history.note("lock:orders:0", 1s);
-    QVERIFY(history.usual("lock:orders:9"));
-    QVERIFY(!history.usual("lock:other:9"));
+    LockRecord record = lock("import");
+    record.lease = 300s;
+    record.extras.set(&LockExtras::rhythm, rhythm(6, now - 65s));
+    record.deadline = now + 235s;
+    QCOMPARE(suspicionScore(record), 0);
+    record.extras.set(&LockExtras::rhythm, rhythm(15, now - 155s));
+    record.deadline = now + 145s;
+    QVERIFY(isSuspectedOf(record, SuspicionKind::MissedBeats));
 }
 
 void TestSuspicion::usualHoldsAreRobust()

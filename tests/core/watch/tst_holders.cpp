@@ -50,7 +50,7 @@ void TestHolders::aHolderThatStopsRenewing()
     QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("lock:job")->extras->rhythm->overdue >= 2, patienceMs);
     lock = fixture.lock("lock:job");
     QVERIFY(lock->extras->rhythm->missed >= before + 2);
-    QCOMPARE(suspicionsOf(*lock).front().kind, SuspicionKind::MissedBeats);
+    QVERIFY(suspicionsOf(*lock).empty()); // most of the lease is left
     fixture.run({ "PEXPIRE", "lock:job", "60000" });
     QTRY_COMPARE_WITH_TIMEOUT(int(fixture.lock("lock:job")->extras->rhythm->overdue), 0, patienceMs);
     // Another holder begins anew.

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "locks/lockrecord.h"
+#include "watch/state/holdhistory.h"
+
+namespace lockscope {
+
+/// A shorter hold is never suspected.
+inline constexpr Milliseconds shortestSuspectHold { 10'000 };
+
+/// The lock's doubts, with the fields about its hold time set as of `now`. A hold is too long by comparison with
+/// `usual`, the earlier holds of similar keys, or because it has used most of a long TTL without a renewal.
+[[nodiscard]] LockDoubts reviewedDoubts(
+    const LockRecord& record, const std::optional<HoldHistory::Usual>& usual, SteadyTime now);
+
+} // namespace lockscope

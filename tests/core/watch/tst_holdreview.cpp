@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "watch/state/holdreview.h"
+
+#include <QTest>
+
+using namespace lockscope;
+using namespace std::chrono_literals;
+
+namespace {
+
+constexpr SteadyTime reviewTime { 500h };
+
+/// A lock that was seen to be acquired `held` ago. `ttl` 0: none.
+LockRecord heldLock(Milliseconds held, Milliseconds ttl, const QByteArray& key = "lock:job:9")
+{
+    LockRecord record;
+    record.key = key;
+    record.firstSeen = record.acquiredAt = reviewTime - held;
+    record.verifiedAt = reviewTime;
+    record.deadline = ttl > 0ms ? record.firstSeen + ttl : noDeadline;
+    return record;
+}
+
+LockRecord renewedLock(Milliseconds held, const QByteArray& key)
+{
+    LockRecord record = heldLock(held, held + 10s, key);
+    record.renewals = 1000;
+    record.extras.set(&LockExtras::rhythm, std::make_shared<const RenewalRhythm>());
+    return record;
+}
+
+HoldLength lengthOf(const LockRecord& record, HoldHistory& history)
+{
+    return reviewedDoubts(record, history.usual(record.key), reviewTime).holdLength();
+}
+
+void noteHolds(HoldHistory& history, int count, Milliseconds held, const QByteArray& key = "lock:job:1")
+{
+    for (int i = 0; i < count; ++i)
+        history.note(key, held);
+}
+
+} // namespace
+
+class TestHoldReview : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void threePeersAreEnough();
+    void mostOfALongTtlIsSuspect();
+    void tokenAgeDoesNotProveMissingRenewals();
+    void leaderIsHealthy();
+    void keysLeftToExpireAreHealthy();
+    void oneIncidentDoesNotBecomeUsual();
+    void historySurvivesAsJson();
+};
+
+void TestHoldReview::threePeersAreEnough()
+{
+    HoldHistory history;
+    noteHolds(history, 2, 1s);
+    QCOMPARE(lengthOf(heldLock(40s, 1h), history), HoldLength::Unknown);
+    noteHolds(history, 1, 1s);
+    QCOMPARE(lengthOf(heldLock(40s, 1h), history), HoldLength::LongerThanPeers);
+    QCOMPARE(lengthOf(heldLock(15s, 1h), history), HoldLength::Unknown); // a small sample needs a wide margin
+    noteHolds(history, 17, 1s);
+    QCOMPARE(lengthOf(heldLock(15s, 1h), history), HoldLength::LongerThanPeers);
+    QCOMPARE(lengthOf(heldLock(40s, 1h, "lock:other:9"), history), HoldLength::Unknown);
+}
+
+void TestHoldReview::mostOfALongTtlIsSuspect()
+{
+    HoldHistory history;
+    QCOMPARE(lengthOf(heldLock(150s, 300s), history), HoldLength::Unknown);
+    QCOMPARE(lengthOf(heldLock(210s, 300s), history), HoldLength::LongForItsTtl);
+    QCOMPARE(lengthOf(heldLock(29s, 30s), history), HoldLength::Unknown);
+    QCOMPARE(lengthOf(heldLock(31min, 240h), history), HoldLength::LongForItsTtl);
+    noteHolds(history, 2, 200s);
+    QCOMPARE(lengthOf(heldLock(210s, 300s), history), HoldLength::Unknown);
+    QCOMPARE(lengthOf(heldLock(210s, 0s), history), HoldLength::LikePeers);
+}
+
+void TestHoldReview::tokenAgeDoesNotProveMissingRenewals()
+{
+    HoldHistory history;
+    LockRecord found = heldLock(2s, 90s);
+    found.acquiredAt = reviewTime - 48h;
+    found.isAcquiredAtEarliest = true;
+    QCOMPARE(lengthOf(found, history), HoldLength::Unknown);
+    found.setIdleSeconds(210);
+    QCOMPARE(lengthOf(found, history), HoldLength::LongForItsTtl);
+}
+
+void TestHoldReview::leaderIsHealthy()
+{
+    HoldHistory history;
+    QCOMPARE(lengthOf(renewedLock(400h, "lock:scheduler"), history), HoldLength::Unknown);
+    noteHolds(history, 4, 5s, "lock:scheduler");
+    QCOMPARE(lengthOf(renewedLock(400h, "lock:scheduler"), history), HoldLength::Unknown);
+    noteHolds(history, 50, 5s, "lock:leader");
+    QCOMPARE(lengthOf(renewedLock(400h, "lock:leader"), history), HoldLength::Unknown);
+    noteHolds(history, 5, 1s);
+    QCOMPARE(lengthOf(renewedLock(1min, "lock:job:9"), history), HoldLength::LongerThanPeers); // hung, with a watchdog
+}
+
+void TestHoldReview::keysLeftToExpireAreHealthy()
+{
+    HoldHistory history;
+    noteHolds(history, 3, 1s); // released only when the job fails
+    history.noteExpiry("lock:job:2");
+    history.noteExpiry("lock:job:3");
+    QCOMPARE(lengthOf(heldLock(55min, 1h), history), HoldLength::Unknown);
+    noteHolds(history, 100, 1s);
+    QCOMPARE(lengthOf(heldLock(55min, 1h), history), HoldLength::LongerThanPeers);
+}
+
+void TestHoldReview::oneIncidentDoesNotBecomeUsual()
+{
+    HoldHistory history;
+    noteHolds(history, 30, 1s);
+    history.note("lock:job:1", 1h, true);
+    QCOMPARE(lengthOf(heldLock(5min, 2h), history), HoldLength::LongerThanPeers);
+    history.note("lock:job:1", 1h, true);
+    QCOMPARE(lengthOf(heldLock(5min, 2h), history), HoldLength::Unknown);
+}
+
+void TestHoldReview::historySurvivesAsJson()
+{
+    HoldHistory first;
+    noteHolds(first, 30, 1s, "lock:\xff:1");
+    first.noteExpiry("lock:once");
+    HoldHistory second;
+    QVERIFY(second.addFromJson(first.toJson()));
+    QCOMPARE(second.toJson(), first.toJson());
+    QCOMPARE(lengthOf(heldLock(1min, 1h, "lock:\xff:2"), second), HoldLength::LongerThanPeers);
+
+    QVERIFY(!second.addFromJson(first.toJson().chopped(5)));
+    QVERIFY(!second.addFromJson(R"({"version":2,"patterns":[]})"));
+    QVERIFY(second.addFromJson(
+        R"({"version":1,"patterns":[7,{"pattern":"x","expiries":-4,"holds":[-1,5,999,5,40,1e18,40,70000,3]}]})"));
+    QVERIFY(second.usual("x").value_or(HoldHistory::Usual()).holds < 4096);
+}
+
+QTEST_GUILESS_MAIN(TestHoldReview)
+#include "tst_holdreview.moc"
