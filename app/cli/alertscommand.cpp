@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "alerts/hookcommand.h"
 #include "base/durationtext.h"
 #include "cli/alerttexts.h"
 #include "cli/commands.h"
 #include "cli/commandtarget.h"
+#include "cli/hooktest.h"
 #include "cli/pastoptions.h"
 #include "cli/session.h"
 #include "cli/sharedoptions.h"
@@ -29,12 +31,14 @@ public:
 private:
     [[nodiscard]] Result<int> show(Session& session) const;
     [[nodiscard]] Result<int> checkRules(Session& session) const;
+    [[nodiscard]] Result<int> testHook(Session& session) const;
     [[nodiscard]] Result<int> rehearse(Session& session) const;
     [[nodiscard]] Result<int> silence(Session& session) const;
     [[nodiscard]] Result<AlertFileContents> readRules() const;
 
     QString m_rulesFile;
     QString m_recording;
+    QString m_testedHook;
     bool m_checks = false;
     bool m_rehearses = false;
     bool m_silences = false;
@@ -54,6 +58,7 @@ AlertsCommand::AlertsCommand()
                 Cli::tr("nobody is told of these locks for two hours") } } })
 {
     add({ "check", "", Cli::tr("says what is wrong in the rules"), flag(m_checks) });
+    add({ "test-hook", "NAME", Cli::tr("send a test alert through this hook, and resolve it"), text(m_testedHook) });
     add({ "rehearse", "", Cli::tr("judges a recording instead of the server"), flag(m_rehearses) });
     add(rulesOption(m_rulesFile));
     add(recordingOption(m_recording));
@@ -72,6 +77,8 @@ Status AlertsCommand::check()
     m_silences = arguments.value(0) == QLatin1StringView("silence");
     if (!m_silences && !arguments.isEmpty())
         return usage(Cli::tr("unexpected argument '%1'").arg(arguments.first()));
+    if (!m_testedHook.isEmpty() && (m_silences || m_checks || m_rehearses))
+        return usage(Cli::tr("--test-hook cannot be combined with --check, --rehearse or silence"));
     if (!m_silences)
         return {};
     arguments.removeFirst();
@@ -105,9 +112,11 @@ Result<int> AlertsCommand::checkRules(Session& session) const
     if (!contents)
         return fail(contents.error());
     const QString path = rulesFile(m_rulesFile);
-    for (const AlertFileFault& fault : contents->faults + contents->filterErrors + contents->doubts)
+    const QList<AlertFileFault> errors
+        = contents->faults + contents->filterErrors + missingHookPrograms(contents->hooks);
+    for (const AlertFileFault& fault : errors + contents->doubts)
         session.complain(faultText(fault, path));
-    if (!contents->faults.isEmpty() || !contents->filterErrors.isEmpty())
+    if (!errors.isEmpty())
         return faultyRulesStatus;
     const auto on = std::count_if(
         contents->rules.begin(), contents->rules.end(), [](const AlertRule& rule) { return rule.isOn; });
@@ -116,15 +125,35 @@ Result<int> AlertsCommand::checkRules(Session& session) const
     return 0;
 }
 
+Result<int> AlertsCommand::testHook(Session& session) const
+{
+    const Result<AlertFileContents> contents = readRules();
+    if (!contents)
+        return fail(contents.error());
+    if (!contents->faults.isEmpty())
+        return fail(ErrorKind::Usage, faultText(contents->faults.first(), rulesFile(m_rulesFile)));
+    return runHookTest(session, contents->hooks, m_testedHook);
+}
+
 Result<int> AlertsCommand::show(Session& session) const
 {
-    const Result<AlertState> state = readAlertState(alertFiles(invocation()));
+    Result<AlertState> state = readAlertState(alertFiles(invocation()));
     if (!state)
         return fail(state.error());
+    if (!state->isWatched) {
+        if (const Result<AlertState> window = readAlertState(alertFiles(invocation()).ofWindow());
+            window && window->isWatched) {
+            state = window;
+            session.note(Cli::tr("no recorder is running; an open window evaluates the rules, without running hooks"));
+        }
+    }
     const qint64 nowMs = SystemClock::instance().wallNow().toMSecsSinceEpoch();
     const QList<Notice> notices = presentNotices(*state, nowMs, commandTarget(invocation()));
     for (const Notice& notice : notices)
         session.write(noticeOutput(notice, invocation().json));
+    const QStringList remarks = state->isCurrent(nowMs) ? state->remarks.lines : QStringList();
+    for (const QString& remark : remarks)
+        session.note(remark);
     if (invocation().json)
         return 0;
     const Result<QList<Silence>> silences = readSilences(alertFiles(invocation()), nowMs);
@@ -137,8 +166,11 @@ Result<int> AlertsCommand::show(Session& session) const
         if (!run.hasSucceeded)
             session.complain(hookText(run));
     }
-    if (notices.isEmpty())
-        session.note(Cli::tr("all is well with the locks of %1").arg(state->server));
+    if (notices.isEmpty() && state->remarks.isPartial)
+        session.note(
+            Cli::tr("The rules were evaluated for only some locks of %1, and none is firing.").arg(state->server));
+    else if (notices.isEmpty())
+        session.note(Cli::tr("No alerts for %1 as of %2.").arg(state->server, wallTimeText(state->savedMs)));
     return 0;
 }
 
@@ -210,6 +242,8 @@ Result<int> AlertsCommand::run(Session& session)
 {
     if (m_silences)
         return silence(session);
+    if (!m_testedHook.isEmpty())
+        return testHook(session);
     if (m_checks)
         return checkRules(session);
     return m_rehearses ? rehearse(session) : show(session);

@@ -2,6 +2,7 @@
 #include "cli/alerttexts.h"
 
 #include "alerts/noticejson.h"
+#include "base/bytetext.h"
 #include "base/durationtext.h"
 #include "cli/commandtarget.h"
 #include "deployment/markfile.h"
@@ -89,8 +90,13 @@ QByteArray noticeOutput(const Notice& notice, bool json)
             lines += QStringLiteral("    ") + label + text;
     };
     if (notice.state != NoticeState::Resolved) {
+        QStringList joined;
+        for (const QByteArray& key : notice.joined)
+            joined += displayText(key);
+        add(Cli::tr("joined: "), joined.join(QStringLiteral(", ")));
         add({}, notice.evidence);
         add(Cli::tr("look: "), notice.look);
+        add(Cli::tr("trace: "), notice.trace);
         add(Cli::tr("mend: "), notice.mend);
     }
     if (notice.silenced)

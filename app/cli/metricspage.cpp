@@ -39,7 +39,9 @@ MetricsPage::MetricsPage(LockMeter& meter, LiveDeployment& deployment, const QSt
           [this](const QByteArray& accept) -> PageServer::Page {
               const MetricsForm form = metricsFormFor(accept);
               return { metricsContentType(form),
-                  m_meter.text(form, { m_deployment.recorderStatus(), m_forcedEnds, m_alerts }) };
+                  m_meter.text(form,
+                      { m_deployment.recorderStatus(), m_forcedEnds, m_alerts ? &m_alerts->judge() : nullptr,
+                          m_alerts ? m_alerts->hookCounts() : QList<HookCounts>() }) };
           })
     , m_book(auditFile)
     , m_forcedSinceMs(SystemClock::instance().wallNow().toMSecsSinceEpoch())

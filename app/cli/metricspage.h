@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "alerts/alertkeeper.h"
 #include "deployment/auditbook.h"
 #include "deployment/livedeployment.h"
 #include "deployment/pageserver.h"
@@ -27,7 +28,7 @@ public:
         const MetricsAddress& address, LockMeter& meter, LiveDeployment& deployment, const QString& auditFile);
     [[nodiscard]] QString url() const { return m_server.url(); }
     /// Who judges the same watch, as long as this lives; null: nobody.
-    void setAlerts(const AlertJudge* judge) { m_alerts = judge; }
+    void setAlerts(const AlertKeeper* alerts) { m_alerts = alerts; }
 
 private:
     MetricsPage(LockMeter& meter, LiveDeployment& deployment, const QString& auditFile);
@@ -42,7 +43,7 @@ private:
     qint64 m_forcedSinceMs; // wall clock: entries before it are counted, or too old
     QSet<qint64> m_counted; // of those since then
     quint64 m_forcedEnds = 0;
-    const AlertJudge* m_alerts = nullptr;
+    const AlertKeeper* m_alerts = nullptr;
 };
 
 } // namespace lockscope::cli

@@ -1,27 +1,23 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "alerts/alertkeeper.h"
+#include "alerts/hookcommand.h"
 #include "base/callat.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
 #include "base/jsonwriter.h"
 #include "cli/alerttexts.h"
 #include "cli/commands.h"
+#include "cli/commandtarget.h"
 #include "cli/metricspage.h"
 #include "cli/session.h"
 #include "cli/sharedoptions.h"
 #include "deployment/recordingplace.h"
-
-#include <QTimer>
+#include "deployment/watchsession.h"
 
 namespace lockscope::cli {
 
 namespace {
 
-/// As many as a first pass may find at once; some ten megabytes.
-constexpr size_t mostRecordedEvents = 100'000;
-/// Who waits is counted only for locks that somebody looks at: alerts and figures want to know.
-constexpr size_t mostLookedAt = 200;
-constexpr Milliseconds lookInterval { 5000 };
+constexpr Milliseconds portRetryInterval { 5000 };
 
 class RecordCommand final : public Command {
 public:
@@ -31,8 +27,10 @@ public:
     [[nodiscard]] Status check() override;
 
 private:
-    [[nodiscard]] Status judge(Session& session);
-    void follow(Session& session, QEventLoop& loop);
+    [[nodiscard]] Status watch(Session& session, QEventLoop& loop);
+    void reportAlerts(Session& session, AlertKeeper& alerts);
+    [[nodiscard]] Status serveMetrics(Session& session);
+    void retryMetrics(Session& session, QEventLoop& loop);
     void tell(Session& session);
     void conclude(Session& session, const RecorderStatus& status) const;
 
@@ -40,11 +38,11 @@ private:
     qint64 m_mebibytes = RecordingLimits().bytes / mebibyte;
     std::optional<Milliseconds> m_duration;
     std::optional<MetricsAddress> m_metricsAddress;
-    LockMeter m_meter;
+    bool m_waitsForPort = false;
+    std::unique_ptr<WatchSession> m_watch;
     std::unique_ptr<MetricsPage> m_metrics; ///< null: not wanted
     bool m_judges = false;
     QString m_rulesFile;
-    std::unique_ptr<AlertKeeper> m_alerts; ///< null: no rules are judged
     std::optional<Error> m_error; ///< that ends it
     std::optional<Error> m_told; ///< why nothing is written at present
     bool m_wasReady = false;
@@ -79,6 +77,8 @@ RecordCommand::RecordCommand()
             m_metricsAddress = *read;
             return {};
         } });
+    add({ "wait-for-port", "", Cli::tr("--metrics: if the port is in use, keep recording and retry instead of exiting"),
+        flag(m_waitsForPort) });
     add({ "alerts", "", Cli::tr("judges the alert rules while it records"), flag(m_judges) });
     add(rulesOption(m_rulesFile));
     add(databasesOption(invocation()));
@@ -89,35 +89,58 @@ Status RecordCommand::check()
 {
     if (!m_rulesFile.isEmpty() && !m_judges)
         return usage(Cli::tr("--rules is for --alerts"));
+    if (m_waitsForPort && !m_metricsAddress)
+        return usage(Cli::tr("--wait-for-port requires --metrics"));
     return {};
 }
 
-/// Begins to judge; what is told goes to standard output, beside the hooks.
-Status RecordCommand::judge(Session& session)
+/// Alerts go to standard output as well as to the hooks.
+void RecordCommand::reportAlerts(Session& session, AlertKeeper& alerts)
 {
-    Result<std::unique_ptr<AlertKeeper>> keeper
-        = AlertKeeper::start({ alertSetting(invocation()), rulesFile(m_rulesFile), alertFiles(invocation()) });
-    if (!keeper)
-        return fail(keeper.error());
-    m_alerts = std::move(*keeper);
-    for (const QString& fault : m_alerts->faults() + ruleFilterErrors(rulesFile(m_rulesFile)))
+    for (const QString& fault : alerts.faults() + ruleFilterErrors(rulesFile(m_rulesFile)))
         session.complain(fault);
-    QObject::connect(m_alerts.get(), &AlertKeeper::told, &session,
+    for (const AlertFileFault& missing : missingHookPrograms(alerts.hooks()))
+        session.complain(faultText(missing, rulesFile(m_rulesFile)));
+    QObject::connect(&alerts, &AlertKeeper::told, &session,
         [this, &session](const Notice& notice) { session.write(noticeOutput(notice, invocation().json)); });
-    QObject::connect(m_alerts.get(), &AlertKeeper::hookFinished, &session, [&session](const HookRun& run) {
+    QObject::connect(&alerts, &AlertKeeper::hookFinished, &session, [&session](const HookRun& run) {
         if (!run.hasSucceeded)
             session.complain(hookText(run));
     });
     const auto complain = [&session](const Error& error) { session.complain(errorMessage(error)); };
-    QObject::connect(m_alerts.get(), &AlertKeeper::saveFailed, &session, complain);
-    QObject::connect(m_alerts.get(), &AlertKeeper::silencesUnread, &session, complain);
-    QObject::connect(m_alerts.get(), &AlertKeeper::rulesRead, &session, [this, &session] {
-        for (const QString& fault : m_alerts->faults())
+    QObject::connect(&alerts, &AlertKeeper::saveFailed, &session, complain);
+    const auto reportSilences = [&alerts, complain] {
+        if (alerts.silencesError())
+            complain(*alerts.silencesError());
+    };
+    reportSilences();
+    QObject::connect(&alerts, &AlertKeeper::silencesRead, &session, reportSilences);
+    QObject::connect(&alerts, &AlertKeeper::rulesRead, &session, [&alerts, &session] {
+        for (const QString& fault : alerts.faults())
             session.complain(fault);
-        if (m_alerts->faults().isEmpty())
+        if (alerts.faults().isEmpty())
             session.note(Cli::tr("the rules were read again"));
     });
+}
+
+Status RecordCommand::serveMetrics(Session& session)
+{
+    Result<std::unique_ptr<MetricsPage>> page = MetricsPage::open(
+        *m_metricsAddress, m_watch->meter(), session.deployment(), invocation().deployment.auditFile);
+    if (!page)
+        return fail(page.error());
+    m_metrics = std::move(*page);
+    m_metrics->setAlerts(m_watch->alerts());
+    session.note(Cli::tr("metrics at %1").arg(m_metrics->url()));
     return {};
+}
+
+void RecordCommand::retryMetrics(Session& session, QEventLoop& loop)
+{
+    callAt(SystemClock::instance().now() + portRetryInterval, &loop, [this, &session, &loop] {
+        if (!serveMetrics(session))
+            retryMetrics(session, loop);
+    });
 }
 
 /// Says when writing fails, and when it goes on.
@@ -130,30 +153,34 @@ void RecordCommand::tell(Session& session)
     session.complain(m_told ? errorMessage(*m_told) : Cli::tr("the recording goes on"));
 }
 
-void RecordCommand::follow(Session& session, QEventLoop& loop)
+Status RecordCommand::watch(Session& session, QEventLoop& loop)
 {
     LiveDeployment& deployment = session.deployment();
-    QObject::connect(&deployment, &Deployment::deltaReady, &loop, [this, &session, &loop] {
-        const std::optional<LockDelta> delta = session.deployment().takeDelta();
-        if (!delta)
-            return;
-        if (m_metrics || m_alerts)
-            m_meter.take(*delta);
-        if (m_alerts)
-            m_alerts->take(*delta);
-        const WatchStatus& status = delta->status;
+    WatchSession::Options options { invocation().deployment.specs, commandTarget(invocation()) };
+    options.recording = m_options;
+    options.hasMetrics = m_metricsAddress.has_value();
+    options.rulesFile = m_judges ? rulesFile(m_rulesFile) : QString();
+    options.consumer = [this, &loop](const LockDelta& delta) {
+        const WatchStatus& status = delta.status;
         m_wasReady = m_wasReady || status.link == LinkState::Ready;
         // A server that was never there is an error; one that went away comes back, and the gap is recorded.
         if (m_wasReady || status.link != LinkState::Lost || !status.error)
             return;
         m_error = status.error;
         loop.quit();
-    });
+    };
+    Result<std::unique_ptr<WatchSession>> opened = WatchSession::open(deployment, std::move(options));
+    if (!opened)
+        return fail(opened.error());
+    m_watch = std::move(*opened);
+    if (m_watch->alerts())
+        reportAlerts(session, *m_watch->alerts());
     QObject::connect(&deployment, &Deployment::failed, &loop, [this, &loop](const Error& error) {
         m_error = error;
         loop.quit();
     });
     QObject::connect(&deployment, &Deployment::recordingChanged, &loop, [this, &session] { tell(session); });
+    return {};
 }
 
 void RecordCommand::conclude(Session& session, const RecorderStatus& status) const
@@ -178,39 +205,31 @@ void RecordCommand::conclude(Session& session, const RecorderStatus& status) con
 
 Result<int> RecordCommand::run(Session& session)
 {
-    invocation().deployment.watch.mostEvents = mostRecordedEvents;
+    WatchSession::configure(invocation().deployment.watch);
     m_options.limits.bytes = m_mebibytes * mebibyte;
     if (m_options.file.isEmpty())
         m_options.file = standardRecording(invocation().deployment.specs);
     if (const Status opened = session.open(); !opened)
         return fail(opened.error());
     LiveDeployment& deployment = session.deployment();
-    if (const Status begun = deployment.record(m_options); !begun)
-        return fail(begun.error());
-    if (const Status judged = m_judges ? judge(session) : Status(); !judged)
-        return fail(judged.error());
-    if (m_metricsAddress) {
-        Result<std::unique_ptr<MetricsPage>> page
-            = MetricsPage::open(*m_metricsAddress, m_meter, deployment, invocation().deployment.auditFile);
-        if (!page)
-            return fail(page.error());
-        m_metrics = std::move(*page);
-        m_metrics->setAlerts(m_alerts ? &m_alerts->judge() : nullptr);
-        session.note(Cli::tr("metrics at %1").arg(m_metrics->url()));
-    }
     QEventLoop loop;
-    follow(session, loop);
-    QTimer looking;
-    QObject::connect(&looking, &QTimer::timeout, &loop,
-        [this, &deployment] { deployment.setVisibleLocks(m_meter.waitedFor(mostLookedAt)); });
-    if (m_metrics || m_alerts)
-        looking.start(lookInterval);
+    if (const Status watched = watch(session, loop); !watched)
+        return fail(watched.error());
+    if (const Status served = m_metricsAddress ? serveMetrics(session) : Status(); !served) {
+        if (!m_waitsForPort) {
+            m_watch.reset();
+            return fail(served.error());
+        }
+        session.complain(
+            Cli::tr("%1. Recording continues; metrics start when the port is free.").arg(errorMessage(served.error())));
+        retryMetrics(session, loop);
+    }
     if (m_duration)
         callAt(SystemClock::instance().now() + *m_duration, &loop, [&loop] { loop.quit(); });
     session.note(Cli::tr("recording to %1").arg(m_options.file));
     session.run(loop);
     m_metrics.reset();
-    m_alerts.reset();
+    m_watch.reset();
     if (m_error)
         return fail(*m_error);
     const RecorderStatus status = deployment.recorderStatus().value_or(RecorderStatus());

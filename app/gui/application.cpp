@@ -11,6 +11,7 @@
 #include "connections/secretstore.h"
 #include "deployment/followedaddress.h"
 #include "deployment/livedeployment.h"
+#include "deployment/watchsession.h"
 #include "families/familyfilewatcher.h"
 #include "gui/guioptions.h"
 #include "mainwindow/mainwindow.h"
@@ -49,6 +50,7 @@ DeploymentFactory liveFactory(const GuiOptions& options)
         live.watch.matches = choice.matches;
         live.watch.pace = options.pace;
         live.hasWindow = true;
+        WatchSession::configure(live.watch);
         live.watch.listen = choice.listen;
         // Consent was given for the server of the command line, not for any that is chosen later.
         live.watch.enableNotifications

@@ -8,14 +8,7 @@ namespace lockscope {
 
 namespace {
 
-bool isHolderGone(const LockExtras& extras)
-{
-    if (!extras.doubts || extras.doubts->link != HolderLink::Gone)
-        return false;
-    return !extras.rhythm || extras.rhythm->lastBeat <= extras.doubts->goneSince;
-}
-
-LockDoubts merged(LockDoubts now, const LockDoubts& before)
+LockDoubts merged(LockDoubts now, const LockDoubts& before, bool isRenewed)
 {
     if (now.link == HolderLink::Unknown) {
         now.link = before.link;
@@ -24,7 +17,8 @@ LockDoubts merged(LockDoubts now, const LockDoubts& before)
         now.lastConnected = before.lastConnected;
         now.goneSince = before.goneSince;
     }
-    if (now.usualHoldMs == 0) {
+    if (now.holdLength() == HoldLength::Unknown && before.usualHoldMs != 0
+        && !(isRenewed && before.holdLength() == HoldLength::LongForItsTtl)) {
         now.usualHoldMs = before.usualHoldMs;
         now.usualHolds = before.usualHolds;
         now.holdFactorLog2 = before.holdFactorLog2;
@@ -42,27 +36,52 @@ bool countsLocks(AlertCondition condition)
 
 bool isToldByRecord(AlertCondition condition)
 {
-    return !countsLocks(condition) && condition != AlertCondition::FenceBack && condition != AlertCondition::Lost;
+    return !countsLocks(condition) && condition != AlertCondition::FenceBack && condition != AlertCondition::Lost
+        && condition != AlertCondition::LeaseExpired;
+}
+
+std::optional<SuspicionKind> suspicionOf(AlertCondition condition)
+{
+    switch (condition) {
+    case AlertCondition::HeldLong:
+        return SuspicionKind::HeldLong;
+    case AlertCondition::HolderGone:
+        return SuspicionKind::HolderGone;
+    case AlertCondition::RenewalsMissed:
+        return SuspicionKind::MissedBeats;
+    case AlertCondition::NoTtl:
+        return SuspicionKind::NoTtl;
+    default:
+        return {};
+    }
+}
+
+SteadyTime oldWithoutTtlFrom(const LockRecord& record)
+{
+    const LockDoubts* doubts = record.extras->doubts.get();
+    if (record.hasDeadline() || !isSuspectedOf(record, SuspicionKind::NoTtl)
+        || (doubts && doubts->holdLength() == HoldLength::LikePeers))
+        return SteadyTime::max();
+    // A holder that is known to be connected can still release the lock.
+    const bool isConnected = doubts && doubts->link == HolderLink::Connected;
+    return record.heldSince() + std::chrono::minutes(isConnected ? 60 : 1);
 }
 
 bool holdsFor(const AlertRule& rule, const LockRecord& record, SteadyTime now)
 {
-    const LockExtras& extras = *record.extras;
+    if (const std::optional<SuspicionKind> kind = suspicionOf(rule.condition); kind && !isSuspectedOf(record, *kind))
+        return false;
     switch (rule.condition) {
-    case AlertCondition::HeldLong:
-        if (!extras.doubts || extras.doubts->usualHoldMs == 0)
-            return false;
-        break;
-    case AlertCondition::HolderGone:
-        if (!isHolderGone(extras))
-            return false;
-        break;
     case AlertCondition::RenewalsMissed:
-        if (!extras.rhythm || extras.rhythm->overdue == 0 || extras.rhythm->overdue < rule.number)
+        if (record.extras->rhythm->overdue < rule.number)
             return false;
         break;
     case AlertCondition::WaitersPile:
         if (record.extras->waiters <= 0 || record.extras->waiters < rule.number)
+            return false;
+        break;
+    case AlertCondition::NoTtl:
+        if (now < oldWithoutTtlFrom(record))
             return false;
         break;
     default:
@@ -89,12 +108,16 @@ SharedLock withEarlierKnowledge(const SharedLock& record, const LockRecord& befo
     LockRecord known = *record;
     if (hasCounted)
         known.extras.set(&LockExtras::waiters, before.extras->waiters);
-    if (isOlder)
-        known.acquiredAt = before.heldSince();
+    if (isOlder) { // a lower bound: the acquisition itself was not seen by this watch
+        known.acquiredAt = unknownTime;
+        known.isAcquiredAtEarliest = false;
+        known.firstSeen = before.heldSince();
+        known.setIdleSeconds(-1);
+    }
     if (before.extras->doubts)
         known.extras.set(&LockExtras::doubts,
-            std::make_shared<const LockDoubts>(
-                merged(known.extras->doubts ? *known.extras->doubts : LockDoubts(), *before.extras->doubts)));
+            std::make_shared<const LockDoubts>(merged(known.extras->doubts ? *known.extras->doubts : LockDoubts(),
+                *before.extras->doubts, known.renewals > 0)));
     if (!known.extras->rhythm)
         known.extras.set(&LockExtras::rhythm, before.extras->rhythm);
     return SharedLock(std::move(known));

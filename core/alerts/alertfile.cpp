@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/alertrules.h"
 #include "alerts/alerttext.h"
+#include "alerts/hookcommand.h"
 
 #include "base/closestword.h"
 #include "base/conftext.h"
@@ -82,6 +83,7 @@ private:
     void readLine(const QString& line);
     void beginSection(const QString& line);
     void endSection();
+    void keepOwnRuleOfLaterName();
     void readEntry(const QString& line);
     void readRule(const QString& key, const QString& value);
     void readHook(const QString& key, const QString& value);
@@ -170,9 +172,30 @@ void AlertFileParser::beginSection(const QString& line)
     m_rule.line = m_line;
 }
 
+/// `no-ttl` and `lease-expired` were shipped after users could name their own rules so. Such a section has a filter or
+/// another condition, and keeps its meaning: it replaces the shipped rule instead of inheriting from it.
+void AlertFileParser::keepOwnRuleOfLaterName()
+{
+    const bool isLaterName = m_rule.name == alertConditionName(AlertCondition::NoTtl)
+        || m_rule.name == alertConditionName(AlertCondition::LeaseExpired);
+    const auto has = [this](const char* key) { return m_seen.contains(QString::fromLatin1(key)); };
+    if (!isLaterName || (has("condition") ? m_rule.name == alertConditionName(m_rule.condition) : !has("filter")))
+        return;
+    const AlertRule defaults;
+    m_rule.isShipped = false;
+    m_rule.condition = has("condition") ? m_rule.condition : defaults.condition;
+    m_rule.wait = has("for") ? m_rule.wait : defaults.wait;
+    m_rule.keep = has("keep") ? m_rule.keep : defaults.keep;
+    m_rule.about = has("about") ? m_rule.about : defaults.about;
+}
+
 void AlertFileParser::endSection()
 {
     const Section ended = std::exchange(m_section, Section::None);
+    if (ended == Section::Hook && !m_seen.contains(QStringLiteral("repeat")))
+        m_hook.repeat = defaultHookRepeat(m_hook.command);
+    if (ended == Section::Rule)
+        keepOwnRuleOfLaterName();
     m_seen.removeIf([](const auto& entry) { return !entry.key().contains(QLatin1Char(' ')); });
     if (ended == Section::Hook) {
         if (m_hook.command.isEmpty())
@@ -255,7 +278,7 @@ void AlertFileParser::readRule(const QString& key, const QString& value)
 void AlertFileParser::readHook(const QString& key, const QString& value)
 {
     static const QStringList known { QStringLiteral("command"), QStringLiteral("limit"), QStringLiteral("states"),
-        QStringLiteral("severity") };
+        QStringLiteral("severity"), QStringLiteral("repeat") };
     switch (known.indexOf(key)) {
     case 0:
         m_hook.command = wordsOfCommand(value);
@@ -269,6 +292,11 @@ void AlertFileParser::readHook(const QString& key, const QString& value)
         return readStates(value);
     case 3:
         return readSeverity(value, m_hook.severity);
+    case 4:
+        readTime(value, m_hook.repeat);
+        if (m_hook.repeat > 0s && m_hook.repeat < 1s)
+            fault(AlertText::tr("'repeat' must be 0 or at least 1s"));
+        return;
     default:
         return addUnknown(key, known);
     }
@@ -314,16 +342,18 @@ void AlertFileParser::readCondition(const QString& value)
     m_rule.condition = AlertCondition(index);
     m_saysSomething = true;
     const bool counts = m_rule.condition == AlertCondition::MoreThan || m_rule.condition == AlertCondition::FewerThan;
-    const bool mayCount
-        = m_rule.condition == AlertCondition::RenewalsMissed || m_rule.condition == AlertCondition::WaitersPile;
-    m_rule.number = m_rule.condition == AlertCondition::WaitersPile ? 10 : 2;
+    const bool mayCount = m_rule.condition == AlertCondition::RenewalsMissed
+        || m_rule.condition == AlertCondition::WaitersPile || m_rule.condition == AlertCondition::LeaseExpired;
+    m_rule.number = m_rule.condition == AlertCondition::WaitersPile ? 10
+        : m_rule.condition == AlertCondition::LeaseExpired          ? 3
+                                                                    : 2;
     bool isNumber = false;
     const qint64 number = words.value(1).toLongLong(&isNumber);
     if (words.size() > 2
         || (words.size() == 2 && (!isNumber || number < 0 || number > mostCounted || !(counts || mayCount)))
         || (words.size() == 1 && counts))
-        return fault(AlertText::tr("a condition is one word; behind renewals-missed, waiters, more-than and fewer-than "
-                                   "stands a number"));
+        return fault(AlertText::tr("a condition is one word; renewals-missed, waiters, lease-expired, more-than and "
+                                   "fewer-than take a number"));
     if (isNumber)
         m_rule.number = number;
 }
@@ -390,7 +420,7 @@ QByteArray alertFileTemplate()
 #for = 30s
 
 # A rule that came with the program, changed or switched off by its name: holder-gone, lost, fence-back,
-# renewals-missed, waiters or held-long.
+# renewals-missed, waiters, held-long, no-ttl or lease-expired.
 
 #[rule waiters]
 #condition = waiters 50

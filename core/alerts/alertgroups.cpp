@@ -22,12 +22,20 @@ constexpr auto gatherTime = 3s;
 constexpr auto joinTime = 2min;
 /// A server that is away for less is not worth waking anybody.
 constexpr auto blindPatience = 1min;
+/// Messages about joined locks back off up to this interval.
+constexpr Milliseconds longestAnnouncePause = 1min;
 constexpr auto resolvedIsShown = 1h;
 constexpr size_t mostResolved = 100;
 /// So many holders in trouble at a time have something else in common.
 constexpr int mostHolders = 10;
 /// For each lock of a notice, between two times that it is put into words.
 constexpr auto restOfWords = 20us;
+
+bool isAnnouncedIn(const AlertGroup& group, const AlertSubject& subject)
+{
+    return std::ranges::any_of(subject.findings,
+        [&group](const AlertFinding& finding) { return finding.group == &group && finding.isAnnounced; });
+}
 
 } // namespace
 
@@ -92,6 +100,8 @@ void AlertJudge::countReady(const AlertFinding& finding, const AlertMoment& mome
     AlertGroup& group = *finding.group;
     group.isChanged = true;
     ++group.ready;
+    if (!finding.isAnnounced && !std::exchange(group.hasUnannounced, true))
+        group.announceAt = std::max(group.announceAt, moment.now + gatherTime);
     group.lastJoined = moment.now;
     group.gravest = std::max(group.gravest, m_rules[finding.rule].severity);
 }
@@ -156,6 +166,8 @@ void AlertJudge::setSilences(const QList<Silence>& silences)
     m_silences.clear();
     for (const Silence& silence : silences)
         m_silences.push_back({ silence, SilenceMatcher(silence) });
+    for (AlertGroup& group : m_groups)
+        group.hasUnannounced = true; // a lock that joined under a silence may no longer be covered
 }
 
 const Silence* AlertJudge::silenceOf(
@@ -169,10 +181,11 @@ const Silence* AlertJudge::silenceOf(
     return found == m_silences.end() ? nullptr : &found->silence;
 }
 
-Notice AlertJudge::noticeOf(const AlertGroup& group, const AlertMoment& moment) const
+Notice AlertJudge::noticeOf(const AlertGroup& group, const AlertMoment& moment, bool namesJoined) const
 {
     Notice notice = group.last;
     notice.state = group.state;
+    notice.joined.clear();
     if (group.members.empty())
         return notice;
     std::vector<NoticedTrouble> troubles;
@@ -185,7 +198,8 @@ Notice AlertJudge::noticeOf(const AlertGroup& group, const AlertMoment& moment) 
             if (finding.group != &group)
                 continue;
             const Silence* silence = silenceOf(*subject, finding, moment);
-            troubles.push_back({ subject, &finding, silence != nullptr });
+            troubles.push_back(
+                { subject, &finding, silence != nullptr, namesJoined && !silence && !isAnnouncedIn(group, *subject) });
             isSilenced = isSilenced && silence;
             if (silence && (!firstToEnd || silence->untilMs < firstToEnd->untilMs))
                 firstToEnd = silence;
@@ -241,6 +255,8 @@ void AlertJudge::resolve(AlertGroup& group, const AlertMoment& moment, QList<Not
         m_firing.remove(group.cause);
     group.last.changedMs = moment.wallMs;
     group.last.mend.clear();
+    group.last.trace.clear();
+    group.last.joined.clear();
     group.endedAt = moment.now;
     lookAt(moment.now + resolvedIsShown);
     if (!group.isTold)
@@ -252,25 +268,76 @@ void AlertJudge::resolve(AlertGroup& group, const AlertMoment& moment, QList<Not
     told += group.last;
 }
 
-/// That it fires, and again where it has become graver: who is only told of the worst has not heard of it yet.
+/// Whether a lock that is not silenced has joined since the last message, and the next message is due.
+bool AlertJudge::hasJoinedLocks(AlertGroup& group, const AlertMoment& moment)
+{
+    if (!group.isTold || !group.hasUnannounced)
+        return false;
+    if (moment.now < group.announceAt) {
+        lookAt(group.announceAt);
+        return false;
+    }
+    SteadyTime nextCheck = SteadyTime::max();
+    for (const AlertSubject* subject : group.members) {
+        for (const AlertFinding& finding : subject->findings) {
+            if (finding.group != &group || isAnnouncedIn(group, *subject))
+                continue;
+            if (!subject->unknownSince && !silenceOf(*subject, finding, moment))
+                return true;
+            nextCheck = moment.now + gatherTime + restOfWords * qint64(group.members.size());
+        }
+    }
+    group.hasUnannounced = nextCheck != SteadyTime::max();
+    if (group.hasUnannounced)
+        group.announceAt = nextCheck;
+    lookAt(nextCheck);
+    return false;
+}
+
+void AlertJudge::markAnnounced(AlertGroup& group, const AlertMoment& moment)
+{
+    group.hasUnannounced = false;
+    for (AlertSubject* subject : group.members) {
+        for (AlertFinding& finding : subject->findings) {
+            if (finding.group != &group)
+                continue;
+            finding.isAnnounced = finding.isAnnounced || !silenceOf(*subject, finding, moment);
+            group.hasUnannounced = group.hasUnannounced || !finding.isAnnounced;
+        }
+    }
+    const Milliseconds pause = gatherTime * (1 << std::min(group.announcements++, 8));
+    group.announceAt = moment.now + std::min(pause, longestAnnouncePause);
+    if (group.hasUnannounced)
+        lookAt(group.announceAt);
+    ++m_changes;
+}
+
+/// Sends the alert when it fires, when its severity rises, and when locks join it.
 void AlertJudge::tell(AlertGroup& group, const AlertMoment& moment, QList<Notice>& told)
 {
-    const bool isGraver = group.gravest > group.toldAs.severity;
-    if (group.isTold && !isGraver && group.members.size() <= group.lastMembers)
+    const bool hasJoined = hasJoinedLocks(group, moment);
+    if (group.isTold && !hasJoined && group.gravest <= group.toldAs.severity
+        && group.members.size() <= group.lastMembers)
         return;
     if (moment.now < group.nextWords)
         return lookAt(group.nextWords);
-    group.last = noticeOf(group, moment);
+    group.last = noticeOf(group, moment, hasJoined);
     group.lastMembers = group.members.size();
     group.nextWords = moment.now + restOfWords * qint64(group.lastMembers);
-    if (group.last.state != NoticeState::Firing || (group.isTold && group.last.severity <= group.toldAs.severity))
+    const bool isGraver = !group.isTold || group.last.severity > group.toldAs.severity;
+    if (group.last.state != NoticeState::Firing || (!isGraver && !hasJoined))
         return;
     if (group.last.silenced)
         return lookAt(moment.now + Milliseconds(std::max<qint64>(1, group.last.silenced->untilMs - moment.wallMs)));
-    if (std::exchange(group.isTold, true))
+    if (std::exchange(group.isTold, true) && isGraver)
         group.last.replaces = group.toldAs;
-    group.toldAs = { group.last.rule, group.last.severity };
+    if (isGraver)
+        group.toldAs = { group.last.rule, group.last.severity };
+    markAnnounced(group, moment);
     told += group.last;
+    // Receivers identify an alert by these labels, so they change only with the severity.
+    told.last().rule = group.toldAs.rule;
+    told.last().severity = group.toldAs.severity;
 }
 
 /// Only what has to wait for its time: the others fire at once.
@@ -350,10 +417,9 @@ QList<Notice> AlertJudge::look(const AlertMoment& moment)
 {
     if (moment.now >= nextLook()) {
         m_nextLook = SteadyTime::max();
-        if (wantsSweep() && moment.now >= m_nextSweep)
+        if (moment.now >= nextSweep())
             sweep(moment);
-        if (wantsSweep())
-            lookAt(m_nextSweep);
+        lookAt(nextSweep());
         advance(moment);
         m_mayAdvanceAt = moment.now + std::chrono::microseconds(10 * m_subjects.size()); // some percent of a core
     }
@@ -363,8 +429,8 @@ QList<Notice> AlertJudge::look(const AlertMoment& moment)
     for (auto group = m_groups.begin(); group != m_groups.end();) {
         const bool isDue = group->state == NoticeState::Pending && group->firesAt && moment.now >= *group->firesAt;
         const bool isUntold = group->state == NoticeState::Firing
-            && (!group->isTold || group->gravest > group->toldAs.severity
-                || group->members.size() > group->lastMembers);
+            && (!group->isTold || group->gravest > group->toldAs.severity || group->members.size() > group->lastMembers
+                || group->hasUnannounced);
         if (group->isChanged || isDue || isUntold)
             review(*group, moment, told);
         if (group->state == NoticeState::Pending && group->firesAt && *group->firesAt > moment.now)
@@ -400,6 +466,24 @@ QList<Notice> AlertJudge::notices(const AlertMoment& moment) const
         return std::pair(rank(one), -one.changedMs) < std::pair(rank(other), -other.changedMs);
     });
     return notices;
+}
+
+QList<Notice> AlertJudge::activeNotices(const AlertMoment& moment) const
+{
+    QList<Notice> active;
+    if (m_blindness && !m_blindId.isEmpty())
+        active += blindNotice(moment);
+    for (const AlertGroup& group : m_groups) {
+        if (group.state != NoticeState::Firing || !group.isTold)
+            continue;
+        Notice notice = noticeOf(group, moment);
+        notice.state = NoticeState::Firing; // also during an outage, which resolves nothing
+        notice.rule = group.toldAs.rule;
+        notice.severity = group.toldAs.severity;
+        if (!notice.silenced)
+            active += notice;
+    }
+    return active;
 }
 
 QList<qint64> AlertJudge::firingByRule() const

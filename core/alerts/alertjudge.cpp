@@ -16,6 +16,8 @@ using namespace std::chrono_literals;
 
 /// Between two holders nobody holds it, though many wait.
 constexpr auto handOverTime = 2s;
+/// An age from a token includes the time spent waiting, so even a lock that seems old is observed this long first.
+constexpr Milliseconds shortestAgeObservation = 30s;
 
 } // namespace
 
@@ -60,7 +62,7 @@ void AlertJudge::setRules(const QList<AlertRule>& rules, const AlertMoment& mome
         indices.insert(rule.name, i);
         if (isToldByRecord(rule.condition))
             m_recordRules.push_back(i);
-        if (isToldByRecord(rule.condition) && rule.filter.dependsOnTime())
+        if (isToldByRecord(rule.condition) && (rule.filter.dependsOnTime() || rule.condition == AlertCondition::NoTtl))
             m_timeRules.push_back(i);
         m_dependsOnTime = m_dependsOnTime || rule.filter.dependsOnTime();
         m_countsLocks = m_countsLocks || countsLocks(rule.condition);
@@ -104,16 +106,35 @@ template <typename Predicate> void AlertJudge::end(AlertSubject& subject, const 
     std::erase_if(subject.findings, [](const AlertFinding& finding) { return !finding.group; });
 }
 
+/// Whether a more specific rule already reports this lock as stuck.
+bool AlertJudge::isExplained(const AlertSubject& subject) const
+{
+    return std::ranges::any_of(subject.findings, [this](const AlertFinding& finding) {
+        const AlertCondition condition = m_rules[finding.rule].condition;
+        return !finding.isOver() && (condition == AlertCondition::HolderGone || condition == AlertCondition::HeldLong);
+    });
+}
+
+void AlertJudge::expectOldWithoutTtl(const LockRecord& lock, const AlertMoment& moment)
+{
+    if (const SteadyTime from = oldWithoutTtlFrom(lock); from > moment.now)
+        m_nextOldWithoutTtl = std::min(m_nextOldWithoutTtl, from);
+}
+
 /// Makes one finding begin, go on or end, as the condition holds.
 void AlertJudge::follow(
     AlertSubject& subject, qsizetype rule, bool holds, bool isOtherHolder, const AlertMoment& moment)
 {
     const AlertRule& by = m_rules[rule];
     const qint32 waiters = by.condition == AlertCondition::WaitersPile ? subject.lock->extras->waiters : 0;
-    const AlertFinding begun { rule, moment.wallMs, moment.now + by.wait, noDeadline, waiters };
+    AlertFinding begun { rule, moment.wallMs, moment.now + by.wait, noDeadline, waiters };
+    const bool isByAge = by.condition == AlertCondition::NoTtl;
+    if (holds && isByAge) // `for` counts from when the lock became old, which may be before the watch began
+        begun.readyAt = std::max(
+            oldWithoutTtlFrom(*subject.lock) + by.wait, moment.now + std::min(by.wait, shortestAgeObservation));
     AlertFinding* found = subject.find(rule);
     if (!found) {
-        if (holds)
+        if (holds && !(isByAge && isExplained(subject)))
             begin(subject, begun, moment);
         return;
     }
@@ -163,6 +184,7 @@ void AlertJudge::judge(const SharedLock& told, const AlertMoment& moment)
         subject->isLive = true;
     }
     const bool mayBeNone = isPossible(*lock);
+    expectOldWithoutTtl(*lock, moment);
     for (const qsizetype rule : m_recordRules) {
         const bool holds = !mayBeNone && holdsFor(m_rules[rule], *lock, moment.now);
         if (holds && !subject) {
@@ -251,6 +273,7 @@ void AlertJudge::judgeByTime(const AlertMoment& moment)
                 [&](qsizetype rule) { return holdsFor(m_rules[rule], *lock, moment.now); });
     };
     m_locks.each([&](const SharedLock& lock) {
+        expectOldWithoutTtl(*lock, moment);
         if (holds(lock))
             locks.push_back(lock);
     });
@@ -261,6 +284,7 @@ void AlertJudge::judgeByTime(const AlertMoment& moment)
 /// Looks at all locks for what changes by time or by their number. The more there are, the rarer.
 void AlertJudge::sweep(const AlertMoment& moment)
 {
+    m_nextOldWithoutTtl = SteadyTime::max();
     if (!m_timeRules.empty())
         judgeByTime(moment);
     for (qsizetype i = 0; i < m_rules.size(); ++i) {
@@ -324,14 +348,8 @@ void AlertJudge::advance(const AlertMoment& moment)
 QList<Notice> AlertJudge::take(const LockDelta& delta, const AlertMoment& moment)
 {
     noteStatus(delta.status, moment);
-    noteUnseen();
-    for (const LockEvent& event : delta.events) {
+    for (const LockEvent& event : delta.events)
         noteEvent(event, moment);
-        const auto unseen = m_unseen.find(event.node);
-        if (unseen != m_unseen.end() && event.kind == LockEventKind::Released && !event.certain)
-            unseen->vanished.push_back(event);
-    }
-    judgeVanished(moment);
     if (delta.reset) {
         for (auto& [name, subject] : m_subjects) {
             if (subject.isRule())
@@ -355,8 +373,7 @@ QList<Notice> AlertJudge::take(const LockDelta& delta, const AlertMoment& moment
     }
     settle(moment);
     m_countsChanged = m_countsChanged || delta.reset || !delta.removed.empty() || !delta.changed.empty();
-    if (wantsSweep())
-        lookAt(m_nextSweep);
+    lookAt(nextSweep());
     return look(moment);
 }
 

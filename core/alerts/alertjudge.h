@@ -2,6 +2,7 @@
 #pragma once
 
 #include "alerts/alertsubject.h"
+#include "alerts/expirystreaks.h"
 #include "alerts/silencematch.h"
 #include "connections/suggestedcommand.h"
 #include "locks/fencing.h"
@@ -43,7 +44,7 @@ public:
     void setTellsPending(bool tells) { m_tellsPending = tells; }
 
     /// Every delta of one watch, in their order. Answers what has to be told now: each notice once when it fires, again
-    /// if it becomes graver, and once when it is resolved.
+    /// if it becomes graver or locks join it, and once when it is resolved.
     [[nodiscard]] QList<Notice> take(const LockDelta& delta, const AlertMoment& moment);
     /// The same where only time has passed; worth calling at nextLook().
     [[nodiscard]] QList<Notice> look(const AlertMoment& moment);
@@ -52,6 +53,12 @@ public:
     /// All that is pending, fires, or was resolved in the last hour: what fires first, the newest of each first. Worth
     /// asking for once a second, not once a frame.
     [[nodiscard]] QList<Notice> notices(const AlertMoment& moment) const;
+    /// The alerts that hooks were sent and that still fire, unless silenced, with the labels that they were sent with.
+    [[nodiscard]] QList<Notice> activeNotices(const AlertMoment& moment) const;
+    /// What the absence of an alert does not prove. Walks all locks.
+    [[nodiscard]] AlertRemarks remarks(const AlertMoment& moment) const;
+    [[nodiscard]] bool hasStatus() const { return m_hasStatus; } ///< false before the first delta
+    [[nodiscard]] const AlertSetting& setting() const { return m_setting; }
     /// Why not everything can be told at present; nothing: all is seen.
     [[nodiscard]] const std::optional<Blindness>& blindness() const { return m_blindness; }
     /// How many locks fire by each rule, in their order, silenced ones included.
@@ -86,11 +93,7 @@ private:
     struct Upheaval {
         QString text;
         SteadyTime until {};
-    };
-    /// A server whose locks are not seen at present.
-    struct Unseen {
-        qint64 locks = 0; ///< that it had
-        std::vector<LockEvent> vanished; ///< meanwhile, and nobody said how
+        bool isFailover = false;
     };
     struct Fence {
         qint64 highest = 0;
@@ -114,10 +117,14 @@ private:
     void settle(const AlertMoment& moment);
     void sweep(const AlertMoment& moment);
     void judgeByTime(const AlertMoment& moment);
-    [[nodiscard]] bool wantsSweep() const
+    /// When all locks must be evaluated next; max(): never.
+    [[nodiscard]] SteadyTime nextSweep() const
     {
-        return (m_dependsOnTime && m_locks.size() > 0) || (m_countsLocks && m_countsChanged);
+        const bool isWanted = (m_dependsOnTime && m_locks.size() > 0) || (m_countsLocks && m_countsChanged);
+        return isWanted ? m_nextSweep : std::max(m_nextSweep, m_nextOldWithoutTtl);
     }
+    void expectOldWithoutTtl(const LockRecord& lock, const AlertMoment& moment);
+    [[nodiscard]] bool isExplained(const AlertSubject& subject) const;
     void countFor(qsizetype rule, const AlertMoment& moment);
     void advance(const AlertMoment& moment);
     [[nodiscard]] bool advance(AlertSubject& subject, const AlertMoment& moment);
@@ -130,11 +137,11 @@ private:
     void noteStatus(const WatchStatus& status, const AlertMoment& moment);
     void noteBlindness(const AlertMoment& moment);
     void noteEvent(const LockEvent& event, const AlertMoment& moment);
-    void noteUnseen();
-    void judgeVanished(const AlertMoment& moment);
+    void noteLoss(const LockEvent& event, const AlertMoment& moment);
+    void noteExpiries(const LockEvent& event, const AlertMoment& moment);
     void noteFence(const LockEvent& event, const AlertMoment& moment);
-    void addIncident(
-        AlertCondition condition, const LockEvent& event, const QString& evidence, const AlertMoment& moment);
+    void addIncident(AlertCondition condition, const LockEvent& event, const QString& evidence,
+        const AlertMoment& moment, qint64 occurrences = 1);
     void loseSight(AlertSubject& subject, const AlertMoment& moment);
     void regainSight(AlertSubject& subject, const AlertMoment& moment);
     [[nodiscard]] Sight sightOf(quint16 node) const;
@@ -155,11 +162,13 @@ private:
     [[nodiscard]] bool fires(AlertGroup& group, const AlertMoment& moment);
     void resolve(AlertGroup& group, const AlertMoment& moment, QList<Notice>& told);
     void tell(AlertGroup& group, const AlertMoment& moment, QList<Notice>& told);
+    [[nodiscard]] bool hasJoinedLocks(AlertGroup& group, const AlertMoment& moment);
+    void markAnnounced(AlertGroup& group, const AlertMoment& moment);
     void tellPending(AlertGroup& group, const AlertMoment& moment, QList<Notice>& told) const;
     void tellBlindness(const AlertMoment& moment, QList<Notice>& told);
     [[nodiscard]] const Silence* silenceOf(
         const AlertSubject& subject, const AlertFinding& finding, const AlertMoment& moment) const;
-    [[nodiscard]] Notice noticeOf(const AlertGroup& group, const AlertMoment& moment) const;
+    [[nodiscard]] Notice noticeOf(const AlertGroup& group, const AlertMoment& moment, bool namesJoined = false) const;
     [[nodiscard]] Notice blindNotice(const AlertMoment& moment) const;
     [[nodiscard]] AlertGroup& newGroup(const AlertCause& cause, const AlertMoment& moment);
 
@@ -178,7 +187,7 @@ private:
     LockMirror m_locks;
     std::vector<Sight> m_sight; // by node
     Sight m_sightOfAll = Sight::None;
-    QHash<quint16, Unseen> m_unseen; // by node
+    ExpiryStreaks m_expiries;
     std::unordered_map<SubjectName, AlertSubject, SubjectHash> m_subjects;
     std::list<AlertGroup> m_groups; // newest first
     QHash<AlertCause, AlertGroup*> m_pending; // of m_groups, those that gather
@@ -188,6 +197,7 @@ private:
     QHash<QByteArray, Fence> m_fences; // by key, of those that have numbers
     SteadyTime m_nextLook = SteadyTime::max();
     SteadyTime m_nextSweep {};
+    SteadyTime m_nextOldWithoutTtl = SteadyTime::max(); // when the next lock meets that condition by time alone
     SteadyTime m_mayAdvanceAt {}; // many subjects are not looked at all the time
     bool m_dependsOnTime = false; // a rule does
     bool m_countsLocks = false; // a rule does

@@ -18,7 +18,10 @@ using namespace std::chrono_literals;
 constexpr qsizetype mostKeptRuns = 50;
 /// What only grows older may wait for the disk; what is told may not.
 constexpr Milliseconds saveDelay = 2s;
-constexpr auto heartbeat = 30s;
+/// Readers take a state that is older than two heartbeats for outdated.
+constexpr Milliseconds shortestHeartbeat = 10s;
+constexpr Milliseconds longestHeartbeat = 30s;
+constexpr auto repeatCheckInterval = 1s;
 /// Of a million locks in trouble much is to be written: so many times longer it waits.
 constexpr int restOfSaves = 20;
 
@@ -51,16 +54,32 @@ AlertKeeper::AlertKeeper(const Options& options, const Clock& clock)
             m_faults = { errorMessage(isNew.error()) };
         else if (!*isNew)
             return;
+        look();
         Q_EMIT rulesRead();
-        look();
     });
-    connect(&m_silencesFollower, &FileFollower::changed, this, [this] {
-        readSilences();
-        look();
-    });
+    connect(&m_silencesFollower, &FileFollower::changed, this, &AlertKeeper::reloadSilences);
+    connect(&m_repeat, &QTimer::timeout, this, &AlertKeeper::repeat);
 }
 
-AlertKeeper::~AlertKeeper() { save(); }
+AlertKeeper::~AlertKeeper()
+{
+    if (m_isForWindow && m_isBegun)
+        QFile::remove(m_options.files.state);
+    else
+        save();
+}
+
+std::unique_ptr<AlertKeeper> AlertKeeper::startForWindow(const Options& options)
+{
+    std::unique_ptr<AlertKeeper> keeper(new AlertKeeper(options, SystemClock::instance()));
+    keeper->m_isForWindow = true;
+    if (const Result<bool> read = keeper->readRules(); !read)
+        keeper->m_faults = { errorMessage(read.error()) };
+    (void)keeper->readSilences();
+    keeper->m_isBegun = !options.files.state.isEmpty() && makeFolderOf(options.files.state) && keeper->m_lock.take(0ms);
+    keeper->save();
+    return keeper;
+}
 
 Result<std::unique_ptr<AlertKeeper>> AlertKeeper::start(const Options& options, const Clock& clock)
 {
@@ -90,7 +109,7 @@ Status AlertKeeper::begin()
         if (const Status made = addSilence(m_options.files, { {}, now, now, {}, {} }); !made)
             return made;
     }
-    readSilences();
+    (void)readSilences();
     Result<AlertState> state = readAlertState(m_options.files);
     if (!state && state.error().kind == ErrorKind::Unreadable && setAside(m_options.files.state)) {
         // Whoever watches at night must not stay away because of what he once knew.
@@ -133,19 +152,42 @@ Result<bool> AlertKeeper::readRules()
         m_faults += faultText(fault, QFileInfo(m_options.rulesFile).fileName());
     if (!m_faults.isEmpty())
         return true;
-    m_hookList = contents.hooks;
+    if (m_isForWindow) {
+        for (const AlertFileFault& error : contents.filterErrors)
+            m_faults += faultText(error, QFileInfo(m_options.rulesFile).fileName());
+    } else {
+        m_hookList = contents.hooks;
+    }
+    m_hooks.setHooks(m_hookList);
+    if (std::ranges::any_of(m_hookList, [](const AlertHook& hook) { return hook.repeat > 0ms; }))
+        m_repeat.start(repeatCheckInterval);
+    else
+        m_repeat.stop();
     m_judge.setTellsPending(std::any_of(m_hookList.begin(), m_hookList.end(),
         [](const AlertHook& hook) { return hook.states.contains(NoticeState::Pending); }));
     m_judge.setRules(contents.rules, moment());
     return true;
 }
 
-void AlertKeeper::readSilences()
+bool AlertKeeper::readSilences()
 {
-    if (const Result<QList<Silence>> silences = lockscope::readSilences(m_options.files, moment().wallMs))
-        m_judge.setSilences(*silences);
-    else
-        Q_EMIT silencesUnread(silences.error());
+    const Result<QList<Silence>> read = lockscope::readSilences(m_options.files, moment().wallMs);
+    const std::optional<Error> error = read ? std::nullopt : std::optional(read.error());
+    const bool isNewError = std::exchange(m_silencesError, error) != error;
+    if (!read || *read == m_silences)
+        return isNewError;
+    m_silences = *read;
+    m_judge.setSilences(m_silences);
+    return true;
+}
+
+void AlertKeeper::reloadSilences()
+{
+    if (!readSilences())
+        return;
+    look();
+    save();
+    Q_EMIT silencesRead();
 }
 
 void AlertKeeper::take(const LockDelta& delta)
@@ -176,7 +218,7 @@ void AlertKeeper::tell(const QList<Notice>& notices)
     QList<HookTask> tasks;
     for (const Notice& notice : notices) {
         for (const AlertHook& hook : std::as_const(m_hookList)) {
-            if (hook.states.contains(notice.state) && notice.severity >= hook.severity)
+            if (hook.wants(notice))
                 tasks += HookTask { hook, notice };
         }
     }
@@ -186,16 +228,42 @@ void AlertKeeper::tell(const QList<Notice>& notices)
     m_open.clear();
     for (const HookTask& task : std::as_const(tasks))
         m_hooks.add(task);
-    for (const Notice& notice : notices)
+    for (const Notice& notice : notices) {
+        if (notice.state == NoticeState::Resolved)
+            m_hooks.cancelRetries(notice.id);
         Q_EMIT told(notice);
+    }
+}
+
+void AlertKeeper::repeat()
+{
+    const AlertMoment now = moment();
+    std::optional<QList<Notice>> active;
+    for (const AlertHook& hook : std::as_const(m_hookList)) {
+        SteadyTime& due = m_repeatAt[hook.name];
+        if (hook.repeat == 0ms || (now.now < due && due <= now.now + hook.repeat))
+            continue;
+        due = now.now + hook.repeat;
+        if (!active)
+            active = m_judge.activeNotices(now);
+        for (const Notice& notice : std::as_const(*active)) {
+            if (hook.wants(notice))
+                m_hooks.add({ hook, notice, 0, true });
+        }
+    }
 }
 
 void AlertKeeper::noteRun(const HookRun& run)
 {
-    m_runs += run;
-    if (m_runs.size() > mostKeptRuns)
-        m_runs.removeFirst();
-    save();
+    const auto previous
+        = std::find_if(m_runs.crbegin(), m_runs.crend(), [&run](const HookRun& one) { return one.hook == run.hook; });
+    // Successful repeats would push every failure out of the list, unless they show that a hook has recovered.
+    if (!run.isRepeat || !run.hasSucceeded || (previous != m_runs.crend() && !previous->hasSucceeded)) {
+        m_runs += run;
+        if (m_runs.size() > mostKeptRuns)
+            m_runs.removeFirst();
+        save();
+    }
     Q_EMIT hookFinished(run);
 }
 
@@ -207,15 +275,25 @@ void AlertKeeper::save()
     const AlertMoment now = moment();
     state.savedMs = now.wallMs;
     state.server = m_options.setting.server;
+    state.heartbeatMs = m_heartbeat.count();
     state.blindness = m_judge.blindness();
+    if (!m_judge.hasStatus())
+        state.blindness = Blindness { now.wallMs, AlertText::tr("not all locks have been read yet") };
+    state.remarks = m_judge.remarks(now);
+    if (!m_isForWindow && !m_faults.isEmpty())
+        state.remarks.lines += m_faults;
     state.notices = m_judge.notices(now);
     state.runs = m_runs;
     state.open = m_hooks.open() + m_open;
+    state.open.removeIf([](const HookTask& task) { return task.isRepeat; });
     m_savedChanges = m_judge.changes();
-    const Status saved = saveAlertState(m_options.files, state, m_judge.memory(now));
+    const Status saved = saveAlertState(m_options.files, state, m_isForWindow ? QByteArray("{}") : m_judge.memory(now));
+    if (!saved)
+        markAlertStateOutdated(m_options.files);
     const auto took = std::chrono::ceil<Milliseconds>(m_clock.now() - now.now);
-    m_saveDelay = std::clamp<Milliseconds>(restOfSaves * took, saveDelay, heartbeat);
-    m_save.start(heartbeat);
+    m_saveDelay = std::clamp<Milliseconds>(restOfSaves * took, saveDelay, longestHeartbeat);
+    m_save.start(m_heartbeat);
+    m_heartbeat = std::max(m_saveDelay, shortestHeartbeat);
     const std::optional<Error> error = saved ? std::nullopt : std::optional(saved.error());
     if (error && error != m_saveError)
         Q_EMIT saveFailed(*error);

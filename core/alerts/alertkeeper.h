@@ -8,8 +8,8 @@
 
 namespace lockscope {
 
-/// Judges a live watch by the operator's rules, tells hooks, and keeps all that a restart must not forget. Main thread;
-/// one for each server, in any program.
+/// Evaluates the operator's rules against a live watch, runs hooks, and saves what must survive a restart. It follows
+/// the rules and silences files. Lives in one thread with an event loop.
 class AlertKeeper final : public QObject {
     Q_OBJECT
 public:
@@ -22,6 +22,9 @@ public:
     /// later version), Usage (a fault in the rules).
     [[nodiscard]] static Result<std::unique_ptr<AlertKeeper>> start(
         const Options& options, const Clock& clock = SystemClock::instance());
+    /// For a window: it runs no hooks and restores no state, and errors only appear in faults(). It writes
+    /// `files.state`, unless that is empty or another window writes it, and removes the file at the end.
+    [[nodiscard]] static std::unique_ptr<AlertKeeper> startForWindow(const Options& options);
     ~AlertKeeper() override; ///< keeps what is known
 
     /// Every delta of the watch, in their order.
@@ -32,12 +35,18 @@ public:
     /// What is wrong in the rules file, each as `alerts.conf:12: …`; the last good rules stay in use. After start()
     /// also that the state of the last run was damaged.
     [[nodiscard]] const QStringList& faults() const { return m_faults; }
+    [[nodiscard]] const QList<AlertHook>& hooks() const { return m_hookList; }
+    [[nodiscard]] QList<HookCounts> hookCounts() const { return m_hooks.counts(); }
+    [[nodiscard]] const QList<Silence>& silences() const { return m_silences; }
+    /// Why the silences file could not be read the last time.
+    [[nodiscard]] const std::optional<Error>& silencesError() const { return m_silencesError; }
+    void reloadSilences();
 
 Q_SIGNALS:
     void told(const lockscope::Notice& notice); ///< it fires, is resolved, or nothing can be told any more
     void hookFinished(const lockscope::HookRun& run);
     void rulesRead(); ///< again, good or not
-    void silencesUnread(const lockscope::Error& error); ///< those from before stay
+    void silencesRead(); ///< again; after a silencesError(), the previous ones stay in use
     void saveFailed(const lockscope::Error& error); ///< a restart would not know what is known now
 
 private:
@@ -45,8 +54,10 @@ private:
     [[nodiscard]] Status begin();
     /// Whether they are others than before. Errors: Unreadable.
     [[nodiscard]] Result<bool> readRules();
-    void readSilences();
+    /// Whether the silences or their error have changed.
+    [[nodiscard]] bool readSilences();
     void tell(const QList<Notice>& notices);
+    void repeat();
     void noteRun(const HookRun& run);
     void look();
     void plan();
@@ -66,6 +77,12 @@ private:
     std::optional<QByteArray> m_rulesText;
     QTimer m_look;
     QTimer m_save;
+    QTimer m_repeat;
+    QHash<QString, SteadyTime> m_repeatAt; ///< by hook
+    QList<Silence> m_silences;
+    std::optional<Error> m_silencesError;
+    Milliseconds m_heartbeat { 10'000 };
+    bool m_isForWindow = false;
     Milliseconds m_saveDelay { 2000 };
     quint64 m_savedChanges = 0; ///< of the judge
     std::optional<Error> m_saveError;

@@ -86,6 +86,8 @@ void MemoryWriter::lock(const LockRecord& record)
     json.name("lock");
     json.beginObject();
     since("held_ms", record.heldSince());
+    if (record.hasDeadline())
+        number("ttl_ms", record.remaining(m_moment.now).count());
     number("node", record.node);
     number("waiters", record.extras->waiters);
     text("owner", record.extras->owner);
@@ -127,7 +129,9 @@ SharedLock lockFromMemory(const QJsonObject& json, qint32 database, const QByteA
     record.extras.set(&LockExtras::waiters, qint32(numberIn(json, "waiters")));
     record.token = bytesIn(json, "print");
     record.hasToken = !record.token.isEmpty();
-    record.firstSeen = record.acquiredAt = moment.now - Milliseconds(numberIn(json, "held_ms"));
+    record.firstSeen = moment.now - Milliseconds(numberIn(json, "held_ms"));
+    if (json.contains(QStringLiteral("ttl_ms")))
+        record.deadline = moment.now + Milliseconds(std::clamp<qint64>(numberIn(json, "ttl_ms"), 0, maximumTtlMs));
     record.extras.set(&LockExtras::owner, json.value(QStringLiteral("owner")).toString());
     record.extras.set(&LockExtras::doubts, doubtsFrom(json.value(QStringLiteral("doubts")).toObject(), moment));
     if (json.contains(QStringLiteral("beat_ms"))) {
@@ -187,6 +191,7 @@ QByteArray AlertJudge::memory(const AlertMoment& moment) const
             json.name("since");
             writeMoment(json, finding.sinceMs);
             to.flag("ready", finding.isReady);
+            to.flag("announced", finding.isAnnounced);
             to.number("ready_ms", msUntil(finding.readyAt, known));
             to.number("ends_ms", msUntil(finding.endsAt, moment.now));
             to.number("waiters", finding.fewestWaiters);
@@ -264,6 +269,7 @@ void AlertJudge::rememberSubject(
             finding.endsAt = moment.now + Milliseconds(ends);
         finding.fewestWaiters = qint32(numberIn(kept, "waiters"));
         finding.isReady = kept.value(QStringLiteral("ready")).toBool();
+        finding.isAnnounced = kept.value(QStringLiteral("announced")).toBool(groups[size_t(group)]->isTold);
         finding.evidence = kept.value(QStringLiteral("evidence")).toString();
         finding.lock = kept.contains(lockName)
             ? lockFromMemory(kept.value(lockName).toObject(), subject.database, subject.key, moment)

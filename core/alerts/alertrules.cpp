@@ -14,7 +14,7 @@ using namespace std::chrono_literals;
 
 constexpr std::array severityNames { "info", "warning", "critical" };
 constexpr std::array conditionNames { "any", "held-long", "holder-gone", "renewals-missed", "waiters", "fence-back",
-    "lost", "more-than", "fewer-than" };
+    "lost", "more-than", "fewer-than", "no-ttl", "lease-expired" };
 static_assert(conditionNames.size() == size_t(alertConditionCount));
 
 AlertRule shippedRule(const char* name, const char* about, AlertCondition condition, qint64 number = 0)
@@ -64,7 +64,7 @@ QList<AlertRule> shippedAlertRules()
     gone.severity = AlertSeverity::Critical;
     rules += gone;
     AlertRule lost = shippedRule("lost",
-        QT_TRANSLATE_NOOP("lockscope::Alerts", "was lost by its server, which was started again or replaced"),
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "was lost in a restart, failover, flush or eviction"),
         AlertCondition::Lost);
     lost.keep = 10min;
     lost.severity = AlertSeverity::Critical;
@@ -86,9 +86,18 @@ QList<AlertRule> shippedAlertRules()
     waiters.wait = 1min;
     rules += waiters;
     AlertRule held = shippedRule("held-long",
-        QT_TRANSLATE_NOOP("lockscope::Alerts", "is held far longer than others of its name"), AlertCondition::HeldLong);
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "is held far longer than similar locks, or than its TTL suggests"),
+        AlertCondition::HeldLong);
     held.wait = 1min;
     rules += held;
+    AlertRule noTtl = shippedRule("no-ttl",
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "has no TTL and has been held for five minutes"), AlertCondition::NoTtl);
+    noTtl.wait = 4min;
+    rules += noTtl;
+    AlertRule expired = shippedRule("lease-expired",
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "repeatedly expires under its holder"), AlertCondition::LeaseExpired, 3);
+    expired.keep = 10min;
+    rules += expired;
     return rules;
 }
 

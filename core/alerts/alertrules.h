@@ -14,12 +14,15 @@ enum class AlertCondition : quint8 {
     RenewalsMissed, ///< its holder has stopped to renew it: so many renewals are missing
     WaitersPile, ///< so many wait, and it is not their number alone that stays: nobody of them gets it
     FenceBack, ///< a holder has a fencing token that is not above all earlier ones
-    Lost, ///< the server was started again, or replaced, and does not have it: nobody released it
+    Lost, ///< the server dropped it: restart, failover, flush or eviction
     MoreThan, ///< more than so many locks pass the filter
     FewerThan, ///< fewer than so many do
+    NoTtl, ///< it has no TTL and has been held for a minute, which is unusual for its name
+    LeaseExpired, ///< this many leases of its key pattern have expired under their holders in a row
 };
-inline constexpr int alertConditionCount = int(AlertCondition::FewerThan) + 1;
-/// `any`, `held-long`, `holder-gone`, `renewals-missed`, `waiters`, `fence-back`, `lost`, `more-than`, `fewer-than`.
+inline constexpr int alertConditionCount = int(AlertCondition::LeaseExpired) + 1;
+/// `any`, `held-long`, `holder-gone`, `renewals-missed`, `waiters`, `fence-back`, `lost`, `more-than`, `fewer-than`,
+/// `no-ttl`, `lease-expired`.
 [[nodiscard]] QLatin1StringView alertConditionName(AlertCondition condition);
 
 struct AlertRule {
@@ -46,7 +49,12 @@ struct AlertHook {
         NoticeState::CannotTell }; ///< of which it wants to know
     AlertSeverity severity = AlertSeverity::Info; ///< and from which severity on
     int line = 0;
+    Milliseconds repeat { 0 }; ///< firing alerts are sent again at this interval; 0: never
 
+    [[nodiscard]] bool wants(const Notice& notice) const
+    {
+        return states.contains(notice.state) && notice.severity >= severity;
+    }
     friend bool operator==(const AlertHook&, const AlertHook&) = default;
 };
 
@@ -67,7 +75,7 @@ struct AlertFileContents {
 };
 
 inline constexpr qsizetype maximumAlertFileBytes = 1024 * 1024;
-inline constexpr int maximumAlertRules = 200;
+inline constexpr int maximumAlertRules = 202; ///< the shipped ones included
 
 /// The rules that are on from the start.
 [[nodiscard]] QList<AlertRule> shippedAlertRules();

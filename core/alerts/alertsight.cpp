@@ -3,9 +3,11 @@
 
 #include "alerts/alertcondition.h"
 #include "alerts/alerttext.h"
+#include "base/durationtext.h"
 #include "base/errortext.h"
 #include "families/familyregistry.h"
 #include "families/ownerhints.h"
+#include "locks/holdend.h"
 
 #include <algorithm>
 
@@ -21,11 +23,37 @@ using namespace std::chrono_literals;
 constexpr auto aftermath = 5min;
 constexpr qsizetype mostFences = 100'000;
 
-QString lostEvidence()
+QString lostEvidence(LossCause cause)
 {
+    return AlertText::tr("The lock was %1. Its holder may still be working while another client acquires the lock.")
+        .arg(lossText(cause));
+}
+
+/// What happened to the server, as the beginning of an alert's first line.
+QString upheavalText(LossCause cause, const QString& server)
+{
+    switch (cause) {
+    case LossCause::Eviction:
+        return AlertText::tr("%1 is evicting keys").arg(server);
+    case LossCause::Flush:
+        return AlertText::tr("%1 was flushed").arg(server);
+    case LossCause::Failover:
+        return AlertText::tr("%1 took over in a failover").arg(server);
+    default:
+        return AlertText::tr("%1 was restarted or replaced").arg(server);
+    }
+}
+
+QString expiryEvidence(const ExpiryStreaks::Streak& streak)
+{
+    QString why = AlertText::tr("Other holds of such keys end with a release.");
+    if (streak.evidence == ExpiryStreaks::Evidence::SameToken)
+        why = AlertText::tr("The holder then acquired the lock again with the same token.");
+    else if (streak.evidence == ExpiryStreaks::Evidence::Contended)
+        why = AlertText::tr("A waiting client acquired the lock immediately.");
     return AlertText::tr(
-        "The server does not have this lock any more, and nobody was seen to release it: its holder may "
-        "still rely on it while somebody else takes it.");
+        "The TTL of %1 ran out before a release; occurrences: %2. %3 Increase the TTL or renew the lock earlier.")
+        .arg(durationText(streak.ttl), QString::number(streak.expiries), why);
 }
 
 /// The lock as an event tells of it, where nothing more is known of this holder.
@@ -94,7 +122,7 @@ void AlertJudge::noteStatus(const WatchStatus& status, const AlertMoment& moment
         const QString earlier = m_seenAs.value(node);
         if (!earlier.isEmpty() && !name.isEmpty() && name != earlier)
             m_upheavals.insert(
-                node, { AlertText::tr("%1 failed over to %2").arg(earlier, name), moment.now + aftermath });
+                node, { AlertText::tr("%1 failed over to %2").arg(earlier, name), moment.now + aftermath, true });
         if ((!earlier.isEmpty() || isSeen(node)) && !name.isEmpty())
             m_seenAs.insert(node, name);
     }
@@ -178,53 +206,40 @@ void AlertJudge::regainSight(AlertSubject& subject, const AlertMoment& moment)
 
 void AlertJudge::noteEvent(const LockEvent& event, const AlertMoment& moment)
 {
-    if (event.kind == LockEventKind::Forgotten) {
-        Upheaval& upheaval = m_upheavals[event.node];
-        if (upheaval.until < moment.now || upheaval.text.isEmpty())
-            upheaval = { AlertText::tr("%1 was started again or replaced").arg(m_locks.status().nodeName(event.node)),
-                moment.now + aftermath };
-        addIncident(AlertCondition::Lost, event, lostEvidence(), moment);
-    }
+    if (isLoss(event))
+        noteLoss(event, moment);
+    noteExpiries(event, moment);
     const bool isHeld = event.kind == LockEventKind::Found || event.kind == LockEventKind::Acquired
         || event.kind == LockEventKind::HolderChanged;
     if (isHeld && event.hasToken)
         noteFence(event, moment);
 }
 
-void AlertJudge::noteUnseen()
+void AlertJudge::noteLoss(const LockEvent& event, const AlertMoment& moment)
 {
-    std::vector<quint16> hidden;
-    for (quint16 node = 0; node < m_sight.size(); ++node) {
-        if (!isSeen(node) && !m_unseen.contains(node))
-            hidden.push_back(node);
-    }
-    if (hidden.empty())
-        return;
-    std::vector<qint64> locks(m_sight.size(), 0);
-    m_locks.each([&locks](const SharedLock& lock) {
-        if (lock->node < locks.size())
-            ++locks[lock->node];
-    });
-    for (const quint16 node : hidden)
-        m_unseen.insert(node, { locks[node], {} });
+    const LossCause cause = event.kind == LockEventKind::Evicted ? LossCause::Eviction : event.loss;
+    // noteStatus() has named both servers of a failover; every other loss names its own cause.
+    Upheaval& upheaval = m_upheavals[event.node];
+    const bool isNamed = upheaval.isFailover && upheaval.until > moment.now && cause != LossCause::Eviction
+        && cause != LossCause::Flush;
+    if (!isNamed)
+        upheaval = { upheavalText(cause, m_locks.status().nodeName(event.node)), moment.now + aftermath };
+    addIncident(AlertCondition::Lost, event, lostEvidence(cause), moment);
 }
 
-/// Between the end of one master and the first look at the next hardly anybody can release a lock. Where most of them
-/// are not there any more, the new one never had them.
-void AlertJudge::judgeVanished(const AlertMoment& moment)
+void AlertJudge::noteExpiries(const LockEvent& event, const AlertMoment& moment)
 {
-    for (auto unseen = m_unseen.begin(); unseen != m_unseen.end();) {
-        if (!isSeen(unseen.key())) {
-            ++unseen;
-            continue;
-        }
-        const auto upheaval = m_upheavals.constFind(unseen.key());
-        const bool isOther = upheaval != m_upheavals.constEnd() && upheaval->until > moment.now;
-        const std::vector<LockEvent>& vanished = unseen->vanished;
-        for (size_t i = 0; isOther && std::ssize(vanished) * 2 >= unseen->locks && i < vanished.size(); ++i)
-            addIncident(AlertCondition::Lost, vanished[i], lostEvidence(), moment);
-        unseen = m_unseen.erase(unseen);
+    const SharedLock* known = event.kind == LockEventKind::Expired ? m_locks.find(event.id) : nullptr;
+    const std::optional<ExpiryStreaks::Streak> streak = m_expiries.take(event, known ? &**known : nullptr, moment.now);
+    if (!streak)
+        return;
+    LockEvent expired = event;
+    if (streak->evidence == ExpiryStreaks::Evidence::Contended) { // the event is about the next holder
+        expired.id = {};
+        expired.token.clear();
+        expired.hasToken = false;
     }
+    addIncident(AlertCondition::LeaseExpired, expired, expiryEvidence(*streak), moment, streak->expiries);
 }
 
 void AlertJudge::noteFence(const LockEvent& event, const AlertMoment& moment)
@@ -253,15 +268,18 @@ void AlertJudge::noteFence(const LockEvent& event, const AlertMoment& moment)
         *known = { *number, event.token };
 }
 
-void AlertJudge::addIncident(
-    AlertCondition condition, const LockEvent& event, const QString& evidence, const AlertMoment& moment)
+void AlertJudge::addIncident(AlertCondition condition, const LockEvent& event, const QString& evidence,
+    const AlertMoment& moment, qint64 occurrences)
 {
     const SharedLock* known = m_locks.find(event.id);
     const bool isSame = known && (*known)->hasToken == event.hasToken && (*known)->token == event.token;
     const SharedLock lock = isSame ? *known : SharedLock(recordOf(event, moment));
+    if (isSame && isPossible(*lock))
+        return;
     for (qsizetype i = 0; i < m_rules.size(); ++i) {
         const AlertRule& rule = m_rules[i];
-        if (!rule.isOn || rule.condition != condition || !rule.filter.accepts(*lock, moment.now))
+        const bool isTooFew = condition == AlertCondition::LeaseExpired && occurrences < rule.number;
+        if (!rule.isOn || isTooFew || rule.condition != condition || !rule.filter.accepts(*lock, moment.now))
             continue;
         AlertSubject& subject = subjectFor(event.database, event.key);
         if (!subject.lock)
@@ -276,6 +294,7 @@ void AlertJudge::addIncident(
             continue;
         }
         incident.sinceMs = found->sinceMs;
+        incident.isAnnounced = found->isAnnounced;
         incident.group = found->group;
         incident.group->isChanged = true;
         *found = std::move(incident);

@@ -20,28 +20,8 @@ namespace {
 
 constexpr qint64 mostStateBytes = 1024LL * 1024 * 1024;
 constexpr int stateVersion = 1;
-
-void writeRun(JsonWriter& json, const HookRun& run)
-{
-    json.beginObject();
-    json.name("hook");
-    json.string(run.hook);
-    json.name("notice");
-    json.string(run.notice);
-    json.name("state");
-    json.string(noticeStateName(run.state));
-    json.name("at");
-    writeMoment(json, run.atMs);
-    json.name("took_ms");
-    json.integer(run.tookMs);
-    json.name("ok");
-    json.boolean(run.hasSucceeded);
-    json.name("result");
-    json.string(run.result);
-    json.name("output");
-    json.string(run.output);
-    json.endObject();
-}
+/// The modification time of a state file that its writer could not update.
+constexpr qint64 outdatedMarkSeconds = 1;
 
 NoticeState stateFrom(const QJsonValue& value)
 {
@@ -121,12 +101,57 @@ Result<QList<Silence>> allSilences(const AlertFiles& files)
 
 } // namespace
 
+void writeHookRun(JsonWriter& json, const HookRun& run)
+{
+    json.beginObject();
+    json.name("hook");
+    json.string(run.hook);
+    json.name("notice");
+    json.string(run.notice);
+    json.name("state");
+    json.string(noticeStateName(run.state));
+    json.name("at");
+    writeMoment(json, run.atMs);
+    json.name("took_ms");
+    json.integer(run.tookMs);
+    json.name("ok");
+    json.boolean(run.hasSucceeded);
+    json.name("result");
+    json.string(run.result);
+    json.name("output");
+    json.string(run.output);
+    json.endObject();
+}
+
 AlertFiles AlertFiles::beside(const QString& recording)
 {
     QString name = recording;
     if (name.endsWith(QLatin1StringView(".lockrec")))
         name.chop(8);
-    return { name + QStringLiteral(".alerts.json"), name + QStringLiteral(".silences.json") };
+    return { name + QStringLiteral(".alerts.json"), name + QStringLiteral(".silences.json"),
+        name + QStringLiteral(".holds.json") };
+}
+
+AlertFiles AlertFiles::ofWindow() const
+{
+    AlertFiles files = *this;
+    files.state
+        = state.left(state.lastIndexOf(QLatin1StringView(".alerts.json"))) + QStringLiteral(".window-alerts.json");
+    return files;
+}
+
+bool AlertState::isCurrent(qint64 nowMs) const
+{
+    constexpr qint64 slackMs = 5000;
+    return isWatched && !hasFailedSave && std::abs(nowMs - savedMs) <= 2 * heartbeatMs + slackMs;
+}
+
+// A full disk still allows changing a file's times.
+void markAlertStateOutdated(const AlertFiles& files)
+{
+    QFile file(files.state);
+    if (file.open(QIODevice::ReadOnly))
+        file.setFileTime(QDateTime::fromSecsSinceEpoch(outdatedMarkSeconds), QFileDevice::FileModificationTime);
 }
 
 Result<AlertState> readAlertState(const AlertFiles& files)
@@ -136,6 +161,11 @@ Result<AlertState> readAlertState(const AlertFiles& files)
         return fail(object.error());
     AlertState state;
     state.savedMs = momentFromJson(object->value(QStringLiteral("saved_at")));
+    state.heartbeatMs
+        = std::clamp<qint64>(object->value(QStringLiteral("heartbeat_ms")).toInteger(state.heartbeatMs), 0, 3'600'000);
+    state.hasFailedSave = QFileInfo(files.state).lastModified() == QDateTime::fromSecsSinceEpoch(outdatedMarkSeconds);
+    state.remarks.isPartial = object->value(QStringLiteral("partial")).toBool();
+    state.remarks.lines = object->value(QStringLiteral("remarks")).toVariant().toStringList();
     state.server = object->value(QStringLiteral("server")).toString();
     if (const QJsonObject blind = object->value(QStringLiteral("blind")).toObject(); !blind.isEmpty())
         state.blindness = Blindness { momentFromJson(blind.value(QStringLiteral("since"))),
@@ -161,13 +191,14 @@ QList<Notice> presentNotices(const AlertState& state, qint64 nowMs, const Comman
     const bool isTold = std::any_of(notices.begin(), notices.end(), [](const Notice& notice) {
         return notice.rule == QLatin1StringView("blind") && notice.state == NoticeState::CannotTell;
     });
-    if (state.isWatched && (isTold || !state.blindness))
+    const bool isCurrent = state.isCurrent(nowMs);
+    if (isCurrent && (isTold || !state.blindness))
         return notices;
     for (Notice& notice : notices) {
-        if (!state.isWatched && notice.state != NoticeState::Resolved)
+        if (!isCurrent && notice.state != NoticeState::Resolved)
             notice.state = NoticeState::CannotTell;
     }
-    if (state.isWatched || isTold)
+    if (isTold && !state.isWatched)
         return notices;
     Notice blind;
     blind.id = blind.rule = QStringLiteral("blind");
@@ -178,7 +209,16 @@ QList<Notice> presentNotices(const AlertState& state, qint64 nowMs, const Comman
     blind.cause = state.savedMs > 0 ? AlertText::tr("Nothing is known of the locks: nobody judges them any more")
                                     : AlertText::tr("Nothing is known of the locks: nobody has judged them yet");
     blind.look = blind.mend = SuggestedCommand("record").flag("alerts").inScope().text(target);
-    if (state.isWatched) {
+    if (state.isWatched && !isCurrent) {
+        blind.cause = AlertText::tr("The alert state is out of date");
+        blind.evidence = state.hasFailedSave
+            ? AlertText::tr(
+                "The recorder cannot save the alert state. Check the free disk space and the recorder's log.")
+            : AlertText::tr(
+                "The recorder has stopped updating the alert state. Check whether its process is suspended.");
+        blind.look.clear();
+        blind.mend.clear();
+    } else if (state.isWatched) {
         blind.sinceMs = blind.changedMs = state.blindness->sinceMs;
         blind.cause = AlertText::tr("Nothing is known of the locks: %1").arg(state.blindness->why);
         blind.look = SuggestedCommand("doctor").text(target);
@@ -200,6 +240,11 @@ Status saveAlertState(const AlertFiles& files, const AlertState& state, QByteArr
         };
         json.name("saved_at");
         writeMoment(json, state.savedMs);
+        json.name("heartbeat_ms");
+        json.integer(state.heartbeatMs);
+        json.name("partial");
+        json.boolean(state.remarks.isPartial);
+        list("remarks", state.remarks.lines, [](JsonWriter& to, const QString& line) { to.string(line); });
         json.name("process");
         json.integer(QCoreApplication::applicationPid());
         json.name("server");
@@ -214,7 +259,7 @@ Status saveAlertState(const AlertFiles& files, const AlertState& state, QByteArr
             json.endObject();
         }
         list("notices", state.notices, writeNotice);
-        list("hook_runs", state.runs, writeRun);
+        list("hook_runs", state.runs, writeHookRun);
         list("open", state.open, [](JsonWriter& to, const HookTask& task) {
             to.beginObject();
             to.name("hook");

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "alerts/hookrunner.h"
+#include "base/jsonwriter.h"
 #include "base/result.h"
 #include "connections/suggestedcommand.h"
 
@@ -13,22 +14,34 @@ namespace lockscope {
 struct AlertFiles {
     QString state; ///< written by whoever judges
     QString silences; ///< written by whoever silences
+    QString holds {}; ///< learned hold times; written by the watch session
 
-    /// Beside a recording: `NAME.alerts.json` and `NAME.silences.json`.
+    /// The same with the state of an open window, which evaluates the rules beside any recorder.
+    [[nodiscard]] AlertFiles ofWindow() const;
+    /// Beside a recording: `NAME.alerts.json`, `NAME.silences.json` and `NAME.holds.json`.
     [[nodiscard]] static AlertFiles beside(const QString& recording);
 };
 
 /// What whoever judges has written down last.
 struct AlertState {
     qint64 savedMs = 0; ///< wall clock; 0: never
-    bool isWatched = false; ///< it is being judged at this moment
+    qint64 heartbeatMs = 30'000; ///< the writer saves at least this often
+    bool isWatched = false; ///< its writer is still running
+    bool hasFailedSave = false; ///< the writer could not replace the file with a newer state
+    AlertRemarks remarks;
     QString server;
     std::optional<Blindness> blindness;
     QList<Notice> notices;
     QList<HookRun> runs; ///< the newest, oldest first
     QList<HookTask> open; ///< of which no end is known; hooks by name and command
     QJsonObject memory; ///< AlertJudge::memory(), as it was read
+
+    /// Whether this is what the rules say at `nowMs`: the writer runs, has saved recently, and has not failed to save.
+    [[nodiscard]] bool isCurrent(qint64 nowMs) const;
 };
+
+/// As the state file and `alerts --test-hook --json` have it.
+void writeHookRun(JsonWriter& json, const HookRun& run);
 
 /// Errors: Unreadable. Where nobody ever judged, an empty one.
 [[nodiscard]] Result<AlertState> readAlertState(const AlertFiles& files);
@@ -37,6 +50,10 @@ struct AlertState {
 [[nodiscard]] QList<Notice> presentNotices(const AlertState& state, qint64 nowMs, const CommandTarget& target);
 /// `memory`: AlertJudge::memory(). Errors: Storage.
 [[nodiscard]] Status saveAlertState(const AlertFiles& files, const AlertState& state, QByteArrayView memory);
+
+/// Marks the saved state as outdated after a failed save. Needs no disk space; the next successful save clears the
+/// mark.
+void markAlertStateOutdated(const AlertFiles& files);
 
 /// Those that have not ended at `nowMs`. Errors: Unreadable.
 [[nodiscard]] Result<QList<Silence>> readSilences(const AlertFiles& files, qint64 nowMs);

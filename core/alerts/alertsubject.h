@@ -22,6 +22,7 @@ struct AlertFinding {
     QString evidence {}; ///< of what only an event told
     SharedLock lock {}; ///< as it was when the condition held last; somebody else may have it since. Null for a rule
     AlertGroup* group = nullptr;
+    bool isAnnounced = false; ///< a message about its group has counted this lock
 
     [[nodiscard]] bool isOver() const { return endsAt != noDeadline; }
 };
@@ -81,6 +82,9 @@ struct AlertGroup {
     bool isChanged = false; ///< since it was last reviewed
     Notice last {}; ///< as it was last put into words; its id, times and state are the group's own
     size_t lastMembers = 0; ///< that it speaks of
+    bool hasUnannounced = false; ///< a finding may have joined since the last message
+    SteadyTime announceAt {}; ///< no message about joined locks is sent before this
+    int announcements = 0; ///< of joined locks so far
     SteadyTime nextWords {}; ///< many locks are not put into words all the time
 };
 

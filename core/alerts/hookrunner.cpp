@@ -2,6 +2,7 @@
 #include "alerts/hookrunner.h"
 
 #include "alerts/alerttext.h"
+#include "alerts/hookcommand.h"
 #include "alerts/noticejson.h"
 #include "base/bytetext.h"
 #include "base/childenvironment.h"
@@ -17,14 +18,35 @@ namespace lockscope {
 
 namespace {
 
-constexpr qsizetype mostHookOutput = 4096;
+using namespace std::chrono_literals;
 
-QString shownOutput(const QByteArray& output)
+constexpr qsizetype mostHookOutput = 4096;
+constexpr Milliseconds longestRetryDelay = 5min;
+/// An undelivered resolution leaves an incident open in the receiver, so it matters for a long time.
+constexpr Milliseconds resolutionMatters = 24h;
+/// Nothing announces that a pending alert went away, so its retries need an end of their own.
+constexpr int mostPendingTries = 3;
+
+QString shownOutput(const QByteArray& output, const QStringList& command)
 {
+    // Masking comes first: truncation could cut a URL so that its rest is no longer recognised.
+    const QByteArray masked = withoutHookSecrets(output, command);
     QStringList lines;
-    for (const QByteArray& line : output.last(std::min(output.size(), mostHookOutput)).trimmed().split('\n'))
+    for (const QByteArray& line : masked.last(std::min(masked.size(), mostHookOutput)).trimmed().split('\n'))
         lines += displayText(line);
     return lines.join(QLatin1Char('\n'));
+}
+
+bool isSameDelivery(const HookTask& one, const HookTask& other)
+{
+    return one.hook.name == other.hook.name && one.notice.id == other.notice.id;
+}
+
+/// The receiver never saw `undelivered`, so the newer message must also retire the labels that one replaced.
+void inheritFrom(const HookTask& undelivered, HookTask& newer)
+{
+    if (undelivered.notice.replaces)
+        newer.notice.replaces = undelivered.notice.replaces;
 }
 
 } // namespace
@@ -44,17 +66,62 @@ HookRunner::~HookRunner()
     }
 }
 
-void HookRunner::add(const HookTask& task)
+void HookRunner::setHooks(const QList<AlertHook>& hooks)
 {
+    m_hooks = hooks;
+    const auto update = [&hooks](HookTask& task) {
+        const auto found = std::ranges::find(hooks, task.hook.name, &AlertHook::name);
+        if (found != hooks.end())
+            task.hook = *found;
+        return found != hooks.end();
+    };
+    for (const auto& running : m_running)
+        running->mayRetry
+            = running->mayRetry && hooks.end() != std::ranges::find(hooks, running->task.hook.name, &AlertHook::name);
+    for (auto waiting = m_waiting.begin(); waiting != m_waiting.end();) {
+        waiting->notBefore = {}; // the edit may have fixed the hook
+        waiting = update(waiting->task) ? std::next(waiting) : m_waiting.erase(waiting);
+    }
+    startMore();
+}
+
+void HookRunner::add(HookTask task)
+{
+    const auto isSame = [&task](const HookTask& other) { return isSameDelivery(task, other); };
+    if (task.isRepeat
+        && (std::ranges::any_of(m_waiting, isSame, &Waiting::task)
+            || std::ranges::any_of(m_running, [&](const auto& running) { return isSame(running->task); })))
+        return;
+    std::erase_if(m_waiting, [&](const Waiting& waiting) {
+        const bool isReplaced = isSame(waiting.task) && (waiting.task.tries > 0 || waiting.task.isRepeat);
+        if (isReplaced)
+            inheritFrom(waiting.task, task);
+        return isReplaced;
+    });
     if (m_waiting.size() >= mostWaiting) {
-        const HookTask given = m_waiting.front().task;
+        const HookTask oldest = m_waiting.front().task;
         m_waiting.pop_front();
-        HookRun run { given.hook.name, given.notice.id, given.notice.state, QDateTime::currentMSecsSinceEpoch() };
-        run.result = AlertText::tr("never told: too many notices were waiting");
+        ++m_counts[oldest.hook.name].dropped;
+        HookRun run { oldest.hook.name, oldest.notice.id, oldest.notice.state, QDateTime::currentMSecsSinceEpoch() };
+        run.result = AlertText::tr("not delivered: the queue is full");
         Q_EMIT finished(run);
     }
-    m_waiting.push_back({ task, {} });
+    m_waiting.push_back({ std::move(task), {} });
     startMore();
+}
+
+void HookRunner::cancelRetries(const QString& noticeId)
+{
+    const auto isOutdated = [&noticeId](const HookTask& task) {
+        return task.notice.id == noticeId && task.notice.state != NoticeState::Resolved;
+    };
+    for (const auto& running : m_running)
+        running->mayRetry = running->mayRetry && !isOutdated(running->task);
+    std::erase_if(m_waiting, [&](const Waiting& waiting) {
+        const bool isCancelled = isOutdated(waiting.task) && (waiting.task.tries > 0 || waiting.task.isRepeat);
+        m_counts[waiting.task.hook.name].dropped += isCancelled && !waiting.task.isRepeat ? 1 : 0;
+        return isCancelled;
+    });
 }
 
 QList<HookTask> HookRunner::open() const
@@ -67,30 +134,46 @@ QList<HookTask> HookRunner::open() const
     return tasks;
 }
 
+QList<HookCounts> HookRunner::counts() const
+{
+    const QList<HookTask> tasks = open();
+    QList<HookCounts> all;
+    for (const AlertHook& hook : m_hooks) {
+        HookCounts counted = m_counts.value(hook.name);
+        counted.hook = hook.name;
+        counted.queued = quint64(
+            std::ranges::count_if(tasks, [&hook](const HookTask& task) { return task.hook.name == hook.name; }));
+        all += counted;
+    }
+    return all;
+}
+
 void HookRunner::startMore()
 {
     const SteadyTime now = steadyNow();
-    SteadyTime next = SteadyTime::max();
-    QStringList busy;
-    for (const auto& running : m_running)
-        busy += running->task.hook.name;
-    for (auto waiting = m_waiting.begin(); waiting != m_waiting.end() && m_running.size() < mostAtOnce;) {
-        const QString hook = waiting->task.hook.name;
-        const bool isFree = !busy.contains(hook);
-        if (isFree && waiting->notBefore > now)
-            next = std::min(next, waiting->notBefore);
-        if (!isFree || waiting->notBefore > now) {
-            busy += hook; // what comes later waits with it
-            ++waiting;
-            continue;
-        }
-        const HookTask task = waiting->task;
-        waiting = m_waiting.erase(waiting);
-        busy += hook;
+    while (m_running.size() < mostAtOnce) {
+        const auto isReady = [&](const Waiting& waiting) {
+            return waiting.notBefore <= now && std::ranges::none_of(m_running, [&waiting](const auto& running) {
+                return running->task.hook.name == waiting.task.hook.name;
+            });
+        };
+        // New messages go before repeats and retries, which may each take the hook's whole time limit.
+        auto next = std::ranges::find_if(m_waiting, [&](const Waiting& waiting) {
+            return waiting.task.tries == 0 && !waiting.task.isRepeat && isReady(waiting);
+        });
+        if (next == m_waiting.end())
+            next = std::ranges::find_if(m_waiting, isReady);
+        if (next == m_waiting.end())
+            break;
+        const HookTask task = next->task;
+        m_waiting.erase(next);
         start(task);
     }
-    if (next != SteadyTime::max())
-        m_retry.start(std::chrono::ceil<Milliseconds>(next - now));
+    SteadyTime wakeAt = SteadyTime::max();
+    for (const Waiting& waiting : m_waiting)
+        wakeAt = waiting.notBefore > now ? std::min(wakeAt, waiting.notBefore) : wakeAt;
+    if (wakeAt != SteadyTime::max())
+        m_retry.start(std::chrono::ceil<Milliseconds>(wakeAt - now));
 }
 
 void HookRunner::start(const HookTask& task)
@@ -102,11 +185,14 @@ void HookRunner::start(const HookTask& task)
     running.startedAt = steadyNow();
     running.process = std::make_unique<QProcess>();
     QProcess& process = *running.process;
-    process.setProcessEnvironment(environmentForChildren());
+    QProcessEnvironment environment = environmentForChildren();
+    environment.insert(QStringLiteral("LOCKSCOPE_REPEAT_SECONDS"),
+        QString::number(std::chrono::ceil<std::chrono::seconds>(task.hook.repeat).count()));
+    process.setProcessEnvironment(environment);
     process.setProcessChannelMode(QProcess::MergedChannels);
     // A group of its own, so that what it has started ends with it.
     process.setChildProcessModifier([] { ::setpgid(0, 0); });
-    connect(&process, &QProcess::readyRead, this, [this, &running] { readOutput(running); });
+    connect(&process, &QProcess::readyRead, this, [&running] { readOutput(running); });
     connect(
         &process, &QProcess::finished, this, [this, &running] { end(running); }, Qt::QueuedConnection);
     connect(
@@ -134,37 +220,70 @@ void HookRunner::kill(const Running& running)
     running.process->kill();
 }
 
-void HookRunner::readOutput(Running& running) const
+void HookRunner::readOutput(Running& running)
 {
     running.output += running.process->readAll();
-    if (running.output.size() > 2 * mostHookOutput)
-        running.output = running.output.last(mostHookOutput);
+    if (running.output.size() > 8 * mostHookOutput)
+        running.output = running.output.last(4 * mostHookOutput);
+}
+
+QString HookRunner::failureOf(const Running& running)
+{
+    const QProcess& process = *running.process;
+    const AlertHook& hook = running.task.hook;
+    if (running.isOverdue)
+        return AlertText::tr("did not end within %1 and was killed").arg(durationText(hook.limit));
+    if (process.error() == QProcess::FailedToStart)
+        return AlertText::tr("%1 cannot be started: %2").arg(hookProgramText(hook), process.errorString());
+    if (process.exitStatus() == QProcess::CrashExit)
+        return AlertText::tr("crashed");
+    return process.exitCode() == 0 ? QString() : AlertText::tr("exited with status %1").arg(process.exitCode());
+}
+
+std::optional<Milliseconds> HookRunner::retry(HookTask task, bool isPermanent)
+{
+    const auto newer = std::ranges::find_if(
+        m_waiting, [&task](const Waiting& waiting) { return isSameDelivery(task, waiting.task); });
+    if (newer != m_waiting.end()) {
+        inheritFrom(task, newer->task);
+        return {};
+    }
+    ++task.tries;
+    const Milliseconds age(QDateTime::currentMSecsSinceEpoch() - task.notice.changedMs);
+    const bool isOutdated = (task.notice.state == NoticeState::Resolved && age > resolutionMatters)
+        || (task.notice.state == NoticeState::Pending && task.tries >= mostPendingTries);
+    if (isPermanent || isOutdated || m_retryDelay == 0ms) {
+        ++m_counts[task.hook.name].dropped;
+        return {};
+    }
+    if (const auto current = std::ranges::find(m_hooks, task.hook.name, &AlertHook::name); current != m_hooks.end())
+        task.hook = *current;
+    const Milliseconds longest
+        = task.hook.repeat > 0ms ? std::min(task.hook.repeat, longestRetryDelay) : longestRetryDelay;
+    const Milliseconds delay = std::min<Milliseconds>(m_retryDelay * (1 << std::min(task.tries - 1, 16)), longest);
+    m_waiting.push_back({ std::move(task), steadyNow() + delay });
+    return delay;
 }
 
 void HookRunner::end(Running& running)
 {
     readOutput(running);
-    const QProcess& process = *running.process;
-    const AlertHook& hook = running.task.hook;
-    HookRun run { hook.name, running.task.notice.id, running.task.notice.state, running.startedMs };
+    const HookTask task = running.task;
+    HookRun run { task.hook.name, task.notice.id, task.notice.state, running.startedMs };
     run.tookMs = std::chrono::duration_cast<Milliseconds>(steadyNow() - running.startedAt).count();
-    run.output = shownOutput(running.output);
-    if (running.isOverdue)
-        run.result = AlertText::tr("did not end within %1 and was killed").arg(durationText(hook.limit));
-    else if (process.error() == QProcess::FailedToStart)
-        run.result = AlertText::tr("%1 cannot be started: %2").arg(hook.command.value(0), process.errorString());
-    else if (process.exitStatus() == QProcess::CrashExit)
-        run.result = AlertText::tr("crashed");
-    else if (process.exitCode() != 0)
-        run.result = AlertText::tr("ended with status %1").arg(process.exitCode());
+    run.output = shownOutput(running.output, task.hook.command);
+    run.result = failureOf(running);
     run.hasSucceeded = run.result.isEmpty();
-    HookTask task = running.task;
+    run.isRepeat = task.isRepeat;
+    const bool isPermanent = !running.mayRetry || running.process->exitCode() == permanentFailure;
     running.process->disconnect(this);
     running.process.release()->deleteLater(); // it may be in one of its own signals
     std::erase_if(m_running, [&running](const auto& one) { return one.get() == &running; });
-    if (!run.hasSucceeded && ++task.tries < mostTries) {
-        run.result += QStringLiteral("; ") + AlertText::tr("it is tried again in %1").arg(durationText(m_retryDelay));
-        m_waiting.push_front({ task, steadyNow() + m_retryDelay });
+    ++m_counts[run.hook].runs;
+    if (!run.hasSucceeded) {
+        ++m_counts[run.hook].failures;
+        if (const std::optional<Milliseconds> delay = retry(task, isPermanent))
+            run.result = AlertText::tr("%1; retrying in %2").arg(run.result, durationText(*delay));
     }
     Q_EMIT finished(run);
     startMore();

@@ -84,6 +84,17 @@ struct Notice {
     QString server;
     std::optional<Silence> silenced; ///< it is not told because of this one
     std::optional<NoticeLabels> replaces; ///< what it was told as before it became graver
+    QString trace; ///< a command that finds holder and waiters, where passive watching cannot; else empty
+    /// In the message that announces them: the locks that have joined since the last one, at most mostLocks.
+    QList<QByteArray> joined;
+};
+
+/// What the alerts of a moment leave open. A value; texts are translated.
+struct AlertRemarks {
+    bool isPartial = false; ///< some locks may be hidden from the watch, so no rule is evaluated for them
+    QStringList lines; ///< what is hidden, and which locks without an alert may still be stuck
+
+    friend bool operator==(const AlertRemarks&, const AlertRemarks&) = default;
 };
 
 /// Why nothing is known at present of all locks or some.

@@ -105,6 +105,11 @@ void writeNotice(JsonWriter& json, const Notice& notice)
     write("evidence", notice.evidence);
     writeOrNull("holder", notice.holder);
     write("id", notice.id);
+    json.name("joined");
+    json.beginArray();
+    for (const QByteArray& key : notice.joined)
+        json.string(displayText(key));
+    json.endArray();
     json.name("key_count");
     json.integer(qint64(notice.keyCount));
     json.name("keys");
@@ -144,6 +149,7 @@ void writeNotice(JsonWriter& json, const Notice& notice)
     json.name("since");
     writeMoment(json, notice.sinceMs);
     write("state", noticeStateName(notice.state));
+    writeOrNull("trace", notice.trace);
     json.endObject();
 }
 
@@ -178,6 +184,12 @@ Notice noticeFromJson(const QJsonObject& json)
     notice.look = text(json, "look");
     notice.mend = text(json, "mend");
     notice.server = text(json, "server");
+    notice.trace = text(json, "trace");
+    const QJsonArray joined = json.value(QStringLiteral("joined")).toArray();
+    for (const NoticedLock& lock : std::as_const(notice.locks)) {
+        if (joined.contains(displayText(lock.key)))
+            notice.joined += lock.key;
+    }
     if (const QJsonObject before = json.value(QStringLiteral("replaces")).toObject(); !before.isEmpty())
         notice.replaces = NoticeLabels { text(before, "rule"),
             alertSeverityByName(text(before, "severity")).value_or(AlertSeverity::Warning) };

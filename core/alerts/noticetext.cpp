@@ -6,7 +6,7 @@
 #include "base/bytetext.h"
 #include "base/durationtext.h"
 #include "base/typedbytes.h"
-#include "locks/suspicion.h"
+#include "locks/lockage.h"
 #include "recording/recordedlock.h"
 #include "table/filterterms.h"
 
@@ -45,21 +45,18 @@ constexpr ConditionWords conditionWords[] = {
         QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks are too many") },
     { QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks are too few"),
         QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks are too few") },
+    { QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 has no TTL and has been held for a long time"),
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks have no TTL and have been held for a long time") },
+    { QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 repeatedly expires under its holder"),
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks repeatedly expire under their holders") },
 };
 static_assert(std::size(conditionWords) == size_t(alertConditionCount));
 
-std::optional<SuspicionKind> suspicionOf(AlertCondition condition)
+/// Whether the same observations fit a stuck holder and a busy one.
+bool needsTrace(AlertCondition condition)
 {
-    switch (condition) {
-    case AlertCondition::HeldLong:
-        return SuspicionKind::HeldLong;
-    case AlertCondition::HolderGone:
-        return SuspicionKind::HolderGone;
-    case AlertCondition::RenewalsMissed:
-        return SuspicionKind::MissedBeats;
-    default:
-        return {};
-    }
+    return condition == AlertCondition::HeldLong || condition == AlertCondition::NoTtl
+        || condition == AlertCondition::WaitersPile;
 }
 
 class NoticeWriter {
@@ -148,6 +145,8 @@ void NoticeWriter::chooseLocks()
     }
     m_troubles.resize(locks);
     const auto isWorse = [&](const NoticedTrouble& one, const NoticedTrouble& other) {
+        if (one.hasJoined != other.hasJoined)
+            return one.hasJoined;
         if (isLeading(one) != isLeading(other))
             return isLeading(one);
         const SharedLock& a = one.finding->lock;
@@ -162,6 +161,8 @@ void NoticeWriter::chooseLocks()
     for (auto trouble = m_troubles.begin(); trouble != shown; ++trouble) {
         if (trouble->finding->lock)
             m_notice.locks += lockOf(*trouble);
+        if (trouble->finding->lock && trouble->hasJoined)
+            m_notice.joined += trouble->finding->lock->key;
     }
 }
 
@@ -174,8 +175,7 @@ NoticedLock NoticeWriter::lockOf(const NoticedTrouble& trouble) const
     lock.database = record.database;
     lock.node = m_status.nodeName(record.node);
     lock.holder = holderOf(record);
-    lock.heldMs
-        = std::max<qint64>(0, std::chrono::duration_cast<Milliseconds>(m_moment.now - record.heldSince()).count());
+    lock.heldMs = std::max<qint64>(0, record.heldFor(m_moment.now).count());
     lock.waiters = record.extras->waiters;
     // Whoever has it since is not the one that is spoken of.
     if (subject.isLive && subject.lock && hasSameHolder(*subject.lock, record))
@@ -200,10 +200,9 @@ QString NoticeWriter::evidenceOf(const AlertFinding& finding) const
     QString text;
     if (const std::optional<SuspicionKind> kind = suspicionOf(m_rules[finding.rule].condition))
         text = suspicionEvidence(record, *kind, m_moment.now);
-    if (text.isEmpty()) {
-        const auto held = std::chrono::duration_cast<Milliseconds>(m_moment.now - record.heldSince());
-        text = AlertText::tr("Held for %1.").arg(durationText(held));
-    }
+    if (text.isEmpty())
+        text = AlertText::tr("Held for %1.")
+                   .arg(heldSign(record.heldBound(m_moment.now)) + durationText(record.heldFor(m_moment.now)));
     if (record.extras->waiters > 0)
         text += QLatin1Char(' ') + AlertText::tr("Waiting for it: %1.").arg(record.extras->waiters);
     return text;
@@ -231,7 +230,9 @@ void NoticeWriter::writeCause()
 {
     const bool isOne = m_leadingCount == 1 && !m_notice.locks.isEmpty();
     const ConditionWords& words = conditionWords[size_t(leading().condition)];
-    const QString who = isOne ? displayText(m_notice.locks.first().key, longestNoticedKey)
+    const auto ofLeading = std::ranges::find_if(
+        m_troubles, [this](const NoticedTrouble& one) { return one.finding->rule == m_leading; });
+    const QString who = isOne ? displayText(ofLeading->subject->key, longestNoticedKey)
                               : QLocale::c().toString(qulonglong(m_leadingCount));
     QString what = AlertText::tr(isOne ? words.one : words.many).arg(who);
     if (what.contains(QLatin1StringView("%2")))
@@ -289,6 +290,13 @@ void NoticeWriter::writeCommands()
         m_notice.mend = command(SuggestedCommand("doctor"));
         return;
     }
+    const AlertCondition condition = m_rules[finding.rule].condition;
+    if (needsTrace(condition) || condition == AlertCondition::LeaseExpired)
+        m_notice.trace = command(SuggestedCommand("trace").key(worst.key).database(worst.database));
+    if (needsTrace(condition))
+        m_notice.evidence += QLatin1Char(' ')
+            + AlertText::tr("Passive watching cannot distinguish a stuck holder from a busy one. Run a trace before "
+                            "you release the lock.");
     if (finding.isOver())
         return;
     SuggestedCommand release("force-release");

@@ -15,6 +15,7 @@ struct NoticedTrouble {
     const AlertSubject* subject = nullptr;
     const AlertFinding* finding = nullptr;
     bool isSilenced = false;
+    bool hasJoined = false; ///< this message announces the lock; it is listed first
 };
 
 /// Everything of a notice but its id, times, state, and silence. `troubles`: at least one, those of a subject one after

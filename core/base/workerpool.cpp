@@ -55,14 +55,14 @@ QThreadPool& backgroundPool()
     return *pool;
 }
 
-void giveWay()
+} // namespace
+
+void lowerThreadPriority()
 {
     constexpr int niceness = 10; // a ninth of what another thread gets, where both want all
     thread_local const bool isDone = ::setpriority(PRIO_PROCESS, 0, niceness) == 0; // on Linux, of this thread alone
     Q_UNUSED(isDone)
 }
-
-} // namespace
 
 void runInPool(UniqueFunction<void()> work, Haste haste)
 {
@@ -70,7 +70,7 @@ void runInPool(UniqueFunction<void()> work, Haste haste)
     if (haste == Haste::Awaited)
         return QThreadPool::globalInstance()->start([] { workList(Haste::Awaited).pop()(); });
     backgroundPool().start([] {
-        giveWay();
+        lowerThreadPriority();
         workList(Haste::Background).pop()();
     });
 }

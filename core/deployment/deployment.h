@@ -25,6 +25,8 @@
 
 namespace lockscope {
 
+class HoldHistory;
+
 /// One watched deployment as GUI and CLI see it: a stream of deltas to pull, and operations that answer with futures.
 /// The live form (livedeployment.h) owns an engine thread; tests and replays are other forms. Used from the thread it
 /// was made in. Every future finishes exactly once, also at shutdown (kind Cancelled).
@@ -144,6 +146,8 @@ public:
     }
     /// How that fares; nothing: nothing is recorded.
     [[nodiscard]] virtual std::optional<RecorderStatus> recorderStatus() const { return {}; }
+    /// Where the watch learns usual hold times, for the WatchSession to restore and save; null if it learns none.
+    [[nodiscard]] virtual std::shared_ptr<HoldHistory> holdHistory() const { return {}; }
 
 Q_SIGNALS:
     void recordingChanged(); ///< recorderStatus() writes again, or no longer

@@ -7,6 +7,7 @@
 #include "deployment/markfile.h"
 #include "families/familyregistry.h"
 #include "redis/sandboxserver.h"
+#include "watch/state/holdhistory.h"
 
 #include <QCoreApplication>
 
@@ -101,6 +102,7 @@ Result<std::unique_ptr<LiveDeployment>> LiveDeployment::create(const DeploymentO
         qCWarning(logDeployment).noquote() << errorMessage(marks.error());
     const auto awaited = std::make_shared<AwaitedWork>();
     used.watch.standsBackFor = awaited;
+    used.watch.holds = std::make_shared<HoldHistory>();
     deployment->d = std::make_unique<Private>(used, awaited, deployment.get());
     return deployment;
 }
@@ -347,6 +349,8 @@ std::optional<RecorderStatus> LiveDeployment::recorderStatus() const
 {
     return d->recorder ? std::optional(d->recorder->status()) : std::nullopt;
 }
+
+std::shared_ptr<HoldHistory> LiveDeployment::holdHistory() const { return d->options.watch.holds; }
 
 void LiveDeployment::disarm()
 {

@@ -66,6 +66,7 @@ public:
     void disarm() override;
     [[nodiscard]] Status record(const std::optional<RecordingOptions>& options) override;
     [[nodiscard]] std::optional<RecorderStatus> recorderStatus() const override;
+    [[nodiscard]] std::shared_ptr<HoldHistory> holdHistory() const override;
 
 private:
     LiveDeployment();

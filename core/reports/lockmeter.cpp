@@ -18,6 +18,20 @@ double secondsOf(SteadyTime::duration time)
     return double(std::chrono::duration_cast<Milliseconds>(time).count()) / 1000;
 }
 
+void writeHookMetrics(MetricsWriter& writer, const QList<HookCounts>& hooks)
+{
+    constexpr qsizetype mostHooks = 40; // keeps the page below LockMeter::mostBytes
+    const auto write = [&](Kind kind, const char* name, const char* help, quint64 HookCounts::*field) {
+        writer.begin(kind, name, help);
+        for (const HookCounts& hook : hooks.mid(0, mostHooks))
+            writer.sample(double(hook.*field), { { "hook", hook.hook.toUtf8() } });
+    };
+    write(Kind::Counter, "lockscope_hook_runs", "Hook runs, including retries and repeats.", &HookCounts::runs);
+    write(Kind::Counter, "lockscope_hook_failures", "Hook runs that failed.", &HookCounts::failures);
+    write(Kind::Counter, "lockscope_hook_dropped", "Messages that were never delivered.", &HookCounts::dropped);
+    write(Kind::Gauge, "lockscope_hook_queued", "Messages waiting for delivery or a retry.", &HookCounts::queued);
+}
+
 } // namespace
 
 /// Of one family now.
@@ -174,6 +188,8 @@ QByteArray LockMeter::text(MetricsForm form, const Beside& beside)
     writer.sample(double(beside.forcedEnds));
     if (beside.alerts)
         writeAlerts(writer, *beside.alerts);
+    if (!beside.hooks.isEmpty())
+        writeHookMetrics(writer, beside.hooks);
     if (beside.recorder) {
         writer.begin(Kind::Gauge, "lockscope_recording", "1 while the recording is written.");
         writer.sample(beside.recorder->isWriting);
@@ -183,28 +199,6 @@ QByteArray LockMeter::text(MetricsForm form, const Beside& beside)
         writer.sample(double(beside.recorder->events));
     }
     return writer.finish();
-}
-
-std::vector<LockId> LockMeter::waitedFor(size_t most)
-{
-    const FamilyRegistry& registry = FamilyRegistry::instance();
-    std::array<std::optional<bool>, 256> isStored {}; // by FamilyId: the same for all its keys
-    std::vector<const LockRecord*> locks;
-    m_locks.each([&](const SharedLock& lock) {
-        if (lock->family == FamilyId::None)
-            return;
-        std::optional<bool>& stored = isStored[size_t(lock->family)];
-        if (!stored)
-            stored = registry.family(lock->family).waiters(lock->key).kind != WaiterSource::Kind::None;
-        if (*stored)
-            locks.push_back(&*lock);
-    });
-    const auto end = locks.begin() + ptrdiff_t(std::min(most, locks.size()));
-    std::partial_sort(locks.begin(), end, locks.end(),
-        [](const LockRecord* a, const LockRecord* b) { return a->heldSince() < b->heldSince(); });
-    std::vector<LockId> ids(size_t(end - locks.begin()));
-    std::transform(locks.begin(), end, ids.begin(), [](const LockRecord* lock) { return lock->id; });
-    return ids;
 }
 
 } // namespace lockscope

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "alerts/alertjudge.h"
+#include "alerts/hookrunner.h"
 #include "locks/lockmirror.h"
 #include "recording/lockrecorder.h"
 #include "reports/metricswriter.h"
@@ -19,6 +20,7 @@ public:
         std::optional<RecorderStatus> recorder;
         quint64 forcedEnds = 0; ///< locks that were ended by force since the meter was made
         const AlertJudge* alerts = nullptr; ///< who judges the same watch; null: nobody
+        QList<HookCounts> hooks {};
     };
     /// Families that have figures of their own; those seen later share theirs.
     static constexpr size_t mostFamilies = 30;
@@ -33,8 +35,6 @@ public:
     void take(const LockDelta& delta);
     [[nodiscard]] const WatchStatus& status() const { return m_locks.status(); }
     [[nodiscard]] QByteArray text(MetricsForm form, const Beside& beside);
-    /// The locks held longest of those whose families store who waits for them; `most` at the most.
-    [[nodiscard]] std::vector<LockId> waitedFor(size_t most);
 
 private:
     /// Of one family since the meter was made.

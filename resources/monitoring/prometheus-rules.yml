@@ -61,6 +61,12 @@ groups:
         annotations:
           summary: "{{ $labels.instance }}: {{ $value }} locks by the rule {{ $labels.rule }}"
           description: "What exactly, and what would help: lockscope-cli alerts"
+      - alert: LockscopeHookFailing
+        expr: increase(lockscope_hook_failures_total[10m]) > 2 or increase(lockscope_hook_dropped_total[10m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: the hook {{ $labels.hook }} is not delivering alerts"
+          description: "See the hook's output with: lockscope-cli alerts. Test it with: lockscope-cli alerts --test-hook {{ $labels.hook }}"
       - alert: RecordingStopped
         expr: lockscope_recording == 0
         for: 5m

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Alerts over a million locks of which 40 000 change every second: what a frame of the window pays, and what the judge
 // does beside it. Usage: bench_alerts [locks]
-#include "alerts/alertwatch.h"
 #include "bench/benchreport.h"
+#include "deployment/alertwatch.h"
 
 #include <QApplication>
 #include <QTemporaryDir>

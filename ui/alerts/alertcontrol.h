@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "alerts/alertwatch.h"
 #include "alerts/desktopnotifier.h"
+#include "deployment/alertwatch.h"
 
 class QToolButton;
 class QWidget;
@@ -23,14 +23,8 @@ public:
     [[nodiscard]] AlertsPanel* panel() const { return m_panel; }
     [[nodiscard]] QToolButton* badge() const { return m_badge; } ///< hidden while all is quiet
     [[nodiscard]] const AlertWatch& watch() const { return m_alerts; }
+    [[nodiscard]] AlertWatch& watch() { return m_alerts; } ///< for the WatchSession to feed
 
-    /// As AlertWatch::setServers().
-    void setServers(const QList<ConnectionSpec>& masters, const CommandTarget& target)
-    {
-        m_alerts.setServers(masters, target);
-    }
-    /// Every delta of the watch, in their order.
-    void take(const LockDelta& delta) { m_alerts.take(delta); }
     /// Those that alerts name, each with the first line of its alert.
     [[nodiscard]] QHash<LockId, QString> noticedLocks() const;
 

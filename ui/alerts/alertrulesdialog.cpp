@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/alertrulesdialog.h"
 
-#include "alerts/alertwatch.h"
 #include "base/bytetext.h"
 #include "base/savefile.h"
 #include "common/icons.h"
 #include "common/messagestrip.h"
 #include "common/plaintip.h"
 #include "common/screenroom.h"
+#include "deployment/alertwatch.h"
 #include "families/declarationeditor.h"
 
 #include <QHeaderView>

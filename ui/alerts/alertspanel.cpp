@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/alertspanel.h"
 
-#include "alerts/alertwatch.h"
 #include "base/bytetext.h"
 #include "base/durationtext.h"
 #include "base/typedbytes.h"
 #include "common/clipboard.h"
 #include "common/elidedlabel.h"
 #include "common/icons.h"
+#include "common/labels.h"
 #include "common/listkeys.h"
 #include "common/locktext.h"
 #include "common/messagestrip.h"
 #include "common/plaintip.h"
+#include "deployment/alertwatch.h"
 
 #include <QBoxLayout>
 #include <QFontDatabase>
@@ -75,6 +76,22 @@ QString lockLine(const NoticedLock& lock)
     return facts.join(QStringLiteral(" · "));
 }
 
+/// Says "No alerts" only when the rules were evaluated for all locks and nothing speaks against it.
+QString alertSummary(const AlertWatch& alerts)
+{
+    if (const qsizetype firing = alerts.firingCount(); firing > 0)
+        return AlertsPanel::tr("%Ln alerts", nullptr, int(firing));
+    if (alerts.isBlind())
+        return AlertsPanel::tr("Alerting is paused until the locks can be read");
+    const auto has
+        = [&alerts](NoticeState state) { return std::ranges::count(alerts.notices(), state, &Notice::state) > 0; };
+    if (has(NoticeState::Pending))
+        return AlertsPanel::tr("Alerts are pending");
+    if (has(NoticeState::Firing))
+        return AlertsPanel::tr("All firing alerts are silenced");
+    return alerts.remarks().lines.isEmpty() ? AlertsPanel::tr("No alerts") : AlertsPanel::tr("No alert is firing");
+}
+
 QLabel* selectableLabel(QWidget* parent)
 {
     auto* label = new QLabel(parent);
@@ -90,6 +107,7 @@ AlertsPanel::AlertsPanel(AlertWatch& alerts, QWidget* parent)
     : QWidget(parent)
     , m_alerts(alerts)
     , m_summary(new QLabel(this))
+    , m_remarks(textLabel({}, this))
     , m_trouble(new MessageStrip(this))
     , m_list(new QTreeWidget(this))
     , m_cause(selectableLabel(this))
@@ -108,6 +126,8 @@ AlertsPanel::AlertsPanel(AlertWatch& alerts, QWidget* parent)
     m_list->header()->setSectionResizeMode(CauseColumn, QHeaderView::Stretch);
     m_list->headerItem()->setTextAlignment(LocksColumn, Qt::AlignRight | Qt::AlignVCenter);
     m_summary->setObjectName(QStringLiteral("alertSummary"));
+    m_remarks->setObjectName(QStringLiteral("alertRemarks"));
+    m_remarks->setContentsMargins(8, 0, 8, 4);
     auto* silences = new QPushButton(tr("S&ilences…"), this);
     auto* rules = new QPushButton(tr("&Rules…"), this);
     silences->setObjectName(QStringLiteral("silences"));
@@ -127,6 +147,7 @@ AlertsPanel::AlertsPanel(AlertWatch& alerts, QWidget* parent)
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addLayout(bar);
+    layout->addWidget(m_remarks);
     layout->addWidget(m_trouble);
     layout->addWidget(splitter, 1);
 
@@ -193,6 +214,7 @@ QWidget* AlertsPanel::buildDetails()
     layout->addWidget(m_evidence);
     layout->addWidget(m_locks);
     layout->addWidget(commandRow(tr("Look:"), tr("Copy the command that shows more"), m_look));
+    layout->addWidget(commandRow(tr("Trace:"), tr("Copy the command that finds the holder and the waiters"), m_trace));
     layout->addWidget(commandRow(tr("Mend:"), tr("Copy the command that would end it"), m_mend));
     layout->addStretch();
     // The panel is low, and evidence is worth reading to its end.
@@ -252,13 +274,14 @@ void AlertsPanel::fill()
             current = item;
     }
     m_list->setCurrentItem(current ? current : m_list->topLevelItem(0));
-    const qsizetype firing = m_alerts.firingCount();
-    m_summary->setText(firing > 0 ? tr("%Ln alerts", nullptr, int(firing)) : tr("All is quiet"));
+    m_summary->setText(alertSummary(m_alerts));
+    m_remarks->setText(m_alerts.remarks().lines.join(QLatin1Char('\n')));
+    m_remarks->setVisible(!m_alerts.remarks().lines.isEmpty());
     if (m_alerts.trouble().isEmpty())
         m_trouble->clear();
     else
-        m_trouble->showMessage(
-            Tone::Warning, tr("Your alert rules have faults; the last good ones stay in use."), m_alerts.trouble());
+        m_trouble->showMessage(Tone::Warning,
+            tr("The alert rules or silences have errors. The last valid ones stay in use."), m_alerts.trouble());
     showNotice();
 }
 
@@ -290,6 +313,7 @@ void AlertsPanel::showNotice()
         line->parentWidget()->setVisible(!command.isEmpty());
     };
     show(m_look, notice->look);
+    show(m_trace, notice->trace);
     show(m_mend, notice->mend);
     m_silence->setVisible(notice->state != NoticeState::Resolved && notice->rule != QLatin1StringView("blind"));
 }

@@ -44,6 +44,7 @@ private:
 
     AlertWatch& m_alerts;
     QLabel* m_summary;
+    QLabel* m_remarks;
     MessageStrip* m_trouble;
     QTreeWidget* m_list;
     QScrollArea* m_details = nullptr;
@@ -51,6 +52,7 @@ private:
     QLabel* m_evidence;
     QListWidget* m_locks;
     ElidedLabel* m_look = nullptr;
+    ElidedLabel* m_trace = nullptr;
     ElidedLabel* m_mend = nullptr;
     QPushButton* m_silence;
     QString m_shownId;

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/silencesdialog.h"
 
-#include "alerts/alertwatch.h"
 #include "common/labels.h"
 #include "common/locktext.h"
 #include "common/messagestrip.h"
 #include "common/plaintip.h"
 #include "common/screenroom.h"
 #include "common/theme.h"
+#include "deployment/alertwatch.h"
 #include "table/filterterms.h"
 
 #include <QComboBox>

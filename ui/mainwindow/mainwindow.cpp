@@ -13,6 +13,7 @@
 #include "connections/choicetarget.h"
 #include "connections/completenessstrip.h"
 #include "connections/connectionstrip.h"
+#include "deployment/watchsession.h"
 #include "families/familiesdialog.h"
 #include "families/familyfaults.h"
 #include "families/familyfilewatcher.h"
@@ -84,7 +85,6 @@ MainWindow::MainWindow(DeploymentFactory factory, Settings& settings, const Opti
     , m_statusPanel(new StatusPanel(*m_session, statusBar()))
     , m_families(new MessageStrip(this))
     , m_linkQuestion(new MessageStrip(this))
-    , m_frame(new QTimer(this))
 {
     const WindowContext context { this, *m_session, *m_registry, *m_pages, settings, *m_notice, options.auditFile };
     m_connection = new ConnectionControl(
@@ -334,9 +334,6 @@ void MainWindow::wireSession()
     connect(&connector, &Connector::newWindowRequested, this, &MainWindow::newWindowRequested);
     connect(m_connection, &ConnectionControl::failed, this, &MainWindow::connectionFailed);
     connect(m_session, &Session::deploymentChanged, this, &MainWindow::followDeployment);
-    m_frame->setSingleShot(true);
-    m_frame->setInterval(frameTime);
-    connect(m_frame, &QTimer::timeout, this, &MainWindow::pull);
 }
 
 void MainWindow::wirePast()
@@ -356,32 +353,31 @@ void MainWindow::wirePast()
 
 void MainWindow::followDeployment()
 {
-    m_frame->stop();
+    m_watch.reset();
     m_activity->clear();
     m_activityPanel->setSelectedLock(std::nullopt);
+    if (!deployment())
+        return;
     const ConnectionChoice& choice = m_connection->connector().choice();
-    m_alerts->setServers(deployment() ? choice.masters() : QList<ConnectionSpec>(), commandTarget(choice));
-    if (deployment())
-        connect(deployment(), &Deployment::deltaReady, this, [this] {
-            if (!m_frame->isActive())
-                m_frame->start();
-        });
+    WatchSession::Options options { choice.masters(), commandTarget(choice), frameTime };
+    options.consumer = [this](LockDelta&& delta) { showDelta(std::move(delta)); };
+    options.windowAlerts = &m_alerts->watch();
+    if (Result<std::unique_ptr<WatchSession>> opened = WatchSession::open(*deployment(), std::move(options)))
+        m_watch = std::move(*opened);
+    else
+        m_notice->showError(opened.error());
 }
 
-void MainWindow::pull()
+void MainWindow::showDelta(LockDelta&& delta)
 {
-    std::optional<LockDelta> delta = deployment() ? deployment()->takeDelta() : std::nullopt;
-    if (!delta)
-        return;
-    const auto events = std::make_shared<const std::vector<LockEvent>>(delta->events);
+    const auto events = std::make_shared<const std::vector<LockEvent>>(delta.events);
     m_activity->append(events);
     details()->appendEvents(events);
-    m_alerts->take(*delta);
-    const WatchStatus status = delta->status;
-    const LockId next = m_guide->nextHold(delta->changed);
-    const bool isShown = !m_past->holdsBack(*delta);
+    const WatchStatus status = delta.status;
+    const LockId next = m_guide->nextHold(delta.changed);
+    const bool isShown = !m_past->holdsBack(delta);
     if (isShown)
-        showLocks(std::move(*delta));
+        showLocks(std::move(delta));
     m_session->setStatus(status);
     if (isShown && next.isValid())
         m_guide->follow(next);

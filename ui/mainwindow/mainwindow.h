@@ -35,6 +35,7 @@ class Settings;
 class StatusPanel;
 class TableControl;
 class WallBoard;
+class WatchSession;
 struct LockLink;
 struct SavedConnection;
 
@@ -110,7 +111,7 @@ private:
     void saveSettings();
 
     void followDeployment();
-    void pull();
+    void showDelta(LockDelta&& delta);
     void showLocks(LockDelta&& delta);
     void showPaused();
     void showCurrentLock();
@@ -140,7 +141,7 @@ private:
     MessageStrip* m_families; // faults of the families file
     MessageStrip* m_linkQuestion; // before a link connects to a strange server
     QPointer<WallBoard> m_board;
-    QTimer* m_frame;
+    std::unique_ptr<WatchSession> m_watch; // null without a deployment
     bool m_mayClose = false; // nothing is held or under way, or the operator has said what becomes of it
 };
 

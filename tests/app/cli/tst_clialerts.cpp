@@ -98,7 +98,7 @@ void CliAlertsTest::killedWorkerIsOneNoticeThatOutlivesARestart()
     QTRY_COMPARE_WITH_TIMEOUT(text(alerts().value(0), "state"), QStringLiteral("firing"), 30000);
     QCOMPARE(text(alerts().value(0), "id"), text(notice, "id"));
     QCOMPARE(told().size(), 1);
-    m_cli->ask({ "FLUSHALL" });
+    m_cli->ask({ "EVAL", "for i = 0, 299 do redis.call('DEL', 'lock:orders:' .. i) end", "0" });
     QTRY_COMPARE_WITH_TIMEOUT(told().size(), 2, 30000);
     QCOMPARE(text(told().last(), "state"), QStringLiteral("resolved"));
     QCOMPARE(text(told().last(), "id"), text(notice, "id"));

@@ -18,6 +18,9 @@ private Q_SLOTS:
     void filesAreReadAsPeopleSaveThem_data();
     void filesAreReadAsPeopleSaveThem();
     void shippedRuleIsChangedByItsName();
+    void ownRuleKeepsItsMeaningUnderANewShippedName();
+    void alertmanagerHookRepeatsByDefault();
+    void onlyACurrentStateIsAnAllClear();
     void hookIsSplitWithoutAShell();
     void faultsHaveTheirLine_data();
     void faultsHaveTheirLine();
@@ -45,6 +48,43 @@ void TestAlertFile::shippedRulesAreOnFromTheStart()
     QVERIFY(contents.faults.isEmpty());
     for (const char* name : { "held-long", "holder-gone", "renewals-missed", "waiters", "fence-back" })
         QVERIFY2(ruleNamed(contents, name) && ruleNamed(contents, name)->isOn, name);
+}
+
+void TestAlertFile::ownRuleKeepsItsMeaningUnderANewShippedName()
+{
+    const AlertFileContents own = parseAlertFile("[rule no-ttl]\nfilter = state:no_ttl\n");
+    QCOMPARE(ruleNamed(own, "no-ttl")->condition, AlertCondition::Any);
+    QCOMPARE(ruleNamed(own, "no-ttl")->wait, Milliseconds(0));
+    const AlertFileContents tuned
+        = parseAlertFile("[rule no-ttl]\ncondition = no-ttl\nfilter = lock:*\n[rule lease-expired]\nkeep = 1h\n");
+    QCOMPARE(ruleNamed(tuned, "no-ttl")->wait, Milliseconds(4min));
+    QCOMPARE(ruleNamed(tuned, "lease-expired")->condition, AlertCondition::LeaseExpired);
+}
+
+void TestAlertFile::alertmanagerHookRepeatsByDefault()
+{
+    const auto repeatOf
+        = [](const QByteArray& lines) { return parseAlertFile("[hook h]\n" + lines).hooks.value(0).repeat; };
+    const QByteArray alertmanager = "command = /usr/share/lockscope/hooks/alertmanager http://127.0.0.1:9093\n";
+    QCOMPARE(repeatOf(alertmanager), Milliseconds(30s));
+    QCOMPARE(repeatOf(alertmanager + "repeat = 0\n"), Milliseconds(0));
+    QCOMPARE(repeatOf("command = webhook http://127.0.0.1/alertmanager\n"), Milliseconds(0));
+    QCOMPARE(repeatOf("command = mail\nrepeat = 4h\n"), Milliseconds(4h));
+}
+
+void TestAlertFile::onlyACurrentStateIsAnAllClear()
+{
+    AlertState state;
+    state.isWatched = true;
+    state.heartbeatMs = 10'000;
+    state.savedMs = 1'700'000'000'000;
+    const auto stateAfter
+        = [&state](qint64 ms) { return presentNotices(state, state.savedMs + ms, {}).value(0).state; };
+    QVERIFY(presentNotices(state, state.savedMs + 12'000, {}).isEmpty());
+    QCOMPARE(stateAfter(30'000), NoticeState::CannotTell);
+    QCOMPARE(stateAfter(-3'600'000), NoticeState::CannotTell);
+    state.hasFailedSave = true;
+    QCOMPARE(stateAfter(0), NoticeState::CannotTell);
 }
 
 void TestAlertFile::ruleHasAFewLines()

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/alertjudge.h"
+#include "locks/holdend.h"
 #include "support/steppedclock.h"
 
 #include <QJsonDocument>
@@ -65,6 +66,15 @@ public:
         record.extras.set(&LockExtras::owner, QString::fromLatin1(token.left(token.indexOf(':'))));
         return record;
     }
+    LockRecord withoutTtl(const QByteArray& key, Milliseconds age = 0s)
+    {
+        LockRecord record = lock(key, "7f9c2ba4e88f827d616045507605853e");
+        record.extras.set(&LockExtras::owner, QString());
+        record.acquiredAt -= age;
+        record.deadline = noDeadline;
+        record.state = LockState::NoTtl;
+        return record;
+    }
     /// Without a TTL, and the connection of its holder has gone.
     LockRecord orphan(const QByteArray& key, const QByteArray& token = "worker-7:4711")
     {
@@ -102,9 +112,11 @@ public:
     void change(const LockRecord& record) { m_delta.changed.push_back(SharedLock(record)); }
     void remove(const LockRecord& record) { m_delta.removed.push_back(record.id); }
     void reset() { m_delta.reset = true; }
-    void tell(LockEventKind kind, const LockRecord& record, bool isCertain = true)
+    void tell(LockEventKind kind, const LockRecord& record, bool isCertain = true, LossCause loss = LossCause::None)
     {
         LockEvent event;
+        event.atMs = moment().wallMs;
+        event.loss = loss;
         event.kind = kind;
         event.id = record.id;
         event.key = record.key;
@@ -137,9 +149,10 @@ public:
     }
     /// Ends the judge and begins with a new one, which knows what the first has left.
     void restart() { restart(m_judge->rules()); }
-    void restart(QList<AlertRule> rules)
+    void restart(const QList<AlertRule>& rules) { restart(rules, m_judge->memory(moment())); }
+    void restart(QList<AlertRule> rules, const QByteArray& saved)
     {
-        const QJsonObject memory = QJsonDocument::fromJson(m_judge->memory(moment())).object();
+        const QJsonObject memory = QJsonDocument::fromJson(saved).object();
         m_judge = std::make_unique<AlertJudge>(AlertSetting { QStringLiteral("10.0.0.5:6379"), {} });
         m_judge->setRules(rules, moment());
         m_judge->remember(memory, moment());
@@ -180,7 +193,6 @@ private Q_SLOTS:
     void restartRepeatsAndForgetsNothing();
     void restartFindsWhatHasEnded();
     void clockThatIsSetChangesNothing();
-    void failoverIsNamedFirst_data();
     void failoverIsNamedFirst();
     void failoverThatLosesNothingIsSilent();
     void fenceThatGoesBackIsTold();
@@ -207,6 +219,16 @@ private Q_SLOTS:
     void pendingIsToldToWhoWantsIt();
     void commandMeansThisHolderAlone();
     void ruleThatIsSwitchedOffIsResolved();
+    void oneLostLockFires_data();
+    void oneLostLockFires();
+    void joinedLockIsAnnouncedOnce();
+    void silencedLockIsAnnouncedAfterTheSilence();
+    void activeAlertsKeepTheirLabelsDuringAnOutage();
+    void lockWithoutTtlFiresByItsAge();
+    void usualLockWithoutTtlIsOnlyRemarked();
+    void repeatedExpiries_data();
+    void repeatedExpiries();
+    void stateOfTheFirstVersionIsNotSentAgain();
 };
 
 void TestAlertJudge::healthyLocksAreSilent()
@@ -391,16 +413,8 @@ void TestAlertJudge::clockThatIsSetChangesNothing()
     QCOMPARE(watch.judge().notices(watch.moment()).value(0).state, NoticeState::Firing);
 }
 
-void TestAlertJudge::failoverIsNamedFirst_data()
-{
-    QTest::addColumn<bool>("isForgotten");
-    QTest::newRow("another server behind the address") << true;
-    QTest::newRow("another master, says Sentinel") << false;
-}
-
 void TestAlertJudge::failoverIsNamedFirst()
 {
-    QFETCH(bool, isForgotten);
     ToldWatch watch;
     QList<LockRecord> locks;
     for (int i = 0; i < 5000; ++i)
@@ -413,7 +427,7 @@ void TestAlertJudge::failoverIsNamedFirst()
     watch.setLink(LinkState::Ready, false);
     watch.nameServer(QStringLiteral("10.0.0.6:6379"));
     for (const LockRecord& lock : locks) {
-        watch.tell(isForgotten ? LockEventKind::Forgotten : LockEventKind::Released, lock, false);
+        watch.tell(LockEventKind::Forgotten, lock, false, LossCause::Failover);
         watch.remove(lock);
     }
     const QList<Notice> told = watch.wait(5min);
@@ -657,7 +671,7 @@ void TestAlertJudge::severalRulesMakeOneTrueSentence()
         watch.change(watch.slow("slow:" + QByteArray::number(i)));
     for (int i = 0; i < 3; ++i)
         watch.change(watch.orphan("orders:" + QByteArray::number(i)));
-    QCOMPARE(watch.wait(10min).size(), 1);
+    QCOMPARE(watch.wait(10min).size(), 2); // the slow locks join a minute later
     const Notice notice = watch.judge().notices(watch.moment()).value(0);
     QCOMPARE(notice.rules, QStringList({ QStringLiteral("holder-gone"), QStringLiteral("held-long") }));
     QCOMPARE(notice.rule, QStringLiteral("holder-gone"));
@@ -793,7 +807,7 @@ void TestAlertJudge::crowdIsOneNotice()
     QCOMPARE(told.first().cause, QStringLiteral("many holders at the same time: 400 locks are not renewed any more"));
     QVERIFY(told.first().holder.isEmpty());
     watch.change(watch.unrenewed("cron:late", "batch-99:1"));
-    QVERIFY(watch.wait(1min).isEmpty());
+    QCOMPARE(watch.wait(1min).value(0).id, told.first().id);
     QCOMPARE(watch.judge().notices(watch.moment()).size(), 1);
 }
 
@@ -874,6 +888,174 @@ void TestAlertJudge::ruleThatIsSwitchedOffIsResolved()
     QCOMPARE(watch.judge().notices(watch.moment()).size(), 1);
     QVERIFY(watch.wait(20min).isEmpty());
     QVERIFY(watch.judge().notices(watch.moment()).isEmpty());
+}
+
+void TestAlertJudge::oneLostLockFires_data()
+{
+    QTest::addColumn<int>("cause");
+    QTest::newRow("restart") << int(LossCause::Restart);
+    QTest::newRow("failover") << int(LossCause::Failover);
+    QTest::newRow("flush") << int(LossCause::Flush);
+    QTest::newRow("eviction") << int(LossCause::Eviction);
+}
+
+void TestAlertJudge::oneLostLockFires()
+{
+    QFETCH(const int, cause);
+    ToldWatch watch;
+    for (int i = 0; i < 100; ++i)
+        watch.change(watch.lock("orders:" + QByteArray::number(i)));
+    QVERIFY(watch.wait(10s).isEmpty());
+    const LockRecord lost = watch.lock("orders:7");
+    const auto kind = LossCause(cause) == LossCause::Eviction ? LockEventKind::Evicted : LockEventKind::Forgotten;
+    watch.tell(kind, lost, false, LossCause(cause));
+    watch.remove(lost);
+    const Notice notice = watch.wait(10s).value(0);
+    QCOMPARE(notice.rule, QStringLiteral("lost"));
+    QCOMPARE(notice.keyCount, quint64(1));
+    QVERIFY2(notice.evidence.contains(lossText(LossCause(cause))), qPrintable(notice.evidence));
+}
+
+void TestAlertJudge::joinedLockIsAnnouncedOnce()
+{
+    ToldWatch watch;
+    for (int i = 0; i < 30; ++i)
+        watch.change(watch.orphan("orders:" + QByteArray::number(i)));
+    const Notice first = watch.wait(20s).value(0);
+    QVERIFY(first.joined.isEmpty());
+    for (const QByteArray& key : QList<QByteArray> { "orders:late", "orders:later" }) {
+        watch.change(watch.orphan(key));
+        const QList<Notice> told = watch.wait(30s);
+        QCOMPARE(told.size(), 1);
+        QCOMPARE(told.first().id, first.id);
+        QCOMPARE(told.first().joined, QList { key });
+        QCOMPARE(told.first().locks.first().key, key); // although thirty others are older
+        QVERIFY(!told.first().replaces);
+    }
+    QVERIFY(watch.wait(10min).isEmpty());
+}
+
+void TestAlertJudge::silencedLockIsAnnouncedAfterTheSilence()
+{
+    ToldWatch watch;
+    Silence silence;
+    silence.match = QStringLiteral("cron:*");
+    silence.untilMs = watch.moment().wallMs + Milliseconds(5min).count();
+    watch.judge().setSilences({ silence });
+    watch.change(watch.orphan("orders:1"));
+    QCOMPARE(watch.wait(10s).size(), 1);
+    watch.change(watch.orphan("cron:1"));
+    QVERIFY(watch.wait(4min).isEmpty());
+    QCOMPARE(watch.wait(2min).value(0).joined, QList<QByteArray> { "cron:1" });
+}
+
+void TestAlertJudge::activeAlertsKeepTheirLabelsDuringAnOutage()
+{
+    ToldWatch watch;
+    const LockRecord orphan = watch.orphan("orders:1");
+    watch.change(orphan);
+    watch.change(watch.unrenewed("cron:1"));
+    QVERIFY(watch.judge().activeNotices(watch.moment()).isEmpty());
+    const Notice sent = watch.wait(10s).value(0);
+    watch.remove(orphan); // only the milder rule is left
+    QVERIFY(watch.wait(10s).isEmpty());
+    watch.setLink(LinkState::Lost, true);
+    QVERIFY(watch.wait(10s).isEmpty());
+    const Notice active = watch.judge().activeNotices(watch.moment()).value(0);
+    QCOMPARE(active.id, sent.id);
+    QCOMPARE(active.state, NoticeState::Firing);
+    QCOMPARE(active.rule, QStringLiteral("holder-gone"));
+    QCOMPARE(active.severity, AlertSeverity::Critical);
+}
+
+void TestAlertJudge::lockWithoutTtlFiresByItsAge()
+{
+    ToldWatch watch;
+    watch.change(watch.withoutTtl("job:new"));
+    watch.change(watch.withoutTtl("job:old", 48h));
+    const QList<Notice> late = watch.wait(40s);
+    QCOMPARE(late.size(), 1);
+    QCOMPARE(late.first().rule, QStringLiteral("no-ttl"));
+    QCOMPARE(late.first().locks.value(0).key, QByteArray("job:old"));
+    QVERIFY2(late.first().trace.contains(QStringLiteral("trace job:old")), qPrintable(late.first().trace));
+    QVERIFY(watch.wait(30s).isEmpty());
+    QCOMPARE(watch.judge().notices(watch.moment()).value(1).state, NoticeState::Pending);
+    QVERIFY(watch.wait(220s).isEmpty());
+    QCOMPARE(watch.wait(20s).value(0).locks.value(0).key, QByteArray("job:new"));
+}
+
+/// The table marks every lock without a TTL, so the absence of an alert must not read as an all-clear.
+void TestAlertJudge::usualLockWithoutTtlIsOnlyRemarked()
+{
+    ToldWatch watch;
+    QVERIFY(watch.take().isEmpty());
+    QVERIFY(watch.judge().remarks(watch.moment()).lines.isEmpty());
+    LockRecord deploy = watch.withoutTtl("deploy");
+    LockDoubts doubts;
+    doubts.usualHolds = 12;
+    deploy.extras.set(&LockExtras::doubts, std::make_shared<const LockDoubts>(doubts));
+    watch.change(deploy);
+    watch.change(watch.lock("leader"));
+    QVERIFY(watch.wait(30min).isEmpty());
+    const QStringList remarks = watch.judge().remarks(watch.moment()).lines;
+    QVERIFY(remarks.value(0).contains(QStringLiteral("list --stuck")));
+    QVERIFY(remarks.value(1).contains(QStringLiteral("trace leader")));
+}
+
+void TestAlertJudge::repeatedExpiries_data()
+{
+    QTest::addColumn<QByteArray>("token"); // # stands for the round
+    QTest::addColumn<int>("pauseMs");
+    QTest::addColumn<int>("releasesPerExpiry");
+    QTest::addColumn<bool>("fires");
+    QTest::newRow("same token again") << QByteArray("d5d07eaf-4a67-4969-8dc9") << 30'000 << 0 << true;
+    QTest::newRow("a waiter takes over") << QByteArray("d5d07eaf-4a67-4969-#") << 50 << 0 << true;
+    QTest::newRow("others are released") << QByteArray("d5d07eaf-4a67-4969-#") << 30'000 << 5 << true;
+    QTest::newRow("a throttle") << QByteArray("d5d07eaf-4a67-4969-#") << 30'000 << 0 << false;
+    QTest::newRow("a rate limit") << QByteArray("1") << 50 << 0 << false;
+    QTest::newRow("rare crashes") << QByteArray("d5d07eaf-4a67-4969-#") << 30'000 << 500 << false;
+}
+
+void TestAlertJudge::repeatedExpiries()
+{
+    QFETCH(const QByteArray, token);
+    QFETCH(const int, pauseMs);
+    QFETCH(const int, releasesPerExpiry);
+    QFETCH(const bool, fires);
+    ToldWatch watch;
+    QList<Notice> told;
+    for (int round = 0; round < 5; ++round) {
+        LockRecord lock = watch.lock("cleanup:1", QByteArray(token).replace('#', QByteArray::number(round)));
+        lock.extras.set(&LockExtras::owner, QString());
+        watch.tell(LockEventKind::Acquired, lock);
+        watch.change(lock);
+        told += watch.wait(30s);
+        watch.tell(LockEventKind::Expired, lock, false);
+        watch.remove(lock);
+        for (int i = 0; i < releasesPerExpiry; ++i)
+            watch.tell(LockEventKind::Released, watch.lock("cleanup:2"));
+        told += watch.wait(Milliseconds(pauseMs));
+        QVERIFY(round >= 2 || told.isEmpty());
+    }
+    QCOMPARE(told.size(), fires ? 1 : 0);
+    QCOMPARE(told.value(0).rule, fires ? QStringLiteral("lease-expired") : QString());
+    QVERIFY(told.value(0).mend.isEmpty());
+}
+
+/// Earlier releases did not save which locks were announced.
+void TestAlertJudge::stateOfTheFirstVersionIsNotSentAgain()
+{
+    ToldWatch watch;
+    const LockRecord lock = watch.orphan("orders:1");
+    watch.change(lock);
+    QCOMPARE(watch.wait(10s).size(), 1);
+    QByteArray saved = watch.judge().memory(watch.moment());
+    QVERIFY(saved.contains(R"("announced":true,)"));
+    watch.restart(shippedAlertRules(), saved.replace(R"("announced":true,)", ""));
+    watch.change(lock);
+    watch.setLink(LinkState::Ready, false);
+    QVERIFY(watch.wait(10min).isEmpty());
+    QCOMPARE(watch.judge().notices(watch.moment()).value(0).state, NoticeState::Firing);
 }
 
 QTEST_GUILESS_MAIN(TestAlertJudge)

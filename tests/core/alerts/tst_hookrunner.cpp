@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/hookrunner.h"
 #include "alerts/noticejson.h"
+#include "support/httpreceiver.h"
 
 #include <QFile>
 #include <QJsonArray>
@@ -55,57 +56,56 @@ HookTask shellTask(const char* script, Milliseconds limit = 20s)
 
 HookRun runOf(const QSignalSpy& spy, qsizetype index = 0) { return spy.value(index).value(0).value<HookRun>(); }
 
-/// A mail or web server that takes one message.
-class Receiver : public QTcpServer {
+/// A mail server that refuses every recipient called "gone".
+class MailReceiver : public QTcpServer {
 public:
-    explicit Receiver(bool isMail)
+    MailReceiver()
     {
         if (!listen(QHostAddress::LocalHost))
             return;
-        connect(this, &QTcpServer::newConnection, this, [this, isMail] {
+        connect(this, &QTcpServer::newConnection, this, [this] {
             QTcpSocket* socket = nextPendingConnection();
-            if (isMail)
-                socket->write("220 mock\r\n");
-            connect(socket, &QTcpSocket::readyRead, this, [this, socket, isMail] {
-                const QByteArray bytes = socket->readAll();
-                received += bytes;
-                if (isMail)
-                    answerMail(*socket, bytes);
-                else
-                    answerWeb(*socket);
-            });
+            socket->write("220 mock\r\n");
+            connect(socket, &QTcpSocket::readyRead, this, [this, socket] { answer(*socket); });
         });
     }
     [[nodiscard]] QString address() const { return QStringLiteral("127.0.0.1:%1").arg(serverPort()); }
-    [[nodiscard]] QByteArray body() const { return received.mid(received.indexOf("\r\n\r\n") + 4); }
 
     QByteArray received;
 
 private:
-    void answerMail(QTcpSocket& socket, const QByteArray& bytes)
+    void answer(QTcpSocket& socket)
     {
+        const QByteArray bytes = socket.readAll();
+        received += bytes;
         if (m_isData && !received.endsWith("\r\n.\r\n"))
             return;
-        if (bytes.toLower().startsWith("data")) {
-            m_isData = true;
+        m_isData = bytes.toLower().startsWith("data");
+        if (m_isData)
             socket.write("354 go on\r\n");
-            return;
-        }
-        socket.write(bytes.toLower().startsWith("quit") ? "221 bye\r\n" : "250 fine\r\n");
-        m_isData = false;
-    }
-    void answerWeb(QTcpSocket& socket)
-    {
-        const qsizetype label = received.toLower().indexOf("content-length: ");
-        const qint64 length = received.mid(label + 16, received.indexOf('\r', label) - label - 16).toLongLong();
-        if (label < 0 || !received.contains("\r\n\r\n") || body().size() < length)
-            return;
-        socket.write("HTTP/1.1 200 OK\r\nContent-Length: 0\r\nConnection: close\r\n\r\n");
-        socket.disconnectFromHost();
+        else if (bytes.toLower().startsWith("rcpt to:<gone@"))
+            socket.write("550 no such user\r\n");
+        else
+            socket.write(bytes.toLower().startsWith("quit") ? "221 bye\r\n" : "250 fine\r\n");
     }
 
     bool m_isData = false;
 };
+
+/// Runs one task without retries.
+HookRun deliver(const HookTask& task)
+{
+    HookRunner runner;
+    runner.setRetryDelay(0ms);
+    QSignalSpy spy(&runner, &HookRunner::finished);
+    runner.add(task);
+    return spy.wait(30000) ? runOf(spy) : HookRun();
+}
+
+QDateTime endOf(const QJsonValue& alert)
+{
+    return QDateTime::fromString(alert[QStringLiteral("endsAt")].toString(), Qt::ISODateWithMs);
+}
 
 QString example(const char* name)
 {
@@ -117,6 +117,7 @@ QString example(const char* name)
 class TestHookRunner : public QObject {
     Q_OBJECT
 private Q_SLOTS:
+    void initTestCase() { qputenv("no_proxy", "*"); }
     void noticeComesOnStandardInput();
     void failuresAreKeptAndTriedAgain();
     void whoHangsIsKilledWithItsChildren();
@@ -126,6 +127,14 @@ private Q_SLOTS:
     void webhookPostsTheNotice();
     void alertmanagerGetsItsOwnForm();
     void mailIsSent();
+    void refusedRecipientFailsWithoutARetry();
+    void retriesEndWhenTheAlertIsResolved();
+    void failingAlertDoesNotBlockOthers();
+    void failureNeverShowsTheUrl_data();
+    void failureNeverShowsTheUrl();
+    void ownHookOutputIsMasked();
+    void slackGetsPlainText();
+    void pagerDutyTriggersAndResolves();
 };
 
 void TestHookRunner::noticeComesOnStandardInput()
@@ -150,13 +159,58 @@ void TestHookRunner::failuresAreKeptAndTriedAgain()
     HookRunner runner;
     runner.setRetryDelay(10ms);
     QSignalSpy spy(&runner, &HookRunner::finished);
-    runner.add(shellTask("echo no route to the pager; exit 3"));
-    QTRY_COMPARE_WITH_TIMEOUT(spy.size(), HookRunner::mostTries, 20000);
+    const QTemporaryDir folder;
+    HookTask task = shellTask("echo >> \"$0\"; [ $(wc -l < \"$0\") -gt 5 ] || { echo no route to the pager; exit 3; }");
+    task.hook.command += folder.filePath(QStringLiteral("tries"));
+    runner.setHooks({ task.hook });
+    runner.add(task);
+    QTRY_COMPARE_WITH_TIMEOUT(spy.size(), 6, 20000);
     QVERIFY(!runOf(spy).hasSucceeded);
     QCOMPARE(runOf(spy).output, QStringLiteral("no route to the pager"));
-    QVERIFY(runOf(spy).result.startsWith(QStringLiteral("ended with status 3; it is tried again")));
-    QCOMPARE(runOf(spy, 2).result, QStringLiteral("ended with status 3"));
+    QVERIFY(runOf(spy).result.contains(QStringLiteral("status 3")));
+    QVERIFY(runOf(spy, 5).hasSucceeded);
+    QVERIFY(runOf(spy, 5).atMs - runOf(spy, 4).atMs >= 150); // the delay has doubled four times
     QVERIFY(runner.open().isEmpty());
+    QCOMPARE(runner.counts().value(0).runs, quint64(6));
+    QCOMPARE(runner.counts().value(0).failures, quint64(5));
+}
+
+void TestHookRunner::retriesEndWhenTheAlertIsResolved()
+{
+    HookRunner runner;
+    runner.setRetryDelay(1h);
+    QSignalSpy spy(&runner, &HookRunner::finished);
+    HookTask task = shellTask("exit 1");
+    runner.setHooks({ task.hook });
+    runner.add(task);
+    QTRY_COMPARE_WITH_TIMEOUT(spy.size(), 1, 20000);
+    QCOMPARE(runner.counts().value(0).queued, quint64(1));
+    runner.cancelRetries(task.notice.id);
+    QVERIFY(runner.open().isEmpty());
+    QCOMPARE(runner.counts().value(0).dropped, quint64(1));
+
+    // A resolution replaces the undelivered alert, which must not arrive after it.
+    runner.add(task);
+    task.notice.state = NoticeState::Resolved;
+    task.notice.changedMs = QDateTime::currentMSecsSinceEpoch();
+    runner.add(task);
+    QTRY_COMPARE_WITH_TIMEOUT(spy.size(), 3, 20000);
+    QCOMPARE(runner.open().size(), 1);
+    QCOMPARE(runner.open().constFirst().notice.state, NoticeState::Resolved);
+}
+
+void TestHookRunner::failingAlertDoesNotBlockOthers()
+{
+    HookRunner runner;
+    runner.setRetryDelay(1h);
+    QSignalSpy spy(&runner, &HookRunner::finished);
+    HookTask task = shellTask("grep -q accepted");
+    runner.add(task);
+    task.notice.id = QStringLiteral("accepted");
+    runner.add(task);
+    QTRY_COMPARE_WITH_TIMEOUT(spy.size(), 2, 20000);
+    QVERIFY(!runOf(spy, 0).hasSucceeded);
+    QVERIFY(runOf(spy, 1).hasSucceeded);
 }
 
 void TestHookRunner::whoHangsIsKilledWithItsChildren()
@@ -224,57 +278,151 @@ void TestHookRunner::missingProgramIsSaid()
 
 void TestHookRunner::webhookPostsTheNotice()
 {
-    Receiver receiver(false);
-    HookRunner runner;
-    QSignalSpy spy(&runner, &HookRunner::finished);
-    runner.add(taskFor({ example("webhook"), QStringLiteral("http://") + receiver.address() + QStringLiteral("/locks"),
-        QStringLiteral("X-Team: payments") }));
-    QTRY_COMPARE_WITH_TIMEOUT(spy.size(), 1, 30000);
-    QVERIFY2(runOf(spy).hasSucceeded, qPrintable(runOf(spy).output));
-    QVERIFY(receiver.received.startsWith("POST /locks HTTP/1.1"));
-    QVERIFY(receiver.received.toLower().contains("x-team: payments"));
-    QCOMPARE(receiver.body(), noticeToJson(storm()) + '\n');
+    HttpReceiver receiver;
+    const QString url = receiver.url("/locks").replace(QStringLiteral("//"), QStringLiteral("//ann:p%40ss@"));
+    const HookRun run = deliver(taskFor({ example("webhook"), url, QStringLiteral("X-Team: payments") }));
+    QVERIFY2(run.hasSucceeded, qPrintable(run.output));
+    const HttpReceiver::Request request = receiver.requests.value(0);
+    QVERIFY(request.head.startsWith("POST /locks HTTP/1.1"));
+    QVERIFY(request.head.toLower().contains("x-team: payments"));
+    QVERIFY(request.head.contains(QByteArray("ann:p@ss").toBase64().prepend("Basic ")));
+    QCOMPARE(request.body, noticeToJson(storm()) + '\n');
+}
+
+void TestHookRunner::failureNeverShowsTheUrl_data()
+{
+    QTest::addColumn<QString>("hook");
+    QTest::addColumn<QByteArray>("status");
+    QTest::addColumn<QString>("suffix");
+    for (const char* hook : { "webhook", "slack", "alertmanager" })
+        QTest::newRow(hook) << example(hook) << QByteArray("404 Not Found") << QString();
+    QTest::newRow("redirect") << example("webhook") << QByteArray("302 Found\r\nLocation: /login") << QString();
+    QTest::newRow("invalid URL") << example("webhook") << QByteArray("200 OK") << QStringLiteral(" x");
+    QTest::newRow("invalid reply") << example("webhook") << QByteArray("/T0/s3cret") << QString();
+}
+
+/// Runs the scripts directly, because the runner would mask what they print.
+void TestHookRunner::failureNeverShowsTheUrl()
+{
+    QFETCH(const QString, hook);
+    QFETCH(const QByteArray, status);
+    QFETCH(const QString, suffix);
+    HttpReceiver receiver;
+    receiver.status = status;
+    receiver.reply = "Cannot POST /T0/s3cret";
+    QProcess process;
+    process.setProcessChannelMode(QProcess::MergedChannels);
+    process.start(hook, { receiver.url("/T0/s3cret") + suffix });
+    process.write(noticeToJson(storm()));
+    process.closeWriteChannel();
+    QTRY_COMPARE_WITH_TIMEOUT(process.state(), QProcess::NotRunning, 30000);
+    const QByteArray output = process.readAll();
+    QCOMPARE(process.exitCode(), 1);
+    QVERIFY2(output.startsWith("Not delivered") && !output.contains("s3cret") && !output.contains("127.0"),
+        output.constData());
+    QVERIFY(receiver.requests.size() <= 1);
+}
+
+void TestHookRunner::ownHookOutputIsMasked()
+{
+    HookTask task = shellTask("echo \"curl: $0 failed\"; echo Cannot POST /T0/made-up-secret; exit 1");
+    task.hook.command += QStringLiteral("https://chat.invalid/T0/made-up-secret");
+    QCOMPARE(deliver(task).output, QStringLiteral("curl: [URL] failed\nCannot POST /[URL]"));
+}
+
+void TestHookRunner::slackGetsPlainText()
+{
+    HttpReceiver receiver;
+    const QTemporaryDir folder;
+    QFile urlFile(folder.filePath(QStringLiteral("url")));
+    QVERIFY(urlFile.open(QIODevice::WriteOnly) && urlFile.write(receiver.url("/services/T0\n").toUtf8()) > 0);
+    urlFile.close();
+    HookTask task = taskFor({ example("slack"), QStringLiteral("file:") + urlFile.fileName() });
+    task.notice.cause = QStringLiteral("<!channel> & *x*");
+    task.notice.evidence = QString(5000, u'x');
+    const HookRun run = deliver(task);
+    QVERIFY2(run.hasSucceeded, qPrintable(run.output));
+    const QJsonDocument message = receiver.requests.value(0).json();
+    QVERIFY(message[u"text"].toString().contains(QStringLiteral("&lt;!channel&gt; &amp; *x*")));
+    const QJsonArray blocks = message[u"blocks"].toArray();
+    QCOMPARE(blocks.size(), 2);
+    for (const QJsonValue& block : blocks) {
+        QCOMPARE(block[u"text"][u"type"].toString(), QStringLiteral("plain_text"));
+        QVERIFY(block[u"text"][u"text"].toString().size() <= 3000);
+    }
+}
+
+void TestHookRunner::pagerDutyTriggersAndResolves()
+{
+    HttpReceiver receiver;
+    receiver.status = "202 Accepted";
+    HookTask task = taskFor(
+        { example("pagerduty"), QStringLiteral("--url"), receiver.url("/v2/enqueue"), QStringLiteral("R0UT1NG") });
+    task.notice.cause = QString(2000, u'x');
+    QVERIFY(deliver(task).hasSucceeded);
+    task.notice.state = NoticeState::Resolved;
+    QVERIFY(deliver(task).hasSucceeded);
+    const QJsonDocument trigger = receiver.requests.value(0).json();
+    const QJsonDocument resolve = receiver.requests.value(1).json();
+    QCOMPARE(trigger[u"routing_key"].toString(), QStringLiteral("R0UT1NG"));
+    QCOMPARE(trigger[u"event_action"].toString(), QStringLiteral("trigger"));
+    QCOMPARE(trigger[u"payload"][u"severity"].toString(), QStringLiteral("critical"));
+    QCOMPARE(trigger[u"payload"][u"source"].toString(), task.notice.server);
+    QCOMPARE(trigger[u"payload"][u"summary"].toString().size(), 1024);
+    QCOMPARE(resolve[u"event_action"].toString(), QStringLiteral("resolve"));
+    QVERIFY(trigger[u"dedup_key"].toString().contains(task.notice.id));
+    QCOMPARE(resolve[u"dedup_key"], trigger[u"dedup_key"]);
 }
 
 void TestHookRunner::alertmanagerGetsItsOwnForm()
 {
-    Receiver receiver(false);
-    HookRunner runner;
-    QSignalSpy spy(&runner, &HookRunner::finished);
-    runner.add(taskFor(
-        { example("alertmanager"), QStringLiteral("http://") + receiver.address(), QStringLiteral("team=payments") }));
-    QTRY_COMPARE_WITH_TIMEOUT(spy.size(), 1, 30000);
-    QVERIFY2(runOf(spy).hasSucceeded, qPrintable(runOf(spy).output));
-    QVERIFY(receiver.received.startsWith("POST /api/v2/alerts HTTP/1.1"));
-    const QJsonArray alerts = QJsonDocument::fromJson(receiver.body()).array();
-    QCOMPARE(alerts.size(), 2); // what it was told as before ends
-    const QJsonValue before = alerts.at(1)[QStringLiteral("labels")];
-    QCOMPARE(before[QStringLiteral("alertname")].toString(), QStringLiteral("renewals-missed"));
-    QVERIFY(QDateTime::fromString(alerts.at(1)[QStringLiteral("endsAt")].toString(), Qt::ISODateWithMs)
-        <= QDateTime::currentDateTimeUtc());
-    const QJsonObject alert = alerts.at(0).toObject();
-    const QJsonObject labels = alert.value(QStringLiteral("labels")).toObject();
-    QCOMPARE(labels.value(QStringLiteral("alertname")).toString(), QStringLiteral("holder-gone"));
-    QCOMPARE(labels.value(QStringLiteral("team")).toString(), QStringLiteral("payments"));
+    HttpReceiver receiver;
+    HookTask task = taskFor({ example("alertmanager"), receiver.url(), QStringLiteral("team=payments") });
+    task.hook.repeat = 30s;
+    const HookRun run = deliver(task);
+    QVERIFY2(run.hasSucceeded, qPrintable(run.output));
+    QVERIFY(receiver.requests.value(0).head.startsWith("POST /api/v2/alerts HTTP/1.1"));
+    const QJsonArray alerts = receiver.requests.value(0).json().array();
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    QCOMPARE(alerts.size(), 2); // the alert with the previous labels ends
+    QCOMPARE(alerts.at(1)[u"labels"][u"alertname"].toString(), QStringLiteral("renewals-missed"));
+    QVERIFY(endOf(alerts.at(1)) <= now);
+    const QJsonObject labels = alerts.at(0)[u"labels"].toObject();
+    QCOMPARE(labels.value(u"alertname").toString(), QStringLiteral("holder-gone"));
+    QCOMPARE(labels.value(u"team").toString(), QStringLiteral("payments"));
     QVERIFY(!QJsonDocument(labels).toJson().contains("orders:"));
-    QCOMPARE(alert.value(QStringLiteral("startsAt")).toString(), QStringLiteral("2023-11-14T22:13:20.000Z"));
-    QVERIFY(QDateTime::fromString(alert.value(QStringLiteral("endsAt")).toString(), Qt::ISODateWithMs)
-        > QDateTime::currentDateTimeUtc().addDays(1));
+    QCOMPARE(alerts.at(0)[u"startsAt"].toString(), QStringLiteral("2023-11-14T22:13:20.000Z"));
+    QVERIFY(endOf(alerts.at(0)) > now.addSecs(120) && endOf(alerts.at(0)) < now.addSecs(600));
+
+    // An alert that is never resent must not expire while it fires.
+    task.hook.repeat = 0s;
+    QVERIFY(deliver(task).hasSucceeded);
+    QVERIFY(endOf(receiver.requests.value(1).json()[0]) > now.addDays(1));
 }
 
 void TestHookRunner::mailIsSent()
 {
-    Receiver receiver(true);
+    MailReceiver receiver;
+    const HookRun run = deliver(taskFor({ example("mail"), QStringLiteral("--smtp"), receiver.address(),
+        QStringLiteral("--from"), QStringLiteral("lockscope@example.org"), QStringLiteral("oncall@example.org") }));
+    QVERIFY2(run.hasSucceeded, qPrintable(run.output));
+    for (const char* part : { "Subject: [firing] worker-7 is gone: 5000 locks have no TTL", "To: oncall@example.org",
+             "orders:4711", "\nDate: ", "\nMessage-ID: <" })
+        QVERIFY2(receiver.received.contains(part), part);
+}
+
+void TestHookRunner::refusedRecipientFailsWithoutARetry()
+{
+    MailReceiver receiver;
     HookRunner runner;
     QSignalSpy spy(&runner, &HookRunner::finished);
     runner.add(taskFor({ example("mail"), QStringLiteral("--smtp"), receiver.address(), QStringLiteral("--from"),
-        QStringLiteral("lockscope@example.org"), QStringLiteral("oncall@example.org") }));
+        QStringLiteral("lockscope@example.org"), QStringLiteral("gone@example.org"),
+        QStringLiteral("archive@example.org") }));
     QTRY_COMPARE_WITH_TIMEOUT(spy.size(), 1, 30000);
-    QVERIFY2(runOf(spy).hasSucceeded, qPrintable(runOf(spy).output));
-    QVERIFY2(receiver.received.contains("Subject: [firing] worker-7 is gone: 5000 locks have no TTL"),
-        receiver.received.constData());
-    QVERIFY(receiver.received.contains("To: oncall@example.org"));
-    QVERIFY(receiver.received.contains("orders:4711"));
+    QVERIFY(!runOf(spy).hasSucceeded);
+    QVERIFY2(runOf(spy).output.contains(QStringLiteral("gone@example.org: 550")), qPrintable(runOf(spy).output));
+    QVERIFY(runner.open().isEmpty()); // the archive would get the mail again and again
 }
 
 QTEST_GUILESS_MAIN(TestHookRunner)

@@ -20,7 +20,6 @@ private Q_SLOTS:
     void noKeyIsInIt();
     void itStaysSmall();
     void bothFormsHaveTheSameFigures();
-    void thoseWhoseWaitersAreStoredAreNamed();
     void rulesThatFireAreCounted();
 
 private:
@@ -199,18 +198,6 @@ void LockMeterTest::bothFormsHaveTheSameFigures()
     QVERIFY(prometheus.contains("# TYPE lockscope_expiries_total counter\n"));
     QCOMPARE(metricsFormFor("application/openmetrics-text;version=1.0.0;q=0.8,text/plain"), MetricsForm::OpenMetrics);
     QCOMPARE(metricsFormFor("*/*"), MetricsForm::Prometheus);
-}
-
-void LockMeterTest::thoseWhoseWaitersAreStoredAreNamed()
-{
-    LockMeter meter(m_clock);
-    LockDelta delta;
-    delta.changed = { lock(1, "plain"), lock(2, "redisson") };
-    m_clock.advance(-5s);
-    delta.changed.emplace_back(lock(3, "redisson"));
-    meter.take(delta);
-    QCOMPARE(meter.waitedFor(1), (std::vector<LockId> { { 3, 1 } }));
-    QCOMPARE(meter.waitedFor(9).size(), size_t(2));
 }
 
 void LockMeterTest::rulesThatFireAreCounted()

@@ -2,8 +2,8 @@
 #include "alerts/alertcontrol.h"
 #include "alerts/alertrulesdialog.h"
 #include "alerts/alertspanel.h"
-#include "alerts/alertwatch.h"
 #include "connections/connectionopener.h"
+#include "deployment/alertwatch.h"
 #include "deployment/recordingplace.h"
 #include "support/secretservicefixture.h"
 #include "support/testsupport.h"
@@ -54,6 +54,7 @@ private Q_SLOTS:
     void init();
     void cleanup();
     void aLockInTroubleIsToldQuietly();
+    void aStuckLockIsNeverAnAllClear();
     void aSilenceHasAnEndAndAReason();
     void aSilenceShowsWhatItMatches();
     void suggestedCommandsKeepTheConnection();
@@ -129,6 +130,23 @@ void AlertsPanelTest::aLockInTroubleIsToldQuietly()
     m_fixture->fake->remove("lock:payments");
     QTRY_VERIFY_WITH_TIMEOUT(!badge()->isVisible(), patience);
     QTRY_COMPARE_WITH_TIMEOUT(notices()->topLevelItem(0)->text(0), QStringLiteral("resolved"), patience);
+}
+
+void AlertsPanelTest::aStuckLockIsNeverAnAllClear()
+{
+    m_fixture->action(ActionId::ShowAlerts)->setChecked(true);
+    const auto* summary = part<QLabel>("alertSummary");
+    const auto* remarks = part<QLabel>("alertRemarks");
+    m_fixture->fake->put("lock:fine", "web-1:1", std::chrono::minutes(1));
+    const QString allClear = AlertsPanel::tr("No alerts");
+    QTRY_COMPARE_WITH_TIMEOUT(summary->text(), allClear, patience);
+    m_fixture->fake->put("lock:forever", "web-2:1", Milliseconds(-1));
+    QTRY_VERIFY_WITH_TIMEOUT(remarks->isVisible() && remarks->text().contains(QStringLiteral("--stuck")), patience);
+    QVERIFY(summary->text() != allClear);
+    m_fixture->fake->remove("lock:forever");
+    QTRY_COMPARE_WITH_TIMEOUT(summary->text(), allClear, patience);
+    m_fixture->fake->changeStatus([](WatchStatus& status) { status.link = LinkState::Lost; });
+    QTRY_VERIFY_WITH_TIMEOUT(summary->text() != allClear, patience);
 }
 
 void AlertsPanelTest::aSilenceHasAnEndAndAReason()

@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "alerts/expirystreaks.h"
+
+#include "locks/holdend.h"
+#include "locks/keypattern.h"
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr qsizetype mostExpiredKeys = 50'000;
+constexpr qsizetype mostExpiryPatterns = 4096;
+/// A shorter value, such as "1" or a timestamp, does not identify a holder. Throttles write those.
+constexpr qsizetype shortestHolderToken = 16;
+/// Waiting clients usually retry every 100 to 250 ms.
+constexpr Milliseconds contendedWithin = 500ms;
+
+/// Expiries further apart than this are separate incidents.
+Milliseconds streakWindow(Milliseconds ttl) { return std::max<Milliseconds>(5min, 5 * ttl); }
+
+size_t expiredKeyOf(const LockEvent& event) { return qHash(event.key, size_t(event.database)); }
+
+} // namespace
+
+std::optional<ExpiryStreaks::Streak> ExpiryStreaks::take(const LockEvent& event, const LockRecord* lock, SteadyTime now)
+{
+    if (isExpiryUnderHolder(event))
+        return noteExpiry(event, lock, now);
+    if (m_patterns.isEmpty())
+        return {};
+    if (event.kind == LockEventKind::Acquired)
+        return noteAcquisition(event, now);
+    if (event.kind == LockEventKind::Released && !event.forced) {
+        if (const auto pattern = m_patterns.find(keyPatternOf(event.key)); pattern != m_patterns.end())
+            ++pattern->releases;
+    }
+    return {};
+}
+
+std::optional<ExpiryStreaks::Streak> ExpiryStreaks::noteExpiry(
+    const LockEvent& event, const LockRecord* lock, SteadyTime now)
+{
+    const Milliseconds ttl = lock ? Milliseconds(lock->lease) : 1s;
+    // Some libraries (ShedLock) release by shortening the TTL.
+    if (lock && lock->hasDeadline() && lock->deadline - lock->firstSeen < ttl * 9 / 10)
+        return {};
+    if (m_patterns.size() >= mostExpiryPatterns)
+        m_patterns.removeIf([](const auto& entry) { return entry.value().streak == 0; });
+    if (m_patterns.size() >= mostExpiryPatterns)
+        m_patterns.clear();
+    Pattern& pattern = m_patterns[keyPatternOf(event.key)];
+    if (now - std::exchange(pattern.expiredAt, now) > streakWindow(ttl))
+        pattern.releases = pattern.expiries = 0;
+    ++pattern.expiries;
+    // Between 1 % and 80 % of the holds expire: neither a rare crash in a large fleet nor expiry by design.
+    if (pattern.releases * 4 >= pattern.expiries && pattern.expiries * 100 >= pattern.releases)
+        return count(event, ttl, Evidence::UsuallyReleased, now);
+    if (!event.hasToken || event.token.size() < shortestHolderToken)
+        return {};
+    if (m_expired.size() >= mostExpiredKeys)
+        m_expiredEarlier = std::exchange(m_expired, {});
+    m_expired.insert(expiredKeyOf(event), { qHash(event.token), event.atMs, ttl });
+    return {};
+}
+
+std::optional<ExpiryStreaks::Streak> ExpiryStreaks::noteAcquisition(const LockEvent& event, SteadyTime now)
+{
+    const Expiry earlier = m_expiredEarlier.take(expiredKeyOf(event));
+    const Expiry recent = m_expired.take(expiredKeyOf(event));
+    const Expiry& expiry = recent.ttl > 0ms ? recent : earlier;
+    if (expiry.ttl == 0ms || !event.hasToken)
+        return {};
+    if (qHash(event.token) == expiry.token)
+        return count(event, expiry.ttl, Evidence::SameToken, now);
+    if (Milliseconds(event.atMs - expiry.atMs) <= std::min(contendedWithin, expiry.ttl / 2))
+        return count(event, expiry.ttl, Evidence::Contended, now);
+    return {};
+}
+
+ExpiryStreaks::Streak ExpiryStreaks::count(const LockEvent& event, Milliseconds ttl, Evidence evidence, SteadyTime now)
+{
+    Pattern& pattern = m_patterns[keyPatternOf(event.key)];
+    if (now - pattern.countedAt > streakWindow(ttl))
+        pattern.streak = 0;
+    // When one process dies, all its locks expire together. That is one occurrence.
+    if (pattern.streak == 0 || now - pattern.countedAt >= ttl / 2) {
+        ++pattern.streak;
+        pattern.countedAt = now;
+    }
+    return { pattern.streak, ttl, evidence };
+}
+
+} // namespace lockscope

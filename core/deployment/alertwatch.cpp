@@ -1,0 +1,284 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "deployment/alertwatch.h"
+
+#include "base/answerbox.h"
+#include "base/errortext.h"
+#include "base/objectthread.h"
+#include "base/workerpool.h"
+#include "deployment/markfile.h"
+#include "deployment/recordingplace.h"
+
+#include <QTemporaryDir>
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr auto alertViewInterval = 1s;
+/// Hold times in the alerts grow even when nothing changes.
+constexpr auto longestAlertViewAge = 5s;
+/// After a view that was slow to build, the worker rests this many times longer.
+constexpr int restAfterAlertView = 20;
+
+AlertMoment presentAlertMoment()
+{
+    const Clock& clock = SystemClock::instance();
+    return { clock.now(), clock.wallNow().toMSecsSinceEpoch() };
+}
+
+/// The most severe alerts come first, and those that need no attention last.
+int alertRankOf(const Notice& notice)
+{
+    if (notice.state == NoticeState::CannotTell)
+        return -1;
+    constexpr int over = int(AlertSeverity::Critical) + 1;
+    return notice.state == NoticeState::Firing && !notice.silenced ? int(AlertSeverity::Critical) - int(notice.severity)
+                                                                   : over;
+}
+
+QList<Notice> alertsByRules(const AlertJudge& live, QList<AlertRule> rules)
+{
+    LockDelta whole;
+    whole.reset = true;
+    whole.status = live.locks().status();
+    whole.changed.reserve(size_t(live.locks().size()));
+    live.locks().each([&whole](const SharedLock& lock) { whole.changed.push_back(lock); });
+    for (AlertRule& rule : rules)
+        rule.wait = {};
+    const AlertMoment now = presentAlertMoment();
+    AlertJudge judge(live.setting());
+    judge.setRules(rules, now);
+    (void)judge.take(whole, now);
+    return judge.notices(now);
+}
+
+} // namespace
+
+/// The state of the keeper, as a value that crosses threads.
+struct AlertView {
+    QList<Notice> notices;
+    bool isBlind = true;
+    AlertRemarks remarks;
+    QString trouble;
+    QList<AlertRule> rules;
+    QList<Silence> silences;
+};
+
+/// Owns the keeper in the alert thread. It touches the AlertWatch only in tasks that run in the watch's own thread.
+class AlertWorker final : public QObject {
+public:
+    AlertWorker(AlertWatch& watch, AnswerBox& answers)
+        : m_watch(watch)
+        , m_answers(answers)
+    {
+        connect(&m_timer, &QTimer::timeout, this, [this] { publish(false); });
+    }
+
+    void watch(
+        quint64 generation, const std::optional<AlertKeeper::Options>& options, std::shared_ptr<QTemporaryDir> folder)
+    {
+        m_timer.stop();
+        m_keeper.reset();
+        m_folder = std::move(folder);
+        m_generation = generation;
+        if (!options)
+            return;
+        m_keeper = AlertKeeper::startForWindow(*options);
+        connect(m_keeper.get(), &AlertKeeper::told, this, [this](const Notice& notice) {
+            publish(false);
+            answer([notice](AlertWatch& to) { Q_EMIT to.told(notice); });
+        });
+        connect(m_keeper.get(), &AlertKeeper::rulesRead, this, [this] { publish(true); });
+        connect(m_keeper.get(), &AlertKeeper::silencesRead, this, [this] { publish(true); });
+        m_timer.start(alertViewInterval);
+        publish(true);
+    }
+    [[nodiscard]] AlertKeeper& keeper() { return *m_keeper; } ///< only while something is watched
+
+    /// Runs `task` in the thread of the watch, unless the watch has moved on to another server by then.
+    template <typename Task> void answer(Task task)
+    {
+        m_answers.push([&to = m_watch, generation = m_generation, task = std::move(task)] {
+            if (generation == to.m_generation)
+                task(to);
+        });
+    }
+
+private:
+    void publish(bool isForced)
+    {
+        const AlertMoment now = presentAlertMoment();
+        if (!isForced && now.now < m_restsUntil)
+            return;
+        const AlertJudge& judge = m_keeper->judge();
+        AlertView view;
+        view.remarks = judge.remarks(now);
+        view.isBlind = !judge.hasStatus() || judge.blindness();
+        if (isForced || judge.changes() != m_seenChanges || view.remarks != m_remarks || view.isBlind != m_isBlind
+            || now.now >= m_refreshAt) {
+            view.notices = judge.notices(now);
+            std::ranges::stable_sort(view.notices, {}, alertRankOf);
+            QStringList errors = m_keeper->faults();
+            if (m_keeper->silencesError())
+                errors += errorMessage(*m_keeper->silencesError());
+            view.trouble = errors.join(QLatin1Char('\n'));
+            view.rules = judge.rules();
+            view.silences = m_keeper->silences();
+            m_seenChanges = judge.changes();
+            m_remarks = view.remarks;
+            m_isBlind = view.isBlind;
+            m_refreshAt = now.now + longestAlertViewAge;
+            answer([view](AlertWatch& to) { to.show(view); });
+        }
+        const SteadyTime done = SystemClock::instance().now();
+        m_restsUntil = done + restAfterAlertView * (done - now.now);
+    }
+
+    AlertWatch& m_watch;
+    AnswerBox& m_answers;
+    std::shared_ptr<QTemporaryDir> m_folder;
+    std::unique_ptr<AlertKeeper> m_keeper;
+    QTimer m_timer;
+    quint64 m_generation = 0;
+    quint64 m_seenChanges = 0;
+    AlertRemarks m_remarks;
+    bool m_isBlind = true;
+    SteadyTime m_refreshAt {};
+    SteadyTime m_restsUntil {};
+};
+
+class AlertThread final : public ObjectThread<AlertWorker> {
+public:
+    explicit AlertThread(AlertWatch& watch)
+        : m_watch(watch)
+        , m_answers([this] { Q_EMIT m_watch.answersWaiting(); })
+    {
+        connect(
+            &watch, &AlertWatch::answersWaiting, this, [this] { m_answers.run(); }, Qt::QueuedConnection);
+    }
+
+protected:
+    void live() override
+    {
+        lowerThreadPriority();
+        AlertWorker worker(m_watch, m_answers);
+        lead(worker);
+    }
+
+private:
+    AlertWatch& m_watch;
+    AnswerBox m_answers;
+};
+
+AlertWatch::AlertWatch(const QString& rulesFile, QObject* parent)
+    : QObject(parent)
+    , m_rulesFile(rulesFile.isEmpty() ? standardAlertFile() : rulesFile)
+    , m_thread(std::make_unique<AlertThread>(*this))
+{
+    m_thread->start();
+}
+
+AlertWatch::~AlertWatch()
+{
+    m_thread->post([thread = m_thread.get()](AlertWorker& /*worker*/) { thread->quit(); });
+    m_thread->join();
+}
+
+void AlertWatch::setServers(const QList<ConnectionSpec>& masters, const CommandTarget& target, bool publishes)
+{
+    std::optional<AlertKeeper::Options> options;
+    std::shared_ptr<QTemporaryDir> folder;
+    m_isWatching = !masters.isEmpty();
+    if (m_isWatching) {
+        const bool isSandbox = masters.first().topology == Topology::Sandbox;
+        if (isSandbox)
+            folder = std::make_shared<QTemporaryDir>();
+        m_files = AlertFiles::beside(
+            isSandbox ? folder->filePath(QStringLiteral("sandbox.lockrec")) : standardRecording(masters));
+        options = AlertKeeper::Options { {}, m_rulesFile, m_files.ofWindow() };
+        options->setting.server = isSandbox ? tr("the sandbox") : MarkFile::serverName(masters);
+        options->setting.target = target;
+        if (isSandbox || !publishes)
+            options->files.state.clear();
+    }
+    m_thread->post([generation = ++m_generation, options, folder = std::move(folder)](
+                       AlertWorker& worker) mutable { worker.watch(generation, options, std::move(folder)); });
+    AlertView view;
+    view.rules = m_rules;
+    show(view);
+}
+
+void AlertWatch::take(LockDelta delta)
+{
+    if (m_isWatching)
+        m_thread->post([delta = std::move(delta)](AlertWorker& worker) { worker.keeper().take(delta); });
+}
+
+void AlertWatch::show(const AlertView& view)
+{
+    m_notices = view.notices;
+    m_isBlind = view.isBlind;
+    m_remarks = view.remarks;
+    m_trouble = view.trouble;
+    m_rules = view.rules;
+    m_silences = view.silences;
+    Q_EMIT changed();
+}
+
+void AlertWatch::preview(const QList<AlertRule>& rules)
+{
+    if (!m_isWatching) {
+        Q_EMIT previewed({});
+        return;
+    }
+    m_thread->post([rules](AlertWorker& worker) {
+        worker.answer(
+            [alerts = alertsByRules(worker.keeper().judge(), rules)](AlertWatch& to) { Q_EMIT to.previewed(alerts); });
+    });
+}
+
+void AlertWatch::previewSilence(const Silence& silence)
+{
+    if (!m_isWatching)
+        return;
+    m_thread->post([silence](AlertWorker& worker) {
+        SilencePreview matched(silence);
+        const SteadyTime now = SystemClock::instance().now();
+        worker.keeper().judge().locks().each([&](const SharedLock& lock) { matched.examine(*lock, now); });
+        worker.answer([match = silence.match, text = matched.text()](
+                          AlertWatch& to) { Q_EMIT to.silencePreviewed(match, text); });
+    });
+}
+
+const Notice* AlertWatch::find(const QString& id) const
+{
+    const auto found = std::ranges::find(m_notices, id, &Notice::id);
+    return found == m_notices.end() ? nullptr : &*found;
+}
+
+qsizetype AlertWatch::firingCount() const
+{
+    return std::ranges::count_if(m_notices, [](const Notice& notice) {
+        return !notice.silenced && (notice.state == NoticeState::Firing || notice.state == NoticeState::CannotTell);
+    });
+}
+
+Status AlertWatch::addSilence(const Silence& silence)
+{
+    const Status added = lockscope::addSilence(m_files, silence);
+    if (!added || !m_isWatching)
+        return added;
+    // The dialog shows the new list at once; the keeper follows.
+    m_silences = readSilences(m_files, presentAlertMoment().wallMs).value_or(m_silences);
+    m_thread->post([](AlertWorker& worker) { worker.keeper().reloadSilences(); });
+    Q_EMIT changed();
+    return added;
+}
+
+} // namespace lockscope
+
+#include "moc_alertwatch.cpp"

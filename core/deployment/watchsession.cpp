@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "deployment/watchsession.h"
+
+#include "base/errortext.h"
+#include "base/logging.h"
+#include "base/textfile.h"
+#include "base/workerpool.h"
+#include "deployment/alertwatch.h"
+#include "deployment/markfile.h"
+#include "deployment/recordingplace.h"
+#include "watch/state/holdhistory.h"
+#include "watch/watchoptions.h"
+
+namespace lockscope {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// As many as a first scan may find at once; about ten megabytes.
+constexpr size_t mostSessionEvents = 100'000;
+constexpr qint64 mostHoldsFileBytes = 8LL * 1024 * 1024;
+/// The first holds teach the most, so saves start frequent and slow down.
+constexpr Milliseconds firstHoldsSave = 2s;
+constexpr Milliseconds longestHoldsSave = 1min;
+
+bool isSandboxSession(const WatchSession::Options& options)
+{
+    return options.masters.first().topology == Topology::Sandbox;
+}
+
+QString holdsFileOf(const WatchSession::Options& options)
+{
+    return AlertFiles::beside(standardRecording(options.masters)).holds;
+}
+
+} // namespace
+
+void WatchSession::configure(WatchOptions& options) { options.mostEvents = mostSessionEvents; }
+
+WatchSession::WatchSession(Deployment& deployment, Options options)
+    : m_deployment(&deployment)
+    , m_options(std::move(options))
+    , m_holds(isSandboxSession(m_options) ? nullptr : deployment.holdHistory())
+{
+    m_pull.setSingleShot(true);
+    m_pull.setInterval(m_options.pullInterval);
+    connect(&m_pull, &QTimer::timeout, this, &WatchSession::pull);
+    connect(&deployment, &Deployment::deltaReady, this, [this] {
+        if (!m_pull.isActive())
+            m_pull.start();
+    });
+    connect(&m_holdsSave, &QTimer::timeout, this, [this] { saveHolds(true); });
+}
+
+WatchSession::~WatchSession()
+{
+    saveHolds(false);
+    if (m_options.windowAlerts)
+        m_options.windowAlerts->setServers({});
+}
+
+Result<std::unique_ptr<WatchSession>> WatchSession::open(Deployment& deployment, Options options)
+{
+    if (const Status begun = options.recording ? deployment.record(options.recording) : Status(); !begun)
+        return fail(begun.error());
+    std::unique_ptr<WatchSession> session(new WatchSession(deployment, std::move(options)));
+    if (const Status started = session->startAlerts(); !started)
+        return fail(started.error());
+    session->loadHolds();
+    // An operator who has switched the window's recording off wants no key names on disk.
+    const Options& used = session->m_options;
+    const bool mayWrite = session->m_alerts || (used.windowAlerts && deployment.recorderStatus());
+    if (used.windowAlerts)
+        used.windowAlerts->setServers(used.masters, used.target, mayWrite);
+    if (session->m_holds && mayWrite)
+        session->m_holdsSave.start(firstHoldsSave);
+    // deltaReady is not repeated, and may have been emitted before this session existed.
+    session->m_pull.start();
+    return session;
+}
+
+Status WatchSession::startAlerts()
+{
+    if (m_options.rulesFile.isEmpty())
+        return {};
+    AlertKeeper::Options options;
+    options.setting.server
+        = isSandboxSession(m_options) ? QStringLiteral("sandbox") : MarkFile::serverName(m_options.masters);
+    options.setting.target = m_options.target;
+    options.rulesFile = m_options.rulesFile;
+    options.files = AlertFiles::beside(standardRecording(m_options.masters));
+    return AlertKeeper::start(options).map(
+        [this](std::unique_ptr<AlertKeeper> keeper) { m_alerts = std::move(keeper); });
+}
+
+void WatchSession::loadHolds()
+{
+    if (!m_holds)
+        return;
+    const QString file = holdsFileOf(m_options);
+    if (const Result<QByteArray> text = readText(file, mostHoldsFileBytes); text && !m_holds->addFromJson(*text))
+        qCWarning(logDeployment).noquote() << file << "is damaged; usual hold times are learned again";
+    m_savedHolds = m_holds->changes();
+}
+
+void WatchSession::saveHolds(bool inBackground)
+{
+    if (!m_holdsSave.isActive() || m_holds->changes() == m_savedHolds)
+        return;
+    m_savedHolds = m_holds->changes();
+    m_holdsSave.start(std::min(2 * m_holdsSave.intervalAsDuration(), longestHoldsSave));
+    const auto save = [holds = m_holds, file = holdsFileOf(m_options)] {
+        const Status saved = makeFolderOf(file).and_then([&] { return saveFile(file, holds->toJson() + '\n'); });
+        if (!saved)
+            qCWarning(logDeployment).noquote() << errorMessage(saved.error());
+    };
+    if (inBackground)
+        runInPool(save);
+    else
+        save();
+}
+
+void WatchSession::pull()
+{
+    std::optional<LockDelta> delta = m_deployment ? m_deployment->takeDelta() : std::nullopt;
+    if (!delta)
+        return;
+    if (m_options.hasMetrics)
+        m_meter.take(*delta);
+    if (m_alerts)
+        m_alerts->take(*delta);
+    if (m_options.windowAlerts)
+        m_options.windowAlerts->take(*delta);
+    if (!m_options.consumer)
+        return;
+    if (delta->events.size() > mostShownEvents) {
+        const size_t surplus = delta->events.size() - mostShownEvents;
+        delta->events.erase(delta->events.begin(), delta->events.begin() + ptrdiff_t(surplus));
+        delta->eventsDropped += surplus;
+    }
+    m_options.consumer(std::move(*delta));
+}
+
+} // namespace lockscope
