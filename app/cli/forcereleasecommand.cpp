@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/bytetext.h"
 #include "base/errortext.h"
 #include "base/savefile.h"
 #include "cli/commands.h"
@@ -11,12 +12,15 @@
 #include "deployment/lockrelease.h"
 #include "deployment/markfile.h"
 #include "deployment/pacedrelease.h"
+#include "families/lockholders.h"
 #include "locks/verdict.h"
 #include "operations/acttext.h"
+#include "operations/holderselection.h"
 #include "operations/inspectionrecord.h"
 #include "operations/safetysettings.h"
 #include "reports/csvfield.h"
 #include "reports/releasereport.h"
+#include "table/holdermatch.h"
 
 #include <algorithm>
 #include <memory>
@@ -83,6 +87,63 @@ bool isSurelyMeant(const std::optional<LockFilter>& filter, const LockRecord& lo
     return filter->accepts(old, now);
 }
 
+/// A list has only a sample of the holders of a large lock, and the selected holder can be any of them.
+Status readAllHolders(Session& session, LockRecord& lock)
+{
+    if (lock.extras->holderCount == 0)
+        return {};
+    const Result<LockInspection> seen
+        = session.await(session.deployment().inspect({ lock.key, { lock.database, {} } }));
+    if (!seen)
+        return fail(seen.error());
+    if (seen->holders.empty())
+        return {};
+    lock.extras.set(&LockExtras::holders, std::make_shared<const std::vector<LockHolder>>(seen->holders));
+    if (seen->holderCount > seen->holders.size())
+        session.complain(
+            Cli::tr("%1: only %2 of %3 holders were read. Select any other holder with KEY --expect-token TOKEN")
+                .arg(displayText(lock.key), QString::number(seen->holders.size()), QString::number(seen->holderCount)));
+    return {};
+}
+
+/// A lock's record has the owner of its first holder only, so the filter is also applied to each holder.
+bool isSelected(const std::optional<LockFilter>& filter, const LockRecord& lock, SteadyTime now)
+{
+    if (isSurelyMeant(filter, lock, now))
+        return true;
+    const std::vector<LockHolder> holders = listedHolders(lock);
+    return std::any_of(holders.begin(), holders.end(), [&](const LockHolder& holder) {
+        const LockRecord alone = withOnlyHolder(lock, holder);
+        return isSurelyMeant(filter, alone, now) && dependsOnHolder(*filter, alone, now);
+    });
+}
+
+/// A lock that was selected by its holder is never released from another holder, not even with --any-token.
+void chooseHolders(ReleaseReview& review, const LockFilter& filter, SteadyTime now)
+{
+    for (qsizetype i = 0; i < review.count(); ++i) {
+        const LockRecord lock = review.at(i).seen;
+        if (listedHolders(lock).size() > 1 || dependsOnHolder(filter, lock, now))
+            review.choose(i, matchingHolders(filter, lock, now));
+    }
+}
+
+/// Too many locks to read each again. One lock of each family shows what the server would refuse.
+void useListedLocks(Session& session, ReleaseReview& review, const LockSnapshot& snapshot)
+{
+    QList<FamilyId> assessed;
+    for (qsizetype i = 0; i < review.count(); ++i) {
+        const LockRecord lock = review.at(i).seen;
+        review.setLook(i, inspectionOf(lock, snapshot.status, snapshot.takenAt));
+        if (assessed.contains(lock.family))
+            continue;
+        assessed.append(lock.family);
+        if (const Result<ReleaseImpact> impact
+            = session.await(session.deployment().assess({ lock.key, { lock.database, {} } })))
+            review.setServerFacts(lock.family, *impact);
+    }
+}
+
 /// Each caution wants a yes of its own, before the one for the act. True: go on.
 bool isConfirmed(Session& session, LockRelease& release)
 {
@@ -120,6 +181,7 @@ private:
     [[nodiscard]] Status checkSelection() const;
     /// Whatever forbids the act and is known without a server.
     [[nodiscard]] Status checkBefore() const;
+    [[nodiscard]] Status checkWritable() const;
     [[nodiscard]] Status checkCount(const ReleaseReview& review) const;
     [[nodiscard]] std::unique_ptr<LockRelease> releaseOf(Session& session, ReleaseReview review) const;
     [[nodiscard]] Result<Selection> selectOne(Session& session);
@@ -260,6 +322,8 @@ Result<Selection> ForceReleaseCommand::selectOne(Session& session)
     if (m_expectToken)
         one.release->decide(
             [this](ReleaseReview& review) { review.expect(0, heldTokenMeant(review.at(0).found, *m_expectToken)); });
+    else if (candidate.found.holders.size() > 1)
+        one.release->decide([](ReleaseReview& review) { review.choose(0, holderTokens(review.at(0).found.holders)); });
     const QString server = MarkFile::serverName(invocation().deployment.specs);
     if (const std::optional<KeyMark> mark = MarkFile().markOf(server, candidate.found))
         one.release->decide([&mark](ReleaseReview& review) { review.setMark(0, *mark); });
@@ -277,8 +341,12 @@ Result<Selection> ForceReleaseCommand::selectMany(Session& session)
         return fail(snapshot.error());
     Selection many;
     QList<LockRecord> locks;
-    for (const LockRecord& lock : snapshot->locks) {
-        if (!mayBeLock(lock) || !isSurelyMeant(m_filter, lock, snapshot->takenAt))
+    for (LockRecord lock : snapshot->locks) {
+        if (!mayBeLock(lock))
+            continue;
+        if (const Status read = readAllHolders(session, lock); !read)
+            return fail(read.error());
+        if (!isSelected(m_filter, lock, snapshot->takenAt))
             continue;
         if (m_possible || verdictOf(lock) == Verdict::Lock)
             locks.append(lock);
@@ -294,8 +362,9 @@ Result<Selection> ForceReleaseCommand::selectMany(Session& session)
     });
     ReleaseReview review(locks, locks.size(), snapshot->status.databases.size() > 1);
     const bool isMuch = locks.size() > LockRelease::mostWeighed;
-    for (qsizetype i = 0; isMuch && i < review.count(); ++i)
-        review.setLook(i, inspectionOf(review.at(i).seen, snapshot->status, snapshot->takenAt));
+    chooseHolders(review, m_filter.value_or(LockFilter()), snapshot->takenAt);
+    if (isMuch)
+        useListedLocks(session, review, *snapshot);
     many.release = releaseOf(session, std::move(review));
     if (isMuch)
         return many;
@@ -322,7 +391,7 @@ void ForceReleaseCommand::send(Session& session, LockRelease& release) const
     };
     QObject::connect(&release, &LockRelease::changed, &loop, [&] {
         if (m_rate > 0 && release.step() == LockRelease::Step::Sending && release.sentCount() > 0)
-            session.note(Cli::tr("%1 of %2").arg(release.sentCount()).arg(release.review().targetCount()));
+            session.note(Cli::tr("%1 of %2").arg(release.sentCount()).arg(release.review().targets().size()));
         if (isDone())
             loop.quit();
     });
@@ -355,13 +424,21 @@ int ForceReleaseCommand::conclude(Session& session, const QList<ForceReleaseResu
     return stopped ? session.exitStatus(1) : statusOf(results, possible);
 }
 
+Status ForceReleaseCommand::checkWritable() const
+{
+    const Invocation& typed = invocation();
+    if (typed.deployment.readOnly)
+        return fail(ErrorKind::ReadOnly);
+    if (typed.deployment.environment == Environment::Production && !typed.arm)
+        return fail(ErrorKind::NotArmed);
+    return {};
+}
+
 Status ForceReleaseCommand::checkBefore() const
 {
     const Invocation& typed = invocation();
-    if (typed.deployment.readOnly && !typed.dryRun)
-        return fail(ErrorKind::ReadOnly);
-    if (typed.deployment.environment == Environment::Production && !typed.arm && !typed.dryRun)
-        return fail(ErrorKind::NotArmed);
+    if (const Status writable = checkWritable(); !writable && !typed.dryRun)
+        return writable;
     if (!typed.dryRun && !typed.yes && !TerminalPrompt::isPossible())
         return usage(Cli::tr("there is no terminal to ask on: force-release needs --yes"));
     return m_reportFile.isEmpty() ? Status() : canSaveFile(m_reportFile);
@@ -377,6 +454,9 @@ Result<int> ForceReleaseCommand::showPlan(Session& session, const Selection& sel
         for (const QString& line : cautionLines(review))
             session.writeLine(line);
     }
+    // A dry run is allowed where writes are not, so it has to mention this refusal itself.
+    if (const Status writable = checkWritable(); !writable)
+        session.note(Cli::tr("without --dry-run, this command would be refused: %1").arg(errorNote(writable.error())));
     if (const Status count = checkCount(review); !count)
         return fail(count.error());
     return statusOf(review.expectedOutcomes(), selection.possible);

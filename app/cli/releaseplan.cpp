@@ -9,6 +9,8 @@
 #include "cli/releaseimpact.h"
 #include "families/familyregistry.h"
 #include "operations/acttext.h"
+#include "operations/holderselection.h"
+#include "reports/actshell.h"
 #include "reports/cautiontext.h"
 #include "reports/lockjson.h"
 
@@ -45,13 +47,13 @@ QString outcomeText(ReleaseOutcome outcome)
     return Cli::tr("outcome unknown, not sent again");
 }
 
-QString plannedText(LockAct act, const ReleaseForecast& expected)
+QString plannedText(const ForceReleaseResult& expected)
 {
     switch (expected.outcome) {
     case ReleaseOutcome::Released:
         return Cli::tr("to be released");
     case ReleaseOutcome::Done:
-        return actTitle(act);
+        return actTitle(expected.target.act);
     case ReleaseOutcome::Refused:
         return Cli::tr("left alone: %1").arg(expected.error ? errorMessage(*expected.error) : QString());
     default:
@@ -98,16 +100,21 @@ void writeForecasts(JsonWriter& json, const LockInspection& found, const ForceRe
     json.endArray();
 }
 
-/// The other holders that are meant, a line each.
-QString otherHoldersText(const ReleaseReview& review, qsizetype index)
+/// The other selected holders, one on each line, and how many holders are not selected.
+QString otherHoldersText(const QList<ForceReleaseResult>& expected, qsizetype kept)
 {
     constexpr qsizetype mostHolders = 20;
-    const QList<ForceReleaseTarget> targets = review.targetsAt(index);
     QString text;
-    for (const ForceReleaseTarget& target : targets.mid(1, mostHolders))
-        text += Cli::tr("  and holder %1").arg(displayText(target.expectedToken)) + QLatin1Char('\n');
-    if (targets.size() > mostHolders + 1)
-        text += Cli::tr("  and %1 more holders").arg(targets.size() - mostHolders - 1) + QLatin1Char('\n');
+    for (const ForceReleaseResult& holder : expected.mid(1, mostHolders)) {
+        text += Cli::tr("  and holder %1").arg(displayText(holder.target.expectedToken));
+        if (holder.outcome != expected.first().outcome)
+            text += QStringLiteral(": ") + plannedText(holder);
+        text += QLatin1Char('\n');
+    }
+    if (expected.size() > mostHolders + 1)
+        text += Cli::tr("  and %1 more holders").arg(expected.size() - mostHolders - 1) + QLatin1Char('\n');
+    if (kept > 0)
+        text += Cli::tr("  other holders that keep the lock: %1").arg(kept) + QLatin1Char('\n');
     return text;
 }
 
@@ -119,16 +126,15 @@ QString hintsText(const QList<OwnerHint>& hints)
     return displayText(parts.join(QStringLiteral(", ")).toUtf8());
 }
 
-QString lockLine(const ReleaseReview& review, qsizetype index)
+QString lockLine(const ReleaseCandidate& candidate, const ForceReleaseResult& expected)
 {
-    const LockInspection& found = review.at(index).found;
+    const LockInspection found = describeHolder(candidate.found, expected.target.expectedToken);
     const QString holder = found.hasToken ? displayText(found.token) : QStringLiteral("-");
     const QString left = !found.exists ? QStringLiteral("-")
         : found.ttlMs < 0              ? Cli::tr("no TTL")
                                        : durationText(Milliseconds(found.ttlMs));
     return Cli::tr("%1: %2; holder %3 %4; remaining %5")
-               .arg(displayText(review.at(index).seen.key), plannedText(review.act().act, review.forecast(index)),
-                   holder, hintsText(found.owner), left)
+               .arg(displayText(candidate.seen.key), plannedText(expected), holder, hintsText(found.owner), left)
         + QLatin1Char('\n');
 }
 
@@ -141,11 +147,10 @@ QString afterwardsText(const LockInspection& seen)
     return Cli::tr("it is held now with %1").arg(displayText(seen.token));
 }
 
-void writeTarget(JsonWriter& json, const ReleaseReview& review, qsizetype index)
+void writeTarget(JsonWriter& json, const ReleaseReview& review, qsizetype index, const ForceReleaseResult& expected)
 {
-    const LockInspection& found = review.at(index).found;
-    const ReleaseForecast expected = review.forecast(index);
-    const ForceReleaseTarget target = review.targetsAt(index).first();
+    const ForceReleaseTarget& target = expected.target;
+    const LockInspection found = describeHolder(review.at(index).found, target.expectedToken);
     json.beginObject();
     json.bytes("key", target.key);
     json.name("family");
@@ -180,6 +185,8 @@ QString restoreOutcomeText(const RestoreResult& result)
         return Cli::tr("to be put back on %1, database %2; remaining %3")
             .arg(result.server, QString::number(result.database), restoredTtlText(result.ttlMs));
     case RestoreOutcome::KeyExists:
+        if (result.isOneHolder)
+            return Cli::tr("not restored: the lock has been acquired since the release");
         return Cli::tr("left alone: the key is there, somebody holds it");
     case RestoreOutcome::Expired:
         return Cli::tr("left alone: its lease would have ended by itself meanwhile");
@@ -200,12 +207,16 @@ QByteArray planText(const ReleaseReview& review, PlanDetail detail)
     QString text;
     for (qsizetype i = 0; i < review.count(); ++i) {
         const ReleaseCandidate& candidate = review.at(i);
-        const ForceReleaseTarget target = review.targetsAt(i).first();
-        text += lockLine(review, i) + otherHoldersText(review, i);
+        const QList<ForceReleaseResult> expected = review.expectedOutcomesAt(i);
+        const ForceReleaseTarget& target = expected.first().target;
+        const qsizetype kept = review.forecast(i).isSent() ? review.keptHoldersAt(i) : 0;
+        text += lockLine(candidate, expected.first()) + otherHoldersText(expected, kept);
         for (const NodeForecast& node : forecastNodes(candidate.found.nodes, target))
             text += QStringLiteral("  ") + nodeForecastText(node) + QLatin1Char('\n');
         if (candidate.found.exists && candidate.impact)
             text += QString::fromUtf8(impactText(*candidate.impact, target, detail));
+        for (const ForceReleaseResult& other : expected.mid(1, detail == PlanDetail::Commands ? -1 : 0))
+            text += actShellCommand(other.target, candidate.found.node) + QLatin1Char('\n');
     }
     return text.toUtf8();
 }
@@ -218,8 +229,10 @@ QByteArray planJson(const ReleaseReview& review, LeftOut possible)
     json.boolean(true);
     json.name("targets");
     json.beginArray();
-    for (qsizetype i = 0; i < review.count(); ++i)
-        writeTarget(json, review, i);
+    for (qsizetype i = 0; i < review.count(); ++i) {
+        for (const ForceReleaseResult& expected : review.expectedOutcomesAt(i))
+            writeTarget(json, review, i, expected);
+    }
     json.endArray();
     json.name("possible");
     json.integer(possible);
@@ -246,6 +259,9 @@ Confirmation confirmationOf(const ReleaseReview& review, Environment environment
     QString question = review.targetCount() == 1
         ? Cli::tr("%1: 1 lock. Its holder is not told and goes on working.").arg(act)
         : Cli::tr("%1: %2 locks. Their holders are not told and go on working.").arg(act).arg(review.targetCount());
+    const QList<ForceReleaseTarget> targets = review.targets();
+    if (std::any_of(targets.begin(), targets.end(), [](const ForceReleaseTarget& one) { return one.isOneOfSeveral; }))
+        question += QLatin1Char(' ') + Cli::tr("Selected holders: %1.").arg(targets.size());
     if (environment != Environment::Production)
         return { question + QLatin1Char(' ') + Cli::tr("Type yes: "), "yes" };
     question += QLatin1Char(' ') + Cli::tr("Type the last four characters of the fingerprint %1: ").arg(fingerprint);
@@ -257,7 +273,9 @@ QByteArray resultsText(const QList<ForceReleaseResult>& results)
     QString text;
     for (const ForceReleaseResult& result : results) {
         text += displayText(result.target.key) + QStringLiteral(": ") + outcomeText(result.outcome);
-        if (result.outcome == ReleaseOutcome::HolderChanged)
+        if (result.target.isOneOfSeveral && !result.target.expectedToken.isEmpty())
+            text += QStringLiteral("; ") + Cli::tr("selected holder %1").arg(displayText(result.target.expectedToken));
+        else if (result.outcome == ReleaseOutcome::HolderChanged)
             text += QStringLiteral(" (") + displayText(result.token) + QLatin1Char(')');
         if (result.outcome == ReleaseOutcome::Done && result.target.act == LockAct::TakeOver)
             text += QStringLiteral(" (") + displayText(result.target.newToken) + QLatin1Char(')');

@@ -257,8 +257,9 @@ void LockRelease::follow()
         const ReleaseCandidate& candidate = m_review.at(index);
         const ForceReleaseResult& result = *candidate.result;
         FollowRequest::Lock lock { candidate.seen.key, result.token, {}, result.auditId, result.target.place };
+        const QByteArrayList released = m_review.holdersAt(index);
         for (const LockHolder& holder : candidate.found.holders) {
-            if (m_review.aim() == ReleaseAim::Shown && holder.token != lock.released)
+            if (!released.isEmpty() && !released.contains(holder.token))
                 lock.others.append(holder.token);
         }
         request.locks.append(lock);

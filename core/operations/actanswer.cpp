@@ -10,9 +10,6 @@
 
 namespace lockscope {
 
-namespace {
-
-/// Why a script of a family's declined, by the word that it answered.
 QString declinedText(QByteArrayView word, qint64 count)
 {
     if (word == QByteArrayView("shared"))
@@ -26,7 +23,31 @@ QString declinedText(QByteArrayView word, qint64 count)
     return {};
 }
 
-} // namespace
+Error wrongTypeError(const QByteArray& type)
+{
+    Error error = makeError(ErrorKind::Server,
+        OperationText::tr("the key is a %1, which this lock family never leaves").arg(displayText(type)));
+    error.serverCode = "WRONGTYPE";
+    return error;
+}
+
+bool isScriptRefusal(const Error& error)
+{
+    // Without a server code the connection was closed at the command, which does not prove that nothing ran.
+    if (error.command != "EVAL" || error.serverCode.isEmpty())
+        return false;
+    if (error.kind == ErrorKind::NotSupported)
+        return !error.detail.contains(QLatin1StringView("from script"));
+    return error.serverCode == "NOPERM" && error.detail.contains(QLatin1StringView("'eval'"), Qt::CaseInsensitive);
+}
+
+Error scriptRequiredError()
+{
+    return makeError(ErrorKind::Permission,
+        OperationText::tr("this action needs a Lua script, and the server does not allow EVAL. Without scripts, "
+                          "Lockscope can only release a lock that is a token in a string key. Enable EVAL (+eval for "
+                          "an ACL user), or release the lock from its application"));
+}
 
 QString partOfLockText()
 {
@@ -73,9 +94,7 @@ void readActOutcome(ForceReleaseResult& result, const ReplyView& reply)
         refuseAct(result, ErrorKind::NotSupported, why);
         result.token.clear();
     } else if (word == QByteArrayView("type")) {
-        refuseAct(result, ErrorKind::Server,
-            OperationText::tr("the key is a %1, which this lock family never leaves").arg(displayText(result.token)));
-        result.error->serverCode = "WRONGTYPE";
+        setActFailure(result, wrongTypeError(result.token));
         result.token.clear();
     } else {
         result.error

@@ -20,6 +20,14 @@ void readActOutcome(ForceReleaseResult& result, const ReplyView& reply);
 /// Refused, or of unknown outcome, by the error's kind.
 void setActFailure(ForceReleaseResult& result, const Error& error);
 void refuseAct(ForceReleaseResult& result, ErrorKind kind, const QString& detail);
+/// The refusal for a key of this Redis type, which the acting family does not use.
+[[nodiscard]] Error wrongTypeError(const QByteArray& type);
+/// Why a script replied `shared` (with `count` holders), `reader` or `split`; empty for any other word.
+[[nodiscard]] QString declinedText(QByteArrayView word, qint64 count);
+/// Whether the server rejected EVAL itself, so that the script is known not to have run.
+[[nodiscard]] bool isScriptRefusal(const Error& error);
+/// The refusal of an action that needs a script on a server that does not allow scripts.
+[[nodiscard]] Error scriptRequiredError();
 /// Why a key that lies beside a lock is not ended by itself.
 [[nodiscard]] QString partOfLockText();
 /// What one script cannot reach in a cluster, and how to go on without it.

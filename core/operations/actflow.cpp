@@ -5,6 +5,7 @@
 #include "operations/lockinspector.h"
 #include "operations/operationtext.h"
 #include "operations/outcomelink.h"
+#include "operations/transactionrelease.h"
 #include "redis/luascript.h"
 
 #include <QPointer>
@@ -60,12 +61,14 @@ void ActFlow::start()
     else if (kills)
         return lookBeforeKill();
     else
-        return sendScript(false);
+        return send(false);
     finish();
 }
 
-void ActFlow::sendScript(bool otherSlots)
+void ActFlow::send(bool otherSlots)
 {
+    if (m_result.target.withoutScript)
+        return sendTransaction(otherSlots);
     const ActCall call = actCall(m_family, m_result.target, otherSlots);
     runScript(m_connection, scriptOf(call.source), call.keys, call.arguments,
         [self = QPointer(this)](const Result<ReplyView>& reply) {
@@ -74,20 +77,49 @@ void ActFlow::sendScript(bool otherSlots)
         });
 }
 
+void ActFlow::sendTransaction(bool otherSlots)
+{
+    const ForceReleaseTarget& target = m_result.target;
+    std::optional<ReleaseTransaction> transaction = m_family.releaseTransaction(target.key);
+    if (target.act != LockAct::Release || !transaction) {
+        setActFailure(m_result, scriptRequiredError());
+        return finish();
+    }
+    releaseWithTransaction(
+        m_connection, target, std::move(*transaction), otherSlots, [self = QPointer(this)](ForceReleaseResult result) {
+            if (!self)
+                return;
+            result.left = self->m_result.left;
+            self->m_result = std::move(result);
+            self->conclude();
+        });
+}
+
 void ActFlow::onScriptAnswer(const Result<ReplyView>& reply)
 {
-    if (reply) {
+    if (!reply && isScriptRefusal(reply.error())) {
+        m_result.target.withoutScript = true;
+        return sendTransaction(!m_result.left.isEmpty());
+    }
+    if (reply)
         readActOutcome(m_result, *reply);
-    } else if (reply.error().serverCode == "CROSSSLOT") {
+    else
+        setActFailure(m_result, reply.error());
+    conclude();
+}
+
+void ActFlow::conclude()
+{
+    if (m_result.error && m_result.error->serverCode == "CROSSSLOT") {
         // Proof that it is a cluster, and that nothing ran.
         const QList<QByteArray> others = keysOfOtherSlots(m_family, m_result.target.key);
-        if (m_result.target.partly && m_result.left.isEmpty()) {
+        if (m_result.target.partly && m_result.left.isEmpty() && !others.isEmpty()) {
             m_result.left = others;
-            return sendScript(true);
+            m_result.outcome = ReleaseOutcome::OutcomeUnknown;
+            m_result.error.reset();
+            return send(true);
         }
         setActFailure(m_result, splitError(others));
-    } else {
-        setActFailure(m_result, reply.error());
     }
     if (m_result.outcome != ReleaseOutcome::OutcomeUnknown)
         return finish();

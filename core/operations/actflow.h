@@ -9,9 +9,10 @@
 namespace lockscope {
 
 /// One act on a lock of somebody else's, on one master: one script that compares the token and does everything, so that
-/// nothing is done by halves. A connection is closed only if a look just before found the expected token still holding
-/// the lock. Where the answer is lost nothing is sent again; a look says what became of the lock. The handler is called
-/// exactly once, at the latest by the destructor; then the flow deletes itself.
+/// nothing is done by halves. If the server does not allow scripts, a string lock is released by a transaction. A
+/// connection is closed only if a look just before found the expected token still holding the lock. Where the answer is
+/// lost nothing is sent again; a look says what became of the lock. The handler is called exactly once, at the latest
+/// by the destructor; then the flow deletes itself.
 class ActFlow final : public QObject {
     Q_OBJECT
 public:
@@ -25,8 +26,10 @@ public:
     void start();
 
 private:
-    void sendScript(bool otherSlots);
+    void send(bool otherSlots);
+    void sendTransaction(bool otherSlots);
     void onScriptAnswer(const Result<ReplyView>& reply);
+    void conclude();
     void lookBeforeKill();
     void sendKill();
     void onKilled(const Result<ReplyView>& reply);

@@ -6,6 +6,7 @@
 #include "base/errortext.h"
 #include "families/familyregistry.h"
 #include "operations/actanswer.h"
+#include "operations/transactionrelease.h"
 
 #include <QCoreApplication>
 #include <QStringList>
@@ -43,6 +44,9 @@ QString actCommand(const ForceReleaseTarget& target)
 {
     if (target.act == LockAct::KillConnection)
         return QStringLiteral("CLIENT KILL ID %1 ADDR %2").arg(target.clientId).arg(displayText(target.clientAddress));
+    if (const auto transaction = familyOf(target.family).releaseTransaction(target.key);
+        transaction && target.withoutScript)
+        return transactionPreview(target, *transaction).join(QLatin1Char('\n'));
     const ActCall call = actCall(familyOf(target.family), target);
     QStringList words { QStringLiteral("EVAL"), redisCliQuoted(call.source), QString::number(call.keys.size()) };
     for (const QByteArray& key : call.keys)

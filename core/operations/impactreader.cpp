@@ -3,8 +3,8 @@
 
 #include "operations/actanswer.h"
 #include "operations/holderevidence.h"
+#include "operations/holdersnapshot.h"
 #include "operations/lockinspector.h"
-#include "operations/oldvaluereader.h"
 #include "operations/rightsneeded.h"
 #include "operations/sametoken.h"
 #include "redis/serverfacts.h"
@@ -31,6 +31,9 @@ public:
 
 private:
     void askRights(const QByteArray& user);
+    void askServer();
+    void askTransactionRights(const QByteArray& user);
+    void probeScripts();
     void noteSilence(const Error& error) { m_silence = isNoAnswer(error) ? std::optional(error) : m_silence; }
     void answered();
 
@@ -40,6 +43,7 @@ private:
     UniqueFunction<void(Result<ReleaseImpact>)> m_handler;
     ReleaseImpact m_impact;
     std::optional<Error> m_silence; ///< of what was not answered nothing is said
+    QStringList m_missingForTransaction; ///< permissions
     int m_awaited = 0;
 };
 
@@ -49,8 +53,9 @@ void ImpactReader::begin(LockInspection seen)
     if (!m_impact.seen.exists)
         return m_handler(std::move(m_impact));
     const auto self = shared_from_this();
-    m_awaited = 4;
-    readOldValue(m_connection, m_clock, m_impact.seen.key, [self](const Result<OldValue>& old) {
+    m_awaited = 3;
+    const ForceReleaseTarget firstHolder { m_impact.seen.key, m_impact.seen.family, m_impact.seen.token };
+    readTargetValue(m_connection, m_clock, m_registry, firstHolder, [self](const Result<OldValue>& old) {
         if (old && old->state != OldValueState::None)
             self->m_impact.oldValue = old->state;
         if (!old)
@@ -71,19 +76,78 @@ void ImpactReader::begin(LockInspection seen)
             self->m_impact.evidence = holderEvidence(reply->bytes(), lock.token, lock.owner);
         else
             self->m_impact.evidence.verdict = HolderEvidence::Verdict::NotPermitted;
+        if (reply && lock.holders.size() > 1)
+            self->m_impact.clientList = reply->toByteArray();
         if (!reply)
             self->noteSilence(reply.error());
         self->answered();
     });
+    askServer();
+    m_connection.send({ "ACL", "WHOAMI" }, [self](const Result<ReplyView>& reply) {
+        if (reply && reply->hasBytes()) {
+            self->askRights(reply->toByteArray());
+            self->askTransactionRights(reply->toByteArray());
+        } else if (!reply && reply.error().kind == ErrorKind::Permission) {
+            self->probeScripts();
+        }
+        self->answered();
+    });
+}
+
+void ImpactReader::askServer()
+{
+    const auto self = shared_from_this();
+    m_awaited += 3;
     m_connection.send({ "INFO", "server" }, [self](const Result<ReplyView>& reply) {
         self->m_impact.isCluster = reply && factsIn(reply->bytes()).mode == "cluster";
         self->answered();
     });
-    m_connection.send({ "ACL", "WHOAMI" }, [self](const Result<ReplyView>& reply) {
-        if (reply && reply->hasBytes())
-            self->askRights(reply->toByteArray());
+    m_connection.send({ "INFO", "replication" }, [self](const Result<ReplyView>& reply) {
+        // Behind Sentinel and in a cluster, a write is routed to the master.
+        self->m_impact.isReadOnlyReplica = reply && self->m_connection.spec().memberOf == Topology::Standalone
+            && reply->bytes().contains("slave_read_only:1");
         self->answered();
     });
+    m_connection.send({ "COMMAND", "INFO", "eval", "watch", "multi", "exec" }, [self](const Result<ReplyView>& reply) {
+        if (reply && reply->size() == 4) {
+            self->m_impact.scriptsDisabled = self->m_impact.scriptsDisabled || reply->at(0).isNil();
+            self->m_impact.transactionsDisabled = reply->at(1).isNil() || reply->at(2).isNil() || reply->at(3).isNil();
+        }
+        self->answered();
+    });
+}
+
+/// For a user who may not run ACL DRYRUN. The script does nothing, and a read-only connection does not send it.
+void ImpactReader::probeScripts()
+{
+    ++m_awaited;
+    m_connection.send({ "EVAL", "return 0", "0" }, [self = shared_from_this()](const Result<ReplyView>& reply) {
+        if (!reply && isScriptRefusal(reply.error()))
+            self->m_impact.scriptsDisabled = true;
+        self->answered();
+    });
+}
+
+void ImpactReader::askTransactionRights(const QByteArray& user)
+{
+    const QByteArray& key = m_impact.seen.key;
+    const QList<QByteArrayList> commands { { "EVAL", "return 0", "0" }, { "WATCH", key }, { "MULTI" }, { "DEL", key },
+        { "EXEC" } };
+    for (const QByteArrayList& command : commands) {
+        ++m_awaited;
+        m_connection.send(Command(QByteArrayList { "ACL", "DRYRUN", user } + command),
+            [self = shared_from_this(), command](const Result<ReplyView>& reply) {
+                const bool isScript = command.constFirst() == "EVAL";
+                const QString missing = reply && reply->hasBytes() ? rightMissing(command, reply->bytes()) : QString();
+                if (isScript && !reply && reply.error().kind == ErrorKind::Permission)
+                    self->probeScripts();
+                else if (isScript && !missing.isEmpty())
+                    self->m_impact.scriptsDisabled = true;
+                else if (!missing.isEmpty() && !self->m_missingForTransaction.contains(missing))
+                    self->m_missingForTransaction.append(missing);
+                self->answered();
+            });
+    }
 }
 
 void ImpactReader::askRights(const QByteArray& user)
@@ -122,6 +186,8 @@ void ImpactReader::answered()
     if (m_silence)
         return fail(*m_silence);
     const LockInspection& lock = m_impact.seen;
+    if (m_impact.scriptsDisabled && actingFamily(m_registry, lock.family).releaseTransaction(lock.key))
+        m_impact.missingRights[LockAct::Release] = m_missingForTransaction;
     if (m_impact.isCluster && lock.family != FamilyId::None)
         m_impact.otherSlots = keysOfOtherSlots(m_registry.family(lock.family), lock.key);
     // No library takes a lock over several slots at once, and no script could end it.

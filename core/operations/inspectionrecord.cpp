@@ -5,6 +5,7 @@
 #include "families/lockholders.h"
 #include "families/ownerhints.h"
 #include "locks/verdict.h"
+#include "operations/holderselection.h"
 
 #include <algorithm>
 #include <limits>
@@ -72,6 +73,7 @@ LockInspection inspectionOf(const LockRecord& lock, const WatchStatus& status, S
     seen.token = lock.token;
     seen.hasToken = lock.hasToken;
     seen.holders = listedHolders(lock);
+    seen.holderCount = holderCountOf(lock);
     seen.waiters = lock.extras->waiters;
     seen.ttlMs = left(lock.deadline);
     seen.family = lock.family;
@@ -87,6 +89,8 @@ LockInspection inspectionOf(const LockRecord& lock, const WatchStatus& status, S
         NodeLook look { status.nodeName(quint16(i)), vote.exists, vote.hasToken, vote.token, left(vote.deadline), {} };
         if (i < size_t(status.nodes.size()) && !status.nodes[i].isUp())
             look.error = status.nodes[i].error.value_or(makeError(ErrorKind::ConnectionLost));
+        if (vote.token == lock.token)
+            look.holders = holderTokens(seen.holders);
         seen.nodes.append(look);
     }
     return seen;

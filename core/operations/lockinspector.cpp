@@ -11,6 +11,7 @@
 #include "families/waiterreader.h"
 #include "locks/fencing.h"
 #include "operations/actanswer.h"
+#include "operations/elementreader.h"
 
 #include <QCoreApplication>
 
@@ -63,6 +64,7 @@ private:
     void lookForQueue();
     void askTellingKey(const QByteArray& key);
     void recognise();
+    void readHolders();
     void takeHolders(const LockReading& lock);
     void readAround();
     void ask(const Command& command, void (*reader)(LockInspection&, qsizetype, ReplyView), qsizetype index = 0);
@@ -233,8 +235,27 @@ void Inspection::recognise()
     m_seen.rule = QCoreApplication::translate("lockscope::Rules", match.recognition.rule);
     if (*match.recognition.doubt)
         m_seen.doubt = QCoreApplication::translate("lockscope::Doubts", match.recognition.doubt);
-    takeHolders(m_registry.read(match.id, m_sample));
-    readAround();
+    readHolders();
+}
+
+/// The sample has only some holders of a large lock, and an operator can select any of them.
+void Inspection::readHolders()
+{
+    const LockReading sampled = m_registry.read(m_seen.family, m_sample);
+    takeHolders(sampled);
+    if (sampled.holderCount == 0 || sampled.holderCount > quint64(maximumInspectedHolders)
+        || m_bytes > maximumLockBytes)
+        return readAround();
+    readAllElements(m_connection, m_sample.key, m_sample.type, maximumInspectedHolders,
+        [self = shared_from_this()](Result<std::vector<KeyElement>> elements) {
+            if (elements && elements->size() > self->m_sample.elements.size()) {
+                self->m_sample.size = elements->size();
+                self->m_sample.elements = std::move(*elements);
+                self->m_seen.ttlMs = self->m_sample.ttlMs;
+                self->takeHolders(self->m_registry.read(self->m_seen.family, self->m_sample));
+            }
+            self->readAround();
+        });
 }
 
 void Inspection::takeHolders(const LockReading& lock)

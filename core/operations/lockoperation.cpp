@@ -113,7 +113,7 @@ QList<NodeForecast> forecastNodes(const QList<NodeLook>& nodes, const ForceRelea
             forecast.outcome = ReleaseOutcome::Refused;
         else if (!node.exists)
             forecast.outcome = ReleaseOutcome::AlreadyGone;
-        else if (!target.anyToken && node.token != target.expectedToken)
+        else if (!target.anyToken && node.token != target.expectedToken && !node.holders.contains(target.expectedToken))
             forecast.outcome = ReleaseOutcome::HolderChanged;
         else if (node.ttlMs >= 0
             && (target.act == LockAct::AddTtl || (target.act == LockAct::Shorten && node.ttlMs <= target.ttlMs)))

@@ -98,6 +98,8 @@ struct ForceReleaseTarget {
     /// In a cluster: go on where keys of the family lie in other slots, and leave those alone.
     bool partly = false;
     LockLocation place {};
+    bool isOneOfSeveral = false; ///< the lock has other holders, so every output names this one
+    bool withoutScript = false; ///< Release: the server is known not to allow scripts; WATCH and MULTI are used
 };
 struct ForceReleaseRequest {
     QList<ForceReleaseTarget> targets;
@@ -143,6 +145,7 @@ struct NodeLook {
     QByteArray token;
     qint64 ttlMs = -1; ///< -1: none
     std::optional<Error> error; ///< it could not be asked: nothing else counts
+    QByteArrayList holders {}; ///< the tokens of all holders, if the lock can have several
 };
 
 /// What a look at the key found: the current truth of one lock, for dialogs, `show`, and to settle an unknown outcome.
@@ -296,6 +299,10 @@ struct ReleaseImpact {
     QList<QByteArray> otherSlots {}; ///< in a cluster: keys of the family that one script cannot reach
     std::optional<OldValueState> oldValue {}; ///< whether the audit log could keep the value; nothing: not known
     QByteArray user {}; ///< as the server calls this one; empty where it does not tell
+    QByteArray clientList {}; ///< the reply to CLIENT LIST if the lock has several holders, for evidence about each
+    bool scriptsDisabled = false; ///< EVAL is known to be renamed or denied
+    bool transactionsDisabled = false; ///< WATCH, MULTI or EXEC is known to be renamed
+    bool isReadOnlyReplica = false; ///< a standalone server that rejects writes
 };
 
 } // namespace lockscope

@@ -7,10 +7,10 @@
 #include "operations/acquireflow.h"
 #include "operations/actanswer.h"
 #include "operations/actflow.h"
+#include "operations/holdersnapshot.h"
 #include "operations/impactreader.h"
 #include "operations/lockinspector.h"
 #include "operations/nextholderwatch.h"
-#include "operations/oldvaluereader.h"
 #include "operations/operationtext.h"
 #include "operations/quorumverdict.h"
 #include "redis/link/linkwaiter.h"
@@ -224,14 +224,14 @@ void LockTarget::assess(const QByteArray& key, Handler<ReleaseImpact> handler)
 void LockTarget::readOldValue(const ForceReleaseTarget& target, Handler<OldValue> handler)
 {
     if (!isQuorum())
-        return lockscope::readOldValue(*m_masters.first(), m_clock, target.key, std::move(handler));
+        return readTargetValue(*m_masters.first(), m_clock, *m_registry, target, std::move(handler));
     inspect(target.key,
         [self = QPointer(this), target, handler = std::move(handler)](const Result<LockInspection>& seen) mutable {
             if (!self)
                 return handler(fail(ErrorKind::Cancelled));
             const qsizetype holder = seen ? holdingMaster(*seen, target) : -1;
             Connection& master = holder < 0 ? self->anyMaster() : *self->m_masters.at(holder);
-            lockscope::readOldValue(master, self->m_clock, target.key, std::move(handler));
+            readTargetValue(master, self->m_clock, *self->m_registry, target, std::move(handler));
         });
 }
 
@@ -333,10 +333,16 @@ void LockTarget::releasePlain(const ReleaseRequest& request, Handler<void> handl
     };
     question.timeout = releaseTimeout;
     question.grace = lastAnswers;
-    askHolders(
-        std::move(question), [handler = std::move(handler)](const Result<std::vector<RoundAnswer>>& answers) mutable {
-            handler(answers ? Status() : fail(answers.error()));
-        });
+    auto answered = [self = QPointer(this), request, handler = std::move(handler)](
+                        const Result<std::vector<RoundAnswer>>& answers) mutable {
+        if (!self || answers || !isScriptRefusal(answers.error()))
+            return handler(answers ? Status() : fail(answers.error()));
+        ForceReleaseTarget target { request.key, FamilyId::None, request.token };
+        target.withoutScript = true;
+        self->forceRelease(target,
+            [handler = std::move(handler)](const ForceReleaseResult& result) mutable { handler(heldStatus(result)); });
+    };
+    askHolders(std::move(question), std::move(answered));
 }
 
 void LockTarget::releaseSeen(const ReleaseRequest& request, const LockInspection& seen, Handler<void> handler)

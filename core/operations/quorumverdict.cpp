@@ -2,6 +2,7 @@
 #include "operations/quorumverdict.h"
 
 #include "base/errortext.h"
+#include "operations/holderselection.h"
 #include "operations/operationtext.h"
 
 #include <algorithm>
@@ -76,7 +77,7 @@ NodeLook lookOf(const QString& node, const Result<LockInspection>& seen)
 {
     if (!seen)
         return { node, false, false, {}, -1, seen.error() };
-    return { node, seen->exists, seen->hasToken, seen->token, seen->ttlMs, {} };
+    return { node, seen->exists, seen->hasToken, seen->token, seen->ttlMs, {}, holderTokens(seen->holders) };
 }
 
 qsizetype countOf(const QList<NodeRelease>& nodes, ReleaseOutcome outcome)
@@ -209,7 +210,8 @@ qsizetype holdingMaster(const LockInspection& seen, const ForceReleaseTarget& ta
     for (qsizetype i = 0; i < seen.nodes.size(); ++i) {
         const NodeLook& node = seen.nodes.at(i);
         const qint64 lease = node.ttlMs < 0 ? std::numeric_limits<qint64>::max() : node.ttlMs;
-        if (node.error || !node.exists || node.token != token || (holder >= 0 && lease >= shortest))
+        const bool holds = node.token == token || node.holders.contains(token);
+        if (node.error || !node.exists || !holds || (holder >= 0 && lease >= shortest))
             continue;
         holder = i;
         shortest = lease;

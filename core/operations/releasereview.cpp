@@ -8,7 +8,10 @@
 #include "locks/verdict.h"
 #include "operations/actanswer.h"
 #include "operations/acttext.h"
+#include "operations/holderselection.h"
 #include "operations/inspectionrecord.h"
+#include "operations/predictedrefusal.h"
+#include "operations/quorumverdict.h"
 #include "operations/restorable.h"
 
 #include <QCoreApplication>
@@ -29,8 +32,9 @@ struct ReviewText {
 /// In a quorum group: what is left of a holder that too few masters name.
 bool isOnSomeMaster(const LockInspection& found, const QByteArray& token)
 {
-    return std::any_of(found.nodes.begin(), found.nodes.end(),
-        [&token](const NodeLook& node) { return node.exists && node.hasToken && node.token == token; });
+    return std::any_of(found.nodes.begin(), found.nodes.end(), [&token](const NodeLook& node) {
+        return node.exists && node.hasToken && (node.token == token || node.holders.contains(token));
+    });
 }
 
 /// Two looks at a lock that names no holder: whether anything tells them apart.
@@ -42,9 +46,7 @@ bool isSameValue(const LockInspection& one, const LockInspection& other)
 /// The holders that were shown; none where nothing names them.
 QList<QByteArray> shownTokens(const ReleaseCandidate& candidate)
 {
-    QList<QByteArray> tokens;
-    for (const LockHolder& holder : listedHolders(candidate.seen))
-        tokens.append(holder.token);
+    QList<QByteArray> tokens = holderTokens(listedHolders(candidate.seen));
     if (tokens.isEmpty() && candidate.seen.hasToken)
         tokens.append(candidate.seen.token);
     else if (tokens.isEmpty() && candidate.found.freePermits)
@@ -80,6 +82,32 @@ bool isUnneeded(const LockInspection& found, const ReleaseAct& act)
         && (act.act == LockAct::AddTtl || (act.act == LockAct::Shorten && found.ttlMs <= act.ttlMs));
 }
 
+/// Refines the outcome of a lock that is sent for one of its targets.
+void predictOutcome(ForceReleaseResult& result, const LockInspection& found, const ReleaseAct& act)
+{
+    const ForceReleaseTarget& target = result.target;
+    if (!found.nodes.isEmpty()) {
+        for (const NodeForecast& node : forecastNodes(found.nodes, target))
+            result.nodes.append({ node.look.node, node.outcome, node.look.token, node.look.error });
+        sumUpAct(result);
+    } else if (target.isOneOfSeveral && !target.anyToken && !mayBeHeldWith(found, target.expectedToken)) {
+        result.outcome = ReleaseOutcome::HolderChanged;
+    } else if (isUnneeded(describeHolder(found, target.expectedToken), act)) {
+        result.outcome = ReleaseOutcome::Unneeded;
+    }
+}
+
+/// The results of a lock's targets, with what was added to its summary since.
+QList<ForceReleaseResult> resultsOfHolders(const ReleaseCandidate& candidate)
+{
+    QList<ForceReleaseResult> results = candidate.holderResults;
+    for (ForceReleaseResult& result : results) {
+        if (candidate.result && result.target.expectedToken == candidate.result->target.expectedToken)
+            result = *candidate.result;
+    }
+    return results;
+}
+
 /// Why it may be no lock; empty where it surely is one. A pattern that somebody gave selects keys and is no evidence.
 QString doubtOf(const ReleaseCandidate& candidate)
 {
@@ -100,6 +128,14 @@ bool ReleaseCandidate::isStale(SteadyTime now) const
 {
     const bool read = look != Look::Pending && look != Look::Failed;
     return !read || now - found.at > oldestLook;
+}
+
+bool offersHolderChoice(const ReleaseCandidate& candidate)
+{
+    const std::vector<LockHolder>& holders = candidate.found.holders;
+    if (candidate.result || candidate.look == ReleaseCandidate::Look::Failed || holders.empty())
+        return false;
+    return holders.size() > 1 || (candidate.chosen && !candidate.chosen->contains(holders.front().token));
 }
 
 ReleaseReview::ReleaseReview(const QList<LockRecord>& locks, qsizetype maximum, bool severalDatabases)
@@ -170,20 +206,73 @@ void ReleaseReview::setLook(qsizetype index, const Result<LockInspection>& inspe
     }
     if (candidate.isNamed)
         showFirst(candidate);
-    const QList<QByteArray> meant
-        = m_aim == ReleaseAim::AllShown ? shownTokens(candidate) : QList<QByteArray> { candidate.seen.token };
-    const bool isSame = candidate.seen.hasToken ? found.hasToken
-            && std::any_of(
-                meant.begin(), meant.end(), [&found](const QByteArray& token) { return isHeldWith(found, token); })
+    judgeLook(candidate, before);
+}
+
+void ReleaseReview::judgeLook(ReleaseCandidate& candidate, const LockInspection& before) const
+{
+    const LockInspection& found = candidate.found;
+    const QByteArrayList meant = candidate.chosen || m_aim == ReleaseAim::AllShown
+        ? meantTokens(candidate)
+        : QByteArrayList { candidate.seen.token };
+    const auto held = std::find_if(
+        meant.begin(), meant.end(), [&found](const QByteArray& token) { return mayBeHeldWith(found, token); });
+    const bool isSame = candidate.seen.hasToken ? found.hasToken && (meant.isEmpty() || held != meant.end())
                                                 : !found.hasToken && (!before.exists || isSameValue(before, found));
-    candidate.look = isSame ? Look::Same : Look::HolderChanged;
+    candidate.look = isSame ? ReleaseCandidate::Look::Same : ReleaseCandidate::Look::HolderChanged;
     // What was known beside the lock was known of its holder.
-    const bool isKnown = candidate.impact && (isSame || found.hasToken)
-        && isHeldWith(candidate.impact->seen, isSame ? candidate.seen.token : found.token);
-    if (isKnown)
-        candidate.impact->seen = found;
+    const QByteArray holder = held != meant.end() ? *held : found.token;
+    if (candidate.impact && (isSame || found.hasToken) && mayBeHeldWith(candidate.impact->seen, holder))
+        candidate.impact->seen = describeHolder(found, holder);
     else
         candidate.impact.reset();
+}
+
+/// The impact was read for the lock's first holder, and must describe the selected ones.
+void ReleaseReview::focusImpact(ReleaseCandidate& candidate)
+{
+    if (!candidate.impact)
+        return;
+    const QByteArrayList meant = meantTokens(candidate);
+    candidate.impact->seen = describeHolder(candidate.found, meant.value(0, candidate.found.token));
+    if (!candidate.impact->clientList.isEmpty())
+        candidate.impact->evidence = evidenceForHolders(*candidate.impact, meant);
+    // No other connection takes the place of the one that was chosen.
+    const QList<ClientSeen>& clients = candidate.impact->evidence.clients;
+    const auto chosen = std::find_if(
+        clients.begin(), clients.end(), [this](const ClientSeen& client) { return client.id == m_act.client.id; });
+    m_act.client = chosen == clients.end() ? ClientSeen() : *chosen;
+}
+
+QByteArrayList ReleaseReview::meantTokens(const ReleaseCandidate& candidate) const
+{
+    if (candidate.chosen)
+        return *candidate.chosen;
+    if (m_aim == ReleaseAim::AllShown)
+        return shownTokens(candidate);
+    if (m_aim == ReleaseAim::Shown)
+        return { candidate.seen.token };
+    return needsNamedHolders(candidate.found) ? holderTokens(candidate.found.holders) : QByteArrayList();
+}
+
+qsizetype ReleaseReview::keptHoldersAt(qsizetype index) const
+{
+    const LockInspection& found = at(index).found;
+    const QByteArrayList meant = holdersAt(index);
+    const auto count = qsizetype(std::max<quint64>(found.holderCount, found.holders.size()));
+    if (count < 2)
+        return 0;
+    return count - std::count_if(meant.begin(), meant.end(), [&found](const QByteArray& token) {
+        return mayBeHeldWith(found, token);
+    });
+}
+
+const ReleaseImpact* ReleaseReview::serverFacts(const ReleaseCandidate& candidate) const
+{
+    if (candidate.impact)
+        return &*candidate.impact;
+    const auto facts = m_serverFacts.constFind(int(candidate.family()));
+    return facts == m_serverFacts.cend() ? nullptr : &*facts;
 }
 
 /// Nobody was shown anything yet: what is there now is what the decision is about.
@@ -205,11 +294,15 @@ void ReleaseReview::setImpact(qsizetype index, const Result<ReleaseImpact>& impa
         return setLook(index, tl::unexpected(impact.error()));
     setLook(index, impact->seen);
     m_candidates[index].impact = *impact;
-    // No other connection takes the place of the one that was chosen.
-    const QList<ClientSeen>& clients = impact->evidence.clients;
-    const auto chosen = std::find_if(
-        clients.begin(), clients.end(), [this](const ClientSeen& client) { return client.id == m_act.client.id; });
-    m_act.client = chosen == clients.end() ? ClientSeen() : *chosen;
+    focusImpact(m_candidates[index]);
+}
+
+void ReleaseReview::setServerFacts(FamilyId family, ReleaseImpact impact)
+{
+    // Permissions for keys and channels differ from lock to lock.
+    for (QStringList& rights : impact.missingRights)
+        rights.removeIf([](const QString& right) { return !right.startsWith(QLatin1Char('+')); });
+    m_serverFacts.insert(int(family), impact);
 }
 
 void ReleaseReview::adopt(qsizetype index)
@@ -222,16 +315,27 @@ void ReleaseReview::adopt(qsizetype index)
     fresh.database = candidate.seen.database;
     candidate.seen = fresh;
     candidate.adopted = true;
+    // Of several new holders, none is a target until the operator selects it.
+    candidate.chosen = candidate.found.holders.size() > 1 ? std::optional(QByteArrayList()) : std::nullopt;
     candidate.impact.reset();
     candidate.look = ReleaseCandidate::Look::Same;
     m_accepted = {};
 }
 
-void ReleaseReview::choose(qsizetype index, const QByteArray& token)
+void ReleaseReview::choose(qsizetype index, const QByteArrayList& tokens)
 {
-    LockRecord& seen = m_candidates[index].seen;
-    seen.token = token;
-    seen.extras.set(&LockExtras::owner, ownerText(FamilyRegistry::instance().ownerHints(seen.family, token)));
+    using Look = ReleaseCandidate::Look;
+    ReleaseCandidate& candidate = m_candidates[index];
+    candidate.chosen = tokens;
+    LockRecord& seen = candidate.seen;
+    if (!tokens.isEmpty() && tokens.first() != seen.token) {
+        seen.token = tokens.first();
+        seen.extras.set(&LockExtras::owner, ownerText(FamilyRegistry::instance().ownerHints(seen.family, seen.token)));
+    }
+    if (candidate.look != Look::Same && candidate.look != Look::HolderChanged)
+        return;
+    judgeLook(candidate, candidate.found);
+    focusImpact(candidate);
 }
 
 void ReleaseReview::expect(qsizetype index, const QByteArray& token)
@@ -244,7 +348,8 @@ void ReleaseReview::expect(qsizetype index, const QByteArray& token)
     candidate.isTokenGiven = true;
     const std::optional<ReleaseImpact> impact = candidate.impact;
     setLook(index, LockInspection(candidate.found));
-    m_candidates[index].impact = impact;
+    candidate.impact = impact;
+    focusImpact(candidate);
 }
 
 void ReleaseReview::setAct(const ReleaseAct& act)
@@ -261,10 +366,15 @@ std::optional<Error> ReleaseReview::obstacleFor(const ReleaseCandidate& candidat
         return makeError(ErrorKind::NotSupported, obstacle);
     if (!candidate.found.noLock.isEmpty())
         return makeError(ErrorKind::NotSupported, candidate.found.noLock);
-    if (candidate.impact) {
-        if (const QString missing = missingRightsText(*candidate.impact, act); !missing.isEmpty())
+    if (const ReleaseImpact* facts = serverFacts(candidate)) {
+        if (std::optional<Error> refusal = refusalWithoutScripts(candidate.family(), candidate.seen.key, act, *facts))
+            return refusal;
+        if (const QString missing = missingRightsText(*facts, act); !missing.isEmpty())
             return makeError(ErrorKind::Permission, missing);
     }
+    const bool needsOneHolder = act == LockAct::TakeOver || act == LockAct::HandBack || act == LockAct::KillConnection;
+    if (needsOneHolder && candidate.chosen && candidate.chosen->size() > 1)
+        return makeError(ErrorKind::Usage, ReviewText::tr("This action applies to one holder. Select only one."));
     if (act == LockAct::HandBack && m_act.newToken.isEmpty()) {
         const auto taken = m_taken.constFind({ candidate.seen.database, candidate.seen.key });
         if (taken == m_taken.cend() || taken->operatorToken != candidate.seen.token)
@@ -303,15 +413,23 @@ ReleaseForecast ReleaseReview::forecast(const ReleaseCandidate& candidate) const
         return { ReleaseOutcome::NotSent };
     if (std::optional<Error> obstacle = obstacleFor(candidate, m_act.act))
         return { ReleaseOutcome::Refused, std::move(obstacle) };
+    if (candidate.chosen && candidate.chosen->isEmpty())
+        return { ReleaseOutcome::Refused, makeError(ErrorKind::Usage, ReviewText::tr("No holder is selected.")) };
     if (lacksConnection())
         return { ReleaseOutcome::Refused, makeError(ErrorKind::Usage, clientsText(candidate)) };
     const bool isLeftover = candidate.isTokenGiven && isOnSomeMaster(candidate.found, candidate.seen.token);
-    if (candidate.look == Look::HolderChanged && !anyToken() && !isLeftover)
+    if (candidate.look == Look::HolderChanged && (!anyToken() || candidate.chosen) && !isLeftover)
         return { ReleaseOutcome::HolderChanged };
     if (!candidate.seen.hasToken && m_aim == ReleaseAim::Shown)
         return { ReleaseOutcome::Refused,
             makeError(ErrorKind::Usage,
                 ReviewText::tr("no token tells who holds it: it can only be released whoever that is")) };
+    if (std::optional<Error> refusal
+        = predictedRefusal(commonTarget(candidate), candidate.found, serverFacts(candidate)))
+        return { ReleaseOutcome::Refused, std::move(refusal) };
+    // The key contains only holders that have expired.
+    if (!candidate.found.held && candidate.found.type != "string")
+        return { ReleaseOutcome::AlreadyGone };
     if (isUnneeded(candidate.found, m_act))
         return { ReleaseOutcome::Unneeded };
     return { m_act.act == LockAct::Release ? ReleaseOutcome::Released : ReleaseOutcome::Done };
@@ -327,7 +445,7 @@ QString ReleaseReview::cautionAt(qsizetype index, ReleaseCaution caution) const
     if (m_act.act != LockAct::Release)
         return {};
     const std::optional<OldValueState> value = candidate.impact ? candidate.impact->oldValue : std::nullopt;
-    return restoreObstacle(targetsOf(candidate).constFirst(), value.value_or(OldValueState::Kept));
+    return restoreObstacle(commonTarget(candidate), value.value_or(OldValueState::Kept));
 }
 
 QStringList ReleaseReview::cautions(ReleaseCaution caution) const
@@ -347,14 +465,18 @@ bool ReleaseReview::lacksYes() const
         [this](ReleaseCaution caution) { return !isAccepted(caution) && !cautions(caution).isEmpty(); });
 }
 
-QList<ForceReleaseTarget> ReleaseReview::targetsOf(const ReleaseCandidate& candidate) const
+ForceReleaseTarget ReleaseReview::commonTarget(const ReleaseCandidate& candidate) const
 {
-    ForceReleaseTarget target { candidate.seen.key, candidate.family(), candidate.seen.token, anyToken() };
+    ForceReleaseTarget target { candidate.seen.key, candidate.family(), candidate.seen.token };
     target.act = m_act.act;
     target.ttlMs = m_act.ttlMs;
     target.partly = m_act.partly;
     target.together = candidate.found.together;
     target.place.database = candidate.seen.database;
+    target.isOneOfSeveral = candidate.found.holders.size() > 1;
+    // In a quorum, only one master was asked. The others decide when the script arrives.
+    const ReleaseImpact* facts = serverFacts(candidate);
+    target.withoutScript = facts && facts->scriptsDisabled && candidate.found.nodes.isEmpty();
     if (m_act.act == LockAct::HandBack && !m_act.newToken.isEmpty()) {
         target.newToken = m_act.newToken;
     } else if (m_act.act == LockAct::HandBack) {
@@ -366,20 +488,28 @@ QList<ForceReleaseTarget> ReleaseReview::targetsOf(const ReleaseCandidate& candi
         target.clientId = m_act.client.id;
         target.clientAddress = m_act.client.address;
     }
-    if (m_aim == ReleaseAim::Shown)
+    return target;
+}
+
+QList<ForceReleaseTarget> ReleaseReview::targetsOf(const ReleaseCandidate& candidate) const
+{
+    ForceReleaseTarget target = commonTarget(candidate);
+    QByteArrayList tokens = meantTokens(candidate);
+    if (tokens.isEmpty()) {
+        // What names nobody cannot be compared: the look right before the act has to do.
+        target.anyToken = !candidate.chosen;
+        target.expectedToken.clear();
         return { target };
-    target.expectedToken.clear();
-    if (m_aim == ReleaseAim::Whoever)
-        return { target };
-    // One compared release for each holder: who comes in between keeps his part of the lock.
-    QList<ForceReleaseTarget> targets;
-    for (const QByteArray& token : shownTokens(candidate)) {
-        targets.append(target);
-        targets.last().expectedToken = token;
     }
-    // What names nobody cannot be compared: the look right before the act has to do.
-    target.anyToken = true;
-    return targets.isEmpty() ? QList<ForceReleaseTarget> { target } : targets;
+    // Releasing a writer also removes its own read holds, so the writer goes last.
+    if (candidate.found.mode == LockMode::Write && tokens.size() > 1 && tokens.removeOne(candidate.found.token))
+        tokens.append(candidate.found.token);
+    // One compared release for each holder: a holder that arrives in between keeps its part of the lock.
+    target.isOneOfSeveral = target.isOneOfSeveral || tokens.size() > 1;
+    QList<ForceReleaseTarget> targets(tokens.size(), target);
+    for (qsizetype i = 0; i < tokens.size(); ++i)
+        targets[i].expectedToken = tokens.at(i);
+    return targets;
 }
 
 QList<ForceReleaseTarget> ReleaseReview::targets() const
@@ -418,36 +548,63 @@ void ReleaseReview::setNext(const QList<NextHolder>& next)
 QList<ForceReleaseResult> ReleaseReview::results() const
 {
     QList<ForceReleaseResult> results;
-    for (const ReleaseCandidate& candidate : m_candidates) {
-        if (candidate.result)
-            results.append(*candidate.result);
-    }
+    for (const ReleaseCandidate& candidate : m_candidates)
+        results += resultsOfHolders(candidate);
     return results;
 }
 
-QList<ForceReleaseResult> ReleaseReview::expectedOutcomes() const
+/// Whether an earlier target is another key of the same lock, and deletes this one too.
+bool ReleaseReview::isReleasedEarlier(qsizetype index) const
 {
+    const ReleaseCandidate& later = at(index);
+    if (m_act.act != LockAct::Release || later.found.together.isEmpty())
+        return false;
+    return std::any_of(m_candidates.begin(), m_candidates.begin() + index, [&](const ReleaseCandidate& earlier) {
+        return earlier.seen.database == later.seen.database && earlier.found.together.contains(later.seen.key)
+            && forecast(earlier).isSent();
+    });
+}
+
+QList<ForceReleaseResult> ReleaseReview::expectedOutcomesAt(qsizetype index) const
+{
+    const ReleaseCandidate& candidate = at(index);
+    const ReleaseForecast expected = forecast(candidate);
     QList<ForceReleaseResult> outcomes;
-    for (const ReleaseCandidate& candidate : m_candidates) {
-        ReleaseForecast expected = forecast(candidate);
+    for (const ForceReleaseTarget& target : targetsOf(candidate).mid(0, expected.isSent() ? -1 : 1)) {
         ForceReleaseResult result;
-        result.target = targetsOf(candidate).constFirst();
+        result.target = target;
         result.outcome = expected.outcome;
-        result.error = std::move(expected.error);
-        result.token = candidate.found.token;
+        result.error = expected.error;
+        result.token = describeHolder(candidate.found, target.expectedToken).token;
+        if (expected.isSent() && isReleasedEarlier(index))
+            result.outcome = ReleaseOutcome::AlreadyGone;
+        else if (expected.isSent())
+            predictOutcome(result, candidate.found, m_act);
         outcomes.append(result);
     }
     return outcomes;
 }
 
+QList<ForceReleaseResult> ReleaseReview::expectedOutcomes() const
+{
+    QList<ForceReleaseResult> outcomes;
+    for (qsizetype i = 0; i < count(); ++i)
+        outcomes += expectedOutcomesAt(i);
+    return outcomes;
+}
+
 QList<ForceReleaseResult> ReleaseReview::outcomes() const
 {
-    QList<ForceReleaseResult> outcomes = expectedOutcomes();
+    QList<ForceReleaseResult> outcomes;
     for (qsizetype i = 0; i < count(); ++i) {
-        if (at(i).result)
-            outcomes[i] = *at(i).result;
-        else if (forecast(i).isSent())
-            outcomes[i].outcome = ReleaseOutcome::NotSent;
+        const bool isUnsent = !at(i).result && forecast(i).isSent();
+        for (ForceReleaseResult result : at(i).result ? resultsOfHolders(at(i)) : expectedOutcomesAt(i)) {
+            if (isUnsent) {
+                result.outcome = ReleaseOutcome::NotSent;
+                result.nodes.clear();
+            }
+            outcomes.append(result);
+        }
     }
     return outcomes;
 }
@@ -461,7 +618,8 @@ void ReleaseReview::setResults(const QList<ForceReleaseResult>& results)
         const qsizetype targets = targetsOf(candidate).size();
         if (next + targets > results.size())
             return;
-        candidate.result = summedUp(results.mid(next, targets));
+        candidate.holderResults = results.mid(next, targets);
+        candidate.result = summedUp(candidate.holderResults);
         next += targets;
     }
 }
@@ -470,8 +628,10 @@ void ReleaseReview::replaceResults(const QList<ForceReleaseResult>& results)
 {
     for (const ForceReleaseResult& result : results) {
         for (ReleaseCandidate& candidate : m_candidates) {
-            if (candidate.isMeantBy(result.target.key, result.target.place))
-                candidate.result = result;
+            if (!candidate.isMeantBy(result.target.key, result.target.place))
+                continue;
+            candidate.result = result;
+            candidate.holderResults = { result };
         }
     }
 }
@@ -502,6 +662,7 @@ void ReleaseReview::beginAnew()
 {
     for (ReleaseCandidate& candidate : m_candidates) {
         candidate.result.reset();
+        candidate.holderResults.clear();
         candidate.impact.reset();
         candidate.look = ReleaseCandidate::Look::Pending;
     }
@@ -514,10 +675,14 @@ void ReleaseReview::setFailure(const Error& error)
         if (!forecast(candidate).isSent())
             continue;
         ForceReleaseResult result;
-        result.target = targetsOf(candidate).constFirst();
         result.outcome = ReleaseOutcome::Refused;
         result.error = error;
-        candidate.result = result;
+        candidate.holderResults.clear();
+        for (const ForceReleaseTarget& target : targetsOf(candidate)) {
+            result.target = target;
+            candidate.holderResults.append(result);
+        }
+        candidate.result = candidate.holderResults.constFirst();
     }
 }
 

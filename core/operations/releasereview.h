@@ -41,7 +41,10 @@ struct ReleaseCandidate {
     bool adopted = false; ///< the operator took a new holder for the one that was shown first
     bool excluded = false; ///< the operator took it out
     std::optional<KeyMark> mark;
-    std::optional<ForceReleaseResult> result;
+    /// The selected holders. If it is set, only these are affected, whatever the ReleaseAim is.
+    std::optional<QByteArrayList> chosen;
+    std::optional<ForceReleaseResult> result; ///< of several holders, the one that needs attention most
+    QList<ForceReleaseResult> holderResults; ///< one for each target
 
     /// Look at it again before acting: the truth is older than two seconds, or was never read.
     [[nodiscard]] bool isStale(SteadyTime now) const;
@@ -53,6 +56,9 @@ struct ReleaseCandidate {
     /// What the look recognised; else what it was shown as.
     [[nodiscard]] FamilyId family() const { return found.family != FamilyId::None ? found.family : seen.family; }
 };
+
+/// Whether the operator has holders to select from: the lock has several, or its only holder is not selected.
+[[nodiscard]] bool offersHolderChoice(const ReleaseCandidate& candidate);
 
 /// What the operator wants done to all locks alike.
 struct ReleaseAct {
@@ -103,11 +109,17 @@ public:
     void setPending(qsizetype index);
     void setLook(qsizetype index, const Result<LockInspection>& inspection);
     void setImpact(qsizetype index, const Result<ReleaseImpact>& impact);
+    /// Uses the impact of one lock to predict the server's refusals for other locks of the family.
+    void setServerFacts(FamilyId family, ReleaseImpact impact);
     void setExcluded(qsizetype index, bool excluded);
     /// What somebody has said of this key counts more than what it looks like.
     void setMark(qsizetype index, KeyMark mark) { m_candidates[index].mark = mark; }
-    /// One of several holders that the look found: only that reader or permit is meant.
-    void choose(qsizetype index, const QByteArray& token);
+    /// Restricts the action to these holders. With an empty list the lock is refused.
+    void choose(qsizetype index, const QByteArrayList& tokens);
+    /// The holders that the action affects; empty if none is selected, or if no token is compared.
+    [[nodiscard]] QByteArrayList holdersAt(qsizetype index) const { return meantTokens(m_candidates.at(index)); }
+    /// How many holders of the lock are not affected.
+    [[nodiscard]] qsizetype keptHoldersAt(qsizetype index) const;
     /// The operator means this holder, whatever the look showed first; judges that look anew.
     void expect(qsizetype index, const QByteArray& token);
     void setAct(const ReleaseAct& act);
@@ -120,7 +132,7 @@ public:
     [[nodiscard]] QString obstacle(LockAct act) const;
     void setNext(const QList<NextHolder>& next); ///< in the order of releasedIndexes()
     [[nodiscard]] QList<qsizetype> releasedIndexes() const;
-    [[nodiscard]] QList<ForceReleaseResult> results() const;
+    [[nodiscard]] QList<ForceReleaseResult> results() const; ///< one for each target that was sent
     /// The operator takes the new holder for the target; only where it changed. It is a new case: what was known of the
     /// holder before is gone.
     void adopt(qsizetype index);
@@ -148,9 +160,10 @@ public:
     }
     /// How many locks that are; of a lock with several holders there can be more targets.
     [[nodiscard]] qsizetype targetCount() const;
-    /// What will come of each lock if nothing changes.
+    /// What will come of each target if nothing changes. A lock that is not sent has one entry.
     [[nodiscard]] QList<ForceReleaseResult> expectedOutcomes() const;
-    /// What came of each lock, and why those were left alone that were not sent.
+    [[nodiscard]] QList<ForceReleaseResult> expectedOutcomesAt(qsizetype index) const; ///< of one lock
+    /// What came of each target, and why those were left alone that were not sent.
     [[nodiscard]] QList<ForceReleaseResult> outcomes() const;
     /// In the order of targets(), which must not have changed since; may be the first of them only.
     void setResults(const QList<ForceReleaseResult>& results);
@@ -170,11 +183,19 @@ public:
 
 private:
     static void showFirst(ReleaseCandidate& candidate);
+    void judgeLook(ReleaseCandidate& candidate, const LockInspection& before) const;
+    void focusImpact(ReleaseCandidate& candidate);
+    [[nodiscard]] QByteArrayList meantTokens(const ReleaseCandidate& candidate) const;
+    [[nodiscard]] const ReleaseImpact* serverFacts(const ReleaseCandidate& candidate) const;
+    [[nodiscard]] bool isReleasedEarlier(qsizetype index) const;
+    [[nodiscard]] ForceReleaseTarget commonTarget(const ReleaseCandidate& candidate) const;
     [[nodiscard]] ReleaseForecast forecast(const ReleaseCandidate& candidate) const;
     [[nodiscard]] std::optional<Error> obstacleFor(const ReleaseCandidate& candidate, LockAct act) const;
     [[nodiscard]] QList<ForceReleaseTarget> targetsOf(const ReleaseCandidate& candidate) const;
 
     QList<ReleaseCandidate> m_candidates;
+    /// By family; used for locks whose own impact was not read.
+    QHash<int, ReleaseImpact> m_serverFacts;
     TakenOverLocks m_taken;
     ReleaseAct m_act;
     ReleaseAim m_aim = ReleaseAim::Shown;

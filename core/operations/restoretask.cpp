@@ -44,6 +44,7 @@ RestoreTask::RestoreTask(LockRouter& router, AuditWriter& audit, Target target, 
     , m_target(std::move(target))
     , m_request(request)
     , m_old(std::move(old))
+    , m_holder(decodeSavedHolder(m_old.payload))
     , m_answer(std::move(answer))
 {
     for (const QPointer<Connection>& master : m_target.servers.masters)
@@ -76,6 +77,7 @@ void RestoreTask::start()
         return finish(fail(fits.error()));
     m_result.auditId = entry.id;
     m_result.key = entry.key;
+    m_result.isOneHolder = m_holder.has_value();
     m_result.tokenFingerprint = entry.outcomeFingerprint.isEmpty() ? entry.tokenFingerprint : entry.outcomeFingerprint;
     m_result.server = m_target.here.server;
     m_result.database = m_target.here.database;
@@ -133,15 +135,19 @@ void RestoreTask::look()
 {
     auto send = [this, askedAt = SystemClock::instance().now()](Connection& master, auto answered) {
         auto seen = [self = QPointer(this), askedAt, answered = std::move(answered)](
-                        const Result<ReplyView>& reply) mutable {
-            if (!reply)
-                return answered(RestoreOutcome::Refused, reply.error());
+                        RestoreOutcome outcome, std::optional<Error> error) mutable {
             // The server counts from when the command arrives: a whole round trip less is never a longer lease.
-            if (self)
+            if (self && !error)
                 self->m_roundTripMs = std::chrono::ceil<Milliseconds>(SystemClock::instance().now() - askedAt).count();
-            answered(reply->toInteger() > 0 ? RestoreOutcome::KeyExists : RestoreOutcome::Possible, std::nullopt);
+            answered(outcome, std::move(error));
         };
-        master.send({ "EXISTS", m_result.key }, std::move(seen));
+        if (m_holder)
+            return checkHolderRestore(master, m_result.key, *m_holder, std::move(seen));
+        master.send({ "EXISTS", m_result.key }, [seen = std::move(seen)](const Result<ReplyView>& reply) mutable {
+            if (!reply)
+                return seen(RestoreOutcome::Refused, reply.error());
+            seen(reply->toInteger() > 0 ? RestoreOutcome::KeyExists : RestoreOutcome::Possible, std::nullopt);
+        });
     };
     askAll(send, &RestoreTask::onLook);
 }
@@ -213,6 +219,8 @@ void RestoreTask::send(qint64 intentId)
         return complete();
     }
     auto restore = [this](Connection& master, auto answered) {
+        if (m_holder)
+            return sendHolderRestore(master, m_result.key, m_result.ttlMs, *m_holder, std::move(answered));
         sendRestore(master, m_result.key, m_result.ttlMs, m_old.payload, std::move(answered));
     };
     askAll(restore, &RestoreTask::onSent);

@@ -7,6 +7,7 @@
 #include "operations/formerservers.h"
 #include "operations/lockrouter.h"
 #include "operations/restorerequest.h"
+#include "operations/savedholder.h"
 
 #include <functional>
 
@@ -56,6 +57,7 @@ private:
     const Target m_target;
     const RestoreRequest m_request;
     const AuditOldValue m_old;
+    const std::optional<SavedHolder> m_holder; ///< if the entry saved one holder instead of the whole key
     Completion<RestoreResult> m_answer;
     RestoreResult m_result;
     qsizetype m_awaited = 0;

@@ -4,6 +4,7 @@
 #include "base/shellword.h"
 #include "families/familyregistry.h"
 #include "operations/actanswer.h"
+#include "operations/acttext.h"
 
 namespace lockscope {
 
@@ -30,6 +31,9 @@ QString actShellCommand(const ForceReleaseTarget& target, const QString& node)
     if (target.act == LockAct::KillConnection)
         return start
             + QStringLiteral(" CLIENT KILL ID %1 ADDR %2").arg(target.clientId).arg(shellWord(target.clientAddress));
+    // A pipe into redis-cli cannot compare the token, so the transaction is shown as a comment.
+    if (target.withoutScript)
+        return QStringLiteral("# ") + actCommands({ target }).replace(QLatin1Char('\n'), QStringLiteral("\n# "));
     const ActCall call = actCall(actingFamily(FamilyRegistry::instance(), target.family), target);
     QStringList words { QString::number(call.keys.size()) };
     for (const QByteArray& word : call.keys + call.arguments)

@@ -29,11 +29,17 @@ QString restoreOutcomeText(const RestoreResult& result)
                                 : QCoreApplication::translate("lockscope::Audit", "Put back; it ends by itself in %1.")
                                       .arg(durationText(Milliseconds(result.ttlMs)));
     case RestoreOutcome::Possible:
+        if (result.isOneHolder)
+            return QCoreApplication::translate(
+                "lockscope::Audit", "This holder can be restored. The rest of the key is not changed.");
         return result.ttlMs < 0
             ? QCoreApplication::translate("lockscope::Audit", "The key is free. It would come back without a TTL.")
             : QCoreApplication::translate("lockscope::Audit", "The key is free. It would come back with %1 left.")
                   .arg(durationText(Milliseconds(result.ttlMs)));
     case RestoreOutcome::KeyExists:
+        if (result.isOneHolder)
+            return QCoreApplication::translate(
+                "lockscope::Audit", "This holder cannot be restored: the lock has been acquired since the release.");
         return QCoreApplication::translate(
             "lockscope::Audit", "The key is there: somebody holds it by now, and is left alone.");
     case RestoreOutcome::Expired:

@@ -8,6 +8,7 @@
 #include "common/messagestrip.h"
 #include "common/presentation.h"
 #include "lockdetails/lockdetailspanel.h"
+#include "locktable/filterbar.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
 #include "mainwindow/pagelist.h"
@@ -62,7 +63,7 @@ void OperationControl::wireHoldings()
 void OperationControl::wireReleases()
 {
     connect(m_context.registry.action(ActionId::ForceRelease), &QAction::triggered, this,
-        [this] { m_forceRelease->open(chosenLocks()); });
+        [this] { m_forceRelease->open(chosenLocks(), LockFilter::parse(m_table.filterBar()->text())); });
     connect(m_forceRelease, &ForceReleaseController::refusalChanged, this, &OperationControl::updateActions);
     connect(m_table.view(), &LockTableView::selectionCountChanged, this, &OperationControl::updateActions);
     connect(m_table.view(), &LockTableView::selectedLocksChanged, this, &OperationControl::updateActions);

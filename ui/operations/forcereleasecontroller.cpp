@@ -5,8 +5,10 @@
 #include "base/readyfuture.h"
 #include "common/presentation.h"
 #include "common/sentacts.h"
+#include "families/lockholders.h"
 #include "operations/forcereleasedialog.h"
 #include "operations/safetysettings.h"
+#include "table/holdermatch.h"
 
 #include <algorithm>
 
@@ -62,7 +64,7 @@ QString ForceReleaseController::refusal() const
     return {};
 }
 
-void ForceReleaseController::open(const QList<LockRecord>& locks)
+void ForceReleaseController::open(const QList<LockRecord>& locks, const LockFilter& filter)
 {
     if (locks.isEmpty() || !refusal().isEmpty())
         return;
@@ -75,6 +77,10 @@ void ForceReleaseController::open(const QList<LockRecord>& locks)
     const SafetySettings safety = SafetySettings::read();
     ReleaseReview review(locks, safety.maximumLocksPerAct, m_session.status().databases.size() > 1);
     review.setTakenOver(m_taken);
+    for (qsizetype i = 0; i < review.count(); ++i) {
+        if (listedHolders(locks.at(i)).size() > 1)
+            review.choose(i, matchingHolders(filter, locks.at(i), SystemClock::instance().now()));
+    }
     auto* release = new LockRelease(*m_session.deployment(), std::move(review), { true }, this);
     const ForceReleaseDialog::Options options { locks.size(), safety.faults.join(QLatin1Char('\n')),
         m_session.deployment()->writeAccess().environment,

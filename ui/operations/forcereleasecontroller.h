@@ -3,6 +3,7 @@
 
 #include "common/session.h"
 #include "deployment/lockrelease.h"
+#include "table/lockfilter.h"
 
 class QWidget;
 
@@ -21,7 +22,8 @@ public:
     /// Why nothing can be released at this moment, for people; empty when it can.
     [[nodiscard]] QString refusal() const;
     /// The locks as on screen, tokens included. Does nothing for an empty list or when there is a refusal.
-    void open(const QList<LockRecord>& locks);
+    /// Of a lock with several holders, those that `filter` matches are selected.
+    void open(const QList<LockRecord>& locks, const LockFilter& filter = {});
     [[nodiscard]] ForceReleaseDialog* dialog() const { return m_dialog; }
 
 Q_SIGNALS:

@@ -48,6 +48,16 @@ QString commandsText(const ReleaseReview& review)
     return commands.join(QLatin1Char('\n'));
 }
 
+/// Then "any token" has no effect: a selection of holders is never widened.
+bool areAllHoldersChosen(const ReleaseReview& review)
+{
+    for (qsizetype i = 0; i < review.count(); ++i) {
+        if (!review.at(i).chosen)
+            return false;
+    }
+    return true;
+}
+
 } // namespace
 
 ForceReleaseDialog::ForceReleaseDialog(LockRelease& release, const Options& options, QWidget* parent)
@@ -145,8 +155,8 @@ void ForceReleaseDialog::wireCard()
         m_release.adopt(currentRow());
     });
     connect(m_card, &TargetCard::lookRequested, this, [this] { m_release.lookAt(currentRow()); });
-    connect(m_card, &TargetCard::holderChosen, this, [this](const QByteArray& token) {
-        m_release.decide([this, &token](ReleaseReview& review) { review.choose(currentRow(), token); });
+    connect(m_card, &TargetCard::holdersChosen, this, [this](const QByteArrayList& tokens) {
+        m_release.decide([this, &tokens](ReleaseReview& review) { review.choose(currentRow(), tokens); });
     });
     if (!m_list)
         return;
@@ -201,7 +211,7 @@ void ForceReleaseDialog::refresh()
 
 void ForceReleaseDialog::refreshWarning()
 {
-    if (!review().finished() && review().anyToken())
+    if (!review().finished() && review().anyToken() && !areAllHoldersChosen(review()))
         m_anyWarning->showMessage(Tone::Danger,
             tr("The token is not compared: a holder who takes the lock in the next moment loses it, too."));
     else if (m_release.differs())
@@ -220,7 +230,7 @@ void ForceReleaseDialog::refreshCard()
 void ForceReleaseDialog::refreshConfirmation()
 {
     if (m_isProduction)
-        m_confirmationLabel->setText(review().targetCount() == 1
+        m_confirmationLabel->setText(review().targets().size() == 1
                 ? tr("the last four characters of the fingerprint %1").arg(confirmationFingerprint(review().targets()))
                 : tr("the last four characters of %1, the fingerprint of all these locks and tokens")
                       .arg(confirmationFingerprint(review().targets())));
@@ -247,6 +257,8 @@ QString ForceReleaseDialog::missing() const
         return tr("Somebody else has it now: release the new holder instead, or cancel");
     if (review().count() == 1 && lock.look == ReleaseCandidate::Look::Failed)
         return tr("It could not be read");
+    if (const ReleaseForecast expected = review().forecast(0); review().count() == 1 && expected.error)
+        return expected.error->detail;
     if (review().targetCount() == 0)
         return tr("Nothing to release");
     if (review().lacksYes())
@@ -262,15 +274,13 @@ void ForceReleaseDialog::refreshButtons()
     const bool isRelease = review().act().act == LockAct::Release;
     if (m_list)
         m_list->setBusy(!open);
-    m_anyToken->setVisible(isRelease && !review().finished());
+    m_anyToken->setVisible(isRelease && !review().finished() && !areAllHoldersChosen(review()));
     for (QWidget* input :
         std::initializer_list<QWidget*> { m_anyToken, m_reason, m_ticket, m_confirmation, m_pace, m_act })
         input->setEnabled(open);
     for (CautionBox* box : std::as_const(m_cautions))
         box->setEnabled(open);
-    const qsizetype count = review().targetCount();
-    const QString release = m_list && count > 0 ? tr("&Force-release %1 locks").arg(count) : tr("&Force-release");
-    m_releaseButton->setText(isRelease ? release : actTitle(review().act().act));
+    m_releaseButton->setText(isRelease ? releaseButtonText() : actTitle(review().act().act));
     m_releaseButton->setEnabled(
         open && m_refusal.isEmpty() && isConfirmationTyped() && review().isReady(m_reason->text()));
     m_releaseButton->setToolTip(m_refusal);
@@ -290,13 +300,21 @@ void ForceReleaseDialog::refreshButtons()
     m_cancel->setText(open ? tr("&Cancel") : tr("&Close"));
 }
 
+QString ForceReleaseDialog::releaseButtonText() const
+{
+    const qsizetype locks = review().targetCount();
+    if (const qsizetype holders = review().targets().size(); holders > locks)
+        return tr("&Force-release %1 holders").arg(holders);
+    return m_list && locks > 0 ? tr("&Force-release %1 locks").arg(locks) : tr("&Force-release");
+}
+
 QString ForceReleaseDialog::progressText() const
 {
     if (m_release.isFollowing())
         return tr("Looking who comes next\u2026");
     if (m_release.step() != LockRelease::Step::Sending)
         return {};
-    return m_list ? tr("%1 of %2").arg(m_release.sentCount()).arg(review().targetCount()) : tr("Releasing\u2026");
+    return m_list ? tr("%1 of %2").arg(m_release.sentCount()).arg(review().targets().size()) : tr("Releasing\u2026");
 }
 
 void ForceReleaseDialog::refreshProgress()
@@ -305,7 +323,7 @@ void ForceReleaseDialog::refreshProgress()
     m_progress->setVisible(
         step == LockRelease::Step::Checking || step == LockRelease::Step::Sending || m_release.isFollowing());
     if (step == LockRelease::Step::Sending && m_release.sentCount() > 0) {
-        m_progress->setRange(0, int(review().targetCount()));
+        m_progress->setRange(0, int(review().targets().size()));
         m_progress->setValue(int(m_release.sentCount()));
     } else if (!m_release.isFollowing()) {
         m_progress->setRange(0, 0);

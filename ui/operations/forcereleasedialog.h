@@ -67,6 +67,7 @@ private:
     void showOutcome();
     void tick();
     [[nodiscard]] QString missing() const;
+    [[nodiscard]] QString releaseButtonText() const;
     [[nodiscard]] QString progressText() const;
     [[nodiscard]] bool isConfirmationTyped() const;
     [[nodiscard]] qsizetype currentRow() const;

@@ -71,14 +71,23 @@ QString candidateLeftText(const ReleaseCandidate& candidate)
     return candidate.found.ttlMs < 0 ? ReleaseList::tr("no TTL") : durationText(Milliseconds(candidate.found.ttlMs));
 }
 
+QString candidateHolderText(const ReleaseCandidate& candidate)
+{
+    if (candidate.chosen && (candidate.chosen->size() != 1 || candidate.found.holders.size() > 1))
+        return ReleaseList::tr("%1 of %2 holders")
+            .arg(candidate.chosen->size())
+            .arg(std::max(qsizetype(candidate.found.holders.size()), candidate.chosen->size()));
+    const QString& owner = candidate.seen.extras->owner;
+    return owner.isEmpty() ? tokenFingerprint(candidate.seen.token) : owner;
+}
+
 void fill(QTreeWidgetItem* item, const ReleaseCandidate& candidate)
 {
     const LockInspection& found = candidate.found;
     item->setText(CandidateKeyColumn, displayText(candidate.seen.key, maximumListedKey));
     item->setToolTip(CandidateKeyColumn, plainTip(displayText(candidate.seen.key, 1000)));
     item->setText(DatabaseColumn, QString::number(candidate.seen.database));
-    item->setText(HolderColumn,
-        candidate.seen.extras->owner.isEmpty() ? tokenFingerprint(candidate.seen.token) : candidate.seen.extras->owner);
+    item->setText(HolderColumn, candidateHolderText(candidate));
     item->setText(CandidateLeftColumn, candidateLeftText(candidate));
     item->setText(WaitingColumn, found.exists && found.waiters >= 0 ? QString::number(found.waiters) : QString());
     item->setText(StateColumn, stateText(candidate));

@@ -11,14 +11,14 @@
 #include "families/ownerhints.h"
 #include "lockdetails/locksummary.h"
 #include "operations/acttext.h"
+#include "operations/holderpicker.h"
+#include "operations/holderselection.h"
 #include "operations/releasetext.h"
 
-#include <QComboBox>
 #include <QFormLayout>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
-#include <QSignalBlocker>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -82,6 +82,8 @@ bool isOver(const ReleaseCandidate& candidate)
     return candidate.look == ReleaseCandidate::Look::Gone || candidate.look == ReleaseCandidate::Look::HolderChanged;
 }
 
+bool concernsOneHolder(const ReleaseCandidate& candidate) { return !candidate.chosen || candidate.chosen->size() == 1; }
+
 void showOutcome(Badge* badge, ReleaseOutcome outcome)
 {
     switch (outcome) {
@@ -129,7 +131,7 @@ TargetCard::TargetCard(const ReleaseCandidate& candidate, QWidget* parent)
     , m_adopt(new QPushButton(tr("Release the new holder instead"), this))
     , m_lookAgain(new QPushButton(tr("Look now"), this))
     , m_difference(makeValue(this, true))
-    , m_holders(new QComboBox(this))
+    , m_holders(new HolderPicker(this))
     , m_form(new QFormLayout)
 {
     setFrameShape(QFrame::StyledPanel);
@@ -149,15 +151,12 @@ void TargetCard::build()
     }
     m_form->addRow(tr("Key:"), m_key);
     m_form->addRow(tr("Database:"), m_database);
+    m_form->addRow(tr("Holders:"), m_holders);
     m_form->addRow(tr("Holder, as seen:"), m_token);
     m_form->addRow(QString(), m_fingerprint);
     m_form->addRow(tr("Owner:"), m_owner);
     m_form->addRow(tr("Held for:"), m_held);
     m_form->addRow(tr("Remaining:"), m_remaining);
-    m_form->addRow(tr("Only this holder:"), m_holders);
-    m_holders->setAccessibleName(tr("Which of the holders"));
-    m_holders->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    m_holders->setMinimumContentsLength(24);
     m_difference->setAccessibleName(tr("What has changed"));
     m_difference->hide();
 
@@ -171,8 +170,7 @@ void TargetCard::build()
     layout->addLayout(status);
     layout->addWidget(m_difference);
     layout->addStretch(1);
-    connect(m_holders, &QComboBox::activated, this,
-        [this](int index) { Q_EMIT holderChosen(m_holders->itemData(index).toByteArray()); });
+    connect(m_holders, &HolderPicker::selectionChanged, this, &TargetCard::holdersChosen);
     connect(m_adopt, &QPushButton::clicked, this, &TargetCard::adoptRequested);
     connect(m_lookAgain, &QPushButton::clicked, this, &TargetCard::lookRequested);
 }
@@ -180,7 +178,7 @@ void TargetCard::build()
 void TargetCard::show(const ReleaseCandidate& candidate, bool anyToken)
 {
     m_candidate = candidate;
-    m_anyToken = anyToken;
+    m_anyToken = anyToken && !candidate.chosen;
     showSeen(candidate.seen, candidate.namesDatabase);
     // Nobody follows the lock after the act: what became of it stands below.
     for (QWidget* figure : { m_held, m_remaining })
@@ -201,36 +199,24 @@ void TargetCard::showSeen(const LockRecord& seen, bool namesDatabase)
     m_database->setText(QString::number(seen.database));
     showFormRow(m_form, m_database, namesDatabase);
     m_token->setBytes(seen.token);
-    m_token->setVisible(seen.hasToken);
     m_fingerprint->setText(seen.hasToken ? tr("fingerprint %1").arg(tokenFingerprint(seen.token))
                                          : tr("The value is no token; it can only be released whatever holds it."));
-    const QString& owner = seen.extras->owner;
-    m_owner->setText(owner);
-    showFormRow(m_form, m_owner, !owner.isEmpty());
+    m_owner->setText(seen.extras->owner);
 }
 
 void TargetCard::showHolders(const ReleaseCandidate& candidate)
 {
-    const bool read = candidate.look == ReleaseCandidate::Look::Same;
-    const std::vector<LockHolder> holders = read ? candidate.found.holders : std::vector<LockHolder>();
-    const bool several = holders.size() > 1 && !candidate.result;
-    showFormRow(m_form, m_holders, several);
-    if (!several)
+    const bool isOffered = offersHolderChoice(candidate);
+    showFormRow(m_form, m_holders, isOffered);
+    const bool isOne = concernsOneHolder(candidate);
+    showFormRow(m_form, m_token, isOne && candidate.seen.hasToken);
+    showFormRow(m_form, m_fingerprint, isOne);
+    showFormRow(m_form, m_owner, isOne && !m_owner->text().isEmpty());
+    if (!isOffered)
         return;
-    QList<QByteArray> shown;
-    for (int i = 0; i < m_holders->count(); ++i)
-        shown.append(m_holders->itemData(i).toByteArray());
-    const bool isSame = std::equal(shown.begin(), shown.end(), holders.begin(), holders.end(),
-        [](const QByteArray& token, const LockHolder& holder) { return token == holder.token; });
-    if (isSame && m_holders->currentData().toByteArray() == candidate.seen.token)
-        return;
-    const QSignalBlocker quiet(m_holders);
-    m_holders->clear();
-    for (const LockHolder& holder : holders) {
-        m_holders->addItem(tokenText(holder.token, maximumCardToken), holder.token);
-        if (holder.token == candidate.seen.token)
-            m_holders->setCurrentIndex(m_holders->count() - 1);
-    }
+    const QByteArrayList implied
+        = m_anyToken ? holderTokens(candidate.found.holders) : QByteArrayList { candidate.seen.token };
+    m_holders->setHolders(candidate.found, candidate.chosen.value_or(implied));
 }
 
 void TargetCard::showImpact(const ReleaseCandidate& candidate)
@@ -290,9 +276,12 @@ void TargetCard::tick()
     m_held->setText(tr("%1; renewals seen: %2").arg(heldText(m_candidate.seen, now)).arg(m_candidate.seen.renewals));
     LockRecord current = m_candidate.seen;
     // The look is younger than the row.
-    if (m_candidate.look == ReleaseCandidate::Look::Same)
-        current.deadline
-            = m_candidate.found.ttlMs < 0 ? noDeadline : m_candidate.found.at + Milliseconds(m_candidate.found.ttlMs);
+    if (m_candidate.look == ReleaseCandidate::Look::Same) {
+        const qint64 ttlMs = concernsOneHolder(m_candidate)
+            ? describeHolder(m_candidate.found, m_candidate.seen.token).ttlMs
+            : m_candidate.found.ttlMs;
+        current.deadline = ttlMs < 0 ? noDeadline : m_candidate.found.at + Milliseconds(ttlMs);
+    }
     m_remaining->setText(m_overSince ? tr("over") : remainingText(current, now));
     // What nobody has confirmed for so long is not the truth any more.
     if (!m_candidate.result && m_candidate.look == ReleaseCandidate::Look::Same)
@@ -328,7 +317,8 @@ void TargetCard::showLook()
             Tone::Positive, QStringLiteral("check"), m_candidate.adopted ? tr("New holder") : tr("As you saw it"));
         m_note->setText(m_candidate.adopted
                 ? tr("This holder came while you looked. It is the one that will be released.")
-                : tr("Still held with this token."));
+                : concernsOneHolder(m_candidate) ? tr("Still held with this token.")
+                                                 : tr("The lock is still held."));
         return;
     case Look::HolderChanged:
         showChange();
@@ -367,6 +357,14 @@ void TargetCard::showResult(const ForceReleaseResult& result)
             "the server answers.")
                                                                                : releaseResultText(result)
     };
+    if (m_candidate.holderResults.size() > 1) {
+        constexpr qsizetype mostHolders = 10;
+        for (const ForceReleaseResult& holder : m_candidate.holderResults.mid(0, mostHolders))
+            lines += tokenText(holder.target.expectedToken, maximumCardToken) + QStringLiteral(": ")
+                + releaseOutcomeText(shownOutcome(holder));
+        if (m_candidate.holderResults.size() > mostHolders)
+            lines += QStringLiteral("\u2026");
+    }
     for (const NodeRelease& node : result.nodes)
         lines += nodeReleaseText(node);
     m_note->setText(lines.join(QLatin1Char('\n')));

@@ -5,7 +5,6 @@
 
 #include <QFrame>
 
-class QComboBox;
 class QFormLayout;
 class QLabel;
 class QPushButton;
@@ -14,6 +13,7 @@ namespace lockscope {
 
 class Badge;
 class BytesView;
+class HolderPicker;
 
 /// One target of the force-release dialog: who holds it, since when, what is left, whether that is still true, and
 /// later what became of it.
@@ -30,8 +30,7 @@ public:
 Q_SIGNALS:
     void adoptRequested();
     void lookRequested();
-    /// One of several holders.
-    void holderChosen(const QByteArray& token);
+    void holdersChosen(const QByteArrayList& tokens);
 
 private:
     void build();
@@ -58,7 +57,7 @@ private:
     QPushButton* m_adopt;
     QPushButton* m_lookAgain;
     QLabel* m_difference;
-    QComboBox* m_holders;
+    HolderPicker* m_holders;
     QFormLayout* m_form;
     QList<QLabel*> m_impact; ///< values of the form's last rows, one an ImpactLine; hidden where there are fewer
 };

@@ -240,7 +240,8 @@ void LockBoard::openPage()
     if (lock && m_player)
         m_page = std::make_unique<LockPage>(*lock);
     else if (lock)
-        m_page = std::make_unique<LockPage>(*m_deployment, *lock, m_status.databases.size() > 1);
+        m_page
+            = std::make_unique<LockPage>(*m_deployment, *lock, m_status.databases.size() > 1, m_table.view().filter());
     else if (const LockRecord* ended = m_table.view().recordAt(m_table.chosenRow()); ended && m_deployment)
         m_page = std::make_unique<LockPage>(*m_deployment, ended->key); // somebody else may have it by now
     else if (m_deployment && m_table.view().rowCount() == 0 && !m_filter.trimmed().isEmpty())

@@ -8,8 +8,10 @@
 #include "cli/locktext.h"
 #include "cli/releaseplan.h"
 #include "families/familyregistry.h"
+#include "families/lockholders.h"
 #include "operations/acttext.h"
 #include "reports/cautiontext.h"
+#include "table/holdermatch.h"
 
 using namespace std::chrono_literals;
 
@@ -24,13 +26,17 @@ LockRelease::Options watchedRelease() { return { .isWatched = true }; }
 
 } // namespace
 
-LockPage::LockPage(Deployment& deployment, const LockRecord& lock, bool severalDatabases)
+LockPage::LockPage(Deployment& deployment, const LockRecord& lock, bool severalDatabases, const LockFilter& filter)
     : m_deployment(&deployment)
     , m_release(
           std::make_unique<LockRelease>(deployment, ReleaseReview({ lock }, 1, severalDatabases), watchedRelease()))
     , m_lock(lock)
     , m_key(lock.key)
 {
+    if (listedHolders(lock).size() > 1) {
+        const QByteArrayList holders = matchingHolders(filter, lock, SystemClock::instance().now());
+        m_release->decide([&holders](ReleaseReview& review) { review.choose(0, holders); });
+    }
     connect(m_release.get(), &LockRelease::changed, this, &LockPage::onChanged);
     m_release->lookAtAll();
 }
@@ -74,8 +80,12 @@ void LockPage::onChanged()
     const bool isDeciding = m_release->step() == LockRelease::Step::Deciding;
     // Another holder is another case: everything is read anew, and wants its own reason.
     if (isDeciding && candidate.look == ReleaseCandidate::Look::HolderChanged) {
+        const QString message = Cli::tr("Somebody else holds it now: nothing was ended. This is the new holder.");
+        // An `r` that was pressed in the list was meant for the previous holder.
+        if (std::exchange(m_isWanted, false))
+            m_message = message;
         m_release->adopt(0);
-        return stopAsking(Cli::tr("Somebody else holds it now: nothing was ended. This is the new holder."));
+        return stopAsking(message);
     }
     if (isDeciding && candidate.look == ReleaseCandidate::Look::Gone && m_question != Question::None)
         stopAsking(Cli::tr("It has ended by itself: nothing is left to do."));
@@ -137,20 +147,39 @@ std::optional<ReleaseCaution> LockPage::nextCaution() const
     return {};
 }
 
-qint64 LockPage::restorable() const
+bool LockPage::selectHolders(const TerminalInput& input)
 {
+    if (!m_release || m_release->step() != LockRelease::Step::Deciding
+        || !offersHolderChoice(m_release->review().at(0)))
+        return false;
+    const std::optional<QByteArrayList> selected = m_holders.take(input, m_release->review());
+    if (!selected)
+        return false;
+    m_message.clear();
+    m_release->decide([&selected](ReleaseReview& review) { review.choose(0, *selected); });
+    return true;
+}
+
+QList<qint64> LockPage::restorable() const
+{
+    QList<qint64> entries;
     if (!m_release || m_release->step() != LockRelease::Step::Done || !m_undone.isEmpty())
-        return 0;
-    const std::optional<ForceReleaseResult>& result = m_release->review().at(0).result;
-    return result && result->canRestore ? result->auditId : 0;
+        return entries;
+    for (const ForceReleaseResult& result : m_release->review().results()) {
+        if (result.canRestore && result.auditId > 0)
+            entries.append(result.auditId);
+    }
+    return entries;
 }
 
 void LockPage::putBack()
 {
-    onFinished(m_deployment->restore({ restorable(), {} }), this, [this](const Result<RestoreResult>& result) {
-        m_undone = result ? restoreText(*result) : QByteArray(errorNote(result.error()).toUtf8() + '\n');
-        Q_EMIT changed();
-    });
+    for (const qint64 entry : restorable()) {
+        onFinished(m_deployment->restore({ entry, {} }), this, [this](const Result<RestoreResult>& result) {
+            m_undone += result ? restoreText(*result) : QByteArray(errorNote(result.error()).toUtf8() + '\n');
+            Q_EMIT changed();
+        });
+    }
 }
 
 /// The next question after an answer.
@@ -248,11 +277,13 @@ bool LockPage::take(const TerminalInput& input)
         m_message = Cli::tr("Nothing was done.");
         return true;
     }
+    if (selectHolders(input))
+        return true;
     if (input.is(U'r')) {
         begin();
         return true;
     }
-    if (input.is(U'u') && restorable() > 0) {
+    if (input.is(U'u') && !restorable().isEmpty()) {
         m_question = Question::Restore;
         m_line = LineEditor();
         return true;
@@ -286,7 +317,7 @@ QList<LockAnswer> LockPage::answers(SteadyTime now, qint64 nowMs) const
     QList<LockAnswer> answers = lockAnswers(watched, impact ? &*impact : nullptr, now, nowMs);
     if (!impact)
         answers += { {}, Cli::tr("reading\u2026"), TextStyle::Faint };
-    return answers;
+    return offersHolderChoice(candidate) ? m_holders.lines(m_release->review()) + answers : answers;
 }
 
 /// Question, message or keys; answers how many rows that took.
@@ -316,7 +347,7 @@ int LockPage::drawBottom(Terminal& terminal)
         terminal.setCursor(QPoint(cursor + 2, height - 1));
     } else {
         QStringList keys { Cli::tr("Esc back"), Cli::tr("? help"), Cli::tr("q quit") };
-        if (restorable() > 0)
+        if (!restorable().isEmpty())
             keys.prepend(Cli::tr("u put it back"));
         else if (m_release && m_release->step() == LockRelease::Step::Deciding)
             keys.prepend(Cli::tr("r release"));

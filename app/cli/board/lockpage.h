@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "cli/board/holderlist.h"
 #include "cli/board/lineeditor.h"
 #include "cli/board/lockanswers.h"
 #include "deployment/lockrelease.h"
+#include "table/lockfilter.h"
 
 namespace lockscope::cli {
 
@@ -12,8 +14,8 @@ namespace lockscope::cli {
 class LockPage final : public QObject {
     Q_OBJECT
 public:
-    /// Live. `deployment` outlives it.
-    LockPage(Deployment& deployment, const LockRecord& lock, bool severalDatabases);
+    /// Live. `deployment` outlives it. The holders that `filter` matches are selected.
+    LockPage(Deployment& deployment, const LockRecord& lock, bool severalDatabases, const LockFilter& filter);
     LockPage(Deployment& deployment, const QByteArray& key); ///< that the watch does not know
     explicit LockPage(const LockRecord& past); ///< to be looked at only
     ~LockPage() override;
@@ -38,7 +40,8 @@ private:
     void answer(const QString& text);
     void arm();
     void putBack();
-    [[nodiscard]] qint64 restorable() const; ///< the entry that can be put back; 0: none
+    [[nodiscard]] bool selectHolders(const TerminalInput& input);
+    [[nodiscard]] QList<qint64> restorable() const; ///< the audit entries that can be restored
     void stopAsking(const QString& why);
     void onChanged();
     [[nodiscard]] QString whyNot() const;
@@ -55,6 +58,7 @@ private:
     bool m_isWanted = false; ///< its end, as soon as it is read
     Question m_question = Question::None;
     LineEditor m_line;
+    HolderList m_holders;
     QString m_reason;
     QString m_message;
     QByteArray m_undone; ///< what came of putting it back

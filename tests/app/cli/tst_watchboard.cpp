@@ -23,6 +23,7 @@ private Q_SLOTS:
     void tooFewMastersAreNoHolder();
     void aKeyThatIsNotListedIsAskedOfTheServer();
     void aLockIsEndedAndPutBack();
+    void selectedHoldersAreReleased();
     void noOtherAnswerEndsIt();
     void productionIsOpenedFirst();
     void readOnlyEndsNothing();
@@ -251,6 +252,25 @@ void WatchBoardTest::aLockIsEndedAndPutBack()
     QCOMPARE(m_cli->ask({ "GET", "lock:orders:42" }), QByteArray("web-3:2231:1"));
     const QByteArray left = leave(*board);
     QVERIFY2(left.contains("lock:orders:42: released (lockscope-cli restore 1 puts it back)"), left.constData());
+}
+
+void WatchBoardTest::selectedHoldersAreReleased()
+{
+    const QByteArray key = "huey.results.shop";
+    m_cli->ask({ "HSET", key, "shop.lock.a", "1", "shop.lock.b", "1", "shop.lock.c", "1", "result", "1" });
+    const auto board = open({ QStringLiteral("--filter"), QStringLiteral("holder:=shop.lock.b") });
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("huey.results.shop")));
+    board->terminal.type("\r");
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("[x] shop.lock.b")));
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("[ ] shop.lock.a")));
+    board->terminal.type("\t ");
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("[x] shop.lock.c")));
+    board->terminal.type("rthe worker died\ryes\r");
+    QTRY_COMPARE_WITH_TIMEOUT(m_cli->ask({ "HKEYS", key }), QByteArray("shop.lock.a result"), 30'000);
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("released")));
+    board->terminal.type("uyes\r");
+    QTRY_COMPARE_WITH_TIMEOUT(m_cli->ask({ "HLEN", key }), QByteArray("4"), 30'000);
+    leave(*board);
 }
 
 void WatchBoardTest::noOtherAnswerEndsIt()

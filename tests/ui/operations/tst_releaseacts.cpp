@@ -21,6 +21,7 @@
 #include <QGuiApplication>
 #include <QLabel>
 #include <QLineEdit>
+#include <QListWidget>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSignalSpy>
@@ -378,15 +379,13 @@ void ReleaseActsTest::onePermitOfSeveral()
     });
     openFor({ "lock:a" });
     QTRY_VERIFY(m_dialog->review().allLooked());
-    for (QComboBox* box : m_dialog->findChildren<QComboBox*>()) {
-        if (box->accessibleName() == QStringLiteral("Which of the holders")) {
-            QCOMPARE(box->count(), 2);
-            box->setCurrentIndex(1);
-            Q_EMIT box->activated(1);
-        }
-    }
+    auto* holders = m_dialog->findChild<QListWidget*>();
+    QCOMPARE(holders->count(), 2);
+    holders->item(0)->setCheckState(Qt::Unchecked);
+    holders->item(1)->setCheckState(Qt::Checked);
     confirm();
     QTRY_VERIFY(m_dialog->review().finished());
+    QCOMPARE(m_fake->forceReleases().first().targets.size(), 1);
     QCOMPARE(m_fake->forceReleases().first().targets.first().expectedToken, QByteArray("token-x"));
 }
 

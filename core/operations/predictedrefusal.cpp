@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "operations/predictedrefusal.h"
+
+#include "operations/actanswer.h"
+#include "operations/holderselection.h"
+#include "operations/operationtext.h"
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+/// The guards are found in the script's source, so that a new family needs no second description of them.
+std::optional<Error> scriptGuardRefusal(
+    const LockFamily& family, const ForceReleaseTarget& target, const LockInspection& lock, bool isSplit)
+{
+    const QByteArray source = family.actRecipe(target.act).luaSource;
+    const qint64 holders = qint64(std::max<quint64>(lock.holderCount, lock.holders.size()));
+    const std::pair<const char*, bool> guards[] = { { "split", isSplit }, { "shared", holders > 1 },
+        { "reader", describeHolder(lock, target.expectedToken).mode == LockMode::Read } };
+    for (const auto& [word, applies] : guards) {
+        if (applies && source.contains(QByteArray("return {'" + QByteArray(word) + '\'')))
+            return makeError(ErrorKind::NotSupported, declinedText(word, holders));
+    }
+    return std::nullopt;
+}
+
+} // namespace
+
+std::optional<Error> predictedRefusal(
+    const ForceReleaseTarget& target, const LockInspection& lock, const ReleaseImpact* impact)
+{
+    if (target.act == LockAct::KillConnection && !lock.nodes.isEmpty())
+        return makeError(ErrorKind::NotSupported,
+            OperationText::tr("a connection is one server's: connect to that master by itself to close it"));
+    if (target.act == LockAct::KillConnection)
+        return std::nullopt;
+    const LockFamily& family = actingFamily(FamilyRegistry::instance(), target.family);
+    if (target.act == LockAct::HandBack) {
+        if (const Status valid = checkActTarget(target, family.actRecipe(target.act)); !valid)
+            return valid.error();
+    }
+    const QByteArrayList otherSlots
+        = impact && impact->isCluster ? keysOfOtherSlots(family, target.key) : QByteArrayList();
+    if (!otherSlots.isEmpty() && !target.partly)
+        return splitError(otherSlots);
+    const std::optional<KeyType> type = target.family == FamilyId::None ? KeyType::String : family.keyType();
+    if (type && !lock.type.isEmpty() && keyTypeByName(lock.type) != *type)
+        return wrongTypeError(lock.type);
+    if (target.act != LockAct::Release) {
+        if (std::optional<Error> refusal = scriptGuardRefusal(family, target, lock, !otherSlots.isEmpty()))
+            return refusal;
+    }
+    // In a quorum, the impact describes only one of the masters.
+    if (impact && impact->isReadOnlyReplica && lock.nodes.isEmpty())
+        return errorFromReply("READONLY You can't write against a read only replica.", lock.node);
+    return std::nullopt;
+}
+
+std::optional<Error> refusalWithoutScripts(
+    FamilyId family, const QByteArray& key, LockAct act, const ReleaseImpact& impact)
+{
+    if (!impact.scriptsDisabled || act == LockAct::KillConnection)
+        return std::nullopt;
+    if (act != LockAct::Release || !actingFamily(FamilyRegistry::instance(), family).releaseTransaction(key))
+        return scriptRequiredError();
+    if (!impact.transactionsDisabled)
+        return std::nullopt;
+    return makeError(ErrorKind::Permission,
+        OperationText::tr("the server allows neither EVAL nor WATCH, MULTI and EXEC, so the token cannot be checked "
+                          "atomically. Enable one of them, or release the lock from its application"));
+}
+
+} // namespace lockscope

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "table/holdermatch.h"
+
+#include "families/familyregistry.h"
+#include "families/lockholders.h"
+#include "families/ownerhints.h"
+
+namespace lockscope {
+
+LockRecord withOnlyHolder(LockRecord lock, const LockHolder& holder)
+{
+    if (holder.token != lock.token)
+        lock.extras.set(
+            &LockExtras::owner, ownerText(FamilyRegistry::instance().ownerHints(lock.family, holder.token)));
+    lock.token = holder.token;
+    lock.extras.set(&LockExtras::holders, std::make_shared<const std::vector<LockHolder>>(1, holder));
+    lock.extras.set(&LockExtras::holderCount, 0);
+    return lock;
+}
+
+QByteArrayList matchingHolders(const LockFilter& filter, const LockRecord& lock, SteadyTime now)
+{
+    std::vector<LockHolder> holders = listedHolders(lock);
+    if (holders.empty() && lock.hasToken)
+        holders.push_back({ lock.token, -1, 1, lock.mode });
+    QByteArrayList tokens;
+    for (const LockHolder& holder : holders) {
+        if (filter.accepts(withOnlyHolder(lock, holder), now))
+            tokens.append(holder.token);
+    }
+    return tokens;
+}
+
+bool dependsOnHolder(const LockFilter& filter, const LockRecord& lock, SteadyTime now)
+{
+    LockRecord anonymous = lock;
+    anonymous.hasToken = false;
+    anonymous.token.clear();
+    anonymous.extras.set(&LockExtras::owner, {});
+    anonymous.extras.set(&LockExtras::holders, {});
+    return lock.hasToken && !filter.accepts(anonymous, now);
+}
+
+} // namespace lockscope
