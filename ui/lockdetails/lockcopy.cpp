@@ -4,6 +4,7 @@
 #include "base/bytetext.h"
 #include "base/shellword.h"
 #include "families/familyregistry.h"
+#include "families/lockholders.h"
 #include "reports/lockjson.h"
 
 #include <QJsonDocument>
@@ -72,7 +73,8 @@ std::optional<ActCall> releaseCall(const LockRecord& record)
     const FamilyRegistry& registry = FamilyRegistry::instance();
     const bool isPlainLock = record.family == FamilyId::None && record.type == KeyType::String;
     const FamilyId family = isPlainLock ? registry.byName("plain") : record.family;
-    if (!record.hasToken || family == FamilyId::None)
+    // Of several holders, the first is an arbitrary target. The force-release dialog has a command for each.
+    if (!record.hasToken || family == FamilyId::None || holderCountOf(record) > 1)
         return std::nullopt;
     return actCall(registry.family(family), LockAct::Release, { record.key, record.token });
 }

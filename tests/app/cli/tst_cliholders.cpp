@@ -151,7 +151,7 @@ void CliHoldersTest::wholeLockHasOneResultPerHolder()
         QCOMPARE(m_cli->ask({ "DBSIZE" }), QByteArray("0"));
         QFile file(QString::fromUtf8(report));
         QVERIFY(file.open(QIODevice::ReadOnly));
-        QCOMPARE(file.readAll().count(",released,"), 3);
+        QCOMPARE(file.readAll().count("\"released\""), 3);
     }
 }
 
@@ -189,13 +189,13 @@ void CliHoldersTest::holderBeyondTheSampleIsFound()
 
 void CliHoldersTest::killConnectionUsesTheSelectedHolder()
 {
-    m_cli->ask({ "SADD", "pool:a", firstReader, secondReader });
+    m_cli->ask({ "HSET", "catalog", "mode", "read", firstReader, "1", secondReader, "1" });
     BlockingClient first(m_cli->server().socketPath());
     BlockingClient second(m_cli->server().socketPath());
     first.run({ "CLIENT", "SETNAME", firstReader });
     second.run({ "CLIENT", "SETNAME", secondReader });
     const CliResult result = run(
-        "force-release pool:a --act kill-connection --yes --reason test --expect-token " + QByteArray(secondReader));
+        "force-release catalog --act kill-connection --yes --reason test --expect-token " + QByteArray(secondReader));
     QVERIFY2(result.status == 0, QByteArray(result.out + result.err).constData());
     const QByteArray clients = m_cli->ask({ "CLIENT", "LIST" });
     QVERIFY(clients.contains(firstReader) && !clients.contains(secondReader));

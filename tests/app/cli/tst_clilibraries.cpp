@@ -246,7 +246,7 @@ void CliLibrariesTest::dangersAreTold()
         QCOMPARE(danger.isEmpty(), gentler.isEmpty());
         told += danger.isEmpty() ? 0 : 1;
     }
-    QVERIFY(told >= 4);
+    QVERIFY(told >= 3); // Bull, BullMQ and Hangfire
 }
 
 void CliLibrariesTest::dangersAreToldBeforeTheAct()

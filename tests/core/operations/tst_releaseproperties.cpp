@@ -360,9 +360,10 @@ void ReleasePropertiesTest::checkRelease(const Sample& original, LiveDeployment&
     else if (!lock.hasToken)
         review.setAim(ReleaseAim::AllShown);
     const QByteArray about = sample.origin + ' ' + sample.key.toPercentEncoding() + ": ";
-    QVERIFY2(review.targetCount() == 1 || !lock.held, about.constData());
-    if (!lock.held)
+    // A number that the fixture calls a lock only on a server that has its library's scripts.
+    if (!lock.held || !lock.noLock.isEmpty())
         return;
+    QVERIFY2(review.targetCount() == 1, about.constData());
     const QByteArrayList released = review.holdersAt(0);
     const Database before = database();
     const auto results = awaitPromptly(deployment.forceRelease({ review.targets(), QStringLiteral("test"), {}, true }));

@@ -15,6 +15,7 @@ private Q_SLOTS:
     void releasedAsItsLibraryWould_data();
     void releasedAsItsLibraryWould();
     void whatNoLibraryKnowsIsOnlyRead();
+    void aSharedLockIsOnlyRead();
 };
 
 void LockCopyTest::eachTypeIsReadAsWhatItIs_data()
@@ -76,6 +77,19 @@ void LockCopyTest::whatNoLibraryKnowsIsOnlyRead()
     record.key = "k";
     record.token = "the-token";
     record.type = KeyType::Hash;
+    QVERIFY(!lockRedisCliText(record, {}).contains(QStringLiteral("EVAL")));
+}
+
+void LockCopyTest::aSharedLockIsOnlyRead()
+{
+    LockRecord record;
+    record.key = "k";
+    record.token = "a";
+    record.type = KeyType::SortedSet;
+    record.family = FamilyRegistry::instance().byName("symfony");
+    QVERIFY(lockRedisCliText(record, {}).contains(QStringLiteral("EVAL")));
+    const std::vector<LockHolder> holders { { "a" }, { "b" } };
+    record.extras.set(&LockExtras::holders, std::make_shared<const std::vector<LockHolder>>(holders));
     QVERIFY(!lockRedisCliText(record, {}).contains(QStringLiteral("EVAL")));
 }
 
