@@ -275,11 +275,11 @@ bool LockFilter::holds(const Term& term, const LockRecord& record, SteadyTime no
     case Term::Kind::TtlAbove:
         return !record.hasDeadline() || record.remaining(now) > term.duration;
     case Term::Kind::HeldBelow:
-        return now - record.heldSince() < term.duration;
+        return record.heldFor(now) < term.duration;
     case Term::Kind::HeldAbove:
         break;
     }
-    return now - record.heldSince() > term.duration;
+    return record.heldFor(now) > term.duration;
 }
 
 } // namespace lockscope

@@ -113,7 +113,7 @@ void countFigures(LockCensus& census)
             figures.isWaitingKnown = true;
             figures.waiting += quint64(lock->extras->waiters);
         }
-        const auto held = std::chrono::duration_cast<Milliseconds>(census.now - lock->heldSince());
+        const Milliseconds held = lock->heldFor(census.now);
         if (!figures.oldestLock || held > figures.oldest) {
             figures.oldest = held;
             figures.oldestLock = lock;

@@ -37,15 +37,6 @@ DatabaseChoice databaseOf(const LockLink& link, const SavedConnection& connectio
     return isOwn ? DatabaseChoice() : DatabaseChoice { false, { link.database } };
 }
 
-/// As a row, though it is none: without an id.
-LockRecord unlistedRecord(const LockInspection& seen)
-{
-    LockRecord record = recordOf(seen);
-    if (seen.heldMs >= 0)
-        record.acquiredAt = seen.at - Milliseconds(seen.heldMs);
-    return record;
-}
-
 } // namespace
 
 Guide::Guide(const Session& session, Connector& connector, TableControl& table, LockDetailsPanel& details,
@@ -232,7 +223,7 @@ void Guide::showUnlisted(const LockInspection& seen)
     // What is selected is what is acted on: it must not be another lock than the one that is shown.
     m_table.view()->clearSelection();
     m_table.view()->setCurrentIndex({});
-    m_details.showLock(unlistedRecord(seen));
+    m_details.showLock(recordOf(seen));
     m_isListRead = false;
     m_refresh.start();
     Q_EMIT led();
@@ -254,11 +245,13 @@ void Guide::refreshUnlisted()
             const std::optional<LockRecord>& now = m_details.lock();
             if (!now || now->id.isValid() || now->key != key)
                 return;
-            LockRecord record = seen ? unlistedRecord(*seen) : *now;
-            if (!seen)
+            LockRecord record = seen ? recordOf(*seen) : *now;
+            if (!seen) {
                 record.state = LockState::Stale;
-            else if (seen->heldMs < 0 && now->token == record.token)
+            } else if (record.acquiredAt == unknownTime && now->token == record.token) {
                 record.firstSeen = now->firstSeen;
+                record.setIdleSeconds(now->idleSeconds());
+            }
             m_details.updateLock(seen && !seen->exists ? nullptr : &record);
         });
 }
