@@ -215,6 +215,7 @@ ListCommand::ListCommand()
     add(recordingOption(m_recording));
     add(databasesOption(invocation()));
     add(budgetOption(invocation()));
+    add(deepOption(invocation()));
 }
 
 Status ListCommand::check()
@@ -284,6 +285,8 @@ void ListCommand::tell(Session& session, const LockSnapshot& snapshot, qsizetype
         + serverText(snapshot.status));
     for (const QString& omission : omissionTexts(snapshot.status, invocation().deployment.specs.first().user))
         session.note(omission);
+    if (snapshot.status.sampledOut > 0)
+        session.note(Cli::tr("%1 (--deep reads them)").arg(sampledOutText(snapshot.status)));
     for (const QString& text : locks == 0 ? nothingFoundTexts(snapshot, invocation()) : QStringList())
         session.note(text);
     for (const Error& trouble : snapshot.status.troubles)

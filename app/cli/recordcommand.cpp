@@ -83,6 +83,7 @@ RecordCommand::RecordCommand()
     add(rulesOption(m_rulesFile));
     add(databasesOption(invocation()));
     add(budgetOption(invocation()));
+    add(deepOption(invocation()));
 }
 
 Status RecordCommand::check()

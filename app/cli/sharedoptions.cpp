@@ -284,6 +284,12 @@ Option budgetOption(Invocation& invocation)
         number(invocation.deployment.watch.verifyRate, 1, largestVerifyRate) };
 }
 
+Option deepOption(Invocation& invocation)
+{
+    return { "deep", "", Cli::tr("read every candidate key instead of sampling large groups of similar keys"),
+        flag(invocation.deployment.watch.deep) };
+}
+
 Option armOption(Invocation& invocation)
 {
     return { "arm", "", Cli::tr("in production: lets this one command write; goes into the audit log"),

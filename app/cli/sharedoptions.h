@@ -15,6 +15,8 @@ namespace lockscope::cli {
 [[nodiscard]] Option databasesOption(Invocation& invocation); ///< one or many
 [[nodiscard]] Option oneDatabaseOption(Invocation& invocation); ///< only one is taken
 [[nodiscard]] Option budgetOption(Invocation& invocation);
+/// `--deep`: disables sampling.
+[[nodiscard]] Option deepOption(Invocation& invocation);
 [[nodiscard]] Option armOption(Invocation& invocation);
 [[nodiscard]] Option reasonOption(Invocation& invocation);
 /// The length of a lease. A bare number that is hardly meant as milliseconds is remarked upon.

@@ -138,6 +138,7 @@ private:
     std::optional<ListenMode> m_saidListening;
     QString m_saidScan;
     QStringList m_saidOmissions;
+    bool m_saidSampling = false;
     quint64 m_leftOut = 0; ///< events that were not written
     QSet<QString> m_saidTroubles;
     std::optional<Error> m_blindness; ///< why nothing could be read yet
@@ -283,6 +284,8 @@ void Watch::lookAtOmissions(const WatchStatus& status)
 {
     if (m_onScreen || !status.completeness.complete)
         return;
+    if (status.sampledOut > 0 && !std::exchange(m_saidSampling, true))
+        m_session.note(Cli::tr("%1 (--deep reads them)").arg(sampledOutText(status)));
     const QStringList omissions = omissionTexts(status, m_session.invocation().deployment.specs.first().user);
     if (omissions == m_saidOmissions)
         return;
@@ -467,6 +470,7 @@ WatchCommand::WatchCommand()
             watch.listen, &listenChoiceByName) });
     add(databasesOption(invocation()));
     add(budgetOption(invocation()));
+    add(deepOption(invocation()));
 }
 
 } // namespace

@@ -63,6 +63,8 @@ public:
     virtual void lookFor(const QByteArray& /*glob*/) { }
     virtual void answerNotificationQuestion(bool enable) = 0;
     virtual void refresh() = 0;
+    /// Like refresh(), but reads every candidate key instead of sampling large groups.
+    virtual void scanDeeply() { refresh(); }
     /// FamilyRegistry::instance() is another one: recognises with it from now on, and examines what is known anew.
     virtual void useNewFamilies() = 0;
     /// Shows as well what may be a lock, or only counts it, from now on. By default nothing happens.

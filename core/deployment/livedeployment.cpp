@@ -220,6 +220,11 @@ void LiveDeployment::refresh()
     d->tellWatch([](WatchEngine& watch) { watch.refresh(); });
 }
 
+void LiveDeployment::scanDeeply()
+{
+    d->tellWatch([](WatchEngine& watch) { watch.refresh(true); });
+}
+
 void LiveDeployment::useNewFamilies()
 {
     d->thread.post([&families = FamilyRegistry::instance()](EngineWorker& worker) { worker.useFamilies(families); });

@@ -42,6 +42,7 @@ public:
     void lookFor(const QByteArray& glob) override;
     void answerNotificationQuestion(bool enable) override;
     void refresh() override;
+    void scanDeeply() override;
     void useNewFamilies() override;
     void showPossible(bool show) override;
     [[nodiscard]] Status markKey(qint32 database, const QByteArray& key, std::optional<KeyMark> mark) override;

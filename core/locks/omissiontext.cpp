@@ -96,6 +96,15 @@ QStringList omissionTexts(const WatchStatus& status, const QString& user)
     return texts;
 }
 
+QString sampledOutText(const WatchStatus& status)
+{
+    if (status.sampledOut == 0)
+        return {};
+    return omissionText(QT_TRANSLATE_N_NOOP("lockscope::Omissions",
+                            "%n keys were skipped because a sample of similar keys held no lock"),
+        int(std::min<quint64>(status.sampledOut, INT_MAX)));
+}
+
 QString elsewhereText(const WatchStatus& status)
 {
     if (status.elsewhere.isEmpty())

@@ -14,6 +14,9 @@ namespace lockscope {
 /// `user` is the account of the connection; empty for the default one.
 [[nodiscard]] QStringList omissionTexts(const WatchStatus& status, const QString& user);
 
+/// How many keys sampling has skipped; empty for none.
+[[nodiscard]] QString sampledOutText(const WatchStatus& status);
+
 /// Which databases have keys and are not watched; empty for none.
 [[nodiscard]] QString elsewhereText(const WatchStatus& status);
 

@@ -223,6 +223,7 @@ void writeTroubles(JsonWriter& json, const QList<Error>& troubles)
 void writeOmissions(JsonWriter& json, const WatchStatus& status)
 {
     writeCount(json, "possible", status.possible);
+    writeCount(json, "sampled_out", status.sampledOut);
     writeCount(json, "unreadable", status.unreadable);
     writeKeys(json, "unreadable_keys", status.unreadableKeys);
     json.name("dbs_left_out");

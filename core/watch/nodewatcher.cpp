@@ -92,7 +92,11 @@ NodeWatcher::NodeWatcher(const ConnectionSpec& spec, const std::shared_ptr<const
     if (spec.scanOnReplica)
         m_passes.useReplica(m_replica);
     m_search.setHandlers(
-        [this](QByteArrayView key) { m_verifier.queue().request(key, VerifyQueue::Priority::Visible, {}); },
+        [this](QByteArrayView key) {
+            ChangeHints hints;
+            hints.wasSkipped = true; // so it is screened like the keys of a pass
+            m_verifier.queue().request(key, VerifyQueue::Priority::Visible, hints);
+        },
         [](const Status& /*status*/) {}); // whatever it did not find, the pass will
     connect(&m_roleCheck, &ServerRoleCheck::changed, this, [this] {
         if (m_roleCheck.isSettled() && std::exchange(m_isPassOwed, false))
@@ -102,6 +106,7 @@ NodeWatcher::NodeWatcher(const ConnectionSpec& spec, const std::shared_ptr<const
     });
     connect(&m_replica, &ScanReplica::changed, this, &NodeWatcher::statusChanged);
     connect(&m_passes, &PassRunner::completed, this, &NodeWatcher::handlePassCompleted);
+    connect(&m_passes, &PassRunner::backfilled, this, &NodeWatcher::statusChanged);
     connect(&m_passes, &PassRunner::failed, this, &NodeWatcher::handlePassFailed);
     connect(&m_verifier, &LockVerifier::readFailed, this, &NodeWatcher::handleReadFailure);
     connect(&m_verifier, &LockVerifier::refused, this, &NodeWatcher::handleRefusal);
@@ -216,6 +221,11 @@ void NodeWatcher::watchHere(const ServerFacts& facts)
     m_keyCount = facts.keysInDatabase;
     m_probed = true;
     m_roleCheck.begin(facts);
+    m_isNoTouchOn = false;
+    requestNoTouch(m_connection, facts, [this](bool isOn) {
+        m_isNoTouchOn = isOn;
+        updateReadEffect();
+    });
     if (!m_options.follow) {
         startPass(true);
         return;
@@ -338,11 +348,18 @@ void NodeWatcher::setLimits(const LoadBudget::Limits& limits)
     Q_EMIT statusChanged();
 }
 
-void NodeWatcher::refresh()
+void NodeWatcher::updateReadEffect()
 {
+    const ServerFacts& facts = m_roleCheck.facts();
+    m_passes.setReadEffect(m_isNoTouchOn ? ReadEffect::None : readEffectOf(facts), facts.memoryPolicy.endsWith("lfu"));
+}
+
+void NodeWatcher::refresh(bool deep)
+{
+    m_isDeepWanted = m_isDeepWanted || deep;
     if (!m_probed)
         return;
-    if (m_passes.isRunning())
+    if (m_passes.isRunning() && !deep)
         m_passAgain = true;
     else
         startPass(true);
@@ -387,7 +404,7 @@ void NodeWatcher::startPass(bool thorough)
     // Who was made a replica has forgotten his locks: that has to be known before they are missed.
     if (m_gap.wasEverWhole())
         m_roleCheck.ask();
-    m_passes.start(m_options.pace, thorough);
+    m_passes.start(m_options.pace, thorough || m_isDeepWanted, m_options.deep || m_isDeepWanted);
     searchFirst();
     Q_EMIT statusChanged();
 }
@@ -420,6 +437,10 @@ void NodeWatcher::handlePassCompleted()
     }
     m_readError.reset();
     m_tracker.completePass();
+    m_isDeepWanted = false;
+    const quint64 deferred = m_verifier.deferred();
+    if (m_options.follow)
+        m_passes.backfill(std::exchange(m_deferredBefore, deferred) != deferred || !hearsEverything());
     m_roleCheck.notePass();
     m_verifier.budget().setLifted(false);
     m_gap.close();
@@ -487,6 +508,7 @@ void NodeWatcher::fillStatus(WatchStatus& status) const
     status.possible = m_tracker.possible().count();
     status.unreadable = m_tracker.unreadable().count();
     status.unreadableKeys = m_tracker.unreadable().names();
+    status.sampledOut = m_passes.sampledOut();
     status.refusal = m_tracker.refusal();
     status.elsewhere.clear();
     // Where all are watched there are no others. Else one place tells of its server for all: there may be hundreds.
@@ -546,6 +568,7 @@ void NodeWatcher::noteSilence()
 
 void NodeWatcher::pulse()
 {
+    updateReadEffect(); // the eviction policy can change
     noteSilence();
     m_connection.send({ "DBSIZE" }, [this](const Result<ReplyView>& reply) {
         noteSilence();

@@ -23,7 +23,8 @@ public:
     void assumeGap(qint64 sinceMs) { m_gap.inherit(sinceMs); }
     void start();
     void stop();
-    void refresh();
+    /// `deep`: the pass reads every candidate key instead of sampling large groups.
+    void refresh(bool deep = false);
     /// The families have changed: the table is whole again after a pass that begins now.
     void examineAnew();
     /// Deployment::lookFor()
@@ -69,6 +70,7 @@ private:
     [[nodiscard]] bool hearsEverything() const { return m_feed.mode() != ListenMode::Polling; }
     /// `thorough`: as PassRunner says.
     void startPass(bool thorough);
+    void updateReadEffect();
     void searchFirst();
     void schedulePass(Milliseconds wait);
     [[nodiscard]] Milliseconds passInterval() const;
@@ -109,6 +111,9 @@ private:
     bool m_probed = false; ///< on this link
     bool m_isSilent = false; ///< it was told that the server owes an answer
     bool m_passAgain = false;
+    bool m_isDeepWanted = false; ///< until a deep pass has completed
+    bool m_isNoTouchOn = false; ///< CLIENT NO-TOUCH, on this connection
+    quint64 m_deferredBefore = 0; ///< LockVerifier::deferred() after the last pass
     SteadyTime m_flushPassAt {}; ///< when a flush last made us look
     quint64 m_eventsTotal = 0;
     qint64 m_keyCount = -1;

@@ -516,13 +516,14 @@ void WatchedDatabases::fillStatus(WatchStatus& status) const
         [&status](const DatabaseKeys& found) { return status.databases.contains(found.database); });
     if (isQuorumGroup()) {
         // They hold the same keys.
-        status.possible = status.unreadable = 0;
+        status.possible = status.unreadable = status.sampledOut = 0;
         const auto answering = std::count_if(all.begin(), all.end(),
             [](const WatchStatus& part) { return part.link == LinkState::Ready && !part.silentSince; });
         if (answering >= quorum())
             status.silentSince.reset();
         for (const WatchStatus& part : std::as_const(all)) {
             status.possible = std::max(status.possible, part.possible);
+            status.sampledOut = std::max(status.sampledOut, part.sampledOut);
             if (part.unreadable > status.unreadable) {
                 status.unreadable = part.unreadable;
                 status.unreadableKeys = part.unreadableKeys;

@@ -377,12 +377,12 @@ void WatchEngine::answerNotificationQuestion(bool enable)
     });
 }
 
-void WatchEngine::refresh()
+void WatchEngine::refresh(bool deep)
 {
     d->topology.refresh();
-    d->places.forEach([](WatchedDatabase& place) {
+    d->places.forEach([deep](WatchedDatabase& place) {
         if (place.watcher)
-            place.watcher->refresh();
+            place.watcher->refresh(deep);
     });
 }
 

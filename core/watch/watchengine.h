@@ -55,7 +55,8 @@ public:
     /// Sets WatchOptions::verifyRate, from now on.
     void setVerifyRate(int keysPerSecond);
     /// Starts a full pass now (F5).
-    void refresh();
+    /// `deep`: this pass reads every candidate key instead of sampling large groups.
+    void refresh(bool deep = false);
 
 Q_SIGNALS:
     void deltaAvailable(); ///< hasDelta() turned true

@@ -369,6 +369,13 @@
 <context>
     <name>lockscope::Omissions</name>
     <message numerus="yes">
+        <source>%n keys were skipped because a sample of similar keys held no lock</source>
+        <translation>
+            <numerusform>%n key was skipped because a sample of similar keys held no lock</numerusform>
+            <numerusform>%n keys were skipped because a sample of similar keys held no lock</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n keys may be locks</source>
         <translation>
             <numerusform>%n key may be a lock</numerusform>

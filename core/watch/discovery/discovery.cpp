@@ -8,6 +8,7 @@
 #include "families/ownerhints.h"
 #include "families/plainfamily.h"
 #include "redis/link/linkoptions.h"
+#include "redis/notouch.h"
 #include "redis/serverprobe.h"
 #include "watch/state/statusmerge.h"
 
@@ -112,6 +113,7 @@ void Discovery::readClock()
 
 void Discovery::beginScan(const ServerFacts& facts)
 {
+    requestNoTouch(m_connection, facts, [](bool /*isOn*/) {});
     m_server.link = LinkState::Ready;
     m_server.serverFlavour = facts.flavour;
     m_server.serverVersion = facts.version;

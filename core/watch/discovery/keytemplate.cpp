@@ -24,6 +24,8 @@ bool isHigh(char c) { return uchar(c) >= 0x80; }
 bool isControl(char c) { return uchar(c) < 0x20 || c == 0x7f; }
 bool isWordByte(char c) { return isLetter(c) || isDigit(c) || isHigh(c) || isControl(c); }
 
+} // namespace
+
 bool isUuidAt(QByteArrayView text, qsizetype at)
 {
     if (text.size() - at < uuidLength || (at > 0 && isWordByte(text[at - 1])))
@@ -36,7 +38,6 @@ bool isUuidAt(QByteArrayView text, qsizetype at)
     return at + uuidLength == text.size() || !isWordByte(text[at + uuidLength]);
 }
 
-/// Whether a word is an identifier by its looks: nobody has to see others of its kind.
 bool isIdentifier(QByteArrayView word, bool isText)
 {
     const auto count = [word](bool (*is)(char)) { return std::count_if(word.begin(), word.end(), is); };
@@ -60,6 +61,8 @@ bool isIdentifier(QByteArrayView word, bool isText)
         capitals += isCapital(word[i]) && isSmall(word[i - 1]) ? 1 : 0;
     return word.size() >= shortestLetters && capitals >= 5;
 }
+
+namespace {
 
 /// A glob in the making; stars that stand beside each other, or have only a joiner between them, are one.
 class GlobText {

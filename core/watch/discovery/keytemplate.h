@@ -18,6 +18,12 @@ struct KeyTemplate {
 /// By the name alone.
 [[nodiscard]] KeyTemplate keyTemplateOf(QByteArrayView key);
 
+/// Whether a UUID begins at `at` and stands apart from the bytes around it.
+[[nodiscard]] bool isUuidAt(QByteArrayView text, qsizetype at);
+
+/// Whether a word is a number, a random identifier or binary. `isText`: the key is valid UTF-8.
+[[nodiscard]] bool isIdentifier(QByteArrayView word, bool isText);
+
 /// A segment with its runs of digits as stars: `worker7` becomes `worker*`.
 [[nodiscard]] QByteArray segmentStem(const QByteArray& segment);
 

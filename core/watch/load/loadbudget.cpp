@@ -11,8 +11,8 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// A list costs a server 6.5 µs a key, everything counted: so many take a third of its time.
-constexpr double mostKeysPerSecond = 50'000;
+/// Only a backstop: the measured latency and the limit on keys in flight set the actual rate.
+constexpr double mostKeysPerSecond = 150'000;
 /// An eighth of a gigabit link.
 constexpr double mostBytesPerSecond = 16.0 * 1024 * 1024;
 /// For one write of ours others wait a third of a millisecond at most.

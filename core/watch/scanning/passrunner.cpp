@@ -42,10 +42,39 @@ PassRunner::PassRunner(Connection& connection, const Clock& clock, LockTracker& 
     , m_nonLocks(settled)
     , m_isEveryKeyWanted(globs.isEmpty())
     , m_scanner(connection, clock, std::move(globs))
+    , m_selector(tracker, !m_isEveryKeyWanted, [this](const std::vector<QByteArray>& keys) { readLateKeys(keys); })
+    , m_backfill(connection, clock, queue,
+          [this](QByteArrayView key) { return !m_nonLocks.isAtRest(key) && !m_selector.isAlwaysRead(key); })
 {
+    m_queue.setScreen(&m_selector);
+    connect(&m_backfill, &Backfill::completed, this, [this] {
+        m_backfilledAt = m_clock.now();
+        Q_EMIT backfilled();
+    });
     m_scanner.setHandlers(
         [this](QByteArrayView key) { receiveKey(key); }, [this](const Status& status) { endScan(status); });
     connect(&m_queue, &VerifyQueue::passBacklogShrunk, this, &PassRunner::advance);
+}
+
+PassRunner::~PassRunner() { m_queue.setScreen(nullptr); }
+
+void PassRunner::setReadEffect(ReadEffect effect, bool countsReads)
+{
+    m_selector.setReadEffect(effect, countsReads);
+    if (effect != ReadEffect::None)
+        m_backfill.stop();
+}
+
+void PassRunner::backfill(bool mayHaveChanged)
+{
+    constexpr auto backfillRest = std::chrono::minutes(10);
+    const bool isOld = !m_backfilledAt || m_clock.now() - *m_backfilledAt > backfillRest;
+    m_isBackfillDue = m_isBackfillDue || mayHaveChanged || (isOld && !m_backfill.isRunning());
+    // With a replica, the later passes read everything there.
+    const bool isAllowed
+        = m_selector.readEffect() == ReadEffect::None && !(m_replica && !m_replica->source().replica.isEmpty());
+    if (m_sampledOut > 0 && isAllowed && !m_backfill.isRunning() && std::exchange(m_isBackfillDue, false))
+        m_backfill.start(m_pace, m_keysExpected);
 }
 
 void PassRunner::useReplica(ScanReplica& replica)
@@ -53,7 +82,7 @@ void PassRunner::useReplica(ScanReplica& replica)
     m_replica = &replica;
     connect(m_replica, &ScanReplica::unfit, this, [this] {
         if (m_link)
-            start(m_pace, m_thorough); // from its beginning, on the master
+            start(m_pace, m_thorough, m_deep); // from its beginning, on the master
     });
 }
 
@@ -61,15 +90,36 @@ size_t PassRunner::backlog() const { return m_queue.passBacklog() + (m_link ? m_
 
 void PassRunner::receiveKey(QByteArrayView key)
 {
+    // The selector sees settled keys too, so that every pass draws much the same sample.
+    if (!m_selector.selects(key))
+        m_tracker.confirmCounted(key);
+    else if (m_isRescan || !isSettled(key))
+        requestKey(key);
+}
+
+/// Whether what is known of the key is recent enough. If so, the key counts as seen by this pass.
+bool PassRunner::isSettled(QByteArrayView key)
+{
     const Milliseconds rest = m_isRestful ? KnownNonLocks::restOfLocks(m_tracker.store().size()) : freshTime;
     if (!m_thorough && m_tracker.confirmSeen(key, m_clock.now() - rest))
-        return;
-    if (m_isRestful && m_nonLocks.isAtRest(key)) {
-        m_tracker.confirmCounted(key);
-        return;
-    }
+        return true;
+    if (!m_isRestful || !m_nonLocks.isAtRest(key))
+        return false;
+    m_tracker.confirmCounted(key);
+    return true;
+}
+
+void PassRunner::readLateKeys(const std::vector<QByteArray>& keys)
+{
+    for (size_t i = 0; i < keys.size() && isRunning(); ++i)
+        requestKey(keys[i]);
+}
+
+void PassRunner::requestKey(QByteArrayView key)
+{
     ChangeHints hints;
     hints.byPass = true;
+    hints.wasSkipped = m_selector.sampler().wasSkipped(key);
     const bool known = m_tracker.knows(key);
     VerifyQueue& queue = m_link && !known ? m_link->queue() : m_queue;
     queue.request(key, known ? VerifyQueue::Priority::Background : VerifyQueue::Priority::Unknown, hints);
@@ -92,12 +142,15 @@ void PassRunner::receiveFromReplica(const KeyReading& reading)
         return;
     ChangeHints hints;
     hints.byPass = true;
+    hints.wasSkipped = m_selector.sampler().wasSkipped(reading.sample.key);
     m_queue.request(reading.sample.key, VerifyQueue::Priority::Unknown, hints);
 }
 
-void PassRunner::start(Pace pace, bool thorough)
+void PassRunner::start(Pace pace, bool thorough, bool deep)
 {
-    abort();
+    stopPass();
+    m_deep = deep;
+    m_areSmallGroupsRead = m_arePostponedRead = m_isRescan = false;
     m_pace = pace;
     m_thorough = thorough;
     ++m_pass;
@@ -130,8 +183,10 @@ void PassRunner::choose()
 {
     m_phase = Phase::Choosing;
     m_queue.budget().setHurried(m_thorough);
-    if (m_thorough)
+    if (m_thorough) {
         m_nonLocks.clear();
+        m_backfill.stop();
+    }
     m_nonLocks.beginPass();
     if (!m_replica) {
         count();
@@ -166,6 +221,12 @@ void PassRunner::count()
 
 void PassRunner::abort()
 {
+    m_backfill.stop();
+    stopPass();
+}
+
+void PassRunner::stopPass()
+{
     m_scanner.stop();
     if (m_link)
         m_link->queue().clear();
@@ -183,7 +244,8 @@ void PassRunner::beginScan(const Result<ReplyView>& size)
     // Where it may not be asked for, or a proxy does not know it, the number stays unknown: nothing else depends on it.
     m_keysExpected = size ? quint64(std::max<qint64>(size->toInteger(), 0)) : 0;
     m_phase = Phase::Scanning;
-    m_scanner.start(m_pace, m_keysExpected);
+    m_selector.beginScan(m_keysExpected, m_deep || (m_link && !m_thorough), m_thorough);
+    m_scanner.start(m_pace, m_keysExpected, m_thorough);
 }
 
 void PassRunner::endScan(const Status& status)
@@ -207,9 +269,46 @@ void PassRunner::advance()
     if (m_phase == Phase::Scanning && backlog() < readBacklogLimit / 2)
         m_scanner.setHeldBack(false);
     if (m_phase == Phase::Reading && backlog() == 0)
-        sweep();
-    if (m_phase != Phase::Sweeping || m_queue.passBacklog() != 0)
+        finishReading();
+    if (m_phase == Phase::Sweeping && m_queue.passBacklog() == 0)
+        complete();
+}
+
+/// Each step may reveal a lock in a group with skipped keys, so it waits for the reads of the step before it.
+void PassRunner::finishReading()
+{
+    if (!std::exchange(m_areSmallGroupsRead, true)) {
+        for (const QByteArray& key : m_selector.takeSmallGroups()) {
+            if (!isSettled(key))
+                requestKey(key);
+        }
+    }
+    if (backlog() == 0 && !std::exchange(m_arePostponedRead, true)) {
+        ChangeHints hints;
+        hints.byPass = true;
+        for (const QByteArray& key : m_tracker.takePostponed())
+            m_queue.request(key, VerifyQueue::Priority::Unknown, hints);
+    }
+    if (backlog() != 0)
         return;
+    m_isRescan = m_selector.beginRescan();
+    if (!m_isRescan)
+        return sweep();
+    m_arePostponedRead = false;
+    m_phase = Phase::Scanning;
+    m_scanner.start(m_pace, m_keysExpected, m_thorough);
+}
+
+void PassRunner::complete()
+{
+    m_selector.sampler().endScan();
+    // Settled keys are not screened again, so a restful pass does not count those that screening has skipped.
+    const bool keepsCount = m_isRestful && m_selector.readEffect() != ReadEffect::None;
+    m_sampledOut = std::max(m_selector.sampler().skipped(), keepsCount ? std::min(m_sampledOut, m_keysExpected) : 0);
+    if (m_thorough && m_deep)
+        m_backfilledAt = m_clock.now();
+    else if (m_thorough || (m_sampledOut == 0 && !m_backfill.isRunning()))
+        m_backfilledAt.reset();
     m_phase = Phase::Idle;
     m_link = nullptr;
     m_queue.budget().setHurried(false);
@@ -223,8 +322,6 @@ void PassRunner::sweep()
     m_phase = Phase::Sweeping;
     ChangeHints hints;
     hints.byPass = true;
-    for (const QByteArray& key : m_tracker.takePostponed())
-        m_queue.request(key, VerifyQueue::Priority::Unknown, hints);
     hints.unnamed = true;
     LockStore& store = m_tracker.store();
     for (quint32 index = 0; index < store.slotCount(); ++index) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "watch/scanning/backfill.h"
+#include "watch/scanning/keyselector.h"
 #include "watch/scanning/scanner.h"
 #include "watch/scanning/scanreplica.h"
 #include "watch/state/knownnonlocks.h"
@@ -11,7 +13,7 @@
 
 namespace lockscope {
 
-/// One complete look at the key space: SCAN, a read of each key found, then (the sweep) a
+/// One complete look at the key space: SCAN, a read of each key that KeySelector selects, then (the sweep) a
 /// read of each known lock that neither the pass nor an event has touched since its start. Nothing is removed by guess.
 /// Where every change is heard, most keys are only named, unless something has happened that no event tells of.
 /// Where a replica bears it, the SCAN runs there, and so does a first read of keys that are not known: what could be no
@@ -23,13 +25,24 @@ public:
     PassRunner(Connection& connection, const Clock& clock, LockTracker& tracker, VerifyQueue& queue,
         KnownNonLocks& settled, QList<QByteArray> globs, QObject* parent = nullptr);
 
+    ~PassRunner() override;
+
     /// `replica` outlives it.
     void useReplica(ScanReplica& replica);
     /// `thorough`: every key is read, and somebody waits for it. Otherwise not those known locks that were read just
     /// before, nor, where every change is heard, what is settled; that is enough where nothing can have happened
     /// unheard since the last thorough one.
-    void start(Pace pace, bool thorough);
+    /// `deep`: large groups are not sampled.
+    void start(Pace pace, bool thorough, bool deep = false);
+    /// Stops the backfill, too.
     void abort();
+    /// What a read on the master does to eviction; see KeySelector::setReadEffect().
+    void setReadEffect(ReadEffect effect, bool countsReads);
+    /// After a pass: starts to read the skipped keys in the background, if that is due and cannot affect eviction.
+    /// `mayHaveChanged`: writes to skipped keys may have gone unread since the last call.
+    void backfill(bool mayHaveChanged);
+    /// Keys that the last pass skipped and that have not been read since.
+    [[nodiscard]] quint64 sampledOut() const { return m_backfilledAt ? 0 : m_sampledOut; }
     [[nodiscard]] bool isRunning() const { return m_phase != Phase::Idle; }
     /// Of the running or last pass. `complete` is left to the watcher.
     [[nodiscard]] Completeness progress() const;
@@ -37,21 +50,28 @@ public:
 
 Q_SIGNALS:
     void completed();
+    void backfilled(); ///< sampledOut() has changed
     void failed(const lockscope::Error& error); ///< ended early
 
 private:
     enum class Phase : quint8 { Idle, Asking, Choosing, Counting, Scanning, Reading, Sweeping };
 
+    void stopPass();
     void askForSilentChanges();
     void choose();
     void count();
     void beginScan(const Result<ReplyView>& size);
     void receiveKey(QByteArrayView key);
+    [[nodiscard]] bool isSettled(QByteArrayView key);
+    void requestKey(QByteArrayView key);
+    void readLateKeys(const std::vector<QByteArray>& keys);
     void receiveFromReplica(const KeyReading& reading);
     [[nodiscard]] size_t backlog() const;
     void endScan(const Status& status);
     void advance();
+    void finishReading();
     void sweep();
+    void complete();
 
     Connection& m_connection;
     const Clock& m_clock;
@@ -60,12 +80,21 @@ private:
     KnownNonLocks& m_nonLocks;
     const bool m_isEveryKeyWanted; ///< the operator named no keys
     Scanner m_scanner;
+    KeySelector m_selector;
+    Backfill m_backfill;
     ScanReplica* m_replica = nullptr;
     ReplicaLink* m_link = nullptr; ///< where the running pass looks; null: on the master
     Phase m_phase = Phase::Idle;
     Pace m_pace = Pace::Auto;
     quint32 m_pass = 0;
     bool m_thorough = true;
+    bool m_deep = false;
+    bool m_areSmallGroupsRead = false;
+    bool m_arePostponedRead = false;
+    bool m_isRescan = false; ///< a second SCAN, for groups whose lock was found after keys had been skipped
+    bool m_isBackfillDue = false;
+    quint64 m_sampledOut = 0;
+    std::optional<SteadyTime> m_backfilledAt; ///< when the keys that passes skip were last read
     bool m_isRestful = false; ///< what has not changed is not read
     std::optional<quint64> m_silentChanges; ///< when the last pass began
     quint64 m_keysExpected = 0;

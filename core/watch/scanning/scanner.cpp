@@ -28,12 +28,16 @@ void Scanner::setHandlers(KeyHandler onKey, EndHandler onEnd)
     m_onEnd = std::move(onEnd);
 }
 
-void Scanner::start(Pace pace, quint64 keysExpected)
+void Scanner::start(Pace pace, quint64 keysExpected, bool isAwaited)
 {
     Q_ASSERT(!m_running);
     m_pace = pace;
     m_times = {};
     m_times.lastCount = nextScan(pace, keysExpected, m_times).count;
+    m_measured.reset();
+    if (isAwaited && pace == Pace::Auto && keysExpected > smallKeySpace)
+        m_measured.emplace();
+    m_answeredAt = m_clock.now();
     m_cursor = "0";
     m_keysScanned = 0;
     m_keysExpected = keysExpected;
@@ -48,6 +52,7 @@ void Scanner::stop()
     m_running = false;
     m_waiting = false;
     m_pause.stop();
+    m_pageEnds.clear();
     ++m_run;
 }
 
@@ -66,7 +71,30 @@ void Scanner::sendNext()
     const bool byServer = m_globs.size() == 1 && !globMatchesAll(m_globs.first());
     const Command command = byServer ? Command { "SCAN", m_cursor, "MATCH", m_globs.first(), "COUNT", count }
                                      : Command { "SCAN", m_cursor, "COUNT", count };
+    const bool isMeasured = m_measured && !m_isTimeRefused && m_measured->wantsMeasurement();
+    if (isMeasured)
+        sendTime(false);
     m_connection->send(command, [this, run = m_run](const Result<ReplyView>& reply) { receive(run, reply); });
+    if (isMeasured)
+        sendTime(true);
+}
+
+/// TIME before and after SCAN in one write measures the server's work, whatever the network does.
+void Scanner::sendTime(bool isEnd)
+{
+    m_connection->send(
+        { "TIME" }, [this, isEnd, run = m_run, count = m_times.lastCount](const Result<ReplyView>& reply) {
+            if (run != m_run)
+                return;
+            m_isTimeRefused = !reply && isRefusal(reply.error());
+            constexpr qint64 secondsKept = 1'000'000; // only differences matter, and no reply can cause an overflow
+            const qint64 us = reply && reply->size() == 2
+                ? reply->at(0).toInteger() % secondsKept * 1'000'000 + reply->at(1).toInteger() % 1'000'000
+                : 0;
+            const qint64 began = std::exchange(m_callBeganUs, isEnd ? 0 : us);
+            if (isEnd && began != 0 && us != 0)
+                m_measured->noteWork(std::chrono::microseconds(us - began), count);
+        });
 }
 
 bool Scanner::isWanted(QByteArrayView key) const
@@ -79,6 +107,8 @@ bool Scanner::isWanted(QByteArrayView key) const
 
 void Scanner::receive(quint64 run, const Result<ReplyView>& reply)
 {
+    if (run == m_run)
+        deliver();
     if (run != m_run || !m_running)
         return;
     if (!reply) {
@@ -95,26 +125,47 @@ void Scanner::receive(quint64 run, const Result<ReplyView>& reply)
     // Without DBSIZE it is only known how many came.
     m_keysScanned = m_keysExpected == 0 ? m_keysScanned + quint64(reply->at(1).size())
                                         : std::min(m_keysScanned + quint64(m_times.lastCount), m_keysExpected);
-    const bool last = m_cursor == "0";
-    // The next call leaves before the reads of this batch: the server is never idle while we work.
-    if (!last)
-        scheduleNext();
+    m_page.resize(0);
     for (ReplyView key : reply->at(1)) {
         // No library gives a lock a name that is too long to be read.
         if (!key.isTooLong() && isWanted(key.bytes()))
-            m_onKey(key.bytes());
+            m_pageEnds.push_back(m_page.append(key.bytes()).size());
+    }
+    if (m_cursor != "0") {
+        scheduleNext();
+        // Queued behind the write of the next call, so that the server works on it while these names are examined.
+        QMetaObject::invokeMethod(this, &Scanner::deliver, Qt::QueuedConnection);
+        return;
+    }
+    deliver();
+    if (run != m_run)
+        return;
+    m_keysScanned = std::max(m_keysScanned, m_keysExpected);
+    end({});
+}
+
+void Scanner::deliver()
+{
+    const quint64 run = m_run;
+    const QByteArray page = m_page;
+    qsizetype begin = 0;
+    for (const qsizetype pageEnd : std::exchange(m_pageEnds, {})) {
+        m_onKey(QByteArrayView(page).sliced(begin, pageEnd - begin));
         if (run != m_run)
             return;
-    }
-    if (last) {
-        m_keysScanned = std::max(m_keysScanned, m_keysExpected);
-        end({});
+        begin = pageEnd;
+        if (begin == page.size())
+            m_deliveredAt = m_clock.now();
     }
 }
 
 void Scanner::scheduleNext()
 {
-    const ScanStep next = nextScan(m_pace, m_keysExpected, m_times);
+    const SteadyTime now = m_clock.now();
+    const auto cycle = now - std::exchange(m_answeredAt, now);
+    const ScanStep next = m_measured
+        ? m_measured->next(m_times.lastCount, m_times.last, now - std::max(m_sentAt, m_deliveredAt), cycle)
+        : nextScan(m_pace, m_keysExpected, m_times);
     m_times.lastCount = next.count;
     if (next.pause.count() > 0)
         m_pause.start(next.pause);

@@ -26,8 +26,8 @@ public:
     /// Likewise.
     void setGlobs(QList<QByteArray> globs) { m_globs = std::move(globs); }
 
-    /// `keysExpected`: DBSIZE. Must not be running.
-    void start(Pace pace, quint64 keysExpected);
+    /// `keysExpected`: DBSIZE. `isAwaited`: a user waits for the result (MeasuredPace). Must not be running.
+    void start(Pace pace, quint64 keysExpected, bool isAwaited = false);
     /// Ends without calling the end handler; answers still to come are ignored.
     void stop();
     [[nodiscard]] bool isRunning() const { return m_running; }
@@ -38,6 +38,8 @@ public:
 
 private:
     void scheduleNext();
+    void sendTime(bool isEnd);
+    void deliver();
     void sendNext();
     void receive(quint64 run, const Result<ReplyView>& reply);
     [[nodiscard]] bool isWanted(QByteArrayView key) const;
@@ -52,12 +54,19 @@ private:
     QByteArray m_cursor; ///< opaque
     Pace m_pace = Pace::Auto;
     ScanTimes m_times;
+    std::optional<MeasuredPace> m_measured;
+    qint64 m_callBeganUs = 0; ///< by the server's clock; 0: not measured
+    QByteArray m_page; ///< the names of the last reply, end to end, until they are delivered
+    std::vector<qsizetype> m_pageEnds;
+    SteadyTime m_answeredAt {};
+    SteadyTime m_deliveredAt {};
     quint64 m_run = 0;
     quint64 m_keysScanned = 0;
     quint64 m_keysExpected = 0;
     SteadyTime m_sentAt {};
     bool m_running = false;
     bool m_heldBack = false;
+    bool m_isTimeRefused = false;
     bool m_waiting = false; ///< the next call may go as soon as it is not held back
 };
 

@@ -4,6 +4,8 @@
 #include "base/clock.h"
 #include "watch/load/pace.h"
 
+#include <array>
+
 namespace lockscope {
 
 /// Up to this size a walk takes the server some milliseconds in all: no pauses are needed.
@@ -26,5 +28,31 @@ struct ScanTimes {
 /// nine tenths; whatever an answer took longer than the calmest one counts as the server's work, so that a slow one is
 /// left in peace, while a long way to it costs nothing.
 [[nodiscard]] ScanStep nextScan(Pace pace, quint64 keysExpected, const ScanTimes& times);
+
+/// The pace of a scan at Pace::Auto that a user is waiting for. It follows measurements: each call is sized to occupy
+/// the server for under a millisecond, a quarter of the server's time stays free, and the scan backs off while other
+/// clients delay its replies.
+class MeasuredPace {
+public:
+    using Duration = SteadyTime::duration;
+
+    /// Whether the server's time for the next call should be measured.
+    [[nodiscard]] bool wantsMeasurement() const;
+    /// The server took `work` for a call with this COUNT.
+    void noteWork(Duration work, int count);
+    /// A call with this COUNT was answered after `roundTrip`. `waited` leaves out the time in which this process was
+    /// busy, and `cycle` is the time since the previous reply.
+    [[nodiscard]] ScanStep next(int count, Duration roundTrip, Duration waited, Duration cycle);
+
+private:
+    [[nodiscard]] Duration timePerKey() const;
+
+    std::array<Duration, 5> m_perKey {}; ///< the latest measurements
+    std::array<Duration, 4> m_delays {}; ///< of the latest replies, beyond network and own work
+    Duration m_network = Duration::max();
+    Duration m_owed {}; ///< pause that is too short for a timer so far
+    size_t m_measurements = 0;
+    size_t m_calls = 0;
+};
 
 } // namespace lockscope

@@ -108,6 +108,7 @@ void addCounts(WatchStatus& total, const WatchStatus& part)
 {
     total.possible += part.possible;
     total.unreadable += part.unreadable;
+    total.sampledOut += part.sampledOut;
     total.refusal = total.refusal ? total.refusal : part.refusal;
     total.unreadableKeys = (total.unreadableKeys + part.unreadableKeys).mid(0, KeyCounter::mostNames);
     addDatabases(total.elsewhere, part.elsewhere);

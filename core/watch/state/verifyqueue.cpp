@@ -249,14 +249,54 @@ void VerifyQueue::send(quint32 index)
     Entry& entry = m_entries[index];
     entry.inFlight = true;
     ++(entry.optional ? m_optionalInFlight : m_neededInFlight);
+    const QByteArray& key = entry.reading.sample.key;
+    if (m_screen && !entry.asking && m_screen->screens(key, entry.hints))
+        sendScreening(index);
+    else
+        sendRead(index, m_knownType ? m_knownType(key) : KeyType::String);
+}
+
+void VerifyQueue::sendScreening(quint32 index)
+{
+    Entry& entry = m_entries[index];
+    const QByteArray key = entry.reading.sample.key;
+    const quint32 ticket = entry.ticket;
+    entry.reading.sentAt = m_clock.now();
+    m_connection.send({ "PTTL", key }, [this, index, ticket](const Result<ReplyView>& reply) {
+        if (Entry* const asked = awaited(index, ticket); asked && reply)
+            asked->reading.sample.ttlMs = reply->toInteger(-1);
+    });
+    readKeyKind(m_connection, key, !m_memoryRefused, [this, index, ticket](const KeyKind& kind) {
+        if (awaited(index, ticket))
+            receiveScreening(index, kind);
+    });
+}
+
+void VerifyQueue::receiveScreening(quint32 index, const KeyKind& kind)
+{
+    const Entry& entry = m_entries[index];
+    const KeySample& sample = entry.reading.sample;
+    m_memoryRefused = m_memoryRefused || (kind.memoryRefused && !kind.error);
+    if (kind.error || !m_screen)
+        sendRead(index, KeyType::String); // reports the error as for any other key
+    else if (!kind.exists)
+        finish(index, KeyReading::Outcome::Missing);
+    else if (kind.type == KeyType::Other || !m_screen->admits(sample.key, kind, sample.ttlMs, entry.hints))
+        finish(index, KeyReading::Outcome::OtherType);
+    else
+        sendRead(index, kind.type, kind.bytes);
+}
+
+void VerifyQueue::sendRead(quint32 index, KeyType type, qint64 bytes)
+{
+    const Entry& entry = m_entries[index];
     // A key that an event has named was accessed a moment ago.
     if (m_isKnown && !m_idleRefused && !entry.hints.byEvent && !m_isKnown(entry.reading.sample.key))
         sendIdleRead(index);
-    const KeyType known = m_knownType ? m_knownType(entry.reading.sample.key) : KeyType::String;
-    if (known == KeyType::String || known == KeyType::Other)
+    if (type == KeyType::String || type == KeyType::Other)
         sendStringRead(index);
     else
-        sendStructureRead(index, known);
+        sendStructureRead(index, type, bytes);
 }
 
 /// Must precede every other read of the key, which would reset the idle time.
@@ -420,6 +460,7 @@ void VerifyQueue::receiveStructure(quint32 index, KeyType type, StructureReading
         finish(index, isTorn ? KeyReading::Outcome::OtherType : outcomeOf(*structure.error));
         return;
     }
+    m_idleRefused = m_idleRefused || entry.idleFailed;
     entry.reading.error.clear();
     entry.reading.hasValue = true;
     sample.type = type;
@@ -483,8 +524,11 @@ void VerifyQueue::finish(quint32 index, KeyReading::Outcome outcome)
         release(index);
     }
     schedule();
-    if (!ignored)
-        m_handler(reading, hints);
+    if (ignored)
+        return;
+    m_handler(reading, hints);
+    if (m_screen && outcome == KeyReading::Outcome::Present)
+        m_screen->noteRead(reading.sample.key);
 }
 
 void VerifyQueue::servePass(Entry& entry)

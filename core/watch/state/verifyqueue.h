@@ -5,6 +5,7 @@
 #include "watch/load/loadbudget.h"
 #include "watch/scanning/keyreading.h"
 #include "watch/serverclock.h"
+#include "watch/state/readscreen.h"
 
 #include <QHash>
 #include <QObject>
@@ -51,6 +52,8 @@ public:
     void setKnownTest(NameTest test) { m_isKnown = std::move(test); }
     /// Whether a key of this name may have a long token, too.
     void setNameTest(NameTest test) { m_isLockName = std::move(test); }
+    /// Null: every key is read. Not owned.
+    void setScreen(ReadScreen* screen) { m_screen = screen; }
     [[nodiscard]] LoadBudget& budget() { return m_budget; }
     /// The key that tells what this one is (FamilyRegistry::tellingKey()), empty for most.
     using TellingKey = UniqueFunction<QByteArray(const KeySample&)>;
@@ -117,6 +120,9 @@ private:
     void pumpWithinBudget();
     [[nodiscard]] bool isWaiting(Priority priority) const { return waiting(priority) > 0; }
     void send(quint32 index);
+    void sendScreening(quint32 index);
+    void receiveScreening(quint32 index, const KeyKind& kind);
+    void sendRead(quint32 index, KeyType type, qint64 bytes = -1);
     void sendIdleRead(quint32 index);
     void sendStringRead(quint32 index);
     void sendKindRead(quint32 index);
@@ -144,6 +150,7 @@ private:
     std::array<std::deque<Place>, 6> m_queues;
     quint32 m_lastTicket = 0;
     TypeLookup m_knownType;
+    ReadScreen* m_screen = nullptr;
     NameTest m_isKnown;
     NameTest m_isLockName;
     TellingKey m_tellingKey;

@@ -24,6 +24,9 @@ private Q_SLOTS:
     void aLongWayCostsNothing();
     void fewKeysNeedNoPause();
     void gentleAndFull();
+    void measuredCallsFitTheServersSpeed();
+    void measuredScanLeavesAQuarterFree();
+    void measuredScanBacksOffFromABusyServer();
 };
 
 void TestScanPace::aCalmServerIsAskedOften()
@@ -65,6 +68,44 @@ void TestScanPace::gentleAndFull()
     const ScanStep full = nextScan(Pace::Full, manyKeys, times(10ms, 300us, 10'000));
     QCOMPARE(full.count, 10'000);
     QCOMPARE(full.pause, 0ms);
+}
+
+void TestScanPace::measuredCallsFitTheServersSpeed()
+{
+    const auto countAt = [](SteadyTime::duration perKey, SteadyTime::duration network) {
+        MeasuredPace pace;
+        pace.noteWork(perKey * 500, 500);
+        const auto trip = network + perKey * 500;
+        return pace.next(500, trip, trip, trip).count;
+    };
+    QCOMPARE(countAt(500ns, 100us), 1400);
+    QCOMPARE(countAt(2us, 100us), 350);
+    QCOMPARE(countAt(2us, 30ms), 1000);
+}
+
+void TestScanPace::measuredScanLeavesAQuarterFree()
+{
+    MeasuredPace pace;
+    pace.noteWork(700us, 1000);
+    Milliseconds pause = 0ms;
+    Milliseconds paused = 0ms;
+    for (int call = 0; call < 1000; ++call) {
+        pause = pace.next(1000, 700us, 700us, 700us + pause).pause;
+        paused += pause;
+    }
+    QVERIFY2(paused > 220ms && paused < 250ms, QByteArray::number(paused.count()).constData());
+}
+
+void TestScanPace::measuredScanBacksOffFromABusyServer()
+{
+    MeasuredPace pace;
+    pace.noteWork(700us, 1000);
+    const auto pauseAfter = [&pace](SteadyTime::duration trip) { return pace.next(1000, trip, trip, trip).pause; };
+    QCOMPARE(pauseAfter(1ms), 0ms);
+    for (int late = 0; late < 3; ++late)
+        QCOMPARE(pauseAfter(11ms), 0ms);
+    QCOMPARE(pauseAfter(11ms), 20ms);
+    QCOMPARE(pauseAfter(1ms), 0ms);
 }
 
 QTEST_GUILESS_MAIN(TestScanPace)

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "families/nameindex.h"
+#include "redis/notouch.h"
+#include "watch/scanning/keysampler.h"
+#include "watch/state/locktracker.h"
+#include "watch/state/readscreen.h"
+
+namespace lockscope {
+
+/// Chooses the keys of one database that are worth reading. Keys whose names suggest a lock are always read; the others
+/// are sampled, and screened first where a read would change the eviction order. Engine thread.
+class KeySelector final : public ReadScreen {
+public:
+    /// Databases of up to this many keys are not sampled.
+    static constexpr quint64 smallDatabase = 20'000;
+    /// Receives skipped keys that have to be read after all.
+    using LateKeys = UniqueFunction<void(const std::vector<QByteArray>&)>;
+
+    /// `tracker` outlives it. `isExplicit`: the operator named the keys, so all are read.
+    KeySelector(LockTracker& tracker, bool isExplicit, LateKeys onLateKeys);
+
+    /// What a read on the master does to eviction, and whether that counts reads instead of timing them (LFU).
+    void setReadEffect(ReadEffect effect, bool countsReads);
+    [[nodiscard]] ReadEffect readEffect() const { return m_effect; }
+
+    /// `keysExpected`: DBSIZE, or 0 if unknown. `isDeep`: nothing is sampled. `isFresh`: see KeySampler::beginScan().
+    void beginScan(quint64 keysExpected, bool isDeep, bool isFresh);
+    /// Whether to read a key that the scan returned.
+    [[nodiscard]] bool selects(QByteArrayView key);
+    /// Whether every scan reads this key: it is a known lock, is marked, or has a name that suggests a lock.
+    [[nodiscard]] bool isAlwaysRead(QByteArrayView key) { return hintOf(key) != Hint::None; }
+    /// The skipped keys of small groups; see KeySampler::takeSmallGroups().
+    [[nodiscard]] std::vector<QByteArray> takeSmallGroups();
+    /// See KeySampler::beginRescan().
+    [[nodiscard]] bool beginRescan();
+    [[nodiscard]] KeySampler& sampler() { return m_sampler; }
+
+    [[nodiscard]] bool screens(QByteArrayView key, const ChangeHints& hints) override;
+    [[nodiscard]] bool admits(QByteArrayView key, const KeyKind& kind, qint64 ttlMs, const ChangeHints& hints) override;
+    void noteRead(QByteArrayView key) override;
+
+private:
+    enum class Hint : quint8 {
+        None,
+        Form, ///< a library uses such names, but so do caches: a bare hash, for example
+        Strong,
+    };
+    [[nodiscard]] Hint nameHintOf(QByteArrayView key);
+    [[nodiscard]] Hint hintOf(QByteArrayView key);
+    void indexFamilies();
+
+    LockTracker& m_tracker;
+    const bool m_isExplicit;
+    LateKeys m_onLateKeys;
+    KeySampler m_sampler;
+    const FamilyRegistry* m_indexed = nullptr; ///< whose key patterns `m_patterns` has
+    NameIndex m_patterns; ///< its owners are values of Hint
+    ReadEffect m_effect = ReadEffect::None;
+    quint64 m_unsampled = 0; ///< how many more keys of this scan are read without sampling
+    bool m_countsReads = false;
+    bool m_isSampling = false;
+    bool m_isDeep = false;
+    bool m_isRescan = false;
+};
+
+/// Whether a string that takes `bytes` by MEMORY USAGE is certainly longer than `valueBytes`. False for other types.
+[[nodiscard]] bool isLongerString(QByteArrayView key, const KeyKind& kind, qint64 valueBytes);
+
+} // namespace lockscope
