@@ -3,13 +3,13 @@
 // the server meanwhile: single GETs of a client of its own, while we list, and while one socket goes through the same
 // keys by bare SCAN again and again for as long. In pairs on one server, medians.
 #include "bench/benchreport.h"
+#include "bench/otherclient.h"
 #include "redis/sandboxserver.h"
 #include "support/blockingclient.h"
 #include "watch/watchengine.h"
 
 #include <QCoreApplication>
 
-#include <atomic>
 #include <cmath>
 #include <thread>
 
@@ -20,41 +20,8 @@ namespace {
 
 constexpr int locks = 50'000;
 constexpr int pairs = 10;
-constexpr auto thinkTime = 100us; ///< of the other client, between two commands
 /// Of one call: a tenth of a millisecond of the server's time.
 constexpr const char* bareCount = "100";
-
-/// Somebody else's work on the server, and how long each command of it took, in ms.
-class OtherClient {
-public:
-    explicit OtherClient(const QString& socketPath)
-        : m_thread([this, socketPath] { work(socketPath); })
-    {
-    }
-    [[nodiscard]] std::vector<double> end()
-    {
-        m_isOver = true;
-        m_thread.join();
-        return std::move(m_waits);
-    }
-
-private:
-    void work(const QString& socketPath)
-    {
-        BlockingClient client(socketPath);
-        QElapsedTimer timer;
-        while (!m_isOver && client.isConnected()) {
-            timer.start();
-            client.run({ "GET", "lock:order:1" });
-            m_waits.push_back(bench::elapsedMs(timer));
-            std::this_thread::sleep_for(thinkTime);
-        }
-    }
-
-    std::atomic<bool> m_isOver = false;
-    std::vector<double> m_waits;
-    std::thread m_thread;
-};
 
 /// Seconds; nothing if it did not show all.
 double list(const SandboxServer& server)
@@ -102,7 +69,7 @@ int main(int argc, char** argv)
     std::vector<double> scanning;
     std::vector<double> more;
     for (int pair = 0; pair < pairs; ++pair) {
-        OtherClient besideList(socket);
+        bench::OtherClient besideList(socket);
         const double seconds = list(**server);
         if (std::isnan(seconds)) {
             [[maybe_unused]] const auto waits = besideList.end();
@@ -110,11 +77,11 @@ int main(int argc, char** argv)
         }
         listing.push_back(bench::percentile(besideList.end(), 0.99));
         times.push_back(seconds);
-        OtherClient besideScan(socket);
+        bench::OtherClient besideScan(socket);
         scanFor(**server, seconds);
         scanning.push_back(bench::percentile(besideScan.end(), 0.99));
         more.push_back(listing.back() - scanning.back());
-        OtherClient alone(socket);
+        bench::OtherClient alone(socket);
         std::this_thread::sleep_for(500ms);
         idle.push_back(bench::percentile(alone.end(), 0.99));
     }
