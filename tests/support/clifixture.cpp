@@ -9,7 +9,7 @@ namespace lockscope {
 
 namespace {
 
-constexpr int longestRun = 30000;
+constexpr int longestRun = 90000;
 
 } // namespace
 

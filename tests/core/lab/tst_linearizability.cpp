@@ -5,6 +5,8 @@
 #include <QRandomGenerator>
 #include <QTest>
 
+#include <ctime>
+
 using namespace lockscope;
 
 using Outcome = LockOperation::Outcome;
@@ -186,11 +188,12 @@ void LinearizabilityTest::aMillionOperationsInThirtySeconds()
     QRandomGenerator random(7);
     const std::vector<LockOperation> history = soundHistory(340'000, 64, 4, random);
     QVERIFY(history.size() > 1'000'000);
+    const std::clock_t before = std::clock(); // CPU time does not depend on other processes
     const LinearizabilityVerdict verdict = checker().check(history, std::atomic<bool>(false));
     QCOMPARE(int(verdict.kind), int(Verdict::Linearizable));
     QCOMPARE(verdict.operations, quint64(history.size()));
     qInfo("%lld ms for %zu operations", verdict.microseconds / 1000, history.size());
-    QVERIFY(verdict.microseconds < 30'000'000);
+    QVERIFY(std::clock() - before < 30 * CLOCKS_PER_SEC);
 }
 
 void LinearizabilityTest::itCanBeEnded()

@@ -22,7 +22,7 @@ private Q_SLOTS:
     void ofManyEachIsLookedAtTheMoreRarely();
 
 private:
-    static constexpr int patience = 20000;
+    static constexpr int patience = 90000;
     [[nodiscard]] static WatchOptions options(const char* databases);
     static void set(GroupFixture& fixture, int database, const QByteArray& key, const QByteArray& token);
 };

@@ -17,6 +17,7 @@
 #include "server/serverpage.h"
 #include "stresslab/stresslabwindow.h"
 #include "support/testsupport.h"
+#include "ui/memorysecretstore.h"
 #include "ui/windowfixture.h"
 
 #include <QAbstractButton>

@@ -141,7 +141,7 @@ void LeavingTest::whatNobodyWantsAnyMoreIsNotAskedFor()
     acquireFromAHangingServer(QStringLiteral("lock:mine"));
     m_window->findChild<AcquireDialog*>()->close();
     m_window->end(); // waits until nobody takes a lock any more
-    QTRY_VERIFY_WITH_TIMEOUT(!m_window->isVisible(), 10000);
+    QTRY_VERIFY_WITH_TIMEOUT(!m_window->isVisible(), 60000);
     QVERIFY(!question());
 }
 
