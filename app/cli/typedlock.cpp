@@ -16,7 +16,7 @@ Status findShortenedKey(Session& session, const QByteArray& typed)
 {
     const DeploymentOptions before = session.invocation().deployment;
     session.invocation().deployment.watchLocks = true;
-    session.invocation().deployment.watch.matches = { patternOfShortened(typed) };
+    session.invocation().deployment.watch.matches = { candidatesOfShortened(typed) };
     const Result<LockSnapshot> snapshot = session.listOnce();
     session.invocation().deployment = before;
     if (!snapshot)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/bytetext.h"
 
+#include "base/urlpasswords.h"
+
 #include <QCryptographicHash>
 #include <QStringDecoder>
 
@@ -60,7 +62,7 @@ void appendHexByte(QString& text, uchar byte)
 
 } // namespace
 
-QString displayText(QByteArrayView bytes, int maxCharacters)
+QString unmaskedText(QByteArrayView bytes)
 {
     QString text;
     text.reserve(bytes.size());
@@ -75,6 +77,12 @@ QString displayText(QByteArrayView bytes, int maxCharacters)
             text += QString::fromUcs4(&codePoint, 1);
         bytes = bytes.sliced(qMax(1, length));
     }
+    return text;
+}
+
+QString displayText(QByteArrayView bytes, int maxCharacters)
+{
+    QString text = containsUrl(bytes) ? unmaskedText(withMaskedUrls(bytes)) : unmaskedText(bytes);
     if (maxCharacters > 0 && text.size() > maxCharacters) {
         qsizetype head = (maxCharacters - 1) * 2 / 3;
         qsizetype tail = maxCharacters - 1 - head;

@@ -33,7 +33,7 @@ QString shellWord(const QByteArray& bytes)
     // zsh expands =NAME to a path, and fish expands %self to a process id.
     if (!bytes.isEmpty() && std::ranges::all_of(bytes, isPlain) && bytes.front() != '=' && bytes.front() != '%')
         return QString::fromLatin1(bytes);
-    if (const QString text = displayText(bytes); text.toUtf8() == bytes)
+    if (const QString text = unmaskedText(bytes); text.toUtf8() == bytes)
         return singleQuotedShellWord(text);
     QString word = QStringLiteral("$'");
     for (const char c : bytes) {

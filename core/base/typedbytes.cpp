@@ -4,6 +4,7 @@
 #include "base/bytetext.h"
 #include "base/letters.h"
 #include "base/textfile.h"
+#include "base/urlpasswords.h"
 
 #include <QCryptographicHash>
 #include <QJsonArray>
@@ -135,7 +136,7 @@ QByteArrayList readingsOf(const QByteArray& typed)
 
 QString escapedText(const QByteArray& bytes)
 {
-    return displayText(QByteArray(bytes).replace("\\x", "\\x5cx").replace("\\u{", "\\x5cu{"));
+    return unmaskedText(QByteArray(bytes).replace("\\x", "\\x5cx").replace("\\u{", "\\x5cu{"));
 }
 
 QByteArray bytesOfEscaped(const QByteArray& text) { return withoutEscapes(text); }
@@ -175,7 +176,7 @@ QByteArray patternOfTyped(const QByteArray& typed)
 
 QString typedPattern(const QByteArray& pattern)
 {
-    const QString text = displayText(pattern);
+    const QString text = unmaskedText(pattern);
     const bool isPlain = patternOfTyped(text.toUtf8()) == pattern
         && std::ranges::none_of(text, [](QChar c) { return c.isSpace() || c == QLatin1Char('"'); });
     return isPlain ? text : redisCliQuoted(pattern);
@@ -183,25 +184,39 @@ QString typedPattern(const QByteArray& pattern)
 
 bool isShortened(const QByteArray& typed)
 {
-    return typed.count(ellipsis) == 1 && QString::fromUtf8(typed).size() > fewestShown;
+    return (typed.contains(ellipsis) && QString::fromUtf8(typed).size() > fewestShown)
+        || (typed.contains(passwordMask) && containsUrl(typed));
 }
 
 bool isShortenedFrom(const QByteArray& typed, const QByteArray& bytes)
 {
     if (!isShortened(typed))
         return false;
-    const qsizetype at = typed.indexOf(ellipsis);
-    const QByteArray head = typed.first(at);
-    const QByteArray tail = typed.sliced(at + qsizetype(sizeof ellipsis) - 1);
     const QByteArray whole = displayText(bytes).toUtf8();
-    return whole.size() > head.size() + tail.size() && whole.startsWith(head) && whole.endsWith(tail);
+    // The bytes may contain ellipses of their own, so each one is tried as the cut.
+    for (qsizetype at = typed.indexOf(ellipsis); at >= 0; at = typed.indexOf(ellipsis, at + 1)) {
+        const QByteArray head = typed.first(at);
+        const QByteArray tail = typed.sliced(at + qsizetype(sizeof ellipsis) - 1);
+        if (whole.size() > head.size() + tail.size() && whole.startsWith(head) && whole.endsWith(tail))
+            return true;
+    }
+    return whole == typed;
 }
 
 QByteArray patternOfShortened(const QByteArray& typed)
 {
-    const qsizetype at = typed.indexOf(ellipsis);
-    const auto literal = [](const QByteArray& shown) { return literalPattern(withoutEscapes(shown)); };
-    return literal(typed.first(at)) + '*' + literal(typed.sliced(at + qsizetype(sizeof ellipsis) - 1));
+    return literalPattern(withoutEscapes(typed)).replace(ellipsis, "*").replace(literalPattern(passwordMask), "*");
+}
+
+QByteArray candidatesOfShortened(const QByteArray& typed)
+{
+    // From the first escape, mask or ellipsis on, the text may differ from the bytes.
+    qsizetype certain = typed.size();
+    for (const char* uncertain : { ellipsis, "\\", "*" }) {
+        if (const qsizetype at = typed.indexOf(uncertain); at >= 0)
+            certain = std::min(certain, at);
+    }
+    return literalPattern(typed.first(certain)) + '*';
 }
 
 bool isFingerprint(QByteArrayView typed)

@@ -28,11 +28,13 @@ namespace lockscope {
 /// The same the other way round, without a blank outside of quotes.
 [[nodiscard]] QString typedPattern(const QByteArray& pattern);
 
-/// Whether it is what a list leaves of these bytes: its beginning and its end around an ellipsis.
+/// Whether displayText() has left something out: the middle, for an ellipsis, or the password of a URL.
 [[nodiscard]] bool isShortened(const QByteArray& typed);
 [[nodiscard]] bool isShortenedFrom(const QByteArray& typed, const QByteArray& bytes);
-/// A Redis pattern that fits everything that is shown so.
+/// A glob with a star for each part that was left out.
 [[nodiscard]] QByteArray patternOfShortened(const QByteArray& typed);
+/// A Redis pattern that matches at least all bytes that are shown so; isShortenedFrom() decides.
+[[nodiscard]] QByteArray candidatesOfShortened(const QByteArray& typed);
 
 /// Whether it is a fingerprint as it is shown: `#` and 8 or more hexadecimal digits.
 [[nodiscard]] bool isFingerprint(QByteArrayView typed);

@@ -69,10 +69,10 @@ QString cleanText(QString line)
         const bool isJoiner = line[i] == QChar(0x200C) || line[i] == QChar(0x200D);
         if (!isJoiner || line[i - 1].unicode() < 0x80 || line[i + 1].unicode() < 0x80)
             continue;
-        clean += displayText(line.sliced(begin, i - begin).toUtf8()) + line[i];
+        clean += unmaskedText(line.sliced(begin, i - begin).toUtf8()) + line[i];
         begin = i + 1;
     }
-    return clean + displayText(line.sliced(begin).toUtf8());
+    return clean + unmaskedText(line.sliced(begin).toUtf8());
 }
 
 QString cleanLines(const QString& text)

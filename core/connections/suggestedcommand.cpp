@@ -43,7 +43,8 @@ SuggestedCommand& SuggestedCommand::key(const QByteArray& key)
     // `-- KEY` would also protect a leading dash, but then nobody could append --arm or --yes.
     const QByteArray escaped = escapedText(key).toUtf8();
     const bool isPlain = escaped == key && !key.isEmpty() && !key.startsWith('-') && !isShortened(key);
-    return isPlain ? argument(key) : option("key", escaped);
+    // Commands end up in chat messages. The masked key is resolved like a shortened one.
+    return isPlain ? argument(displayText(key).toUtf8()) : option("key", escaped);
 }
 
 SuggestedCommand& SuggestedCommand::argument(const QByteArray& word)
@@ -69,7 +70,7 @@ SuggestedCommand& SuggestedCommand::option(const char* name, const QByteArray& v
 
 SuggestedCommand& SuggestedCommand::match(const QByteArray& glob)
 {
-    const bool isPlain = displayText(glob).toUtf8() == glob && patternOfTyped(glob) == glob;
+    const bool isPlain = unmaskedText(glob).toUtf8() == glob && patternOfTyped(glob) == glob;
     return option("match", isPlain ? glob : typedPattern(glob).toUtf8());
 }
 

@@ -4,6 +4,9 @@
 #include "base/bytetext.h"
 #include "base/letters.h"
 #include "base/typedbytes.h"
+#include "base/urlpasswords.h"
+
+#include <QCryptographicHash>
 
 #include <algorithm>
 
@@ -60,9 +63,17 @@ QString keyPatternTerm(const QByteArray& pattern)
     return QStringLiteral("key==") + literals.join(u'*');
 }
 
-QString exactHolderTerm(const QByteArray& holder) { return QStringLiteral("holder==") + filterLiteral(holder); }
+QString exactHolderTerm(const QByteArray& holder)
+{
+    // The filter is displayed, so a token that contains a password is named by its fingerprint.
+    constexpr int fingerprintDigits = 16;
+    if (withMaskedUrls(holder) == holder)
+        return QStringLiteral("holder==") + filterLiteral(holder);
+    const QByteArray digest = QCryptographicHash::hash(holder, QCryptographicHash::Sha256).toHex();
+    return QStringLiteral("holder==#") + QString::fromLatin1(digest.first(fingerprintDigits));
+}
 
-QString holderPrefixTerm(const QByteArray& prefix) { return exactHolderTerm(prefix) + u'*'; }
+QString holderPrefixTerm(const QByteArray& prefix) { return QStringLiteral("holder==") + filterLiteral(prefix) + u'*'; }
 
 QString holderPartTerm(const QByteArray& part) { return QStringLiteral("holder:") + filterLiteral(part); }
 
