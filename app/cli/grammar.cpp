@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/grammar.h"
+
+#include "cli/commands.h"
+#include "cli/sharedoptions.h"
+
+namespace lockscope::cli {
+
+namespace {
+
+std::vector<OptionWord> optionWords(const std::vector<Option>& options)
+{
+    std::vector<OptionWord> words;
+    for (const Option& option : options)
+        words.push_back({ QStringLiteral("--") + QLatin1StringView(option.name), QString::fromLatin1(option.value),
+            option.summary });
+    return words;
+}
+
+} // namespace
+
+Grammar readGrammar()
+{
+    Invocation nobody;
+    Grammar grammar { optionWords(sharedOptions(nobody)), {} };
+    for (const CommandPointer& command : allCommands())
+        grammar.commands.push_back({ command->name(), QString::fromUtf8(command->facts().synopsis),
+            command->facts().summary, optionWords(command->options()) });
+    return grammar;
+}
+
+} // namespace lockscope::cli
