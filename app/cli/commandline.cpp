@@ -3,6 +3,7 @@
 
 #include "base/addresssecrets.h"
 #include "base/bytetext.h"
+#include "cli/outputoptions.h"
 #include "cli/sharedoptions.h"
 
 #include <QCommandLineParser>
@@ -141,6 +142,8 @@ Status readCommand(const QCommandLineParser& parser, Command& command, const std
         status = settleTargets(command.invocation());
     if (status)
         status = readOptions(parser, command.options(), true);
+    if (status)
+        status = checkOutputOptions(parser, command, shared);
     if (status)
         status = command.check();
     // After the check: saved patterns narrow a bulk selection, but must never count as one.

@@ -28,7 +28,6 @@ struct Option {
     Reader read;
     bool isRepeatable = false; ///< else only the last one counts
     bool needsTargets = false; ///< is read after settleTargets(), which loads the declared families
-    bool isOutputFile = false; ///< the value is a file that the command replaces; implied for `--out`
 };
 
 // Readers. The place where the value goes outlives them.
