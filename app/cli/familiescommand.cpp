@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/bytetext.h"
 #include "base/durationtext.h"
+#include "base/typedbytes.h"
 #include "cli/commands.h"
 #include "cli/locktext.h"
 #include "cli/session.h"
@@ -172,6 +173,8 @@ Status FamiliesCommand::check()
 {
     if (!m_markedKey)
         return {};
+    // The key is taken as a list prints it; a literal escape is written with \x5c.
+    m_markedKey = bytesOfEscaped(*m_markedKey);
     QStringList& arguments = invocation().arguments;
     const QString word = arguments.isEmpty() ? QString() : arguments.takeFirst();
     m_mark = keyMarkByName(word);

@@ -4,6 +4,7 @@
 #include "cli/commands.h"
 #include "cli/locktext.h"
 #include "cli/pastoptions.h"
+#include "cli/recordednames.h"
 #include "cli/session.h"
 #include "deployment/auditbook.h"
 #include "recording/recordingcut.h"
@@ -223,6 +224,8 @@ Result<int> HistoryCommand::run(Session& session)
     query.untilMs = m_until.value_or(query.untilMs);
     if (!invocation().arguments.isEmpty())
         query.key = invocation().key();
+    if (const Status resolved = resolveRecordedNames(*recording, query, invocation().isKeyExact); !resolved)
+        return fail(resolved.error());
     if (!m_out.isEmpty())
         return cut(session, *recording, query);
     LockHistory history = historyOf(*recording, query);

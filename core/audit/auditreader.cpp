@@ -93,8 +93,17 @@ Condition conditionOf(const AuditQuery& query)
     if (query.untilMs)
         condition.add(QStringLiteral("i.at_ms < ?"), { *query.untilMs });
     const QString likeKey = QStringLiteral("CAST(i.key AS TEXT) GLOB ?");
-    if (!query.keyGlob.isEmpty())
-        condition.add(likeKey, { sqliteGlob(query.keyGlob) });
+    if (!query.keyGlob.isEmpty()) {
+        // A key that was copied from the output is not a valid glob if it contains escapes, brackets or an ellipsis.
+        const QByteArray& typed = query.keyGlob;
+        QString anyForm = likeKey;
+        QVariantList forms { sqliteGlob(isShortened(typed) ? patternOfShortened(typed) : typed) };
+        for (const QByteArray& reading : readingsOf(typed)) {
+            anyForm += QStringLiteral(" OR i.key = ?");
+            forms += QVariant(reading);
+        }
+        condition.add(u'(' + anyForm + u')', forms);
+    }
     QStringList matches;
     for (const QByteArray& glob : query.matches)
         matches += sqliteGlob(glob);
