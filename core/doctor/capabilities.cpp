@@ -180,8 +180,7 @@ void addActing(Capabilities& list, const NodeAnswers& node)
 {
     const CapabilityVerdict eval = node.scope().mayWrite ? tried(node, scriptProbe()) : judged(node, scriptProbe());
     list.add("eval", QStringLiteral("EVAL"), eval,
-        DoctorText::tr(
-            "locks cannot be extended, released or force-released: that takes a script that compares the token"),
+        DoctorText::tr("locks cannot be extended, and only string locks can be released (with WATCH and MULTI)"),
         node.scope().mayEverWrite);
     list.add("set", QStringLiteral("SET"), judged(node, setCommand(node)), DoctorText::tr("locks cannot be taken"),
         node.scope().mayEverWrite);

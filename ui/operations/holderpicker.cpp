@@ -27,7 +27,6 @@ HolderPicker::HolderPicker(QWidget* parent)
     m_list->setAccessibleName(tr("Holders"));
     m_list->setTextElideMode(Qt::ElideMiddle);
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_list->setUniformItemSizes(true);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_all);
@@ -50,7 +49,6 @@ QByteArrayList HolderPicker::checkedTokens() const
 void HolderPicker::rebuild(const LockInspection& lock)
 {
     constexpr int longestToken = 80;
-    constexpr int mostRows = 5;
     m_list->clear();
     for (const QByteArray& token : std::as_const(m_tokens)) {
         const QString owner = ownerText(FamilyRegistry::instance().ownerHints(lock.family, token));
@@ -61,8 +59,6 @@ void HolderPicker::rebuild(const LockInspection& lock)
                          .join(QLatin1Char('\n'))
                          .trimmed()));
     }
-    m_list->setFixedHeight(
-        m_list->sizeHintForRow(0) * std::min(m_list->count(), mostRows) + 2 * m_list->frameWidth() + 2);
 }
 
 void HolderPicker::setHolders(const LockInspection& lock, const QByteArrayList& selected)
@@ -76,6 +72,10 @@ void HolderPicker::setHolders(const LockInspection& lock, const QByteArrayList& 
         m_tokens = tokens;
         rebuild(lock);
     }
+    // Every time, because a change of theme or font changes the row height.
+    constexpr int mostRows = 5;
+    m_list->setFixedHeight(
+        m_list->sizeHintForRow(0) * std::min(m_list->count(), mostRows) + 2 * m_list->frameWidth() + 2);
     const QSet<QByteArray> checked(selected.begin(), selected.end());
     for (int row = 0; row < m_list->count(); ++row)
         m_list->item(row)->setCheckState(checked.contains(m_tokens.at(row)) ? Qt::Checked : Qt::Unchecked);

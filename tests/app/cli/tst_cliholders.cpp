@@ -29,6 +29,7 @@ private Q_SLOTS:
     void dryRunOnAReplicaIsRefused();
     void stringsAreReleasedWithoutScripts_data();
     void stringsAreReleasedWithoutScripts();
+    void quorumWithoutScriptsWakesWaiters();
     void clusterRefusalIsPredicted();
     void quorumReleasesOneHolder();
     void previewStatesLibraryFacts();
@@ -303,6 +304,25 @@ void CliHoldersTest::stringsAreReleasedWithoutScripts()
                 .toString()
                 .startsWith(QLatin1StringView("WATCH ")));
     QCOMPARE(server.run(0, { "DBSIZE" }).number, 1);
+}
+
+/// Only one master is asked for the plan, so here the transaction follows a refused script.
+void CliHoldersTest::quorumWithoutScriptsWakesWaiters()
+{
+    GroupFixture masters(3);
+    for (int i = 0; i < masters.serverCount(); ++i)
+        m_options << QStringLiteral("--uri") << QStringLiteral("unix://") + masters.server(i).socketPath();
+    masters.runAll({ "ACL", "SETUSER", "default", "-eval", "-evalsha" });
+    const QByteArray token = "a1b2c3d4-e5f6-4890-abcd-ef1234567890";
+    masters.runAll({ "SET", "locks:order-7", token, "PX", "600000" });
+    masters.run(2, { "SET", "locks:order-7", "another", "PX", "600000" });
+    BlockingClient waiter(masters.server(0).socketPath());
+    waiter.run({ "SUBSCRIBE", "locks-channel" });
+    QCOMPARE(release("locks:order-7 --expect-token " + token), QByteArray("released, exit 0"));
+    QCOMPARE(masters.run(1, { "DBSIZE" }).number, 0);
+    QCOMPARE(masters.run(2, { "GET", "locks:order-7" }).text, QByteArray("another"));
+    masters.run(0, { "PUBLISH", "locks-channel", "no wake-up was sent" });
+    QCOMPARE(waiter.read().items.value(2).text, QByteArray("locks:order-7"));
 }
 
 void CliHoldersTest::clusterRefusalIsPredicted()

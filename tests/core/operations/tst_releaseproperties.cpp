@@ -167,6 +167,11 @@ void ReleasePropertiesTest::addSamples(const QString& name, const QByteArray& te
 void ReleasePropertiesTest::initTestCase()
 {
     begin();
+    // Every action waits for the audit log to reach the disk, which would take most of this test's time.
+    if (auto inMemory = std::make_unique<QTemporaryDir>(QStringLiteral("/dev/shm/lockscope-")); inMemory->isValid()) {
+        m_folder = std::move(inMemory);
+        m_auditFile = m_folder->filePath(QStringLiteral("audit.sqlite"));
+    }
     m_random.seed(testSeed());
     QFile declarations(m_folder->filePath(QStringLiteral("families.conf")));
     QVERIFY(declarations.open(QIODevice::WriteOnly) && declarations.write(propertyDeclarations) > 0);
