@@ -19,6 +19,7 @@ private Q_SLOTS:
     void watchSurvivesRotationOnQuorum();
     void watchSurvivesRotationOnCluster();
     void watchSurvivesRotationOnSentinel();
+    void sentinelsCanShareTheRotatingPassword();
     void savedCommandKeepsRecorderRunning();
     void acquireAndWaitSurviveRotation();
     void stressSurvivesRotation();
@@ -105,6 +106,23 @@ void CliCredentialsTest::watchSurvivesRotationOnSentinel()
 {
     SentinelFixture sentinels;
     checkWatch({ sentinels.spec() }, sentinels.servers());
+}
+
+void CliCredentialsTest::sentinelsCanShareTheRotatingPassword()
+{
+    SentinelFixture sentinels;
+    RotatingPassword password(sentinels.servers());
+    QTRY_VERIFY_WITH_TIMEOUT(sentinels.ask(0, "PING").startsWith("+PONG"), patience);
+    QVERIFY(sentinels.ask(0, "ACL SETUSER app on >" + password.token() + " &* +@all").startsWith("+OK"));
+    sentinels.ask(0, "ACL SETUSER default -sentinel");
+    const auto watch = m_cli->start(login({ sentinels.spec() }, password) + words(QStringLiteral("watch --json")));
+    QTRY_VERIFY_WITH_TIMEOUT(sentinels.ask(0, "CLIENT LIST").contains("user=app"), patience);
+    password.rotate();
+    sentinels.ask(0, "ACL SETUSER app resetpass >" + password.token());
+    sentinels.ask(0, "CLIENT KILL USER app");
+    QTRY_VERIFY_WITH_TIMEOUT(sentinels.ask(0, "CLIENT LIST").contains("user=app"), patience);
+    watch->terminate();
+    QCOMPARE(CliFixture::finish(*watch).status, 130);
 }
 
 void CliCredentialsTest::savedCommandKeepsRecorderRunning()

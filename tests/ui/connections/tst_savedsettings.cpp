@@ -3,12 +3,14 @@
 #include "connections/commandpasswordprovider.h"
 #include "connections/connectdialog.h"
 #include "redis/link/passwordprovider.h"
-#include "support/testfiles.h"
+#include "support/rotatingpassword.h"
 #include "ui/connections/connectionsfixture.h"
 
 #include <QCheckBox>
 #include <QComboBox>
-#include <QSignalSpy>
+#include <QProcess>
+
+#include <csignal>
 
 using namespace lockscope;
 using namespace std::chrono_literals;
@@ -17,6 +19,8 @@ class SavedSettingsTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void savingKeepsScopeAndPasswordCommand();
+    void programAppliesScopeAndSurvivesRotation_data();
+    void programAppliesScopeAndSurvivesRotation();
     void sentinelPasswordGoesToTheKeychain();
     void connectDialogTakesSentinelCredentials();
     void promptedCredentialsGoToTheServerThatRefused();
@@ -65,6 +69,53 @@ void SavedSettingsTest::savingKeepsScopeAndPasswordCommand()
     QCOMPARE(choice.spec.password, Secret("two words"));
     QVERIFY(choice.spec.passwordProvider);
     QCOMPARE(choice.spec.passwordProvider->refreshInterval(), 90'000ms);
+}
+
+void SavedSettingsTest::programAppliesScopeAndSurvivesRotation_data()
+{
+    QTest::addColumn<bool>("isCommandSaved");
+    QTest::newRow("saved command") << true;
+    QTest::newRow("--password-command") << false;
+}
+
+void SavedSettingsTest::programAppliesScopeAndSurvivesRotation()
+{
+    QFETCH(bool, isCommandSaved);
+    constexpr int patience = 30000;
+    GroupFixture servers(1);
+    RotatingPassword password(servers);
+    const DialogFixture fixture;
+    SavedConnection saved;
+    saved.id = saved.name = QStringLiteral("jobs");
+    saved.specs = servers.specs();
+    saved.specs.first().user = QStringLiteral("app");
+    saved.databases.numbers = { 3 };
+    QStringList arguments { QStringLiteral("--connection"), saved.name };
+    if (isCommandSaved) {
+        saved.passwordSource = PasswordSource::Command;
+        saved.passwordCommand = passwordCommandOfText(password.commandText());
+    } else {
+        arguments << QStringLiteral("--password-command") << password.commandText();
+    }
+    QVERIFY(fixture.file.update([&saved](SavedConnections& book) { book.put(saved); }));
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    for (const char* name : { "XDG_CONFIG_HOME", "XDG_DATA_HOME" })
+        environment.insert(QString::fromLatin1(name), fixture.folder.path());
+    QProcess program;
+    program.setProcessEnvironment(environment);
+    program.start(QStringLiteral(LOCKSCOPE_GUI_PROGRAM), arguments);
+    const auto watchesDatabase = [&servers] {
+        static const QRegularExpression client(QStringLiteral(" db=3 .* user=app "));
+        return QString::fromLatin1(servers.run(0, { "CLIENT", "LIST" }).text).contains(client);
+    };
+    QTRY_VERIFY_WITH_TIMEOUT(watchesDatabase(), patience);
+    password.rotate();
+    password.disconnectClients();
+    QTRY_VERIFY_WITH_TIMEOUT(watchesDatabase(), patience);
+    QCOMPARE(password.runs(), 2);
+    program.terminate();
+    QVERIFY(program.waitForFinished(patience));
+    QCOMPARE(program.exitCode(), SIGTERM); // the program cleans up, then raises the signal again
 }
 
 void SavedSettingsTest::sentinelPasswordGoesToTheKeychain()
