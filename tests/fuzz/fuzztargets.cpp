@@ -233,6 +233,7 @@ std::span<const FuzzTarget> fuzzTargets()
         FuzzTarget { "glob", &fuzz::glob },
         FuzzTarget { "recording", &fuzz::recording },
         FuzzTarget { "serverwords", &fuzz::serverwords },
+        FuzzTarget { "monitor", &fuzz::monitor },
         FuzzTarget { "connectionexport", &fuzz::connectionexport },
         FuzzTarget { "savedconnections", &fuzz::savedconnections },
     };

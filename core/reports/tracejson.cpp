@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "reports/tracejson.h"
+
+#include "base/bytetext.h"
+#include "base/jsonwriter.h"
+
+#include <array>
+
+namespace lockscope {
+
+namespace {
+
+QString tracedUtf8(const QByteArray& bytes) { return isUtf8(bytes) ? QString::fromUtf8(bytes) : displayText(bytes); }
+
+void writeTracedClient(JsonWriter& json, const TracedClient& client)
+{
+    json.name("addr");
+    json.string(tracedUtf8(client.address));
+    json.name("name");
+    json.stringOrNull(client.host.isEmpty() ? tracedUtf8(client.name) : client.host);
+    json.name("host");
+    json.stringOrNull(client.host);
+    json.name("client_name");
+    json.stringOrNull(tracedUtf8(client.name));
+    json.name("library");
+    json.stringOrNull(tracedUtf8(client.library));
+    json.name("thread");
+    json.stringOrNull(tracedUtf8(client.thread));
+}
+
+void writeTracedTime(JsonWriter& json, QByteArrayView name, qint64 epochMs)
+{
+    json.name(name);
+    if (epochMs > 0)
+        json.time(epochMs);
+    else
+        json.null();
+}
+
+void writeTracedCount(JsonWriter& json, QByteArrayView name, qint64 count)
+{
+    json.name(name);
+    json.integerOrNull(count < 0 ? std::nullopt : std::optional(count));
+}
+
+void writeTracedHolder(JsonWriter& json, const TracedHolder& holder)
+{
+    json.beginObject();
+    writeTracedClient(json, holder.client);
+    json.name("certainty");
+    json.string(traceCertaintyName(holder.certainty));
+    writeTracedTime(json, "last_active_at", holder.lastActiveMs);
+    writeTracedTime(json, "last_renewed_at", holder.lastRenewedMs);
+    json.name("connected");
+    if (holder.isConnected)
+        json.boolean(*holder.isConnected);
+    else
+        json.null();
+    json.endObject();
+}
+
+void writeTracedClients(JsonWriter& json, const TracedLock& lock)
+{
+    static constexpr std::array styles { "polling", "blocked", "subscribed" };
+    json.name("holder");
+    if (lock.holders.isEmpty())
+        json.null();
+    else
+        writeTracedHolder(json, lock.holders.first());
+    json.name("holders");
+    json.beginArray();
+    for (const TracedHolder& holder : lock.holders)
+        writeTracedHolder(json, holder);
+    json.endArray();
+    json.name("waiters");
+    json.beginArray();
+    for (const TracedWaiter& waiter : lock.waiters) {
+        json.beginObject();
+        writeTracedClient(json, waiter.client);
+        writeTracedCount(json, "attempts", waiter.attempts);
+        writeTracedCount(json, "waiting_ms", waiter.waitingMs);
+        json.name("style");
+        json.string(QLatin1StringView(styles[size_t(waiter.style)]));
+        json.endObject();
+    }
+    json.endArray();
+}
+
+void writeTracedLock(JsonWriter& json, const TracedLock& lock)
+{
+    static constexpr std::array states { "held", "free", "unknown" };
+    json.beginObject();
+    json.bytes("key", lock.key);
+    writeTracedCount(json, "db", lock.database);
+    json.name("node");
+    json.stringOrNull(lock.node);
+    json.name("family");
+    json.stringOrNull(lock.family);
+    json.name("recognised");
+    json.boolean(lock.isRecognised);
+    json.name("state");
+    json.string(QLatin1StringView(states[size_t(lock.state)]));
+    writeTracedCount(json, "held_ms", lock.heldMs.value_or(-1));
+    json.name("held_bound");
+    json.stringOrNull(lock.heldMs ? QString::fromLatin1(lock.isHeldExact ? "exact" : "at_least") : QString());
+    writeTracedCount(json, "ttl_ms", lock.ttlMs.value_or(-1));
+    writeTracedCount(json, "idle_s", lock.idleSeconds);
+    writeTracedCount(json, "acquisitions", lock.acquisitions);
+    writeTracedCount(json, "renewals", lock.renewals);
+    writeTracedCount(json, "failed_attempts", lock.failedAttempts);
+    writeTracedCount(json, "queued", lock.queued);
+    writeTracedClients(json, lock);
+    json.endObject();
+}
+
+void writeTracedAddresses(JsonWriter& json, QByteArrayView name, const QList<TracedClient>& clients)
+{
+    json.name(name);
+    json.beginArray();
+    for (const TracedClient& client : clients)
+        json.string(tracedUtf8(client.address));
+    json.endArray();
+}
+
+void writeTraceFinding(JsonWriter& json, const TraceFinding& finding)
+{
+    json.beginObject();
+    json.name("kind");
+    json.string(traceKindName(finding.kind));
+    json.name("severity");
+    json.string(traceSeverityName(finding.severity));
+    json.name("certainty");
+    json.string(traceCertaintyName(finding.certainty));
+    json.name("keys");
+    json.beginArray();
+    for (const QByteArray& key : finding.keys)
+        json.string(tracedUtf8(key));
+    json.endArray();
+    writeTracedAddresses(json, "clients", finding.clients);
+    writeTracedAddresses(json, "victims", finding.victims);
+    writeTracedCount(json, "count", finding.count);
+    json.name("evidence");
+    json.string(finding.evidence);
+    json.name("fix");
+    json.string(finding.fix);
+    json.name("cycle");
+    json.beginArray();
+    for (const DeadlockStep& step : finding.cycle) {
+        json.beginObject();
+        writeTracedClient(json, step.client);
+        json.bytes("holds", step.holds);
+        json.bytes("waits_for", step.waitsFor);
+        json.endObject();
+    }
+    json.endArray();
+    json.endObject();
+}
+
+void writeTracedTexts(JsonWriter& json, QByteArrayView name, const QStringList& texts)
+{
+    json.name(name);
+    json.beginArray();
+    for (const QString& text : texts)
+        json.string(text);
+    json.endArray();
+}
+
+} // namespace
+
+QByteArray traceToJson(const TraceReport& report)
+{
+    JsonWriter json;
+    json.beginObject();
+    json.name("complete");
+    json.boolean(report.isComplete());
+    json.name("stopped_because");
+    json.stringOrNull(traceStopName(report.stop));
+    json.name("stop_detail");
+    json.stringOrNull(report.stopDetail);
+    writeTracedTime(json, "started_at", report.startedMs);
+    writeTracedCount(json, "duration_ms", report.durationMs);
+    writeTracedTexts(json, "nodes", report.nodes);
+    writeTracedCount(json, "commands", report.commands);
+    writeTracedCount(json, "bytes", report.bytes);
+    writeTracedCount(json, "skipped_lines", report.skippedLines);
+    writeTracedCount(json, "omitted_locks", report.omittedLocks);
+    writeTracedCount(json, "audit_id", report.auditId > 0 ? report.auditId : -1);
+    json.name("locks");
+    json.beginArray();
+    for (const TracedLock& lock : report.locks)
+        writeTracedLock(json, lock);
+    json.endArray();
+    json.name("findings");
+    json.beginArray();
+    for (const TraceFinding& finding : report.findings)
+        writeTraceFinding(json, finding);
+    json.endArray();
+    writeTracedTexts(json, "notes", report.notes);
+    json.endObject();
+    return json.take();
+}
+
+} // namespace lockscope

@@ -1,0 +1,239 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "reports/tracetext.h"
+
+#include "base/bytetext.h"
+#include "base/durationtext.h"
+#include "base/errortext.h"
+
+#include <QCoreApplication>
+#include <QLocale>
+
+#include <algorithm>
+#include <array>
+
+namespace lockscope {
+
+namespace {
+
+struct TraceText {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::Trace)
+};
+
+constexpr int widestTracedKey = 120;
+
+QString tracedMsText(qint64 ms) { return durationText(Milliseconds(ms)); }
+QString tracedList(const QStringList& items) { return items.join(QStringLiteral(", ")); }
+
+QString traceLoadText(const TraceNodeLoad& load)
+{
+    if (load.error || load.commandsPerSecond < 0) {
+        return TraceText::tr("%1: the load is unknown (%2)")
+            .arg(load.node, load.error ? errorMessage(*load.error) : TraceText::tr("INFO does not report it"));
+    }
+    const QLocale locale;
+    QStringList facts { TraceText::tr("%1 commands/s").arg(locale.toString(load.commandsPerSecond)) };
+    if (load.inputBytesPerSecond >= 0)
+        facts += TraceText::tr("%1/s incoming").arg(locale.formattedDataSize(load.inputBytesPerSecond, 1));
+    if (load.cpuPercent >= 0)
+        facts += TraceText::tr("CPU %1%").arg(load.cpuPercent);
+    const QString free = locale.formattedDataSize(load.freeBytes, 1);
+    if (load.freeBytes < 0)
+        facts += TraceText::tr("free memory unknown");
+    else if (load.hasMemoryLimit)
+        facts += TraceText::tr("%1 of memory free below maxmemory (%2)").arg(free, displayText(load.evictionPolicy));
+    else
+        facts += TraceText::tr("at most %1 of memory free (no maxmemory)").arg(free);
+    return QStringLiteral("%1: %2").arg(load.node, tracedList(facts));
+}
+
+QString tracedLockText(const TracedLock& lock)
+{
+    QStringList facts;
+    if (lock.database != 0)
+        facts += TraceText::tr("db %1").arg(lock.database);
+    if (lock.heldMs) {
+        facts += (lock.isHeldExact ? TraceText::tr("held for %1") : TraceText::tr("held for at least %1"))
+                     .arg(tracedMsText(*lock.heldMs));
+        facts += lock.ttlMs ? TraceText::tr("TTL %1").arg(tracedMsText(*lock.ttlMs)) : TraceText::tr("no TTL");
+    } else if (lock.state == TracedLock::State::Unknown) {
+        facts += TraceText::tr("state unknown");
+    } else {
+        facts += lock.state == TracedLock::State::Free ? TraceText::tr("free") : TraceText::tr("held");
+    }
+    if (lock.idleSeconds > 0 && !lock.hasActivity())
+        facts += TraceText::tr("idle for %1 before the trace").arg(tracedMsText(lock.idleSeconds * 1000));
+    if (lock.acquisitions > 0)
+        facts += TraceText::tr("acquisitions: %1").arg(lock.acquisitions);
+    if (lock.renewals > 0)
+        facts += TraceText::tr("renewals: %1").arg(lock.renewals);
+    if (lock.queued > 0)
+        facts += TraceText::tr("subscribed or queued: %1").arg(lock.queued);
+    return QStringLiteral("%1  %2").arg(displayText(lock.key, widestTracedKey), tracedList(facts));
+}
+
+QString tracedHolderText(const TracedHolder& holder, qint64 nowMs)
+{
+    const bool isObserved = holder.certainty == TraceCertainty::Observed;
+    QStringList facts { (isObserved ? TraceText::tr("holder %1") : TraceText::tr("probable holder %1"))
+                            .arg(tracedClientText(holder.client)) };
+    if (holder.lastRenewedMs > 0)
+        facts += TraceText::tr("renewed %1 ago").arg(tracedMsText(nowMs - holder.lastRenewedMs));
+    else if (holder.lastActiveMs > 0)
+        facts += TraceText::tr("last active %1 ago").arg(tracedMsText(nowMs - holder.lastActiveMs));
+    if (holder.isConnected == false)
+        facts += TraceText::tr("connection closed");
+    return tracedList(facts);
+}
+
+QString tracedWaiterText(const TracedWaiter& waiter)
+{
+    QString style = TraceText::tr("attempts: %1").arg(waiter.attempts);
+    if (waiter.style != TracedWaiter::Style::Polling)
+        style = waiter.style == TracedWaiter::Style::Blocked ? TraceText::tr("blocked") : TraceText::tr("subscribed");
+    return TraceText::tr("waiter %1, waiting for at least %2, %3")
+        .arg(tracedClientText(waiter.client), tracedMsText(waiter.waitingMs), style);
+}
+
+/// Breaks at spaces only, so that keys and addresses can be copied.
+QString wrappedTraceText(const QString& text, int indent, int width)
+{
+    QString result;
+    QString line;
+    const QStringList words = text.split(u' ');
+    for (const QString& word : words) {
+        if (!line.isEmpty() && indent + line.size() + 1 + word.size() > width)
+            result += QString(indent, u' ') + std::exchange(line, {}) + u'\n';
+        line += line.isEmpty() ? word : u' ' + word;
+    }
+    return result + QString(indent, u' ') + line + u'\n';
+}
+
+QString tracedTreeText(const TraceReport& report, int mostLocks)
+{
+    constexpr qsizetype mostWaiters = 20;
+    QString text;
+    qsizetype shown = 0;
+    const QList<BlockingRow> rows = blockingTree(report);
+    for (const BlockingRow& row : rows) {
+        if (row.depth == 0 && shown >= mostLocks)
+            break;
+        shown += row.waiter < 0 && !row.closesCycle ? 1 : 0;
+        const QString indent(2 + 2 * row.depth, u' ');
+        const QList<TracedWaiter>& waiters = report.locks[row.lock].waiters;
+        if (row.waiter >= mostWaiters && waiters[row.waiter].heldLocks.isEmpty()) {
+            if (row.waiter == waiters.size() - 1)
+                text += indent + TraceText::tr("waiters in total: %1").arg(waiters.size()) + u'\n';
+            continue;
+        }
+        const QStringList lines = traceRowText(report, row);
+        for (qsizetype i = 0; i < lines.size(); ++i)
+            text += indent + QString(i > 0 ? 2 : 0, u' ') + lines[i] + u'\n';
+    }
+    if (shown < report.locks.size())
+        text += u"  " + TraceText::tr("More locks: %1. The JSON output lists all.").arg(report.locks.size() - shown)
+            + u'\n';
+    return text;
+}
+
+} // namespace
+
+QString tracePreflightText(const TracePreflight& preflight, const TraceRequest& request)
+{
+    QStringList lines { TraceText::tr("The trace runs MONITOR for %1. MONITOR slows the server down and sends every "
+                                      "command to this machine. Lockscope keeps lock keys and client addresses, and "
+                                      "discards all values.")
+                            .arg(durationText(request.duration)) };
+    for (const TraceNodeLoad& load : preflight.nodes)
+        lines += traceLoadText(load);
+    if (std::ranges::any_of(preflight.nodes, [](const TraceNodeLoad& load) { return load.bufferLimitBytes <= 0; }))
+        lines
+            += TraceText::tr("If this machine freezes or loses its network, the server may keep buffering the output.");
+    return lines.join(u'\n');
+}
+
+QString traceSummaryText(const TraceReport& report)
+{
+    const auto warnings = std::ranges::count_if(
+        report.findings, [](const TraceFinding& finding) { return finding.severity != TraceSeverity::Info; });
+    if (report.stop == TraceStop::MonitorRefused)
+        return TraceText::tr("MONITOR did not run. Locks: %1.").arg(report.locks.size());
+    return TraceText::tr("Traced %1. Commands: %2. Locks: %3. Problems: %4.")
+        .arg(tracedMsText(report.durationMs), QLocale().toString(report.commands), QString::number(report.locks.size()),
+            QString::number(warnings));
+}
+
+QString traceFindingHeading(const TraceFinding& finding)
+{
+    const std::array severities { TraceText::tr("info"), TraceText::tr("warning"), TraceText::tr("critical") };
+    return QStringLiteral("%1 (%2, %3)")
+        .arg(traceKindTitle(finding.kind), severities[size_t(finding.severity)],
+            finding.certainty == TraceCertainty::Observed ? TraceText::tr("observed") : TraceText::tr("probable"));
+}
+
+QList<std::pair<QString, QString>> traceFindingFields(const TraceFinding& finding)
+{
+    const auto clientList = [](const QList<TracedClient>& clients) {
+        QStringList texts;
+        std::ranges::transform(clients, std::back_inserter(texts), tracedClientText);
+        return tracedList(texts);
+    };
+    QList<std::pair<QString, QString>> fields { { {}, finding.evidence } };
+    const bool isMistake
+        = finding.kind > TraceFinding::Kind::Deadlock && finding.kind < TraceFinding::Kind::SilentHolder;
+    if (isMistake && finding.count > 1)
+        fields.append({ TraceText::tr("Occurrences"), QString::number(finding.count) });
+    if (isMistake && finding.keys.size() > 1) {
+        QStringList keys;
+        for (const QByteArray& key : finding.keys)
+            keys += displayText(key, widestTracedKey);
+        fields.append({ TraceText::tr("Keys"), tracedList(keys) });
+    }
+    if (isMistake && finding.clients.size() > 1)
+        fields.append({ TraceText::tr("Clients"), clientList(finding.clients) });
+    if (isMistake && finding.victims.size() > 1)
+        fields.append({ TraceText::tr("Victims"), clientList(finding.victims) });
+    fields.append({ TraceText::tr("Fix"), finding.fix });
+    return fields;
+}
+
+QStringList traceRowText(const TraceReport& report, const BlockingRow& row)
+{
+    const TracedLock& lock = report.locks[row.lock];
+    if (row.waiter >= 0)
+        return { tracedWaiterText(lock.waiters[row.waiter]) };
+    if (row.closesCycle)
+        return { TraceText::tr("%1  closes the cycle").arg(displayText(lock.key, widestTracedKey)) };
+    QStringList lines { tracedLockText(lock) };
+    for (const TracedHolder& holder : lock.holders)
+        lines += tracedHolderText(holder, report.startedMs + report.durationMs);
+    if (lock.holders.isEmpty() && lock.state == TracedLock::State::Held)
+        lines += TraceText::tr("holder unknown");
+    return lines;
+}
+
+QString traceToText(const TraceReport& report, int width, int mostLocks)
+{
+    constexpr int mostContended = 3;
+    QString text = traceSummaryText(report) + u'\n';
+    if (report.stop != TraceStop::None)
+        text += wrappedTraceText(TraceText::tr("The report is incomplete. %1").arg(report.stopDetail), 0, width);
+    int contended = 0;
+    for (const TraceFinding& finding : report.findings) {
+        // The tree shows the same.
+        if (finding.kind == TraceFinding::Kind::Contention && finding.keys.size() == 1
+            && (report.hasWarnings() || ++contended > mostContended))
+            continue;
+        text += u'\n' + traceFindingHeading(finding) + u'\n';
+        for (const auto& [label, value] : traceFindingFields(finding))
+            text += wrappedTraceText(label.isEmpty() ? value : TraceText::tr("%1: %2").arg(label, value), 2, width);
+    }
+    if (report.locks.isEmpty())
+        text += u'\n' + TraceText::tr("No lock was seen.") + u'\n';
+    else
+        text += u'\n' + TraceText::tr("Blocking tree") + u'\n' + tracedTreeText(report, mostLocks);
+    for (const QString& note : report.notes)
+        text += u'\n' + wrappedTraceText(note, 0, width);
+    return text;
+}
+
+} // namespace lockscope

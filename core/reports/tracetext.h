@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "locks/tracereport.h"
+#include "locks/tracerequest.h"
+
+namespace lockscope {
+
+// Translated plain text for a trace. Keys and client names have their control characters escaped.
+
+/// What the operator consents to: the cost of MONITOR and each server's traffic and free memory. Without the risks.
+[[nodiscard]] QString tracePreflightText(const TracePreflight& preflight, const TraceRequest& request);
+/// One line: duration, commands, locks and findings.
+[[nodiscard]] QString traceSummaryText(const TraceReport& report);
+/// `Deadlock (critical, probable)`
+[[nodiscard]] QString traceFindingHeading(const TraceFinding& finding);
+/// The evidence, the lists that the evidence abbreviates, and the fix, as label and text. The evidence has no label.
+[[nodiscard]] QList<std::pair<QString, QString>> traceFindingFields(const TraceFinding& finding);
+/// One row of the blocking tree. A lock row has a line for the lock and one for each holder.
+[[nodiscard]] QStringList traceRowText(const TraceReport& report, const BlockingRow& row);
+/// The whole report, wrapped at `width` columns. Lists at most `mostLocks` locks.
+[[nodiscard]] QString traceToText(const TraceReport& report, int width = 100, int mostLocks = 30);
+
+} // namespace lockscope

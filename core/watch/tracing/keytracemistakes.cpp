@@ -1,0 +1,166 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "watch/tracing/keytrace.h"
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+constexpr size_t mostLostHolds = 16;
+constexpr size_t mostKeyIncidents = 32;
+/// A command this close to the modelled expiry may still have found the key.
+constexpr qint64 expiryDoubtUs = 5 * traceMillisecond;
+
+TraceCertainty certaintyIf(bool isObserved) { return isObserved ? TraceCertainty::Observed : TraceCertainty::Probable; }
+
+} // namespace
+
+TracedIncident& KeyTrace::addIncident(
+    TraceFinding::Kind kind, TraceSeverity severity, TraceCertainty certainty, const PeerRef& culprit)
+{
+    const auto isSameKind
+        = [&](const TracedIncident& other) { return other.kind == kind && other.severity == severity; };
+    auto found = std::ranges::find_if(
+        m_incidents, [&](const TracedIncident& other) { return isSameKind(other) && other.culprit == culprit; });
+    if (found == m_incidents.end() && m_incidents.size() >= mostKeyIncidents) {
+        // The new culprit replaces an earlier one, so that the count stays right and the names stay current.
+        found = std::ranges::find_if(m_incidents, isSameKind);
+        if (found != m_incidents.end())
+            found->culprit = culprit;
+    }
+    if (found == m_incidents.end())
+        return m_incidents.emplace_back(TracedIncident { kind, severity, certainty, culprit, {} });
+    found->certainty = std::min(found->certainty, certainty);
+    return *found;
+}
+
+KeyTrace::LostHold& KeyTrace::loseHold(const TracedHold& hold, const PeerRef& deletedBy)
+{
+    if (m_lostHolds.size() == mostLostHolds)
+        m_lostHolds.erase(m_lostHolds.begin());
+    LostHold& lost = m_lostHolds.emplace_back();
+    lost.hold = hold;
+    lost.deletedBy = deletedBy;
+    return lost;
+}
+
+void KeyTrace::reportLateUse(const LostHold& lost, const LockEffect& effect)
+{
+    const bool overlaps = lost.hasSuccessor && !m_isShared;
+    TracedIncident& incident
+        = addIncident(TraceFinding::Kind::WorkOutlastsTtl, overlaps ? TraceSeverity::Critical : TraceSeverity::Warning,
+            certaintyIf(lost.hold.isCertain && !effect.peer()->isAnonymous), effect.peer());
+    ++incident.count;
+    incident.measureUs = std::max(incident.measureUs, effect.timeUs - lost.hold.expiresUs);
+    if (overlaps)
+        incident.victims.add(lost.successor);
+}
+
+void KeyTrace::reportForeignRelease(
+    LostHold& lost, const PeerRef& victim, TraceSeverity severity, TraceCertainty certainty)
+{
+    if (lost.reportedAs >= severity)
+        return;
+    if (lost.reportedAs) {
+        --addIncident(TraceFinding::Kind::ForeignRelease, *lost.reportedAs, TraceCertainty::Probable, lost.deletedBy)
+              .count;
+        std::erase_if(m_incidents, [](const TracedIncident& incident) { return incident.count <= 0; });
+    }
+    lost.reportedAs = severity;
+    TracedIncident& incident = addIncident(TraceFinding::Kind::ForeignRelease, severity, certainty, lost.deletedBy);
+    ++incident.count;
+    incident.victims.add(victim);
+}
+
+/// Judges a refused renewal or release. It shows a mistake only if its token once held the key: Redlock clients also
+/// send a release after each failed attempt.
+bool KeyTrace::judgeLateUse(const LockEffect& effect, const TokenFacts& token)
+{
+    const auto lost = std::ranges::find_if(m_lostHolds, [&](const LostHold& other) {
+        const TokenFacts& held = other.hold.token;
+        const bool isNamed
+            = held.id == token.id || std::ranges::find(effect.argumentIds, held.id) != effect.argumentIds.end();
+        return isNamed && (held.isDistinct || (other.hold.peers.contains(effect.peer()) && !other.hasPeerMovedOn));
+    });
+    if (lost == m_lostHolds.end())
+        return false;
+    if (!lost->deletedBy) {
+        if (effect.timeUs <= lost->hold.expiresUs + expiryDoubtUs)
+            return true;
+        reportLateUse(*lost, effect);
+    } else {
+        // A watchdog may renew once more just after its own process has deleted the key.
+        const bool mayBeOwn = isSameHost(lost->deletedBy, effect.peer());
+        const bool mayRenew = effect.hasTtlArgument || effect.kind == LockEffect::Kind::RenewIf;
+        if (mayBeOwn && (mayRenew || lost->hold.peers.contains(lost->deletedBy)) && !lost->wasDeleterRefused)
+            return true;
+        reportForeignRelease(*lost, effect.peer(), TraceSeverity::Critical, certaintyIf(lost->hold.isCertain));
+    }
+    m_hasProtocol = true;
+    m_lostHolds.erase(lost);
+    return true;
+}
+
+/// Judges a DEL that no ownership check protects, before it is applied.
+void KeyTrace::judgeDelete(const LockEffect& effect)
+{
+    const PeerRef& peer = effect.peer();
+    const TracedHold* hold = m_holds.size() == 1 ? &m_holds.front() : nullptr;
+    const bool mayBeHolder = hold && isSameHost(hold->peers.latest(), peer);
+    const auto read = std::ranges::find_if(m_reads, [&](const auto& entry) { return entry.first == peer; });
+    const auto own = std::ranges::find_if(m_lostHolds, [&](const LostHold& lost) {
+        return !lost.hasPeerMovedOn && lost.hold.peers.contains(peer) && lost.deletedBy != peer
+            && (lost.deletedBy ? !isSameHost(lost.deletedBy, peer) || lost.wasDeleterRefused
+                               : effect.timeUs > lost.hold.expiresUs + expiryDoubtUs);
+    });
+    // In a pool, the current holder may use a connection whose earlier hold was left to expire. Another connection of
+    // the same host is therefore blamed only if it did nothing else in between.
+    const bool isLate = own != m_lostHolds.end() && !(hold && hold->peers.contains(peer))
+        && (!mayBeHolder || (!peer->isShared && peer->lastWorkUs <= own->hold.lastActiveUs));
+    const qint64 heldSinceUs = isLate ? own->hold.sinceUs : (hold ? hold->sinceUs : traceNever);
+    if (read != m_reads.end()) {
+        if (read->second >= heldSinceUs && !peer->isShared && !effect.isAtomic) {
+            TracedIncident& incident = addIncident(
+                TraceFinding::Kind::NonAtomicRelease, TraceSeverity::Warning, certaintyIf(!peer->isAnonymous), peer);
+            ++incident.count;
+            incident.measureUs = std::max(incident.measureUs, effect.timeUs - read->second);
+        }
+        m_reads.erase(read);
+    }
+    if (isLate) {
+        if (!own->deletedBy)
+            reportLateUse(*own, effect);
+        else
+            reportForeignRelease(*own, peer, TraceSeverity::Critical,
+                certaintyIf(own->hold.isCertain && !isSameHost(own->deletedBy, peer)));
+        m_lostHolds.erase(own);
+    }
+    if (hold)
+        judgeForeignDelete(effect, *hold, isLate);
+}
+
+void KeyTrace::judgeForeignDelete(const LockEffect& effect, const TracedHold& hold, bool isDeleterLate)
+{
+    const PeerRef& peer = effect.peer();
+    const PeerRef& victim = hold.peers.latest();
+    if (hold.peers.contains(peer) && !peer->isShared)
+        return;
+    const bool wasRefused = wasJustRefused(peer, effect.timeUs);
+    LostHold& lost = loseHold(hold, peer);
+    lost.wasDeleterRefused = wasRefused && !peer->isShared && !peer->isAnonymous;
+    // In the remaining cases, only the holder's next command can show whether it lost the lock.
+    if (!victim || (!hold.isCertain && !isDeleterLate))
+        return;
+    const bool isOtherHost = !isSameHost(victim, peer);
+    if (isDeleterLate || (isOtherHost && wasRefused)) {
+        reportForeignRelease(
+            lost, victim, TraceSeverity::Critical, certaintyIf(isOtherHost && hold.isCertain && hold.isPeerCertain));
+    } else if (isOtherHost) {
+        // Unique-job locks are acquired by the producer and deleted by a worker, by design.
+        reportForeignRelease(lost, victim, hold.lastRenewedUs > 0 ? TraceSeverity::Warning : TraceSeverity::Info,
+            TraceCertainty::Probable);
+    }
+}
+
+} // namespace lockscope

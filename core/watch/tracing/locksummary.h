@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "locks/clientlist.h"
+#include "watch/tracing/nodetrace.h"
+
+namespace lockscope {
+
+/// A lock of the report, with the analysis state behind it. The pointers are valid until the node receives more input.
+struct TracedLockSummary {
+    TracedLock lock;
+    const NodeTrace* node = nullptr;
+    const TracedKey* key = nullptr;
+    std::vector<const TracedWait*> waits; ///< parallel to `lock.waiters`
+    /// When the holder last set the TTL, if it uses the same TTL as the waiters; 0 if unknown.
+    qint64 presumedWriteUs = 0;
+    bool isSelected = true; ///< within the scope of the report
+
+    /// The hold of an exclusive lock; null if the lock is free, shared, or its state is unknown.
+    [[nodiscard]] const TracedHold* soleHold() const
+    {
+        const bool isExclusive = key->trace.holds().size() == 1 && !key->trace.isShared();
+        return isExclusive && lock.state == TracedLock::State::Held ? &key->trace.holds().front() : nullptr;
+    }
+};
+
+/// Describes the locks of one node for a report. Valid until the node receives more input.
+class NodeSummarizer {
+public:
+    /// `clockOffsetMs` is added to server times. The references outlive this object.
+    NodeSummarizer(NodeTrace& node, const TraceScope& scope, const FamilyRegistry& registry, qint64 clockOffsetMs);
+
+    [[nodiscard]] std::vector<TracedLockSummary> locks();
+
+private:
+    [[nodiscard]] FamilyMatch guessFamily(const TracedKey& key) const;
+    [[nodiscard]] TracedLockSummary summarize(quint64 id, const TracedKey& key) const;
+    void addWaiters(TracedLockSummary& summary) const;
+    void addHolds(TracedLockSummary& summary) const;
+    void guessHolder(TracedLockSummary& summary);
+    [[nodiscard]] const ListedClient* idleClientSince(qint64 timeUs) const;
+    [[nodiscard]] bool isWaiting(const TracedWait& wait, const TracedKey& key) const;
+    [[nodiscard]] qint64 reportedMs(qint64 timeUs) const;
+
+    NodeTrace& m_node;
+    const TraceScope& m_scope;
+    const FamilyRegistry& m_registry;
+    const qint64 m_clockOffsetMs;
+    std::vector<const ListedClient*> m_idleClients; // whose last command can acquire a lock, by idle time
+    std::optional<ClientIndex> m_clientIndex;
+    std::unordered_map<quint64, PeerRef> m_peerOfThread;
+};
+
+/// A connection with its names. `token` supplies the thread.
+[[nodiscard]] TracedClient describeTracedPeer(
+    const NodeTrace& node, const TracePeer& peer, const HostNames& names, const TokenFacts& token = {});
+
+} // namespace lockscope

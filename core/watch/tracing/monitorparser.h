@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QByteArrayView>
+
+#include <array>
+#include <functional>
+#include <span>
+#include <string_view>
+#include <vector>
+
+namespace lockscope {
+
+/// The commands that can affect a lock, grouped by effect. The parser discards the arguments of those up to `Flush`.
+enum class MonitorVerb : quint8 {
+    Other,
+    Housekeeping, ///< connection upkeep, which says nothing about the application's work
+    Multi,
+    Exec, ///< also DISCARD
+    Unwatch,
+    Flush, ///< also SWAPDB
+    Ping,
+    Client,
+    Script, ///< EVAL, EVALSHA, FCALL and their read-only forms
+    Watch,
+    Set,
+    SetNx,
+    MSetNx,
+    SetEx,
+    PSetEx,
+    GetSet,
+    Get,
+    GetDel,
+    Exists,
+    Ttl,
+    Del,
+    DelEx,
+    DelIfEq,
+    Expire,
+    PExpire,
+    ExpireAt,
+    PExpireAt,
+    Persist,
+    Rename, ///< also MOVE, RESTORE and COPY: the key's state becomes unknown
+    MemberRead,
+    MemberCount,
+    HSet,
+    HIncrBy,
+    ZAdd,
+    SAdd,
+    MemberRemove,
+    BlockingPop,
+    Subscribe,
+    Unsubscribe,
+};
+
+/// One command. The views are valid only during the handler call.
+struct MonitorLine {
+    qint64 timeUs = 0; ///< server clock, microseconds since the epoch
+    qint32 database = 0;
+    std::string_view client; ///< `IP:PORT` or `unix:PATH`; empty for a command that a script runs
+    MonitorVerb verb = MonitorVerb::Other;
+    std::span<const std::string_view> arguments; ///< without the command name; unescaped, and clipped to the limits
+};
+
+/// Parses MONITOR output, from a socket or as redis-cli prints it, in chunks of any size. Memory use is constant
+/// whatever the line length. No I/O. Not thread-safe.
+class MonitorParser {
+public:
+    /// A longer argument is clipped to one byte more than this, so that the handler can detect the clipping.
+    static constexpr size_t longestArgument = 1024;
+    static constexpr size_t mostArguments = 512;
+
+    /// `onMalformed` is called for each line that is not MONITOR output; blank lines and `OK` are ignored.
+    MonitorParser(std::function<void(const MonitorLine&)> onLine, std::function<void()> onMalformed);
+
+    void feed(QByteArrayView bytes);
+    /// Ends the input. Returns false if the input stops inside a line, which is then discarded.
+    [[nodiscard]] bool finish();
+
+private:
+    enum class State : quint8 { Header, Argument, Escape, FirstHex, SecondHex, Between, Discarding, Malformed };
+    using Cursor = const char*;
+
+    [[nodiscard]] Cursor readHeader(Cursor at, Cursor end);
+    [[nodiscard]] Cursor readArgument(Cursor at, Cursor end);
+    [[nodiscard]] Cursor readEscape(Cursor at);
+    [[nodiscard]] Cursor readBetween(Cursor at);
+    [[nodiscard]] Cursor skipLine(Cursor at, Cursor end);
+    [[nodiscard]] bool parseHeader();
+    [[nodiscard]] bool isHeaderBlank() const;
+    void beginArgument();
+    void append(const char* bytes, size_t size);
+    void endArgument();
+    void endLine(bool isValid);
+
+    std::function<void(const MonitorLine&)> m_onLine;
+    std::function<void()> m_onMalformed;
+    State m_state = State::Header;
+    MonitorLine m_line;
+    std::array<char, 256> m_header {};
+    size_t m_headerSize = 0;
+    std::vector<char> m_arena;
+    size_t m_arenaSize = 0;
+    size_t m_argumentBegin = 0;
+    std::vector<std::string_view> m_arguments;
+    bool m_hasVerb = false;
+    char m_lastDiscarded = 0; // the last visible byte of a line whose arguments are discarded
+    unsigned m_hexValue = 0;
+};
+
+/// Compares ASCII text with a lower-case word, ignoring case.
+[[nodiscard]] bool isMonitorWord(std::string_view text, std::string_view lowerCaseWord);
+
+} // namespace lockscope

@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "watch/tracing/traceanalysis.h"
+
+#include "base/globpattern.h"
+#include "watch/tracing/tracefindings.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+constexpr qsizetype mostReportedLocks = 5000;
+
+using TracedLocks = std::vector<TracedLockSummary>;
+
+/// Of the nodes that have one key, the one whose holder has the most votes. In a cluster, several nodes have a key only
+/// while its slot moves.
+TracedLockSummary mergedTracedLock(std::span<TracedLockSummary> group, int quorum)
+{
+    const auto votesOf = [&group](const TracedLockSummary& summary) {
+        return std::ranges::count_if(group, [&summary](const TracedLockSummary& other) {
+            return other.lock.state == TracedLock::State::Held && other.lock.tokenIds == summary.lock.tokenIds;
+        });
+    };
+    const auto best = std::ranges::max_element(group, {}, [&](const TracedLockSummary& summary) {
+        return std::tuple(std::min<qsizetype>(votesOf(summary), std::max(quorum, 1)),
+            !summary.key->trace.incidents().empty(), !summary.lock.holders.isEmpty());
+    });
+    const bool lacksQuorum = best->lock.state == TracedLock::State::Held && votesOf(*best) < quorum;
+    TracedLockSummary merged = std::move(*best);
+    if (lacksQuorum) {
+        merged.lock.state = TracedLock::State::Unknown;
+        merged.lock.holders.clear();
+        merged.lock.heldMs.reset();
+    }
+    return merged;
+}
+
+TracedLocks mergeTracedNodes(TracedLocks locks, int quorum)
+{
+    std::ranges::stable_sort(locks, {}, [](const TracedLockSummary& summary) { return summary.lock.id; });
+    TracedLocks merged;
+    for (auto first = locks.begin(); first != locks.end();) {
+        const auto last = std::find_if(
+            first, locks.end(), [id = first->lock.id](const TracedLockSummary& other) { return other.lock.id != id; });
+        merged.push_back(mergedTracedLock({ first, last }, quorum));
+        first = last;
+    }
+    return merged;
+}
+
+void selectTracedLocks(TracedLocks& locks, const std::vector<WaitEdge>& edges, const TraceScope& scope)
+{
+    for (TracedLockSummary& summary : locks) {
+        const TracedLock& lock = summary.lock;
+        summary.isSelected = (!scope.key || *scope.key == lock.key)
+            && (scope.databases.isEmpty() || scope.databases.contains(lock.database))
+            && (scope.matches.isEmpty() || globsMatch(scope.matches, lock.key))
+            && (scope.families.isEmpty() || scope.families.contains(lock.family));
+    }
+    for (bool hasGrown = scope.key.has_value(); std::exchange(hasGrown, false);) {
+        for (const WaitEdge& edge : edges) {
+            if (edge.link != WaitEdge::Link::Address && locks[edge.held].isSelected != locks[edge.wanted].isSelected)
+                hasGrown = locks[edge.held].isSelected = locks[edge.wanted].isSelected = true;
+        }
+    }
+}
+
+/// Contended locks first, and among them those whose holder waits for nothing; then active locks; then by age.
+void addTracedLocks(TraceReport& report, TracedLocks& locks, const std::vector<WaitEdge>& edges)
+{
+    std::vector<bool> isBlocked(locks.size());
+    for (const WaitEdge& edge : edges) {
+        if (edge.link == WaitEdge::Link::Address)
+            continue;
+        isBlocked[edge.held] = true;
+        locks[edge.wanted].lock.waiters[qsizetype(edge.waiter)].heldLocks.append(locks[edge.held].lock.id);
+    }
+    std::vector<size_t> order;
+    for (size_t i = 0; i < locks.size(); ++i) {
+        if (locks[i].isSelected)
+            order.push_back(i);
+    }
+    const auto rank = [&](size_t i) {
+        const TracedLock& lock = locks[i].lock;
+        return std::tuple<bool, bool, qsizetype, bool, bool, qint64, const QByteArray&>(lock.waiters.isEmpty(),
+            isBlocked[i], -lock.waiters.size(), locks[i].key->trace.incidents().empty(), !lock.hasActivity(),
+            -lock.heldMs.value_or(-1000) / 1000, lock.key);
+    };
+    std::ranges::sort(order, {}, rank);
+    for (const size_t i : order) {
+        if (report.locks.size() < mostReportedLocks)
+            report.locks.append(std::move(locks[i].lock));
+        else
+            ++report.omittedLocks;
+    }
+}
+
+/// A blocking command appears in the stream only when it is sent.
+qint64 blockedBeforeTrace(const NodeTrace& node)
+{
+    if (!node.clients())
+        return 0;
+    return std::ranges::count_if(*node.clients(), [&node](const ListedClient& client) {
+        return client.isBlocked && !node.peers().find(traceView(client.address));
+    });
+}
+
+void addTraceNotes(TraceReport& report, qint64 blockedClients, bool hasAnonymousClients)
+{
+    if (blockedClients > 0 && !report.locks.isEmpty()) {
+        report.notes += QCoreApplication::translate("lockscope::Trace",
+            "Clients blocked since before the trace: %1. Redis does not report which key they wait for.")
+                            .arg(blockedClients);
+    }
+    if (hasAnonymousClients) {
+        report.notes += QCoreApplication::translate("lockscope::Trace",
+            "All clients of a Unix socket share one address, so only their tokens tell them apart.");
+    }
+    if (report.omittedLocks > 0) {
+        report.notes += QCoreApplication::translate("lockscope::Trace",
+            "Locks omitted to limit memory use: %1. Contended locks and locks with findings were kept first.")
+                            .arg(report.omittedLocks);
+    }
+}
+
+} // namespace
+
+TraceAnalysis::TraceAnalysis(TraceScope scope, int quorum, const FamilyRegistry& registry)
+    : m_scope(std::move(scope))
+    , m_quorum(quorum)
+    , m_registry(registry)
+{
+}
+
+NodeTrace& TraceAnalysis::addNode(const QString& name)
+{
+    return *m_nodes.emplace_back(std::make_unique<NodeTrace>(name, m_scope, m_registry));
+}
+
+TraceReport TraceAnalysis::report(bool isFinal, std::optional<qint64> localNowMs)
+{
+    TraceReport report;
+    report.isFinal = isFinal;
+    TracedLocks locks;
+    qint64 blockedClients = 0;
+    for (const std::unique_ptr<NodeTrace>& node : m_nodes) {
+        const qint64 offsetMs = localNowMs ? *localNowMs - node->nowUs() / traceMillisecond : 0;
+        TracedLocks found = NodeSummarizer(*node, m_scope, m_registry, offsetMs).locks();
+        if (locks.empty())
+            locks = std::move(found);
+        else
+            std::ranges::move(found, std::back_inserter(locks));
+        if (!node->name().isEmpty())
+            report.nodes += node->name();
+        report.startedMs = node->firstUs() / traceMillisecond + offsetMs;
+        report.durationMs = std::max(report.durationMs, (node->nowUs() - node->firstUs()) / traceMillisecond);
+        report.commands += node->lines();
+        report.bytes += node->bytes();
+        report.skippedLines += node->malformedLines();
+        report.omittedLocks += node->evictedLocks();
+        blockedClients += blockedBeforeTrace(*node);
+    }
+    if (m_nodes.size() > 1)
+        locks = mergeTracedNodes(std::move(locks), m_quorum);
+    const std::vector<WaitEdge> edges = findWaitEdges(locks);
+    selectTracedLocks(locks, edges, m_scope);
+    // A short trace can still show a deadlock that lasts for most of it.
+    const qint64 leastStallUs = isFinal
+        ? std::clamp(report.durationMs * traceMillisecond / 2, traceSecond, 3 * traceSecond)
+        : 3 * traceSecond;
+    report.findings = traceFindings(locks, findWaitCycles(locks, edges, leastStallUs), m_scope.names);
+    const bool hasAnonymousClients = std::ranges::any_of(locks, [](const TracedLockSummary& summary) {
+        return summary.isSelected && !summary.waits.empty() && summary.waits.front()->peers.latest()->isAnonymous;
+    });
+    addTracedLocks(report, locks, edges);
+    addTraceNotes(report, blockedClients, hasAnonymousClients);
+    return report;
+}
+
+} // namespace lockscope

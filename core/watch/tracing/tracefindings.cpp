@@ -1,0 +1,265 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "watch/tracing/tracefindings.h"
+
+#include "base/bytetext.h"
+#include "base/durationtext.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <map>
+
+namespace lockscope {
+
+namespace {
+
+struct TraceFindingText {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::Trace)
+};
+
+using FindingKind = TraceFinding::Kind;
+
+constexpr qsizetype mostFindingNames = 20;
+constexpr qsizetype mostFindingsOfKind = 50;
+
+QString tracedSpanText(qint64 us)
+{
+    if (us < 100 * traceMillisecond)
+        return TraceFindingText::tr("%1 ms").arg(double(us) / 1000, 0, 'f', 1);
+    return durationText(Milliseconds(us / traceMillisecond));
+}
+
+QString tracedKeyText(const QByteArray& key) { return displayText(key, 120); }
+
+template <typename T> void addFindingName(QList<T>& list, const T& value)
+{
+    if (list.size() < mostFindingNames && !list.contains(value))
+        list.append(value);
+}
+
+QString traceFixOf(FindingKind kind)
+{
+    switch (kind) {
+    case FindingKind::Deadlock:
+        return TraceFindingText::tr("Restart one of these clients or force-release one of the locks. To prevent the "
+                                    "deadlock, acquire locks in one fixed order and limit the wait time.");
+    case FindingKind::ForeignRelease:
+        return TraceFindingText::tr("Give each acquisition a unique token, and release the lock only after acquiring "
+                                    "it, with a script that compares the token before it deletes the key.");
+    case FindingKind::WorkOutlastsTtl:
+        return TraceFindingText::tr("Set a TTL longer than the slowest run, or renew the lock during the work. Use a "
+                                    "fencing token if overlapping work can corrupt data.");
+    case FindingKind::NonAtomicRelease:
+        return TraceFindingText::tr(
+            "Compare and delete in one step: use a Lua script, DELEX IFEQ (Redis 8.4) or DELIFEQ (Valkey 9).");
+    case FindingKind::NonAtomicAcquire:
+        return TraceFindingText::tr("Acquire the lock with one command: SET key token NX PX milliseconds.");
+    case FindingKind::BusyRetry:
+        return TraceFindingText::tr("Wait at least 10 ms between attempts, with exponential backoff and jitter.");
+    case FindingKind::SilentHolder:
+        return TraceFindingText::tr("Check whether the holder is still running before you force-release the lock. A "
+                                    "longer trace can catch a holder that renews rarely.");
+    case FindingKind::Contention:
+        break;
+    }
+    return TraceFindingText::tr("If the waits are too long, shorten the critical section or use finer-grained locks.");
+}
+
+QString incidentEvidence(const TraceFinding& finding, qint64 measureUs)
+{
+    const QString client = tracedClientText(finding.clients.first());
+    const QString key = tracedKeyText(finding.keys.first());
+    const QString victim = finding.victims.isEmpty() ? QString() : tracedClientText(finding.victims.first());
+    switch (finding.kind) {
+    case FindingKind::ForeignRelease:
+        if (finding.severity == TraceSeverity::Info) {
+            return TraceFindingText::tr("%1 deleted %2, which %3 had acquired. The application may hand this lock over "
+                                        "on purpose, as job queues do.")
+                .arg(client, key, victim);
+        }
+        return TraceFindingText::tr("%1 deleted %2 without an atomic token check while %3 held it.")
+            .arg(client, key, victim);
+    case FindingKind::WorkOutlastsTtl: {
+        const QString late = TraceFindingText::tr("%1 tried to renew or release %2 up to %3 after its TTL had expired.")
+                                 .arg(client, key, tracedSpanText(measureUs));
+        return victim.isEmpty()
+            ? late
+            : late + u' ' + TraceFindingText::tr("%1 acquired the lock in the meantime.").arg(victim);
+    }
+    case FindingKind::NonAtomicRelease:
+        return TraceFindingText::tr("%1 sent GET and, up to %3 later, DEL for %2. If the lock expires in between, the "
+                                    "DEL removes the next holder's lock.")
+            .arg(client, key, tracedSpanText(measureUs));
+    case FindingKind::NonAtomicAcquire:
+        return TraceFindingText::tr("%1 acquired %2 without a TTL and set the TTL with a second command. If the client "
+                                    "crashes in between, the lock never expires.")
+            .arg(client, key);
+    default:
+        return TraceFindingText::tr("%1 retried %2 about %3 times per second.")
+            .arg(client, key, QString::number(traceSecond / std::max<qint64>(measureUs, 1)));
+    }
+}
+
+/// One finding for each mistake and host, however many keys and connections it involves.
+void addIncidentFindings(
+    QList<TraceFinding>& findings, const std::vector<TracedLockSummary>& locks, const HostNames& names)
+{
+    std::map<std::tuple<FindingKind, TraceSeverity, quint64>, std::pair<TraceFinding, qint64>> groups;
+    for (const TracedLockSummary& summary : locks) {
+        if (!summary.isSelected)
+            continue;
+        for (const TracedIncident& incident : summary.key->trace.incidents()) {
+            const auto [entry, isNew]
+                = groups.try_emplace({ incident.kind, incident.severity, incident.culprit->host });
+            auto& [finding, measureUs] = entry->second;
+            finding.kind = incident.kind;
+            finding.severity = incident.severity;
+            finding.certainty = isNew ? incident.certainty : std::min(finding.certainty, incident.certainty);
+            finding.count = (isNew ? 0 : finding.count) + incident.count;
+            // The evidence describes the first client and key.
+            measureUs = isNew ? incident.measureUs : measureUs;
+            addFindingName(finding.keys, summary.lock.key);
+            addFindingName(finding.clients, describeTracedPeer(*summary.node, *incident.culprit, names));
+            for (const PeerRef& victim : incident.victims.all())
+                addFindingName(finding.victims, describeTracedPeer(*summary.node, *victim, names));
+        }
+    }
+    for (auto& [group, entry] : groups) {
+        entry.first.evidence = incidentEvidence(entry.first, entry.second);
+        findings.append(entry.first);
+    }
+}
+
+TraceFinding cycleFinding(const std::vector<TracedLockSummary>& locks, const WaitCycle& cycle)
+{
+    TraceFinding finding;
+    QStringList sentences;
+    for (const WaitEdge& edge : cycle.edges) {
+        const DeadlockStep step { locks[edge.wanted].lock.waiters[qsizetype(edge.waiter)].client,
+            locks[edge.held].lock.key, locks[edge.wanted].lock.key };
+        finding.cycle.append(step);
+        finding.keys.append(step.holds);
+        finding.clients.append(step.client);
+        sentences += TraceFindingText::tr("%1 holds %2 and waits for %3.")
+                         .arg(tracedClientText(step.client), tracedKeyText(step.holds), tracedKeyText(step.waitsFor));
+    }
+    for (const WaitEdge& edge : cycle.edges) {
+        for (const TracedWaiter& waiter : locks[edge.held].lock.waiters) {
+            if (!finding.clients.contains(waiter.client))
+                addFindingName(finding.victims, waiter.client);
+        }
+    }
+    sentences += TraceFindingText::tr("Neither lock ownership nor the waits have changed for at least %1.")
+                     .arg(tracedSpanText(cycle.stallUs));
+    finding.certainty = cycle.link == WaitEdge::Link::Thread ? TraceCertainty::Observed : TraceCertainty::Probable;
+    if (cycle.link == WaitEdge::Link::Address) {
+        sentences += TraceFindingText::tr("These addresses may serve several threads, so the cycle does not prove a "
+                                          "deadlock. Take a thread dump of the clients to find out.");
+        finding.cycle.clear();
+    } else {
+        finding.kind = FindingKind::Deadlock;
+        finding.severity = TraceSeverity::Critical;
+    }
+    finding.evidence = sentences.join(u' ');
+    return finding;
+}
+
+std::optional<TraceFinding> silentHolderFinding(const TracedLockSummary& summary)
+{
+    const TracedLock& lock = summary.lock;
+    const std::vector<TracedHold>& holds = summary.key->trace.holds();
+    if (lock.state != TracedLock::State::Held || (lock.waiters.isEmpty() && lock.queued <= 0) || holds.size() > 1)
+        return {};
+    const TracedHold hold = holds.empty() ? TracedHold() : holds.front();
+    const qint64 nowUs = summary.node->nowUs();
+    const qint64 waitedUs
+        = lock.waiters.isEmpty() ? nowUs - summary.node->firstUs() : lock.waiters.first().waitingMs * traceMillisecond;
+    const qint64 sinceUs = holds.empty() ? nowUs - waitedUs : std::max(hold.sinceUs, summary.node->firstUs());
+    const qint64 silenceUs = nowUs - std::max(sinceUs, hold.lastActiveUs);
+    // A holder that renews is only silent between renewals until it misses one.
+    const qint64 leastSilenceUs = hold.lastActiveUs == 0
+        ? traceSecond
+        : std::max(5 * traceSecond, hold.lastRenewedUs > 0 ? hold.leaseUs * 9 / 10 : 0);
+    if (silenceUs < leastSilenceUs || waitedUs < traceSecond
+        || silenceUs < 2 * summary.key->trace.longestReleasedHoldUs())
+        return {};
+    TraceFinding finding;
+    finding.kind = FindingKind::SilentHolder;
+    const qint64 alarmingUs = (hold.lastActiveUs == 0 ? 5 : 15) * traceSecond;
+    // Redisson's watchdog renews every 10 s, so a trace of the default length can just miss it.
+    const bool mayRenewRarely = hold.token.owner != 0 && silenceUs < 11 * traceSecond
+        && hold.expiresUs - nowUs > 18 * traceSecond && hold.expiresUs - nowUs < 30 * traceSecond;
+    if (std::min(silenceUs, waitedUs) >= alarmingUs && !mayRenewRarely)
+        finding.severity = TraceSeverity::Warning;
+    if (!lock.holders.isEmpty())
+        finding.clients = { lock.holders.first().client };
+    if (!lock.holders.isEmpty())
+        finding.certainty = lock.holders.first().certainty;
+    finding.evidence
+        = TraceFindingText::tr("Clients wait for %1, and its holder has not used the lock for at least %2. "
+                               "The holder may be dead, stopped, or working without renewing.")
+              .arg(tracedKeyText(lock.key), tracedSpanText(silenceUs));
+    if (summary.presumedWriteUs != 0) {
+        finding.evidence += u' '
+            + TraceFindingText::tr("If the holder uses the same TTL as the waiters, it last set the TTL %1 ago.")
+                  .arg(tracedSpanText(nowUs - summary.presumedWriteUs));
+    }
+    return finding;
+}
+
+std::optional<TraceFinding> contentionFinding(const TracedLock& lock)
+{
+    if (lock.failedAttempts < 3 && lock.waiters.isEmpty())
+        return {};
+    TraceFinding finding;
+    for (const TracedHolder& holder : lock.holders)
+        addFindingName(finding.clients, holder.client);
+    finding.evidence
+        = TraceFindingText::tr("Clients competed for %1. Failed attempts: %2. Acquisitions: %3. Still waiting: %4.")
+              .arg(tracedKeyText(lock.key), QString::number(lock.failedAttempts), QString::number(lock.acquisitions),
+                  QString::number(lock.waiters.size()));
+    return finding;
+}
+
+} // namespace
+
+QList<TraceFinding> traceFindings(
+    const std::vector<TracedLockSummary>& locks, const std::vector<WaitCycle>& cycles, const HostNames& names)
+{
+    QList<TraceFinding> findings;
+    std::vector<bool> isExplained(locks.size());
+    for (const WaitCycle& cycle : cycles) {
+        if (std::ranges::none_of(cycle.edges, [&](const WaitEdge& edge) { return locks[edge.held].isSelected; }))
+            continue;
+        findings.append(cycleFinding(locks, cycle));
+        for (const WaitEdge& edge : cycle.edges)
+            isExplained[edge.held] = cycle.link != WaitEdge::Link::Address;
+    }
+    addIncidentFindings(findings, locks, names);
+    for (size_t i = 0; i < locks.size(); ++i) {
+        if (!locks[i].isSelected || isExplained[i])
+            continue;
+        std::optional<TraceFinding> finding = silentHolderFinding(locks[i]);
+        if (!finding)
+            finding = contentionFinding(locks[i].lock);
+        if (!finding)
+            continue;
+        finding->keys = { locks[i].lock.key };
+        for (const TracedWaiter& waiter : locks[i].lock.waiters)
+            addFindingName(finding->victims, waiter.client);
+        findings.append(*finding);
+    }
+    std::stable_sort(findings.begin(), findings.end(), [](const TraceFinding& a, const TraceFinding& b) {
+        return std::tuple(b.severity, a.kind, b.count) < std::tuple(a.severity, b.kind, a.count);
+    });
+    std::map<FindingKind, qsizetype> counts;
+    QList<TraceFinding> kept;
+    for (TraceFinding& finding : findings) {
+        finding.fix = traceFixOf(finding.kind);
+        if (++counts[finding.kind] <= mostFindingsOfKind)
+            kept.append(finding);
+    }
+    return kept;
+}
+
+} // namespace lockscope

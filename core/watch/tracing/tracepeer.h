@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QByteArray>
+
+#include <memory>
+#include <string_view>
+#include <unordered_map>
+#include <vector>
+
+namespace lockscope {
+
+inline constexpr qint64 traceMillisecond = 1000; ///< the analysis measures time in microseconds of the server's clock
+inline constexpr qint64 traceSecond = 1'000'000;
+
+[[nodiscard]] inline quint64 traceHash(std::string_view bytes) { return std::hash<std::string_view>()(bytes); }
+[[nodiscard]] inline std::string_view traceView(QByteArrayView bytes) { return { bytes.data(), size_t(bytes.size()) }; }
+[[nodiscard]] inline QByteArrayView traceBytes(std::string_view view)
+{
+    return { view.data(), qsizetype(view.size()) };
+}
+/// Identifies a key within one server.
+[[nodiscard]] inline quint64 traceKeyId(qint32 database, std::string_view key)
+{
+    return traceHash(key) + quint64(database) * 0x9e3779b97f4a7c15U;
+}
+
+/// One client connection, as the MONITOR stream shows it. Key fields hold a traceKeyId(), or 0.
+struct TracePeer {
+    QByteArray address;
+    quint64 host = 0; ///< hash of the address without its port
+    bool isAnonymous = false; ///< a Unix socket: all of its clients share one address
+    bool isShared = false; ///< several threads were seen to use this connection at the same time
+    bool isInTransaction = false;
+    QByteArray name;
+    QByteArray library;
+    qint64 lastSeenUs = 0;
+    qint64 lastWorkUs = 0; ///< the last command other than a retry, a renewal or housekeeping
+    quint64 workCount = 0; ///< how many such commands there were
+    quint64 watchedKey = 0;
+    quint64 lastReadKey = 0; ///< of its last GET outside a script
+    quint64 keyWithoutTtl = 0; ///< of its last command, if that was a conditional SET without a TTL
+};
+using PeerRef = std::shared_ptr<TracePeer>;
+
+[[nodiscard]] inline bool isSameHost(const PeerRef& a, const PeerRef& b) { return a && b && a->host == b->host; }
+[[nodiscard]] inline bool isSameConnection(const PeerRef& a, const PeerRef& b)
+{
+    return a && a == b && !a->isAnonymous;
+}
+
+/// The connections that used one token: a pool spreads one thread's commands over several. Keeps the latest few.
+class PeerSet {
+public:
+    void add(const PeerRef& peer);
+    [[nodiscard]] bool contains(const PeerRef& peer) const;
+    [[nodiscard]] const PeerRef& latest() const; ///< null if the set is empty
+    [[nodiscard]] const std::vector<PeerRef>& all() const { return m_peers; }
+
+private:
+    std::vector<PeerRef> m_peers;
+};
+
+/// The connections of one server. Drops those that nothing refers to when there are too many.
+class PeerTable {
+public:
+    /// The reference is valid until the next call.
+    [[nodiscard]] const PeerRef& peer(std::string_view address);
+    [[nodiscard]] const TracePeer* find(std::string_view address) const;
+
+private:
+    static constexpr size_t spareCapacity = 10'000;
+
+    std::unordered_map<quint64, PeerRef> m_peers;
+    size_t m_capacity = spareCapacity;
+};
+
+/// A line of CLIENT LIST.
+struct ListedClient {
+    QByteArray address;
+    QByteArray name;
+    QByteArray library;
+    QByteArray lastCommand;
+    qint64 idleSeconds = 0;
+    qint64 outputBytes = 0; ///< `omem`
+    bool isBlocked = false;
+};
+[[nodiscard]] std::vector<ListedClient> parseListedClients(QByteArrayView list);
+
+} // namespace lockscope

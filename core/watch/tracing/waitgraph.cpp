@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "watch/tracing/waitgraph.h"
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+using WaitLink = WaitEdge::Link;
+
+constexpr size_t mostEdgesPerIdentity = 16;
+constexpr size_t longestWaitCycle = 64;
+
+/// Whether the connections did nothing but retry and renew during the stall, as those of a blocked thread would.
+bool arePeersStalled(const PeerSet& peers, const NodeTrace& node, qint64 stallUs)
+{
+    return std::ranges::all_of(peers.all(), [&](const PeerRef& peer) {
+        return !peer->isShared && !peer->isAnonymous && peer->lastWorkUs <= node.nowUs() - stallUs + traceSecond / 2;
+    });
+}
+
+bool sharePeer(const PeerSet& a, const PeerSet& b)
+{
+    return std::ranges::any_of(a.all(), [&b](const PeerRef& peer) { return b.contains(peer); });
+}
+
+std::optional<WaitEdge> waitEdgeOf(
+    const std::vector<TracedLockSummary>& locks, size_t held, size_t wanted, size_t waiter)
+{
+    const TracedHold& hold = *locks[held].soleHold();
+    const TracedWait& wait = *locks[wanted].waits[waiter];
+    const NodeTrace& holdNode = *locks[held].node;
+    const NodeTrace& waitNode = *locks[wanted].node;
+    WaitEdge edge { held, wanted, waiter, WaitLink::Address,
+        std::min(holdNode.nowUs() - hold.sinceUs, waitNode.nowUs() - wait.sinceUs) };
+    if (hold.token.owner != 0 && wait.token.owner != 0) {
+        edge.link = WaitLink::Thread;
+        return hold.token.owner == wait.token.owner ? std::optional(edge) : std::nullopt;
+    }
+    if (!isSameHost(hold.peers.latest(), wait.peers.latest()) || wait.peers.latest()->isAnonymous)
+        return {};
+    // A client has a separate connection to each node.
+    const bool isLinked = &holdNode != &waitNode || sharePeer(hold.peers, wait.peers);
+    if (isLinked && hold.isCertain && arePeersStalled(hold.peers, holdNode, edge.stallUs)
+        && arePeersStalled(wait.peers, waitNode, edge.stallUs))
+        edge.link = WaitLink::Connection;
+    return edge;
+}
+
+/// The keys under which a hold or a wait is indexed, most specific first.
+std::vector<quint64> waitIdentities(const TokenFacts& token, const PeerSet& peers)
+{
+    if (token.owner != 0)
+        return { token.owner };
+    std::vector<quint64> identities;
+    for (const PeerRef& peer : peers.all())
+        identities.push_back(traceHash(traceView(peer->address)));
+    if (peers.latest())
+        identities.push_back(peers.latest()->host);
+    return identities;
+}
+
+class WaitCycleFinder {
+public:
+    WaitCycleFinder(
+        const std::vector<TracedLockSummary>& locks, const std::vector<WaitEdge>& edges, qint64 leastStallUs)
+        : m_locks(locks)
+        , m_isInCycle(locks.size())
+    {
+        for (const WaitEdge& edge : edges) {
+            if (isStalled(edge, leastStallUs))
+                m_edgesFrom[edge.held].push_back(edge);
+        }
+    }
+
+    [[nodiscard]] std::vector<WaitCycle> find()
+    {
+        for (const WaitLink weakest : { WaitLink::Thread, WaitLink::Connection, WaitLink::Address }) {
+            m_weakest = weakest;
+            m_wasVisited = m_isInCycle;
+            for (size_t lock = 0; lock < m_locks.size(); ++lock)
+                visit(lock);
+        }
+        return m_cycles;
+    }
+
+private:
+    [[nodiscard]] bool isStalled(const WaitEdge& edge, qint64 leastStallUs) const
+    {
+        const TracedWait& wait = *m_locks[edge.wanted].waits[edge.waiter];
+        if (edge.link == WaitLink::Thread)
+            return wait.parkedUntilUs > 0 || (wait.attempts > 1 && edge.stallUs >= traceSecond);
+        // A wait is unremarkable while it is not much longer than the holds that ended normally.
+        return (wait.attempts > 1 || wait.parkedUntilUs > 0) && edge.stallUs >= leastStallUs
+            && edge.stallUs > 2 * m_locks[edge.held].key->trace.longestReleasedHoldUs();
+    }
+
+    /// Two steps that share a connection, or whose only identity is a common host, may be threads of one process.
+    [[nodiscard]] bool areSeparateClients(const WaitEdge& a, const WaitEdge& b) const
+    {
+        if (a.link == WaitLink::Thread && b.link == WaitLink::Thread)
+            return true;
+        const auto isByHost = [this](const WaitEdge& edge) {
+            return edge.link == WaitLink::Address || m_locks[edge.held].node != m_locks[edge.wanted].node;
+        };
+        const PeerSet& waitA = m_locks[a.wanted].waits[a.waiter]->peers;
+        const PeerSet& waitB = m_locks[b.wanted].waits[b.waiter]->peers;
+        const PeerSet& holdA = m_locks[a.held].soleHold()->peers;
+        const PeerSet& holdB = m_locks[b.held].soleHold()->peers;
+        if (isByHost(a) || isByHost(b))
+            return !isSameHost(waitA.latest(), waitB.latest());
+        return !sharePeer(waitA, waitB) && !sharePeer(holdA, holdB) && !sharePeer(waitA, holdB)
+            && !sharePeer(holdA, waitB);
+    }
+
+    void addCycle(std::span<const WaitEdge> edges)
+    {
+        WaitCycle cycle { { edges.begin(), edges.end() }, WaitLink::Thread, traceNever };
+        for (size_t i = 0; i < edges.size(); ++i) {
+            const auto isSeparate = [&](const WaitEdge& other) { return areSeparateClients(edges[i], other); };
+            if (m_isInCycle[edges[i].held] || !std::ranges::all_of(edges.first(i), isSeparate))
+                return;
+            cycle.link = std::max(cycle.link, edges[i].link);
+            cycle.stallUs = std::min(cycle.stallUs, edges[i].stallUs);
+        }
+        for (const WaitEdge& edge : edges)
+            m_isInCycle[edge.held] = true;
+        m_cycles.push_back(std::move(cycle));
+    }
+
+    void visit(size_t lock)
+    {
+        const auto from = m_edgesFrom.find(lock);
+        if (from == m_edgesFrom.end() || m_wasVisited[lock] || m_path.size() == longestWaitCycle)
+            return;
+        m_wasVisited[lock] = true;
+        for (const WaitEdge& edge : from->second) {
+            if (edge.link > m_weakest)
+                continue;
+            m_path.push_back(edge);
+            if (const auto start = std::ranges::find(m_path, edge.wanted, &WaitEdge::held); start != m_path.end())
+                addCycle({ start, m_path.end() });
+            else
+                visit(edge.wanted);
+            m_path.pop_back();
+        }
+    }
+
+    const std::vector<TracedLockSummary>& m_locks;
+    std::unordered_map<size_t, std::vector<WaitEdge>> m_edgesFrom;
+    std::vector<bool> m_isInCycle;
+    std::vector<bool> m_wasVisited;
+    std::vector<WaitEdge> m_path;
+    std::vector<WaitCycle> m_cycles;
+    WaitLink m_weakest = WaitLink::Thread;
+};
+
+} // namespace
+
+std::vector<WaitEdge> findWaitEdges(const std::vector<TracedLockSummary>& locks)
+{
+    std::unordered_map<quint64, std::vector<size_t>> heldBy;
+    for (size_t i = 0; i < locks.size(); ++i) {
+        const TracedHold* hold = locks[i].soleHold();
+        if (!hold || locks[i].waits.empty())
+            continue;
+        for (const quint64 identity : waitIdentities(hold->token, hold->peers)) {
+            if (std::vector<size_t>& held = heldBy[identity]; held.size() < mostEdgesPerIdentity)
+                held.push_back(i);
+        }
+    }
+    std::vector<WaitEdge> edges;
+    for (size_t wanted = 0; wanted < locks.size(); ++wanted) {
+        for (size_t waiter = 0; waiter < locks[wanted].waits.size(); ++waiter) {
+            const TracedWait& wait = *locks[wanted].waits[waiter];
+            std::vector<size_t> seen { wanted };
+            for (const quint64 identity : waitIdentities(wait.token, wait.peers)) {
+                for (const size_t held : heldBy[identity]) {
+                    if (std::ranges::find(seen, held) != seen.end())
+                        continue;
+                    seen.push_back(held);
+                    if (const std::optional<WaitEdge> edge = waitEdgeOf(locks, held, wanted, waiter))
+                        edges.push_back(*edge);
+                }
+            }
+        }
+    }
+    return edges;
+}
+
+std::vector<WaitCycle> findWaitCycles(
+    const std::vector<TracedLockSummary>& locks, const std::vector<WaitEdge>& edges, qint64 leastStallUs)
+{
+    return WaitCycleFinder(locks, edges, leastStallUs).find();
+}
+
+} // namespace lockscope
