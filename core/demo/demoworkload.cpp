@@ -2,6 +2,7 @@
 #include "demo/demoworkload.h"
 
 #include "demo/democlient.h"
+#include "demo/demodeadlock.h"
 #include "demo/demofamilies.h"
 
 #include <QTimer>
@@ -134,6 +135,10 @@ void DemoWorkload::begin()
     }
     connect(m_families, &DemoFamilies::acted, this, &DemoWorkload::noteArrival);
     m_families->start();
+    QList<Connection*> servers;
+    for (const auto& connection : m_connections)
+        servers.append(connection.get());
+    (new DemoDeadlock(servers, this))->start();
 }
 
 void DemoWorkload::noteArrival()

@@ -1,0 +1,330 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "deployment/tracerun.h"
+
+#include "base/errortext.h"
+#include "base/logging.h"
+#include "watch/tracing/tracesafety.h"
+
+#include <QDateTime>
+#include <QLocale>
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+constexpr Milliseconds traceProgressInterval { 500 };
+
+bool isTraceRefusal(const std::optional<Error>& error) { return error && isRefusal(*error); }
+
+} // namespace
+
+TraceRun::TraceRun(TraceRequest request, TraceSetting setting)
+    : m_request(std::move(request))
+    , m_setting(std::move(setting))
+    , m_analysis(m_request.scope, m_setting.map.isQuorumGroup() ? int(m_setting.map.quorum()) : 0, *m_setting.registry)
+    , m_notes(m_setting.notes)
+{
+    const TopologyMap& map = m_setting.map;
+    const int owner = m_request.scope.key && map.kind == Topology::Cluster ? map.masterOf(*m_request.scope.key) : -1;
+    for (int i = 0; i < map.masters.size(); ++i) {
+        if (owner < 0 || owner == i)
+            m_nodes.push_back(
+                { i, std::make_unique<NodeTracer>(map.masters[i].spec, m_setting.gate, m_setting.timeout) });
+    }
+    m_deadline.setSingleShot(true);
+    m_deadline.setTimerType(Qt::PreciseTimer);
+    m_progress.setSingleShot(true);
+    connect(&m_progress, &QTimer::timeout, this, &TraceRun::publishProgress);
+    connect(&m_deadline, &QTimer::timeout, this, [this] {
+        if (m_phase != Phase::Monitoring)
+            finish();
+        else if (m_startedNodes == m_nodes.size())
+            stop(TraceStop::None);
+        else
+            stop(TraceStop::ConnectionLost, tr("The server did not reply to MONITOR."));
+    });
+}
+
+TraceRun::~TraceRun()
+{
+    m_nodes.clear();
+    if (std::exchange(m_phase, Phase::Finished) != Phase::Finished)
+        writeOutcome("done", traceStopName(TraceStop::Cancelled));
+    m_audit.reset();
+}
+
+/// Returns a function that each node calls once. `next` then runs from the event loop.
+std::function<void()> TraceRun::afterAllNodes(std::function<void()> next)
+{
+    return [this, left = std::make_shared<size_t>(m_nodes.size()), next = std::move(next)] {
+        if (--*left == 0)
+            QTimer::singleShot(0, this, next);
+    };
+}
+
+void TraceRun::preflight(UniqueFunction<void(Result<TracePreflight>)> handler)
+{
+    m_onPreflight = std::move(handler);
+    const std::function<void()> measured = afterAllNodes([this] { m_onPreflight(evaluateLoads()); });
+    for (const Node& node : m_nodes)
+        node.tracer->measure(measured);
+}
+
+Result<TracePreflight> TraceRun::evaluateLoads() const
+{
+    TracePreflight preflight;
+    bool isAnyUsable = false;
+    for (const Node& node : m_nodes) {
+        const TraceNodeLoad& load = node.tracer->load();
+        preflight.nodes += load;
+        preflight.risks += traceRisksOf(load, m_request.duration);
+        preflight.isLoadUnknown
+            = preflight.isLoadUnknown || isTraceRefusal(load.error) || (!load.error && load.commandsPerSecond < 0);
+        isAnyUsable = isAnyUsable || (node.tracer->isConnected() && (!load.error || isTraceRefusal(load.error)));
+    }
+    if (!isAnyUsable)
+        return fail(preflight.nodes.first().error.value_or(makeError(ErrorKind::ConnectionLost)));
+    return preflight;
+}
+
+void TraceRun::start(std::function<void(TraceReport)> progress, UniqueFunction<void(Result<TraceReport>)> handler)
+{
+    m_onProgress = std::move(progress);
+    m_onFinished = std::move(handler);
+    preflight([this](const Result<TracePreflight>& result) { onPreflight(result); });
+}
+
+void TraceRun::onPreflight(const Result<TracePreflight>& preflight)
+{
+    if (m_phase != Phase::Preparing)
+        return;
+    if (!preflight)
+        return finish(preflight.error());
+    if (!preflight->risks.isEmpty() && !m_request.force)
+        return finish(makeError(ErrorKind::Busy, preflight->risks.join(u' ')));
+    std::erase_if(m_nodes, [this](const Node& node) {
+        const std::optional<Error>& error = node.tracer->load().error;
+        if (node.tracer->isConnected() && (!error || isTraceRefusal(error)))
+            return false;
+        m_stop = TraceStop::ConnectionLost;
+        m_stopDetail = tr("%1 was not traced: %2")
+                           .arg(node.tracer->load().node, errorMessage(error.value_or(makeError(ErrorKind::Connect))));
+        m_notes += m_stopDetail;
+        return true;
+    });
+    for (Node& node : m_nodes)
+        node.trace = &m_analysis.addNode(node.tracer->load().node);
+    if (!preflight->isLoadUnknown || m_request.force)
+        return writeIntent();
+    const QString detail = tr("MONITOR was not started, because the server does not report its load with INFO. A trace "
+                              "needs the ACL permissions +monitor, +info and +client|list. Force the trace to start it "
+                              "without the load check.");
+    fallBack(makeError(ErrorKind::Permission, detail), detail);
+}
+
+void TraceRun::writeIntent()
+{
+    const ConnectionSpec& spec = m_setting.map.masters.first().spec;
+    QStringList servers;
+    for (const Node& node : m_nodes)
+        servers += node.tracer->load().node;
+    AuditIntent intent;
+    intent.redisUser = spec.user.isEmpty() ? QStringLiteral("default") : spec.user;
+    intent.server = servers.join(u',');
+    intent.database = m_request.scope.databases.value(0, spec.database);
+    intent.action = auditaction::trace;
+    intent.key = m_request.scope.key.value_or(QByteArray());
+    // Untranslated, like every stored field.
+    intent.reason = QStringLiteral("MONITOR for %1 s").arg(double(m_request.duration.count()) / 1000);
+    if (m_request.force)
+        intent.reason += QStringLiteral(", forced");
+    if (!m_request.reason.isEmpty())
+        intent.reason = QStringLiteral("%1 (%2)").arg(m_request.reason, intent.reason);
+    intent.environment = m_setting.gate->environment();
+    m_audit = std::make_unique<AuditWriter>(m_setting.auditFile);
+    m_audit->appendIntents({ intent }, [this](const Result<QList<qint64>>& ids) {
+        if (m_phase != Phase::Preparing)
+            return;
+        if (!ids)
+            return finish(ids.error());
+        m_auditId = ids->first();
+        monitor();
+    });
+}
+
+void TraceRun::writeOutcome(const QByteArray& outcome, const QString& error)
+{
+    if (m_auditId == 0)
+        return;
+    m_audit->appendOutcomes({ { m_auditId, outcome, {}, error } }, [](const Status& written) {
+        if (!written)
+            qCWarning(logDeployment).noquote() << errorMessage(written.error());
+    });
+}
+
+std::vector<TraceSeed> TraceRun::seedsOf(const Node& node) const
+{
+    std::vector<TraceSeed> seeds;
+    const TopologyMap& map = m_setting.map;
+    if (m_request.scope.key) {
+        const qint32 database = m_request.scope.databases.value(0, map.masters[node.master].spec.database);
+        seeds.push_back({ *m_request.scope.key, database });
+    }
+    for (const TraceSeed& seed : m_setting.seeds) {
+        if (map.kind != Topology::Cluster || map.masterOf(seed.key) == node.master)
+            seeds.push_back(seed);
+    }
+    return seeds;
+}
+
+void TraceRun::monitor()
+{
+    m_phase = Phase::Monitoring;
+    m_sleep = std::make_unique<SleepWatcher>();
+    connect(m_sleep.get(), &SleepWatcher::aboutToSleep, this, [this] { stop(TraceStop::Suspended); });
+    m_deadline.start(2 * m_setting.timeout);
+    for (const Node& node : m_nodes) {
+        NodeTracer* tracer = node.tracer.get();
+        connect(tracer, &NodeTracer::started, this, &TraceRun::onStarted);
+        connect(tracer, &NodeTracer::refused, this, &TraceRun::onRefused);
+        connect(tracer, &NodeTracer::stopped, this, &TraceRun::stop);
+        connect(tracer, &NodeTracer::received, this, [this] {
+            qint64 bytes = 0;
+            for (const Node& other : m_nodes)
+                bytes += other.trace->bytes();
+            if (bytes > m_request.maxBytes) {
+                stop(TraceStop::ByteLimit,
+                    tr("The trace reached its limit of %1.").arg(QLocale().formattedDataSize(m_request.maxBytes, 1)));
+            }
+        });
+        if (m_phase == Phase::Monitoring)
+            tracer->monitor(*node.trace, seedsOf(node));
+    }
+}
+
+void TraceRun::onStarted()
+{
+    // The duration limits the first node, so that no server is monitored for longer than the operator agreed to.
+    if (++m_startedNodes > 1)
+        return;
+    m_deadline.start(m_request.duration);
+    m_progress.start(traceProgressInterval);
+}
+
+void TraceRun::onRefused(const Error& error)
+{
+    if (m_phase != Phase::Monitoring)
+        return;
+    fallBack(error,
+        error.kind == ErrorKind::Permission
+            ? tr("The Redis user lacks the ACL permission +monitor. An administrator can grant it with: ACL SETUSER %1 "
+                 "+monitor +info +client|list")
+                  .arg(m_setting.map.masters.first().spec.user.isEmpty() ? QStringLiteral("default")
+                                                                         : m_setting.map.masters.first().spec.user)
+            : tr("The server does not accept MONITOR (%1). Managed services and proxies may disable it.")
+                  .arg(error.detail));
+}
+
+void TraceRun::fallBack(const Error& refusal, const QString& detail)
+{
+    m_phase = Phase::Concluding;
+    m_stop = TraceStop::MonitorRefused;
+    m_stopDetail = detail;
+    m_refusal = refusal;
+    m_notes += tr("Without MONITOR, the report shows only what idle times and CLIENT LIST suggest. Polling waiters and "
+                  "mistakes are not visible.");
+    m_deadline.start(2 * m_setting.timeout);
+    const std::function<void()> inspected = afterAllNodes([this] { conclude(); });
+    for (const Node& node : m_nodes) {
+        node.tracer->disconnectMonitor();
+        node.tracer->inspect(*node.trace, seedsOf(node), inspected);
+    }
+}
+
+void TraceRun::stop(TraceStop reason, const QString& detail)
+{
+    if (m_phase == Phase::Preparing)
+        return finish(makeError(ErrorKind::Cancelled));
+    if (m_phase != Phase::Monitoring)
+        return;
+    m_phase = Phase::Concluding;
+    m_endedMs = QDateTime::currentMSecsSinceEpoch();
+    m_progress.stop();
+    for (const Node& node : m_nodes)
+        node.tracer->disconnectMonitor();
+    if (reason != TraceStop::None) {
+        m_stop = reason;
+        m_stopDetail = detail;
+    }
+    if (detail.isEmpty() && reason == TraceStop::Suspended)
+        m_stopDetail = tr("Lockscope disconnected before being suspended, so that the server does not buffer for it.");
+    else if (detail.isEmpty() && reason == TraceStop::Cancelled)
+        m_stopDetail = tr("The trace was cancelled.");
+    // A server that is in trouble gets no further commands.
+    const bool isHealthy
+        = reason == TraceStop::None || reason == TraceStop::Cancelled || reason == TraceStop::ByteLimit;
+    m_deadline.start(isHealthy ? m_setting.timeout : Milliseconds(0));
+    if (isHealthy)
+        QTimer::singleShot(0, this, &TraceRun::conclude);
+}
+
+void TraceRun::conclude()
+{
+    const std::function<void()> concluded = afterAllNodes([this] { finish(); });
+    for (const Node& node : m_nodes)
+        node.tracer->conclude(*m_setting.registry, concluded);
+}
+
+TraceReport TraceRun::report(bool isFinal)
+{
+    TraceReport report = m_analysis.report(isFinal, m_endedMs.value_or(QDateTime::currentMSecsSinceEpoch()));
+    report.stop = m_stop;
+    report.stopDetail = m_stopDetail;
+    report.refusal = m_refusal;
+    report.auditId = m_auditId;
+    report.notes = m_notes + report.notes;
+    report.notes.removeAll(m_stopDetail);
+    QStringList missing;
+    for (const Node& node : m_nodes)
+        missing += node.tracer->missingPermissions();
+    missing.removeDuplicates();
+    if (!missing.isEmpty())
+        report.notes += tr("Missing ACL permissions that limit this report: %1").arg(missing.join(u' '));
+    return report;
+}
+
+void TraceRun::publishProgress()
+{
+    const SteadyTime begin = steadyNow();
+    m_onProgress(report(false));
+    // The stream is not read while a report is built.
+    m_progress.start(
+        std::max(traceProgressInterval, std::chrono::duration_cast<Milliseconds>(steadyNow() - begin) * 20));
+}
+
+void TraceRun::finish(const std::optional<Error>& error)
+{
+    if (std::exchange(m_phase, Phase::Finished) == Phase::Finished)
+        return;
+    m_deadline.stop();
+    m_progress.stop();
+    m_sleep.reset();
+    writeOutcome(m_refusal ? "refused" : "done", traceStopName(m_stop));
+    for (const Node& node : m_nodes) {
+        // A line that the disconnect cut short is expected.
+        if (node.trace)
+            node.trace->finish();
+    }
+    QTimer::singleShot(0, this, [this, error] {
+        if (error)
+            m_onFinished(fail(*error));
+        else
+            m_onFinished(report(true));
+    });
+}
+
+} // namespace lockscope
+
+#include "moc_tracerun.cpp"

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "audit/auditwriter.h"
+#include "base/sleepwatcher.h"
+#include "redis/topology/topologymap.h"
+#include "watch/tracing/nodetracer.h"
+#include "watch/tracing/traceanalysis.h"
+
+namespace lockscope {
+
+/// What a trace needs from its deployment.
+struct TraceSetting {
+    TopologyMap map; ///< known
+    std::shared_ptr<const CommandGate> gate;
+    Milliseconds timeout { 5000 };
+    QString auditFile;
+    const FamilyRegistry* registry = nullptr; ///< outlives the trace
+    std::vector<TraceSeed> seeds {};
+    QStringList notes {}; ///< for the report
+};
+
+/// One preflight or one trace of a deployment. The handler is called once, from the event loop, unless the object is
+/// destroyed first. Engine thread.
+class TraceRun final : public QObject {
+    Q_OBJECT
+public:
+    TraceRun(TraceRequest request, TraceSetting setting);
+    ~TraceRun() override;
+
+    void preflight(UniqueFunction<void(Result<TracePreflight>)> handler);
+    /// Runs the preflight, writes the audit entry and starts MONITOR.
+    void start(std::function<void(TraceReport)> progress, UniqueFunction<void(Result<TraceReport>)> handler);
+    /// Disconnects MONITOR before it returns.
+    void stop(TraceStop reason, const QString& detail = {});
+
+private:
+    enum class Phase : quint8 { Preparing, Monitoring, Concluding, Finished };
+    struct Node {
+        int master = 0; ///< index into the topology map
+        std::unique_ptr<NodeTracer> tracer;
+        NodeTrace* trace = nullptr;
+    };
+
+    [[nodiscard]] Result<TracePreflight> evaluateLoads() const;
+    void onPreflight(const Result<TracePreflight>& preflight);
+    void writeIntent();
+    void writeOutcome(const QByteArray& outcome, const QString& error);
+    void monitor();
+    void onStarted();
+    void onRefused(const Error& error);
+    void fallBack(const Error& refusal, const QString& detail);
+    void conclude();
+    [[nodiscard]] std::vector<TraceSeed> seedsOf(const Node& node) const;
+    [[nodiscard]] std::function<void()> afterAllNodes(std::function<void()> next);
+    [[nodiscard]] TraceReport report(bool isFinal);
+    void publishProgress();
+    void finish(const std::optional<Error>& error = {});
+
+    const TraceRequest m_request;
+    const TraceSetting m_setting;
+    TraceAnalysis m_analysis;
+    std::vector<Node> m_nodes; // after the analysis, which the tracers refer to
+    std::unique_ptr<AuditWriter> m_audit;
+    std::unique_ptr<SleepWatcher> m_sleep;
+    UniqueFunction<void(Result<TracePreflight>)> m_onPreflight;
+    UniqueFunction<void(Result<TraceReport>)> m_onFinished;
+    std::function<void(TraceReport)> m_onProgress;
+    Phase m_phase = Phase::Preparing;
+    QTimer m_deadline; // of the current phase
+    QTimer m_progress;
+    TraceStop m_stop = TraceStop::None;
+    QString m_stopDetail;
+    std::optional<Error> m_refusal;
+    QStringList m_notes;
+    std::optional<qint64> m_endedMs;
+    size_t m_startedNodes = 0;
+    qint64 m_auditId = 0;
+};
+
+} // namespace lockscope

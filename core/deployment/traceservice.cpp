@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "deployment/traceservice.h"
+
+#include "deployment/tracerun.h"
+#include "redis/topology/servertopology.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <mutex>
+
+namespace lockscope {
+
+namespace {
+
+struct TraceServiceText {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::Trace)
+};
+
+/// A trace reads 1,000 keys per second.
+constexpr size_t mostTraceSeeds = 2000;
+
+} // namespace
+
+TraceService::TraceService(ServerTopology& topology, WatchEngine* watch, std::shared_ptr<const CommandGate> gate,
+    const DeploymentOptions& options)
+    : m_topology(topology)
+    , m_watch(watch)
+    , m_gate(std::move(gate))
+    , m_options(options)
+{
+    connect(&topology, &ServerTopology::changed, this, &TraceService::startWaiting);
+    connect(&topology, &ServerTopology::errorChanged, this, &TraceService::startWaiting);
+}
+
+TraceService::~TraceService() = default;
+
+void TraceService::startWaiting()
+{
+    if (!m_topology.map().isKnown() && !m_topology.error())
+        return;
+    for (UniqueFunction<void()>* waiting : { &m_waitingPreflight, &m_waitingTrace }) {
+        if (UniqueFunction<void()> start = std::move(*waiting))
+            start();
+    }
+}
+
+void TraceService::collectSeeds()
+{
+    if (!m_watch || (m_knownLocks && !m_options.watch.follow))
+        return;
+    m_knownLocks = m_watch->snapshot();
+    // An unfinished one-time scan would count as the server's load, and flood the stream.
+    if (!m_options.watch.follow)
+        m_watch->stop();
+}
+
+TraceSetting TraceService::setting() const
+{
+    TraceSetting setting { m_topology.map(), m_gate, m_options.timeout, m_options.auditFile,
+        m_options.watch.registry ? m_options.watch.registry : &FamilyRegistry::instance() };
+    if (!m_knownLocks)
+        return setting;
+    std::vector<const LockRecord*> locks;
+    for (const SharedLock& lock : m_knownLocks->locks) {
+        if (!isPossible(*lock))
+            locks.push_back(&*lock);
+    }
+    const auto kept = locks.begin() + qsizetype(std::min(locks.size(), mostTraceSeeds));
+    std::partial_sort(locks.begin(), kept, locks.end(),
+        [](const LockRecord* a, const LockRecord* b) { return a->heldSince() < b->heldSince(); });
+    const SteadyTime now = steadyNow();
+    for (const LockRecord* lock : std::span(locks.begin(), kept)) {
+        TraceSeed seed { lock->key, lock->database, lock->type, lock->family, traceTokenId(lock->token) };
+        seed.heldMs = lock->surelyHeldFor(now).count();
+        if (lock->idleSeconds() >= 0 && lock->renewals == 0)
+            seed.idleMs
+                = lock->idleSeconds() * 1000 + std::chrono::duration_cast<Milliseconds>(now - lock->firstSeen).count();
+        setting.seeds.push_back(seed);
+    }
+    if (kept != locks.end() || !m_knownLocks->status.completeness.complete)
+        setting.notes
+            += TraceServiceText::tr("Locks that no client used during the trace may be missing from the report.");
+    return setting;
+}
+
+void TraceService::preflight(const TraceRequest& request, Completion<TracePreflight> completion)
+{
+    if (!m_options.watch.follow)
+        collectSeeds();
+    m_waitingPreflight = [this, request, completion = std::move(completion)]() mutable {
+        if (!m_topology.map().isKnown())
+            return completion.finish(fail(m_topology.error().value_or(Error())));
+        m_preflight = std::make_unique<TraceRun>(request, setting());
+        m_preflight->preflight([this, completion = std::move(completion)](Result<TracePreflight> result) mutable {
+            completion.finish(std::move(result));
+            m_preflight.release()->deleteLater();
+        });
+    };
+    startWaiting();
+}
+
+void TraceService::trace(
+    const TraceRequest& request, std::function<void(TraceReport)> progress, Completion<TraceReport> completion)
+{
+    if (!request.hasConsent)
+        return completion.finish(
+            fail(ErrorKind::Usage, TraceServiceText::tr("a trace requires the operator's consent")));
+    if (request.duration.count() <= 0 || request.duration > longestTraceDuration)
+        return completion.finish(fail(ErrorKind::Usage, TraceServiceText::tr("a trace can last at most 5 minutes")));
+    if (m_trace || m_waitingTrace)
+        return completion.finish(fail(ErrorKind::Usage, TraceServiceText::tr("another trace is running")));
+    m_waitingTrace = [this, request, progress = std::move(progress), completion = std::move(completion)]() mutable {
+        if (!m_topology.map().isKnown())
+            return completion.finish(fail(m_topology.error().value_or(Error())));
+        collectSeeds();
+        m_trace = std::make_unique<TraceRun>(request, setting());
+        m_knownLocks = m_options.watch.follow ? std::nullopt : m_knownLocks;
+        m_trace->start(
+            std::move(progress), [this, completion = std::move(completion)](Result<TraceReport> result) mutable {
+                completion.finish(std::move(result));
+                m_trace.release()->deleteLater();
+            });
+    };
+    startWaiting();
+}
+
+std::function<void(TraceReport)> latestTraceProgress(std::shared_ptr<AnswerBox> answers, Deployment& deployment)
+{
+    struct Latest {
+        std::mutex mutex;
+        std::optional<TraceReport> report;
+
+        std::optional<TraceReport> exchange(std::optional<TraceReport> next)
+        {
+            const std::lock_guard guard(mutex);
+            return std::exchange(report, std::move(next));
+        }
+    };
+    return [answers = std::move(answers), &deployment, latest = std::make_shared<Latest>()](TraceReport report) {
+        if (!latest->exchange(std::move(report)))
+            answers->push([&deployment, latest] {
+                Q_EMIT deployment.traceProgressed(latest->exchange({}).value_or(TraceReport()));
+            });
+    };
+}
+
+void TraceService::stop(TraceStop reason)
+{
+    m_waitingTrace = {};
+    if (m_trace)
+        m_trace->stop(reason);
+}
+
+} // namespace lockscope

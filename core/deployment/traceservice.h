@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "base/completion.h"
+#include "deployment/livedeployment.h"
+
+namespace lockscope {
+
+class TraceRun;
+struct TraceSetting;
+
+/// Runs the preflights and traces of one deployment, one of each at a time. Destroying it disconnects MONITOR and
+/// finishes the futures with Cancelled. Engine thread.
+class TraceService final : public QObject {
+public:
+    /// All arguments outlive the service. `watch` may be null.
+    TraceService(ServerTopology& topology, WatchEngine* watch, std::shared_ptr<const CommandGate> gate,
+        const DeploymentOptions& options);
+    ~TraceService() override;
+
+    void preflight(const TraceRequest& request, Completion<TracePreflight> completion);
+    void trace(
+        const TraceRequest& request, std::function<void(TraceReport)> progress, Completion<TraceReport> completion);
+    void stop(TraceStop reason);
+
+private:
+    void startWaiting();
+    void collectSeeds();
+    [[nodiscard]] TraceSetting setting() const;
+
+    ServerTopology& m_topology;
+    WatchEngine* const m_watch;
+    const std::shared_ptr<const CommandGate> m_gate;
+    const DeploymentOptions& m_options;
+    std::optional<LockSnapshot> m_knownLocks;
+    // These wait for the topology.
+    UniqueFunction<void()> m_waitingPreflight;
+    UniqueFunction<void()> m_waitingTrace;
+    std::unique_ptr<TraceRun> m_preflight;
+    std::unique_ptr<TraceRun> m_trace;
+};
+
+/// A progress handler for the engine thread that emits Deployment::traceProgressed in the deployment's thread. It keeps
+/// only the latest report while that thread is busy. `answers` is not run after `deployment` is destroyed.
+[[nodiscard]] std::function<void(TraceReport)> latestTraceProgress(
+    std::shared_ptr<AnswerBox> answers, Deployment& deployment);
+
+} // namespace lockscope

@@ -1,0 +1,287 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "watch/tracing/nodetracer.h"
+
+#include "base/durationtext.h"
+#include "base/errortext.h"
+#include "base/randomtoken.h"
+#include "redis/link/linkoptions.h"
+#include "redis/serverfacts.h"
+#include "watch/tracing/tracekeyreader.h"
+#include "watch/tracing/tracesafety.h"
+
+#include <QDateTime>
+#include <QLocale>
+
+namespace lockscope {
+
+namespace {
+
+constexpr Milliseconds loadSampleInterval { 400 };
+constexpr Milliseconds guardInterval { 100 };
+constexpr size_t keysPerTraceRound = 100;
+/// A trace stops after this many consecutive rounds that are this much slower than before it started.
+constexpr int mostSlowRounds = 4;
+constexpr Milliseconds slowRoundMargin { 250 };
+/// The longest wait for a reply, or for the stream to catch up, and the longest pause of this process.
+constexpr Milliseconds longestTraceStall { 3000 };
+
+Milliseconds traceSpanSince(SteadyTime time) { return std::chrono::duration_cast<Milliseconds>(steadyNow() - time); }
+
+} // namespace
+
+NodeTracer::NodeTracer(const ConnectionSpec& spec, const std::shared_ptr<const CommandGate>& gate, Milliseconds timeout)
+    : m_control(spec, gate, oneTryOptions("lockscope-trace", timeout))
+    , m_timeout(timeout)
+    , m_nonce("lockscope-trace:" + randomToken().left(12) + ':')
+{
+    m_load.node = spec.endpoint().text();
+    connect(&m_tick, &QTimer::timeout, this, &NodeTracer::tick);
+    connect(&m_control, &Connection::lost, this, [this](const Error& error) {
+        finishMeasuring(error);
+        stop(TraceStop::ConnectionLost, errorMessage(error));
+    });
+}
+
+NodeTracer::~NodeTracer()
+{
+    blockSignals(true);
+    m_onMeasured = {};
+    disconnectMonitor();
+    m_control.close();
+}
+
+void NodeTracer::measure(std::function<void()> done)
+{
+    m_onMeasured = std::move(done);
+    connect(&m_control, &Connection::ready, this, [this] {
+        m_control.send({ "CLIENT", "NO-TOUCH", "ON" }, [](const Result<ReplyView>&) {});
+        m_control.send({ "CONFIG", "GET", "client-output-buffer-limit" }, [this](const Result<ReplyView>& reply) {
+            m_load.bufferLimitBytes = reply ? normalBufferLimitOf(reply->at(1).toByteArray()) : -1;
+        });
+        m_control.send({ "INFO" }, [this, sentAt = steadyNow()](const Result<ReplyView>& reply) {
+            m_baseLatency = steadyNow() - sentAt;
+            noteRefusal(reply, "+info");
+            if (!reply)
+                return finishMeasuring(reply.error());
+            QTimer::singleShot(loadSampleInterval, this,
+                [this, info = reply->toByteArray(), at = steadyNow()] { sampleLoad(info, at); });
+        });
+    });
+    m_control.open();
+}
+
+void NodeTracer::sampleLoad(const QByteArray& firstInfo, SteadyTime firstAt)
+{
+    m_control.send({ "INFO" }, [this, firstInfo, firstAt](const Result<ReplyView>& reply) {
+        if (!reply)
+            return finishMeasuring(reply.error());
+        TraceNodeLoad load = traceLoadOf(firstInfo, reply->bytes(), traceSpanSince(firstAt));
+        load.node = m_load.node;
+        load.bufferLimitBytes = m_load.bufferLimitBytes;
+        m_load = load;
+        finishMeasuring({});
+    });
+}
+
+void NodeTracer::finishMeasuring(const std::optional<Error>& error)
+{
+    if (const std::function<void()> done = std::exchange(m_onMeasured, {})) {
+        m_load.error = error;
+        m_canReadInfo = !error;
+        done();
+    }
+}
+
+void NodeTracer::noteRefusal(const Result<ReplyView>& reply, const char* permission)
+{
+    const QString rule = QString::fromLatin1(permission);
+    if (!reply && reply.error().kind == ErrorKind::Permission && !m_missingPermissions.contains(rule))
+        m_missingPermissions += rule;
+}
+
+void NodeTracer::monitor(NodeTrace& trace, std::vector<TraceSeed> seeds)
+{
+    m_trace = &trace;
+    m_seeds = std::move(seeds);
+    trace.setPingHandler([this](std::string_view message, qint64 timeUs) { onPing(message, timeUs); });
+    m_stream = std::make_unique<MonitorStream>(m_control.spec(), m_timeout, [this](QByteArrayView bytes) {
+        m_trace->feed(bytes);
+        Q_EMIT received();
+    });
+    connect(m_stream.get(), &MonitorStream::started, this, [this] {
+        m_tickedAt = steadyNow();
+        m_tick.start(guardInterval);
+        beginRound();
+        Q_EMIT started();
+    });
+    connect(m_stream.get(), &MonitorStream::refused, this, [this](const Error& error) {
+        disconnectMonitor();
+        Q_EMIT refused(error);
+    });
+    connect(m_stream.get(), &MonitorStream::lost, this,
+        [this](const Error& error) { stop(TraceStop::ConnectionLost, errorMessage(error)); });
+    m_isMonitoring = true;
+    m_stream->open();
+}
+
+void NodeTracer::disconnectMonitor()
+{
+    m_isMonitoring = false;
+    m_tick.stop();
+    if (m_stream)
+        m_stream->close();
+}
+
+void NodeTracer::stop(TraceStop reason, const QString& detail)
+{
+    if (!m_isMonitoring)
+        return;
+    disconnectMonitor();
+    Q_EMIT stopped(reason, detail);
+}
+
+void NodeTracer::tick()
+{
+    const Milliseconds pause = traceSpanSince(std::exchange(m_tickedAt, steadyNow()));
+    if (pause > longestTraceStall) {
+        return stop(TraceStop::Suspended,
+            tr("Lockscope was suspended for %1, during which the server buffered the MONITOR output.")
+                .arg(durationText(pause)));
+    }
+    if (!m_round)
+        return beginRound();
+    if (m_round->answeredAt && traceSpanSince(*m_round->answeredAt) > longestTraceStall) {
+        stop(TraceStop::OutputBuffer,
+            tr("The MONITOR output of %1 arrives more than %2 late, so the server is buffering it.")
+                .arg(m_load.node, durationText(longestTraceStall)));
+    } else if (!m_round->answeredAt && steadyNow() - m_round->sentAt > m_baseLatency + longestTraceStall) {
+        stop(TraceStop::Latency, tr("%1 did not reply for %2.").arg(m_load.node, durationText(longestTraceStall)));
+    } else if (m_round->answeredAt) {
+        // The stream is behind, which is when the buffer grows.
+        watchMemory();
+    }
+}
+
+void NodeTracer::beginRound()
+{
+    m_round = Round {};
+    m_round->marker = m_nonce + QByteArray::number(++m_rounds);
+    m_round->sentAt = steadyNow();
+    m_control.send({ "PING", m_round->marker }, [this, sentAt = steadyNow()](const Result<ReplyView>&) {
+        m_slowRounds = steadyNow() - sentAt > m_baseLatency + slowRoundMargin ? m_slowRounds + 1 : 0;
+        if (m_slowRounds >= mostSlowRounds) {
+            stop(TraceStop::Latency,
+                tr("The latency of %1 rose to %2.").arg(m_load.node, durationText(traceSpanSince(sentAt))));
+        }
+    });
+    readTracedKeys(
+        m_control, m_control.spec().database, m_trace->takeReadRequests(keysPerTraceRound), m_round->readings);
+    m_control.send({ "PING", m_round->marker }, [this](const Result<ReplyView>&) {
+        if (!m_isMonitoring || !m_round)
+            return;
+        m_round->answeredAt = steadyNow();
+        completeRound();
+    });
+    watchMemory();
+}
+
+void NodeTracer::watchMemory()
+{
+    const qint64 limit = traceBufferLimitOf(m_load);
+    if (m_canListById && m_stream->clientId() >= 0) {
+        const Command list { "CLIENT", "LIST", "ID", QByteArray::number(m_stream->clientId()) };
+        m_control.send(list, [this, limit](const Result<ReplyView>& reply) {
+            m_canListById = reply.has_value();
+            const std::vector<ListedClient> clients = parseListedClients(reply ? reply->bytes() : QByteArrayView());
+            if (!clients.empty() && clients.front().outputBytes > limit) {
+                stop(TraceStop::OutputBuffer,
+                    tr("%1 had buffered %2 of MONITOR output, because the connection is too slow for this traffic.")
+                        .arg(m_load.node, QLocale().formattedDataSize(clients.front().outputBytes, 1)));
+            }
+        });
+    }
+    if (!m_canReadInfo)
+        return;
+    m_control.send({ "INFO", "memory" }, [this, limit](const Result<ReplyView>& reply) {
+        const qint64 free = reply ? traceFreeBytesOf(reply->bytes()) : -1;
+        // A cache that runs at maxmemory has no headroom to lose; only --force traces it.
+        if (free >= 0 && m_load.freeBytes > 2 * limit && free < limit) {
+            stop(TraceStop::Memory,
+                tr("The free memory of %1 fell to %2.").arg(m_load.node, QLocale().formattedDataSize(free, 1)));
+        }
+    });
+}
+
+void NodeTracer::onPing(std::string_view message, qint64 timeUs)
+{
+    if (!m_round || message != traceView(m_round->marker))
+        return;
+    if (m_round->beginUs == 0) {
+        m_round->beginUs = timeUs;
+        return;
+    }
+    m_round->isInStream = true;
+    completeRound();
+}
+
+void NodeTracer::completeRound()
+{
+    if (!m_round || !m_round->answeredAt || !m_round->isInStream)
+        return;
+    const Round round = *std::exchange(m_round, {});
+    for (const TraceReading& reading : *round.readings)
+        m_trace->applyReading(reading, round.beginUs);
+    // The analysis needs the server's clock first.
+    if (m_rounds == 1 && m_isMonitoring) {
+        for (const TraceSeed& seed : std::exchange(m_seeds, {}))
+            m_trace->addSeed(seed);
+        beginRound();
+        listClients({});
+    }
+}
+
+void NodeTracer::listClients(std::function<void()> done)
+{
+    m_control.send({ "CLIENT", "LIST" }, [this, done = std::move(done)](const Result<ReplyView>& reply) {
+        noteRefusal(reply, "+client|list");
+        if (reply)
+            m_trace->setClients(parseListedClients(reply->bytes()));
+        if (done && (reply || reply.error().kind != ErrorKind::Cancelled))
+            done();
+    });
+}
+
+void NodeTracer::inspect(NodeTrace& trace, const std::vector<TraceSeed>& seeds, std::function<void()> done)
+{
+    m_trace = &trace;
+    trace.setTime(QDateTime::currentMSecsSinceEpoch() * traceMillisecond);
+    for (const TraceSeed& seed : seeds)
+        trace.addSeed(seed);
+    inspectNext(std::move(done));
+}
+
+void NodeTracer::inspectNext(std::function<void()> done)
+{
+    const std::vector<TraceReadRequest> requests = m_trace->takeReadRequests(keysPerTraceRound);
+    if (requests.empty())
+        return done();
+    const auto readings = std::make_shared<std::vector<TraceReading>>();
+    readTracedKeys(m_control, m_control.spec().database, requests, readings);
+    m_control.send({ "PING" }, [this, readings, done = std::move(done)](const Result<ReplyView>& reply) mutable {
+        if (!reply && reply.error().kind == ErrorKind::Cancelled)
+            return;
+        for (const TraceReading& reading : *readings)
+            m_trace->applyReading(reading, m_trace->nowUs());
+        inspectNext(std::move(done));
+    });
+}
+
+void NodeTracer::conclude(const FamilyRegistry& registry, std::function<void()> done)
+{
+    countQueuedClients(m_control, m_control.spec().database, *m_trace, registry);
+    listClients(std::move(done));
+}
+
+} // namespace lockscope
+
+#include "moc_nodetracer.cpp"

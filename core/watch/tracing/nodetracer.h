@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "redis/link/monitorstream.h"
+#include "watch/tracing/nodetrace.h"
+
+#include <QTimer>
+
+namespace lockscope {
+
+/// Traces one server. A control connection measures the load, reads keys and guards the server while a second
+/// connection streams MONITOR into the analysis. Neither reconnects. Engine thread; must not be deleted from within its
+/// own callbacks or signals.
+class NodeTracer final : public QObject {
+    Q_OBJECT
+public:
+    NodeTracer(const ConnectionSpec& spec, const std::shared_ptr<const CommandGate>& gate, Milliseconds timeout);
+    ~NodeTracer() override;
+
+    /// Connects and measures the load. Calls `done` once; load() is then valid, possibly with an error.
+    void measure(std::function<void()> done);
+    [[nodiscard]] const TraceNodeLoad& load() const { return m_load; }
+    [[nodiscard]] bool isConnected() const { return m_control.isReady(); }
+
+    /// Starts MONITOR. `trace` outlives this object.
+    void monitor(NodeTrace& trace, std::vector<TraceSeed> seeds);
+    /// Reads the seeds once, without MONITOR, and calls `done`.
+    void inspect(NodeTrace& trace, const std::vector<TraceSeed>& seeds, std::function<void()> done);
+    /// Disconnects MONITOR.
+    void disconnectMonitor();
+    /// Reads the client list and the waiter queues, and calls `done`.
+    void conclude(const FamilyRegistry& registry, std::function<void()> done);
+    /// The ACL rules that the server showed to be missing, such as `+client|list`.
+    [[nodiscard]] const QStringList& missingPermissions() const { return m_missingPermissions; }
+
+Q_SIGNALS:
+    void started();
+    void refused(const lockscope::Error& error);
+    /// A guard has disconnected MONITOR, or a connection was lost. `detail` is translated.
+    void stopped(lockscope::TraceStop reason, const QString& detail);
+    void received();
+
+private:
+    /// A pipeline on the control connection. A PING at each end shows its position in the stream.
+    struct Round {
+        QByteArray marker;
+        SteadyTime sentAt;
+        std::optional<SteadyTime> answeredAt;
+        qint64 beginUs = 0;
+        bool isInStream = false;
+        std::shared_ptr<std::vector<TraceReading>> readings = std::make_shared<std::vector<TraceReading>>();
+    };
+
+    void sampleLoad(const QByteArray& firstInfo, SteadyTime firstAt);
+    void finishMeasuring(const std::optional<Error>& error);
+    void tick();
+    void beginRound();
+    void watchMemory();
+    void onPing(std::string_view message, qint64 timeUs);
+    void completeRound();
+    void inspectNext(std::function<void()> done);
+    void listClients(std::function<void()> done);
+    void noteRefusal(const Result<ReplyView>& reply, const char* permission);
+    void stop(TraceStop reason, const QString& detail);
+
+    Connection m_control;
+    const Milliseconds m_timeout;
+    std::unique_ptr<MonitorStream> m_stream;
+    NodeTrace* m_trace = nullptr;
+    std::vector<TraceSeed> m_seeds;
+    TraceNodeLoad m_load;
+    std::function<void()> m_onMeasured;
+    QStringList m_missingPermissions;
+    QTimer m_tick;
+    SteadyTime m_tickedAt;
+    SteadyTime::duration m_baseLatency {};
+    std::optional<Round> m_round;
+    const QByteArray m_nonce;
+    qint64 m_rounds = 0;
+    int m_slowRounds = 0;
+    bool m_canListById = true;
+    bool m_canReadInfo = true;
+    bool m_isMonitoring = false;
+};
+
+} // namespace lockscope

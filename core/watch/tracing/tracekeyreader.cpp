@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "watch/tracing/tracekeyreader.h"
+
+namespace lockscope {
+
+namespace {
+
+constexpr int mostQueueCounts = 500;
+
+Command tracedContentCommand(const TraceReadRequest& request)
+{
+    const QByteArray count = QByteArray::number(maximumSampleElements);
+    switch (request.type) {
+    case KeyType::Hash:
+        return { "HSCAN", request.key, "0", "COUNT", count };
+    case KeyType::Set:
+        return { "SSCAN", request.key, "0", "COUNT", count };
+    case KeyType::SortedSet:
+        return { "ZRANGE", request.key, "0", count, "WITHSCORES" };
+    case KeyType::List:
+        return { "LRANGE", request.key, "0", count };
+    default:
+        return { "GETRANGE", request.key, "0", QByteArray::number(maximumTokenBytes) };
+    }
+}
+
+void takeTracedContent(KeySample& sample, ReplyView reply)
+{
+    if (sample.type == KeyType::String) {
+        sample.value = reply.toByteArray();
+        return;
+    }
+    const bool isScan = sample.type == KeyType::Hash || sample.type == KeyType::Set;
+    const bool hasPairs = sample.type == KeyType::Hash || sample.type == KeyType::SortedSet;
+    bool isName = true;
+    for (const ReplyView item : isScan ? reply.at(1) : reply) {
+        const QByteArray bytes = item.toByteArray().left(maximumTokenBytes + 1);
+        if (isName && sample.elements.size() == size_t(maximumSampleElements))
+            break;
+        if (isName)
+            sample.elements.push_back({ bytes });
+        else if (sample.type == KeyType::Hash)
+            sample.elements.back().value = bytes;
+        else
+            sample.elements.back().score = bytes.toDouble();
+        isName = !hasPairs || !isName;
+    }
+    sample.size = sample.elements.size();
+}
+
+void readTracedKey(Connection& connection, const TraceReadRequest& request, const std::shared_ptr<bool>& isSelected,
+    const std::shared_ptr<std::vector<TraceReading>>& readings)
+{
+    const auto reading = std::make_shared<TraceReading>();
+    reading->database = request.database;
+    reading->sample.key = request.key;
+    reading->sample.type = request.type;
+    // First, because reading the content resets the idle time on servers without CLIENT NO-TOUCH.
+    connection.send({ "OBJECT", "IDLETIME", request.key },
+        [reading](const Result<ReplyView>& reply) { reading->idleSeconds = reply ? reply->toInteger(-1) : -1; });
+    connection.send(tracedContentCommand(request), [reading](const Result<ReplyView>& reply) {
+        reading->hasContent = reply.has_value();
+        if (reply)
+            takeTracedContent(reading->sample, *reply);
+    });
+    connection.send({ "TYPE", request.key }, [reading](const Result<ReplyView>& reply) {
+        if (reply && reply->bytes() != "none")
+            reading->sample.type = keyTypeByName(reply->bytes());
+    });
+    connection.send({ "PTTL", request.key }, [reading, isSelected, readings](const Result<ReplyView>& reply) {
+        if (!reply || !*isSelected)
+            return;
+        reading->sample.ttlMs = reply->toInteger();
+        reading->exists = reading->sample.ttlMs != -2;
+        readings->push_back(*reading);
+    });
+}
+
+/// Sends SELECT when the database changes, and says whether it succeeded once its reply has arrived.
+class TracedDatabase {
+public:
+    TracedDatabase(Connection& connection, qint32 home)
+        : m_connection(connection)
+        , m_home(home)
+        , m_current(home)
+    {
+    }
+    ~TracedDatabase() { select(m_home); }
+    Q_DISABLE_COPY_MOVE(TracedDatabase)
+
+    const std::shared_ptr<bool>& select(qint32 database)
+    {
+        if (std::exchange(m_current, database) == database)
+            return m_isSelected;
+        m_isSelected = std::make_shared<bool>(false);
+        // If SELECT is not permitted, the connection has never left its own database.
+        m_connection.send({ "SELECT", QByteArray::number(database) },
+            [isSelected = m_isSelected, isHome = database == m_home](
+                const Result<ReplyView>& reply) { *isSelected = reply.has_value() || isHome; });
+        return m_isSelected;
+    }
+
+private:
+    Connection& m_connection;
+    const qint32 m_home;
+    qint32 m_current;
+    std::shared_ptr<bool> m_isSelected = std::make_shared<bool>(true);
+};
+
+} // namespace
+
+void readTracedKeys(Connection& connection, qint32 database, const std::vector<TraceReadRequest>& requests,
+    const std::shared_ptr<std::vector<TraceReading>>& readings)
+{
+    TracedDatabase selection(connection, database);
+    for (const TraceReadRequest& request : requests)
+        readTracedKey(connection, request, selection.select(request.database), readings);
+}
+
+void countQueuedClients(Connection& connection, qint32 database, NodeTrace& node, const FamilyRegistry& registry)
+{
+    TracedDatabase selection(connection, database);
+    int counted = 0;
+    for (const auto& [id, key] : node.settledKeys()) {
+        if (key.family == FamilyId::None || key.trace.state() != TracedLock::State::Held)
+            continue;
+        const WaiterSource source = registry.family(key.family).waiters(key.key);
+        if (source.kind == WaiterSource::Kind::None || ++counted > mostQueueCounts)
+            continue;
+        const auto total = std::make_shared<qint64>(0);
+        const auto add = [&node, total, isSelected = selection.select(key.database), db = key.database, name = key.key](
+                             const Result<ReplyView>& reply) {
+            if (!reply || !*isSelected)
+                return;
+            *total = std::max(*total, (reply->isArray() ? reply->at(1) : *reply).toInteger());
+            node.setQueued(db, name, *total);
+        };
+        const bool isChannel = source.kind == WaiterSource::Kind::Channel;
+        if (!isChannel)
+            connection.send({ source.kind == WaiterSource::Kind::List ? "LLEN" : "ZCARD", source.name }, add);
+        if (const QByteArray channel = isChannel ? source.name : source.channel; !channel.isEmpty()) {
+            connection.send({ "PUBSUB", "NUMSUB", channel }, add);
+            connection.send({ "PUBSUB", "SHARDNUMSUB", channel }, add);
+        }
+    }
+}
+
+} // namespace lockscope

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "redis/link/connection.h"
+#include "watch/tracing/nodetrace.h"
+
+namespace lockscope {
+
+/// Pipelines the reads of idle time, type, content and TTL. `readings` has one entry for each key that could be read
+/// once the reply to any later command on the connection has arrived. `database` is the connection's current one, and
+/// is selected again afterwards.
+void readTracedKeys(Connection& connection, qint32 database, const std::vector<TraceReadRequest>& requests,
+    const std::shared_ptr<std::vector<TraceReading>>& readings);
+
+/// Pipelines a count of the subscribers or queue entries of each held lock whose library has them. The connection must
+/// be closed before `node` is destroyed.
+void countQueuedClients(Connection& connection, qint32 database, NodeTrace& node, const FamilyRegistry& registry);
+
+} // namespace lockscope
