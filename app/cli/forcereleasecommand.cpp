@@ -15,7 +15,6 @@
 #include "families/lockholders.h"
 #include "locks/verdict.h"
 #include "operations/acttext.h"
-#include "operations/holderselection.h"
 #include "operations/inspectionrecord.h"
 #include "operations/safetysettings.h"
 #include "reports/csvfield.h"

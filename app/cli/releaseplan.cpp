@@ -9,7 +9,6 @@
 #include "cli/releaseimpact.h"
 #include "families/familyregistry.h"
 #include "operations/acttext.h"
-#include "operations/holderselection.h"
 #include "reports/actshell.h"
 #include "reports/cautiontext.h"
 #include "reports/lockjson.h"

@@ -8,7 +8,6 @@
 #include "locks/verdict.h"
 #include "operations/actanswer.h"
 #include "operations/acttext.h"
-#include "operations/holderselection.h"
 #include "operations/inspectionrecord.h"
 #include "operations/predictedrefusal.h"
 #include "operations/quorumverdict.h"

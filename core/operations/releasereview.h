@@ -3,6 +3,7 @@
 
 #include "locks/keymarks.h"
 #include "locks/lockdelta.h"
+#include "operations/holderselection.h"
 #include "operations/lockoperation.h"
 
 #include <QHash>

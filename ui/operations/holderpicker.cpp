@@ -6,7 +6,7 @@
 #include "common/plaintip.h"
 #include "families/familyregistry.h"
 #include "families/ownerhints.h"
-#include "operations/holderselection.h"
+#include "operations/releasereview.h"
 
 #include <QCheckBox>
 #include <QListWidget>

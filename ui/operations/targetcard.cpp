@@ -12,7 +12,6 @@
 #include "lockdetails/locksummary.h"
 #include "operations/acttext.h"
 #include "operations/holderpicker.h"
-#include "operations/holderselection.h"
 #include "operations/releasetext.h"
 
 #include <QFormLayout>

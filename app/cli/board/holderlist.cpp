@@ -3,7 +3,6 @@
 
 #include "base/bytetext.h"
 #include "cli/clitext.h"
-#include "operations/holderselection.h"
 
 #include <algorithm>
 

@@ -144,10 +144,11 @@ void CliHoldersTest::filterReleasesTheHolderItNames()
 
 void CliHoldersTest::wholeLockHasOneResultPerHolder()
 {
-    for (const QByteArray selection : { "pool:a --any-token", "--match pool:*", "--filter key:pool" }) {
+    for (const char* selection : { "pool:a --any-token", "--match pool:*", "--filter key:pool" }) {
         m_cli->ask({ "SADD", "pool:a", "a", "b", "c" });
         const QByteArray report = m_cli->path(QStringLiteral("report.csv")).toUtf8();
-        QCOMPARE(release(selection + " --report " + report), QByteArray("released released released, exit 0"));
+        QCOMPARE(
+            release(QByteArray(selection) + " --report " + report), QByteArray("released released released, exit 0"));
         QCOMPARE(holderColumn(m_results, "token"), QByteArray("a b c"));
         QCOMPARE(m_cli->ask({ "DBSIZE" }), QByteArray("0"));
         QFile file(QString::fromUtf8(report));

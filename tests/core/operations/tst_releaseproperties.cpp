@@ -223,7 +223,8 @@ LockInspection ReleasePropertiesTest::load(const Sample& sample)
 {
     ask({ "FLUSHALL" });
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
-    for (QByteArrayList words : sample.commands) {
+    QList<QByteArrayList> commands = sample.commands;
+    for (QByteArrayList& words : commands) {
         for (QByteArray& word : words)
             word = withTimes(word, word.contains("@now-") || word.contains("@seconds-") ? now : now + propertyLeaseMs);
         const BlockingClient::Answer reply = m_client->run(words);
@@ -402,11 +403,15 @@ void ReleasePropertiesTest::checkRestore(
             return;
         QVERIFY2(restored->outcome == RestoreOutcome::Restored, key.constData());
     }
-    const auto contentOf = [&key](Database all) {
-        std::erase_if(all, [&key](const auto& element) { return element.first.first != key; });
+    // A member whose deadline has passed holds nothing, and disappears with the last live holder.
+    const auto contentOf = [&key, now = double(QDateTime::currentMSecsSinceEpoch())](Database all) {
+        std::erase_if(all, [&key, now](const auto& element) {
+            const double deadline = element.first.second.isEmpty() ? 0 : element.second.toDouble();
+            return element.first.first != key || (deadline > now - double(propertyLeaseMs) && deadline < now);
+        });
         return all;
     };
-    QVERIFY2(contentOf(database()) == contentOf(before), key.constData());
+    QVERIFY2(contentOf(database()) == contentOf(before), key.left(60).constData());
     ++m_restores;
 }
 
