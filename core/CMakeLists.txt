@@ -6,6 +6,7 @@ set(fast
     "locks/(keypattern|namewords|renewalrhythm)"
     "families/(namepattern|nameindex|declaredfamily|familyregistry|plainfamily|stringfamily|tokenshape|valuekind|countednumber|serialisedtext)"
     "watch/(nodewatcher|watchengine|lockexaminer|quorumtable|watcheddatabases|load/[a-z]+|listening/[a-z]+|scanning/(scanner|passrunner|scanreplica|keysampler|keyselector)|discovery/(keytemplate|nameshapes))"
+    "watch/state/(announcedholds|holdending|lockendings|losscheck|lossevidence)"
     "watch/state/(deadlinequeue|lockdeadlines|lockhabits|lockjudgement|lockstore|locktracker|lockverifier|verifyqueue|watchedlocks)"
     "watch/tracing/(monitorparser|effectreader|keytrace[a-z]*|tracepeer|nodetrace)"
     "table/(brieflocks|lock[a-z]+)"

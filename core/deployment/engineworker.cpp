@@ -6,6 +6,7 @@
 #include "base/heap.h"
 #include "base/logging.h"
 #include "demo/demoworkload.h"
+#include "deployment/forcedendings.h"
 #include "deployment/markfile.h"
 #include "doctor/doctorround.h"
 #include "redis/commandflags.h"
@@ -160,6 +161,8 @@ void EngineWorker::startWatch()
     WatchOptions options = m_options.watch;
     options.commandTimeout = m_options.timeout;
     m_watch = std::make_unique<WatchEngine>(*m_topology, m_gate, std::move(options));
+    m_forced = std::make_unique<ForcedEndings>(m_options.auditFile);
+    connect(m_forced.get(), &ForcedEndings::ready, this, &EngineWorker::publishTaken);
     connect(m_watch.get(), &WatchEngine::deltaAvailable, this, &EngineWorker::scheduleDelta);
     connect(m_watch.get(), &WatchEngine::statusChanged, this, &EngineWorker::onWatchStatus);
     connect(m_watch.get(), &WatchEngine::passCompleted, this, &EngineWorker::settleSnapshots);
@@ -190,9 +193,19 @@ void EngineWorker::onDeltaTaken()
 
 void EngineWorker::publishDelta()
 {
-    if (!m_watch || !m_watch->hasDelta() || !m_mailbox.isEmpty())
+    if (!m_watch || !m_watch->hasDelta() || !m_mailbox.isEmpty() || m_taken)
         return;
-    LockDelta delta = m_watch->takeDelta();
+    m_taken = m_watch->takeDelta();
+    if (m_forced->prepare(*m_taken))
+        publishTaken();
+}
+
+void EngineWorker::publishTaken()
+{
+    if (!m_taken)
+        return;
+    LockDelta delta = *std::exchange(m_taken, std::nullopt);
+    m_forced->mark(delta);
     if (m_recorder)
         m_recorder->take(delta);
     m_mailbox.put(std::move(delta));
@@ -203,6 +216,7 @@ void EngineWorker::publishDelta()
 
 void EngineWorker::tellAll()
 {
+    publishTaken();
     LockDelta all = m_mailbox.take().value_or(LockDelta());
     if (m_watch) {
         const LockDelta last = m_watch->takeDelta();
@@ -221,6 +235,7 @@ void EngineWorker::tellAll()
 
 void EngineWorker::recordTo(std::shared_ptr<LockRecorder> recorder)
 {
+    publishTaken();
     m_recorder = std::move(recorder);
     if (!m_recorder || !m_watch)
         return;
@@ -376,6 +391,7 @@ Result<OperationService*> EngineWorker::operations() const
 
 void EngineWorker::shutDown()
 {
+    publishTaken();
     failSnapshots(makeError(ErrorKind::Cancelled));
     m_untilKnown = {};
     m_discovery.reset();

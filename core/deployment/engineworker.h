@@ -19,6 +19,7 @@ class DemoWorkload;
 class CommandFlagsReader;
 class DiscoveryRound;
 class DoctorRound;
+class ForcedEndings;
 
 /// Everything of one deployment that lives in the engine thread: the watch, the operations, the sandbox and its demo.
 /// Made and destroyed there; the facade reaches it by posted calls only.
@@ -70,6 +71,7 @@ private:
     void startWatch();
     void scheduleDelta();
     void publishDelta();
+    void publishTaken();
     void onWatchStatus();
     void settleSnapshots();
     /// Why no complete pass can be waited for, if that is so.
@@ -104,6 +106,8 @@ private:
     QTimer m_drainLimit;
     QTimer m_trimRest;
     std::shared_ptr<LockRecorder> m_recorder;
+    std::unique_ptr<ForcedEndings> m_forced; // with the watch
+    std::optional<LockDelta> m_taken; // from the watch; waits for the audit log
     bool m_watchWasReady = false;
     bool m_flagsAsked = false;
 };

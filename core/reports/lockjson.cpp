@@ -6,6 +6,7 @@
 #include "families/familyregistry.h"
 #include "families/lockholders.h"
 #include "locks/fencing.h"
+#include "locks/holdend.h"
 #include "locks/suspicion.h"
 #include "reports/recordingjson.h"
 #include "reports/serverjson.h"
@@ -474,6 +475,15 @@ QByteArray eventToJson(const LockEvent& event, const WatchStatus& status, bool i
     json.string(lockEventSourceName(event.source));
     json.name("certain");
     json.boolean(event.certain);
+    json.name("ended");
+    const std::optional<HoldEnd> end = holdEndOf(event);
+    json.stringOrNull(end ? QString(holdEndName(*end)) : QString());
+    json.name("loss");
+    json.stringOrNull(QString(lossCauseName(event.loss)));
+    json.name("forced_by");
+    json.stringOrNull(event.forcedBy);
+    json.name("unread");
+    json.boolean(event.unread);
     json.endObject();
     return json.take();
 }

@@ -20,20 +20,6 @@ constexpr auto forcedLimit = 10s;
 
 quint32 cueTime(SteadyTime at) { return quint32(at.time_since_epoch() / cueUnit) << 2; }
 
-LockEnd endOf(LockEventKind kind)
-{
-    switch (kind) {
-    case LockEventKind::Released:
-        return LockEnd::Released;
-    case LockEventKind::Expired:
-        return LockEnd::Expired;
-    case LockEventKind::Evicted:
-        return LockEnd::Evicted;
-    default:
-        return LockEnd::Unknown;
-    }
-}
-
 } // namespace
 
 void RecentChanges::changed(const LockRecord* before, const LockRecord& now, SteadyTime at)
@@ -78,8 +64,8 @@ void RecentChanges::ended(const LockRecord& last, SteadyTime at)
 
 void RecentChanges::explain(const LockEvent& event)
 {
-    const LockEnd how = endOf(event.kind);
-    if (how == LockEnd::Unknown || m_endings.empty())
+    const LockEnd how = holdEndOf(event).value_or(LockEnd::Unknown);
+    if (how == LockEnd::Unknown || event.kind == LockEventKind::HolderChanged || m_endings.empty())
         return;
     const auto found = m_endings.find(event.id.slot);
     if (found != m_endings.end() && found->second.last.id == event.id && found->second.how == LockEnd::Unknown) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "locks/lockevent.h"
+#include "locks/holdend.h"
 
 #include <QHash>
 
@@ -11,14 +11,8 @@
 
 namespace lockscope {
 
-/// How a lock ended, as far as its events tell.
-enum class LockEnd : quint8 {
-    Unknown, ///< gone at the next look: nobody said why
-    Released,
-    Expired,
-    Evicted,
-    Forced, ///< by us, with a force-release
-};
+/// How a lock ended. Unknown: it is gone, and no event says why. Never HandedOver or StillHeld.
+using LockEnd = HoldEnd;
 
 /// The last that was known of a lock that ended while its row was shown.
 struct LockEnding {

@@ -114,6 +114,15 @@ NodeWatcher::NodeWatcher(const ConnectionSpec& spec, const std::shared_ptr<const
         if (m_tracker.hasUnexplained() && !m_isClockAsked && m_connection.isReady())
             readClock();
     });
+    connect(&m_verifier.lossCheck(), &LossCheck::flushed, this, &NodeWatcher::handleFlush);
+    connect(&m_feed, &ChangeFeed::flushed, this, [this] {
+        m_tracker.losses().noteFlush(m_clock.now());
+        m_verifier.lossCheck().sample();
+    });
+    connect(&m_verifier.lossCheck(), &LossCheck::settled, this, [this] {
+        if (std::exchange(m_awaitsLossCheck, false) && m_probed && !m_passes.isRunning())
+            handlePassCompleted();
+    });
     m_tracker.doubtClock(m_options.follow);
     connect(&m_verifier, &LockVerifier::overloaded, this, &NodeWatcher::handleOverload);
     for (QTimer* timer : { &m_probeTimer, &m_passTimer, &m_subscribeTimer, &m_flushTimer }) {
@@ -292,6 +301,7 @@ void NodeWatcher::handleDeafness(qint64 heardUntilMs)
     if (m_link == LinkState::Closed)
         return;
     m_gap.open(heardUntilMs);
+    m_awaitsLossCheck = false;
     m_passes.abort();
     m_passTimer.stop();
     if (m_probed)
@@ -336,6 +346,7 @@ void NodeWatcher::handleOverload()
     if (m_link != LinkState::Ready || (!m_gap.isWhole() && !m_passes.isRunning()))
         return; // a pass is to come anyway
     m_gap.open(m_clock.wallNow().toMSecsSinceEpoch());
+    m_awaitsLossCheck = false;
     m_passes.abort();
     schedulePass(overloadDelay);
     Q_EMIT statusChanged();
@@ -394,7 +405,7 @@ void NodeWatcher::startPass(bool thorough)
         return;
     m_passTimer.stop();
     m_subscribeTimer.stop();
-    m_passAgain = false;
+    m_passAgain = m_awaitsLossCheck = false;
     const bool quickStart = !m_gap.wasEverWhole() && m_keyCount >= 0 && m_keyCount <= quickStartKeys;
     // So few keys stay within the budget by the time between two passes alone; holding them back would only make a
     // change that no event told of (SWAPDB) be seen later.
@@ -435,6 +446,11 @@ void NodeWatcher::handlePassCompleted()
         m_isPassOwed = true;
         return;
     }
+    // One round trip later the locks that the pass found missing have left the table.
+    if (m_verifier.lossCheck().isDeferring()) {
+        m_awaitsLossCheck = true;
+        return;
+    }
     m_readError.reset();
     m_tracker.completePass();
     m_isDeepWanted = false;
@@ -442,6 +458,8 @@ void NodeWatcher::handlePassCompleted()
     if (m_options.follow)
         m_passes.backfill(std::exchange(m_deferredBefore, deferred) != deferred || !hearsEverything());
     m_roleCheck.notePass();
+    if (!m_gap.isWhole())
+        m_verifier.lossCheck().pulse(false); // the replication offset that includes the locks just found
     m_verifier.budget().setLifted(false);
     m_gap.close();
     Q_EMIT statusChanged();
@@ -577,8 +595,10 @@ void NodeWatcher::pulse()
     });
     const bool isCheck = ++m_pulses % pulsesPerCheck == 0;
     // The answer names all databases. They take turns: what one of them is told of the server is told for all.
-    if (isCheck && (m_pulses / pulsesPerCheck + m_connection.spec().database) % m_rarity == 0)
+    const bool isOurTurn = isCheck && (m_pulses / pulsesPerCheck + m_connection.spec().database) % m_rarity == 0;
+    if (isOurTurn)
         m_roleCheck.ask();
+    m_verifier.lossCheck().pulse(isOurTurn && m_tracker.store().size() > 0);
     if (isCheck) {
         m_feed.recheck();
         readClock();
@@ -617,6 +637,8 @@ void NodeWatcher::handleKeyCount(qint64 keys)
 {
     // FLUSHDB, FLUSHALL and SWAPDB announce nothing; a sudden change of the number of keys gives most of them away.
     const qint64 before = std::exchange(m_keyCount, keys);
+    if (keys == 0 && before > 0 && m_tracker.store().size() > 0)
+        m_verifier.lossCheck().sample();
     const bool sudden = std::abs(keys - before) > before / 5 + 10;
     if (before >= 0 && sudden && m_gap.isWhole() && !m_passes.isRunning())
         startPass(false);

@@ -114,6 +114,7 @@ private:
     bool m_isDeepWanted = false; ///< until a deep pass has completed
     bool m_isNoTouchOn = false; ///< CLIENT NO-TOUCH, on this connection
     quint64 m_deferredBefore = 0; ///< LockVerifier::deferred() after the last pass
+    bool m_awaitsLossCheck = false; ///< a pass has ended, and some of its readings are deferred
     SteadyTime m_flushPassAt {}; ///< when a flush last made us look
     quint64 m_eventsTotal = 0;
     qint64 m_keyCount = -1;

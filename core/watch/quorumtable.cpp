@@ -100,6 +100,8 @@ void QuorumTable::applyEvent(const LockEvent& event)
     }
     if (event.node >= m_masters.size())
         return;
+    if (event.unread)
+        return applyUnread(event);
     Entry& entry = entryOf(event.database, event.key);
     Group& group = entry.second;
     Vote& vote = group.votes[event.node];
@@ -109,7 +111,7 @@ void QuorumTable::applyEvent(const LockEvent& event)
     case LockEventKind::Evicted:
     case LockEventKind::Forgotten:
         vote.shown = LockVote();
-        group.lastEnd = event.kind;
+        group.lastEnd = { event.kind, event.certain, event.loss, event.inGap };
         break;
     case LockEventKind::Renewed:
         ++vote.renewals;
@@ -122,11 +124,45 @@ void QuorumTable::applyEvent(const LockEvent& event)
         vote.shown = LockVote { true, event.hasToken, false, event.hasToken ? event.token : QByteArray(),
             event.ttlMs < 0 ? noDeadline : m_clock.now() + Milliseconds(event.ttlMs) };
         vote.renewals = 0;
-        group.lastEnd = LockEventKind::Released;
+        group.lastEnd = {};
     }
     vote.isDue = false;
     touch(entry);
     judge(entry, event.source);
+}
+
+/// A hold that a quorum of masters announced at about the same time, and that none of them could be read for.
+void QuorumTable::applyUnread(const LockEvent& event)
+{
+    constexpr qint64 sameHoldMs = 200;
+    constexpr size_t mostNames = 10'000;
+    if (event.kind == LockEventKind::Acquired || !m_keepEvents)
+        return;
+    if (m_unread.size() >= mostNames)
+        m_unread.clear();
+    const Name name { event.database, event.key };
+    std::vector<LockEvent>& endings = m_unread[name];
+    const bool isNextHold = std::any_of(endings.begin(), endings.end(),
+        [&event](const LockEvent& other) { return other.node == event.node || event.atMs - other.atMs > sameHoldMs; });
+    if (isNextHold)
+        endings.clear();
+    endings.push_back(event);
+    if (int(endings.size()) != m_quorum || m_out.store->find(event.database, event.key))
+        return;
+    LockRecord record;
+    record.key = event.key;
+    record.database = event.database;
+    LockStore::Slot& slot = m_out.store->insert(std::move(record)); // only for an id
+    LockEvent ended = event;
+    ended.id = slot.record().id;
+    m_out.store->remove(slot);
+    LockEvent acquired = ended;
+    acquired.kind = LockEventKind::Acquired;
+    acquired.certain = false;
+    acquired.loss = LossCause::None;
+    acquired.sinceMs = endings.front().atMs;
+    m_out.events->push(std::move(acquired));
+    m_out.events->push(std::move(ended));
 }
 
 void QuorumTable::applyChanges(quint16 master)
@@ -244,7 +280,7 @@ void QuorumTable::judge(Entry& entry, LockEventSource source)
         if (votes.best >= 0 && group.holder && mostVotesFor(*group.holder, group) >= m_quorum)
             return;
         if (const std::optional<LockVote> last = std::exchange(group.holder, std::nullopt))
-            tell(entry, group.lastEnd, source, *last);
+            tell(entry, group.lastEnd.kind, source, *last);
         group.renewals = 0;
         group.wasNoTtl = false;
         return;
@@ -279,6 +315,11 @@ void QuorumTable::tell(const Entry& entry, LockEventKind kind, LockEventSource s
     event.atMs = m_clock.wallNow().toMSecsSinceEpoch();
     event.kind = kind;
     event.source = source;
+    if (const HoldEnding& ending = entry.second.lastEnd; kind == ending.kind) {
+        event.certain = ending.certain;
+        event.loss = ending.loss;
+        event.inGap = ending.inGap;
+    }
     event.database = entry.first.database;
     event.key = entry.first.key;
     event.id = entry.second.row;

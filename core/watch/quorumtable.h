@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "watch/state/holdending.h"
 #include "watch/state/watchedlocks.h"
 
 #include <unordered_map>
@@ -56,7 +57,7 @@ private:
         std::optional<LockVote> holder; ///< whom a quorum has named last, until it breaks
         bool wasNoTtl = false;
         quint32 renewals = 0;
-        LockEventKind lastEnd = LockEventKind::Released;
+        HoldEnding lastEnd; ///< of the vote that ended last
         bool wasFound = true; ///< none of its votes was seen to come
         std::optional<SteadyTime> minoritySince;
         bool isTouched = false;
@@ -79,6 +80,7 @@ private:
     };
 
     void applyEvent(const LockEvent& event);
+    void applyUnread(const LockEvent& event);
     void applyChanges(quint16 master);
     void touch(Entry& entry);
     void synchronise(Group& group) const;
@@ -108,6 +110,7 @@ private:
     int m_quorum = 1;
     std::vector<Master> m_masters;
     Groups m_groups;
+    std::unordered_map<Name, std::vector<LockEvent>, NameHash> m_unread; ///< endings of unread holds, one per master
     std::vector<Entry*> m_touched;
     std::vector<Entry*> m_waiting; ///< minorities that are not shown as such yet
     WatchedLocks m_out;

@@ -44,6 +44,7 @@ ServerRoleCheck::ServerRoleCheck(Connection& connection, const Clock& clock, Loc
     : m_connection(connection)
     , m_clock(clock)
     , m_tracker(tracker)
+    , m_forgottenBefore(tracker.forgotten())
 {
 }
 
@@ -53,6 +54,7 @@ void ServerRoleCheck::begin(const ServerFacts& facts)
     m_isDemoted = false;
     m_facts = facts;
     m_isInfoRefused = facts.role.isEmpty();
+    noteDatabases();
     compareWithLast(facts.runId);
     askForCluster();
     lookForOthers();
@@ -68,19 +70,26 @@ void ServerRoleCheck::compareWithLast(const QByteArray& runId)
     const QByteArray last = std::exchange(m_runId, runId);
     if (last.isEmpty() || last == runId)
         return;
-    expectLoss();
+    expectLoss(LossCause::Restart);
 }
 
-void ServerRoleCheck::expectLoss()
+void ServerRoleCheck::noteDatabases()
+{
+    const bool hasOwn = m_facts.databases.contains(m_connection.spec().database);
+    m_tracker.setHasOtherDatabases(m_facts.databases.size() > (hasOwn ? 1 : 0));
+}
+
+void ServerRoleCheck::expectLoss(LossCause cause)
 {
     m_forgottenBefore = m_tracker.forgotten();
     m_forgottenAt.reset();
-    m_tracker.expectForgotten(true);
+    m_tracker.losses().setServerChange(cause);
 }
 
 void ServerRoleCheck::notePass()
 {
-    m_tracker.expectForgotten(m_isDemoted && isBeingFilled(m_facts.troubles));
+    const bool isFilling = m_isDemoted && isBeingFilled(m_facts.troubles);
+    m_tracker.losses().setServerChange(isFilling ? LossCause::Failover : LossCause::None);
     if (m_tracker.forgotten() > m_forgottenBefore && !m_forgottenAt)
         m_forgottenAt = m_clock.now();
 }
@@ -133,12 +142,13 @@ bool ServerRoleCheck::take(const ServerFacts& facts)
     // A master that was made a replica takes the data of another one.
     if (isReplica(facts.troubles) && !isReplica(m_facts.troubles)) {
         m_isDemoted = true;
-        expectLoss();
+        expectLoss(LossCause::Failover);
     }
     const ServerFacts before = m_facts;
     if (!facts.infoRefusal)
         m_facts = facts;
     m_facts.troubles = facts.troubles; // where INFO is forbidden meanwhile, the greeting has told them
+    noteDatabases();
     return before.troubles != m_facts.troubles || before.role != m_facts.role;
 }
 

@@ -43,7 +43,8 @@ Q_SIGNALS:
 private:
     void compareWithLast(const QByteArray& runId);
     [[nodiscard]] bool take(const ServerFacts& facts);
-    void expectLoss();
+    void expectLoss(LossCause cause);
+    void noteDatabases();
     void askForCluster();
     void lookForOthers();
 

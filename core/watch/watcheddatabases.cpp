@@ -357,6 +357,7 @@ void WatchedDatabases::moveNode(WatchNode& node, const MasterNode& master)
                                          : std::min(lastTrue, before->lastHeardMs());
         place->watcher.reset();
         place->tracker.forgetHolderLinks();
+        place->tracker.losses().setServerChange(LossCause::Failover);
         if (m_running)
             startWatcher(*place, since);
     }

@@ -179,6 +179,10 @@ QString lockEndText(LockEnd how)
         return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "evicted"));
     case LockEnd::Forced:
         return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "forced"));
+    case LockEnd::Lost:
+        return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "lost"));
+    case LockEnd::HandedOver:
+    case LockEnd::StillHeld:
     case LockEnd::Unknown:
         break;
     }

@@ -121,6 +121,10 @@ QString endingText(const LockEnding* ending)
         return Cli::tr("evicted");
     case LockEnd::Forced:
         return Cli::tr("forced");
+    case LockEnd::Lost:
+        return Cli::tr("lost");
+    case LockEnd::HandedOver:
+    case LockEnd::StillHeld:
     case LockEnd::Unknown:
         break;
     }

@@ -114,7 +114,7 @@ bool LockTracker::isAcquired(const LockLook& look) const
     if (look.hints.finalVerb != KeyVerb::Ignored)
         return true;
     // Another server now has this address. What its first scan finds may have been there for a long time.
-    if (m_expectsForgotten && !look.hints.byEvent)
+    if (m_losses.isAfterServerChange() && !look.hints.byEvent)
         return false;
     // Before the first pass has ended, a `set` may be the extension of a lock that was not reached yet.
     return m_firstPassDone && (look.hints.byEvent || look.reading.sample.key != m_newlyMarked);

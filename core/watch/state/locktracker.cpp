@@ -28,13 +28,6 @@ constexpr auto deadlineNews = 5ms;
 /// How old the consumer's idea of `verifiedAt` may get.
 constexpr auto verifiedRefresh = 10s;
 
-LockEventKind goneKind(KeyVerb verb)
-{
-    if (verb == KeyVerb::Expired)
-        return LockEventKind::Expired;
-    return verb == KeyVerb::Evicted ? LockEventKind::Evicted : LockEventKind::Released;
-}
-
 bool isWorthTelling(SteadyTime told, SteadyTime now)
 {
     if (told == noDeadline || now == noDeadline)
@@ -188,6 +181,10 @@ bool LockTracker::apply(const KeyReading& reading, const ChangeHints& hints)
         adopt(*slot);
     countUnreadable(reading, hints);
     if (reading.outcome != KeyReading::Outcome::Present) {
+        if (!slot && reading.outcome == KeyReading::Outcome::Missing)
+            reportMissing(reading.sample.key);
+        else if (!slot)
+            m_announced.forget(reading.sample.key);
         if (!slot || !owns(*slot))
             return false;
         // SCAN names also what the ACL hides: what it leaves out is not there.
@@ -212,6 +209,7 @@ bool LockTracker::apply(const KeyReading& reading, const ChangeHints& hints)
             removeGone(*slot, reading, hints);
         else if (look.match.id != FamilyId::None)
             m_idleTimes.keep(reading);
+        m_announced.forget(reading.sample.key);
         return false;
     } else if (slot) {
         update(*slot, look);
@@ -274,6 +272,10 @@ void LockTracker::setHolder(LockRecord& record, const LockLook& look)
 
 void LockTracker::insert(const LockLook& look)
 {
+    const bool isString = look.reading.sample.type == KeyType::String;
+    reportUnread(
+        look.reading.sample.key, look.match.id, m_announced.takeBeforeHolder(look.reading.sample.key, isString));
+    ++m_holdersSeen;
     LockRecord record;
     record.key = look.reading.sample.key;
     record.database = m_database;
@@ -315,6 +317,7 @@ void LockTracker::update(LockStore::Slot& slot, const LockLook& look)
         record.lease = std::max<Milliseconds>(record.lease, leaseOf(reading, look.deadline.at));
         setDeadline(slot, look.deadline);
     }
+    confirmHolder(slot.record(), look.hints);
     slot.verifiedAt = reading.receivedAt;
     const bool isOld = reading.receivedAt - slot.record().verifiedAt > verifiedRefresh;
     if (isOld || !slot.isShared())
@@ -341,9 +344,14 @@ void LockTracker::setOtherHolders(LockStore::Slot& slot, const LockLook& look)
 
 void LockTracker::changeHolder(LockStore::Slot& slot, const LockLook& look)
 {
-    if (look.hints.finalVerb != KeyVerb::Ignored) {
-        // It was gone in between: that one ended, and this is another lock.
-        remove(slot, goneKind(look.hints.finalVerb), LockEventSource::Notification);
+    const EndEvidence evidence = evidenceOf(slot, look.reading, look.hints, &look.deadline);
+    const HoldEnding ending = decideEnding(evidence);
+    const bool countsTouches = slot.record().type == KeyType::String && slot.record().renewals == 0;
+    if (ending.kind != LockEventKind::HolderChanged || m_announced.hasUnread(slot.record().key, countsTouches)) {
+        // The key was free in between, so this is another lock.
+        const HoldEnding released { LockEventKind::Released, false, ending.loss, ending.inGap };
+        remove(slot, ending.kind == LockEventKind::HolderChanged ? released : ending,
+            evidence.verb == KeyVerb::Ignored ? sourceOf(look.hints) : LockEventSource::Notification);
         insert(look);
         return;
     }
@@ -357,9 +365,15 @@ void LockTracker::changeHolder(LockStore::Slot& slot, const LockLook& look)
     slot.verifiedAt = record.verifiedAt = look.reading.receivedAt;
     m_store.touch(slot);
     setDeadline(slot, look.deadline);
-    // Only a verb could have told of an end in between.
-    const bool certain = look.hints.byEvent && !look.hints.touched;
-    addEvent(slot.record(), LockEventKind::HolderChanged, sourceOf(look.hints), certain, previousToken);
+    ++m_holdersSeen;
+    noteEnding(ending);
+    m_announced.forget(slot.record().key);
+    if (!m_options.keepEvents)
+        return;
+    LockEvent event = eventOf(slot.record(), ending, sourceOf(look.hints));
+    event.previousToken = previousToken.value_or(QByteArray());
+    event.hasPreviousToken = previousToken.has_value();
+    m_watched.events->push(std::move(event));
 }
 
 void LockTracker::reconsider(LockStore::Slot& slot, const KeyReading& reading)
@@ -438,33 +452,6 @@ void LockTracker::forgetAwaited(const LockStore::Slot& slot)
         m_awaited.erase(slot.record().id.slot);
 }
 
-void LockTracker::removeGone(LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints)
-{
-    if (hints.finalVerb != KeyVerb::Ignored) {
-        remove(slot, goneKind(hints.finalVerb), LockEventSource::Notification);
-        return;
-    }
-    const bool isDue
-        = slot.deadline != noDeadline && reading.receivedAt >= slot.deadline - microseconds(slot.uncertaintyUs);
-    const bool isMissing
-        = reading.outcome == KeyReading::Outcome::Missing || reading.outcome == KeyReading::Outcome::Hidden;
-    if (isDue && isMissing && awaitVerb(slot, hints))
-        return;
-    // A structure may stay behind when its last holder's time is over: that time stands in it.
-    const bool lapsed
-        = isDue && reading.outcome == KeyReading::Outcome::Present && slot.record().type != KeyType::String;
-    const LockEventSource source = hints.touched ? LockEventSource::Tracking
-        : hints.byPass                           ? LockEventSource::Pass
-                                                 : LockEventSource::Verify;
-    const bool isForgotten = m_expectsForgotten && isMissing && !isDue;
-    m_forgotten += isForgotten ? 1 : 0;
-    remove(slot,
-        lapsed || (isDue && isMissing) ? LockEventKind::Expired
-            : isForgotten              ? LockEventKind::Forgotten
-                                       : LockEventKind::Released,
-        source, lapsed);
-}
-
 LockTracker::Removal LockTracker::removeByEvent(QByteArrayView key, KeyVerb verb)
 {
     LockStore::Slot* slot = find(key);
@@ -477,15 +464,8 @@ LockTracker::Removal LockTracker::removeByEvent(QByteArrayView key, KeyVerb verb
     const bool mayBeNext = record.acquiredAt == unknownTime && now - record.firstSeen < lateNews;
     if (mayBeNext || (m_options.keysMove && verb == KeyVerb::Deleted) || now - slot->verifiedAt < socketSkew)
         return Removal::Doubtful;
-    remove(*slot, goneKind(verb), LockEventSource::Notification);
+    removeAnnounced(*slot, verb);
     return Removal::Removed;
-}
-
-void LockTracker::remove(LockStore::Slot& slot, LockEventKind kind, LockEventSource source, bool certain)
-{
-    addEvent(slot.record(), kind, source, certain);
-    noteHold(slot.record(), m_clock.now());
-    drop(slot);
 }
 
 void LockTracker::drop(LockStore::Slot& slot)
@@ -499,6 +479,7 @@ void LockTracker::drop(LockStore::Slot& slot)
 
 void LockTracker::markAllStale()
 {
+    m_announced.clear();
     for (quint32 index = 0; index < m_store.slotCount(); ++index) {
         LockStore::Slot& slot = m_store.slot(index);
         if (owns(slot))
@@ -550,11 +531,14 @@ void LockTracker::addGapEvent(qint64 sinceMs)
     m_watched.events->push(std::move(event));
 }
 
-void LockTracker::addEvent(const LockRecord& record, LockEventKind kind, LockEventSource source, bool certain,
-    const std::optional<QByteArray>& previousToken)
+void LockTracker::addEvent(const LockRecord& record, LockEventKind kind, LockEventSource source)
 {
-    if (!m_options.keepEvents)
-        return;
+    if (m_options.keepEvents)
+        m_watched.events->push(eventOf(record, kind, source, true));
+}
+
+LockEvent LockTracker::eventOf(const LockRecord& record, LockEventKind kind, LockEventSource source, bool certain) const
+{
     LockEvent event;
     event.atMs = m_clock.wallNow().toMSecsSinceEpoch();
     event.kind = kind;
@@ -567,10 +551,8 @@ void LockTracker::addEvent(const LockRecord& record, LockEventKind kind, LockEve
     event.key = record.key;
     event.token = record.token;
     event.hasToken = record.hasToken;
-    event.previousToken = previousToken.value_or(QByteArray());
-    event.hasPreviousToken = previousToken.has_value();
     event.ttlMs = record.hasDeadline() ? record.remaining(m_clock.now()).count() : -1;
-    m_watched.events->push(std::move(event));
+    return event;
 }
 
 } // namespace lockscope

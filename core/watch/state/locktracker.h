@@ -4,7 +4,9 @@
 #include "locks/keymarks.h"
 #include "watch/lockexaminer.h"
 #include "watch/scanning/keycounter.h"
+#include "watch/state/announcedholds.h"
 #include "watch/state/deadlinequeue.h"
+#include "watch/state/holdending.h"
 #include "watch/state/holdhistory.h"
 #include "watch/state/idlememory.h"
 #include "watch/state/similarkeys.h"
@@ -101,9 +103,17 @@ public:
     void beginPass(quint32 pass);
     /// The table is whole: what appears from now on is new.
     void completePass();
-    /// The server is not the one that knew our locks: it was started again, or another one answers. What it lacks, and
-    /// nobody tells of, was forgotten and not released.
-    void expectForgotten(bool expected) { m_expectsForgotten = expected; }
+    /// Evidence of evictions, flushes, restarts and failovers. It outlives the connection and the server.
+    [[nodiscard]] LossEvidence& losses() { return m_losses; }
+    [[nodiscard]] quint64 holdersSeen() const { return m_holdersSeen; } ///< holds that were read, ever
+    /// Whether notifications or client tracking announce every change.
+    void setHearsChanges(bool hears) { m_hearsChanges = hears; }
+    /// Whether other databases of the server have keys. Client tracking does not say which database changed.
+    void setHasOtherDatabases(bool has) { m_hasOtherDatabases = has; }
+    /// Call for every notification or invalidation, before it is acted on. `isLockName`: the name suggests a lock.
+    void noteAnnouncement(QByteArrayView key, KeyVerb verb, bool isLockName);
+    /// If the reading shows a hold that ended before its deadline without a notification: what is known about it.
+    [[nodiscard]] std::optional<Disappearance> unexplainedEnd(const KeyReading& reading, const ChangeHints& hints);
     [[nodiscard]] quint64 forgotten() const { return m_forgotten; } ///< so many locks, ever
     /// A lease that ends later than before although nobody told of a renewal may come from a server's clock that was
     /// set back: it waits until explainDeadlines() says how far that went since it was last asked (0: not at all).
@@ -173,9 +183,23 @@ private:
     void removeGone(LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints);
     void drop(LockStore::Slot& slot);
     [[nodiscard]] QString ownerOf(const LockRecord& record) const;
-    void remove(LockStore::Slot& slot, LockEventKind kind, LockEventSource source, bool certain = true);
-    void addEvent(const LockRecord& record, LockEventKind kind, LockEventSource source, bool certain = true,
-        const std::optional<QByteArray>& previousToken = std::nullopt);
+    void remove(LockStore::Slot& slot, const HoldEnding& ending, LockEventSource source);
+    void removeAnnounced(LockStore::Slot& slot, KeyVerb verb);
+    void noteEnding(const HoldEnding& ending);
+    void confirmHolder(const LockRecord& record, const ChangeHints& hints);
+    void reportMissing(QByteArrayView key);
+    void reportUnread(QByteArrayView key, FamilyId family, const std::vector<UnreadHold>& holds);
+    [[nodiscard]] KeyVerb endingVerb(QByteArrayView key, KeyVerb latest) const;
+    [[nodiscard]] bool endedAtDeadline(
+        const LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints, const LeaseEnd* fresh) const;
+    [[nodiscard]] Disappearance disappearanceOf(
+        const LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints) const;
+    [[nodiscard]] EndEvidence evidenceOf(
+        const LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints, const LeaseEnd* fresh) const;
+    [[nodiscard]] LockEvent eventOf(
+        const LockRecord& record, LockEventKind kind, LockEventSource source, bool certain) const;
+    [[nodiscard]] LockEvent eventOf(const LockRecord& record, const HoldEnding& ending, LockEventSource source) const;
+    void addEvent(const LockRecord& record, LockEventKind kind, LockEventSource source);
 
     const Clock& m_clock;
     Options m_options;
@@ -200,7 +224,11 @@ private:
     bool m_doubtsClock = false;
     SteadyTime m_clockToldAt {}; ///< when explainDeadlines() was called last
     quint64 m_forgotten = 0;
-    bool m_expectsForgotten = false;
+    quint64 m_holdersSeen = 0;
+    LossEvidence m_losses;
+    AnnouncedHolds m_announced;
+    bool m_hearsChanges = false;
+    bool m_hasOtherDatabases = false;
     bool m_firstPassDone = false;
     bool m_isCompanyKnown = false; ///< a pass has come upon all keys
     QByteArray m_newlyMarked;

@@ -43,6 +43,8 @@ LockVerifier::LockVerifier(
     , m_nonLocks(clock)
     , m_waiters(connection, tracker, m_budget)
     , m_holders(connection, clock, tracker, m_budget)
+    , m_lossCheck(connection, clock, tracker,
+          [this](const KeyReading& reading, const ChangeHints& hints) { applyReading(reading, hints); })
 {
     m_queue.setExplicitMatch(m_explicitMatch);
     m_queue.setTypeLookup([this](QByteArrayView key) { return m_tracker.typeOf(key); });
@@ -68,6 +70,7 @@ void LockVerifier::start()
     m_running = true;
     if (!m_follow)
         return;
+    m_lossCheck.start();
     m_turnTimer.start(turnInterval);
     m_waiters.start();
     m_holders.start();
@@ -77,6 +80,7 @@ void LockVerifier::start()
 void LockVerifier::stop()
 {
     m_running = false;
+    m_lossCheck.stop();
     m_queue.clear();
     m_turnTimer.stop();
     m_waiters.stop();
@@ -89,10 +93,18 @@ void LockVerifier::setHearing(ListenMode mode)
 {
     m_hearsVerbs = mode == ListenMode::Notifications;
     m_nonLocks.setHeard(mode != ListenMode::Polling);
+    m_tracker.setHearsChanges(mode == ListenMode::Notifications || mode == ListenMode::Tracking);
+}
+
+bool LockVerifier::isLockName(QByteArrayView key) const
+{
+    return m_explicitMatch || hasLockLikeName(key) || m_tracker.registry().isDeclaredName(key);
 }
 
 void LockVerifier::handleEvent(const KeyEvent& event, bool heardAll)
 {
+    m_tracker.noteAnnouncement(event.key, event.verb, isLockName(event.key));
+    m_lossCheck.release(event.key);
     m_nonLocks.remove(event.key);
     if (event.verb == KeyVerb::Touched) {
         handleTouch(event, heardAll);
@@ -133,8 +145,7 @@ void LockVerifier::readChanged(QByteArrayView key, const ChangeHints& hints)
 {
     // Of a busy cache everything that is written would be read: what is hardly a lock is read within the budget, and
     // what that cannot do within a second is left to the next pass.
-    const bool isLikely
-        = m_explicitMatch || hasLockLikeName(key) || m_tracker.knows(key) || m_tracker.registry().isDeclaredName(key);
+    const bool isLikely = isLockName(key) || m_tracker.knows(key);
     const VerifyQueue::Priority priority = isLikely ? VerifyQueue::Priority::Normal : VerifyQueue::Priority::Changed;
     const size_t unlikelyLimit = m_budget.isLimited()
         ? std::min(size_t(m_budget.keysPerSecond()) + 1, m_backlogLimit / unlikelyShare)
@@ -155,8 +166,7 @@ bool LockVerifier::isWorthReading(const KeyEvent& event)
     if (m_tracker.knows(event.key) || m_queue.contains(event.key))
         return true;
     // Most structures are no locks. One under a name that says nothing is read when it gets its TTL.
-    return event.verb == KeyVerb::ElementSet
-        && (m_explicitMatch || hasLockLikeName(event.key) || m_tracker.registry().isDeclaredName(event.key));
+    return event.verb == KeyVerb::ElementSet && isLockName(event.key);
 }
 
 void LockVerifier::verifyKeys(const QList<QByteArray>& keys)
@@ -201,7 +211,13 @@ void LockVerifier::handleReading(const KeyReading& reading, const ChangeHints& h
     m_bestRoundTrip = std::min(m_bestRoundTrip, reading.receivedAt - reading.sentAt);
     ChangeHints known = hints;
     known.verbsHeard = m_hearsVerbs;
-    const bool imprecise = m_tracker.apply(reading, known);
+    if (!m_lossCheck.defer(reading, known))
+        applyReading(reading, known);
+}
+
+void LockVerifier::applyReading(const KeyReading& reading, const ChangeHints& hints)
+{
+    const bool imprecise = m_tracker.apply(reading, hints);
     if (m_tracker.knows(reading.sample.key))
         m_nonLocks.remove(reading.sample.key);
     else if (reading.outcome != KeyReading::Outcome::Missing && !reading.sample.hasTellingKey)

@@ -4,6 +4,7 @@
 #include "watch/holderwatch.h"
 #include "watch/state/knownnonlocks.h"
 #include "watch/state/locktracker.h"
+#include "watch/state/losscheck.h"
 #include "watch/state/verifyqueue.h"
 #include "watch/waiterwatch.h"
 #include "watch/watchengine.h"
@@ -21,6 +22,7 @@ public:
     [[nodiscard]] const LoadBudget& budget() const { return m_budget; }
     [[nodiscard]] VerifyQueue& queue() { return m_queue; }
     [[nodiscard]] const VerifyQueue& queue() const { return m_queue; }
+    [[nodiscard]] LossCheck& lossCheck() { return m_lossCheck; }
     [[nodiscard]] KnownNonLocks& settled() { return m_nonLocks; }
 
     /// The link is up: deadlines are watched and known locks read again.
@@ -51,6 +53,8 @@ Q_SIGNALS:
 
 private:
     void handleReading(const KeyReading& reading, const ChangeHints& hints);
+    void applyReading(const KeyReading& reading, const ChangeHints& hints);
+    [[nodiscard]] bool isLockName(QByteArrayView key) const;
     [[nodiscard]] bool isWorthReading(const KeyEvent& event);
     void handleTouch(const KeyEvent& event, bool heardAll);
     void readChanged(QByteArrayView key, const ChangeHints& hints);
@@ -71,6 +75,7 @@ private:
     KnownNonLocks m_nonLocks;
     WaiterWatch m_waiters;
     HolderWatch m_holders;
+    LossCheck m_lossCheck;
     QTimer m_deadlineTimer;
     QTimer m_turnTimer;
     std::vector<LockId> m_visible;

@@ -11,6 +11,7 @@ namespace lockscope {
 class LockEventLog {
 public:
     void push(LockEvent event);
+    void noteMissed(quint64 events) { m_dropped += events; } ///< counted in LockDelta::eventsDropped
     void setMost(size_t events) { m_most = events; }
     [[nodiscard]] bool isEmpty() const { return m_events.empty(); }
     /// Everything since the last call.

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "deployment/auditbook.h"
+#include "locks/lockdelta.h"
+
+#include <QMultiHash>
+#include <QSet>
+#include <QTimer>
+
+namespace lockscope {
+
+/// Marks the events that are force-releases, by this or any other process that writes the same audit log. An intent is
+/// logged before its release is sent, so a log that is read after the event always has it. One thread; reads the log on
+/// a pool thread, and only after the file has changed.
+class ForcedEndings final : public QObject {
+    Q_OBJECT
+public:
+    /// An empty `auditFile` is the default location.
+    explicit ForcedEndings(const QString& auditFile);
+
+    /// Whether mark() can be called for this delta now. If not, ready() follows within a second.
+    [[nodiscard]] bool prepare(const LockDelta& delta);
+    /// Sets LockEvent::forced and forcedBy.
+    void mark(LockDelta& delta);
+
+Q_SIGNALS:
+    void ready();
+
+private:
+    [[nodiscard]] QByteArray fileStamp() const;
+    void mark(LockEvent& event, const WatchStatus& status);
+
+    AuditBook m_book;
+    QTimer m_patience; // runs while events wait for the log
+    QByteArray m_stamp; // of the file, when it was last read
+    QMultiHash<QByteArray, AuditEntry> m_entries; // recent force-releases by key
+    QSet<qint64> m_used; // ids of the entries that have explained an event
+    bool m_isReading = false;
+};
+
+} // namespace lockscope

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "locks/lockrecord.h"
+#include "watch/listening/keyevent.h"
+
+#include <QHash>
+
+#include <optional>
+#include <vector>
+
+namespace lockscope {
+
+/// A hold that the server announced, but that ended before its key could be read.
+struct UnreadHold {
+    SteadyTime from {};
+    KeyVerb verb = KeyVerb::Ignored; ///< how it ended; Ignored with client tracking, which does not say
+};
+
+/// What the server announced for each key since the key was last read. A read returns only the current holder, so this
+/// is the only trace of holds that are shorter than a round trip. No I/O; one thread.
+class AnnouncedHolds {
+public:
+    /// What the table has for the key.
+    enum class Known : quint8 { Nothing, Holder, StaleHolder };
+
+    /// Call for keys that are or may be locks.
+    void note(QByteArrayView key, KeyVerb verb, Known known, SteadyTime now);
+    /// The notification that ended the known holder's hold. KeyVerb::Ignored: that hold had ended unannounced.
+    [[nodiscard]] std::optional<KeyVerb> endOfKnown(QByteArrayView key) const;
+    /// When client tracking first named the key.
+    [[nodiscard]] std::optional<SteadyTime> firstTouch(QByteArrayView key) const;
+
+    /// Whether other holds lie between the known holder and a new one.
+    [[nodiscard]] bool hasUnread(QByteArrayView key, bool countsTouches) const;
+    /// The known holder is gone. Returns the holds that came and went after it. `countsTouches`: every write of this
+    /// lock was an acquisition or a release.
+    [[nodiscard]] std::vector<UnreadHold> takeAfterEnd(QByteArrayView key, bool countsTouches);
+    /// A new holder was read. Returns the holds that came and went before it.
+    [[nodiscard]] std::vector<UnreadHold> takeBeforeHolder(QByteArrayView key, bool countsTouches);
+    /// A key that is not in the table does not exist. Returns its holds; without `isKnownName` only those with a TTL.
+    [[nodiscard]] std::vector<UnreadHold> takeOfMissing(QByteArrayView key, bool isKnownName);
+    /// The known holder was read again. `isAfterEnd`: the read was sent after the announced end.
+    /// Returns how many announced holds this leaves unexplained.
+    [[nodiscard]] quint32 confirmHolder(QByteArrayView key, bool isAfterEnd);
+    void forget(QByteArrayView key);
+    void clear() { m_entries.clear(); }
+
+    /// Remembers, for a few thousand keys, that the key was a lock of this family.
+    void rememberName(QByteArrayView key, FamilyId family);
+    [[nodiscard]] FamilyId familyOfName(QByteArrayView key) const; ///< None: not remembered
+
+private:
+    struct Entry {
+        std::optional<KeyVerb> endOfKnown;
+        std::optional<SteadyTime> openedAt; ///< of the announced hold that has not ended
+        std::vector<UnreadHold> ended;
+        bool hasTtl = false;
+        bool isLeftOver = false; ///< the only touch was followed by a read that found nothing
+        quint32 touches = 0;
+        SteadyTime firstTouch {};
+        SteadyTime lastTouch {};
+    };
+    struct Name {
+        quint32 hash = 0;
+        FamilyId family = FamilyId::None;
+    };
+
+    [[nodiscard]] const Entry* find(QByteArrayView key) const;
+    [[nodiscard]] Entry* find(QByteArrayView key) { return const_cast<Entry*>(std::as_const(*this).find(key)); }
+    [[nodiscard]] Entry& entryOf(QByteArrayView key);
+    static void noteTouch(Entry& entry, SteadyTime now);
+    [[nodiscard]] static std::vector<UnreadHold> take(Entry& entry, quint32 unexplainedTouches);
+    void dropIfEmpty(QByteArrayView key, const Entry& entry);
+
+    QHash<QByteArray, Entry> m_entries;
+    std::vector<Name> m_names; // direct-mapped by hash; empty until the first lock ends
+};
+
+} // namespace lockscope

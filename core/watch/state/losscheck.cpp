@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "watch/state/losscheck.h"
+
+namespace lockscope {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr Milliseconds evictingCheckInterval = 50ms;
+/// With `noeviction` a check only guards against a policy that was changed since the last sample.
+constexpr Milliseconds calmCheckInterval = 1s;
+/// The end of a hold this long may be reported a check interval late.
+constexpr Milliseconds longHold = 1s;
+
+} // namespace
+
+LossCheck::LossCheck(Connection& connection, const Clock& clock, LockTracker& tracker, ReadingHandler handler)
+    : m_connection(connection)
+    , m_clock(clock)
+    , m_tracker(tracker)
+    , m_handler(std::move(handler))
+{
+    m_timer.setSingleShot(true);
+    connect(&m_timer, &QTimer::timeout, this, [this] {
+        m_checkedAt = m_clock.now();
+        sample();
+    });
+}
+
+void LossCheck::start()
+{
+    ++m_session;
+    m_isOn = true;
+    m_isSampling = false;
+    sample();
+}
+
+void LossCheck::stop()
+{
+    ++m_session;
+    m_isOn = m_isSampling = false;
+    releaseAll();
+}
+
+void LossCheck::pulse(bool isPeriodic)
+{
+    if (isPeriodic || m_acquisitions != m_tracker.holdersSeen())
+        sample();
+}
+
+void LossCheck::sample()
+{
+    if (!m_isOn || std::exchange(m_isSampling, true))
+        return;
+    m_acquisitions = m_tracker.holdersSeen();
+    auto handler = [this, session = m_session](const Result<ReplyView>& reply) {
+        if (session == m_session)
+            receive(reply);
+    };
+    if (m_namesSections)
+        m_connection.send(
+            { "INFO", "server", "memory", "persistence", "stats", "replication", "commandstats" }, std::move(handler));
+    else
+        m_connection.send({ "INFO", "all" }, std::move(handler));
+}
+
+void LossCheck::receive(const Result<ReplyView>& reply)
+{
+    m_isSampling = false;
+    const bool isRejected = !reply && reply.error().kind == ErrorKind::Server && reply.error().serverCode == "ERR";
+    if (isRejected && std::exchange(m_namesSections, false))
+        return sample();
+    // BUSY, LOADING and the like are temporary.
+    m_isOn = reply || !(isRejected || (isRefusal(reply.error()) && reply.error().kind != ErrorKind::Server));
+    bool isFlushed = false;
+    if (reply) {
+        const ServerCounters counters = countersIn(reply->bytes());
+        const ServerCounters* last = m_tracker.losses().latest();
+        isFlushed = last && last->runId == counters.runId && counters.flushes > last->flushes;
+        m_tracker.losses().noteCounters(counters, m_clock.now());
+    }
+    releaseAll();
+    if (isFlushed)
+        Q_EMIT flushed();
+}
+
+bool LossCheck::isWorthWaiting(const Disappearance& gone) const
+{
+    const LossEvidence& losses = m_tracker.losses();
+    const bool canEvict = losses.latest() && losses.latest()->canEvict;
+    return !gone.isTouched || losses.isSuspicious(gone) || (canEvict && gone.noticedAt - gone.firstSeen >= longHold);
+}
+
+bool LossCheck::defer(const KeyReading& reading, const ChangeHints& hints)
+{
+    release(reading.sample.key);
+    const std::optional<Disappearance> gone = m_isOn ? m_tracker.unexplainedEnd(reading, hints) : std::nullopt;
+    if (!gone)
+        return false;
+    m_tracker.losses().noteDisappearance();
+    if (gone->isStale)
+        return false; // the first sample on this connection is recent enough
+    // A sample that is on its way was executed after this read, because replies arrive in order.
+    if (!m_isSampling && !m_timer.isActive()) {
+        const ServerCounters* last = m_tracker.losses().latest();
+        const bool isWanted = isWorthWaiting(*gone);
+        const Milliseconds interval = isWanted || (last && last->canEvict) ? evictingCheckInterval : calmCheckInterval;
+        const auto wait = m_checkedAt ? std::chrono::ceil<Milliseconds>(*m_checkedAt + interval - m_clock.now()) : 0ms;
+        if (wait > 0ms && !isWanted)
+            return false;
+        m_timer.start(std::max(wait, 0ms));
+    } else if (!m_isSampling && m_timer.interval() > 0 && !isWorthWaiting(*gone)) {
+        return false;
+    }
+    m_deferred.insert(reading.sample.key, { reading, hints });
+    return true;
+}
+
+void LossCheck::release(QByteArrayView key)
+{
+    if (m_deferred.isEmpty())
+        return;
+    const auto found = m_deferred.constFind(QByteArray::fromRawData(key.data(), key.size()));
+    if (found == m_deferred.constEnd())
+        return;
+    const Deferred deferred = *found;
+    m_deferred.erase(found);
+    m_handler(deferred.reading, deferred.hints);
+    if (m_deferred.isEmpty())
+        Q_EMIT settled();
+}
+
+void LossCheck::releaseAll()
+{
+    m_timer.stop();
+    if (m_deferred.isEmpty())
+        return;
+    QList<Deferred> all = std::exchange(m_deferred, {}).values();
+    std::sort(all.begin(), all.end(),
+        [](const Deferred& one, const Deferred& other) { return one.reading.receivedAt < other.reading.receivedAt; });
+    for (const Deferred& deferred : std::as_const(all))
+        m_handler(deferred.reading, deferred.hints);
+    Q_EMIT settled();
+}
+
+} // namespace lockscope
+
+#include "moc_losscheck.cpp"
