@@ -74,11 +74,10 @@ Result<Milliseconds> readDuration(const QString& typed, const DurationRule& rule
 Option::Reader moment(std::optional<qint64>& place)
 {
     return [&place](const QString& typed) -> Status {
-        const std::optional<qint64> read = typedMoment(typed, SystemClock::instance().wallNow());
+        const Result<qint64> read = typedMoment(typed, SystemClock::instance().wallNow());
         if (!read)
-            return usage(
-                Cli::tr("a time is needed: 03:12, 'yesterday 03:12', 2h, 7d, 2026-03-01 or 2026-03-01T12:00:00Z"));
-        place = read;
+            return fail(read.error());
+        place = *read;
         return {};
     };
 }
