@@ -2,6 +2,7 @@
 #include "reports/lockmeter.h"
 
 #include "families/familyregistry.h"
+#include "locks/holdend.h"
 
 #include <algorithm>
 
@@ -62,23 +63,16 @@ void LockMeter::count(const LockEvent& event)
         return;
     }
     Counts& counts = m_counts[placeOf(event.family)];
-    switch (event.kind) {
-    case LockEventKind::Acquired:
-    case LockEventKind::HolderChanged:
-        ++counts.acquisitions;
-        break;
-    case LockEventKind::Released:
-        ++counts.releases;
-        break;
-    case LockEventKind::Expired:
-        ++counts.expiries;
-        break;
-    case LockEventKind::Evicted:
-    case LockEventKind::Forgotten:
+    const bool isAcquisition = event.kind == LockEventKind::Acquired || event.kind == LockEventKind::HolderChanged;
+    counts.acquisitions += isAcquisition ? 1 : 0;
+    m_unreadHolds += isAcquisition && event.unread ? 1 : 0;
+    counts.releases += event.kind == LockEventKind::Released ? 1 : 0;
+    counts.expiries += holdEndOf(event) == HoldEnd::Expired ? 1 : 0;
+    if (isLoss(event)) {
         ++counts.losses;
-        break;
-    default:
-        break;
+        ++m_lossesByCause[size_t(event.loss)];
+    } else if (event.loss != LossCause::None) {
+        ++m_possibleLosses;
     }
 }
 
@@ -128,7 +122,28 @@ void LockMeter::writeFamilies(MetricsWriter& writer)
     writeCounter("lockscope_acquisitions", "Locks that were taken.", &Counts::acquisitions);
     writeCounter("lockscope_releases", "Locks that were given back, or deleted.", &Counts::releases);
     writeCounter("lockscope_expiries", "Leases that ran out while somebody held the lock.", &Counts::expiries);
-    writeCounter("lockscope_losses", "Held locks that the server evicted, or lost in a restart.", &Counts::losses);
+    writeCounter("lockscope_losses", "Held locks that the server evicted, or lost in a restart, failover or flush.",
+        &Counts::losses);
+    // increase() misses the first loss of a series that starts at 1.
+    for (const QByteArray& family : FamilyRegistry::instance().names() + QList<QByteArray> { "other" }) {
+        const auto isCounted = [&family](const Counts& counts) { return counts.family == family; };
+        if (std::none_of(m_counts.begin(), m_counts.end(), isCounted))
+            writer.sample(0, { { "family", family } });
+    }
+}
+
+void LockMeter::writeEndings(MetricsWriter& writer) const
+{
+    writer.begin(Kind::Counter, "lockscope_lost_locks", "Held locks that the server lost, by cause.");
+    for (const LossCause cause : { LossCause::Eviction, LossCause::Restart, LossCause::Failover, LossCause::Flush }) {
+        const QLatin1StringView name = lossCauseName(cause);
+        writer.sample(double(m_lossesByCause[size_t(cause)]), { { "cause", { name.data(), name.size() } } });
+    }
+    writer.begin(
+        Kind::Counter, "lockscope_ambiguous_endings", "Holds that were probably released, but may have been lost.");
+    writer.sample(double(m_possibleLosses));
+    writer.begin(Kind::Counter, "lockscope_unread_holds", "Holds that ended before their holder could be read.");
+    writer.sample(double(m_unreadHolds));
 }
 
 void LockMeter::writeWatch(MetricsWriter& writer) const
@@ -184,6 +199,7 @@ QByteArray LockMeter::text(MetricsForm form, const Beside& beside)
     writer.sample(1, { { "version", LOCKSCOPE_VERSION } });
     writeWatch(writer);
     writeFamilies(writer);
+    writeEndings(writer);
     writer.begin(Kind::Counter, "lockscope_forced_ends", "Locks that people ended, as the audit log here has them.");
     writer.sample(double(beside.forcedEnds));
     if (beside.alerts)

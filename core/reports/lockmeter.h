@@ -50,6 +50,7 @@ private:
     [[nodiscard]] size_t placeOf(FamilyId family);
     void count(const LockEvent& event);
     void writeFamilies(MetricsWriter& writer);
+    void writeEndings(MetricsWriter& writer) const;
     void writeWatch(MetricsWriter& writer) const;
     static void writeAlerts(MetricsWriter& writer, const AlertJudge& judge);
 
@@ -57,6 +58,9 @@ private:
     LockMirror m_locks;
     std::vector<Counts> m_counts;
     std::array<quint8, 256> m_places {}; // by FamilyId, from 1; 0: not seen yet
+    std::array<quint64, size_t(LossCause::Flush) + 1> m_lossesByCause {};
+    quint64 m_possibleLosses = 0;
+    quint64 m_unreadHolds = 0;
     quint64 m_gaps = 0;
     quint64 m_eventsMissed = 0;
 };

@@ -25,6 +25,7 @@ private Q_SLOTS:
     void whoDawdlesIsSentAway();
     void aCrowdKeepsNobodyOut();
     void aPortIsTakenOnce();
+    void theIpv6WildcardAcceptsIpv4();
 
 private:
     void start(Milliseconds patience);
@@ -55,6 +56,13 @@ void PageServerTest::thePageIsServed()
     QVERIFY2(answer.startsWith("HTTP/1.1 200 OK\r\n"), answer.constData());
     QVERIFY2(answer.contains("\r\nContent-Type: text/x-test\r\nContent-Length: 7\r\n"), answer.constData());
     QVERIFY2(answer.endsWith("\r\n\r\nfor one"), answer.constData());
+}
+
+void PageServerTest::theIpv6WildcardAcceptsIpv4()
+{
+    m_server = std::make_unique<PageServer>("/page", [](const QByteArray&) { return PageServer::Page(); });
+    VERIFY_RESULT(m_server->listen(QStringLiteral("::"), 0));
+    QVERIFY(visit(port(), "GET /page HTTP/1.1\r\n\r\n").startsWith("HTTP/1.1 200 OK"));
 }
 
 void PageServerTest::headHasNoText()
