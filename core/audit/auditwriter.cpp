@@ -14,8 +14,8 @@ constexpr auto patience = 1s; // without a job: then the file is let go of
 AuditWriter::AuditWriter(const QString& file, QObject* parent)
     : QObject(parent)
     , m_log(file)
-    , m_thread([this] { write(); })
 {
+    (void)m_thread.start([this] { write(); });
     connect(this, &AuditWriter::answersReady, this, &AuditWriter::runAnswers, Qt::QueuedConnection);
 }
 
@@ -54,6 +54,14 @@ void AuditWriter::write()
 
 void AuditWriter::post(TaskQueue::Task job)
 {
+    if (!m_thread.isStarted()) {
+        AuditAppender appender(m_log.file());
+        m_appender = &appender;
+        job();
+        appender.noteHead();
+        m_appender = nullptr;
+        return;
+    }
     {
         const std::lock_guard guard(m_mutex);
         m_jobs.push_back(std::move(job));

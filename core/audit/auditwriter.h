@@ -3,18 +3,19 @@
 
 #include "audit/auditappender.h"
 #include "audit/auditlog.h"
+#include "base/plainthread.h"
 #include "base/taskqueue.h"
 
 #include <QObject>
 
 #include <condition_variable>
-#include <thread>
 
 namespace lockscope {
 
 /// AuditLog for a thread that must not block: writes on a thread of its own, in order, and answers on the thread that
 /// this object lives in. Every handler is called exactly once; the destructor waits for what was asked and calls what
-/// is left. Lets go of the file after a second without an append.
+/// is left. Lets go of the file after a second without an append. If no thread can be started, it writes on the
+/// caller's thread, because an action must not go unlogged.
 class AuditWriter final : public QObject {
     Q_OBJECT
 public:
@@ -43,7 +44,7 @@ private:
     std::vector<TaskQueue::Task> m_jobs; // under m_mutex
     bool m_stopping = false; // under m_mutex
     TaskQueue m_answers;
-    std::thread m_thread; // last: everything it uses is there before it
+    PlainThread m_thread; // last: everything it uses is there before it
 };
 
 } // namespace lockscope
