@@ -79,8 +79,11 @@ HistoryRow rowOf(const LockHistory& history, const HeldInterval& held)
     const QString from = (held.isFromKnown ? QString() : QStringLiteral("\u2264 ")) + wallTimeText(held.fromMs);
     return { from, durationText(Milliseconds(held.untilMs - held.fromMs)),
         displayText(history.locks[held.lock].key, longestHistoryCell),
-        held.holder == 0 ? QStringLiteral("-") : holderCell(history.holderOf(held)), holdEndText(history, held),
-        QString::number(held.renewals), held.waitersMax < 0 ? QStringLiteral("-") : QString::number(held.waitersMax) };
+        held.isUnread          ? Cli::tr("unknown")
+            : held.holder == 0 ? QStringLiteral("-")
+                               : holderCell(history.holderOf(held)),
+        holdEndText(history, held), QString::number(held.renewals),
+        held.waitersMax < 0 ? QStringLiteral("-") : QString::number(held.waitersMax) };
 }
 
 /// Nobody reads thousands: the first few say what to look at.
@@ -95,6 +98,36 @@ void tellOverlaps(Session& session, const LockHistory& history)
     }
     if (told < history.overlaps.size())
         session.note(Cli::tr("held by several at once %1 times more").arg(history.overlaps.size() - told));
+}
+
+void writeCoverage(Session& session, const LockHistory& history)
+{
+    Lines lines(session);
+    for (const RecordedGap& gap : history.gaps)
+        (void)lines.write(gapToJson(gap));
+    if (!limitTexts(history).isEmpty())
+        (void)lines.write(coverageToJson(history));
+}
+
+/// States what the answer covers. "Nobody" is said only of a time and of locks that were recorded.
+void noteCoverage(Session& session, const LockHistory& history, const HistoryQuery& query)
+{
+    const QStringList limits = limitTexts(history);
+    for (const RecordedGap& gap : history.gaps)
+        session.note(gapText(gap));
+    for (const QString& limit : limits)
+        session.note(limit);
+    if (history.firstMs == 0)
+        return session.note(Cli::tr("nothing was recorded at that time"));
+    if (history.intervals.empty() && history.gaps.empty() && limits.isEmpty() && query.holder.isEmpty())
+        return session.note(
+            Cli::tr("nobody was seen to hold it from %1 to %2")
+                .arg(wallTimeText(std::max(history.firstMs, query.sinceMs)), wallTimeText(history.lastMs)));
+    if (history.intervals.empty())
+        session.note(Cli::tr("no matching hold in the part that was recorded"));
+    if (history.intervals.empty() && !query.holder.isEmpty() && history.tokenPrefixes.isEmpty())
+        session.note(Cli::tr("--holder finds part of a token only in a recording made with record --token-prefix"));
+    session.note(coveredText(history, query.sinceMs));
 }
 
 class HistoryCommand final : public Command {
@@ -128,7 +161,8 @@ HistoryCommand::HistoryCommand()
             { QStringLiteral("lockscope-cli history --since 1h --out incident.lockrec"),
                 Cli::tr("the last hour as a file for the ticket") } } })
 {
-    add({ "holder", "TEXT", Cli::tr("only this holder: a token, its #fingerprint, or a host"), text(m_holder) });
+    add({ "holder", "TEXT", Cli::tr("only this holder: a token, a recorded token prefix, a #fingerprint or a host"),
+        text(m_holder) });
     add({ "since", "WHEN", Cli::tr("from then on: 03:12, 2h, 7d, 2026-03-01T12:00:00Z"), moment(m_since) });
     add({ "until", "WHEN", Cli::tr("before then"), moment(m_until) });
     add(recordingOption(m_file));
@@ -174,8 +208,6 @@ void HistoryCommand::writeHolds(Session& session, const LockHistory& history) co
 {
     if (invocation().json) {
         Lines lines(session);
-        for (const RecordedGap& gap : history.gaps)
-            (void)lines.write(gapToJson(gap));
         for (const HoldOverlap& overlap : history.overlaps)
             (void)lines.write(overlapToJson(history, overlap));
         for (const HeldInterval& held : history.intervals) {
@@ -197,7 +229,7 @@ void HistoryCommand::writeStatistics(Session& session, const LockHistory& histor
         : m_by == QLatin1StringView("prefix")                          ? HistoryGrouping::Prefix
                                                                        : HistoryGrouping::Holder;
     std::vector<HistoryRow> rows { { Cli::tr("NAME"), Cli::tr("HOLDS"), Cli::tr("IN ALL"), Cli::tr("LONGEST"),
-        Cli::tr("WAITERS"), Cli::tr("EXPIRED"), Cli::tr("BY FORCE") } };
+        Cli::tr("WAITERS"), Cli::tr("EXPIRED"), Cli::tr("BY FORCE"), Cli::tr("LOST") } };
     Lines lines(session);
     const LargeVector<HoldStatistics> sums = statisticsOf(history, grouping);
     for (const quint32 index : longestFirst(sums)) {
@@ -208,7 +240,7 @@ void HistoryCommand::writeStatistics(Session& session, const LockHistory& histor
             rows.push_back({ displayText(sum.shownName(), longestHistoryCell), QString::number(sum.holds),
                 durationText(Milliseconds(sum.totalMs)), durationText(Milliseconds(sum.longestMs)),
                 sum.waitersMax < 0 ? QStringLiteral("-") : QString::number(sum.waitersMax),
-                QString::number(sum.expired), QString::number(sum.forced) });
+                QString::number(sum.expired), QString::number(sum.forced), QString::number(sum.lost) });
     }
     writeTable(session, rows);
 }
@@ -232,20 +264,16 @@ Result<int> HistoryCommand::run(Session& session)
     if (recording->wasEnded())
         return fail(ErrorKind::Cancelled);
     noteForced(session, history);
+    if (invocation().json)
+        writeCoverage(session, history);
     if (m_statistics)
         writeStatistics(session, history);
     else
         writeHolds(session, history);
-    for (const RecordedGap& gap : history.gaps)
-        session.note(gapText(gap));
     for (const RecordedTakeover& takeover : history.takeovers)
         session.note(takeoverText(takeover));
     tellOverlaps(session, history);
-    if (history.intervals.empty() && history.firstMs == 0)
-        session.note(Cli::tr("nothing was recorded at that time"));
-    else if (history.intervals.empty())
-        session.note(Cli::tr("nobody was seen to hold it from %1 to %2")
-                         .arg(wallTimeText(std::max(history.firstMs, query.sinceMs)), wallTimeText(history.lastMs)));
+    noteCoverage(session, history, query);
     return session.exitStatus(0);
 }
 

@@ -307,6 +307,7 @@ Result<int> ListCommand::tellPast(Session& session)
         return (!query.matches.isEmpty() && !globsMatch(query.matches, lock.key))
             || (!query.families.isEmpty() && !query.families.contains(QByteArray(family.data(), family.size())));
     });
+    past.filters.removeIf([&query](const RecordedFilter& filter) { return !filter.mayOmit(query); });
     arrange(past.snapshot);
     if (invocation().json) {
         writePastJson(past, [&session](const QByteArray& piece) { session.write(piece); });
@@ -317,6 +318,10 @@ Result<int> ListCommand::tellPast(Session& session)
         (void)writeLocks(session, past.snapshot);
     if (past.gap)
         session.note(gapText(*past.gap));
+    else if (!past.snapshot.status.tellsAll())
+        session.note(Cli::tr("locks may be missing: the recorder had not read all keys at that time"));
+    for (const RecordedFilter& filter : std::as_const(past.filters))
+        session.note(filterText(filter));
     if (!past.gap || !past.snapshot.locks.empty())
         session.note(Cli::tr("%1 locks at %2").arg(lockCount(past.snapshot)).arg(wallTimeText(*m_at)));
     return 0;

@@ -35,6 +35,7 @@ private:
     void conclude(Session& session, const RecorderStatus& status) const;
 
     RecordingOptions m_options;
+    qint64 m_tokenPrefix = 0;
     qint64 m_mebibytes = RecordingLimits().bytes / mebibyte;
     std::optional<Milliseconds> m_duration;
     std::optional<MetricsAddress> m_metricsAddress;
@@ -66,6 +67,8 @@ RecordCommand::RecordCommand()
         number(m_mebibytes, 1, 1024 * 1024) });
     add({ "max-age", "TIME", Cli::tr("keeps so much time (7d); a bare number counts seconds"),
         duration(m_options.limits.age, { Milliseconds(1000), Milliseconds(1000) }) });
+    add({ "token-prefix", "N", Cli::tr("records the first N bytes of each token (8 is typical), to search logs for"),
+        number(m_tokenPrefix, 0, longestTokenPrefix) });
     add({ "duration", "TIME", Cli::tr("ends after this time; a bare number counts seconds"),
         duration(m_duration, { Milliseconds(1000) }) });
     add({ "metrics", "[HOST:]PORT",
@@ -207,6 +210,7 @@ void RecordCommand::conclude(Session& session, const RecorderStatus& status) con
 Result<int> RecordCommand::run(Session& session)
 {
     WatchSession::configure(invocation().deployment.watch);
+    m_options.tokenPrefix = int(m_tokenPrefix);
     m_options.limits.bytes = m_mebibytes * mebibyte;
     if (m_options.file.isEmpty())
         m_options.file = standardRecording(invocation().deployment.specs);

@@ -3,6 +3,7 @@
 
 #include "base/errortext.h"
 #include "base/logging.h"
+#include "base/plainthread.h"
 #include "deployment/enginethread.h"
 #include "deployment/markfile.h"
 #include "families/familyregistry.h"
@@ -94,6 +95,9 @@ Result<std::unique_ptr<LiveDeployment>> LiveDeployment::create(const DeploymentO
 {
     if (const Status usable = checkOptions(options); !usable)
         return fail(usable.error());
+    // Without the engine's thread, every request would wait forever.
+    if (const Status possible = PlainThread().start([] {}); !possible)
+        return fail(possible.error());
     std::unique_ptr<LiveDeployment> deployment(new LiveDeployment);
     DeploymentOptions used = options;
     if (const Result<KeyMarks> marks = MarkFile().marksOf(MarkFile::serverName(options.specs)))
@@ -116,7 +120,12 @@ LiveDeployment::~LiveDeployment()
     d->answers->run();
 }
 
-void LiveDeployment::start() { d->thread.start(); }
+void LiveDeployment::start()
+{
+    d->thread.start();
+    if (!d->thread.isRunning() && !d->thread.isFinished())
+        d->answers->push([this] { Q_EMIT failed(threadStartError()); });
+}
 
 QString LiveDeployment::title() const
 {
@@ -342,7 +351,11 @@ Status LiveDeployment::record(const std::optional<RecordingOptions>& options)
     if (!options)
         return {};
     auto told = [answers = d->answers, this] { answers->push([this] { Q_EMIT recordingChanged(); }); };
-    Result<std::unique_ptr<LockRecorder>> started = LockRecorder::start(*options, std::move(told));
+    RecordingOptions scoped = *options;
+    scoped.watched.matches = d->options.watch.matches;
+    for (const FamilyId family : std::as_const(d->options.watch.families))
+        scoped.watched.families.append(QString(FamilyRegistry::instance().name(family)).toUtf8());
+    Result<std::unique_ptr<LockRecorder>> started = LockRecorder::start(scoped, std::move(told));
     if (!started)
         return fail(started.error());
     d->recorder = std::move(*started);

@@ -226,6 +226,8 @@ bool DeltaWriter::writeState(SteadyTime now)
         m_entries.clockSet(m_clockSetBy);
     if (m_failedMs > 0)
         m_entries.gap({ m_failedMs, nowMs, GapReason::Storage });
+    if (!m_scope.filters.isEmpty())
+        m_entries.scope(m_scope);
     m_entries.status(m_status);
     bool fits = true;
     m_slots.each([&](quint32 /*slot*/, Kept& kept) {

@@ -14,6 +14,8 @@ public:
     /// `tokens` outlives it.
     explicit DeltaWriter(TokenSource& tokens);
 
+    /// Before the first delta.
+    void setScope(const RecordedScope& scope) { m_scope = scope; }
     /// Where to write from now on, beginning with what is known.
     void writeTo(std::unique_ptr<SegmentWriter> segments);
     [[nodiscard]] bool isWriting() const { return m_segments != nullptr; }
@@ -69,6 +71,7 @@ private:
     SlotTable<Kept> m_slots;
     std::vector<quint32> m_states; // by event of a delta: 1 + the place in its `changed` of what came of it; 0: nothing
     WatchStatus m_status;
+    RecordedScope m_scope;
     quint32 m_segment = 0; // the one that is written; 0: the next entry begins one
     quint32 m_segmentsBegun = 0;
     qint64 m_stateBytes = 0; // of the last segment's beginning

@@ -1,41 +1,29 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "recording/historymaker.h"
 
-#include "base/globpattern.h"
-
 #include <QVarLengthArray>
 
 #include <algorithm>
 
 namespace lockscope {
 
-namespace {
-
-HoldEnd endOf(LockEventKind kind)
+void HistoryMaker::fill(LockHistory& history)
 {
-    switch (kind) {
-    case LockEventKind::Released:
-        return HoldEnd::Released;
-    case LockEventKind::Expired:
-        return HoldEnd::Expired;
-    case LockEventKind::Evicted:
-        return HoldEnd::Evicted;
-    case LockEventKind::HolderChanged:
-        return HoldEnd::HandedOver;
-    default:
-        return HoldEnd::Unknown;
-    }
+    m_history = &history;
+    history.gaps.resize(history.gaps.size() - std::min(std::exchange(m_openGaps, 0), history.gaps.size()));
 }
-
-} // namespace
 
 void HistoryMaker::onSegment(std::shared_ptr<EntryReader> reader, bool goesOn, qint64 knownUntilMs)
 {
     noteOwners();
     m_reader = std::move(reader);
     m_inState = true;
+    m_sourceContinues = false;
+    m_followsDamage = std::exchange(m_isDamaged, false);
     if (goesOn)
         return;
+    if (const std::optional<RecordedGap> outage = std::exchange(m_outage, std::nullopt))
+        onGap({ outage->sinceMs, std::max(outage->sinceMs, knownUntilMs), outage->reason });
     settle();
     ++m_segment;
     m_isSettling = true;
@@ -66,8 +54,36 @@ void HistoryMaker::lose(quint32 lock)
     end(m_history->overlaps, m_present[lock].overlap);
 }
 
+void HistoryMaker::onScope(const RecordedScope& scope)
+{
+    m_sourceContinues = scope.sourceContinues;
+    for (const RecordedFilter& filter : scope.filters) {
+        if (!m_history->filters.contains(filter))
+            m_history->filters.append(filter);
+    }
+}
+
+/// A gap is recorded when it ends, and only if the server had been reached before it.
+void HistoryMaker::noteOutage(const WatchStatus& status)
+{
+    if (status.gapOpen) {
+        m_outage = RecordedGap { status.gapSinceMs, 0, GapReason::LinkLost };
+        m_outageHasEntry = true;
+    } else if (status.link == LinkState::Lost && !m_outage) {
+        m_outage = RecordedGap { m_reader->nowMs(), 0, GapReason::LinkLost };
+        m_outageHasEntry = false;
+    } else if (m_outage && (m_outageHasEntry || status.link == LinkState::Ready)) {
+        if (!m_outageHasEntry)
+            onGap({ m_outage->sinceMs, m_reader->nowMs(), GapReason::LinkLost });
+        m_outage.reset();
+    }
+}
+
 void HistoryMaker::onStatus(const WatchStatus& status)
 {
+    noteOutage(status);
+    m_history->wasPolled = m_history->wasPolled || status.listening == ListenMode::Polling;
+    m_history->unreadableKeys = std::max(m_history->unreadableKeys, status.unreadable);
     for (qsizetype node = 0; node < status.nodes.size(); ++node) {
         const QString& name = status.nodes[node].name;
         if (node == m_history->nodes.size())
@@ -83,12 +99,7 @@ void HistoryMaker::onStatus(const WatchStatus& status)
         settle();
 }
 
-bool HistoryMaker::wants(const RecordedName& name)
-{
-    return (!m_query.key || *m_query.key == name.key) && (!m_query.database || *m_query.database == name.database)
-        && (m_query.matches.isEmpty() || globsMatch(m_query.matches, name.key))
-        && (m_query.families.isEmpty() || m_query.families.contains(name.family));
-}
+bool HistoryMaker::wants(const RecordedName& name) { return m_query.accepts(name.key, name.database, name.family); }
 
 void HistoryMaker::onName(quint32 slot, bool isSame)
 {
@@ -121,6 +132,8 @@ void HistoryMaker::noteOwners()
         const RecordedHolder* told = m_reader->holderOf(token);
         if (told && !told->owner.isEmpty() && !m_history->owners.contains(token))
             m_history->owners.insert(token, told->owner);
+        if (told && !told->tokenPrefix.isEmpty())
+            m_history->tokenPrefixes.insert(token, told->tokenPrefix);
     };
     if (m_reader && m_reader->knowsHolders()) {
         for (size_t i = m_told; i < intervals.size(); ++i)
@@ -160,7 +173,7 @@ quint32 HistoryMaker::open(quint32 lock, TokenPrint token, bool isFromKnown)
     return open;
 }
 
-void HistoryMaker::close(quint32 lock, quint32 open, HoldEnd end, bool certain)
+void HistoryMaker::close(quint32 lock, quint32 open, HoldEnd end, bool certain, LossCause loss)
 {
     const HeldInterval& held = m_open[open].held;
     // What was held before a time without a recording ended somewhere in it.
@@ -169,6 +182,7 @@ void HistoryMaker::close(quint32 lock, quint32 open, HoldEnd end, bool certain)
     HeldInterval& told = m_history->intervals[m_open[open].place];
     told = held;
     told.ended = isFromBefore ? HoldEnd::Unknown : end;
+    told.loss = isFromBefore ? LossCause::None : loss;
     told.untilMs = std::max(held.fromMs, isFromBefore ? m_knownUntilMs : m_reader->nowMs());
     told.isUncertain = held.isUncertain || isFromBefore || !certain;
     quint32* link = &m_present[lock].firstOpen;
@@ -178,26 +192,33 @@ void HistoryMaker::close(quint32 lock, quint32 open, HoldEnd end, bool certain)
     m_firstFree = open;
 }
 
-void HistoryMaker::closeAll(quint32 lock, HoldEnd end, bool certain)
+void HistoryMaker::closeAll(quint32 lock, HoldEnd end, bool certain, LossCause loss)
 {
     while (m_present[lock].firstOpen != none)
-        close(lock, m_present[lock].firstOpen, end, certain);
+        close(lock, m_present[lock].firstOpen, end, certain, loss);
+}
+
+void HistoryMaker::noteAcquisition(quint32 lock, const RecordedEvent& event)
+{
+    const TokenPrint token = event.token.value_or(0);
+    if (openOf(lock, token) != none)
+        return;
+    if (m_present[lock].segment != m_segment)
+        lose(lock);
+    HeldInterval& held = m_open[open(lock, token, event.kind == LockEventKind::Acquired)].held;
+    held.isUnread = held.isUncertain = event.unread;
+    held.fromMs -= event.leadMs;
 }
 
 void HistoryMaker::onEvent(const RecordedEvent& event)
 {
     const quint32 lock = lockIn(event.slot);
+    const HoldEnd end = holdEndOf(event.kind, event.forced).value_or(HoldEnd::Unknown);
     switch (event.kind) {
     case LockEventKind::Found:
-    case LockEventKind::Acquired: {
-        const TokenPrint token = event.token.value_or(0);
-        if (openOf(lock, token) != none)
-            break;
-        if (m_present[lock].segment != m_segment)
-            lose(lock);
-        open(lock, token, event.kind == LockEventKind::Acquired);
+    case LockEventKind::Acquired:
+        noteAcquisition(lock, event);
         break;
-    }
     case LockEventKind::Renewed: {
         const quint32 own = openOf(lock, event.token.value_or(0));
         const quint32 renewed = own == none ? m_present[lock].firstOpen : own;
@@ -212,9 +233,9 @@ void HistoryMaker::onEvent(const RecordedEvent& event)
         const quint32 previous = event.previous ? openOf(lock, *event.previous) : none;
         const bool othersHoldOn = event.previous && !event.token; // one of several has gone
         if (previous != none)
-            close(lock, previous, othersHoldOn ? HoldEnd::Released : HoldEnd::HandedOver, event.certain);
+            close(lock, previous, othersHoldOn && !event.forced ? HoldEnd::Released : end, event.certain, event.loss);
         else if (!othersHoldOn)
-            closeAll(lock, HoldEnd::HandedOver, event.certain);
+            closeAll(lock, end, event.certain, event.loss);
         const TokenPrint token = event.token.value_or(0);
         if (!othersHoldOn && openOf(lock, token) == none)
             open(lock, token, true);
@@ -225,7 +246,7 @@ void HistoryMaker::onEvent(const RecordedEvent& event)
         break;
     default:
         m_present[lock].segment = m_segment; // it was there until now
-        closeAll(lock, endOf(event.kind), event.certain);
+        closeAll(lock, end, event.certain, event.loss);
         endOverlap(lock);
         noteWaiters(lock, 0);
     }
@@ -263,8 +284,10 @@ void HistoryMaker::noteHolders(quint32 lock, const RecordedLock& now)
         if (tokens.size() > 1 || held.isFromKnown)
             continue;
         held.renewals = std::max(held.renewals, now.renewals);
-        held.isFromKnown = now.acquiredMs >= 0;
-        held.fromMs = std::min(held.fromMs, now.acquiredMs >= 0 ? now.acquiredMs : now.firstSeenMs);
+        held.isFromKnown = now.acquiredMs >= 0 && !now.isAcquiredAtEarliest;
+        // The server counts idle time in whole seconds.
+        const qint64 idleSinceMs = now.firstSeenMs - 1000 * qint64(std::max(now.idleSeconds - 1, 0));
+        held.fromMs = std::min(held.fromMs, held.isFromKnown ? now.acquiredMs : idleSinceMs);
     }
 }
 
@@ -350,7 +373,8 @@ void HistoryMaker::onStateEnds()
         noteBeginning();
     if (!m_isSettling || m_segment == 1)
         return;
-    m_history->gaps.push_back({ m_knownUntilMs, m_reader->nowMs(), GapReason::NotRecorded });
+    m_history->gaps.push_back(
+        { m_knownUntilMs, m_reader->nowMs(), m_followsDamage ? GapReason::Damaged : GapReason::NotRecorded });
     doubtOpen();
 }
 
@@ -365,6 +389,13 @@ void HistoryMaker::noteBeginning()
 void HistoryMaker::finish(qint64 lastMs, bool isLive)
 {
     m_history->lastMs = lastMs;
+    const size_t closedGaps = m_history->gaps.size();
+    if (m_outage)
+        m_history->gaps.push_back(*m_outage);
+    if (m_isDamaged)
+        m_history->gaps.push_back({ lastMs, 0, GapReason::Damaged });
+    m_openGaps = m_history->gaps.size() - closedGaps;
+    const bool continues = (isLive || m_sourceContinues) && !m_isDamaged;
     noteOwners();
     // Whoever was not seen again after a time without a recording went at a time that nobody knows.
     const auto isLost = [this](const Present& present) { return m_isSettling && present.segment != m_segment; };
@@ -372,8 +403,8 @@ void HistoryMaker::finish(qint64 lastMs, bool isLive)
         HeldInterval held = m_open[open].held;
         const bool isGone = isLost(m_present[lock]);
         held.untilMs = std::max(held.fromMs, isGone ? m_knownUntilMs : lastMs);
-        held.ended = isLive && !isGone ? HoldEnd::StillHeld : HoldEnd::Unknown;
-        held.isUncertain = held.isUncertain || isGone;
+        held.ended = continues && !isGone ? HoldEnd::StillHeld : HoldEnd::Unknown;
+        held.isUncertain = held.isUncertain || isGone || m_openGaps > 0;
         m_history->intervals[m_open[open].place] = held;
     });
     const auto goOn = [](auto& stretches, quint32 open, qint64 untilMs) {
@@ -410,6 +441,10 @@ void HistoryMaker::append(const HistoryMaker& later)
     history.gaps.insert(history.gaps.end(), more.gaps.begin(), more.gaps.end());
     for (auto owner = more.owners.begin(); owner != more.owners.end(); ++owner)
         history.owners.insert(owner.key(), owner.value());
+    history.tokenPrefixes.insert(more.tokenPrefixes);
+    onScope({ more.filters, false });
+    history.wasPolled = history.wasPolled || more.wasPolled;
+    history.unreadableKeys = std::max(history.unreadableKeys, more.unreadableKeys);
     if (history.firstMs == 0)
         history.firstMs = more.firstMs;
     history.lastMs = more.lastMs;

@@ -14,7 +14,7 @@ public:
     {
     }
     /// What finish() has left of the former one, or a fresh one; it outlives what follows.
-    void fill(LockHistory& history) { m_history = &history; }
+    void fill(LockHistory& history);
     void onSegment(std::shared_ptr<EntryReader> reader, bool goesOn, qint64 knownUntilMs) override;
     void onStatus(const WatchStatus& status) override;
     [[nodiscard]] bool wants(const RecordedName& name) override;
@@ -25,13 +25,15 @@ public:
     void onGap(const RecordedGap& gap) override;
     void onClockSet(qint64 byMs) override;
     void onStateEnds() override;
+    void onScope(const RecordedScope& scope) override;
+    void onDamage() override { m_isDamaged = true; }
     /// What is known at the end; entries may follow.
     void finish(qint64 lastMs, bool isLive);
 
     /// Whether another that began with the next segment can say how it went on.
     [[nodiscard]] bool canBeFollowedBy(const HistoryMaker& later) const
     {
-        return !m_isSettling && later.m_beginning.isAll;
+        return !m_isSettling && !m_isDamaged && !m_outage && later.m_beginning.isAll;
     }
     /// Adds what that one has found until its finish(). This one is of no use then.
     void append(const HistoryMaker& later);
@@ -77,8 +79,10 @@ private:
     void noteOwners();
     [[nodiscard]] quint32 openOf(quint32 lock, TokenPrint token) const;
     quint32 open(quint32 lock, TokenPrint token, bool isFromKnown);
-    void close(quint32 lock, quint32 open, HoldEnd end, bool certain);
-    void closeAll(quint32 lock, HoldEnd end, bool certain);
+    void close(quint32 lock, quint32 open, HoldEnd end, bool certain, LossCause loss = LossCause::None);
+    void closeAll(quint32 lock, HoldEnd end, bool certain, LossCause loss = LossCause::None);
+    void noteOutage(const WatchStatus& status);
+    void noteAcquisition(quint32 lock, const RecordedEvent& event);
     void noteHolders(quint32 lock, const RecordedLock& now);
     void endOverlap(quint32 lock);
     void noteWaiters(quint32 lock, qint32 waiters);
@@ -101,6 +105,12 @@ private:
     bool m_isSettling = false; // after a time without a recording, until a pass has seen all locks again
     qint64 m_knownUntilMs = 0; // settling: before that time
     Beginning m_beginning;
+    std::optional<RecordedGap> m_outage; // in progress
+    bool m_outageHasEntry = false; // the recording gets a gap entry when it ends
+    bool m_isDamaged = false; // the rest of the last segment was
+    bool m_followsDamage = false;
+    bool m_sourceContinues = false;
+    size_t m_openGaps = 0; // that finish() has added to LockHistory::gaps
 };
 
 } // namespace lockscope

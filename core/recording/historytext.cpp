@@ -3,8 +3,9 @@
 
 #include "base/bytetext.h"
 #include "base/durationtext.h"
-#include "families/ownerhints.h"
 #include "recording/recordingtext.h"
+
+#include <algorithm>
 
 namespace lockscope {
 
@@ -53,20 +54,24 @@ QString holdEndText(HoldEnd end)
 
 QString holdEndText(const LockHistory& history, const HeldInterval& held)
 {
-    if (held.ended == HoldEnd::Forced) {
+    if (held.ended == HoldEnd::Forced && held.act != 0) {
         const AuditEntry& act = history.acts[held.act];
         return RecordingText::tr("by force: %1, \"%2\"")
             .arg(displayText(act.osUser.toUtf8(), longestReason), displayText(act.reason.toUtf8(), longestReason));
     }
+    const bool isLoss = held.ended == HoldEnd::Lost || held.ended == HoldEnd::Evicted;
+    if (!isLoss && held.loss != LossCause::None)
+        return RecordingText::tr("released, or %1").arg(lossText(held.loss));
     const bool isDoubted = held.isUncertain && held.ended != HoldEnd::Unknown;
-    return holdEndText(held.ended) + (isDoubted ? QStringLiteral("?") : QString());
+    return (held.ended == HoldEnd::Lost ? lossText(held.loss) : holdEndText(held.ended))
+        + (isDoubted ? QStringLiteral("?") : QString());
 }
 
 QString holderText(const HistoryHolder& holder)
 {
     if (holder.token == 0)
         return {};
-    const QString owner = ownerText(holder.owner);
+    const QString owner = recordedHolderText(holder.owner, holder.tokenPrefix);
     return owner.isEmpty() ? QString::fromLatin1(shownPrint(holder.token)) : owner;
 }
 
@@ -80,6 +85,47 @@ QString overlapText(const LockHistory& history, const HoldOverlap& overlap)
 QString takeoverText(const RecordedTakeover& takeover)
 {
     return RecordingText::tr("%1 took over from %2 at %3").arg(takeover.to, takeover.from, wallTimeText(takeover.atMs));
+}
+
+QString filterText(const RecordedFilter& filter)
+{
+    const LockSelection& selection = filter.selection;
+    QStringList parts;
+    if (selection.key)
+        parts += RecordingText::tr("the key %1").arg(displayText(*selection.key, longestReason));
+    if (!selection.matches.isEmpty())
+        parts += RecordingText::tr("keys that match %1").arg(displayText(selection.matches.join(' '), longestReason));
+    if (!selection.families.isEmpty())
+        parts += RecordingText::tr("locks of %1").arg(displayText(selection.families.join(", "), longestReason));
+    if (selection.database)
+        parts += RecordingText::tr("database %1").arg(*selection.database);
+    const QString what = parts.isEmpty() ? RecordingText::tr("selected locks") : parts.join(QStringLiteral("; "));
+    return filter.isExport ? RecordingText::tr("other locks are not known: this export contains only %1").arg(what)
+                           : RecordingText::tr("other locks are not known: the recorder watched only %1").arg(what);
+}
+
+QStringList limitTexts(const LockHistory& history)
+{
+    QStringList texts;
+    for (const RecordedFilter& filter : history.filters)
+        texts += filterText(filter);
+    if (history.wasPolled)
+        texts
+            += RecordingText::tr("short holds may be missing: the server was polled, because it announced no changes");
+    if (history.unreadableKeys > 0)
+        texts += RecordingText::tr("locks may be missing: keys that the recorder had no permission to read: %1")
+                     .arg(history.unreadableKeys);
+    if (history.unreadHolds > 0)
+        texts += RecordingText::tr("holds that ended before their holder could be read: %1").arg(history.unreadHolds);
+    return texts;
+}
+
+QString coveredText(const LockHistory& history, qint64 sinceMs)
+{
+    if (history.firstMs == 0)
+        return {};
+    return RecordingText::tr("the answer covers the time %1")
+        .arg(stretchText(std::min(std::max(history.firstMs, sinceMs), history.lastMs), history.lastMs));
 }
 
 QString gapText(const RecordedGap& gap)

@@ -19,5 +19,11 @@ namespace lockscope {
 [[nodiscard]] QString takeoverText(const RecordedTakeover& takeover);
 /// `not known: nobody was recording from 03:12:05.000 to 03:14:00.000`; local time.
 [[nodiscard]] QString gapText(const RecordedGap& gap);
+/// Which locks a recording has: "this export contains only the key orders:42".
+[[nodiscard]] QString filterText(const RecordedFilter& filter);
+/// What limits an answer besides its gaps: filters, polling, keys that could not be read, unknown holders.
+[[nodiscard]] QStringList limitTexts(const LockHistory& history);
+/// The time that the answer covers, clipped to `sinceMs`. Empty if nothing was recorded.
+[[nodiscard]] QString coveredText(const LockHistory& history, qint64 sinceMs);
 
 } // namespace lockscope

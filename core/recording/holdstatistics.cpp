@@ -21,6 +21,7 @@ void add(HoldStatistics& sum, const HoldStatistics& more)
     sum.waitersMax = std::max(sum.waitersMax, more.waitersMax);
     sum.expired += more.expired;
     sum.forced += more.forced;
+    sum.lost += more.lost;
 }
 
 void add(HoldStatistics& sum, const HeldInterval& held)
@@ -32,6 +33,7 @@ void add(HoldStatistics& sum, const HeldInterval& held)
     sum.waitersMax = std::max(sum.waitersMax, held.waitersMax);
     sum.expired += held.ended == HoldEnd::Expired;
     sum.forced += held.ended == HoldEnd::Forced;
+    sum.lost += held.ended == HoldEnd::Lost || held.ended == HoldEnd::Evicted;
 }
 
 /// By the holder's print.

@@ -17,6 +17,7 @@ struct HoldStatistics {
     quint32 holds = 0;
     quint32 expired = 0; ///< under their holder
     quint32 forced = 0;
+    quint32 lost = 0; ///< evicted, or lost in a restart, failover or flush
 
     [[nodiscard]] QByteArray shownName() const { return holder == 0 ? name : shownPrint(holder); }
 };

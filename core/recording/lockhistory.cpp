@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "recording/lockhistory.h"
 
+#include "audit/forcedrelease.h"
 #include "base/workahead.h"
 #include "families/ownerhints.h"
-#include "operations/lockoperation.h"
 #include "recording/historymaker.h"
 
 #include <QThread>
@@ -18,21 +18,61 @@ namespace {
 /// About what an acquisition and its release take in a file. Room that is not used costs nothing.
 constexpr qint64 bytesOfHold = 26;
 
-bool isHolderWanted(const HistoryHolder& holder, const QString& wanted, TokenPrint asToken)
-{
-    const QByteArray shown = shownPrint(holder.token);
-    const QByteArray typed = wanted.toLower().toUtf8();
-    return holder.token == asToken || (typed.startsWith('#') && typed.size() > 1 && shown.startsWith(typed.left(9)))
-        || ownerText(holder.owner).contains(wanted, Qt::CaseInsensitive);
-}
+/// Matches holders against the text of HistoryQuery::holder.
+class HolderMatcher {
+public:
+    HolderMatcher(const LockHistory& history, const QString& wanted)
+        : m_history(history)
+        , m_wanted(wanted)
+        , m_bytes((wanted.endsWith(QChar(0x2026)) ? wanted.chopped(1) : wanted).toUtf8())
+        , m_asToken(tokenPrintOf(wanted.toUtf8()))
+        , m_isWholeToken(history.tokenPrefixes.contains(m_asToken))
+    {
+    }
+    [[nodiscard]] bool matches(TokenPrint token) const
+    {
+        if (m_wanted.isEmpty() || token == m_asToken)
+            return true;
+        const HistoryHolder holder = m_history.holderOf(token);
+        const QByteArray& prefix = holder.tokenPrefix;
+        // A log may have more of the token than the recording, or less.
+        const bool hasPrefix = !m_isWholeToken && !prefix.isEmpty() && !m_bytes.isEmpty()
+            && (prefix.startsWith(m_bytes) || m_bytes.startsWith(prefix));
+        const bool isPrint = m_bytes.startsWith('#') && m_bytes.size() > 1 && token != 0
+            && shownPrint(token).startsWith(m_bytes.left(9).toLower());
+        return hasPrefix || isPrint || ownerText(holder.owner).contains(m_wanted, Qt::CaseInsensitive);
+    }
+
+private:
+    const LockHistory& m_history;
+    const QString m_wanted;
+    const QByteArray m_bytes;
+    const TokenPrint m_asToken;
+    const bool m_isWholeToken;
+};
 
 /// Reads until the end of the question, and says how things stood then.
 void readOn(Recording& recording, const Recording::Range& range, Recording::Place& place, HistoryMaker& maker)
 {
     recording.visit(range, place, maker);
-    const RecordedSpan span = recording.span();
-    // What went on at the end of the question was held then, whatever came later.
-    maker.finish(place.knownUntilMs, span.isLive || place.knownUntilMs < span.lastMs);
+    maker.finish(place.knownUntilMs, recording.continuesAfter(range, place));
+}
+
+/// Adds the gaps at both ends of the time that was asked for. A question without a time is about what was recorded.
+void noteUnrecordedEnds(LockHistory& history, Recording& recording, const HistoryQuery& asked)
+{
+    const auto add = [&history](const std::optional<RecordedGap>& gap, bool isFirst) {
+        const auto isSame = [&gap](const RecordedGap& known) { return known.sinceMs == gap->sinceMs; };
+        if (gap && std::none_of(history.gaps.begin(), history.gaps.end(), isSame))
+            history.gaps.insert(isFirst ? history.gaps.begin() : history.gaps.end(), *gap);
+    };
+    const bool hasEnd = asked.untilMs != std::numeric_limits<qint64>::max();
+    if (asked.sinceMs > 0)
+        add(recording.unrecordedAt(asked.sinceMs), true);
+    if (asked.sinceMs > 0 || hasEnd) {
+        const qint64 nowMs = std::max(SystemClock::instance().wallNow().toMSecsSinceEpoch(), asked.sinceMs);
+        add(recording.unrecordedAt(std::min(asked.untilMs, nowMs)), false);
+    }
 }
 
 /// What a recording tells from some segment on, read by another thread where one is free.
@@ -84,10 +124,12 @@ private:
 
 LockHistory wantedOf(LockHistory history, const HistoryQuery& query)
 {
-    const TokenPrint asToken = query.holder.isEmpty() ? 0 : tokenPrintOf(query.holder.toUtf8());
+    const HolderMatcher holders(history, query.holder);
+    history.filters.removeIf([&query](const RecordedFilter& filter) { return !filter.mayOmit(query); });
     std::erase_if(history.intervals, [&](const HeldInterval& held) {
-        const bool isHolder = query.holder.isEmpty() || isHolderWanted(history.holderOf(held), query.holder, asToken);
-        return held.untilMs < query.sinceMs || held.fromMs > query.untilMs || !isHolder;
+        const bool isInTime = held.untilMs >= query.sinceMs && held.fromMs <= query.untilMs;
+        history.unreadHolds += isInTime && held.isUnread ? 1 : 0;
+        return !isInTime || !holders.matches(held.holder);
     });
     std::erase_if(history.overlaps,
         [&](const HoldOverlap& one) { return one.untilMs < query.sinceMs || one.fromMs > query.untilMs; });
@@ -128,10 +170,12 @@ LockHistory historyOf(Recording& recording, const HistoryQuery& asked, qint64 by
         const HistoryMaker* more = goesOn ? later.wait() : nullptr;
         if (more && maker.canBeFollowedBy(*more)) {
             maker.append(*more);
+            noteUnrecordedEnds(history, recording, asked);
             return wantedOf(std::move(history), query);
         }
     }
     readOn(recording, range, place, maker);
+    noteUnrecordedEnds(history, recording, asked);
     return wantedOf(std::move(history), query);
 }
 
@@ -176,29 +220,22 @@ Result<SharedHistory> HistoryFollower::read(const std::function<void(LockHistory
 
 void noteForcedEnds(LockHistory& history, const QList<AuditEntry>& entries)
 {
-    constexpr qint64 toleranceMs = 5000; // the log has the time before the act, and another clock may have written it
     QMultiHash<QByteArray, qsizetype> byKey;
-    for (qsizetype i = 0; i < entries.size(); ++i) {
-        const AuditEntry& entry = entries[i];
-        const bool isEnd = entry.action == QLatin1StringView(auditaction::forceRelease)
-            && entry.outcome == releaseOutcomeName(ReleaseOutcome::Released);
-        if (isEnd)
-            byKey.insert(entry.key, i);
-    }
+    for (qsizetype i = 0; i < entries.size(); ++i)
+        byKey.insert(entries[i].key, i);
     for (HeldInterval& held : history.intervals) {
-        const bool isSettled
-            = held.ended == HoldEnd::StillHeld || held.ended == HoldEnd::Expired || held.ended == HoldEnd::Forced;
+        // An unread hold has no token, so it would match every entry for its key.
+        const bool isSettled = held.ended == HoldEnd::StillHeld || held.ended == HoldEnd::Expired || held.act != 0
+            || (held.isUnread && held.ended != HoldEnd::Forced);
         if (byKey.isEmpty() || isSettled)
             continue;
         const RecordedName& name = history.locks[held.lock];
         for (auto found = byKey.constFind(name.key); found != byKey.constEnd() && found.key() == name.key; ++found) {
             const AuditEntry& entry = entries[*found];
-            const QString& print
-                = entry.outcomeFingerprint.isEmpty() ? entry.tokenFingerprint : entry.outcomeFingerprint;
-            const bool isHolder = held.holder == 0 || print.isEmpty()
-                || QLatin1Char('#') + print == QString::fromLatin1(shownPrint(held.holder));
-            if (entry.database != name.database || !isHolder || std::abs(held.untilMs - entry.atMs) > toleranceMs)
+            const QString print = held.holder == 0 ? QString() : QString::fromLatin1(shownPrint(held.holder).mid(1));
+            if (!isForcedReleaseOf(entry, { name.database, print, held.untilMs }, UnfinishedIntent::Ignored))
                 continue;
+            held.loss = LossCause::None;
             held.ended = HoldEnd::Forced;
             held.act = quint32(history.acts.size());
             history.acts.append(entry);

@@ -20,16 +20,18 @@ inline constexpr qint64 settlingMs = 50;
 /// kept and drawn.
 struct HeldInterval {
     quint32 lock = 0; ///< index into LockHistory::locks
-    TokenPrint holder = 0; ///< 0: it named nobody
+    TokenPrint holder = 0; ///< 0: it named nobody, or `isUnread`
     qint64 fromMs = 0;
     qint64 untilMs = 0; ///< StillHeld: the last moment that is known
     quint32 renewals = 0;
     qint32 waitersMax = -1; ///< -1: nobody looked
-    quint32 act = 0; ///< Forced: index into LockHistory::acts
+    quint32 act = 0; ///< Forced: index into LockHistory::acts; 0: this host's audit log lacks it
     LockMode mode = LockMode::Exclusive;
     HoldEnd ended = HoldEnd::StillHeld;
-    bool isFromKnown = false; ///< false: it was there when somebody first looked
-    bool isUncertain = false; ///< it lay across a time of which nothing is known, or its end was concluded
+    LossCause loss = LossCause::None; ///< as LockEvent::loss
+    bool isUnread : 1 = false; ///< it was over before its holder could be read
+    bool isFromKnown : 1 = false; ///< false: it was there when somebody first looked
+    bool isUncertain : 1 = false; ///< it lay across a time of which nothing is known, or its end was concluded
 
     friend bool operator==(const HeldInterval&, const HeldInterval&) = default;
 };
@@ -67,12 +69,14 @@ struct RecordedTakeover {
 struct HistoryHolder {
     TokenPrint token = 0; ///< 0: nobody was named
     QList<OwnerHint> owner;
+    QByteArray tokenPrefix {};
 };
 
 /// What a recording tells of a time.
 struct LockHistory {
     std::vector<RecordedName> locks;
     QHash<TokenPrint, QList<OwnerHint>> owners; ///< of those holders whose tokens tell something
+    QHash<TokenPrint, QByteArray> tokenPrefixes; ///< where the recorder kept them
     LargeVector<HeldInterval> intervals; ///< by their beginning, as it was recorded
     std::vector<WaitingInterval> waits;
     std::vector<HoldOverlap> overlaps; ///< by their beginning
@@ -82,18 +86,21 @@ struct LockHistory {
     QList<AuditEntry> acts { {} }; ///< the first: none
     qint64 firstMs = 0; ///< what is told begins here; 0: nothing is known
     qint64 lastMs = 0;
+    QList<RecordedFilter> filters; ///< of the recording; each may have left out locks that were asked for
+    bool wasPolled = false; ///< changes were not announced at some time, so short holds may be missing
+    quint64 unreadHolds = 0; ///< historyOf(): holds without a known holder, counted before HistoryQuery::holder applies
+    quint64 unreadableKeys = 0; ///< the most keys at a time that the recorder was not permitted to read
 
-    [[nodiscard]] HistoryHolder holderOf(TokenPrint token) const { return { token, owners.value(token) }; }
+    [[nodiscard]] HistoryHolder holderOf(TokenPrint token) const
+    {
+        return { token, owners.value(token), tokenPrefixes.value(token) };
+    }
     [[nodiscard]] HistoryHolder holderOf(const HeldInterval& held) const { return holderOf(held.holder); }
 };
 
 /// What is wanted; all that is set must hold.
-struct HistoryQuery {
-    std::optional<QByteArray> key;
-    QList<QByteArray> matches; ///< globs, one of which fits
-    QList<QByteArray> families;
-    std::optional<qint32> database;
-    QString holder; ///< its token, `#` and its fingerprint, or a part of what is known of it
+struct HistoryQuery : LockSelection {
+    QString holder; ///< its token, a recorded token prefix, `#` and its fingerprint, or a part of its owner hints
     qint64 sinceMs = 0; ///< held at that time or later
     qint64 untilMs = std::numeric_limits<qint64>::max(); ///< held at that time or earlier
     qint64 lastMs = 0; ///< held within so long before the end of the recording; 0: whenever

@@ -21,8 +21,11 @@ LockRecorder::LockRecorder(const RecordingOptions& options, std::function<void()
     : m_options(options)
     , m_told(std::move(told))
     , m_clock(clock)
+    , m_tokens(options.tokenPrefix)
     , m_writer(m_tokens)
 {
+    if (!options.watched.isEverything())
+        m_writer.setScope({ { { options.watched, false } }, false });
     m_status.file = options.file;
     m_status.sinceMs = clock.wallNow().toMSecsSinceEpoch();
 }
@@ -35,7 +38,8 @@ Result<std::unique_ptr<LockRecorder>> LockRecorder::start(
     if (!opened && !options.isPatient)
         return fail(opened.error());
     recorder->tell(opened ? std::nullopt : std::optional(opened.error()));
-    recorder->m_thread = std::thread([recorder = recorder.get()] { recorder->run(); });
+    if (const Status started = recorder->m_thread.start([recorder = recorder.get()] { recorder->run(); }); !started)
+        return fail(started.error());
     return recorder;
 }
 
@@ -46,8 +50,7 @@ LockRecorder::~LockRecorder()
         m_isEnding = true;
     }
     m_wake.notify_one();
-    if (m_thread.joinable())
-        m_thread.join();
+    m_thread.join();
 }
 
 RecorderStatus LockRecorder::status() const

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "base/plainthread.h"
 #include "recording/deltawriter.h"
 
 #include <condition_variable>
 #include <functional>
 #include <mutex>
-#include <thread>
 
 namespace lockscope {
 
@@ -15,6 +15,9 @@ struct RecordingOptions {
     RecordingLimits limits;
     /// Where the file can't be written, or another program writes it: look again now and then, instead of giving up.
     bool isPatient = false;
+    /// How many leading bytes of each token are recorded, but never more than half of a token. 0: none.
+    int tokenPrefix = 0;
+    LockSelection watched {}; ///< what the watch is limited to, so that readers do not take the rest for unlocked
 };
 
 /// How a recording fares.
@@ -32,7 +35,7 @@ struct RecorderStatus {
 class LockRecorder {
 public:
     /// `told`: called from the recorder's thread when isWriting or the error has changed. Errors: as
-    /// SegmentWriter::open.
+    /// SegmentWriter::open and PlainThread::start.
     [[nodiscard]] static Result<std::unique_ptr<LockRecorder>> start(
         const RecordingOptions& options, std::function<void()> told = {}, const Clock& clock = SystemClock::instance());
     ~LockRecorder(); ///< writes what is left
@@ -69,7 +72,7 @@ private:
     // The recorder's thread.
     TokenSource m_tokens;
     DeltaWriter m_writer;
-    std::thread m_thread;
+    PlainThread m_thread;
 };
 
 } // namespace lockscope

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "recording/recordedlock.h"
 
+#include "base/bytetext.h"
 #include "families/ownerhints.h"
 
 #include <QCryptographicHash>
@@ -77,6 +78,35 @@ std::optional<TokenPrint> printShownAs(QByteArrayView text)
     return isPrint ? std::optional(print) : std::nullopt;
 }
 
+QString recordedHolderText(const QList<OwnerHint>& owner, const QByteArray& tokenPrefix)
+{
+    const QString hints = ownerText(owner);
+    if (tokenPrefix.isEmpty())
+        return hints;
+    const QString prefix = displayText(tokenPrefix) + QChar(0x2026);
+    return hints.isEmpty() ? prefix : QString(prefix + QLatin1Char(' ') + hints);
+}
+
+LockEvent eventOf(const RecordedEvent& event, qint64 atMs)
+{
+    LockEvent replayed;
+    replayed.atMs = atMs;
+    replayed.sinceMs = event.unread && event.kind == LockEventKind::Acquired ? atMs - event.leadMs : 0;
+    replayed.kind = event.kind;
+    replayed.source = event.source;
+    replayed.hasToken = event.token.has_value();
+    replayed.token = event.token ? shownPrint(*event.token) : QByteArray();
+    replayed.hasPreviousToken = event.previous.has_value();
+    replayed.previousToken = event.previous ? shownPrint(*event.previous) : QByteArray();
+    replayed.ttlMs = event.ttlMs;
+    replayed.certain = event.certain;
+    replayed.loss = event.loss;
+    replayed.forced = event.forced;
+    replayed.unread = event.unread;
+    replayed.inGap = event.inGap;
+    return replayed;
+}
+
 QLatin1StringView gapReasonName(GapReason reason)
 {
     switch (reason) {
@@ -115,10 +145,12 @@ LockRecord recordOf(
     record.deadline = lock.deadlineMs < 0 ? noDeadline : pastTime(lock.deadlineMs);
     record.firstSeen = pastTime(lock.firstSeenMs);
     record.acquiredAt = lock.acquiredMs < 0 ? unknownTime : pastTime(lock.acquiredMs);
+    record.isAcquiredAtEarliest = lock.isAcquiredAtEarliest;
+    record.setIdleSeconds(lock.idleSeconds);
     record.verifiedAt = pastTime(lock.verifiedMs);
     record.lease = Milliseconds(lock.leaseMs);
-    if (holder && !holder->owner.isEmpty())
-        record.extras.set(&LockExtras::owner, ownerText(holder->owner));
+    if (holder)
+        record.extras.set(&LockExtras::owner, recordedHolderText(holder->owner, holder->tokenPrefix));
     if (!lock.extras)
         return record;
     const RecordedExtras& extras = *lock.extras;

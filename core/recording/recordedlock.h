@@ -22,6 +22,12 @@ using TokenPrint = quint32;
 /// Nothing where the text is none.
 [[nodiscard]] std::optional<TokenPrint> printShownAs(QByteArrayView text);
 
+/// The lengths of a recorded token prefix, in bytes.
+inline constexpr int usualTokenPrefix = 8;
+inline constexpr int longestTokenPrefix = 16;
+/// For people: the holder's owner hints and `7f9c2ba4…`, as far as they are known.
+[[nodiscard]] QString recordedHolderText(const QList<OwnerHint>& owner, const QByteArray& tokenPrefix);
+
 /// Why nothing is known of a time.
 enum class GapReason : quint8 {
     NotRecorded, ///< nobody was recording
@@ -45,6 +51,7 @@ struct RecordedGap {
 struct RecordedHolder {
     QList<OwnerHint> owner;
     std::optional<qint64> fence;
+    QByteArray tokenPrefix {}; ///< empty unless the recorder was asked to keep it
 };
 
 /// What is in a slot, until the slot has another tenant.
@@ -73,7 +80,16 @@ struct RecordedEvent {
     std::optional<TokenPrint> token;
     std::optional<TokenPrint> previous;
     qint64 ttlMs = -1;
+    // As in LockEvent.
+    LossCause loss = LossCause::None;
+    bool forced = false;
+    bool unread = false;
+    bool inGap = false;
+    qint64 leadMs = 0; ///< Acquired and `unread`: how long before the event the hold began
 };
+
+/// The event as a watch reported it at `atMs`, without the lock's name and id. Tokens are shownPrint().
+[[nodiscard]] LockEvent eventOf(const RecordedEvent& event, qint64 atMs);
 
 /// One of several holders.
 struct RecordedShare {
@@ -111,10 +127,12 @@ struct RecordedLock {
     LockState state = LockState::Held;
     Verdict ownVerdict = Verdict::Lock;
     bool hasToken = false;
+    bool isAcquiredAtEarliest = false; ///< as in LockRecord
     TokenPrint token = 0;
     float confidence = 0;
     qint32 waiters = -1; ///< -1: not known
     quint32 renewals = 0;
+    qint32 idleSeconds = -1; ///< LockRecord::idleSeconds()
     qint64 deadlineMs = -1; ///< -1: none
     qint64 firstSeenMs = 0;
     qint64 acquiredMs = -1; ///< -1: not known

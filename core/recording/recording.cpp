@@ -29,7 +29,11 @@ private:
 class PastReceiver final : public EntryReceiver {
 public:
     WatchStatus status;
+    QList<RecordedFilter> filters;
+    bool isDamaged = false;
 
+    void onScope(const RecordedScope& scope) override { filters = scope.filters; }
+    void onDamage() override { isDamaged = true; }
     void onStatus(const WatchStatus& now) override { status = now; }
 };
 
@@ -49,6 +53,13 @@ PastLocks locksOf(EntryReader& reader, const WatchStatus& status, qint64 atMs)
     past.snapshot.takenAt = pastTime(atMs);
     past.snapshot.status.locks = past.snapshot.locks.size();
     return past;
+}
+
+/// If the clock was set back, two segments may cover the time. The later one counts.
+std::vector<Segment>::const_reverse_iterator segmentAt(const std::vector<Segment>& segments, qint64 atMs)
+{
+    return std::find_if(
+        segments.rbegin(), segments.rend(), [atMs](const Segment& segment) { return segment.startMs <= atMs; });
 }
 
 PastLocks nothingKnown(qint64 atMs, const RecordedGap& gap)
@@ -89,21 +100,36 @@ RecordedSpan Recording::span(const Clock& clock)
     return { first->startMs, lastMs, !segments.back().isClosed() && std::abs(nowMs - lastMs) < liveToleranceMs };
 }
 
-PastLocks Recording::at(qint64 atMs, const Clock& clock)
+qint64 Recording::coveredUntil(const Segment& segment, const std::vector<Segment>& all)
+{
+    const auto next = std::find_if(
+        all.begin(), all.end(), [&segment](const Segment& other) { return other.sequence > segment.sequence; });
+    const bool goesOn = next != all.end() && !next->beginsRecording && next->sequence == segment.sequence + 1;
+    return std::max(endOf(segment, next == all.end()), goesOn ? next->startMs : 0);
+}
+
+std::optional<RecordedGap> Recording::unrecordedAt(qint64 atMs, const Clock& clock)
 {
     const std::vector<Segment> segments = m_file->segments();
-    // Where the clock was set back, two segments may speak of this moment: the later one counts.
-    const auto later = std::find_if(
-        segments.rbegin(), segments.rend(), [atMs](const Segment& segment) { return segment.startMs <= atMs; });
+    const auto later = segmentAt(segments, atMs);
     if (later == segments.rend())
-        return nothingKnown(atMs, { 0, segments.empty() ? 0 : segments.front().startMs, GapReason::NotRecorded });
+        return RecordedGap { 0, segments.empty() ? 0 : segments.front().startMs, GapReason::NotRecorded };
     const bool isLast = later == segments.rbegin();
-    const qint64 nextMs = isLast ? 0 : std::prev(later)->startMs;
-    const qint64 endMs = endOf(*later, isLast);
-    const bool isLive = isLast && span(clock).isLive;
-    const bool goesOn = !isLast && !std::prev(later)->beginsRecording;
-    if (atMs > endMs + (isLive ? liveToleranceMs : 0) && !goesOn)
-        return nothingKnown(atMs, { endMs, nextMs, GapReason::NotRecorded });
+    const qint64 endMs = coveredUntil(*later, segments);
+    if (atMs <= endMs + (isLast && span(clock).isLive ? liveToleranceMs : 0))
+        return {};
+    return RecordedGap { endMs, isLast ? 0 : std::prev(later)->startMs, GapReason::NotRecorded };
+}
+
+PastLocks Recording::at(qint64 atMs, const Clock& clock)
+{
+    if (const std::optional<RecordedGap> gap = unrecordedAt(atMs, clock))
+        return nothingKnown(atMs, *gap);
+    const std::vector<Segment> segments = m_file->segments();
+    const auto later = segmentAt(segments, atMs);
+    if (later == segments.rend()) // the writer has just dropped it
+        return nothingKnown(atMs, {});
+    const qint64 nextMs = later == segments.rbegin() ? 0 : std::prev(later)->startMs;
     PastReceiver receiver;
     EntryReader reader(receiver);
     bool isGood = true;
@@ -113,9 +139,10 @@ PastLocks Recording::at(qint64 atMs, const Clock& clock)
     });
     if (end == SegmentReader::End::Gone)
         return nothingKnown(atMs, { 0, nextMs, GapReason::NotRecorded });
-    if (!isGood || end == SegmentReader::End::Damaged)
+    if (!isGood || end == SegmentReader::End::Damaged || receiver.isDamaged)
         return nothingKnown(atMs, { reader.nowMs(), nextMs, GapReason::Damaged });
     PastLocks past = locksOf(reader, receiver.status, atMs);
+    past.filters = receiver.filters;
     if (receiver.status.gapOpen)
         past.gap = RecordedGap { receiver.status.gapSinceMs, 0, GapReason::LinkLost };
     return past;
@@ -149,8 +176,13 @@ void Recording::visit(const Range& range, Place& place, Visitor& visitor)
     for (const Segment& segment : segmentsIn(range)) {
         if (!visitor.wantsMore() || !isWanted())
             break;
-        visitSegment(segment, segment.sequence == all.back().sequence, range.untilMs, place, visitor);
+        visitSegment(segment, coveredUntil(segment, all), range.untilMs, place, visitor);
     }
+}
+
+bool Recording::continuesAfter(const Range& range, const Place& place)
+{
+    return place.wasGood && (place.knownUntilMs >= range.untilMs || (place.open && span().isLive));
 }
 
 qint64 Recording::bytesOf(const Range& range)
@@ -186,7 +218,7 @@ qint64 Recording::visitNew(Place& place, Visitor& visitor)
             place.firstSegment = segment.sequence;
         const bool isNew = segment.sequence > place.lastSegment;
         if (isNew || (segment.sequence == place.lastSegment && place.open))
-            visitSegment(segment, &segment == &segments.back(), std::numeric_limits<qint64>::max(), place, visitor);
+            visitSegment(segment, coveredUntil(segment, segments), std::numeric_limits<qint64>::max(), place, visitor);
     }
     return place.knownUntilMs;
 }
@@ -198,7 +230,7 @@ bool Recording::canGoOn(const Place& place)
         && segments.back().sequence >= place.lastSegment;
 }
 
-void Recording::visitSegment(const Segment& segment, bool isLast, qint64 untilMs, Place& place, Visitor& visitor)
+void Recording::visitSegment(const Segment& segment, qint64 endMs, qint64 untilMs, Place& place, Visitor& visitor)
 {
     if (segment.sequence != place.lastSegment) {
         place.reader = std::make_shared<EntryReader>(visitor);
@@ -213,8 +245,10 @@ void Recording::visitSegment(const Segment& segment, bool isLast, qint64 untilMs
     });
     place.lastSegment = segment.sequence;
     place.wasGood = isGood && end != SegmentReader::End::Damaged && end != SegmentReader::End::Gone;
-    place.knownUntilMs = place.wasGood ? std::min(untilMs, std::max(place.reader->nowMs(), endOf(segment, isLast)))
-                                       : place.reader->nowMs();
+    place.knownUntilMs = place.wasGood ? std::min(untilMs, std::max(place.reader->nowMs(), endMs))
+                                       : std::max(place.reader->nowMs(), std::min(segment.startMs, untilMs));
+    if (!place.wasGood && end != SegmentReader::End::Gone)
+        visitor.onDamage();
     if (end != SegmentReader::End::Open)
         place.open.reset();
 }

@@ -24,6 +24,7 @@ struct PastLocks {
     LockSnapshot snapshot;
     /// Why nothing, or not all, is known of that moment.
     std::optional<RecordedGap> gap;
+    QList<RecordedFilter> filters; ///< locks that did not pass them were not recorded
     QHash<quint32, PastDetails> details; ///< by slot, of those that have some
 };
 
@@ -42,6 +43,9 @@ public:
 
     [[nodiscard]] RecordedSpan span(const Clock& clock = SystemClock::instance());
     [[nodiscard]] PastLocks at(qint64 atMs, const Clock& clock = SystemClock::instance());
+
+    /// The time around `atMs` that no segment covers, if there is one.
+    [[nodiscard]] std::optional<RecordedGap> unrecordedAt(qint64 atMs, const Clock& clock = SystemClock::instance());
 
     /// Reads on from segment to segment. Each has a reader of its own, which knows what slots mean in it.
     class Visitor : public EntryReceiver {
@@ -70,6 +74,8 @@ public:
         std::shared_ptr<EntryReader> reader; ///< of that
     };
     void visit(const Range& range, Place& place, Visitor& visitor);
+    /// After visit(): whether recording went on where the visit ended, so that open holds were still held.
+    [[nodiscard]] bool continuesAfter(const Range& range, const Place& place);
     /// So many bytes of the file, without a segment that is being written.
     [[nodiscard]] qint64 bytesOf(const Range& range);
     /// The segment at which a second thread may begin, so that each has about half of it; 0: it is one piece.
@@ -94,7 +100,8 @@ private:
     {
     }
     [[nodiscard]] qint64 endOf(const Segment& segment, bool isLast);
-    void visitSegment(const Segment& segment, bool isLast, qint64 untilMs, Place& place, Visitor& visitor);
+    [[nodiscard]] qint64 coveredUntil(const Segment& segment, const std::vector<Segment>& all);
+    void visitSegment(const Segment& segment, qint64 endMs, qint64 untilMs, Place& place, Visitor& visitor);
     [[nodiscard]] std::vector<Segment> segmentsIn(const Range& range);
 
     std::function<bool()> m_isWanted;

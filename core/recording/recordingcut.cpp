@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "recording/recordingcut.h"
 
-#include "base/globpattern.h"
-#include "families/familyregistry.h"
 #include "recording/recordingtext.h"
-#include "recording/replay.h"
 #include "recording/wholerecording.h"
 
 namespace lockscope {
@@ -51,12 +48,14 @@ public:
         : m_hidden(hidden)
     {
     }
-    void readFrom(const Replay& replay) { m_replay = &replay; }
+    void readFrom(const EntryReader& reader) { m_reader = &reader; }
     [[nodiscard]] TokenPrint printOf(const QByteArray& token) override { return printShownAs(token).value_or(0); }
     [[nodiscard]] RecordedHolder holderOf(FamilyId /*family*/, const QByteArray& token) override
     {
-        const RecordedHolder* known = m_replay->holderOf(token);
+        const RecordedHolder* known = m_reader->holderOf(printOf(token));
         RecordedHolder holder = known ? *known : RecordedHolder();
+        if (m_hidden)
+            holder.tokenPrefix.clear();
         for (OwnerHint& hint : holder.owner) {
             if (m_hidden)
                 hint.value = QString::fromLatin1(m_hidden->wordFor(hint.value.toUtf8()));
@@ -66,84 +65,220 @@ public:
 
 private:
     HiddenNames* m_hidden;
-    const Replay* m_replay = nullptr;
+    const EntryReader* m_reader = nullptr;
 };
 
-/// Takes from the steps of a replay what is wanted.
-class Cutter {
+/// Copies the wanted entries, segment by segment. A segment that began before the wanted time starts with the locks
+/// that were live at that time.
+class Cutter final : public Recording::Visitor {
 public:
-    explicit Cutter(const CutOptions& options)
+    Cutter(const CutOptions& options, qint64 sinceMs, std::unique_ptr<SegmentWriter> segments)
         : m_options(options)
+        , m_sinceMs(sinceMs)
+        , m_segments(std::move(segments))
+        , m_tokens(options.hidesNames ? &m_names : nullptr)
+        , m_entries(m_tokens, [this](QByteArrayView entries) { note(m_segments->append(entries)); })
     {
     }
-    [[nodiscard]] HiddenNames* names() { return m_options.hidesNames ? &m_names : nullptr; }
-    [[nodiscard]] LockDelta cut(const LockDelta& delta)
+
+    void onSegment(std::shared_ptr<EntryReader> reader, bool goesOn, qint64 knownUntilMs) override
     {
-        LockDelta part;
-        part.reset = delta.reset;
-        part.removed = delta.removed;
-        part.status = delta.status;
-        for (const SharedLock& lock : delta.changed) {
-            if (isWanted(lock->key, lock->database, lock->family))
-                part.changed.push_back(m_options.hidesNames ? hidden(lock) : lock);
-        }
-        for (LockEvent event : delta.events) {
-            if (event.kind != LockEventKind::Gap && !isWanted(event.key, event.database, event.family))
-                continue;
-            if (m_options.hidesNames)
-                event.key = m_names.nameFor(event.key);
-            part.events.push_back(event);
-        }
-        for (qsizetype node = 0; m_options.hidesNames && node < part.status.nodes.size(); ++node)
-            part.status.nodes[node].name = RecordingText::tr("server %1").arg(node + 1);
-        if (m_options.hidesNames) {
-            part.status.followedFrom.clear();
-            part.status.error.reset();
-        }
-        return part;
+        endSegment(knownUntilMs, false);
+        m_reader = std::move(reader);
+        m_tokens.readFrom(*m_reader);
+        m_goesOn = goesOn && m_hasBegun;
+        m_scope = {};
+        m_slots.each([](quint32 /*slot*/, Copied& copied) { copied = {}; });
+    }
+    [[nodiscard]] bool wantsMore() const override { return m_written.has_value(); }
+    [[nodiscard]] bool wants(const RecordedName& name) override
+    {
+        return m_options.wanted.accepts(name.key, name.database, name.family);
+    }
+    void onTime(qint64 nextMs) override
+    {
+        // Once the export has begun, a clock that was set back must not interrupt it.
+        if (!m_isOpen && (nextMs >= m_sinceMs || m_hasBegun))
+            m_reader->nowMs() == 0 ? beginSegment(nextMs) : beginWithState();
+        if (m_isOpen)
+            m_entries.setTime(nextMs);
+    }
+    void onScope(const RecordedScope& scope) override
+    {
+        m_scope = scope;
+        if (m_isOpen)
+            writeScope(false);
+    }
+    void onStatus(const WatchStatus& status) override
+    {
+        m_status = status;
+        if (m_options.hidesNames)
+            hideServers();
+        if (m_isOpen)
+            m_entries.status(m_status);
+    }
+    void onName(quint32 slot, bool /*isSame*/) override { m_slots.at(slot) = {}; }
+    void onLock(quint32 slot) override
+    {
+        if (m_isOpen)
+            copyLock(slot);
+    }
+    void onGone(quint32 slot) override
+    {
+        if (!m_isOpen)
+            return;
+        named(slot).lock = {};
+        m_entries.gone(slot);
+    }
+    void onEvent(const RecordedEvent& event) override
+    {
+        if (!m_isOpen)
+            return;
+        Copied& copied = named(event.slot);
+        LockEvent replayed = eventOf(event, m_reader->nowMs());
+        replayed.id = { event.slot, 1 };
+        m_entries.event(replayed);
+        if (endsLock(event.kind))
+            copied.lock = {};
+    }
+    void onGap(const RecordedGap& gap) override
+    {
+        if (m_isOpen)
+            m_entries.gap(gap);
+    }
+    void onClockSet(qint64 byMs) override
+    {
+        if (m_isOpen)
+            m_entries.clockSet(byMs);
+    }
+    void onStateEnds() override
+    {
+        if (m_isOpen)
+            m_entries.stateEnds();
+    }
+    void onDamage() override
+    {
+        if (m_isOpen)
+            m_entries.damage();
+    }
+
+    /// `continues`: the source goes on after `knownUntilMs`.
+    [[nodiscard]] Status finish(qint64 knownUntilMs, bool continues)
+    {
+        endSegment(knownUntilMs, continues);
+        if (m_written && !m_hasBegun)
+            return fail(ErrorKind::NoSuchKey, RecordingText::tr("nothing was recorded at that time"));
+        return m_written;
     }
 
 private:
-    [[nodiscard]] bool isWanted(const QByteArray& key, qint32 database, FamilyId family) const
+    struct Copied {
+        SharedLock lock; ///< as written last; null: the next record is written in full
+        bool isNamed = false;
+    };
+
+    void note(const Status& status)
     {
-        const HistoryQuery& wanted = m_options.wanted;
-        const QLatin1StringView name = FamilyRegistry::instance().name(family);
-        return (!wanted.key || *wanted.key == key) && (!wanted.database || *wanted.database == database)
-            && (wanted.matches.isEmpty() || globsMatch(wanted.matches, key))
-            && (wanted.families.isEmpty() || wanted.families.contains(QByteArray(name.data(), name.size())));
+        if (m_written)
+            m_written = status;
     }
-    [[nodiscard]] SharedLock hidden(LockRecord record)
+    void beginSegment(qint64 atMs)
     {
-        record.key = m_names.nameFor(record.key);
-        record.extras.set(&LockExtras::doubts, {});
-        return { std::move(record) };
+        note(m_segments->beginSegment(atMs, !m_goesOn, 0));
+        m_isOpen = m_hasBegun = true;
+        m_entries.restart(atMs);
+        writeScope(false);
+    }
+    void beginWithState()
+    {
+        beginSegment(m_sinceMs);
+        m_entries.status(m_status);
+        m_reader->eachLive([this](quint32 slot, const RecordedName&, const RecordedLock&) { copyLock(slot); });
+        m_entries.stateEnds();
+    }
+    void endSegment(qint64 knownUntilMs, bool continues)
+    {
+        if (!m_isOpen && m_reader && m_reader->nowMs() > 0 && knownUntilMs >= m_sinceMs)
+            beginWithState(); // nothing changed in the wanted time
+        if (!std::exchange(m_isOpen, false))
+            return;
+        if (continues || m_scope.sourceContinues)
+            writeScope(true);
+        m_entries.flush();
+        note(m_segments->tick(knownUntilMs));
+    }
+    void writeScope(bool continues)
+    {
+        RecordedScope scope { m_scope.filters, continues };
+        if (!m_options.wanted.isEverything())
+            scope.filters.append({ m_options.wanted, true });
+        if (m_options.hidesNames && !scope.filters.isEmpty())
+            scope.filters = { { LockSelection(), true } };
+        if (continues || !scope.filters.isEmpty())
+            m_entries.scope(scope);
+    }
+    Copied& named(quint32 slot)
+    {
+        Copied& copied = m_slots.at(slot);
+        if (std::exchange(copied.isNamed, true))
+            return copied;
+        RecordedName name = m_reader->nameOf(slot);
+        if (m_options.hidesNames)
+            name.key = m_names.nameFor(name.key);
+        m_entries.name(slot, name);
+        return copied;
+    }
+    void copyLock(quint32 slot)
+    {
+        Copied& copied = named(slot);
+        LockRecord record = recordOf(slot, m_reader->nameOf(slot), FamilyId::None, m_reader->lockIn(slot), nullptr);
+        if (m_options.hidesNames)
+            record.extras.set(&LockExtras::doubts, {});
+        m_entries.lock(record, copied.lock ? &*copied.lock : nullptr, pastTime(m_entries.nowMs()));
+        copied.lock = SharedLock(std::move(record));
+    }
+    void hideServers()
+    {
+        // The number changes with the address, so that a failover remains visible.
+        for (NodeStatus& node : m_status.nodes) {
+            if (!m_servers.contains(node.name))
+                m_servers.append(node.name);
+            node.name = RecordingText::tr("server %1").arg(m_servers.indexOf(node.name) + 1);
+        }
+        m_status.followedFrom.clear();
+        m_status.error.reset();
     }
 
     const CutOptions& m_options;
+    const qint64 m_sinceMs;
+    const std::unique_ptr<SegmentWriter> m_segments;
     HiddenNames m_names;
+    QStringList m_servers;
+    PastTokens m_tokens;
+    EntryWriter m_entries;
+    std::shared_ptr<EntryReader> m_reader;
+    SlotTable<Copied> m_slots;
+    WatchStatus m_status;
+    RecordedScope m_scope; // of the source's segment
+    Status m_written; // the first error
+    bool m_isOpen = false; // the source's segment has a counterpart
+    bool m_hasBegun = false;
+    bool m_goesOn = false;
 };
 
 } // namespace
 
 Status cutRecording(Recording& recording, const CutOptions& options, const QString& file)
 {
-    Cutter cutter(options);
-    PastTokens tokens(cutter.names());
-    const qint64 sinceMs = options.wanted.in(recording).sinceMs;
-    return writeRecording(file, std::max<qint64>(sinceMs, 1), tokens, [&](DeltaWriter& writer) -> Result<qint64> {
-        qint64 lastMs = 0;
-        Replay replay(sinceMs, [&](const LockDelta& delta, qint64 atMs) {
-            writer.write(cutter.cut(delta), pastTime(atMs), atMs);
-            lastMs = atMs;
-            return writer.isWriting();
-        });
-        tokens.readFrom(replay);
-        const qint64 knownMs = replay.run(recording, options.wanted.untilMs);
+    const Recording::Range range { options.wanted.in(recording).sinceMs, options.wanted.untilMs };
+    const qint64 beginMs = std::max<qint64>(range.sinceMs, 1);
+    return replaceRecording(file, beginMs, [&](std::unique_ptr<SegmentWriter> segments) -> Status {
+        Cutter cutter(options, beginMs, std::move(segments));
+        Recording::Place place;
+        recording.visit(range, place, cutter);
         if (recording.wasEnded())
             return fail(ErrorKind::Cancelled);
-        if (lastMs == 0)
-            return fail(ErrorKind::NoSuchKey, RecordingText::tr("nothing was recorded at that time"));
-        return std::max(knownMs, lastMs);
+        return cutter.finish(place.knownUntilMs, recording.continuesAfter(range, place));
     });
 }
 

@@ -13,6 +13,7 @@ struct CutOptions {
     bool hidesNames = false;
 };
 
+/// Copies the recorded entries, so the export answers as its source does, and notes which locks it leaves out.
 /// Writes it whole or not at all, mode 0600, in place of what was there. Errors: Storage; NoSuchKey where that time was
 /// not recorded; Cancelled.
 [[nodiscard]] Status cutRecording(Recording& recording, const CutOptions& options, const QString& file);

@@ -28,6 +28,10 @@ enum EntryTag : quint8 {
     StatusTag,
     ClockSetTag,
     StateEndsTag,
+    // Since version 2.
+    PrefixTag,
+    ScopeTag,
+    DamageTag,
 };
 
 enum LockField : quint64 {
@@ -48,11 +52,26 @@ enum LockField : quint64 {
     DoubtField = 1 << 14,
     VotesField = 1 << 15,
     WholeField = 1 << 16, // what is not among the fields is as in a fresh RecordedLock
+    AgeField = 1 << 17, // since version 2: idle time, and whether the acquisition time is only a bound
 };
-constexpr quint64 everyField = (1 << 17) - 1;
+constexpr quint64 everyField = (1 << 18) - 1;
 constexpr quint64 extraFields = HoldersField | RhythmField | DoubtsField | DoubtField | VotesField;
 
-enum EventFlag : quint8 { CertainFlag = 1, TokenFlag = 2, PreviousFlag = 4, TtlFlag = 8 };
+enum EventFlag : quint8 { CertainFlag = 1, TokenFlag = 2, PreviousFlag = 4, TtlFlag = 8, DetailFlag = 16 };
+/// The byte that DetailFlag announces, since version 2.
+enum EventDetail : quint8 { LossBits = 7, ForcedBit = 8, InGapBit = 16, UnreadBit = 32 };
+
+bool readEventDetail(ByteUnpacker& in, RecordedEvent& event)
+{
+    const quint8 detail = in.byte();
+    event.loss = LossCause(std::min<int>(detail & LossBits, int(LossCause::Flush)));
+    event.forced = (detail & ForcedBit) != 0;
+    event.inGap = (detail & InGapBit) != 0;
+    event.unread = (detail & UnreadBit) != 0;
+    if (event.unread && event.kind == LockEventKind::Acquired)
+        event.leadMs = qint64(std::min<quint64>(in.number(), quint64(maximumTtlMs)));
+    return event.loss == LossCause(detail & LossBits);
+}
 
 qint64 msBetween(SteadyTime from, SteadyTime to) { return std::chrono::duration_cast<Milliseconds>(to - from).count(); }
 
@@ -79,6 +98,7 @@ quint64 changedFields(const LockRecord& now, const LockRecord& before)
     note(now.deadline != before.deadline, DeadlineField);
     note(now.firstSeen != before.firstSeen, FirstSeenField);
     note(now.acquiredAt != before.acquiredAt, AcquiredField);
+    note(now.packedIdle != before.packedIdle || now.isAcquiredAtEarliest != before.isAcquiredAtEarliest, AgeField);
     note(now.verifiedAt != before.verifiedAt, VerifiedField);
     note(now.lease != before.lease, LeaseField);
     note(now.renewals != before.renewals, RenewalsField);
@@ -182,6 +202,7 @@ RecordedHolder TokenSource::holderOf(FamilyId family, const QByteArray& token)
 {
     RecordedHolder holder { FamilyRegistry::instance().ownerHints(family, token), fenceOfToken(token) };
     holder.owner.removeIf([&token](const OwnerHint& hint) { return hint.value.toUtf8() == token; });
+    holder.tokenPrefix = token.left(std::min<qsizetype>(m_prefixBytes, token.size() / 2));
     return holder;
 }
 
@@ -254,6 +275,11 @@ void EntryWriter::tell(FamilyId family, const QByteArray& token)
         return;
     m_told.insert(print);
     const RecordedHolder holder = m_tokens.holderOf(family, token);
+    if (!holder.tokenPrefix.isEmpty()) {
+        begin(PrefixTag);
+        m_out.four(print);
+        m_out.bytes(holder.tokenPrefix);
+    }
     if (holder.owner.isEmpty() && !holder.fence)
         return;
     begin(HolderTag);
@@ -322,6 +348,8 @@ void EntryWriter::lock(const LockRecord& record, const LockRecord* before, Stead
         optionalTime(true, record.firstSeen, now);
     if (fields & AcquiredField)
         optionalTime(record.acquiredAt != unknownTime, record.acquiredAt, now);
+    if (fields & AgeField)
+        m_out.number(quint64(record.idleSeconds() + 1) << 1U | (record.isAcquiredAtEarliest ? 1U : 0U));
     if (fields & VerifiedField)
         optionalTime(true, record.verifiedAt, now);
     if (fields & LeaseField)
@@ -408,8 +436,11 @@ void EntryWriter::event(const LockEvent& event)
     begin(EventTag);
     m_out.number(event.id.slot);
     m_out.byte(quint8(quint8(event.kind) | quint8(event.source) << 4));
-    const auto flags = quint8((event.certain ? CertainFlag : 0) | (event.hasToken ? TokenFlag : 0)
-        | (event.hasPreviousToken ? PreviousFlag : 0) | (event.ttlMs >= 0 ? TtlFlag : 0));
+    const auto detail = quint8(quint8(event.loss) | (event.forced ? ForcedBit : 0) | (event.inGap ? InGapBit : 0)
+        | (event.unread ? UnreadBit : 0));
+    const auto flags
+        = quint8((detail != 0 ? DetailFlag : 0) | (event.certain ? CertainFlag : 0) | (event.hasToken ? TokenFlag : 0)
+            | (event.hasPreviousToken ? PreviousFlag : 0) | (event.ttlMs >= 0 ? TtlFlag : 0));
     m_out.byte(flags);
     if (event.hasToken)
         m_out.four(m_tokens.printOf(event.token));
@@ -417,6 +448,10 @@ void EntryWriter::event(const LockEvent& event)
         m_out.four(m_tokens.printOf(event.previousToken));
     if (event.ttlMs >= 0)
         m_out.number(quint64(event.ttlMs));
+    if (detail != 0)
+        m_out.byte(detail);
+    if (event.unread && event.kind == LockEventKind::Acquired)
+        m_out.number(quint64(event.sinceMs > 0 ? std::max<qint64>(event.atMs - event.sinceMs, 0) : 0));
 }
 
 void EntryWriter::gap(const RecordedGap& gap)
@@ -432,6 +467,14 @@ void EntryWriter::clockSet(qint64 byMs)
     begin(ClockSetTag);
     m_out.signedNumber(byMs);
 }
+
+void EntryWriter::scope(const RecordedScope& scope)
+{
+    begin(ScopeTag);
+    m_out.bytes(encodeScope(scope));
+}
+
+void EntryWriter::damage() { begin(DamageTag); }
 
 void EntryWriter::stateEnds() { begin(StateEndsTag); }
 
@@ -453,15 +496,18 @@ bool EntryReader::read(QByteArrayView entries, qint64 untilMs)
 
 bool EntryReader::readEntry(ByteUnpacker& in, qint64 untilMs)
 {
-    switch (in.byte()) {
+    const quint8 tag = in.byte();
+    switch (tag) {
     case TimeTag: {
         const quint64 passed = in.number();
         constexpr qint64 farFuture = 1LL << 52; // of no clock
         if (passed > quint64(farFuture - m_nowMs))
             return false;
         m_isPast = m_nowMs + qint64(passed) > untilMs;
-        if (!m_isPast)
-            m_nowMs += qint64(passed);
+        if (m_isPast)
+            return true;
+        m_receiver.onTime(m_nowMs + qint64(passed));
+        m_nowMs += qint64(passed);
         return true;
     }
     case TextTag:
@@ -503,8 +549,25 @@ bool EntryReader::readEntry(ByteUnpacker& in, qint64 untilMs)
         m_receiver.onStateEnds();
         return true;
     default:
-        return false;
+        return readDescription(tag, in);
     }
+}
+
+bool EntryReader::readDescription(quint8 tag, ByteUnpacker& in)
+{
+    if (tag == PrefixTag) {
+        const TokenPrint token = in.four();
+        m_holders[token].tokenPrefix = in.bytes().left(longestTokenPrefix);
+        return true;
+    }
+    if (tag == DamageTag) {
+        m_receiver.onDamage();
+        return true;
+    }
+    const std::optional<RecordedScope> scope = tag == ScopeTag ? decodeScope(in.bytes()) : std::nullopt;
+    if (scope)
+        m_receiver.onScope(*scope);
+    return scope.has_value();
 }
 
 EntryReader::Tenant* EntryReader::tenantOf(quint64 slot)
@@ -556,6 +619,7 @@ void EntryReader::readHolder(ByteUnpacker& in)
         const QByteArray name = in.bytes();
         holder.owner.append({ name, QString::fromUtf8(in.bytes()) });
     }
+    holder.tokenPrefix = m_holders.value(token).tokenPrefix;
     m_holders.insert(token, holder);
 }
 
@@ -608,6 +672,11 @@ void EntryReader::readFields(ByteUnpacker& in, RecordedLock& lock, quint64 field
         lock.firstSeenMs = optionalTime(in).value_or(0);
     if (fields & AcquiredField)
         lock.acquiredMs = optionalTime(in).value_or(-1);
+    if (fields & AgeField) {
+        const quint64 age = in.number();
+        lock.idleSeconds = qint32(std::min<quint64>(age >> 1U, std::numeric_limits<qint32>::max())) - 1;
+        lock.isAcquiredAtEarliest = (age & 1U) != 0;
+    }
     if (fields & VerifiedField)
         lock.verifiedMs = optionalTime(in).value_or(0);
     if (fields & LeaseField)
@@ -701,7 +770,7 @@ bool EntryReader::readEvent(ByteUnpacker& in)
         event.previous = in.four();
     if (flags & TtlFlag)
         event.ttlMs = qint64(std::min<quint64>(in.number(), quint64(maximumTtlMs)));
-    if (!in.isGood())
+    if (((flags & DetailFlag) && !readEventDetail(in, event)) || !in.isGood())
         return false;
     if (*tenant == Tenant::Unwanted)
         return true;

@@ -5,6 +5,7 @@
 #include "locks/watchstatus.h"
 #include "recording/packedbytes.h"
 #include "recording/recordedlock.h"
+#include "recording/recordedscope.h"
 
 #include <QHash>
 #include <QSet>
@@ -19,7 +20,11 @@ namespace lockscope {
 /// What becomes of tokens on their way into a recording. This one is for those that a watch tells; one thread.
 class TokenSource {
 public:
-    TokenSource() = default;
+    /// `prefixBytes`: RecordingOptions::tokenPrefix.
+    explicit TokenSource(int prefixBytes = 0)
+        : m_prefixBytes(prefixBytes)
+    {
+    }
     virtual ~TokenSource() = default;
     Q_DISABLE_COPY_MOVE(TokenSource)
     [[nodiscard]] virtual TokenPrint printOf(const QByteArray& token);
@@ -27,6 +32,7 @@ public:
     [[nodiscard]] virtual RecordedHolder holderOf(FamilyId family, const QByteArray& token);
 
 private:
+    const int m_prefixBytes;
     QByteArray m_lastToken; // most are asked for twice
     TokenPrint m_lastPrint = 0;
 };
@@ -62,6 +68,8 @@ public:
     void event(const LockEvent& event);
     void gap(const RecordedGap& gap);
     void clockSet(qint64 byMs); ///< the wall clock was put forward by so much, or back
+    void scope(const RecordedScope& scope);
+    void damage(); ///< in an export: the rest of the source's segment could not be read
     void stateEnds(); ///< everything that lived at the segment's start has been told
 
     void flush(); ///< hands the sink what it does not have yet
@@ -99,6 +107,9 @@ public:
     virtual void onGap(const RecordedGap& /*gap*/) { }
     virtual void onClockSet(qint64 /*byMs*/) { }
     virtual void onStateEnds() { }
+    virtual void onTime(qint64 /*nextMs*/) { } ///< before the reader's time advances
+    virtual void onScope(const RecordedScope& /*scope*/) { }
+    virtual void onDamage() { } ///< the rest of the segment is lost
 };
 
 /// Reads the entries of one segment from its start, out of bytes that may be anybody's. One thread.
@@ -138,6 +149,7 @@ private:
     [[nodiscard]] Tenant* tenantOf(quint64 slot); ///< null: none
     [[nodiscard]] bool readName(ByteUnpacker& in);
     void readHolder(ByteUnpacker& in);
+    [[nodiscard]] bool readDescription(quint8 tag, ByteUnpacker& in);
     [[nodiscard]] bool readLock(ByteUnpacker& in);
     void readFields(ByteUnpacker& in, RecordedLock& lock, quint64 fields);
     void readExtras(ByteUnpacker& in, RecordedLock& lock, quint64 fields);

@@ -158,21 +158,12 @@ void Replay::onEvent(const RecordedEvent& event)
     follow();
     const RecordedName& name = m_reader->nameOf(event.slot);
     const Tenant& tenant = m_tenants.at(event.slot);
-    LockEvent told;
-    told.atMs = m_reader->nowMs();
-    told.kind = event.kind;
-    told.source = event.source;
+    LockEvent told = eventOf(event, m_reader->nowMs());
     told.family = tenant.family;
     told.database = name.database;
     told.node = name.node;
     told.id = { event.slot, tenant.generation };
     told.key = name.key;
-    told.hasToken = event.token.has_value();
-    told.token = event.token ? shownPrint(*event.token) : QByteArray();
-    told.hasPreviousToken = event.previous.has_value();
-    told.previousToken = event.previous ? shownPrint(*event.previous) : QByteArray();
-    told.ttlMs = event.ttlMs;
-    told.certain = event.certain;
     m_delta.events.push_back(told);
     if (endsLock(event.kind))
         end(event.slot);

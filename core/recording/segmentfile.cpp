@@ -2,6 +2,7 @@
 #include "recording/segmentfile.h"
 
 #include "base/savefile.h"
+#include "base/workahead.h"
 #include "recording/packedbytes.h"
 #include "recording/recordingtext.h"
 
@@ -9,12 +10,8 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <condition_variable>
 #include <cstdio>
-#include <deque>
 #include <limits>
-#include <mutex>
-#include <thread>
 
 #include <fcntl.h>
 #include <sys/file.h>
@@ -30,6 +27,7 @@ using namespace segmentfile;
 namespace {
 
 constexpr qint64 aliveOffset = 32; // in the header: until when it was surely being written
+constexpr qint64 progressOffset = 40; // in the header: the open segment's sequence and its end, as of that time
 constexpr qint64 chunkHeaderBytes = 8;
 constexpr int compressionLevel = 3;
 constexpr qint64 leastSegmentBytes = 64 * 1024;
@@ -40,7 +38,6 @@ constexpr quint32 beginsRecordingFlag = 1;
 constexpr qint64 mostPackedBytes = ZSTD_COMPRESSBOUND(mostChunkBytes) + 64; // of a chunk
 constexpr qsizetype bufferBytes = 256 * 1024; // read at a time
 constexpr qsizetype piecesBytes = 256 * 1024; // unpacked at a time
-constexpr size_t mostPiecesAhead = 4;
 constexpr int piecesBeforeThread = 2; // less than that is read faster than a thread begins
 
 quint32 checksum(QByteArrayView bytes, quint32 seed = 0)
@@ -110,6 +107,13 @@ Status checkHeader(QByteArrayView header, const QString& path)
         return fail(
             ErrorKind::NotSupported, RecordingText::tr("%1 was written by a later version of Lockscope").arg(path));
     return {};
+}
+
+/// How far an open segment is known to have been written. Without this, damage would look like its end.
+qint64 confirmedEndIn(QByteArrayView header, const Segment& segment)
+{
+    const bool isNoted = header.size() >= headerBytes && takeFixed<quint64>(header, progressOffset) == segment.sequence;
+    return isNoted ? takeFixed<qint64>(header, progressOffset + 8) : 0;
 }
 
 std::vector<Segment> segmentsIn(QByteArrayView table)
@@ -212,6 +216,10 @@ Status SegmentWriter::takeOver(qint64 nowMs)
     }
     if (const Status known = checkHeader(QByteArrayView(start).first(size), m_path); !known)
         return known;
+    QByteArray current;
+    putFixed(current, version);
+    if (const Status upgraded = writeAt(qint64(sizeof(magic)) - 1, current); !upgraded)
+        return upgraded;
     const auto aliveMs = takeFixed<qint64>(start, aliveOffset);
     const std::vector<Segment> segments = segmentsIn(QByteArrayView(start).sliced(headerBytes));
     std::copy(segments.begin(), segments.end(), m_table.begin());
@@ -220,7 +228,9 @@ Status SegmentWriter::takeOver(qint64 nowMs)
         if (segment.isFree())
             continue;
         if (!segment.isClosed()) {
-            const qint64 end = endOfChunks(segment);
+            // One byte more than is intact lets readers see the damage.
+            const qint64 intact = endOfChunks(segment);
+            const qint64 end = intact + (confirmedEndIn(start, segment) > intact ? 1 : 0);
             segment.length = end - segment.offset;
             segment.endMs = std::max(segment.startMs, aliveMs);
             if (const Status closed = segment.length > 0 ? writePlace(place, segment) : release(place); !closed)
@@ -445,6 +455,8 @@ Status SegmentWriter::tick(qint64 nowMs)
     m_lastTickMs = nowMs;
     QByteArray alive;
     putFixed(alive, nowMs);
+    putFixed(alive, m_segment.sequence);
+    putFixed(alive, m_end);
     if (const Status written = writeAt(aliveOffset, alive); !written)
         return written;
     return dropOld(nowMs);
@@ -481,6 +493,12 @@ qint64 SegmentReader::recordedUntilMs()
     m_file.seek(aliveOffset);
     const QByteArray alive = m_file.read(8);
     return alive.size() == 8 ? takeFixed<qint64>(alive, 0) : 0;
+}
+
+qint64 SegmentReader::confirmedEnd(const Segment& segment)
+{
+    m_file.seek(0);
+    return confirmedEndIn(m_file.read(headerBytes), segment);
 }
 
 bool SegmentReader::isInPlace() const
@@ -533,9 +551,12 @@ std::optional<SegmentReader::End> SegmentReader::unpackNext(const Segment& segme
 {
     if (segment.isClosed() && place.m_offset >= segment.offset + segment.length)
         return End::Whole;
-    const QByteArrayView chunk = chunkAt(segment, place.m_offset);
+    QByteArrayView chunk = chunkAt(segment, place.m_offset);
+    const bool isExpected = segment.isClosed() || (chunk.isEmpty() && confirmedEnd(segment) > place.m_offset);
+    if (chunk.isEmpty() && isExpected)
+        chunk = chunkAt(segment, place.m_offset); // the writer may have appended it just now
     if (chunk.isEmpty())
-        return !isStillThere(segment) ? End::Gone : segment.isClosed() ? End::Damaged : End::Open;
+        return !isStillThere(segment) ? End::Gone : isExpected ? End::Damaged : End::Open;
     place.m_offset += chunkHeaderBytes + chunk.size();
     const qsizetype begin = pieces.ends.empty() ? 0 : pieces.ends.back();
     ZSTD_inBuffer input { chunk.data(), size_t(chunk.size()), 0 };
@@ -584,46 +605,18 @@ SegmentReader::End SegmentReader::read(const Segment& segment, SegmentPlace& pla
 /// A thread unpacks while the receiver looks at what it has: each takes about as long.
 SegmentReader::End SegmentReader::readAhead(const Segment& segment, SegmentPlace& place, const Receiver& receiver)
 {
-    std::mutex mutex;
-    std::condition_variable changed;
-    std::deque<Pieces> ahead; // under the mutex, as what follows
-    std::vector<Pieces> used; // their room is
-    bool isStopped = false;
-    std::thread unpacking([&] {
-        for (bool isLast = false; !isLast;) {
-            Pieces next;
-            {
-                std::unique_lock guard(mutex);
-                changed.wait(guard, [&] { return ahead.size() < mostPiecesAhead || isStopped; });
-                if (isStopped)
-                    return;
-                if (!used.empty()) {
-                    next = std::move(used.back());
-                    used.pop_back();
-                }
-            }
-            unpack(segment, place, next);
-            isLast = next.end.has_value();
-            const std::lock_guard guard(mutex);
-            ahead.push_back(std::move(next));
-            changed.notify_one();
-        }
-    });
-    std::optional<End> end;
-    while (!end) {
-        std::unique_lock guard(mutex);
-        changed.wait(guard, [&] { return !ahead.empty(); });
-        Pieces pieces = std::move(ahead.front());
-        ahead.pop_front();
-        guard.unlock();
-        end = tell(pieces, receiver);
-        guard.lock();
-        used.push_back(std::move(pieces));
-        isStopped = end.has_value();
-        changed.notify_one();
+    Pieces current;
+    Pieces next;
+    WorkAhead unpacking; // waits for its thread before the pieces go
+    unpack(segment, place, current);
+    while (true) {
+        if (!current.end)
+            unpacking.start([&] { unpack(segment, place, next); });
+        if (const std::optional<End> end = tell(current, receiver))
+            return *end;
+        unpacking.finish();
+        std::swap(current, next);
     }
-    unpacking.join();
-    return *end;
 }
 
 } // namespace lockscope

@@ -45,7 +45,7 @@ struct Segment {
 /// What stands before the first segment.
 namespace segmentfile {
 inline constexpr char magic[] = "LOCKSCOPE-RECORDING\n"; ///< 20 bytes; the MIME type goes by it
-inline constexpr quint16 version = 1;
+inline constexpr quint16 version = 2; ///< adds entries to version 1, whose segments are read unchanged
 inline constexpr qsizetype places = 168; ///< of the table
 inline constexpr qint64 headerBytes = 64;
 inline constexpr qint64 placeBytes = 48;
@@ -174,6 +174,7 @@ private:
         : m_file(path)
     {
     }
+    [[nodiscard]] qint64 confirmedEnd(const Segment& segment);
     [[nodiscard]] bool isStillThere(const Segment& segment);
     [[nodiscard]] QByteArrayView chunkAt(const Segment& segment, qint64 offset);
     [[nodiscard]] std::optional<End> unpackNext(const Segment& segment, SegmentPlace& place, Pieces& pieces);

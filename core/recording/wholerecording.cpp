@@ -8,8 +8,8 @@
 
 namespace lockscope {
 
-Status writeRecording(
-    const QString& file, qint64 beginMs, TokenSource& tokens, const std::function<Result<qint64>(DeltaWriter&)>& tell)
+Status replaceRecording(
+    const QString& file, qint64 beginMs, const std::function<Status(std::unique_ptr<SegmentWriter>)>& write)
 {
     // Beside the old one, and in its place when it is whole.
     const QString beside = file + QStringLiteral(".part");
@@ -21,19 +21,28 @@ Status writeRecording(
     Result<std::unique_ptr<SegmentWriter>> segments = SegmentWriter::open(beside, { 0, Milliseconds(0) }, beginMs);
     if (!segments)
         return leave(segments.error());
-    DeltaWriter writer(tokens);
-    writer.writeTo(std::move(*segments));
-    const Result<qint64> knownMs = tell(writer);
-    if (!knownMs)
-        return leave(knownMs.error());
-    writer.flush();
-    writer.tick(pastTime(*knownMs));
-    if (const std::optional<Error> error = writer.takeError())
-        return leave(*error);
-    writer.writeTo(nullptr);
+    if (const Status written = write(std::move(*segments)); !written)
+        return leave(written.error());
     if (std::rename(QFile::encodeName(beside).constData(), QFile::encodeName(file).constData()) != 0)
         return leave(makeError(ErrorKind::Storage, file + QStringLiteral(": ") + qt_error_string(errno)));
     return {};
+}
+
+Status writeRecording(
+    const QString& file, qint64 beginMs, TokenSource& tokens, const std::function<Result<qint64>(DeltaWriter&)>& tell)
+{
+    return replaceRecording(file, beginMs, [&](std::unique_ptr<SegmentWriter> segments) -> Status {
+        DeltaWriter writer(tokens);
+        writer.writeTo(std::move(segments));
+        const Result<qint64> knownMs = tell(writer);
+        if (!knownMs)
+            return fail(knownMs.error());
+        writer.flush();
+        writer.tick(pastTime(*knownMs));
+        if (const std::optional<Error> error = writer.takeError())
+            return fail(*error);
+        return {};
+    });
 }
 
 } // namespace lockscope

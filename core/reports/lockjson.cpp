@@ -242,6 +242,8 @@ void writeLockFields(
     const auto left = record.hasDeadline() ? std::optional(qint64(record.remaining(now.steady).count())) : std::nullopt;
     const auto passed = std::chrono::duration_cast<Milliseconds>(now.steady - record.verifiedAt);
     writeHolders(json, listedHolders(record), holderCountOf(record), left, passed.count(), isPast);
+    if (isPast && !past->holder.tokenPrefix.isEmpty())
+        json.bytes("token_prefix", past->holder.tokenPrefix);
     writeOwner(json, isPast ? past->holder.owner : hintsOf(record.family, record.hasToken, record.token));
     writeTimes(json, record, now);
     const std::optional<qint64> fence = record.hasToken && !isPast ? fenceOfToken(record.token) : std::nullopt;
@@ -442,7 +444,9 @@ void writePastJson(const PastLocks& past, const JsonWriter::Sink& sink)
     json.name("as_of");
     json.time(past.snapshot.takenAtMs);
     json.name("complete");
-    json.boolean(!past.gap && past.snapshot.status.tellsAll());
+    json.boolean(!past.gap && past.filters.isEmpty() && past.snapshot.status.tellsAll());
+    if (!past.filters.isEmpty())
+        writeFilters(json, "filters", past.filters);
     writeGap(json, "gap", past.gap);
     json.endObject();
     json.handTo(sink);

@@ -27,6 +27,51 @@ QByteArray gapToJson(const RecordedGap& gap)
     return json.take();
 }
 
+void writeFilters(JsonWriter& json, const char* name, const QList<RecordedFilter>& filters)
+{
+    const auto writeList = [&json](const char* listName, const QList<QByteArray>& values) {
+        json.name(listName);
+        json.beginArray();
+        for (const QByteArray& value : values)
+            json.string(QString::fromUtf8(value));
+        json.endArray();
+    };
+    json.name(name);
+    json.beginArray();
+    for (const RecordedFilter& filter : filters) {
+        const LockSelection& selection = filter.selection;
+        json.beginObject();
+        json.name("export");
+        json.boolean(filter.isExport);
+        if (selection.key)
+            json.bytes("key", *selection.key);
+        writeList("match", selection.matches);
+        writeList("families", selection.families);
+        json.name("db");
+        json.integerOrNull(selection.database ? std::optional<qint64>(*selection.database) : std::nullopt);
+        json.endObject();
+    }
+    json.endArray();
+}
+
+QByteArray coverageToJson(const LockHistory& history)
+{
+    JsonWriter json;
+    json.beginObject();
+    json.name("coverage");
+    json.beginObject();
+    writeFilters(json, "filters", history.filters);
+    json.name("polled");
+    json.boolean(history.wasPolled);
+    json.name("unreadable_keys");
+    json.integer(qint64(history.unreadableKeys));
+    json.name("unread_holds");
+    json.integer(qint64(history.unreadHolds));
+    json.endObject();
+    json.endObject();
+    return json.take();
+}
+
 QByteArray overlapToJson(const LockHistory& history, const HoldOverlap& overlap)
 {
     const RecordedName& name = history.locks[overlap.lock];
@@ -67,6 +112,8 @@ QByteArray heldToJson(const LockHistory& history, const HeldInterval& held)
     json.stringOrNull(QString::fromUtf8(name.family));
     json.name("token_fingerprint");
     json.stringOrNull(held.holder == 0 ? QString() : QString::fromLatin1(shownPrint(holder.token).mid(1)));
+    if (!holder.tokenPrefix.isEmpty())
+        json.bytes("token_prefix", holder.tokenPrefix);
     json.name("owner");
     json.beginObject();
     for (const OwnerHint& hint : holder.owner) {
@@ -82,6 +129,10 @@ QByteArray heldToJson(const LockHistory& history, const HeldInterval& held)
         json, "until", held.ended == HoldEnd::StillHeld ? std::nullopt : std::optional<qint64>(held.untilMs));
     json.name("ended");
     json.string(holdEndName(held.ended));
+    json.name("loss");
+    json.stringOrNull(QString(lossCauseName(held.loss)));
+    json.name("unread");
+    json.boolean(held.isUnread);
     json.name("renewals");
     json.integer(held.renewals);
     json.name("waiters_max");
@@ -115,6 +166,8 @@ QByteArray statisticsToJson(const HoldStatistics& statistics)
     json.integer(qint64(statistics.expired));
     json.name("forced");
     json.integer(qint64(statistics.forced));
+    json.name("lost");
+    json.integer(qint64(statistics.lost));
     json.endObject();
     return json.take();
 }

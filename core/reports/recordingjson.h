@@ -20,5 +20,9 @@ void writeGap(JsonWriter& json, const char* name, const std::optional<RecordedGa
 [[nodiscard]] QByteArray overlapToJson(const LockHistory& history, const HoldOverlap& overlap);
 /// `{"name":…,"holds":…,"total_ms":…,"longest_ms":…,"waiters_max":…,"expired":…,"forced":…}`
 [[nodiscard]] QByteArray statisticsToJson(const HoldStatistics& statistics);
+/// Writes an array of `{"export":…,"key":…,"match":[…],"families":[…],"db":…}`.
+void writeFilters(JsonWriter& json, const char* name, const QList<RecordedFilter>& filters);
+/// `{"coverage":{"filters":[…],"polled":…,"unreadable_keys":…,"unread_holds":…}}`
+[[nodiscard]] QByteArray coverageToJson(const LockHistory& history);
 
 } // namespace lockscope

@@ -24,6 +24,8 @@ private Q_SLOTS:
     void aSignalEndsTheReading_data();
     void aSignalEndsTheReading();
     void wrongUsageIsStatusTwo();
+    void aForceReleaseIsMarkedEverywhere();
+    void nothingAbortsWithoutThreads();
 
 private:
     CliResult run(const QString& arguments) { return m_cli->run(arguments.split(QLatin1Char(' '))); }
@@ -61,6 +63,65 @@ std::unique_ptr<QProcess> CliRecordingsTest::record(const QString& more)
     if (more.isEmpty())
         [&] { QTRY_VERIFY_WITH_TIMEOUT(isRecorded("lock:there"), 20000); }();
     return process;
+}
+
+/// Another process makes the release, on a server without notifications.
+void CliRecordingsTest::aForceReleaseIsMarkedEverywhere()
+{
+    m_cli->ask({ "CONFIG", "SET", "notify-keyspace-events", "" });
+    m_cli->ask({ "SET", "lock:job", "7f9c2ba4e88f827d616045507605853e", "PX", "600000" });
+    const auto recorder = m_cli->start(QStringLiteral("record --token-prefix 8 --out %1").arg(m_file).split(u' '));
+    const auto watcher = m_cli->start({ QStringLiteral("watch"), QStringLiteral("--json") });
+    QByteArray events;
+    QTRY_VERIFY_WITH_TIMEOUT(isRecorded("lock:job") && (events += watcher->readAll()).contains("lock:job"), 20000);
+    QCOMPARE(run(QStringLiteral("force-release lock:job --any-token --reason stuck --yes")).status, 0);
+    QTRY_VERIFY_WITH_TIMEOUT((events += watcher->readAll()).contains(R"("event":"released")"), 20000);
+    QVERIFY2(events.contains(R"("ended":"forced")") && events.contains(R"("forced_by":")"), events.constData());
+    stop(*watcher);
+
+    // The recording has the ending itself, for a host without this audit log.
+    const auto held = [this] { return run(QStringLiteral("history --holder 7f9c2b --json --in ") + m_file).json(); };
+    QTRY_COMPARE_WITH_TIMEOUT(held().value(QLatin1StringView("ended")).toString(), QStringLiteral("forced"), 20000);
+    stop(*recorder);
+    QVERIFY(QFile::remove(m_cli->auditFile()));
+    QCOMPARE(held().value(QLatin1StringView("ended")).toString(), QStringLiteral("forced"));
+    QCOMPARE(held().value(QLatin1StringView("token_prefix")).toString(), QStringLiteral("7f9c2ba4"));
+}
+
+/// A thread's stack is as large as the stack limit, so no thread fits into this address space.
+void CliRecordingsTest::nothingAbortsWithoutThreads()
+{
+    const auto limited = [this](const QString& arguments) {
+        QProcess process;
+        process.setProcessEnvironment(m_cli->environment());
+        process.start(QStringLiteral("/bin/sh"),
+            { QStringLiteral("-c"),
+                QStringLiteral("ulimit -s 4000000 && ulimit -v 3000000 && exec \"$0\" ") + arguments,
+                QStringLiteral(LOCKSCOPE_CLI) });
+        return CliFixture::finish(process);
+    };
+    if (limited(QStringLiteral("--version")).status != 0)
+        QSKIP("the limits cannot be set, or a sanitizer needs more address space");
+    TokenSource tokens;
+    DeltaWriter writer(tokens);
+    writer.writeTo(std::move(*SegmentWriter::open(m_file, {}, 1000)));
+    LockDelta delta;
+    for (quint32 slot = 0; slot < 3000; ++slot) { // more than is read without a second thread
+        LockRecord record;
+        record.id = { slot, 1 };
+        record.key = QByteArray(300, 'k') + QByteArray::number(slot);
+        delta.changed.emplace_back(record);
+    }
+    writer.write(delta, pastTime(1000), 1000);
+    writer.flush();
+    writer.writeTo(nullptr);
+    const CliResult history = limited(QStringLiteral("history --json --in ") + m_file);
+    QCOMPARE(history.status, 0);
+    QCOMPARE(history.lines().size(), 3000);
+    for (const QString& command : { QStringLiteral("list"), QString(QStringLiteral("record --out ") + m_file) }) {
+        const CliResult result = limited(command);
+        QVERIFY2(result.status > 0 && result.err.contains("ulimit"), result.err.constData());
+    }
 }
 
 void CliRecordingsTest::thePastIsWhatWasListedThen()

@@ -5,6 +5,7 @@
 #include "recording/lockrecorder.h"
 #include "recording/recordingcut.h"
 #include "recording/replay.h"
+#include "reports/recordingjson.h"
 #include "support/randomlocks.h"
 #include "support/steppedclock.h"
 #include "support/testseed.h"
@@ -45,6 +46,20 @@ template <typename Locks> QByteArrayList toldOf(const Locks& locks, SteadyTime n
     return all;
 }
 
+/// What `history --json` prints, in an order that does not depend on slots.
+QByteArrayList answerOf(const QString& file, const HistoryQuery& query)
+{
+    Result<Recording> recording = Recording::open(file);
+    const LockHistory history = recording ? historyOf(*recording, query) : LockHistory();
+    QByteArrayList lines;
+    for (const RecordedGap& gap : history.gaps)
+        lines += gapToJson(gap);
+    for (const HeldInterval& held : history.intervals)
+        lines += heldToJson(history, held);
+    std::sort(lines.begin(), lines.end());
+    return lines;
+}
+
 } // namespace
 
 /// Deltas in, the past out: the table of any moment, who held what, and where nothing is known.
@@ -75,6 +90,13 @@ private Q_SLOTS:
     void whoeverReadsCanBeStopped();
     void aFileOfVersionOneOpens();
     void twoThreadsTellWhatOneDoes();
+    void anExportAnswersAsItsSource();
+    void anOutageInProgressIsAGap();
+    void damageIsAGap_data();
+    void damageIsAGap();
+    void aTimeOutsideTheRecordingIsAGap();
+    void tokenPrefixesAreFound();
+    void aFileOfVersionOneIsContinued();
 
 private:
     void happensToOne(std::vector<std::optional<LockRecord>>& locks, QRandomGenerator& random);
@@ -773,6 +795,184 @@ void RecordingTest::aFileOfVersionOneOpens()
     QCOMPARE(all.intervals[1].ended, HoldEnd::Released);
     QCOMPARE(all.intervals[2].ended, HoldEnd::Expired);
     QCOMPARE(all.intervals[2].untilMs - all.intervals[2].fromMs, 303);
+}
+
+void RecordingTest::anExportAnswersAsItsSource()
+{
+    QRandomGenerator random(testSeed());
+    std::vector<std::optional<LockRecord>> locks(6);
+    const qint64 firstMs = wallMs();
+    for (int step = 1; step <= 400; ++step) {
+        happensToOne(locks, random);
+        m_clock.advance(Milliseconds(random.bounded(40)));
+        if (step % 100 != 0)
+            continue;
+        end();
+        m_clock.advance(3s);
+        begin();
+    }
+    const QString file = m_folder->filePath(QStringLiteral("cut.lockrec"));
+    for (int round = 0; round < 12; ++round) {
+        HistoryQuery query;
+        if (round % 2 == 1)
+            query.key = "lock:" + QByteArray::number(random.bounded(6));
+        if (round >= 4)
+            query.untilMs = firstMs + random.bounded(int(wallMs() - firstMs));
+        Result<Recording> whole = Recording::open(path());
+        VERIFY_RESULT(cutRecording(*whole, { query }, file));
+        QByteArrayList source = answerOf(path(), query);
+        // An export cannot know when a gap at its end was over.
+        if (const std::optional<RecordedGap> last = whole->unrecordedAt(query.untilMs); last && round >= 4)
+            source.replace(source.indexOf(gapToJson(*last)), gapToJson({ last->sinceMs, 0, last->reason }));
+        std::sort(source.begin(), source.end());
+        QCOMPARE(answerOf(file, query), source);
+
+        Result<Recording> part = Recording::open(file);
+        HistoryQuery other;
+        other.key = "lock:other";
+        QCOMPARE(historyOf(*part, other).filters.size(), query.key ? 1 : 0);
+        QCOMPARE(historyOf(*part, query).filters.size(), 0);
+        QCOMPARE(part->at(firstMs).filters.size(), query.key ? 1 : 0);
+    }
+}
+
+void RecordingTest::anOutageInProgressIsAGap()
+{
+    happens(LockEventKind::Acquired, lock("lock:a", "t1"));
+    m_clock.advance(1s);
+    LockDelta outage;
+    outage.status.link = LinkState::Lost;
+    outage.status.gapOpen = true;
+    outage.status.gapSinceMs = wallMs();
+    write(outage);
+    m_clock.advance(5s);
+    m_writer->flush();
+    m_writer->tick(m_clock.now());
+    const std::vector<RecordedGap> open { { outage.status.gapSinceMs, 0, GapReason::LinkLost } };
+    QVERIFY(history().gaps == open);
+    QVERIFY(history().intervals.front().isUncertain);
+    HistoryFollower follower(path(), HistoryFollower::Wish::All);
+    for (int read = 0; read < 2; ++read)
+        QVERIFY((*follower.read([](LockHistory&) {}))->gaps == open);
+
+    // The recorder is restarted during the outage.
+    end();
+    const qint64 stoppedMs = wallMs();
+    m_clock.advance(1s);
+    begin();
+    happens(LockEventKind::Found, lock("lock:a", "t1"));
+    end();
+    QVERIFY(history().gaps.front() == RecordedGap({ outage.status.gapSinceMs, stoppedMs, GapReason::LinkLost }));
+}
+
+void RecordingTest::damageIsAGap_data()
+{
+    QTest::addColumn<bool>("isClosed");
+    QTest::addColumn<bool>("isContinued");
+    QTest::newRow("closed") << true << false;
+    QTest::newRow("closed and continued") << true << true;
+    QTest::newRow("writer killed") << false << false;
+    QTest::newRow("writer killed and continued") << false << true;
+}
+
+void RecordingTest::damageIsAGap()
+{
+    QFETCH(bool, isClosed);
+    QFETCH(bool, isContinued);
+    for (quint32 slot = 0; slot < 10; ++slot) {
+        happens(LockEventKind::Acquired, lock("lock:" + QByteArray::number(slot), "t1", slot));
+        m_writer->flush();
+        m_clock.advance(1s);
+    }
+    m_writer->tick(m_clock.now());
+    if (isClosed)
+        end();
+    QFile file(path());
+    QVERIFY(file.open(QIODevice::ReadOnly));
+    const QByteArray bytes = file.readAll();
+    file.close();
+    m_writer.reset();
+    QVERIFY(file.open(QIODevice::WriteOnly) && file.write(bytes.chopped(100)) > 0);
+    file.close();
+    if (isContinued) {
+        begin();
+        happens(LockEventKind::Acquired, lock("lock:later", "t2"));
+        end();
+    }
+    const LockHistory all = history();
+    QCOMPARE(all.gaps.size(), size_t(1));
+    QCOMPARE(all.gaps[0].reason, GapReason::Damaged);
+    QCOMPARE(all.gaps[0].untilMs > 0, isContinued);
+    const QString part = m_folder->filePath(QStringLiteral("cut.lockrec"));
+    Result<Recording> whole = Recording::open(path());
+    VERIFY_RESULT(cutRecording(*whole, {}, part));
+    QCOMPARE(answerOf(part, {}), answerOf(path(), {}));
+}
+
+void RecordingTest::aTimeOutsideTheRecordingIsAGap()
+{
+    const qint64 firstMs = wallMs();
+    happens(LockEventKind::Acquired, lock("lock:a", "t1"));
+    m_clock.advance(1s);
+    end();
+    QVERIFY(history().gaps.empty());
+    HistoryQuery query;
+    query.sinceMs = firstMs - 5000;
+    const RecordedGap before { 0, firstMs, GapReason::NotRecorded };
+    query.untilMs = wallMs();
+    QVERIFY(history(query).gaps == std::vector<RecordedGap> { before });
+    query.sinceMs = wallMs() + 1000;
+    query.untilMs = wallMs() + 2000;
+    const RecordedGap after { wallMs(), 0, GapReason::NotRecorded };
+    QVERIFY(history(query).gaps == std::vector<RecordedGap> { after });
+}
+
+void RecordingTest::tokenPrefixesAreFound()
+{
+    m_writer.reset();
+    TokenSource tokens(usualTokenPrefix);
+    m_writer = std::make_unique<DeltaWriter>(tokens);
+    m_writer->writeTo(std::move(*SegmentWriter::open(path(), {}, wallMs())));
+    happens(LockEventKind::Acquired, lock("lock:a", "7f9c2ba4e88f827d6160455076058530", 0));
+    happens(LockEventKind::Acquired, lock("lock:b", "7f9c2ba4000000000000000000000000", 1));
+    happens(LockEventKind::Acquired, lock("lock:c", "secret", 2));
+    end();
+    m_writer.reset();
+    const auto found = [this](const char* holder) {
+        HistoryQuery query;
+        query.holder = QString::fromUtf8(holder);
+        return history(query).intervals.size();
+    };
+    QCOMPARE(found("7f9c"), size_t(2));
+    QCOMPARE(found("7f9c2ba4\u2026"), size_t(2));
+    QCOMPARE(found("7f9c2ba4e88f"), size_t(2));
+    QCOMPARE(found("7f9c2ba4e88f827d6160455076058530"), size_t(1));
+    QCOMPARE(found("7f9d"), size_t(0));
+    QCOMPARE(history().tokenPrefixes.value(tokenPrintOf("secret")), QByteArray("sec"));
+
+    const QString file = m_folder->filePath(QStringLiteral("cut.lockrec"));
+    for (const bool hidesNames : { false, true }) {
+        Result<Recording> whole = Recording::open(path());
+        VERIFY_RESULT(cutRecording(*whole, { {}, hidesNames }, file));
+        Result<Recording> part = Recording::open(file);
+        QCOMPARE(historyOf(*part, {}).tokenPrefixes.size(), hidesNames ? 0 : 3);
+    }
+}
+
+void RecordingTest::aFileOfVersionOneIsContinued()
+{
+    m_writer.reset();
+    QFile::remove(path());
+    QVERIFY(QFile::copy(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/recording/samples/version1.lockrec"), path()));
+    QVERIFY(QFile::setPermissions(path(), QFile::ReadOwner | QFile::WriteOwner));
+    const QByteArrayList before = answerOf(path(), {});
+    begin();
+    happens(LockEventKind::Acquired, lock("lock:new", "t1"));
+    end();
+    const QByteArrayList after = answerOf(path(), {});
+    QCOMPARE(history().intervals.size(), size_t(4));
+    for (const QByteArray& line : before)
+        QVERIFY2(after.contains(line), line.constData());
 }
 
 /// One of what may happen to a lock, its holders and whoever waits.
