@@ -2,6 +2,7 @@
 #include "operations/oldvaluereader.h"
 
 #include "base/bytetext.h"
+#include "redis/notouch.h"
 
 namespace lockscope {
 
@@ -68,6 +69,7 @@ void readOldValue(
         constexpr qint64 overhead = 4; // a structure takes several times its serialised size
         if (reply->toInteger() > overhead * maximumOldValueBytes)
             return reading->finish(OldValueState::TooLarge);
+        const UntouchedReads untouched(connection);
         connection.send({ "DUMP", key }, [reading](const Result<ReplyView>& dump) { takeDump(*reading, dump); });
     });
 }

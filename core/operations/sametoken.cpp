@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/sametoken.h"
 
+#include "families/plainfamily.h"
+#include "redis/notouch.h"
+
 #include <set>
 
 namespace lockscope {
@@ -8,6 +11,8 @@ namespace lockscope {
 namespace {
 
 constexpr auto pageKeys = "1000";
+/// One script sets and extends all keys of a lock, so their TTLs differ only by the time between our reads.
+constexpr qint64 sameLeaseMs = 1000;
 
 class SameToken : public std::enable_shared_from_this<SameToken> {
 public:
@@ -32,21 +37,46 @@ private:
         const ReplyView keys = reply ? reply->at(1) : ReplyView();
         m_seen += keys.size();
         m_cursor = reply ? reply->at(0).toByteArray() : QByteArray("0");
-        // One byte more than the token has: a longer value only begins like it.
-        const QByteArray end = QByteArray::number(m_token.size());
-        ++m_awaited;
+        m_awaited += 2;
+        m_connection.send({ "PTTL", m_key }, [self = shared_from_this()](const Result<ReplyView>& ttl) {
+            self->m_ttlMs = ttl ? ttl->toInteger(-2) : -2;
+            self->m_ttlAt = steadyNow();
+            self->answered();
+        });
         for (ReplyView found : keys) {
-            if (!found.hasBytes() || found.bytes() == m_key)
-                continue;
-            ++m_awaited;
-            m_connection.send({ "GETRANGE", found.toByteArray(), "0", end },
-                [self = shared_from_this(), key = found.toByteArray()](const Result<ReplyView>& value) {
-                    if (value && value->bytes() == self->m_token)
-                        self->m_found.insert(key); // SCAN may name a key twice
-                    self->answered();
-                });
+            if (found.hasBytes() && found.bytes() != m_key)
+                screen(found.toByteArray());
         }
         answered();
+    }
+    /// PTTL does not count as an access, so other keys keep their idle time and their place in the eviction order.
+    void screen(const QByteArray& key)
+    {
+        ++m_awaited;
+        m_connection.send({ "PTTL", key }, [self = shared_from_this(), key](const Result<ReplyView>& ttl) {
+            if (ttl && self->hasSameLease(key, ttl->toInteger(-2)))
+                self->compare(key);
+            self->answered();
+        });
+    }
+    [[nodiscard]] bool hasSameLease(const QByteArray& key, qint64 ttlMs) const
+    {
+        if (m_ttlMs < 0 || ttlMs < 0)
+            return m_ttlMs == -1 && ttlMs == -1 && hasLockLikeName(key);
+        const qint64 stalledMs = std::chrono::duration_cast<Milliseconds>(steadyNow() - m_ttlAt).count();
+        return std::abs(ttlMs - m_ttlMs) <= sameLeaseMs + stalledMs;
+    }
+    void compare(const QByteArray& key)
+    {
+        ++m_awaited;
+        const UntouchedReads untouched(m_connection);
+        // One byte more than the token has: a longer value only begins like it.
+        m_connection.send({ "GETRANGE", key, "0", QByteArray::number(m_token.size()) },
+            [self = shared_from_this(), key](const Result<ReplyView>& value) {
+                if (value && value->bytes() == self->m_token)
+                    self->m_found.insert(key); // SCAN may name a key twice
+                self->answered();
+            });
     }
     void answered()
     {
@@ -63,6 +93,8 @@ private:
     UniqueFunction<void(QByteArrayList)> m_handler;
     std::set<QByteArray> m_found;
     QByteArray m_cursor;
+    qint64 m_ttlMs = -2; ///< of the lock's own key, read with each page
+    SteadyTime m_ttlAt {};
     qsizetype m_seen = 0;
     int m_awaited = 0;
 };

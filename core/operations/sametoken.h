@@ -7,8 +7,8 @@
 namespace lockscope {
 
 /// Looks for the other string keys that hold exactly this token: of a lock over several keys the server does not tell
-/// which ones belong together. Reads the key space in pages, at most `mostSearchedKeys`; what cannot be read is left
-/// out. The handler is called exactly once.
+/// which ones belong together. Reads the key space in pages, at most `mostSearchedKeys`; reads the values only of keys
+/// that expire together with `key`; what cannot be read is left out. The handler is called exactly once.
 void findSameToken(Connection& connection, const QByteArray& key, const QByteArray& token,
     UniqueFunction<void(QByteArrayList)> handler);
 

@@ -2,6 +2,7 @@
 #include "operations/valuereader.h"
 
 #include "base/bytetext.h"
+#include "redis/notouch.h"
 
 #include <algorithm>
 
@@ -92,6 +93,7 @@ Command ValueLook::sizeCommand() const
 
 void ValueLook::readSize()
 {
+    const UntouchedReads untouched(m_connection);
     m_connection.send(sizeCommand(), [self = shared_from_this()](const Result<ReplyView>& reply) {
         if (!reply)
             return self->m_handler(fail(reply.error()));
@@ -135,6 +137,7 @@ Command ValueLook::pageCommand() const
 
 void ValueLook::readPage()
 {
+    const UntouchedReads untouched(m_connection);
     m_connection.send(pageCommand(), [self = shared_from_this()](const Result<ReplyView>& reply) {
         if (!reply)
             return self->m_handler(fail(reply.error()));
