@@ -14,6 +14,7 @@
 #include "locks/omissiontext.h"
 #include "locks/suspicion.h"
 #include "reports/lockjson.h"
+#include "table/unknownage.h"
 
 #include <algorithm>
 #include <array>
@@ -181,6 +182,7 @@ public:
 
 private:
     [[nodiscard]] bool isWatched() const { return m_duration.count() > 0; }
+    void noteUnknownAges(Session& session, const LockSnapshot& snapshot) const;
     void arrange(LockSnapshot& snapshot) const;
     /// Whether something was shortened.
     [[nodiscard]] bool writeLocks(Session& session, const LockSnapshot& snapshot) const;
@@ -227,6 +229,17 @@ Status ListCommand::check()
     return invocation().json && !m_choice.columns.empty()
         ? usage(Cli::tr("--columns is for the table; --json always has all of a lock"))
         : Status();
+}
+
+/// On standard error, also beside JSON: an empty result of `held>10m` must not pass for proof that no lock is old.
+void ListCommand::noteUnknownAges(Session& session, const LockSnapshot& snapshot) const
+{
+    if (!m_choice.filter)
+        return;
+    const auto unknown = std::count_if(snapshot.locks.begin(), snapshot.locks.end(),
+        [&](const LockRecord& lock) { return isExcludedByUnknownAge(*m_choice.filter, lock, snapshot.takenAt); });
+    if (unknown > 0)
+        session.note(unknownAgeText(quint64(unknown)));
 }
 
 /// What was asked for, in its order.
@@ -308,6 +321,7 @@ Result<int> ListCommand::tellPast(Session& session)
             || (!query.families.isEmpty() && !query.families.contains(QByteArray(family.data(), family.size())));
     });
     past.filters.removeIf([&query](const RecordedFilter& filter) { return !filter.mayOmit(query); });
+    noteUnknownAges(session, past.snapshot);
     arrange(past.snapshot);
     if (invocation().json) {
         writePastJson(past, [&session](const QByteArray& piece) { session.write(piece); });
@@ -335,6 +349,7 @@ Result<int> ListCommand::run(Session& session)
     if (!snapshot)
         return fail(snapshot.error());
     const qsizetype locks = lockCount(*snapshot);
+    noteUnknownAges(session, *snapshot);
     arrange(*snapshot);
     if (invocation().json) {
         writeSnapshotJson(*snapshot, [&session](const QByteArray& piece) { session.write(piece); });

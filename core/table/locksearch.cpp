@@ -6,6 +6,7 @@
 #include "table/filtersyntax.h"
 #include "table/lockfilter.h"
 #include "table/lockorder.h"
+#include "table/unknownage.h"
 
 #include <QHash>
 
@@ -108,6 +109,7 @@ void countFigures(LockCensus& census)
         if (isPossible(*lock))
             return;
         ++figures.locks;
+        figures.unknownAge += isExcludedByUnknownAge(census.filter, *lock, census.now) ? 1 : 0;
         figures.stuck += isProbablyStuck(*lock) ? 1 : 0;
         if (lock->extras->waiters >= 0) {
             figures.isWaitingKnown = true;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "table/lockfilter.h"
 #include "table/lockrows.h"
 
 #include <QString>
@@ -39,6 +40,7 @@ struct LockFigures {
     quint64 locks = 0;
     quint64 stuck = 0; ///< probably
     quint64 waiting = 0; ///< for locks of which that is known
+    quint64 unknownAge = 0; ///< excluded by the census's filter only because their age is unknown
     bool isWaitingKnown = false; ///< of one lock at least
     Milliseconds oldest { 0 }; ///< held for
     SharedLock oldestLock; ///< null: there is none
@@ -47,6 +49,7 @@ struct LockCensus {
     std::shared_ptr<const LockRows> rows;
     SteadyTime now {};
     LockFigures result;
+    LockFilter filter {}; ///< for LockFigures::unknownAge only
 };
 /// The same way as searchLocks(). What may be no lock does not count.
 void countFigures(LockCensus& census);

@@ -550,4 +550,14 @@
         </translation>
     </message>
 </context>
+<context>
+    <name>lockscope::UnknownAge</name>
+    <message numerus="yes">
+        <source>%n more locks have an unknown age and may also match.</source>
+        <translation>
+            <numerusform>%n more lock has an unknown age and may also match.</numerusform>
+            <numerusform>%n more locks have an unknown age and may also match.</numerusform>
+        </translation>
+    </message>
+</context>
 </TS>

@@ -45,6 +45,10 @@ public:
     }
     [[nodiscard]] int verifyRate() const { return m_verifyRate; }
     void refresh() override { ++m_refreshes; }
+    void scanDeeply() override
+    {
+        changeStatus([](WatchStatus& status) { status.sampledOut = 0; });
+    }
     void useNewFamilies() override { ++m_newFamilies; }
     void cancelPending() override { ++m_cancellations; }
     [[nodiscard]] QFuture<Result<DiscoveryReport>> discover(const DiscoveryOptions& options) override;

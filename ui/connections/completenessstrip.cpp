@@ -154,6 +154,7 @@ void CompletenessStrip::refresh()
         lines += tr("The server does not answer: what is shown was true %1 ago.").arg(durationText(*silentFor));
     lines += completenessText(status, SystemClock::instance().now());
     lines += omissionTexts(status, m_user);
+    lines += sampledOutText(status);
     lines += scanTexts(status);
     lines += m_listening->isHidden() ? QStringList() : QStringList { listenText(status), listenReason(status) };
     lines += blindSpotTexts(status);

@@ -8,6 +8,7 @@
 #include "locks/suspicion.h"
 #include "locktable/wordcompleter.h"
 #include "table/filterremarks.h"
+#include "table/unknownage.h"
 
 #include <QHBoxLayout>
 #include <QKeyEvent>
@@ -212,9 +213,16 @@ void FilterBar::publish()
     if (!isValid)
         colors.setColor(QPalette::PlaceholderText, currentColors().danger);
     m_remarks->setPalette(colors);
-    m_remarks->setText(remarks);
-    m_remarks->setHidden(remarks.isEmpty());
+    m_filterRemarks = remarks;
+    setUnknownAges(0);
     Q_EMIT filterChanged(filter);
+}
+
+void FilterBar::setUnknownAges(quint64 locks)
+{
+    const QString text = QString(m_filterRemarks + QLatin1Char(' ') + unknownAgeText(locks)).trimmed();
+    m_remarks->setText(text);
+    m_remarks->setHidden(text.isEmpty());
 }
 
 bool FilterBar::escape()

@@ -32,6 +32,8 @@ public:
     void setStuck(qsizetype locks);
     /// How many keys may be locks; a switch beside the count shows them.
     void setPossible(quint64 keys);
+    /// How many locks the filter hides only because their age is unknown; shown among the remarks.
+    void setUnknownAges(quint64 locks);
     [[nodiscard]] bool showsPossible() const;
     /// A new order or filter is being worked out.
     void setArranging(bool arranging);
@@ -63,6 +65,7 @@ private:
     QLineEdit* m_edit;
     QLabel* m_counts;
     QLabel* m_remarks;
+    QString m_filterRemarks;
     QToolButton* m_stuck;
     QToolButton* m_possible;
     quint64 m_possibleKeys = 0;

@@ -48,6 +48,9 @@ constexpr ActionEntry actionTable[actionCount] = {
             "lockscope::ActionRegistry", "The lock libraries that are known, and your own declarations") },
     { ActionId::Refresh, Group::Connection, "refresh", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Refresh"),
         "refresh", "F5", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Read the whole key space again now") },
+    { ActionId::DeepScan, Group::Connection, "deepScan", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Deep scan"),
+        "refresh", "Shift+F5",
+        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Read every candidate key instead of sampling large groups") },
     { ActionId::EnableNotifications, Group::Connection, "enableNotifications",
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Enable notifications…"), "notifications", "Ctrl+Shift+N",
         QT_TRANSLATE_NOOP(

@@ -18,6 +18,7 @@ enum class ActionId : quint8 {
     FindLocks,
     LockFamilies,
     Refresh,
+    DeepScan,
     EnableNotifications,
     ArmWrites,
     ShowAudit,

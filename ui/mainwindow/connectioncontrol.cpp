@@ -15,6 +15,7 @@
 #include "connections/credentialsstrip.h"
 #include "connections/linkmessage.h"
 #include "connections/notificationquestion.h"
+#include "connections/samplingstrip.h"
 #include "doctor/rightsprobe.h"
 #include "mainwindow/framedwindows.h"
 #include "mainwindow/loadmeter.h"
@@ -43,6 +44,7 @@ ConnectionControl::ConnectionControl(
     , m_framedWindows(new FramedWindows(context.window))
     , m_trouble(new MessageStrip(context.window))
     , m_rights(new MessageStrip(context.window))
+    , m_sampling(makeSamplingStrip(context.session, context.registry.action(ActionId::DeepScan), context.window))
     , m_question(new NotificationQuestion(context.session, context.window))
     , m_credentials(new CredentialsStrip(context.window))
 {
@@ -57,7 +59,10 @@ ConnectionControl::ConnectionControl(
 
 ConnectionControl::~ConnectionControl() { delete m_connector; }
 
-QList<QWidget*> ConnectionControl::strips() const { return { m_trouble, m_credentials, m_question, m_rights }; }
+QList<QWidget*> ConnectionControl::strips() const
+{
+    return { m_trouble, m_credentials, m_question, m_rights, m_sampling };
+}
 
 void ConnectionControl::setBook(const SavedConnectionsFile& book, SecretStore& secrets)
 {
@@ -105,6 +110,10 @@ void ConnectionControl::wireActions()
         m_connector->changeTo(sandbox);
     });
     on(ActionId::EnableNotifications, [this] { m_question->ask(); });
+    on(ActionId::DeepScan, [this] {
+        if (m_context.session.deployment())
+            m_context.session.deployment()->scanDeeply();
+    });
     on(ActionId::Refresh, [this] {
         if (m_context.session.deployment())
             m_context.session.deployment()->refresh();
@@ -162,6 +171,7 @@ void ConnectionControl::refresh()
         showLinkMessage(*m_trouble, status);
     const Deployment* deployment = m_context.session.deployment();
     const auto enable = [this](ActionId id, bool enabled) { m_context.registry.action(id)->setEnabled(enabled); };
+    enable(ActionId::DeepScan, status.link == LinkState::Ready && !m_context.session.past());
     enable(ActionId::Refresh, status.link == LinkState::Ready && !m_context.session.past());
     enable(ActionId::SaveConnection, deployment && !deployment->isSandbox() && m_connector->hasBook());
     enable(ActionId::EnableNotifications, status.canAskForNotifications());

@@ -63,6 +63,7 @@ private:
     FramedWindows* m_framedWindows;
     MessageStrip* m_trouble; // goes when it is over
     MessageStrip* m_rights; // what the server does not allow
+    QWidget* m_sampling;
     NotificationQuestion* m_question;
     CredentialsStrip* m_credentials;
 };

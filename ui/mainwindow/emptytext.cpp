@@ -54,6 +54,10 @@ EmptyText emptyText(const WatchStatus& status, EmptyReason reason, bool sandbox,
     if (status.unreadable > 0)
         return { QCoreApplication::translate("lockscope::EmptyText", "No lock among the keys that could be read"),
             omissionTexts(status, user).join(QLatin1Char('\n')) };
+    if (status.sampledOut > 0)
+        return { QCoreApplication::translate("lockscope::EmptyText", "No lock among the keys that were read"),
+            QCoreApplication::translate(
+                "lockscope::EmptyText", "Deep scan (Shift+F5) also reads the keys that sampling skipped.") };
     if (sandbox)
         return { QCoreApplication::translate("lockscope::EmptyText", "No locks at the moment"),
             QCoreApplication::translate("lockscope::EmptyText",

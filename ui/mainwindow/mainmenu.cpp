@@ -51,7 +51,7 @@ void buildMainMenu(QMenuBar& bar, const ActionRegistry& registry, const SharedMe
 
     begin(MainWindow::tr("&Connection"));
     add({ Id::Connections, Id::Connect, Id::SaveConnection, Id::NewWindow, Id::TrySandbox, Id::FindLocks,
-        Id::LockFamilies, Id::Refresh, Id::EnableNotifications });
+        Id::LockFamilies, Id::Refresh, Id::DeepScan, Id::EnableNotifications });
     add({ Id::ArmWrites, Id::ShowAudit });
     add({ Id::Quit });
 

@@ -12,6 +12,7 @@
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
 #include "locktable/recentchangepaint.h"
+#include "locktable/unknownagecounter.h"
 #include "locktable/viewsmenu.h"
 #include "mainwindow/emptytext.h"
 #include "table/filtersyntax.h"
@@ -90,6 +91,9 @@ void TableControl::buildOffers()
 
 void TableControl::wireFilter()
 {
+    auto* unknownAges = new UnknownAgeCounter(*m_model, m_model);
+    connect(m_filterBar, &FilterBar::filterChanged, unknownAges, &UnknownAgeCounter::setFilter);
+    connect(unknownAges, &UnknownAgeCounter::counted, m_filterBar, &FilterBar::setUnknownAges);
     connect(m_filterBar, &FilterBar::filterChanged, m_model, &LockTableModel::setFilter);
     connect(m_filterBar, &FilterBar::filterChanged, this, [this](const LockFilter& filter) {
         if (m_session.deployment())

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "table/unknownage.h"
+
+#include <QCoreApplication>
+
+namespace lockscope {
+
+bool isExcludedByUnknownAge(const LockFilter& filter, const LockRecord& lock, SteadyTime now)
+{
+    if (!lock.mayBeHeldLonger(now) || !filter.dependsOnTime() || filter.accepts(lock, now))
+        return false;
+    LockRecord older = lock;
+    older.acquiredAt = now - Milliseconds(maximumTtlMs);
+    return filter.accepts(older, now);
+}
+
+QString unknownAgeText(quint64 locks)
+{
+    if (locks == 0)
+        return {};
+    return QCoreApplication::translate(
+        "lockscope::UnknownAge", "%n more locks have an unknown age and may also match.", nullptr, int(locks));
+}
+
+} // namespace lockscope

@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "table/lockfilter.h"
+
+namespace lockscope {
+
+/// Whether `filter` excludes `lock` only because its age is a lower bound: the lock would match if it were older.
+[[nodiscard]] bool isExcludedByUnknownAge(const LockFilter& filter, const LockRecord& lock, SteadyTime now);
+
+/// One sentence about `locks` such locks; empty for 0.
+[[nodiscard]] QString unknownAgeText(quint64 locks);
+
+} // namespace lockscope
