@@ -72,6 +72,11 @@ QList<Words> observerCommands(const NodeAnswers& node)
         subscribeCommand(node) };
 }
 
+QList<Words> optionalCommands(const NodeAnswers& node)
+{
+    return { { "CLIENT", "NO-TOUCH", "ON" }, { "OBJECT", "REFCOUNT", keyOf(node) } };
+}
+
 QList<Words> operatorCommands(const NodeAnswers& node)
 {
     const FamilyRegistry& registry = *node.scope().registry;

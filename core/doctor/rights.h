@@ -13,6 +13,8 @@ namespace lockscope {
 
 /// Commands of an observer: finding, reading and hearing locks.
 [[nodiscard]] QList<Words> observerCommands(const NodeAnswers& node);
+/// Commands that improve watching, although every lock is seen without them.
+[[nodiscard]] QList<Words> optionalCommands(const NodeAnswers& node);
 /// Commands of an operator besides: taking and releasing locks of the plain form and of the libraries that have left
 /// scripts on the server.
 [[nodiscard]] QList<Words> operatorCommands(const NodeAnswers& node);

@@ -160,6 +160,7 @@ void TestAcl::createUser(const Words& words)
 {
     const BlockingClient::Answer answer = m_admin->run(words);
     QVERIFY2(answer.text == "OK", answer.text.constData());
+    m_admin->run({ "ACL", "SETUSER", words.at(2), "+client|no-touch" }); // as the page advises; fails before 7.2
 }
 
 ConnectionSpec TestAcl::specOf(const QByteArray& user) const

@@ -48,7 +48,7 @@ public:
         if (!node.answer(whoAmICommand()))
             return wanted;
         wanted.append(dryRun(node, tooMuch()));
-        for (const Words& command : observerCommands(node) + operatorCommands(node))
+        for (const Words& command : observerCommands(node) + optionalCommands(node) + operatorCommands(node))
             wanted.append(dryRun(node, command));
         return wanted;
     }
@@ -66,6 +66,7 @@ public:
         }
         const QString who = serverText(user->bytes);
         judgeWatching(who, watching.rights, findings);
+        judgeOptional(who, missingOf(node, optionalCommands(node)).rights, findings);
         judgeActing(who, missingOf(node, operatorCommands(node)), findings);
         if (const Result<KeptReply>& all = node.answer(dryRun(node, tooMuch())); all && all->bytes == "OK")
             tooPowerful(who, findings);
@@ -89,6 +90,18 @@ private:
             = DoctorText::tr("What is not permitted is not seen: locks, holders or their ends may be missing in the "
                              "picture.");
         finding.mend = DoctorText::tr("Grant what is missing.");
+        finding.commands = { grant(who, missing) };
+    }
+    static void judgeOptional(const QString& who, const QStringList& missing, FindingList& findings)
+    {
+        if (missing.isEmpty())
+            return;
+        Finding& finding = findings.add(Severity::Info, DoctorText::tr("This user lacks optional read permissions"),
+            DoctorText::tr("user %1 lacks %2").arg(who, missing.join(QLatin1Char(' '))));
+        finding.why
+            = DoctorText::tr("Without client|no-touch, reading a key resets its idle time. Without object|refcount, "
+                             "a lock whose value is a small integer has no known age.");
+        finding.mend = DoctorText::tr("Grant the missing permissions.");
         finding.commands = { grant(who, missing) };
     }
     static void judgeActing(const QString& who, const Missing& missing, FindingList& findings)

@@ -10,6 +10,7 @@
 #include "redis/link/linkoptions.h"
 #include "redis/notouch.h"
 #include "redis/serverprobe.h"
+#include "watch/scanning/keyselector.h"
 #include "watch/state/statusmerge.h"
 
 #include <algorithm>
@@ -31,6 +32,28 @@ const FamilyRegistry& registryOf(const DiscoveryOptions& options, const WatchOpt
         return *options.registry;
     return watch.registry ? *watch.registry : FamilyRegistry::instance();
 }
+
+/// Leaves cached values unread where a read would change the eviction order.
+class DiscoveryScreen final : public ReadScreen {
+public:
+    explicit DiscoveryScreen(const FamilyRegistry& registry)
+        : m_registry(registry)
+    {
+    }
+    [[nodiscard]] bool screens(QByteArrayView key, const ChangeHints& /*hints*/) override
+    {
+        return !hasLockLikeName(key) && !m_registry.isDeclaredName(key);
+    }
+    [[nodiscard]] bool admits(
+        QByteArrayView key, const KeyKind& kind, qint64 ttlMs, const ChangeHints& /*hints*/) override
+    {
+        return hasPlausibleSize(key, kind, ttlMs);
+    }
+    void noteRead(QByteArrayView /*key*/) override { }
+
+private:
+    const FamilyRegistry& m_registry;
+};
 
 } // namespace
 
@@ -113,7 +136,12 @@ void Discovery::readClock()
 
 void Discovery::beginScan(const ServerFacts& facts)
 {
-    requestNoTouch(m_connection, facts, [](bool /*isOn*/) {});
+    requestNoTouch(m_connection, facts, [this, effect = readEffectOf(facts)](bool isOn) {
+        if (isOn || effect == ReadEffect::None || !m_options.matches.isEmpty())
+            return;
+        m_screen = std::make_unique<DiscoveryScreen>(m_registry);
+        m_queue.setScreen(m_screen.get());
+    });
     m_server.link = LinkState::Ready;
     m_server.serverFlavour = facts.flavour;
     m_server.serverVersion = facts.version;

@@ -58,6 +58,7 @@ private:
     const Clock& m_clock;
     const std::shared_ptr<const FamilyRegistry> m_keptRegistry; ///< null where it needs no keeping
     const FamilyRegistry& m_registry;
+    std::unique_ptr<ReadScreen> m_screen; ///< null where reads cannot affect eviction
     Connection m_connection;
     std::unique_ptr<ScanReplica> m_replica; ///< names come from one, where the URI wants it
     LoadBudget m_budget;

@@ -27,12 +27,18 @@ size_t screenProfileOf(QByteArrayView key, const KeyKind& kind, qint64 ttlMs)
     return qHashMulti(0, int(kind.type), ttlClass, sizeClass);
 }
 
-} // namespace
-
+/// Whether the key is a string that is certainly longer than `valueBytes`, by MEMORY USAGE.
 bool isLongerString(QByteArrayView key, const KeyKind& kind, qint64 valueBytes)
 {
     // The allocator rounds key and value up by at most a quarter; the headers take less than 64 bytes.
     return kind.type == KeyType::String && kind.bytes > (key.size() + valueBytes) * 5 / 4 + 64;
+}
+
+} // namespace
+
+bool hasPlausibleSize(QByteArrayView key, const KeyKind& kind, qint64 ttlMs)
+{
+    return !isLongerString(key, kind, ttlMs >= 0 && ttlMs <= usualLeaseMs ? maximumShapeBytes : usualTokenBytes);
 }
 
 KeySelector::KeySelector(LockTracker& tracker, bool isExplicit, LateKeys onLateKeys)
@@ -129,7 +135,7 @@ bool KeySelector::admits(QByteArrayView key, const KeyKind& kind, qint64 ttlMs, 
         return true;
     if (isLongerString(key, kind, maximumShapeBytes))
         return false;
-    const bool isPlausible = (ttlMs >= 0 && ttlMs <= usualLeaseMs) || !isLongerString(key, kind, usualTokenBytes);
+    const bool isPlausible = hasPlausibleSize(key, kind, ttlMs);
     if (hints.byEvent)
         return isPlausible;
     return (m_isDeep && hints.byPass)

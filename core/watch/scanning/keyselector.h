@@ -65,7 +65,7 @@ private:
     bool m_isRescan = false;
 };
 
-/// Whether a string that takes `bytes` by MEMORY USAGE is certainly longer than `valueBytes`. False for other types.
-[[nodiscard]] bool isLongerString(QByteArrayView key, const KeyKind& kind, qint64 valueBytes);
+/// Whether size and TTL (-1: none) are plausible for a lock whose name does not suggest one.
+[[nodiscard]] bool hasPlausibleSize(QByteArrayView key, const KeyKind& kind, qint64 ttlMs);
 
 } // namespace lockscope
