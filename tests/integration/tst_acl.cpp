@@ -245,7 +245,20 @@ QByteArray TestAcl::inspecting(const QByteArray& user)
         if (!structure || !structure->hasToken || structure->waiters < 0)
             return "incomplete inspection of " + QByteArray(key);
     }
-    return wasDenied() ? "denied" : "";
+    if (wasDenied())
+        return "denied";
+    // The idle time of a small integer counts only after OBJECT REFCOUNT has shown that it is not shared.
+    m_admin->run({ "CONFIG", "SET", "maxmemory", "1gb", "maxmemory-policy", "allkeys-lru" });
+    m_admin->run({ "SET", "lock:one", "1" });
+    m_admin->run(
+        { "RESTORE", "lock:one", "0", m_admin->run({ "DUMP", "lock:one" }).text, "REPLACE", "IDLETIME", "500" });
+    m_admin->run({ "CONFIG", "SET", "maxmemory", "0", "maxmemory-policy", "noeviction" });
+    const Result<LockInspection> number = hands.inspect("lock:one");
+    m_admin->run({ "DEL", "lock:one" });
+    m_admin->run({ "ACL", "LOG", "RESET" }); // a number is also checked against a key of Redisson's semaphores
+    if (!number || number->idleSeconds < 500)
+        return "no idle time of a small integer";
+    return {};
 }
 
 /// What fails in acting as the user, with scripts that the server does not know yet and with those that it knows.
@@ -395,7 +408,7 @@ void TestAcl::furtherRightsAreThoseOfTheRecipes()
     }
     for (const QByteArray& word : std::as_const(m_lines[manager]))
         needed.remove(word);
-    const QList<Words> further = aclLinesUnder(rightsPage, "Locks of other libraries");
+    const QList<Words> further = aclLinesUnder(rightsPage, "Library permissions");
     QCOMPARE(further.size(), 1);
     const Words grants = grantsOf(further.first());
     const QSet<QByteArray> granted(grants.cbegin(), grants.cend());
@@ -407,8 +420,8 @@ void TestAcl::furtherRightsAreThoseOfTheRecipes()
 
 void TestAcl::withAllRightsEveryActIsPermitted()
 {
-    const QList<Words> further = aclLinesUnder(rightsPage, "Locks of other libraries")
-        + aclLinesUnder(rightsPage, "Around an act, and restore");
+    const QList<Words> further
+        = aclLinesUnder(rightsPage, "Library permissions") + aclLinesUnder(rightsPage, "Preview and restore");
     QCOMPARE(further.size(), 2);
     for (const Words& line : further)
         createUser(line);

@@ -117,7 +117,7 @@ void AclDoctorTest::observerListsDiscoversAndExamines()
 
 void AclDoctorTest::theDoctorsRightsLeaveNothingOpen()
 {
-    const QList<Words> further = aclLinesUnder(rightsPage, "The doctor");
+    const QList<Words> further = aclLinesUnder(rightsPage, "Doctor");
     QCOMPARE(further.size(), 1);
     createUser(further.first());
     DeploymentOptions options;
@@ -146,7 +146,7 @@ void AclDoctorTest::theDoctorsRightsLeaveNothingOpen()
 
 void AclDoctorTest::operatorEndsLocksOfOtherLibraries()
 {
-    const QList<Words> further = aclLinesUnder(rightsPage, "Locks of other libraries");
+    const QList<Words> further = aclLinesUnder(rightsPage, "Library permissions");
     QCOMPARE(further.size(), 1);
     createUser(further.first());
     const Words grants = libraryGrants(rightsPage);

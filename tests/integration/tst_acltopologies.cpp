@@ -35,7 +35,7 @@ void AclTopologiesTest::initTestCase()
     const char* page = LOCKSCOPE_SOURCE_DIR "/docs/access-rights.md";
     m_lines = aclLines(page);
     QVERIFY(m_lines.contains(observer) && m_lines.contains(manager));
-    const QList<AclWords> cluster = aclLinesUnder(page, "Clusters");
+    const QList<AclWords> cluster = aclLinesUnder(page, "Cluster");
     QCOMPARE(cluster.size(), 2);
     m_neededInCluster = grantsOf(cluster[0]);
     m_usefulInCluster = grantsOf(cluster[1]);

@@ -212,12 +212,16 @@ void CliFaultsTest::aLostReleaseIsSettledByLooking()
                              .send("$-1\r\n")
                              .expect("TYPE")
                              .send("+none\r\n")
+                             .expect("CLIENT NO-TOUCH")
+                             .send("+OK\r\n")
                              .expect("STRLEN")
                              .send(":0\r\n")
                              .expect("GETRANGE")
                              .send("$0\r\n\r\n")
                              .expect("PTTL")
                              .send(":-2\r\n")
+                             .expect("CLIENT NO-TOUCH")
+                             .send("+OK\r\n")
                              .expect("EXISTS") // the queue of a lock that is gone
                              .send(":0\r\n")
                              .expect("INFO")
@@ -235,8 +239,8 @@ void CliFaultsTest::anInterruptedWriteIsOutcomeUnknown()
 {
     ScriptedServer server;
     ScriptedServer::Script script = ScriptedServer::handshake();
-    for (const char* look :
-        { "TIME", "SCRIPT EXISTS", "OBJECT IDLETIME", "MEMORY USAGE", "TYPE", "STRLEN", "GETRANGE", "PTTL" })
+    for (const char* look : { "TIME", "SCRIPT EXISTS", "OBJECT IDLETIME", "MEMORY USAGE", "TYPE", "CLIENT NO-TOUCH",
+             "STRLEN", "GETRANGE", "PTTL", "CLIENT NO-TOUCH" })
         script.expect(look).send("-NOPERM\r\n");
     server.addConnection(script.expect("EVALSHA"));
     const auto process = m_cli->start({ QStringLiteral("release"), QStringLiteral("lock:a"), QStringLiteral("--token"),

@@ -30,6 +30,7 @@ void LockVerifierTest::aRefusalMakesItStale()
     const QByteArray refused = '-' + refusal + "\r\n";
     ScriptedServer server;
     ScriptedServer::Script script = ScriptedServer::handshake();
+    script.expect("OBJECT IDLETIME").send(":0\r\n");
     for (const auto& [value, ttl] : { std::pair(held, QByteArray(":60000\r\n")), std::pair(refused, refused),
              std::pair(held, QByteArray(":50000\r\n")) })
         script.expect("GETRANGE").send(value).expect("PTTL").send(ttl);
