@@ -298,6 +298,7 @@ ConnectionImport readOwnList(const SavedConnections& book)
         if (connection.passwordSource != PasswordSource::None)
             connection.passwordSource = PasswordSource::Ask;
         connection.passwordCommand.clear();
+        connection.hasSentinelPassword = false; // the keychain entry belongs to the old id
         connection.id = newConnectionId();
         connection.lastUsedMs = 0;
         imported.connection = connection;

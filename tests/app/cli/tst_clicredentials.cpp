@@ -74,7 +74,7 @@ void CliCredentialsTest::checkWatch(const QList<ConnectionSpec>& specs, GroupFix
     RotatingPassword password(servers);
     const auto watch = m_cli->start(login(specs, password) + words(QStringLiteral("watch --json")));
     QByteArray output;
-    for (const QByteArray key : { "lock:first", "lock:second", "lock:third" }) {
+    for (const char* key : { "lock:first", "lock:second", "lock:third" }) {
         // Replicas, and cluster nodes that do not own the key, refuse the write.
         servers.runAll({ "SET", key, token, "EX", "600" });
         QTRY_VERIFY2_WITH_TIMEOUT((output += watch->readAllStandardOutput()).contains(key),
@@ -247,7 +247,7 @@ QStringList CliCredentialsTest::listedKeys(const QString& options)
 
 void CliCredentialsTest::savedScopeApplies()
 {
-    for (const QByteArray database : { "0", "3", "5" }) {
+    for (const QByteArray& database : QByteArrayList { "0", "3", "5" }) {
         m_cli->ask({ "SELECT", database });
         m_cli->ask({ "SET", "job:lock:" + database, token, "EX", "600" });
         m_cli->ask({ "SET", "other:lock:" + database, token, "EX", "600" });

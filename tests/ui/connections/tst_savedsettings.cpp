@@ -2,6 +2,7 @@
 // What a saved connection keeps beyond its address: scope, password command and Sentinel credentials.
 #include "connections/commandpasswordprovider.h"
 #include "connections/connectdialog.h"
+#include "connections/connectionimport.h"
 #include "redis/link/passwordprovider.h"
 #include "support/rotatingpassword.h"
 #include "ui/connections/connectionsfixture.h"
@@ -138,6 +139,9 @@ void SavedSettingsTest::sentinelPasswordGoesToTheKeychain()
     QCOMPARE(spec.password, Secret("of-master"));
     QCOMPARE(spec.sentinelUser, QStringLiteral("su"));
     QCOMPARE(spec.sentinelPassword, Secret("of-sentinel"));
+
+    const Result<ConnectionImport> exported = parseConnectionExport(connectionListJson(fixture.book()));
+    QVERIFY(exported && !exported->connections.constFirst().connection.hasSentinelPassword);
 
     click(fixture.dialog.get(), QStringLiteral("Duplicate"));
     QTRY_COMPARE(fixture.secrets.secrets.size(), 4);
