@@ -8,6 +8,7 @@
 #include "demo/demoworkload.h"
 #include "deployment/forcedendings.h"
 #include "deployment/markfile.h"
+#include "deployment/traceservice.h"
 #include "doctor/doctorround.h"
 #include "redis/commandflags.h"
 #include "watch/discovery/discoveryround.h"
@@ -54,6 +55,7 @@ void EngineWorker::start()
     startOperations();
     if (m_options.watchLocks)
         startWatch();
+    m_traces = std::make_unique<TraceService>(*m_topology, m_watch.get(), m_gate, m_options);
     m_topology->start();
 }
 
@@ -389,8 +391,16 @@ Result<OperationService*> EngineWorker::operations() const
     return fail(m_startError.value_or(makeError(ErrorKind::Cancelled)));
 }
 
+Result<TraceService*> EngineWorker::traces() const
+{
+    if (m_traces)
+        return m_traces.get();
+    return fail(m_startError.value_or(makeError(ErrorKind::Cancelled)));
+}
+
 void EngineWorker::shutDown()
 {
+    m_traces.reset();
     publishTaken();
     failSnapshots(makeError(ErrorKind::Cancelled));
     m_untilKnown = {};

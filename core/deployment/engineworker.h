@@ -19,6 +19,7 @@ class DemoWorkload;
 class CommandFlagsReader;
 class DiscoveryRound;
 class DoctorRound;
+class TraceService;
 class ForcedEndings;
 
 /// Everything of one deployment that lives in the engine thread: the watch, the operations, the sandbox and its demo.
@@ -54,6 +55,8 @@ public:
     void cancelExamination();
     /// Errors: why there is none; the server could not even be started, or is of a kind that is only watched.
     [[nodiscard]] Result<OperationService*> operations() const;
+    /// Errors: why the servers could not be started, or Cancelled after shutDown().
+    [[nodiscard]] Result<TraceService*> traces() const;
 
 Q_SIGNALS:
     void deltaPut();
@@ -90,6 +93,7 @@ private:
     std::unique_ptr<ServerTopology> m_topology;
     std::unique_ptr<WatchEngine> m_watch;
     std::unique_ptr<OperationService> m_operations;
+    std::unique_ptr<TraceService> m_traces;
     std::unique_ptr<CommandFlagsReader> m_flags; // while it asks
     std::unique_ptr<DiscoveryRound> m_discovery; // while one runs
     std::unique_ptr<DoctorRound> m_examination; // while one runs

@@ -6,6 +6,7 @@
 #include "base/plainthread.h"
 #include "deployment/enginethread.h"
 #include "deployment/markfile.h"
+#include "deployment/traceservice.h"
 #include "families/familyregistry.h"
 #include "redis/sandboxserver.h"
 #include "watch/state/holdhistory.h"
@@ -207,6 +208,41 @@ QFuture<Result<DoctorReport>> LiveDeployment::examine(const DoctorOptions& optio
 void LiveDeployment::cancelExamination()
 {
     d->thread.post([](EngineWorker& worker) { worker.cancelExamination(); });
+}
+
+QFuture<Result<TracePreflight>> LiveDeployment::preflightTrace(const TraceRequest& request)
+{
+    Completion<TracePreflight> completion(d->answers);
+    QFuture<Result<TracePreflight>> future = completion.future();
+    d->thread.post([request, completion = std::move(completion)](EngineWorker& worker) mutable {
+        const Result<TraceService*> traces = worker.traces();
+        if (!traces)
+            return completion.finish(fail(traces.error()));
+        (*traces)->preflight(request, std::move(completion));
+    });
+    return future;
+}
+
+QFuture<Result<TraceReport>> LiveDeployment::trace(const TraceRequest& request)
+{
+    Completion<TraceReport> completion(d->answers);
+    QFuture<Result<TraceReport>> future = completion.future();
+    auto progress = latestTraceProgress(d->answers, *this);
+    d->thread.post([request, progress, completion = std::move(completion)](EngineWorker& worker) mutable {
+        const Result<TraceService*> traces = worker.traces();
+        if (!traces)
+            return completion.finish(fail(traces.error()));
+        (*traces)->trace(request, progress, std::move(completion));
+    });
+    return future;
+}
+
+void LiveDeployment::stopTrace(TraceStop reason)
+{
+    d->thread.post([reason](EngineWorker& worker) {
+        if (const Result<TraceService*> traces = worker.traces())
+            (*traces)->stop(reason);
+    });
 }
 
 void LiveDeployment::lookFor(const QByteArray& glob)

@@ -52,6 +52,9 @@ public:
     void cancelDiscovery() override;
     [[nodiscard]] QFuture<Result<DoctorReport>> examine(const DoctorOptions& options) override;
     void cancelExamination() override;
+    [[nodiscard]] QFuture<Result<TracePreflight>> preflightTrace(const TraceRequest& request) override;
+    [[nodiscard]] QFuture<Result<TraceReport>> trace(const TraceRequest& request) override;
+    void stopTrace(TraceStop reason) override;
     [[nodiscard]] QFuture<Result<ValuePage>> readValue(const ValueRequest& request) override;
     [[nodiscard]] QFuture<Result<ServerFacts>> inspectServer() override;
     [[nodiscard]] QFuture<Result<LockInspection>> inspect(const InspectRequest& request) override;
