@@ -45,4 +45,11 @@ QString shellWord(const QByteArray& bytes)
     return word + QLatin1Char('\'');
 }
 
+QString multilineShellWord(const QByteArray& bytes)
+{
+    const QByteArray oneLine = QByteArray(bytes).replace('\n', ' ');
+    const bool keepsLines = oneLine != bytes && unmaskedText(oneLine).toUtf8() == oneLine;
+    return keepsLines ? singleQuotedShellWord(QString::fromUtf8(bytes)) : shellWord(bytes);
+}
+
 } // namespace lockscope

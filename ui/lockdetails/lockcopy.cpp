@@ -87,8 +87,9 @@ QString lockRedisCliText(const LockRecord& record, const WatchStatus& status)
     const QList<QByteArray> words = release ? release->keys + release->arguments : QList<QByteArray> { record.key };
     // Bytes that a shell cannot carry go as redis-cli's own quoting.
     const bool quoted = !std::all_of(words.begin(), words.end(), isPlain);
-    const auto argument
-        = [quoted](const QByteArray& bytes) { return shellWord(quoted ? redisCliQuoted(bytes).toUtf8() : bytes); };
+    const auto argument = [quoted](const QByteArray& bytes) {
+        return multilineShellWord(quoted ? redisCliQuoted(bytes).toUtf8() : bytes);
+    };
     const Node node = nodeOf(status.nodeName(record.node));
     QString client = QStringLiteral("redis-cli") + nodeOptions(node.address) + QStringLiteral(" -n ")
         + QString::number(record.database);
@@ -106,7 +107,7 @@ QString lockRedisCliText(const LockRecord& record, const WatchStatus& status)
     if (!node.via.isEmpty()) {
         for (QString& line : lines)
             line = QStringLiteral("ssh ") + shellWord("ssh://" + node.via.toUtf8()) + QLatin1Char(' ')
-                + shellWord(line.toUtf8());
+                + multilineShellWord(line.toUtf8());
     }
     return lines.join(QLatin1Char('\n'));
 }
