@@ -2,6 +2,7 @@
 #include "gui/guioptions.h"
 
 #include "connections/givenpassword.h"
+#include "deployment/outputguard.h"
 
 #include <QCommandLineParser>
 #include <QCoreApplication>
@@ -286,6 +287,8 @@ Status readSwitches(GuiOptions& options, const QCommandLineParser& parser)
                 "them out"));
     options.familiesFile = parser.value(QStringLiteral("families-file"));
     options.screenshotFile = parser.value(QStringLiteral("screenshot"));
+    if (const Status allowed = checkOutputFile(options.screenshotFile, parser.positionalArguments()); !allowed)
+        return fail(allowed.error());
     for (const QString& match : parser.values(QStringLiteral("match")))
         options.choice.matches.append(match.toUtf8());
     const Result<DatabaseChoice> databases = parseDatabaseChoice(parser.value(QStringLiteral("db")));

@@ -264,6 +264,10 @@ void SourceRules::checkWrites(const File& file)
         const auto line = QStringView(code).left(match.capturedStart()).count(QLatin1Char('\n')) + 1;
         complain(file, int(line), QStringLiteral("files are written with base/savefile.h: ") + match.captured());
     }
+    static const QRegularExpression saveDialog(QStringLiteral(R"(\b(AcceptSave|getSaveFileName)\b)"));
+    if (const qsizetype at = code.indexOf(saveDialog); at >= 0 && !file.path.endsWith(u"common/savedialog.cpp"))
+        complain(file, int(QStringView(code).left(at).count(u'\n')) + 1,
+            QStringLiteral("output files are chosen with common/savedialog.h"));
 }
 
 /// Qt reads SVG files by a plugin, which Debian 13 has in a package of its own.

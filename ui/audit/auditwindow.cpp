@@ -8,6 +8,7 @@
 #include "common/environmentstrip.h"
 #include "common/icons.h"
 #include "common/messagestrip.h"
+#include "common/savedialog.h"
 #include "common/screenroom.h"
 #include "common/sentacts.h"
 #include "common/session.h"
@@ -317,16 +318,13 @@ void AuditWindow::showVerdict(const Result<AuditVerdict>& verdict)
 
 void AuditWindow::chooseExport()
 {
-    auto* dialog = new QFileDialog(this, tr("Export the audit log"), QString(), tr("CSV (*.csv);;JSON (*.json)"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setAcceptMode(QFileDialog::AcceptSave);
-    dialog->setDefaultSuffix(QStringLiteral("csv"));
+    QFileDialog* dialog
+        = openSaveDialog(this, { tr("Export the audit log"), tr("CSV (*.csv);;JSON (*.json)"), QStringLiteral("csv") },
+            [this](const QString& file) { exportTo(file); });
     connect(dialog, &QFileDialog::filterSelected, dialog, [dialog](const QString& filter) {
         dialog->setDefaultSuffix(
             filter.startsWith(QLatin1StringView("JSON")) ? QStringLiteral("json") : QStringLiteral("csv"));
     });
-    connect(dialog, &QFileDialog::fileSelected, this, &AuditWindow::exportTo);
-    dialog->open();
 }
 
 void AuditWindow::exportTo(const QString& file)

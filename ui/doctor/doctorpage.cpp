@@ -9,13 +9,13 @@
 #include "common/labels.h"
 #include "common/locktext.h"
 #include "common/messagestrip.h"
+#include "common/savedialog.h"
 #include "common/screenroom.h"
 #include "doctor/capabilitycard.h"
 #include "doctor/findingcard.h"
 #include "reports/doctorjson.h"
 #include "reports/doctorreporttext.h"
 
-#include <QFileDialog>
 #include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
@@ -365,16 +365,12 @@ Status DoctorPage::saveTo(const QString& file) const
 
 void DoctorPage::chooseFile()
 {
-    auto* dialog = new QFileDialog(this, tr("Save the findings"), QString(), tr("Text (*.txt);;JSON (*.json)"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setAcceptMode(QFileDialog::AcceptSave);
-    dialog->setDefaultSuffix(QStringLiteral("txt"));
-    dialog->selectFile(QStringLiteral("lockscope-doctor.txt"));
-    connect(dialog, &QFileDialog::fileSelected, this, [this](const QString& file) {
+    const SaveRequest request { tr("Save the findings"), tr("Text (*.txt);;JSON (*.json)"), QStringLiteral("txt"),
+        QStringLiteral("lockscope-doctor.txt") };
+    openSaveDialog(this, request, [this](const QString& file) {
         if (const Status saved = saveTo(file); !saved)
             m_message->showError(saved.error());
     });
-    dialog->open();
 }
 
 } // namespace lockscope

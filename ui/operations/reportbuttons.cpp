@@ -4,10 +4,10 @@
 #include "base/savefile.h"
 #include "common/clipboard.h"
 #include "common/icons.h"
+#include "common/savedialog.h"
 #include "reports/csvfield.h"
 #include "reports/releasereport.h"
 
-#include <QFileDialog>
 #include <QHBoxLayout>
 #include <QPushButton>
 
@@ -48,16 +48,12 @@ Status ReportButtons::saveTo(const QString& file) const
 
 void ReportButtons::chooseFile()
 {
-    auto* dialog = new QFileDialog(window(), tr("Save report"), QString(), tr("CSV (*.csv);;JSON (*.json)"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setAcceptMode(QFileDialog::AcceptSave);
-    dialog->setDefaultSuffix(QStringLiteral("csv"));
-    dialog->selectFile(QStringLiteral("lockscope-release.csv"));
-    connect(dialog, &QFileDialog::fileSelected, this, [this](const QString& file) {
+    const SaveRequest request { tr("Save report"), tr("CSV (*.csv);;JSON (*.json)"), QStringLiteral("csv"),
+        QStringLiteral("lockscope-release.csv") };
+    openSaveDialog(this, request, [this](const QString& file) {
         if (const Status saved = saveTo(file); !saved)
             Q_EMIT failed(saved.error());
     });
-    dialog->open();
 }
 
 } // namespace lockscope

@@ -5,12 +5,12 @@
 #include "common/clipboard.h"
 #include "common/listkeys.h"
 #include "common/messagestrip.h"
+#include "common/savedialog.h"
 #include "common/screenroom.h"
 #include "recording/recordingcut.h"
 
 #include <QCheckBox>
 #include <QComboBox>
-#include <QFileDialog>
 #include <QHeaderView>
 #include <QKeyEvent>
 #include <QLabel>
@@ -285,13 +285,9 @@ void HistoryPage::showState()
 
 void HistoryPage::chooseFile()
 {
-    auto* dialog = new QFileDialog(
-        this, tr("Save this part of the recording"), QString(), tr("Recordings of Lockscope (*.lockrec)"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setAcceptMode(QFileDialog::AcceptSave);
-    dialog->setDefaultSuffix(QStringLiteral("lockrec"));
-    connect(dialog, &QFileDialog::fileSelected, this, &HistoryPage::saveTo);
-    dialog->open();
+    const SaveRequest request { tr("Save this part of the recording"), tr("Recordings of Lockscope (*.lockrec)"),
+        QStringLiteral("lockrec"), {}, { m_reader->file() } };
+    openSaveDialog(this, request, [this](const QString& file) { saveTo(file); });
 }
 
 void HistoryPage::saveTo(const QString& file)

@@ -5,11 +5,11 @@
 #include "base/savefile.h"
 #include "common/icons.h"
 #include "common/messagestrip.h"
+#include "common/savedialog.h"
 #include "stresslab/compareplot.h"
 #include "stresslab/labsetupparts.h"
 
 #include <QComboBox>
-#include <QFileDialog>
 #include <QHeaderView>
 #include <QLabel>
 #include <QListWidget>
@@ -270,13 +270,9 @@ void ComparePage::redraw()
 
 void ComparePage::chooseExport()
 {
-    auto* dialog = new QFileDialog(
-        window(), tr("Export the comparison"), QStringLiteral("stress-comparison.json"), tr("JSON (*.json)"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setAcceptMode(QFileDialog::AcceptSave);
-    dialog->setDefaultSuffix(QStringLiteral("json"));
-    connect(dialog, &QFileDialog::fileSelected, this, &ComparePage::exportTo);
-    dialog->open();
+    const SaveRequest request { tr("Export the comparison"), tr("JSON (*.json)"), QStringLiteral("json"),
+        QStringLiteral("stress-comparison.json") };
+    openSaveDialog(this, request, [this](const QString& file) { exportTo(file); });
 }
 
 void ComparePage::exportTo(const QString& file)

@@ -5,6 +5,7 @@
 #include "base/savefile.h"
 #include "common/icons.h"
 #include "common/messagestrip.h"
+#include "common/savedialog.h"
 #include "common/screenroom.h"
 #include "common/settings.h"
 #include "lab/stresshtml.h"
@@ -13,7 +14,6 @@
 #include "stresslab/faultbuttons.h"
 #include "stresslab/runview.h"
 
-#include <QFileDialog>
 #include <QFileInfo>
 #include <QHBoxLayout>
 #include <QKeyEvent>
@@ -269,13 +269,9 @@ void StressLabWindow::fire(const FaultSpec& fault)
 
 void StressLabWindow::chooseExport(const QString& suffix)
 {
-    auto* dialog = new QFileDialog(this, tr("Export the report"), QStringLiteral("stress-report.") + suffix,
-        suffix == QLatin1StringView("html") ? tr("HTML (*.html)") : tr("JSON (*.json)"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setAcceptMode(QFileDialog::AcceptSave);
-    dialog->setDefaultSuffix(suffix);
-    connect(dialog, &QFileDialog::fileSelected, this, &StressLabWindow::exportTo);
-    dialog->open();
+    const QString filter = suffix == QLatin1StringView("html") ? tr("HTML (*.html)") : tr("JSON (*.json)");
+    openSaveDialog(this, { tr("Export the report"), filter, suffix, QStringLiteral("stress-report.") + suffix },
+        [this](const QString& file) { exportTo(file); });
 }
 
 void StressLabWindow::exportTo(const QString& file)
