@@ -17,6 +17,8 @@ Status findShortenedKey(Session& session, const QByteArray& typed)
     const DeploymentOptions before = session.invocation().deployment;
     session.invocation().deployment.watchLocks = true;
     session.invocation().deployment.watch.matches = { candidatesOfShortened(typed) };
+    session.invocation().deployment.watch.possible = true; // `list --possible` shortens keys too
+    session.invocation().deployment.watch.deep = true;
     const Result<LockSnapshot> snapshot = session.listOnce();
     session.invocation().deployment = before;
     if (!snapshot)

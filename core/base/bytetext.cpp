@@ -6,6 +6,8 @@
 #include <QCryptographicHash>
 #include <QStringDecoder>
 
+#include <algorithm>
+
 namespace lockscope {
 
 namespace {
@@ -60,9 +62,7 @@ void appendHexByte(QString& text, uchar byte)
     text += QStringLiteral("\\x") + QString::number(byte, 16).rightJustified(2, QLatin1Char('0'));
 }
 
-} // namespace
-
-QString unmaskedText(QByteArrayView bytes)
+QString withEscapedBytes(QByteArrayView bytes)
 {
     QString text;
     text.reserve(bytes.size());
@@ -78,6 +78,17 @@ QString unmaskedText(QByteArrayView bytes)
         bytes = bytes.sliced(qMax(1, length));
     }
     return text;
+}
+
+} // namespace
+
+QString unmaskedText(QByteArrayView bytes)
+{
+    QString text = withEscapedBytes(bytes);
+    if (!text.contains(u'\\') || text.count(u'\\') == std::ranges::count(bytes, '\\'))
+        return text;
+    // Next to real escapes, text that looks like one must be escaped too, or the result could not be decoded.
+    return withEscapedBytes(bytes.toByteArray().replace("\\x", "\\x5cx").replace("\\u{", "\\x5cu{"));
 }
 
 QString displayText(QByteArrayView bytes, int maxCharacters)

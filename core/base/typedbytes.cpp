@@ -136,7 +136,11 @@ QByteArrayList readingsOf(const QByteArray& typed)
 
 QString escapedText(const QByteArray& bytes)
 {
-    return unmaskedText(QByteArray(bytes).replace("\\x", "\\x5cx").replace("\\u{", "\\x5cu{"));
+    QString text = unmaskedText(bytes);
+    if (text.toUtf8() == bytes)
+        text.replace(QStringLiteral("\\x"), QStringLiteral("\\x5cx"))
+            .replace(QStringLiteral("\\u{"), QStringLiteral("\\x5cu{"));
+    return text;
 }
 
 QByteArray bytesOfEscaped(const QByteArray& text) { return withoutEscapes(text); }

@@ -3,6 +3,7 @@
 
 #include "base/bytetext.h"
 #include "base/durationtext.h"
+#include "base/urlpasswords.h"
 #include "families/familyregistry.h"
 #include "operations/acttext.h"
 #include "recording/historytext.h"
@@ -204,7 +205,8 @@ QString incidentNote(const IncidentFacts& facts)
                 + (node.error          ? NoteText::tr("no answer")
                         : !node.exists ? NoteText::tr("nothing")
                                        : QLatin1Char('#') + tokenFingerprint(node.token))));
-    if (!facts.link.isEmpty())
+    // A link needs the exact key, so it is left out if the key contains a password.
+    if (!facts.link.isEmpty() && withMaskedUrls(seen.key) == seen.key)
         line(NoteText::tr("Open it:"), markdownCode(facts.link));
     if (!facts.holds.isEmpty())
         note += QStringLiteral("\n### ") + NoteText::tr("Who had it") + u"\n\n";

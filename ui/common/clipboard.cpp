@@ -43,7 +43,7 @@ void copyText(const QString& text) { QGuiApplication::clipboard()->setText(text)
 QString pasteableText(const QByteArray& bytes)
 {
     const QString text = QString::fromUtf8(bytes);
-    return text == displayText(bytes) ? text : redisCliQuoted(bytes);
+    return text == unmaskedText(bytes) ? text : redisCliQuoted(bytes);
 }
 
 void copyBytes(const QByteArray& bytes) { copyText(pasteableText(bytes)); }

@@ -3,6 +3,7 @@
 
 #include "base/bytetext.h"
 #include "base/durationtext.h"
+#include "base/urlpasswords.h"
 #include "common/bytesview.h"
 #include "common/clipboard.h"
 #include "common/messagestrip.h"
@@ -44,7 +45,7 @@ QPlainTextEdit* makeEdit(const QString& name)
 }
 
 // Its line ends are lines; everything else that could mislead is escaped.
-QString escapedText(const QByteArray& bytes)
+QString valueLinesText(const QByteArray& bytes)
 {
     QStringList lines;
     for (const QByteArray& line : bytes.split('\n'))
@@ -267,8 +268,8 @@ void ValueViewer::showPage()
 
 void ValueViewer::showString()
 {
-    m_text->setPlainText(escapedText(m_page->bytes));
-    m_hex->setPlainText(hexText(m_page->bytes, m_page->from));
+    m_text->setPlainText(valueLinesText(m_page->bytes));
+    m_hex->setPlainText(hexText(withMaskedUrls(m_page->bytes, MaskLength::Kept), m_page->from));
     m_pages->setCurrentIndex(String);
 }
 

@@ -39,7 +39,8 @@ void TypedDurationTest::isReadAsPeopleWriteIt_data()
     row("inf", {});
     row("1e300", {});
     row("40000d", {});
-    row("5m30s", {});
+    row("5m30s", 330s);
+    row("5m30", {});
 }
 
 void TypedDurationTest::isReadAsPeopleWriteIt()
