@@ -9,10 +9,10 @@ std::vector<CommandPointer> allCommands()
 {
     std::vector<CommandPointer> commands;
     for (const auto make :
-        { &makeListCommand, &makeWatchCommand, &makeShowCommand, &makeDiscoverCommand, &makeRecordCommand,
-            &makeHistoryCommand, &makeAcquireCommand, &makeExtendCommand, &makeReleaseCommand, &makeWaitCommand,
-            &makeAskCommand, &makeForceReleaseCommand, &makeRestoreCommand, &makeAuditCommand, &makeDoctorCommand,
-            &makeStressCommand, &makeFamiliesCommand, &makeConnectionsCommand, &makeAlertsCommand })
+        { &makeListCommand, &makeWatchCommand, &makeShowCommand, &makeTraceCommand, &makeDiscoverCommand,
+            &makeRecordCommand, &makeHistoryCommand, &makeAcquireCommand, &makeExtendCommand, &makeReleaseCommand,
+            &makeWaitCommand, &makeAskCommand, &makeForceReleaseCommand, &makeRestoreCommand, &makeAuditCommand,
+            &makeDoctorCommand, &makeStressCommand, &makeFamiliesCommand, &makeConnectionsCommand, &makeAlertsCommand })
         commands.push_back(make());
     return commands;
 }

@@ -19,6 +19,7 @@ using CommandPointer = std::unique_ptr<Command>;
 [[nodiscard]] CommandPointer makeWatchCommand();
 [[nodiscard]] CommandPointer makeShowCommand();
 [[nodiscard]] CommandPointer makeDiscoverCommand();
+[[nodiscard]] CommandPointer makeTraceCommand();
 [[nodiscard]] CommandPointer makeAcquireCommand();
 [[nodiscard]] CommandPointer makeExtendCommand();
 [[nodiscard]] CommandPointer makeReleaseCommand();
