@@ -133,7 +133,7 @@ void SilencesDialog::build()
     form->addRow(tr("&What:"), m_match);
     m_preview->setObjectName(QStringLiteral("silencePreview"));
     m_preview->setAlignment(Qt::AlignTop);
-    m_preview->setMinimumHeight(2 * m_preview->fontMetrics().lineSpacing());
+    m_preview->setFixedHeight(3 * m_preview->fontMetrics().lineSpacing());
     form->addRow(QString(), m_preview);
     form->addRow(tr("&For:"), m_time);
     form->addRow(tr("&Reason (required):"), m_reason);
