@@ -11,6 +11,7 @@ namespace {
 std::vector<OptionWord> optionWords(const std::vector<Option>& options)
 {
     std::vector<OptionWord> words;
+    words.reserve(options.size());
     for (const Option& option : options)
         words.push_back({ QStringLiteral("--") + QLatin1StringView(option.name), QString::fromLatin1(option.value),
             option.summary });

@@ -30,7 +30,8 @@ TypedLine splitTypedLine(const QString& line)
         if (c == typed.quote) {
             typed.quote = QChar();
         } else if (isEscape) {
-            word += line.mid(++i, 1);
+            if (++i < line.size())
+                word += line[i];
         } else if (!typed.quote.isNull()) {
             word += c;
         } else if (c == u'\'' || c == u'"') {

@@ -41,7 +41,8 @@ QString filterLiteral(const QByteArray& bytes)
                             : isText && (QChar::isLetterOrNumber(c) || c == middleDot)) {
             quoted += one;
         } else {
-            for (const char byte : isText ? one.toUtf8() : QByteArray(1, char(c)))
+            const QByteArray encoded = isText ? one.toUtf8() : QByteArray(1, char(c));
+            for (const char byte : encoded)
                 quoted += QStringLiteral("\\x%1").arg(uint(uchar(byte)), 2, 16, QLatin1Char('0'));
         }
         previous = c;
