@@ -3,11 +3,11 @@ file(GLOB_RECURSE core_sources RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" CONFIGURE_
 # What tests/bench measures is compiled for speed, which takes twice as long.
 set(fast
     "redis/(command|link/(connection|linkwaiter|reply|respreader|subscriber|transport|tcptransport|unixtransport))"
-    "locks/(keypattern|namewords|renewalrhythm)"
-    "families/(namepattern|nameindex|declaredfamily|familyregistry|plainfamily|stringfamily|tokenshape|valuekind|countednumber|serialisedtext)"
+    "locks/(keypattern|namevocabulary|namewords|renewalrhythm)"
+    "families/(namepattern|nameindex|declaredfamily|familyregistry|plainfamily|stringfamily|tokenshape|valuekind|recordfields|countednumber|serialisedtext)"
     "watch/(nodewatcher|watchengine|lockexaminer|quorumtable|watcheddatabases|load/[a-z]+|listening/[a-z]+|scanning/(scanner|passrunner|scanreplica|keysampler|keyselector)|discovery/(keytemplate|nameshapes))"
     "watch/state/(announcedholds|holdending|lockendings|losscheck|lossevidence)"
-    "watch/state/(deadlinequeue|lockdeadlines|lockhabits|lockjudgement|lockstore|locktracker|lockverifier|verifyqueue|watchedlocks)"
+    "watch/state/(behaviourevidence|deadlinequeue|lockbehaviour|lockdeadlines|lockhabits|lockjudgement|lockstore|locktracker|lockverifier|verifyqueue|watchedlocks)"
     "watch/tracing/(monitorparser|effectreader|keytrace[a-z]*|tracepeer|nodetrace)"
     "table/(brieflocks|lock[a-z]+)"
     "base/jsonwriter"

@@ -105,6 +105,14 @@ std::optional<QDateTime> timeOf(const QString& group, const QByteArray& text)
                                                    : std::nullopt;
 }
 
+/// Lua that skips the action if the deadline in the value already ends the lock soon enough.
+QByteArray storedDeadlineGuard(LockAct act, qint64 unitMs)
+{
+    return "if shown == ARGV[1] then\n    local left = math.floor((tonumber(shown) or 0) * "
+        + QByteArray::number(unitMs) + " - redis.call('TIME')[1] * 1000)\n    if left > 0"
+        + (act == LockAct::Shorten ? " and left <= want" : "") + " then return {'unneeded', shown, left} end\nend\n";
+}
+
 bool isTimeGroup(const QString& group)
 {
     return group == QLatin1StringView("time") || group == QLatin1StringView("time_s")
@@ -139,7 +147,8 @@ DeclaredFamily::DeclaredFamily(FamilyDeclaration declaration)
     : m_declared(std::move(declaration))
     , m_keysFact(keysFactOf(m_declared))
     , m_tokenFact(tokenFactOf(m_declared))
-    , m_releaseScript(declaredReleaseScript(m_declared.type, m_declared.holder, m_declared.deletesKey))
+    , m_releaseScript(
+          declaredReleaseScript(m_declared.type, m_declared.holder, m_declared.deletesKey, m_declared.countMarksHeld))
 {
     const auto add = [this](std::vector<NamePattern>& names, const NameTemplate& what) {
         for (const NamePattern& key : m_declared.keys)
@@ -185,7 +194,10 @@ bool DeclaredFamily::isToken(const QByteArray& token) const
     return mayMatch && m_declared.token.expression->match(QString::fromLatin1(token)).hasMatch();
 }
 
-bool DeclaredFamily::isIgnored(const QByteArray& field) const { return m_declared.ignoredFields.contains(field); }
+bool DeclaredFamily::isIgnored(const QByteArray& field) const
+{
+    return !field.startsWith(m_declared.holderField) || m_declared.ignoredFields.contains(field);
+}
 
 const char* DeclaredFamily::objectionToElements(const KeySample& sample) const
 {
@@ -249,15 +261,17 @@ std::vector<LockHolder> DeclaredFamily::holdersOf(const KeySample& sample) const
     case HolderPlace::Field: {
         LockHolder holder { {}, -1, 1, mode };
         bool found = false;
+        bool isHeld = !m_declared.countMarksHeld;
         for (const KeyElement& field : sample.elements) {
             if (field.name == m_declared.holderField) {
                 holder.token = field.value;
                 found = true;
             } else if (!m_declared.countField.isEmpty() && field.name == m_declared.countField) {
-                holder.count = countOf(field.value);
+                holder.count = m_declared.countMarksHeld ? 1 : countOf(field.value);
+                isHeld = isHeld || field.value.toLongLong() > 0;
             }
         }
-        if (found)
+        if (found && isHeld)
             holders.push_back(std::move(holder));
         break;
     }
@@ -412,6 +426,8 @@ ReleaseRecipe DeclaredFamily::releaseRecipe() const
     ReleaseRecipe recipe { m_releaseScript, whole ? deletesLock : removesHolder };
     if (m_declared.holder == HolderPlace::Field && !m_declared.deletesKey)
         recipe.explanation = deletesField;
+    if (m_declared.holder == HolderPlace::Fields && !m_declared.deletesKey)
+        recipe.explanation = deletesField;
     if (touchesOnlyTheLock())
         recipe = m_declared.spansKeys ? StringFamily::togetherRecipe() : LockFamily::releaseRecipe();
     if (!m_declared.release.isEmpty())
@@ -424,6 +440,9 @@ ActRecipe DeclaredFamily::actRecipe(LockAct act) const
     const bool isPlain = keyType() == KeyType::String && m_declared.holder == HolderPlace::Value;
     if (m_declared.valueUnitMs > 0 && (act == LockAct::TakeOver || act == LockAct::HandBack))
         return { {}, leaseActExplanation(act), expiryIsTheToken };
+    if (m_declared.valueUnitMs > 0 && (act == LockAct::Shorten || act == LockAct::AddTtl))
+        return { stringActScript(act, {}, {}, storedDeadlineGuard(act, m_declared.valueUnitMs)),
+            leaseActExplanation(act) };
     if (isPlain || (!needsTtl(act) && act != LockAct::HandBack))
         return LockFamily::actRecipe(act);
     return { {}, leaseActExplanation(act), onlyReleased };
@@ -472,6 +491,8 @@ HolderStorage DeclaredFamily::holderStorage(const QByteArray& token) const
 {
     if (m_declared.holder == HolderPlace::First || m_declared.holder == HolderPlace::Last)
         return { { token }, HolderStorage::Sharing::Exclusive };
+    if (m_declared.holder == HolderPlace::Fields && !m_declared.holderField.isEmpty())
+        return { { token }, HolderStorage::Sharing::Independent };
     if (m_declared.holder != HolderPlace::Field)
         return LockFamily::holderStorage(token);
     if (m_declared.deletesKey)

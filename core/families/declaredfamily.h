@@ -60,8 +60,9 @@ private:
 /// The script that ends a lock of such a family (LockFamily::releaseRecipe()). KEYS: the lock, then what is deleted
 /// with it and the list that wakes waiters, as far as they may be named. ARGV[3] channel, ARGV[4] message, ARGV[5] that
 /// list again, ARGV[6] what is pushed, ARGV[7] its TTL in ms or 0, ARGV[8] the holder's field, ARGV[9…] fields that
-/// hold nothing, or the count field of a holder in a field; what is not there is empty. `deletesKey`: as in
-/// FamilyDeclaration.
-[[nodiscard]] QByteArray declaredReleaseScript(KeyType type, HolderPlace place, bool deletesKey = false);
+/// hold nothing, or the count field of a holder in a field; what is not there is empty. With holders in fields, ARGV[8]
+/// is their prefix. `deletesKey` and `countMarksHeld`: as in FamilyDeclaration.
+[[nodiscard]] QByteArray declaredReleaseScript(
+    KeyType type, HolderPlace place, bool deletesKey = false, bool countMarksHeld = false);
 
 } // namespace lockscope

@@ -26,25 +26,31 @@ local function take()
 end
 )";
 
+constexpr const char* heldField
+    = R"(if (tonumber(redis.call('HGET', KEYS[1], ARGV[9])) or 0) <= 0 then return {'gone'} end
+)";
+
 constexpr const char* fields = R"(local holds_nothing = {}
 for i = 9, #ARGV do holds_nothing[ARGV[i]] = true end
+local function is_holder(name) return not holds_nothing[name] and string.sub(name, 1, #ARGV[8]) == ARGV[8] end
 local function first()
     if redis.call('HLEN', KEYS[1]) > 4096 then return nil end
     local names = redis.call('HKEYS', KEYS[1])
     table.sort(names)
     for _, name in ipairs(names) do
-        if not holds_nothing[name] then return name end
+        if is_holder(name) then return name end
     end
 end
 local holder = wanted
-if holds_nothing[wanted] or redis.call('HEXISTS', KEYS[1], wanted) == 0 then
+if not is_holder(wanted) or redis.call('HEXISTS', KEYS[1], wanted) == 0 then
     holder = first()
     if not any or not holder then return {'changed', holder or ''} end
 end
 local function take()
     redis.call('HDEL', KEYS[1], holder)
     if redis.call('EXISTS', KEYS[1]) == 1 and redis.call('HLEN', KEYS[1]) <= 4096 and not first() then
-        redis.call('DEL', KEYS[1])
+        if deletes_key then redis.call('DEL', KEYS[1]) end
+        return true
     end
 end
 )";
@@ -130,10 +136,10 @@ const char* finderOf(KeyType type, HolderPlace place)
 
 } // namespace
 
-QByteArray declaredReleaseScript(KeyType type, HolderPlace place, bool deletesKey)
+QByteArray declaredReleaseScript(KeyType type, HolderPlace place, bool deletesKey, bool countMarksHeld)
 {
     const QByteArray body = QByteArray("local wanted, any, deletes_key = ARGV[1], ARGV[2] == '1', ")
-        + (deletesKey ? "true\n" : "false\n") + finderOf(type, place) + release;
+        + (deletesKey ? "true\n" : "false\n") + (countMarksHeld ? heldField : "") + finderOf(type, place) + release;
     return wakingRecipeFor(type, body.constData());
 }
 

@@ -3,6 +3,8 @@
 
 #include "families/lockfamily.h"
 
+#include <QCoreApplication>
+
 #include <memory>
 
 namespace lockscope {
@@ -41,5 +43,16 @@ namespace lockscope {
 [[nodiscard]] std::unique_ptr<LockFamily> makeRubySemaphoreFamily();
 [[nodiscard]] std::unique_ptr<LockFamily> makeSymfonyFamily();
 [[nodiscard]] std::unique_ptr<LockFamily> makeHueyFamily();
+
+// In hashes, sets and sorted sets, by unknown libraries.
+[[nodiscard]] std::unique_ptr<LockFamily> makePlainRecordFamily();
+[[nodiscard]] std::unique_ptr<LockFamily> makePlainFieldFamily();
+[[nodiscard]] std::unique_ptr<LockFamily> makePlainHashFamily();
+[[nodiscard]] std::unique_ptr<LockFamily> makePlainSetFamily();
+[[nodiscard]] std::unique_ptr<LockFamily> makePlainSortedSetFamily();
+
+/// Why these locks can only be released.
+inline constexpr const char* unknownLayout = QT_TRANSLATE_NOOP("lockscope::Recipes",
+    "The library is unknown, so Lockscope cannot change the TTL or the holder of this lock. It can only release it.");
 
 } // namespace lockscope

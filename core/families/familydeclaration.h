@@ -70,12 +70,13 @@ struct FamilyDeclaration {
     QList<QByteArray> keyTexts {}; ///< as the file has them
     KeyType type = KeyType::String;
     HolderPlace holder = HolderPlace::Value;
-    QByteArray holderField {};
+    QByteArray holderField {}; ///< Field: its name; Fields: the prefix of the fields that are holders
     TokenTest token {};
     ValueSizes sizes {}; ///< of a token
     LockMode mode = LockMode::Exclusive;
     QByteArray countField {}; ///< of a holder in a field
-    bool deletesKey = false; ///< holder in a field: the whole hash is the lock, and a release deletes it
+    bool countMarksHeld = false; ///< the lock is held while `countField` is positive; it is not a hold count
+    bool deletesKey = false; ///< hash: the whole key is the lock, and the release of the last holder deletes it
     bool countInValue = false; ///< of holders in fields
     qint64 scoreUnitMs = 0; ///< sorted set: scores are deadlines in this unit; 0: they mean nothing
     qint64 valueUnitMs = 0; ///< string: the value is the deadline, in this unit; 0: it is not

@@ -13,6 +13,7 @@
 #include "families/redissonnames.h"
 #include "families/serialisedtext.h"
 #include "families/stringfamily.h"
+#include "families/tokenshape.h"
 
 #include <QCoreApplication>
 #include <QFile>
@@ -88,6 +89,11 @@ FamilyRegistry::FamilyRegistry()
     m_families.push_back(makeNpmRedisLockFamily());
     m_families.push_back(makeRslockFamily());
     m_families.push_back(makeNextcloudFamily());
+    m_families.push_back(makePlainRecordFamily());
+    m_families.push_back(makePlainFieldFamily());
+    m_families.push_back(makePlainHashFamily());
+    m_families.push_back(makePlainSetFamily());
+    m_families.push_back(makePlainSortedSetFamily());
     QFile shipped(QStringLiteral(":/families/shipped.conf"));
     if (shipped.open(QIODevice::ReadOnly)) {
         for (FamilyDeclaration& family : parseShippedFamilies(shipped.readAll()).families) {
@@ -142,6 +148,15 @@ void FamilyRegistry::indexNames()
             add(m_names, i, *family);
         else
             m_names.addForAll(quint8(i));
+    }
+    m_longTokenNames = {};
+    for (const auto& shipped : m_shipped) {
+        const FamilyDeclaration& family = static_cast<const DeclaredFamily&>(*shipped).declaration();
+        for (const NamePattern& pattern : family.keys) {
+            if (family.type == KeyType::String && family.sizes.longest > maximumShapeBytes
+                && pattern.literalBytes() > 0)
+                m_longTokenNames.add(0, pattern);
+        }
     }
     m_declaredNames = {};
     for (size_t i = 0; i < m_declared.size(); ++i)

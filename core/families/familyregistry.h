@@ -76,6 +76,8 @@ public:
     [[nodiscard]] const DeclaredFamily* declared(FamilyId id) const;
     /// Whether a key of this name may be a lock of a declared family.
     [[nodiscard]] bool isDeclaredName(QByteArrayView key) const;
+    /// Whether a shipped family names such keys and accepts tokens longer than maximumShapeBytes.
+    [[nodiscard]] bool acceptsLongToken(QByteArrayView key) const { return m_longTokenNames.ownersOf(key).any(); }
 
 private:
     FamilyRegistry();
@@ -97,6 +99,7 @@ private:
     std::array<std::vector<quint8>, 6> m_byType;
     std::array<std::vector<quint8>, 66> m_bySize; // the last: all larger ones
     NameIndex m_names; // of the built-in families that are declarations, by their index; all others are of every name
+    NameIndex m_longTokenNames; // of the shipped families that accept long tokens
     NameIndex m_declaredNames; // by their place in m_declared
     std::vector<const LockFamily*> m_withAuxiliaries; // those of m_families that are asked whether a key is one
 };

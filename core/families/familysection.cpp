@@ -120,6 +120,8 @@ const std::vector<FamilySection::EntryFacts>& FamilySection::entryTable()
         { "length", Kind::Family, &S::readLength },
         { "mode", Kind::Family, &S::readMode },
         { "count", Kind::Family, &S::readCount },
+        { "held", Kind::Family, &S::readHeld },
+        { "delete", Kind::Family, &S::readDelete },
         { "deadline", Kind::Family, &S::readDeadline },
         { "ignore", Kind::Family, &S::readIgnore, true },
         { "ttl", Kind::Family, &S::readTtl },
@@ -303,6 +305,11 @@ void FamilySection::readHolder(QByteArrayView value)
         m_family.holderField = bytesOf(value.sliced(6).trimmed());
         return;
     }
+    if (value.startsWith("fields ")) {
+        m_family.holder = HolderPlace::Fields;
+        m_family.holderField = bytesOf(value.sliced(7).trimmed());
+        return;
+    }
     constexpr HolderPlace places[] = { HolderPlace::Value, HolderPlace::Field, HolderPlace::Fields,
         HolderPlace::Members, HolderPlace::First, HolderPlace::Last, HolderPlace::Elements };
     const int index = wordIndex(value, { "value", "field NAME", "fields", "members", "first", "last", "elements" });
@@ -364,6 +371,20 @@ void FamilySection::readCount(QByteArrayView value)
     else
         addFault(
             FamilyFileText::tr("'%1' is one of: %2").arg(QStringLiteral("count"), QStringLiteral("value, field NAME")));
+}
+
+void FamilySection::readHeld(QByteArrayView value)
+{
+    if (!value.startsWith("field "))
+        return addFault(
+            FamilyFileText::tr("'%1' is one of: %2").arg(QStringLiteral("held"), QStringLiteral("field NAME")));
+    m_family.countField = bytesOf(value.sliced(6).trimmed());
+    m_family.countMarksHeld = true;
+}
+
+void FamilySection::readDelete(QByteArrayView value)
+{
+    m_family.deletesKey = wordIndex(value, { "holder", "key" }) == 1;
 }
 
 void FamilySection::readDeadline(QByteArrayView value)
@@ -521,6 +542,7 @@ void FamilySection::finishFamily()
     if (!m_lines.contains("key"))
         addFault(m_sectionLine, FamilyFileText::tr("this family has no 'key'"));
     finishHolder();
+    finishHashFields();
     if (m_faults.isEmpty() || !m_family.keys.empty())
         finishTemplates();
     m_family.owners = std::exchange(m_owners, {});
@@ -538,18 +560,31 @@ void FamilySection::finishFamily()
         m_family.rule = m_family.evidence;
 }
 
+void FamilySection::onlyFor(const char* entry, bool fits, const char* needs)
+{
+    const int line = m_lines.value(entry);
+    const bool isFaulty = std::any_of(
+        m_faults.cbegin(), m_faults.cend(), [line](const FamilyFileFault& fault) { return fault.line == line; });
+    if (line > 0 && !fits && !isFaulty)
+        addFault(line,
+            FamilyFileText::tr("'%1' goes only with %2").arg(QString::fromLatin1(entry), QString::fromLatin1(needs)));
+}
+
+void FamilySection::finishHashFields()
+{
+    onlyFor("held", m_family.holder == HolderPlace::Field && !m_lines.contains("count"),
+        "type = hash, holder = field NAME, without count");
+    const bool hasPrefix = m_family.holder == HolderPlace::Fields && !m_family.holderField.isEmpty();
+    onlyFor("delete", m_family.type == KeyType::Hash && !(hasPrefix && m_family.deletesKey),
+        "type = hash (delete = key: without a prefix of fields)");
+    // Ignored fields describe the lock, as Redisson's `mode` does, unless the declaration says otherwise.
+    if (!m_lines.contains("delete"))
+        m_family.deletesKey = m_family.holder == HolderPlace::Fields && !hasPrefix;
+}
+
 /// What stands where, and whether the type has such a place.
 void FamilySection::finishHolder()
 {
-    const auto onlyFor = [this](const char* entry, bool fits, const char* needs) {
-        const int line = m_lines.value(entry);
-        const bool isFaulty = std::any_of(
-            m_faults.cbegin(), m_faults.cend(), [line](const FamilyFileFault& fault) { return fault.line == line; });
-        if (line > 0 && !fits && !isFaulty)
-            addFault(line,
-                FamilyFileText::tr("'%1' goes only with %2")
-                    .arg(QString::fromLatin1(entry), QString::fromLatin1(needs)));
-    };
     const bool given = m_lines.contains("holder");
     switch (m_family.type) {
     case KeyType::String:

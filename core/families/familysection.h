@@ -56,6 +56,8 @@ private:
     void readLength(QByteArrayView value);
     void readMode(QByteArrayView value);
     void readCount(QByteArrayView value);
+    void readHeld(QByteArrayView value);
+    void readDelete(QByteArrayView value);
     void readDeadline(QByteArrayView value);
     void readIgnore(QByteArrayView value);
     void readTtl(QByteArrayView value);
@@ -73,6 +75,8 @@ private:
 
     void finishFamily();
     void finishHolder();
+    void finishHashFields();
+    void onlyFor(const char* entry, bool fits, const char* needs);
     void finishTemplates();
     void finishOwner();
     [[nodiscard]] QList<QByteArray> commonPlaceholders() const;

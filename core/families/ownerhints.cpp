@@ -28,6 +28,13 @@ struct JsonField {
 };
 constexpr JsonField jsonFields[] = {
     { "owner", "owner" },
+    { "holder", "owner" },
+    { "ownerName", "owner" },
+    { "ownerId", "owner" },
+    { "owner_id", "owner" },
+    { "lockedBy", "owner" },
+    { "locked_by", "owner" },
+    { "worker", "owner" },
     { "host", "host" },
     { "hostname", "host" },
     { "pid", "pid" },

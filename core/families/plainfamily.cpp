@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/plainfamily.h"
 
+#include "base/letters.h"
 #include "families/bytetests.h"
 #include "families/releasescripts.h"
 #include "families/tokenshape.h"
@@ -45,12 +46,24 @@ constexpr const char* onlyOneWord = QT_TRANSLATE_NOOP(
 constexpr const char* livesLong = QT_TRANSLATE_NOOP(
     "lockscope::Doubts", "its name says nothing of a lock, and it lives for longer than locks usually do");
 constexpr const char* onlyWork = QT_TRANSLATE_NOOP("lockscope::Rules", "the name says that somebody is at it");
-
-/// A random value under a name that says nothing is a lock's token rather than an identifier only for so long.
-constexpr qint64 longestNamelessMs = 300'000;
+constexpr const char* nameAndRecord
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "the name indicates a lock, and the value describes its holder or purpose");
+constexpr const char* valueSaysLocked
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "the value says that the key is locked, and the key has a TTL");
+constexpr const char* processAsValue = QT_TRANSLATE_NOOP("lockscope::Rules", "the value names a host and a process");
+constexpr const char* jobAndHolder
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "the name indicates a job or an exclusive role, and the key has a TTL");
+constexpr const char* nameIsNeutral = QT_TRANSLATE_NOOP("lockscope::Doubts", "the name does not indicate a lock");
 
 /// Longer values under a name without a lock, and without a TTL, are not looked at.
-constexpr qsizetype longestHolder = 64;
+constexpr qsizetype longestHolder = 96;
+
+/// Records with more fields are documents.
+constexpr int mostLockFields = 24;
+constexpr int mostNamelessFields = 6;
+
+/// Caches serialize identifiers as lock clients serialize tokens, but keep them for longer than this.
+constexpr qint64 longestWrappedMs = 60'000;
 
 /// What the plain pattern makes of one string.
 struct Evidence {
@@ -58,38 +71,110 @@ struct Evidence {
     ValueSense value;
     bool hasTtl = false;
 
-    [[nodiscard]] bool isShaped() const { return value.kind == ValueKind::Random || value.kind == ValueKind::Holder; }
+    [[nodiscard]] bool isShaped() const { return value.isUnique() || value.kind == ValueKind::Holder; }
+    [[nodiscard]] bool isMark() const { return value.kind == ValueKind::Mark || value.kind == ValueKind::Time; }
+    [[nodiscard]] bool isShortLived() const
+    {
+        return hasTtl && std::max(sample.ttlMs, sample.longestTtlMs) <= longestNamelessMs;
+    }
 };
 
 Recognition doubted(float confidence, const char* rule, const char* doubt) { return { confidence, rule, doubt }; }
 
+/// Whether nothing in the name suggests a lockout, a reservation, a physical lock or information about a lock.
+bool isUnambiguous(const NameSense& name)
+{
+    return !name.ofMeasure && !name.ofDescription && !name.ofOtherLock && !name.ofSubject;
+}
+
+bool isLockRecord(const Evidence& seen, const NameSense& name, LockWord word)
+{
+    const RecordSense record = recordSenseOf(seen.sample.value);
+    if (record.fields.namesOtherData || record.fields.count > mostLockFields || name.ofOtherLock || name.ofDescription)
+        return false;
+    if (record.fields.namesHolder)
+        return !name.ofMeasure || (seen.hasTtl && word != LockWord::Part);
+    if (word != LockWord::Lock || name.ofMeasure)
+        return false;
+    const RecordFields& fields = record.fields;
+    const bool isTokenOnly = fields.hasToken && fields.count <= mostNamelessFields;
+    return (record.isOpaque && seen.hasTtl)
+        || (!fields.isEntity() && (isTokenOnly || (fields.namesContext && !name.ofSubject)));
+}
+
+/// Whether a text can say who holds a lock, since when or why, unlike a label or a list of codes.
+bool readsAsLockNote(const QByteArray& text)
+{
+    static constexpr auto parts = std::to_array<QByteArrayView>({ "@", "=", " by ", " is ", " since ", " for ", " not ",
+        " until ", "ing ", "progress ", "please ", "locked " });
+    const QByteArray padded = text.toLower() + ' ';
+    return std::any_of(text.begin(), text.end(), isDigit)
+        || std::any_of(parts.begin(), parts.end(), [&padded](QByteArrayView part) { return padded.contains(part); });
+}
+
+/// `deploy:lock` = `hotfix in progress, ask user-1`
+bool isLockSentence(const Evidence& seen, const NameSense& name, LockWord word)
+{
+    const QByteArray& text = seen.sample.value;
+    if (text.size() > maximumShapeBytes || name.ofOtherLock || name.ofMeasure)
+        return false;
+    // `locked by admin` is also what an account says.
+    if (seen.value.saysLocked || text.contains("held by "))
+        return seen.hasTtl || !name.ofSubject || std::any_of(text.begin(), text.end(), isDigit);
+    const bool isLocation = text.startsWith('/') || text.contains("://");
+    return word == LockWord::Lock && isUnambiguous(name) && !text.trimmed().contains('\n')
+        && (isLocation ? seen.hasTtl : readsAsLockNote(text));
+}
+
+/// A number without a TTL is a lock if it counts attempts at running work, or if it is a process ID or a random number.
+bool isLockNumber(const Evidence& seen, const NameSense& name)
+{
+    const QByteArray& number = seen.sample.value;
+    if (!isUnambiguous(name) || name.ofSecret || name.isPlural || number.startsWith('-'))
+        return false;
+    const bool isProcessId = isDecimal(number) && number.size() >= 3 && name.isLockOutermost;
+    if (isDecimal(number) && name.endsInActivity)
+        return true;
+    return (isProcessId || number.size() >= 12) && !name.ofData && !name.hasMeasureWord;
+}
+
+/// Only a part of a word says lock: `orderlock`.
+bool isPartEnough(const Evidence& seen, const NameSense& name)
+{
+    const bool isMark
+        = seen.isMark() || seen.value.kind == ValueKind::Empty || (seen.value.saysLocked && isUnambiguous(name));
+    if (seen.hasTtl)
+        return isMark || seen.isShaped();
+    return seen.value.isUnique() && !name.ofSecret && !name.ofOtherLock && !name.ofMeasure;
+}
+
 /// The name says lock.
 Recognition weighNamed(const Evidence& seen, LockWord word)
 {
-    const bool isMark = seen.value.kind == ValueKind::Mark || seen.value.kind == ValueKind::Empty
-        || seen.value.kind == ValueKind::Time;
     const char* rule = seen.hasTtl ? plainNameAndTtl : lockLikeName;
-    if (seen.value.kind == ValueKind::Data || seen.value.kind == ValueKind::Text) {
-        const bool names = seen.value.namesHolder && seen.hasTtl && word != LockWord::Part;
-        return names ? Recognition { 0.6F, plainNameAndTtl } : doubted(0.3F, rule, valueIsData);
-    }
     const NameSense name = nameSenseOf(seen.sample.key);
+    if (seen.value.kind == ValueKind::Data || seen.value.kind == ValueKind::Text) {
+        const bool isLock
+            = seen.value.kind == ValueKind::Data ? isLockRecord(seen, name, word) : isLockSentence(seen, name, word);
+        return isLock ? Recognition { seen.hasTtl ? 0.6F : 0.55F, nameAndRecord } : doubted(0.3F, rule, valueIsData);
+    }
     if (seen.value.kind == ValueKind::Random && name.ofChecksum)
         return doubted(0.3F, rule, nameIsOfSecret);
     if (!seen.isShaped() && name.ofMeasure)
         return seen.hasTtl ? doubted(0.3F, rule, nameIsOfMeasure) : Recognition {};
     if (seen.value.kind == ValueKind::Off)
         return doubted(0.2F, rule, saysNobody);
-    if (seen.value.kind == ValueKind::Number && (!seen.hasTtl || word == LockWord::Semaphore))
+    if (seen.value.kind == ValueKind::Number
+        && (word == LockWord::Semaphore || (!seen.hasTtl && !isLockNumber(seen, name))))
         return doubted(0.3F, rule, valueIsNumber);
-    if (word == LockWord::Part && !(seen.hasTtl && (isMark || seen.isShaped())))
+    if (word == LockWord::Part && !isPartEnough(seen, name))
         return doubted(0.3F, rule, onlyOneWord);
     if (seen.isShaped())
         return seen.hasTtl ? Recognition { 0.8F, plainNameAndToken } : Recognition { 0.6F, lockLikeName };
     if (seen.hasTtl)
         return { 0.6F, plainNameAndTtl };
-    return seen.value.kind == ValueKind::State ? doubted(0.4F, lockLikeName, valueIsState)
-                                               : Recognition { 0.5F, lockLikeName };
+    const bool isSetting = seen.value.kind == ValueKind::State && !(seen.value.saysLocked && isUnambiguous(name));
+    return isSetting ? doubted(0.4F, lockLikeName, valueIsState) : Recognition { 0.5F, lockLikeName };
 }
 
 /// `orders:owner`: the value says who has it, for a time.
@@ -100,24 +185,79 @@ bool isOfOwner(const Evidence& seen)
         && (last == QByteArrayView("owner") || last == QByteArrayView("holder"));
 }
 
-/// The name does not.
+/// The name indicates work in progress, a scheduled job or an exclusive role.
+Recognition weighWork(const Evidence& seen, const NameSense& name)
+{
+    if (name.ofMeasure || name.ofPresence)
+        return {};
+    const bool isUnderWay = (name.ofWork && !name.ofSecret && (seen.hasTtl || !seen.value.isWrapped))
+        || (name.endsInActivity && seen.hasTtl && (!name.ofSecret || seen.isShortLived())
+            && (!name.ofSubject || seen.isMark() || seen.value.isUnique()));
+    if (seen.value.kind == ValueKind::Data) {
+        if (!isUnderWay && (!name.ofExclusion || name.ofSubject))
+            return {};
+        const RecordFields fields = recordSenseOf(seen.sample.value).fields;
+        const bool isLock = fields.namesHolder && !fields.namesOtherData && fields.count <= mostNamelessFields;
+        return isLock && !name.ofData && !name.ofOtherLock ? Recognition { 0.5F, workAndHolder } : Recognition {};
+    }
+    const bool isMark = seen.isMark() || (seen.value.kind == ValueKind::Word && seen.hasTtl && !name.ofData);
+    if (isUnderWay && (seen.isShaped() || isMark))
+        return seen.isShaped() ? Recognition { 0.55F, workAndHolder } : Recognition { 0.5F, onlyWork };
+    if (name.ofSecret || name.ofData || (name.endsInAttribute && !seen.isShortLived() && !seen.value.isProcess))
+        return {};
+    const bool isRole = seen.value.isUnique() ? seen.hasTtl : seen.isShaped() && seen.isShortLived() && !name.ofSubject;
+    if (name.ofExclusion && (seen.value.isProcess || isRole))
+        return { 0.55F, seen.hasTtl ? jobAndHolder : processAsValue };
+    const bool namesTheJob
+        = isMark && (seen.sample.key.contains(seen.sample.value) || nameSenseOf(seen.sample.value).ofWork);
+    const bool isJob = (name.ofSchedule && !name.ofAddress && (seen.isMark() || namesTheJob || seen.isShaped()))
+        || ((name.ofJob || name.ofActivity) && seen.value.isUnique() && !seen.value.isWrapped);
+    return isJob && seen.hasTtl ? Recognition { 0.5F, jobAndHolder, "", !name.ofSchedule } : Recognition {};
+}
+
+/// Only the value and the TTL indicate a lock.
+Recognition weighValue(const Evidence& seen, const NameSense& name)
+{
+    const bool isShort = seen.isShortLived();
+    if (seen.value.saysLocked && seen.hasTtl) {
+        // A bare `locked` is also the status of an account or a door.
+        const bool isSure = seen.value.kind != ValueKind::State || (isShort && isUnambiguous(name) && !name.ofSecret);
+        return isSure && !name.ofMeasure ? Recognition { 0.55F, valueSaysLocked }
+                                         : doubted(0.3F, valueSaysLocked, nameIsNeutral);
+    }
+    if (!seen.value.isUnique() || name.ofPresence)
+        return {};
+    if (seen.value.isWrapped && (name.ofSecret || name.ofData || !seen.hasTtl))
+        return {};
+    if (seen.value.isWrapped && seen.sample.ttlMs > longestWrappedMs)
+        return { 0.2F, tokenAndTtl, livesLong, true };
+    if (seen.value.isProcess) {
+        if (name.ofAddress || name.ofSecret || name.ofData || name.ofMeasure)
+            return {};
+        if (!seen.hasTtl)
+            return doubted(0.3F, processAsValue, nameIsNeutral);
+    }
+    if (!seen.hasTtl)
+        return {};
+    const char* rule = seen.value.isProcess ? processAsValue : tokenAndTtl;
+    if (name.ofSecret)
+        return isShort ? doubted(0.2F, rule, nameIsOfSecret) : Recognition {};
+    if (seen.value.hasRandomPart && (name.ofData || name.ofAddress))
+        return doubted(0.2F, rule, nameIsNeutral);
+    return isShort ? Recognition { 0.5F, rule, "", true } : Recognition { 0.3F, rule, livesLong, true };
+}
+
+/// The name has no word for a lock.
 Recognition weighNameless(const Evidence& seen)
 {
-    const bool isRandom = seen.value.kind == ValueKind::Random;
-    const bool isMark = seen.value.kind == ValueKind::Mark || seen.value.kind == ValueKind::Time;
-    if (seen.value.isWrapped || (!seen.isShaped() && !isMark))
+    const bool isTimedWord = seen.value.kind == ValueKind::Word && seen.hasTtl;
+    if (!seen.isShaped() && !seen.isMark() && !seen.value.saysLocked && !seen.value.namesHolder && !isTimedWord)
         return {};
-    const NameSense name = nameSenseOf(seen.sample.key);
-    if (isOfOwner(seen))
+    if (!seen.value.isWrapped && isOfOwner(seen))
         return { 0.55F, workAndHolder };
-    if (name.ofWork && !name.ofMeasure && !name.ofSecret)
-        return seen.isShaped() ? Recognition { 0.55F, workAndHolder } : Recognition { 0.5F, onlyWork };
-    if (!isRandom || !seen.hasTtl)
-        return {};
-    const bool isShort = std::max(seen.sample.ttlMs, seen.sample.longestTtlMs) <= longestNamelessMs;
-    if (name.ofSecret)
-        return isShort ? doubted(0.2F, tokenAndTtl, nameIsOfSecret) : Recognition {};
-    return isShort ? Recognition { 0.5F, tokenAndTtl, "", true } : Recognition { 0.3F, tokenAndTtl, livesLong, true };
+    const NameSense name = nameSenseOf(seen.sample.key);
+    const Recognition work = weighWork(seen, name);
+    return work.confidence > 0 ? work : weighValue(seen, name);
 }
 
 /// The operator has named the key: that tells much of what could be a token, and nothing of what is data.
@@ -142,6 +282,28 @@ Recognition weighExplicit(const Evidence& seen, const Recognition& own)
 } // namespace
 
 bool hasLockLikeName(QByteArrayView key) { return lockWordIn(key) != LockWord::None; }
+
+bool mayBeRenewedLock(const KeySample& sample)
+{
+    const bool isNamed = hasLockLikeName(sample.key);
+    if (sample.type != KeyType::String || (!isNamed && sample.value.size() > longestHolder))
+        return false;
+    const Evidence seen { sample, valueSenseOf(sample.value), true };
+    if (isNamed ? seen.value.kind == ValueKind::Off : !seen.isShaped())
+        return false;
+    const NameSense name = nameSenseOf(sample.key);
+    return !name.ofPresence && !name.ofMeasure && !name.ofOtherLock && !name.ofDescription
+        && (isNamed || !(name.ofSecret || name.ofAddress || name.ofData));
+}
+
+bool mayShareLockToken(const KeySample& sample)
+{
+    if (sample.type != KeyType::String || !valueSenseOf(sample.value).isUnique())
+        return false;
+    const NameSense name = nameSenseOf(sample.key);
+    return !name.ofSecret && !name.ofPresence && !name.ofMeasure && !name.ofDescription && !name.ofData
+        && !name.ofAddress && !name.ofListing;
+}
 
 bool isKnownAuxiliary(QByteArrayView key)
 {

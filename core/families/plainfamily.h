@@ -22,6 +22,15 @@ public:
     [[nodiscard]] QList<QByteArray> releaseArguments(const QByteArray& key) const override;
 };
 
+/// A random value under a neutral name counts as a lock token, rather than an identifier, only up to this TTL.
+inline constexpr qint64 longestNamelessMs = 300'000;
+
+/// Whether regular renewal would indicate that this string is a lock: its value can name a holder, and its name does
+/// not indicate a session, a heartbeat or a service registration, which are renewed as well.
+[[nodiscard]] bool mayBeRenewedLock(const KeySample& sample);
+/// Whether this string would be a lock if a known lock had the same token.
+[[nodiscard]] bool mayShareLockToken(const KeySample& sample);
+
 /// Whether a key's name says that it is a lock (locks/namewords.h).
 [[nodiscard]] bool hasLockLikeName(QByteArrayView key);
 

@@ -50,7 +50,8 @@ double sortedSetScore(QByteArrayView text)
     return text.toByteArray().toDouble();
 }
 
-/// Names, with what follows each where the type has pairs. Nothing if one of them is longer than a token can be.
+/// Names, with what follows each where the type has pairs. Nothing if a name is longer than a token can be. A
+/// longer hash value, such as the data of a session beside its lock, is replaced by a placeholder that is too long.
 std::vector<KeyElement> elementsOf(KeyType type, ReplyView list)
 {
     const bool pairs = type == KeyType::Hash || type == KeyType::SortedSet;
@@ -58,14 +59,15 @@ std::vector<KeyElement> elementsOf(KeyType type, ReplyView list)
     result.reserve(size_t(std::min<qsizetype>(list.size() / (pairs ? 2 : 1), maximumSampleElements)));
     bool isName = true;
     for (ReplyView item : list) {
-        if (item.isTooLong() || item.bytes().size() > maximumTokenBytes)
+        const bool isTooLong = item.isTooLong() || item.bytes().size() > maximumTokenBytes;
+        if (isTooLong && isName)
             return {};
         if (isName && result.size() == size_t(maximumSampleElements))
             break;
         if (isName)
             result.push_back({ item.toByteArray() });
         else if (type == KeyType::Hash)
-            result.back().value = item.toByteArray();
+            result.back().value = isTooLong ? QByteArray(maximumTokenBytes + 1, '\0') : item.toByteArray();
         else
             result.back().score = sortedSetScore(item.bytes());
         isName = !pairs || !isName;

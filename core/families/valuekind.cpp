@@ -3,9 +3,11 @@
 
 #include "base/bytetext.h"
 #include "base/letters.h"
+#include "families/bytetests.h"
 #include "families/serialisedtext.h"
 #include "families/tokenshape.h"
 #include "locks/fencing.h"
+#include "locks/keysample.h"
 
 #include <algorithm>
 #include <array>
@@ -37,7 +39,8 @@ bool isEpoch(QByteArrayView number)
     const qsizetype point = number.indexOf('.');
     const QByteArrayView whole = point < 0 ? number : number.first(point);
     const bool hasLength = whole.size() == 10 || whole.size() == 13 || whole.size() == 16 || whole.size() == 19;
-    return hasLength && whole[0] == '1' && whole[1] >= '5';
+    const bool isDotNetTicks = whole.size() == 18 && (whole.startsWith("63") || whole.startsWith("64"));
+    return isDotNetTicks || (hasLength && whole[0] == '1' && whole[1] >= '5');
 }
 
 /// `2026-12-23T14:38:05…`, and PHP's `0.58211800 1766110321`.
@@ -103,12 +106,19 @@ bool isObjectOrList(QByteArrayView value)
         && ((value.front() == '{' && value.back() == '}') || (value.front() == '[' && value.back() == ']'));
 }
 
-bool hasHolderField(QByteArrayView object)
+/// A generated identifier in one letter case: hexadecimal, base 36, a ULID, or the result of PHP's `uniqid()`.
+bool isSingleCaseIdentifier(QByteArrayView value)
 {
-    static constexpr std::array<QByteArrayView, 10> fields { "\"owner\"", "\"holder\"", "\"host\"", "\"hostname\"",
-        "\"pid\"", "\"worker\"", "\"token\"", "\"lockedBy\"", "\"locked_by\"", "\"acquired_at\"" };
-    return object.size() <= maximumShapeBytes && object.startsWith('{')
-        && std::any_of(fields.begin(), fields.end(), [object](QByteArrayView field) { return object.contains(field); });
+    constexpr qsizetype uniqidLength = 13;
+    const bool isUniqid = value.size() == uniqidLength || (value.size() == 23 && value[14] == '.');
+    if (isUniqid && value[0] >= '5' && value[0] <= '7' && isLowerHex(value.first(uniqidLength)))
+        return true;
+    if (value.size() < 16 || !isAlphanumeric(value))
+        return false;
+    qsizetype changes = 0;
+    for (qsizetype i = 1; i < value.size(); ++i)
+        changes += isDigit(value[i]) != isDigit(value[i - 1]) ? 1 : 0;
+    return changes >= 5 || isHex(value);
 }
 
 bool isText(QByteArrayView value)
@@ -125,10 +135,32 @@ bool hasRandomShape(QByteArrayView value)
         || shape == TokenShape::Base64 || fenceOfToken(value);
 }
 
+/// `web-7d9c5b:4711` and `4711@web`, but not `user:42` or `192.0.2.7:8080`.
+bool isProcessName(QByteArrayView value)
+{
+    // Java's `PID@HOST` can have a prefix.
+    const qsizetype at = value.indexOf('@');
+    const qsizetype colon = at < 0 ? -1 : value.first(at).lastIndexOf(':');
+    const std::optional<HostAndPid> process = decodeHostAndPid(value.sliced(colon + 1));
+    if (!process)
+        return false;
+    const QByteArray& host = process->host;
+    const bool isMailAddress = at >= 0 && value.endsWith(host) && host.count('.') == 1 && !host.contains('-')
+        && !host.endsWith(".local") && !host.endsWith(".internal") && !host.endsWith(".localdomain");
+    if (isMailAddress)
+        return false;
+    if (value.size() != host.size() + 1 + process->pid.size() || value.contains('@'))
+        return value.contains('@') || host.contains('-') || host.contains('.') || isDigit(host.back());
+    const int number = process->pid.toInt();
+    const bool isPort = number == 80 || number == 443 || number == 5432 || number == 6379 || number == 3306
+        || number == 50051 || (number >= 1000 && number % 1000 < 10) || (number >= 8000 && number <= 9999);
+    return !isPort && (host.contains('-') || host.contains('.') || (host.size() == 12 && isLowerHex(host)));
+}
+
 /// `worker-3`, `host:4711`
 bool isHolder(QByteArrayView value)
 {
-    return decodeHostAndPid(value)
+    return decodeHostAndPid(value) || isProcessName(value)
         || (value.size() <= 64 && (isSmall(char(value.front() | 0x20)))
             && std::any_of(value.begin(), value.end(), isDigit));
 }
@@ -152,26 +184,91 @@ ValueKind kindOfText(QByteArrayView value)
         return ValueKind::Time;
     if (isObjectOrList(value) || beginsAsData(value))
         return ValueKind::Data;
-    if (isText(value))
+    const bool isPaddedToken = value.size() <= maximumShapeBytes && value.endsWith('=') && isJumbled(value);
+    if (!isPaddedToken && !isRawToken(value) && isText(value))
         return ValueKind::Text;
-    if (isJumbled(value) || isRawToken(value))
+    if (isJumbled(value) || isRawToken(value) || isSingleCaseIdentifier(value))
         return ValueKind::Random;
     if (!isUtf8(value))
         return value.size() > mostRawBytes ? ValueKind::Data : ValueKind::Word;
     return isHolder(value) ? ValueKind::Holder : ValueKind::Word;
 }
 
+bool hasUuidPart(QByteArrayView value)
+{
+    for (const qsizetype size : { 36, 32 }) {
+        if (value.size() <= size + 1)
+            continue;
+        const auto isUuid = [size](QByteArrayView part) { return size == 36 ? isDashedUuid(part) : isHex(part); };
+        const auto isSeparator = [](char c) { return c == ':' || c == '-' || c == '_' || c == '|' || c == '@'; };
+        if ((isSeparator(value[size]) && isUuid(value.first(size)))
+            || (isSeparator(value[value.size() - size - 1]) && isUuid(value.last(size))))
+            return true;
+    }
+    return false;
+}
+
+bool saysLocked(QByteArrayView value)
+{
+    if (value.size() < 4 || lowered(value[0]) != 'l')
+        return false;
+    const qsizetype letters = std::find_if_not(value.begin(), value.end(), isLetter) - value.begin();
+    const QByteArrayView rest = value.sliced(letters);
+    // `lock:orders` is the name of a lock key, which other keys store as a reference.
+    if (isAmong(value.first(letters), { "lock" }))
+        return rest.isEmpty();
+    return isAmong(value.first(letters), { "locked" })
+        && (rest.isEmpty() || rest.startsWith(':') || rest.startsWith(" by ") || rest.startsWith("_by"));
+}
+
+/// The text of a boolean or a number as PHP, pickle, Marshal or a Rails cache entry stores it; else empty.
+QByteArrayView scalarInside(QByteArrayView value)
+{
+    if (value.size() < 3 || value.size() > maximumShapeBytes)
+        return {};
+    if (value[1] == ':' && value.back() == ';' && (value[0] == 'b' || value[0] == 'i' || value[0] == 'd'))
+        return isNumeric(value.sliced(2, value.size() - 3)) ? value.sliced(2, value.size() - 3) : QByteArrayView();
+    const bool isPickle = value[0] == '\x80' && value.size() <= 5;
+    const bool isRails = value.startsWith("\4\bo: ActiveSupport::Cache::Entry");
+    const bool isMarshal = value[0] == '\4' || value[0] == '\0';
+    if ((isPickle && (value.endsWith("\x88.") || value.endsWith("K\1."))) || (isMarshal && value.endsWith("\4\bT"))
+        || (isRails && value.contains("@valueT")))
+        return "1";
+    const bool isFalse = (isPickle && value.endsWith("\x89.")) || (isMarshal && value.endsWith("\4\bF"))
+        || (isRails && value.contains("@valueF"));
+    return isFalse ? "0" : QByteArrayView();
+}
+
 } // namespace
 
 ValueSense valueSenseOf(QByteArrayView value)
 {
-    const QByteArrayView inside = textInside(value);
+    QByteArrayView inside = textInside(value);
+    if (inside.isEmpty())
+        inside = scalarInside(value);
     const QByteArrayView text = inside.isEmpty() ? value : inside;
     ValueSense sense;
     sense.isWrapped = !inside.isEmpty();
     sense.kind = kindOfText(text);
-    sense.namesHolder = sense.kind == ValueKind::Data && hasHolderField(text);
+    sense.namesHolder = sense.kind == ValueKind::Data && text.size() <= maximumShapeBytes && text.startsWith('{')
+        && recordFieldsOf(text).namesHolder;
+    if (text.size() <= maximumShapeBytes && sense.kind != ValueKind::Data) {
+        const bool isName = sense.kind == ValueKind::Holder || sense.kind == ValueKind::Word;
+        sense.isProcess = sense.kind == ValueKind::Holder && isProcessName(text);
+        sense.hasRandomPart = isName && hasUuidPart(text);
+        sense.saysLocked = saysLocked(text);
+    }
     return sense;
+}
+
+RecordSense recordSenseOf(QByteArrayView value)
+{
+    const QByteArrayView inside = textInside(value);
+    const QByteArrayView text = inside.isEmpty() ? value : inside;
+    if (text.isEmpty() || text.size() > maximumTokenBytes || text.startsWith('[') || text.startsWith('<'))
+        return {};
+    const bool isBinary = !isUtf8(text) || text[0] == '\0' || text[0] == '\4';
+    return { recordFieldsOf(text), isBinary && text.size() <= maximumShapeBytes };
 }
 
 } // namespace lockscope

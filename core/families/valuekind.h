@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "families/recordfields.h"
+
 #include <QByteArray>
 
 namespace lockscope {
@@ -23,8 +25,21 @@ enum class ValueKind : quint8 {
 struct ValueSense {
     ValueKind kind = ValueKind::Empty;
     bool isWrapped = false; ///< one text as some language serialises it; `kind` is that of the text
-    bool namesHolder = false; ///< Data: an object with a field for whom holds it
+    bool namesHolder = false; ///< Data: a small object with a field for its holder
+    bool isProcess = false; ///< Holder: a host and a process ID, unlike an address or a reference such as `user:42`
+    bool hasRandomPart = false; ///< a UUID with a prefix or a suffix: `web-1:UUID`
+    bool saysLocked = false; ///< `LOCK`, `locked`, `locked by …`, `lock:…`
+
+    /// Whether the value identifies one holder so specifically that two programs do not pick it by chance.
+    [[nodiscard]] bool isUnique() const { return kind == ValueKind::Random || isProcess || hasRandomPart; }
 };
 [[nodiscard]] ValueSense valueSenseOf(QByteArrayView value);
+
+/// What a value of kind Data contains. This costs a pass over the value, so callers ask only for promising names.
+struct RecordSense {
+    RecordFields fields {};
+    bool isOpaque = false; ///< a short object in a binary serialization format
+};
+[[nodiscard]] RecordSense recordSenseOf(QByteArrayView value);
 
 } // namespace lockscope

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locks/namewords.h"
 
-#include "base/letters.h"
+#include "locks/namevocabulary.h"
+#include "locks/wordset.h"
 
 #include <algorithm>
 #include <array>
@@ -12,17 +13,6 @@ namespace lockscope {
 namespace {
 
 using Word = std::string_view;
-
-/// Whether one word ends and another one begins between `at - 1` and `at`.
-bool isBoundary(QByteArrayView key, qsizetype at)
-{
-    if (at <= 0 || at >= key.size() || !isLetter(key[at - 1]) || !isLetter(key[at]))
-        return true;
-    if (!isCapital(key[at]))
-        return false;
-    // `orderLock`, and `RWLock`, but not within `LOCK`.
-    return isSmall(key[at - 1]) || (at + 1 < key.size() && isSmall(key[at + 1]));
-}
 
 bool standsAt(QByteArrayView key, qsizetype at, Word word)
 {
@@ -35,35 +25,6 @@ bool standsAt(QByteArrayView key, qsizetype at, Word word)
     return true;
 }
 
-/// Words in small letters, sorted. Nearly all that are asked for are told from them by first letter and length.
-template <size_t Size> class WordSet {
-public:
-    explicit constexpr WordSet(const std::array<Word, Size>& words)
-        : m_words(words)
-    {
-        for (const Word word : words)
-            m_lengths[size_t(word.front() - 'a')] |= 1U << word.size();
-    }
-    [[nodiscard]] constexpr bool isSorted() const
-    {
-        for (size_t i = 1; i < Size; ++i) {
-            if (!(m_words[i - 1] < m_words[i]))
-                return false;
-        }
-        return true;
-    }
-    /// `word`: of small letters.
-    [[nodiscard]] bool holds(Word word) const
-    {
-        return (m_lengths[size_t(word.front() - 'a')] >> word.size() & 1U) != 0
-            && std::binary_search(m_words.begin(), m_words.end(), word);
-    }
-
-private:
-    std::array<Word, Size> m_words;
-    std::array<quint32, 26> m_lengths {};
-};
-
 /// They end in `lock` and are none, or none that a program takes.
 constexpr auto otherLocks = std::to_array<Word>({ "airlock", "block", "capslock", "clock", "deadlock", "flock",
     "gridlock", "hemlock", "livelock", "numlock", "padlock", "unlock", "warlock", "wedlock" });
@@ -72,20 +33,6 @@ constexpr auto otherLocks = std::to_array<Word>({ "airlock", "block", "capslock"
 constexpr WordSet lockCompounds(std::to_array<Word>({ "applock", "cachelock", "cronlock", "dblock", "distlock",
     "distributedlock", "dlock", "filelock", "globallock", "joblock", "keylock", "mutexlock", "readlock", "redislock",
     "redlock", "rlock", "rwlock", "spinlock", "synclock", "tasklock", "writelock" }));
-static_assert(lockCompounds.isSorted());
-
-constexpr qsizetype longestWord = 23;
-
-/// The word that ends at `end`, in small letters; cut off at its front where it is very long.
-Word wordBefore(QByteArrayView key, qsizetype end, std::array<char, longestWord>& room)
-{
-    qsizetype start = end - 1;
-    while (start > 0 && end - start < longestWord && !isBoundary(key, start))
-        --start;
-    for (qsizetype i = start; i < end; ++i)
-        room[size_t(i - start)] = lowered(key[i]);
-    return { room.data(), size_t(end - start) };
-}
 
 /// `locked_by`, `lockedBy`
 bool isLockedBy(QByteArrayView key, qsizetype at)
@@ -94,21 +41,39 @@ bool isLockedBy(QByteArrayView key, qsizetype at)
         return false;
     qsizetype next = at + 6;
     next += next < key.size() && !isLetter(key[next]) ? 1 : 0;
-    return standsAt(key, next, "by") && isBoundary(key, next) && isBoundary(key, next + 2);
+    return standsAt(key, next, "by") && isWordBoundary(key, next) && isWordBoundary(key, next + 2);
+}
+
+/// Words that begin with `lock` and still refer to one.
+constexpr WordSet lockDerivatives(std::to_array<Word>({ "locking", "lockkey", "lockmanager", "lockname", "lockobj" }));
+
+bool isLockDerivative(QByteArrayView key, qsizetype at)
+{
+    qsizetype end = at + 1;
+    while (!isWordBoundary(key, end))
+        ++end;
+    WordBuffer room {};
+    return lockDerivatives.contains(wordEndingAt(key, end, room));
+}
+
+bool isWordAt(QByteArrayView key, qsizetype at, Word word)
+{
+    return standsAt(key, at, word) && isWordBoundary(key, at) && isWordBoundary(key, at + qsizetype(word.size()));
 }
 
 /// `lock` stands at `at`, as a word or as a part of one.
 LockWord lockAt(QByteArrayView key, qsizetype at)
 {
     qsizetype end = at + 4;
-    const bool isPlural = end < key.size() && lowered(key[end]) == 's' && !isBoundary(key, end);
-    if (!isBoundary(key, end) && !(isPlural && isBoundary(key, end + 1)))
-        return isBoundary(key, at) && isLockedBy(key, at) ? LockWord::Part : LockWord::None;
-    if (isBoundary(key, at))
+    const bool isPlural = end < key.size() && lowered(key[end]) == 's' && !isWordBoundary(key, end);
+    if (!isWordBoundary(key, end) && !(isPlural && isWordBoundary(key, end + 1)))
+        return isWordBoundary(key, at) && (isLockedBy(key, at) || isLockDerivative(key, at)) ? LockWord::Part
+                                                                                             : LockWord::None;
+    if (isWordBoundary(key, at))
         return LockWord::Lock;
-    std::array<char, longestWord> room {};
-    const Word word = wordBefore(key, end, room);
-    if (lockCompounds.holds(word))
+    WordBuffer room {};
+    const Word word = wordEndingAt(key, end, room);
+    if (lockCompounds.contains(word))
         return LockWord::Lock;
     const bool isOther
         = std::any_of(otherLocks.begin(), otherLocks.end(), [word](Word other) { return word.ends_with(other); });
@@ -116,7 +81,8 @@ LockWord lockAt(QByteArrayView key, qsizetype at)
 }
 
 /// Words of other languages, as keys have them; those that are written without blanks stand anywhere.
-constexpr auto foreignWords = std::to_array<Word>({ "cerrojo", "kilit", "sperre", "verrou", "zamek" });
+constexpr auto foreignWords
+    = std::to_array<Word>({ "candado", "cerrojo", "kilit", "kunci", "sperre", "verrou", "zamek" });
 constexpr auto foreignParts = std::to_array<Word>({ "锁", "鎖", "ロック", "잠금", "блокировк" });
 
 bool isForeignLock(QByteArrayView key, qsizetype at)
@@ -125,10 +91,8 @@ bool isForeignLock(QByteArrayView key, qsizetype at)
         return std::any_of(foreignParts.begin(), foreignParts.end(),
             [&](Word word) { return key.sliced(at).startsWith(QByteArrayView(word.data(), qsizetype(word.size()))); });
     const char first = lowered(key[at]);
-    return std::any_of(foreignWords.begin(), foreignWords.end(), [&](Word word) {
-        return word.front() == first && standsAt(key, at, word) && isBoundary(key, at)
-            && isBoundary(key, at + qsizetype(word.size()));
-    });
+    return std::any_of(foreignWords.begin(), foreignWords.end(),
+        [&](Word word) { return word.front() == first && isWordAt(key, at, word); });
 }
 
 LockWord lockWordAt(QByteArrayView key, qsizetype at)
@@ -137,10 +101,14 @@ LockWord lockWordAt(QByteArrayView key, qsizetype at)
     case 'l':
         if (standsAt(key, at, "lock"))
             return lockAt(key, at);
-        if (!standsAt(key, at, "lease") || !isBoundary(key, at))
+        if (isWordAt(key, at, "lck"))
+            return LockWord::Part;
+        if (!standsAt(key, at, "lease") || !isWordBoundary(key, at))
             return LockWord::None;
-        return isBoundary(key, at + 5) || standsAt(key, at, "leases") ? LockWord::Lock : LockWord::None;
+        return isWordBoundary(key, at + 5) || standsAt(key, at, "leases") ? LockWord::Lock : LockWord::None;
     case 'm':
+        if (isWordAt(key, at, "mtx"))
+            return LockWord::Part;
         return standsAt(key, at, "mutex") ? LockWord::Lock : LockWord::None;
     case 's':
         if (standsAt(key, at, "semaphore"))
@@ -156,32 +124,45 @@ LockWord lockWordAt(QByteArrayView key, qsizetype at)
     }
 }
 
-// Words of any trade, not of one application.
-constexpr WordSet secretWords(std::to_array<Word>(
-    { "access", "apikey", "auth", "authorization", "bearer", "captcha", "challenge", "checksum", "code", "confirm",
-        "confirmation", "cookie", "correlation", "credential", "credentials", "csrf", "current", "cursor", "etag",
-        "fingerprint", "hash", "id", "idempotency", "index", "invite", "jti", "jwt", "last", "latest", "login", "magic",
-        "nonce", "oauth", "oidc", "otp", "passcode", "passwd", "password", "pin", "pkce", "previous", "reference",
-        "refresh", "reset", "revision", "saml", "secret", "sess", "session", "sessions", "sha", "sid", "signature",
-        "sso", "ticket", "token", "tokens", "trace", "uid", "uuid", "verification", "verifier", "verify", "xsrf" }));
-static_assert(secretWords.isSorted());
+bool isPluralLockWord(Word word)
+{
+    return word.ends_with("locks") || word == "leases" || word == "mutexes" || word == "semaphores";
+}
 
-constexpr WordSet measureWords(std::to_array<Word>({ "attempt", "attempts", "config", "configuration", "count",
-    "counter", "delay", "disable", "disabled", "duration", "enable", "enabled", "error", "errors", "expiry", "fail",
-    "failed", "fails", "failure", "failures", "feature", "features", "flag", "flags", "history", "interval", "level",
-    "limit", "log", "logs", "max", "maximum", "metric", "metrics", "min", "minimum", "ms", "name", "number", "option",
-    "options", "permits", "policy", "rate", "reason", "retries", "retry", "screen", "seconds", "setting", "settings",
-    "size", "stat", "state", "statistics", "stats", "status", "timeout", "toggle", "total", "tries", "ttl", "type",
-    "version", "wait", "waiters", "waiting", "waits" }));
-static_assert(measureWords.isSorted());
+bool endsInAttribute(QByteArrayView key)
+{
+    qsizetype start = key.size();
+    while (start > 0 && (isLetter(key[start - 1]) || key[start - 1] == '_'))
+        --start;
+    return key.size() - start >= 3 && start >= 2 && key[start - 1] == ':'
+        && std::any_of(key.begin() + std::max<qsizetype>(start - 9, 0), key.begin() + start, isDigit);
+}
 
-/// At the end of a name they tell what the value is.
-constexpr WordSet checksumWords(std::to_array<Word>({ "checksum", "digest", "etag", "hash", "md", "sha" }));
-static_assert(checksumWords.isSorted());
+/// `topics`: those of all words in the name.
+void noteTopics(NameSense& sense, WordTopics topics)
+{
+    sense.hasMeasureWord = topics.testFlag(WordTopic::Measure);
+    sense.ofSecret = topics.testFlag(WordTopic::Secret);
+    sense.ofWork = topics.testFlag(WordTopic::Work);
+    sense.ofActivity = topics.testFlag(WordTopic::Activity);
+    sense.ofExclusion = topics.testFlag(WordTopic::Exclusion);
+    sense.ofSchedule = topics.testFlag(WordTopic::Schedule);
+    sense.ofJob = topics.testFlag(WordTopic::Job);
+    sense.ofData = topics.testFlag(WordTopic::Data);
+    sense.ofPresence = topics.testFlag(WordTopic::Presence);
+    sense.ofAddress = topics.testFlag(WordTopic::Address);
+    sense.ofOtherLock = topics.testFlag(WordTopic::OtherLock);
+    sense.ofSubject = topics.testFlag(WordTopic::Subject);
+    sense.ofListing = topics.testFlag(WordTopic::Listing);
+    sense.ofPermits = topics.testFlag(WordTopic::Permits);
+}
 
-constexpr WordSet workWords(std::to_array<Word>({ "busy", "doing", "executing", "inflight", "inprogress", "ongoing",
-    "processing", "progress", "running", "underway", "working" }));
-static_assert(workWords.isSorted());
+/// Whether the letters that end at `end` are part of a random identifier, such as `ws` in `9f3ws7k`.
+bool isInsideIdentifier(QByteArrayView key, qsizetype end, Word word)
+{
+    const qsizetype start = end - qsizetype(word.size());
+    return word.size() <= 3 && ((start > 0 && isDigit(key[start - 1])) || (end < key.size() && isDigit(key[end])));
+}
 
 /// The bytes with which lockWordAt() finds something.
 constexpr std::array<bool, 256> makeBeginnings()
@@ -213,9 +194,11 @@ LockWord lockWordIn(QByteArrayView key)
 NameSense nameSenseOf(QByteArrayView key)
 {
     NameSense sense;
-    std::array<char, longestWord> room {};
+    WordTopics all;
+    WordBuffer room {};
     bool isBesideLock = false; // the word before is one for a lock, and belongs to the same name: `lock_timeout`
     bool wasMeasure = false;
+    bool wasIn = false;
     bool isFirst = true;
     qsizetype lastEnd = key.size(); // of the last word
     while (lastEnd > 0 && !isLetter(key[lastEnd - 1]))
@@ -227,22 +210,39 @@ NameSense nameSenseOf(QByteArrayView key)
             wasMeasure = wasMeasure && joins;
             continue;
         }
-        if (!isBoundary(key, end))
+        if (!isWordBoundary(key, end))
             continue;
-        const Word word = wordBefore(key, end, room);
-        const bool isMeasure = measureWords.holds(word);
+        const Word word = wordEndingAt(key, end, room);
+        const WordTopics topics = topicsOfWord(word);
+        const bool isMeasure = topics.testFlag(WordTopic::Measure);
         const bool isLock = word.starts_with("lock") || word.ends_with("lock") || word == "mutex";
         const bool isLast = end == lastEnd;
-        sense.ofSecret = sense.ofSecret || secretWords.holds(word);
-        sense.ofChecksum = isLast && checksumWords.holds(word);
-        sense.ofWork = sense.ofWork || workWords.holds(word);
-        sense.ofMeasure
-            = sense.ofMeasure || (isMeasure && (isBesideLock || isFirst || isLast)) || (isLock && wasMeasure);
+        const bool isProminent = isBesideLock || isFirst || isLast;
+        // `sha256` is a word although digits follow it.
+        all |= isInsideIdentifier(key, end, word) ? topics & WordTopic::Secret : topics;
+        if (wasIn && word == "progress")
+            all |= WordTopic::Work;
+        sense.ofChecksum = isLast && topics.testFlag(WordTopic::Checksum);
+        sense.endsInActivity = isLast && (topics.testFlag(WordTopic::Work) || topics.testFlag(WordTopic::Activity));
+        sense.ofMeasure = sense.ofMeasure || (isMeasure && isProminent) || (isLock && wasMeasure);
+        sense.ofDescription = sense.ofDescription
+            || ((isBesideLock || isFirst || end == key.size()) && topics.testFlag(WordTopic::Description));
+        sense.isPlural = sense.isPlural || isPluralLockWord(word);
+        sense.isLockOutermost = sense.isLockOutermost || (isLock && (isFirst || end == key.size()));
+        wasIn = word == "in";
         isBesideLock = isLock;
         wasMeasure = isMeasure;
         isFirst = false;
     }
+    noteTopics(sense, all);
+    sense.endsInAttribute = endsInAttribute(key);
     return sense;
+}
+
+bool nameSuggestsWork(QByteArrayView key)
+{
+    const NameSense sense = nameSenseOf(key);
+    return sense.ofWork || sense.endsInActivity || sense.ofExclusion || sense.ofSchedule || sense.ofPermits;
 }
 
 } // namespace lockscope

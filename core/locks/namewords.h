@@ -24,7 +24,28 @@ struct NameSense {
     bool ofChecksum = false; ///< the value is one: its last word says so
     bool ofMeasure = false; ///< not a lock but something about locks: a time limit, a count, a setting
     bool ofWork = false; ///< somebody is at it: running, in progress
+    bool ofActivity = false; ///< a specific operation is under way: `importing`, `fetching`
+    bool endsInActivity = false; ///< the last word is one of `ofWork` or `ofActivity`
+    bool ofExclusion = false; ///< mutual exclusion in other words: `singleton`, `leader`
+    bool ofSchedule = false; ///< `cron`, `scheduler`
+    bool ofJob = false; ///< background work: `task`, `migration`
+    bool ofPermits = false; ///< several holders at once: `concurrency`, `readers`
+    bool ofData = false; ///< a cached value, a result or a reference to another key
+    bool ofPresence = false; ///< `heartbeat`, `online`
+    bool ofAddress = false; ///< where a service or a client can be reached
+    bool ofOtherLock = false; ///< another kind of lock or lease: a door, a package lock file, DHCP
+    bool ofSubject = false; ///< something that can be locked out or reserved: an account, stock
+    bool ofDescription = false; ///< information about a lock: `info`, `label`, `hits`
+    bool ofListing = false; ///< a queue of waiters or an index of locks
+    bool hasMeasureWord = false; ///< like `ofMeasure`, but the word can be anywhere in the name
+    bool endsInAttribute = false; ///< an identifier and then a word: `task:42:callback`
+    bool isPlural = false; ///< `locks`
+    bool isLockOutermost = false; ///< the name begins or ends with the word for a lock
 };
 [[nodiscard]] NameSense nameSenseOf(QByteArrayView key);
+
+/// Whether the name indicates work in progress, a scheduled job or exclusion, so that the key can be a lock although
+/// the name has no word for one.
+[[nodiscard]] bool nameSuggestsWork(QByteArrayView key);
 
 } // namespace lockscope

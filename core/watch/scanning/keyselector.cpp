@@ -77,8 +77,7 @@ KeySelector::Hint KeySelector::nameHintOf(QByteArrayView key)
     if (m_indexed != &m_tracker.registry())
         indexFamilies();
     const NameIndex::Owners owners = m_patterns.ownersOf(key);
-    if (owners.test(size_t(Hint::Strong)) || key.endsWith(":owner") || key.endsWith(":holder")
-        || nameSenseOf(key).ofWork)
+    if (owners.test(size_t(Hint::Strong)) || key.endsWith(":owner") || key.endsWith(":holder") || nameSuggestsWork(key))
         return Hint::Strong;
     return owners.test(size_t(Hint::Form)) ? Hint::Form : Hint::None;
 }

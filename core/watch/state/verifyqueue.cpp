@@ -2,6 +2,7 @@
 #include "watch/state/verifyqueue.h"
 
 #include "base/heap.h"
+#include "families/familyregistry.h"
 #include "families/plainfamily.h"
 #include "families/tokenshape.h"
 #include "locks/lockage.h"
@@ -323,7 +324,8 @@ void VerifyQueue::sendStringRead(quint32 index)
     entry.reading = KeyReading();
     entry.reading.sample.key = key;
     entry.reading.sentAt = m_clock.now();
-    const bool full = m_explicitMatch || hasLockLikeName(key) || (m_isLockName && m_isLockName(key));
+    const bool full = m_explicitMatch || hasLockLikeName(key) || (m_isLockName && m_isLockName(key))
+        || FamilyRegistry::builtIn().acceptsLongToken(key);
     static const QByteArray fullEnd = QByteArray::number(maximumTokenBytes);
     static const QByteArray shapeEnd = QByteArray::number(maximumShapeBytes);
     const quint32 ticket = entry.ticket;

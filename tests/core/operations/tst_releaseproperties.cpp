@@ -274,7 +274,7 @@ void ReleasePropertiesTest::addHolders(const LockInspection& lock)
     const quint32 count = 1 + below(3);
     for (quint32 i = 0; i < count; ++i) {
         QByteArray token = lock.token;
-        token[0] = char('2' + i);
+        token[token.startsWith("SH:") ? 3 : 0] = char('2' + i); // MediaWiki's tokens begin with their mode
         if (lock.type == "hash")
             ask({ "HSET", lock.key, token, value });
         else if (lock.type == "zset")

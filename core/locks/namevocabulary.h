@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QFlags>
+
+#include <string_view>
+
+namespace lockscope {
+
+/// What a word in a key name refers to. NameSense in namewords.h describes each topic.
+enum class WordTopic : quint32 {
+    Secret = 1U << 0,
+    Measure = 1U << 1,
+    Checksum = 1U << 2,
+    Work = 1U << 3,
+    Activity = 1U << 4,
+    Exclusion = 1U << 5,
+    Schedule = 1U << 6,
+    Job = 1U << 7,
+    Data = 1U << 8,
+    Presence = 1U << 9,
+    Address = 1U << 10,
+    OtherLock = 1U << 11,
+    Subject = 1U << 12,
+    Description = 1U << 13,
+    Listing = 1U << 14,
+    Permits = 1U << 15,
+};
+using WordTopics = QFlags<WordTopic>;
+
+/// The topics of a lower-case word; none for most words. One table lookup, because a scan asks for every key name.
+[[nodiscard]] WordTopics topicsOfWord(std::string_view word);
+
+} // namespace lockscope
