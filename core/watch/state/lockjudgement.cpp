@@ -2,6 +2,7 @@
 #include "watch/state/locktracker.h"
 
 #include "families/bytetests.h"
+#include "families/plainfamily.h"
 
 #include <QCoreApplication>
 #include <QHash>
@@ -85,7 +86,9 @@ void LockTracker::completePass()
 std::vector<QByteArray> LockTracker::takePostponed()
 {
     m_isCompanyKnown = true;
-    return m_similar.takePostponed();
+    std::vector<QByteArray> keys = m_similar.takePostponed();
+    findSharedTokens(keys);
+    return keys;
 }
 
 void LockTracker::setRegistry(const FamilyRegistry& registry)
@@ -115,6 +118,8 @@ bool LockTracker::isAcquired(const LockLook& look) const
         return true;
     // Another server now has this address. What its first scan finds may have been there for a long time.
     if (m_losses.isAfterServerChange() && !look.hints.byEvent)
+        return false;
+    if (m_isNewlyEvident)
         return false;
     // Before the first pass has ended, a `set` may be the extension of a lock that was not reached yet.
     return m_firstPassDone && (look.hints.byEvent || look.reading.sample.key != m_newlyMarked);
@@ -170,6 +175,8 @@ bool LockTracker::askCompany(LockLook& look)
         m_similar.noteLongLived(key);
         return false;
     }
+    if (look.reading.sample.ttlMs > longestNamelessMs)
+        m_similar.noteLongLease(key);
     if (m_similar.isLongLived(key)) {
         recognition.confidence = leastLockConfidence / 2;
         recognition.doubt = othersLiveLong;
@@ -228,12 +235,12 @@ bool LockTracker::examine(LockLook& look, const LockRecord* known)
         m_examiner.examineMarked(look);
         isLock = look.lock.held;
     }
-    if (!isLock) {
-        countPossible(key, Verdict::None);
+    if (isLock && askCompany(look)) {
+        m_similar.postpone(key);
         return false;
     }
-    if (askCompany(look)) {
-        m_similar.postpone(key);
+    if (mark == KeyMark::None || !weighBehaviour(look, isLock)) {
+        countPossible(key, Verdict::None);
         return false;
     }
     nameRegistry(look);

@@ -197,6 +197,7 @@ bool LockTracker::apply(const KeyReading& reading, const ChangeHints& hints)
         }
         return false;
     }
+    observeRenewal(reading, slot);
     LockLook look { reading, hints, {}, {}, {} };
     if (slot && slot->families != m_families) {
         reexamine(*slot, look);

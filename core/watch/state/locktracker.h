@@ -5,6 +5,7 @@
 #include "watch/lockexaminer.h"
 #include "watch/scanning/keycounter.h"
 #include "watch/state/announcedholds.h"
+#include "watch/state/behaviourevidence.h"
 #include "watch/state/deadlinequeue.h"
 #include "watch/state/holdending.h"
 #include "watch/state/holdhistory.h"
@@ -150,6 +151,11 @@ private:
     void countUnreadable(const KeyReading& reading, const ChangeHints& hints);
     void countPossible(const QByteArray& key, Verdict verdict);
     [[nodiscard]] bool askCompany(LockLook& look);
+    void observeRenewal(const KeyReading& reading, LockStore::Slot* slot);
+    /// Raises the verdict in `look` if the key's behaviour supports it. Returns false if the key is still not a lock.
+    [[nodiscard]] bool weighBehaviour(LockLook& look, bool isRecognised);
+    /// Appends the possible locks that contain the token of a known lock; they have to be read again.
+    void findSharedTokens(std::vector<QByteArray>& keys);
     void findRegistries();
     void nameRegistry(LockLook& look) const;
     /// As LockExaminer does, and counts what may be a lock. False: it has no place in the table.
@@ -234,6 +240,8 @@ private:
     QByteArray m_newlyMarked;
     SimilarKeys m_similar;
     IdleMemory m_idleTimes;
+    BehaviourEvidence m_behaviour;
+    bool m_isNewlyEvident = false; ///< the current reading revealed a lock that already existed
     QSet<size_t> m_registries; ///< of Spring Integration: LockTracker::registryOf()
     KeyCounter m_possible;
     KeyCounter m_unreadable;

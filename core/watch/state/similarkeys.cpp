@@ -9,6 +9,7 @@ namespace {
 
 /// More forms than any program has: names without a form, each another one.
 constexpr qsizetype mostForms = 10'000;
+constexpr qsizetype mostLongLeases = 16;
 constexpr qsizetype longestWordOfForm = 20;
 
 bool isOfWord(char c) { return isDigit(c) || isLetter(c) || uchar(c) >= 0x80; }
@@ -19,6 +20,19 @@ void SimilarKeys::noteLongLived(QByteArrayView key)
 {
     if (m_longLived.size() < mostForms)
         m_longLived.insert(formOf(key));
+}
+
+void SimilarKeys::noteLongLease(QByteArrayView key)
+{
+    const size_t form = formOf(key);
+    if (m_longLived.contains(form) || (m_longLeases.size() >= mostForms && !m_longLeases.contains(form)))
+        return;
+    QSet<size_t>& keys = m_longLeases[form];
+    keys.insert(qHash(key));
+    if (keys.size() > mostLongLeases) {
+        m_longLeases.remove(form);
+        noteLongLived(key);
+    }
 }
 
 size_t SimilarKeys::formOf(QByteArrayView key)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <QByteArray>
+#include <QHash>
 #include <QSet>
 
 #include <vector>
@@ -14,6 +15,9 @@ class SimilarKeys {
 public:
     /// A key of this form lives for longer than a lock.
     void noteLongLived(QByteArrayView key);
+    /// A key of this form has a long TTL, which its name justifies. A job has a few such locks; many such keys are
+    /// data.
+    void noteLongLease(QByteArrayView key);
     [[nodiscard]] bool isLongLived(QByteArrayView key) const { return m_longLived.contains(formOf(key)); }
 
     /// Until all were seen once, what depends on the others waits.
@@ -25,6 +29,7 @@ private:
     [[nodiscard]] static size_t formOf(QByteArrayView key);
 
     QSet<size_t> m_longLived;
+    QHash<size_t, QSet<size_t>> m_longLeases; ///< hashes of keys, by form
     std::vector<QByteArray> m_postponed;
 };
 
