@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+// Recall and precision of `list` on the labelled keys in tests/core/families/corpus.
+#include "support/clifixture.h"
+#include "support/testsupport.h"
+
+#include <QDateTime>
+#include <QFile>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QRegularExpression>
+
+using namespace lockscope;
+
+class CliLabelledKeysTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void recallAndPrecisionHold_data();
+    void recallAndPrecisionHold();
+};
+
+namespace {
+
+QString labelledTime(const QString& form, qint64 ms)
+{
+    constexpr qint64 ticksBefore1970 = 621'355'968'000'000'000;
+    constexpr qint64 uuidTicksBefore1970 = 0x01b21dd213814000;
+    const QString uuid = QString::number(ms * 10'000 + uuidTicksBefore1970, 16);
+    const QHash<QString, QString> forms { { QStringLiteral("s"), QString::number(ms / 1000) },
+        { QStringLiteral("ms"), QString::number(ms) }, { QStringLiteral("ns"), QString::number(ms * 1'000'000) },
+        { QStringLiteral("f"), QString::number(double(ms) / 1000, 'f', 7) },
+        { QStringLiteral("ticks"), QString::number(ms * 10'000 + ticksBefore1970) },
+        { QStringLiteral("iso"), QDateTime::fromMSecsSinceEpoch(ms).toUTC().toString(Qt::ISODateWithMs) },
+        { QStringLiteral("uuid1hex"),
+            uuid.right(8) + uuid.mid(3, 4) + u'1' + uuid.left(3) + QStringLiteral("9a3c02425e3a9c11") } };
+    return forms.value(form);
+}
+
+/// A string, `{"base64": …}`, or `{"time": …}` with placeholders such as `<ms+30>`, in seconds from now.
+QByteArray labelledBytes(const QJsonValue& value)
+{
+    if (value.isString())
+        return value.toString().toUtf8();
+    if (value[u"base64"].isString())
+        return QByteArray::fromBase64(value[u"base64"].toString().toLatin1());
+    static const QRegularExpression placeholder(QStringLiteral("<([a-z0-9]+)([+-][0-9]+)>"));
+    QString text = value[u"time"].toString();
+    for (auto match = placeholder.match(text); match.hasMatch(); match = placeholder.match(text)) {
+        const qint64 ms = QDateTime::currentMSecsSinceEpoch() + match.captured(2).toLongLong() * 1000;
+        text.replace(match.capturedStart(), match.capturedLength(), labelledTime(match.captured(1), ms));
+    }
+    return text.toUtf8();
+}
+
+void createLabelledKey(CliFixture& cli, const QJsonObject& row)
+{
+    const QJsonArray setup = row[u"setup"].toArray();
+    for (const auto& command : setup) {
+        QByteArrayList arguments;
+        const QJsonArray words = command.toArray();
+        for (const auto& word : words)
+            arguments.append(labelledBytes(word));
+        cli.ask(arguments);
+    }
+    // Short TTLs must outlast the test on a loaded machine.
+    const QByteArray key = labelledBytes(row[u"key"]);
+    if (const qint64 ttl = cli.ask({ "TTL", key }).toLongLong(); ttl >= 0 && ttl < 100)
+        cli.ask({ "EXPIRE", key, "100" });
+}
+
+QSet<QByteArray> listedLockKeys(const CliResult& result)
+{
+    QSet<QByteArray> keys;
+    const QJsonArray locks = result.json().value(u"locks").toArray();
+    for (const auto& entry : locks) {
+        const QJsonObject lock = entry.toObject();
+        keys.insert(lock[u"key"].isString() ? lock[u"key"].toString().toUtf8()
+                                            : QByteArray::fromBase64(lock[u"key_base64"].toString().toLatin1()));
+    }
+    return keys;
+}
+
+} // namespace
+
+void CliLabelledKeysTest::recallAndPrecisionHold_data()
+{
+    QTest::addColumn<int>("mostMissed");
+    QTest::newRow("products.jsonl") << 1;
+    QTest::newRow("more-products.jsonl") << 4;
+}
+
+void CliLabelledKeysTest::recallAndPrecisionHold()
+{
+    QFETCH(int, mostMissed);
+    QFile file(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/families/corpus/")
+        + QString::fromLatin1(QTest::currentDataTag()));
+    QVERIFY(file.open(QIODevice::ReadOnly));
+    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    QList<QJsonObject> rows;
+    while (!file.atEnd()) {
+        rows.append(QJsonDocument::fromJson(file.readLine()).object());
+        createLabelledKey(cli, rows.constLast());
+    }
+    QVERIFY(rows.size() > 40);
+    QCOMPARE(cli.ask({ "DBSIZE" }).toLongLong(), rows.size());
+    const QSet<QByteArray> listed = listedLockKeys(cli.run({ QStringLiteral("list"), QStringLiteral("--json") }));
+    QByteArrayList missed;
+    QByteArrayList falsePositives;
+    for (const QJsonObject& row : std::as_const(rows)) {
+        const QByteArray key = labelledBytes(row[u"key"]);
+        const bool isLock = row[u"is_lock"].toBool();
+        if (!row[u"arguable"].toBool() && isLock != listed.contains(key))
+            (isLock ? missed : falsePositives).append(key);
+    }
+    QCOMPARE(falsePositives, QByteArrayList());
+    QVERIFY2(missed.size() <= mostMissed, missed.join(", ").constData());
+}
+
+QTEST_GUILESS_MAIN(CliLabelledKeysTest)
+#include "tst_clilabelledkeys.moc"
