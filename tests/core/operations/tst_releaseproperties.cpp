@@ -473,8 +473,12 @@ void ReleasePropertiesTest::checkForecast(const Sample& original, LiveDeployment
     const bool isSent = review.forecast(0).isSent();
     const LockInspection& lock = review.at(0).found;
     const std::optional<Error>& refusal = expected.first().error;
-    // The plan alone makes these decisions: the operator named no holder, or no holder is left.
-    if (!isSent && (!lock.held || !lock.noLock.isEmpty() || (refusal && refusal->kind == ErrorKind::Usage)))
+    // The plan alone makes these decisions: the operator named no holder, no holder is left, or the lock's value is a
+    // deadline that makes a TTL unnecessary.
+    const bool hasOwnDeadline = expected.first().outcome == ReleaseOutcome::Unneeded && lock.type == "string"
+        && !lock.holders.empty() && lock.holders.front().ttlMs >= 0;
+    if (!isSent
+        && (hasOwnDeadline || !lock.held || !lock.noLock.isEmpty() || (refusal && refusal->kind == ErrorKind::Usage)))
         return;
     QList<ForceReleaseTarget> targets;
     for (const ForceReleaseResult& one : expected)
