@@ -11,6 +11,8 @@
 #include "watch/state/holdhistory.h"
 #include "watch/watchoptions.h"
 
+#include <QJsonDocument>
+
 namespace lockscope {
 
 namespace {
@@ -67,13 +69,13 @@ Result<std::unique_ptr<WatchSession>> WatchSession::open(Deployment& deployment,
     std::unique_ptr<WatchSession> session(new WatchSession(deployment, std::move(options)));
     if (const Status started = session->startAlerts(); !started)
         return fail(started.error());
-    session->loadHolds();
+    const bool maySaveHolds = session->m_holds && session->loadHolds();
     // An operator who has switched the window's recording off wants no key names on disk.
     const Options& used = session->m_options;
     const bool mayWrite = session->m_alerts || (used.windowAlerts && deployment.recorderStatus());
     if (used.windowAlerts)
         used.windowAlerts->setServers(used.masters, used.target, mayWrite);
-    if (session->m_holds && mayWrite)
+    if (maySaveHolds && mayWrite)
         session->m_holdsSave.start(firstHoldsSave);
     // deltaReady is not repeated, and may have been emitted before this session existed.
     session->m_pull.start();
@@ -94,14 +96,16 @@ Status WatchSession::startAlerts()
         [this](std::unique_ptr<AlertKeeper> keeper) { m_alerts = std::move(keeper); });
 }
 
-void WatchSession::loadHolds()
+bool WatchSession::loadHolds()
 {
-    if (!m_holds)
-        return;
     const QString file = holdsFileOf(m_options);
-    if (const Result<QByteArray> text = readText(file, mostHoldsFileBytes); text && !m_holds->addFromJson(*text))
-        qCWarning(logDeployment).noquote() << file << "is damaged; usual hold times are learned again";
+    const Result<QByteArray> text = readText(file, mostHoldsFileBytes);
+    if (text && !m_holds->addFromJson(*text)) {
+        qCWarning(logDeployment).noquote() << file << "cannot be read; usual hold times are learned again";
+        return QJsonDocument::fromJson(*text).object().value(u"version").toInt() <= HoldHistory::jsonVersion;
+    }
     m_savedHolds = m_holds->changes();
+    return true;
 }
 
 void WatchSession::saveHolds(bool inBackground)

@@ -50,7 +50,8 @@ public:
 private:
     WatchSession(Deployment& deployment, Options options);
     [[nodiscard]] Status startAlerts();
-    void loadHolds();
+    /// False if the file is from a later version and must not be overwritten.
+    [[nodiscard]] bool loadHolds();
     void saveHolds(bool inBackground);
     void pull();
 

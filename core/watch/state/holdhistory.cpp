@@ -16,7 +16,6 @@ namespace lockscope {
 namespace {
 
 constexpr quint32 fadeAt = 4096;
-constexpr int holdHistoryVersion = 1;
 
 } // namespace
 
@@ -134,7 +133,7 @@ QByteArray HoldHistory::toJson() const
     JsonWriter json;
     json.beginObject();
     json.name("version");
-    json.integer(holdHistoryVersion);
+    json.integer(jsonVersion);
     json.name("patterns");
     json.beginArray();
     for (const Pattern& pattern : patterns) {
@@ -164,7 +163,7 @@ QByteArray HoldHistory::toJson() const
 bool HoldHistory::addFromJson(const QByteArray& text)
 {
     const QJsonObject document = QJsonDocument::fromJson(text).object();
-    if (document.value(QStringLiteral("version")).toInt() != holdHistoryVersion)
+    if (document.value(QStringLiteral("version")).toInt() != jsonVersion)
         return false;
     const auto countIn
         = [](const QJsonValue& value) { return quint16(std::clamp<qint64>(value.toInteger(), 0, fadeAt)); };

@@ -20,6 +20,7 @@ class HoldHistory {
 public:
     static constexpr quint32 fewestHolds = 3; ///< that a hold is compared with
     static constexpr size_t maximumPatterns = 1024;
+    static constexpr int jsonVersion = 1;
 
     struct Usual {
         Milliseconds limit { 0 }; ///< p99 of the released holds, rounded up by at most a fifth
@@ -40,7 +41,7 @@ public:
 
     /// Grows with everything that is learned.
     [[nodiscard]] quint64 changes() const;
-    /// A JSON document, version 1. It contains key patterns, and no tokens.
+    /// A JSON document. It contains key patterns, and no tokens.
     [[nodiscard]] QByteArray toJson() const;
     /// Adds what toJson() wrote. False if the text is not such a document; nothing is added then.
     [[nodiscard]] bool addFromJson(const QByteArray& text);
