@@ -5,8 +5,11 @@
 #include "alerts/alertspanel.h"
 #include "alerts/silencesdialog.h"
 #include "common/icons.h"
+#include "common/theme.h"
 
 #include <QToolButton>
+
+#include <algorithm>
 
 namespace lockscope {
 
@@ -17,7 +20,6 @@ AlertControl::AlertControl(QWidget* window)
     , m_badge(new QToolButton(window))
 {
     m_badge->setObjectName(QStringLiteral("alertBadge"));
-    m_badge->setIcon(themedIcon(QStringLiteral("notifications")));
     m_badge->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_badge->hide();
     connect(m_badge, &QToolButton::clicked, this, &AlertControl::panelWanted);
@@ -30,12 +32,25 @@ AlertControl::AlertControl(QWidget* window)
     connect(&m_desktop, &DesktopNotifier::activated, this, &AlertControl::openNotice);
     connect(m_panel, &AlertsPanel::lockActivated, this, &AlertControl::lockWanted);
     connect(m_panel, &AlertsPanel::silencesWanted, this, &AlertControl::openSilences);
-    connect(m_panel, &AlertsPanel::rulesWanted, this, &AlertControl::openRules);
+    connect(m_panel, &AlertsPanel::rulesWanted, this, [this] { openRules({}); });
+    connect(m_panel, &AlertsPanel::filterRuleWanted, this, [this] { openRules(m_filter); });
+}
+
+void AlertControl::setFilter(const QString& text)
+{
+    m_filter = text.trimmed();
+    m_panel->setHasFilter(!m_filter.isEmpty());
 }
 
 void AlertControl::showBadge()
 {
     const qsizetype firing = m_alerts.firingCount();
+    const bool isCritical = std::ranges::any_of(m_alerts.notices(), [](const Notice& notice) {
+        return notice.state == NoticeState::Firing && !notice.silenced && notice.severity == AlertSeverity::Critical;
+    });
+    m_badge->setIcon(
+        tintedPixmap(QStringLiteral("notifications"), currentColors().tone(isCritical ? Tone::Danger : Tone::Warning),
+            m_badge->iconSize().width(), m_badge->devicePixelRatioF()));
     // The bar is full: the word is in the tip.
     m_badge->setText(QLocale().toString(firing));
     m_badge->setToolTip(tr("%Ln alerts: what is wrong with the locks, and what would help", nullptr, int(firing)));
@@ -65,9 +80,11 @@ void AlertControl::openSilences(const QString& noticeId)
     dialog->show();
 }
 
-void AlertControl::openRules()
+void AlertControl::openRules(const QString& newFilter)
 {
     auto* dialog = new AlertRulesDialog(m_alerts, m_window);
+    if (!newFilter.isEmpty())
+        dialog->addRule(newFilter);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->show();
 }

@@ -25,6 +25,8 @@ public:
     [[nodiscard]] const AlertWatch& watch() const { return m_alerts; }
     [[nodiscard]] AlertWatch& watch() { return m_alerts; } ///< for the WatchSession to feed
 
+    /// The table's filter, which the panel offers to turn into a rule.
+    void setFilter(const QString& text);
     /// Those that alerts name, each with the first line of its alert.
     [[nodiscard]] QHash<LockId, QString> noticedLocks() const;
 
@@ -36,7 +38,7 @@ Q_SIGNALS:
 private:
     void showBadge();
     void openSilences(const QString& noticeId);
-    void openRules();
+    void openRules(const QString& newFilter);
     void openNotice(const QString& noticeId);
 
     QWidget* m_window;
@@ -44,6 +46,7 @@ private:
     DesktopNotifier m_desktop;
     AlertsPanel* m_panel;
     QToolButton* m_badge;
+    QString m_filter;
 };
 
 } // namespace lockscope

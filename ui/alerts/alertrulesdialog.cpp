@@ -67,6 +67,21 @@ AlertRulesDialog::AlertRulesDialog(AlertWatch& alerts, QWidget* parent)
     readFile();
 }
 
+void AlertRulesDialog::addRule(const QString& filter)
+{
+    if (m_editor->isReadOnly())
+        return;
+    const QString text = m_editor->toPlainText();
+    int number = 1;
+    while (text.contains(QStringLiteral("filter-%1").arg(number)))
+        ++number;
+    // The rules file drops quotes that enclose a whole value, so a filter that begins with one gets a second pair.
+    const QString value = filter.startsWith(u'"') ? QString(u'\'' + filter + u'\'') : filter;
+    m_editor->moveCursor(QTextCursor::End);
+    m_editor->insertPlainText(QStringLiteral("\n[rule filter-%1]\nfilter = %2\nfor = 1m\nseverity = warning\n")
+                                  .arg(QString::number(number), value));
+}
+
 void AlertRulesDialog::build()
 {
     setWindowTitle(tr("Alert rules"));

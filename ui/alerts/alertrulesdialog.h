@@ -25,6 +25,8 @@ public:
     /// `alerts` outlives the dialog.
     explicit AlertRulesDialog(AlertWatch& alerts, QWidget* parent = nullptr);
 
+    /// Appends a rule with this filter to the text, for the operator to review and save.
+    void addRule(const QString& filter);
     void reject() override;
 
 private:

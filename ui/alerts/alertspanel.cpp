@@ -114,6 +114,7 @@ AlertsPanel::AlertsPanel(AlertWatch& alerts, QWidget* parent)
     , m_evidence(selectableLabel(this))
     , m_locks(new QListWidget(this))
     , m_silence(new QPushButton(tr("&Silence this…"), this))
+    , m_filterRule(new QPushButton(tr("Alert on this &filter…"), this))
 {
     m_list->setObjectName(QStringLiteral("notices"));
     m_list->setAccessibleName(tr("Alerts"));
@@ -128,6 +129,9 @@ AlertsPanel::AlertsPanel(AlertWatch& alerts, QWidget* parent)
     m_summary->setObjectName(QStringLiteral("alertSummary"));
     m_remarks->setObjectName(QStringLiteral("alertRemarks"));
     m_remarks->setContentsMargins(8, 0, 8, 4);
+    m_filterRule->setObjectName(QStringLiteral("alertOnFilter"));
+    m_filterRule->hide();
+    connect(m_filterRule, &QPushButton::clicked, this, &AlertsPanel::filterRuleWanted);
     auto* silences = new QPushButton(tr("S&ilences…"), this);
     auto* rules = new QPushButton(tr("&Rules…"), this);
     silences->setObjectName(QStringLiteral("silences"));
@@ -135,6 +139,7 @@ AlertsPanel::AlertsPanel(AlertWatch& alerts, QWidget* parent)
     auto* bar = new QHBoxLayout;
     bar->setContentsMargins(8, 2, 8, 2);
     bar->addWidget(m_summary, 1);
+    bar->addWidget(m_filterRule);
     bar->addWidget(silences);
     bar->addWidget(rules);
     auto* splitter = new QSplitter(Qt::Horizontal, this);
@@ -225,6 +230,8 @@ QWidget* AlertsPanel::buildDetails()
     m_details->setWidget(details);
     return m_details;
 }
+
+void AlertsPanel::setHasFilter(bool hasFilter) { m_filterRule->setVisible(hasFilter); }
 
 void AlertsPanel::select(const QString& noticeId)
 {

@@ -28,7 +28,11 @@ public:
     /// Selects this notice, if it is still there.
     void select(const QString& noticeId);
 
+    /// Whether the table has a filter that a rule could be made of.
+    void setHasFilter(bool hasFilter);
+
 Q_SIGNALS:
+    void filterRuleWanted();
     void lockActivated(const lockscope::NoticedLock& lock); ///< somebody wants to see it
     void silencesWanted(const QString& noticeId); ///< of this notice; empty: of none
     void rulesWanted();
@@ -55,6 +59,7 @@ private:
     ElidedLabel* m_trace = nullptr;
     ElidedLabel* m_mend = nullptr;
     QPushButton* m_silence;
+    QPushButton* m_filterRule;
     QString m_shownId;
 };
 

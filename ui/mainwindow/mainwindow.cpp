@@ -314,6 +314,7 @@ void MainWindow::wireGuide()
 
 void MainWindow::wireAlerts()
 {
+    connect(filterBar(), &FilterBar::filterChanged, this, [this] { m_alerts->setFilter(filterBar()->text()); });
     connect(m_alerts, &AlertControl::panelWanted, this, [this] { m_pages->open(ActionId::ShowAlerts); });
     connect(m_alerts, &AlertControl::noticesChanged, this, [this] { model()->setNoticed(m_alerts->noticedLocks()); });
     connect(m_alerts, &AlertControl::lockWanted, this, [this](const NoticedLock& lock) {

@@ -5,6 +5,7 @@
 #include "connections/connectionopener.h"
 #include "deployment/alertwatch.h"
 #include "deployment/recordingplace.h"
+#include "locktable/filterbar.h"
 #include "support/secretservicefixture.h"
 #include "support/testsupport.h"
 #include "ui/exporting.h"
@@ -55,6 +56,8 @@ private Q_SLOTS:
     void cleanup();
     void aLockInTroubleIsToldQuietly();
     void aStuckLockIsNeverAnAllClear();
+    void theFilterBecomesARule();
+    void theWindowPublishesItsAlertsWhileItIsOpen();
     void aSilenceHasAnEndAndAReason();
     void aSilenceShowsWhatItMatches();
     void suggestedCommandsKeepTheConnection();
@@ -147,6 +150,43 @@ void AlertsPanelTest::aStuckLockIsNeverAnAllClear()
     QTRY_COMPARE_WITH_TIMEOUT(summary->text(), allClear, patience);
     m_fixture->fake->changeStatus([](WatchStatus& status) { status.link = LinkState::Lost; });
     QTRY_VERIFY_WITH_TIMEOUT(summary->text() != allClear, patience);
+}
+
+void AlertsPanelTest::theFilterBecomesARule()
+{
+    auto* button = part<QPushButton>("alertOnFilter");
+    QVERIFY(button->isHidden());
+    const QString filter = QStringLiteral(R"("two words" key=="lock:a b")");
+    m_fixture->window.filterBar()->setText(filter);
+    QTRY_VERIFY(!button->isHidden());
+    button->click();
+    const AlertFileContents contents = parseAlertFile(part<QPlainTextEdit>("ruleEditor")->toPlainText().toUtf8());
+    QVERIFY(contents.faults.isEmpty());
+    QCOMPARE(contents.rules.last().filterText, filter);
+}
+
+/// `lockscope-cli alerts` reads this file when no recorder runs.
+void AlertsPanelTest::theWindowPublishesItsAlertsWhileItIsOpen()
+{
+    const QList<ConnectionSpec> masters = m_fixture->lastChoice.masters();
+    const AlertFiles files = AlertFiles::beside(standardRecording(masters)).ofWindow();
+    LockRecord lock;
+    lock.id = { 1, 1 };
+    lock.key = "lock:payments";
+    lock.confidence = 1;
+    LockDelta delta;
+    delta.status.link = LinkState::Ready;
+    delta.status.completeness.complete = true;
+    delta.changed.emplace_back(lock);
+    AlertWatch alerts;
+    alerts.setServers(masters, {}, true);
+    alerts.take(delta);
+    const auto published = [&files] {
+        return presentNotices(readAlertState(files).value_or(AlertState()), QDateTime::currentMSecsSinceEpoch(), {});
+    };
+    QTRY_VERIFY_WITH_TIMEOUT(std::ranges::count(published(), NoticeState::Firing, &Notice::state) > 0, patience);
+    alerts.setServers({});
+    QTRY_VERIFY_WITH_TIMEOUT(!QFile::exists(files.state), patience);
 }
 
 void AlertsPanelTest::aSilenceHasAnEndAndAReason()
