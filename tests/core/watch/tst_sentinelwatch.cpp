@@ -11,6 +11,7 @@ class SentinelWatchTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void aFailoverIsFollowed();
+    void locksThatTheReplicaMissedAreLost();
     void anUnknownMasterIsSaid();
     void noSentinelIsSaid();
     void credentialsForTheServerAlone();
@@ -60,6 +61,27 @@ void SentinelWatchTest::aFailoverIsFollowed()
     servers.run(1, { "SET", "lock:new", "t3", "PX", "60000" });
     QTRY_VERIFY_WITH_TIMEOUT(servers.lock("lock:new"), patience);
     QVERIFY(servers.isConsistent());
+}
+
+void SentinelWatchTest::locksThatTheReplicaMissedAreLost()
+{
+    SentinelFixture fixture;
+    GroupFixture& servers = fixture.servers();
+    QVERIFY(fixture.waitUntilSettled());
+    for (int i = 0; i < 8; ++i)
+        servers.run(0, { "SET", "lock:old:" + QByteArray::number(i), "t1", "PX", "120000" });
+    QTRY_COMPARE_WITH_TIMEOUT(servers.run(1, { "DBSIZE" }).number, 8, patience);
+    servers.run(0, { "ACL", "SETUSER", "default", "-psync", "-sync" });
+    servers.run(0, { "CLIENT", "KILL", "TYPE", "replica" });
+    servers.run(0, { "SET", "lock:new", "t2", "PX", "120000" });
+    // The master dies after one scan, so the first scan of its successor has the same number.
+    servers.watch({ fixture.spec() });
+    QTRY_VERIFY_WITH_TIMEOUT(servers.isWhole() && servers.lock("lock:new"), patience);
+    servers.server(0).kill();
+    QTRY_VERIFY_WITH_TIMEOUT(!servers.lock("lock:new"), patience);
+    QVERIFY(servers.hasEvent("lock:new", LockEventKind::Forgotten));
+    QTRY_VERIFY_WITH_TIMEOUT(servers.isWhole(), patience);
+    QCOMPARE(servers.rowCount(), 8);
 }
 
 void SentinelWatchTest::anUnknownMasterIsSaid()
