@@ -52,7 +52,7 @@ constexpr ActionEntry actionTable[actionCount] = {
         "refresh", "Shift+F5",
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Read every candidate key instead of sampling large groups") },
     { ActionId::EnableNotifications, Group::Connection, "enableNotifications",
-        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Enable notifications…"), "notifications", "Ctrl+Shift+N",
+        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Enable notifications…"), "activity", "Ctrl+Shift+N",
         QT_TRANSLATE_NOOP(
             "lockscope::ActionRegistry", "Ask before switching on keyspace notifications on the server") },
     { ActionId::ArmWrites, Group::Connection, "armWrites",
