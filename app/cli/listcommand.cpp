@@ -10,6 +10,7 @@
 #include "cli/sharedoptions.h"
 #include "cli/tablechoice.h"
 #include "cli/texttable.h"
+#include "cli/waitercounts.h"
 #include "families/familyregistry.h"
 #include "locks/omissiontext.h"
 #include "locks/suspicion.h"
@@ -348,6 +349,8 @@ Result<int> ListCommand::run(Session& session)
     Result<LockSnapshot> snapshot = isWatched() ? session.listAfter(m_duration) : session.listOnce();
     if (!snapshot)
         return fail(snapshot.error());
+    if (const Status counted = countWaitersIfUsed(session, m_choice, *snapshot); !counted)
+        return fail(counted.error());
     const qsizetype locks = lockCount(*snapshot);
     noteUnknownAges(session, *snapshot);
     arrange(*snapshot);

@@ -3,7 +3,10 @@
 #include "support/testsupport.h"
 
 #include <QDir>
+#include <QJsonArray>
 #include <QUuid>
+
+#include <algorithm>
 
 using namespace lockscope;
 
@@ -32,6 +35,10 @@ private Q_SLOTS:
     void onlyTheDeadWatchdogIsReported();
     void leaseThatExpiresUnderItsHolderIsReported();
     void waitersAreCountedBeyondTheOldestLocks();
+    void listCountsWaitersForItsFilter();
+    void oneLostLockIsReported_data();
+    void oneLostLockIsReported();
+    void locksOfAnotherServerAreFoundNotAcquired();
 
 private:
     QByteArray ask(const QList<QByteArray>& command) { return m_alerts->cli().ask(command); }
@@ -113,6 +120,71 @@ void CliAlertRulesTest::waitersAreCountedBeyondTheOldestLocks()
     for (int i = 0; i < 30; ++i)
         ask({ "RPUSH", "redisson_lock_queue:{fair}", client + QByteArray::number(100 + i) });
     QTRY_COMPARE_WITH_TIMEOUT(m_alerts->firingKeys("waiters"), QStringList { QStringLiteral("fair") }, 30000);
+}
+
+void CliAlertRulesTest::listCountsWaitersForItsFilter()
+{
+    const QByteArray client = "8743c9c0-0795-4907-87fd-6c719a6b4586:";
+    ask({ "HSET", "fair", client + '1', "1" });
+    ask({ "HSET", "idle", client + '2', "1" });
+    ask({ "RPUSH", "redisson_lock_queue:{fair}", client + '3', client + '4' });
+    ask({ "SET", "lock:plain", randomLockToken(), "EX", "60" });
+    const CliResult listed = m_alerts->cli().run(
+        { QStringLiteral("list"), QStringLiteral("--filter"), QStringLiteral("waiters>0"), QStringLiteral("--json") });
+    const QJsonArray locks = listed.json().value(u"locks").toArray();
+    QCOMPARE(locks.size(), 1);
+    QCOMPARE(locks.at(0)[u"waiters"].toInt(), 2);
+    QVERIFY2(listed.err.contains("1 of 3"), listed.err.constData());
+}
+
+void CliAlertRulesTest::oneLostLockIsReported_data()
+{
+    QTest::addColumn<QByteArray>("cause");
+    for (const char* cause : { "flush", "eviction", "restart" })
+        QTest::newRow(cause) << QByteArray(cause);
+}
+
+void CliAlertRulesTest::oneLostLockIsReported()
+{
+    QFETCH(const QByteArray, cause);
+    ask({ "SET", "lock:payout", randomLockToken(), "EX", "3600" });
+    m_alerts->startRecorder();
+    QTRY_VERIFY_WITH_TIMEOUT(m_alerts->isQuiet(), 30000);
+    if (cause == "flush") {
+        ask({ "FLUSHALL" });
+    } else if (cause == "eviction") {
+        ask({ "CONFIG", "SET", "maxmemory-policy", "volatile-lru" });
+        ask({ "CONFIG", "SET", "maxmemory", "1" });
+        QTRY_COMPARE(ask({ "EXISTS", "lock:payout" }), QByteArray("0"));
+        ask({ "CONFIG", "SET", "maxmemory", "0" });
+    } else {
+        VERIFY_RESULT(m_alerts->cli().server().restart());
+    }
+    QTRY_COMPARE_WITH_TIMEOUT(m_alerts->firingKeys("lost"), QStringList { QStringLiteral("lock:payout") }, 30000);
+}
+
+void CliAlertRulesTest::locksOfAnotherServerAreFoundNotAcquired()
+{
+    ask({ "SET", "lock:old", randomLockToken() });
+    ask({ "SAVE" });
+    ask({ "DEL", "lock:old" });
+    ask({ "SET", "lock:first", randomLockToken(), "EX", "600" });
+    const std::unique_ptr<QProcess> watch
+        = m_alerts->cli().start({ QStringLiteral("watch"), QStringLiteral("--json") });
+    CliResult seen;
+    const auto eventOf = [&](QStringView key) {
+        seen.out += watch->readAllStandardOutput();
+        const QList<QJsonObject> events = seen.lines();
+        const auto found = std::ranges::find_if(
+            events, [key](const QJsonObject& event) { return event.value(u"key").toString() == key; });
+        return found == events.end() ? QString() : found->value(u"event").toString();
+    };
+    QTRY_VERIFY_WITH_TIMEOUT(!eventOf(u"lock:first").isEmpty(), 30000);
+    VERIFY_RESULT(m_alerts->cli().server().restart());
+    QTRY_VERIFY_WITH_TIMEOUT(!eventOf(u"lock:old").isEmpty(), 30000);
+    QCOMPARE(eventOf(u"lock:old"), QStringLiteral("found"));
+    watch->terminate();
+    QCOMPARE(CliFixture::finish(*watch).status, 130);
 }
 
 QTEST_GUILESS_MAIN(CliAlertRulesTest)
