@@ -7,6 +7,7 @@
 #include "common/icons.h"
 #include "common/locktext.h"
 #include "common/plaintip.h"
+#include "locks/holdend.h"
 
 #include <QFont>
 
@@ -64,6 +65,10 @@ QString sourceText(LockEventSource source)
 
 QString doubtText(const LockEvent& event)
 {
+    if (event.kind == LockEventKind::Acquired)
+        return ActivityModel::tr("The hold ended before its holder could be read");
+    if (isLoss(event))
+        return ActivityModel::tr("Inferred from the server's state: the lock disappeared before its TTL expired");
     if (event.kind == LockEventKind::HolderChanged)
         return ActivityModel::tr("Nobody said whether it was released, or expired, in between");
     return event.kind == LockEventKind::Expired
@@ -290,7 +295,7 @@ QString ActivityModel::textOf(const LockEvent& event, ActivityColumn column) con
             return tr("events since %1 may be missing; the state was read anew").arg(wallTimeText(event.sinceMs));
         return displayText(event.key, maximumKeyCharacters);
     case ActivityColumn::Token:
-        return tokenText(event.token, maximumTokenCharacters);
+        return event.unread ? tr("unknown") : tokenText(event.token, maximumTokenCharacters);
     case ActivityColumn::Ttl:
         return event.ttlMs < 0 ? QString() : durationText(Milliseconds(event.ttlMs));
     }
@@ -301,8 +306,11 @@ QString ActivityModel::tipOf(const LockEvent& event, ActivityColumn column) cons
 {
     switch (column) {
     case ActivityColumn::Event:
-        return sourceText(event.source) + QLatin1Char('\n')
-            + (event.certain ? QString() : doubtText(event) + QLatin1Char('\n')) + tipOf(event, ActivityColumn::Token);
+        return (event.forcedBy.isEmpty()
+                       ? sourceText(event.source)
+                       : tr("Force-released by %1").arg(displayText(event.forcedBy.toUtf8(), maximumTokenCharacters)))
+            + QLatin1Char('\n') + (event.certain ? QString() : doubtText(event) + QLatin1Char('\n'))
+            + tipOf(event, ActivityColumn::Token);
     case ActivityColumn::Token:
         if (event.kind == LockEventKind::HolderChanged)
             return tr("%1, before it %2")

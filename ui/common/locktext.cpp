@@ -6,6 +6,7 @@
 #include "common/figure.h"
 #include "common/presentation.h"
 #include "families/familyregistry.h"
+#include "locks/holdend.h"
 #include "table/lockorder.h"
 
 #include <QCoreApplication>
@@ -247,6 +248,14 @@ QString tokenText(const QByteArray& token, int maxCharacters)
 
 QString lockEventTitle(const LockEvent& event)
 {
+    if (holdEndOf(event) == HoldEnd::Forced)
+        return QCoreApplication::translate("lockscope::LockText", "Force-released");
+    if (event.loss != LossCause::None && (isLoss(event) || event.kind == LockEventKind::Released)) {
+        QString loss = lossText(event.loss);
+        if (!isLoss(event))
+            return QCoreApplication::translate("lockscope::LockText", "Released, or %1").arg(loss);
+        return loss.replace(0, 1, loss.at(0).toUpper());
+    }
     switch (event.kind) {
     case LockEventKind::Found:
         return QCoreApplication::translate("lockscope::LockText", "Found");

@@ -49,6 +49,7 @@ constexpr SettingEntry settingTable[settingCount] = {
     { Setting::RecordingExcept, "recording/except", QMetaType::QStringList },
     { Setting::RecordingMegabytes, "recording/megabytes", QMetaType::Int },
     { Setting::RecordingDays, "recording/days", QMetaType::Int },
+    { Setting::RecordingTokenPrefix, "recording/token_prefix", QMetaType::Bool },
     { Setting::ShowTimeline, "window/timeline", QMetaType::Bool },
 };
 

@@ -34,6 +34,7 @@ enum class Setting : quint8 {
     RecordingExcept, ///< names of the recordings of those connections that are not recorded
     RecordingMegabytes, ///< 0: the default
     RecordingDays, ///< 0: the default
+    RecordingTokenPrefix,
     ShowTimeline,
 };
 inline constexpr int settingCount = int(Setting::ShowTimeline) + 1;

@@ -444,6 +444,9 @@ QString LockDetailsPanel::goneText() const
         const LockEvent* event = m_history->eventAt(row);
         if (event->kind == LockEventKind::Gap)
             continue;
+        if (!next && !event->forcedBy.isEmpty())
+            return tr("The lock was force-released by %1 at %2.")
+                .arg(displayText(event->forcedBy.toUtf8()), wallTimeText(event->atMs));
         if (event->kind == LockEventKind::Released || event->kind == LockEventKind::Expired
             || event->kind == LockEventKind::Evicted || event->kind == LockEventKind::Forgotten)
             return next ? tr("This hold is over, and the lock was taken again (%1). Select its new row to see by whom.")

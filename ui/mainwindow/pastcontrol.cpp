@@ -238,6 +238,7 @@ void PastControl::show(const PastLocks& past)
         return;
     WatchStatus status = past.snapshot.status;
     status.link = past.gap && past.snapshot.locks.empty() ? LinkState::Ready : status.link;
+    m_omitted = past.filters.isEmpty() ? QString() : filterSentence(past.filters.last());
     m_session.showMoment(PastMoment { past.snapshot.takenAtMs, status, past.gap });
     LockDelta all;
     all.reset = true;
@@ -268,7 +269,9 @@ void PastControl::showWords()
     const QString calm = m_openedFile.isEmpty() ? tr("Nothing can be done to these locks; watching goes on.")
                                                 : tr("This is a recording: nothing can be done to these locks.");
     m_strip->showMessage(Tone::Warning, tr("The past: %1, %2 ago.").arg(wallTimeText(past->atMs), durationText(ago)),
-        past->gap ? gapSentence(*past->gap) : calm);
+        past->gap                 ? gapSentence(*past->gap)
+            : m_omitted.isEmpty() ? calm
+                                  : m_omitted);
 }
 
 void PastControl::setLock(const std::optional<LockName>& lock)

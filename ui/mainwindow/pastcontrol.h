@@ -102,6 +102,7 @@ private:
     std::optional<size_t> m_overlap; // that was gone to
     std::optional<LockName> m_wantedLock; // to be selected when the moment is there
     std::optional<bool> m_wantedChange; // as soon as the history is read; true: the next
+    QString m_omitted; // what the recording leaves out at the moment that is shown
     bool m_isLeaving = false; // the deployment is asked for all that lives
 };
 

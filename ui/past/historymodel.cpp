@@ -174,7 +174,7 @@ QString HistoryModel::holdCell(const HeldInterval& held, HoldColumn column) cons
         return displayText(history.locks[held.lock].key, longestHistoryKey);
     case Holder: {
         const QString holder = holderText(history.holderOf(held));
-        return holder.isEmpty() ? unknownFigure() : holder;
+        return held.isUnread ? tr("unknown") : holder.isEmpty() ? unknownFigure() : holder;
     }
     case Ended:
         return holdEndText(history, held);

@@ -7,6 +7,7 @@
 #include "common/messagestrip.h"
 #include "common/savedialog.h"
 #include "common/screenroom.h"
+#include "past/pasttext.h"
 #include "recording/recordingcut.h"
 
 #include <QCheckBox>
@@ -59,6 +60,7 @@ HistoryPage::HistoryPage(const QString& auditFile, QWidget* parent)
     , m_view(new QTableView(this))
     , m_empty(new QLabel(m_view->viewport()))
     , m_count(new QLabel(this))
+    , m_coverage(new QLabel(this))
     , m_key(new QLineEdit(this))
     , m_holder(new QLineEdit(this))
     , m_since(new QComboBox(this))
@@ -76,6 +78,7 @@ HistoryPage::HistoryPage(const QString& auditFile, QWidget* parent)
     layout->addWidget(buildFilters());
     layout->addWidget(m_message);
     layout->addWidget(m_view, 1);
+    layout->addWidget(m_coverage);
     layout->addWidget(buildButtons());
     resize(fitToScreen(*this, { 1120, 640 }));
     m_typing->setSingleShot(true);
@@ -100,7 +103,7 @@ QWidget* HistoryPage::buildFilters()
 {
     m_key->setPlaceholderText(tr("Key: a part of it, or orders:*"));
     m_key->setAccessibleName(tr("Key"));
-    m_holder->setPlaceholderText(tr("Holder: a host, a name, #fingerprint"));
+    m_holder->setPlaceholderText(tr("Holder: a token, a host, #fingerprint"));
     m_holder->setAccessibleName(tr("Holder"));
     m_onlyLock->setObjectName(QStringLiteral("onlySelectedLock"));
     m_since->setAccessibleName(tr("Time"));
@@ -186,6 +189,9 @@ void HistoryPage::buildView()
         if (const HeldInterval* held = m_model->holdAt(m_view->currentIndex().row()))
             copyBytes(m_model->history()->locks[held->lock].key);
     });
+    m_coverage->setObjectName(QStringLiteral("historyCoverage"));
+    m_coverage->setTextFormat(Qt::PlainText);
+    m_coverage->setWordWrap(true);
     m_empty->setAlignment(Qt::AlignCenter);
     m_empty->setWordWrap(true);
     m_empty->setForegroundRole(QPalette::PlaceholderText);
@@ -276,10 +282,14 @@ void HistoryPage::showState()
     else if (m_error || !history || history->firstMs == 0)
         m_empty->setText(tr("Nothing was recorded at that time. The window records while it watches; "
                             "lockscope-cli record does so day and night."));
+    else if (!limitTexts(*history).isEmpty() || std::ranges::any_of(history->gaps, &RecordedGap::sinceMs))
+        m_empty->setText(tr("No matching hold was recorded, but the recording is incomplete. See below."));
     else if (isFiltered)
         m_empty->setText(tr("Nobody was seen to hold such a lock. Choose a longer time, or another filter."));
     else
         m_empty->setText(tr("Nobody was seen to hold a lock at that time."));
+    m_coverage->setText(history ? coverageSentences(*history, query().sinceMs) : QString());
+    m_coverage->setVisible(!m_coverage->text().isEmpty());
     m_count->setText(isEmpty ? QString() : tr("%Ln rows", nullptr, m_model->rowCount()));
 }
 

@@ -61,6 +61,7 @@ private:
     QTableView* m_view;
     QLabel* m_empty;
     QLabel* m_count;
+    QLabel* m_coverage;
     QLineEdit* m_key;
     QLineEdit* m_holder;
     QComboBox* m_since;

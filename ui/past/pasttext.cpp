@@ -21,6 +21,28 @@ QString pastSentence(QString text)
 
 } // namespace
 
+QString coverageSentences(const LockHistory& history, qint64 sinceMs)
+{
+    constexpr qsizetype mostLines = 3; // of gaps, and of limits
+    if (history.firstMs == 0)
+        return {};
+    QStringList gaps;
+    for (const RecordedGap& gap : history.gaps) {
+        if (gap.sinceMs > 0) // the covered time already says where the recording starts
+            gaps += gapText(gap);
+    }
+    QStringList lines { coveredText(history, sinceMs) };
+    lines += gaps.last(std::min(gaps.size(), mostLines));
+    if (gaps.size() > mostLines)
+        lines += PastText::tr("earlier gaps: %1").arg(gaps.size() - mostLines);
+    const QStringList limits = limitTexts(history);
+    lines += limits.last(std::min(limits.size(), mostLines + 1));
+    std::transform(lines.begin(), lines.end(), lines.begin(), pastSentence);
+    return lines.join(QLatin1Char('\n'));
+}
+
+QString filterSentence(const RecordedFilter& filter) { return pastSentence(filterText(filter)); }
+
 QString gapSentence(const RecordedGap& gap) { return pastSentence(gapText(gap)); }
 
 QString overlapSentence(const LockHistory& history, const HoldOverlap& overlap)

@@ -9,6 +9,9 @@ namespace lockscope {
 
 // What the window says of the past.
 
+/// What an answer covers: its time, its most recent gaps and its other limits, one sentence per line.
+[[nodiscard]] QString coverageSentences(const LockHistory& history, qint64 sinceMs);
+[[nodiscard]] QString filterSentence(const RecordedFilter& filter);
 /// gapText() as a sentence of its own.
 [[nodiscard]] QString gapSentence(const RecordedGap& gap);
 /// overlapText() as a sentence of its own.

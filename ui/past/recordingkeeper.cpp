@@ -44,7 +44,7 @@ void RecordingKeeper::record()
     if (m_recorded && m_records) {
         std::optional<RecordingOptions> options;
         if (isWantedAtAll() && isWantedHere())
-            options = RecordingOptions { m_file, limits(), true };
+            options = RecordingOptions { m_file, limits(), true, keepsTokenPrefixes() ? usualTokenPrefix : 0 };
         (void)m_recorded->record(options); // a patient one fails only where nothing can be recorded
     }
     Q_EMIT changed();
@@ -72,6 +72,14 @@ RecordingLimits RecordingKeeper::limits() const
     if (const int days = m_settings.value(Setting::RecordingDays).toInt(); days > 0)
         limits.age = std::chrono::hours(24) * days;
     return limits;
+}
+
+bool RecordingKeeper::keepsTokenPrefixes() const { return m_settings.value(Setting::RecordingTokenPrefix).toBool(); }
+
+void RecordingKeeper::setKeepsTokenPrefixes(bool keeps)
+{
+    m_settings.setValue(Setting::RecordingTokenPrefix, keeps);
+    record();
 }
 
 void RecordingKeeper::setWantedHere(bool wanted)

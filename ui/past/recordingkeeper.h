@@ -37,6 +37,8 @@ public:
     [[nodiscard]] bool isWantedHere() const;
     [[nodiscard]] bool isWantedAtAll() const;
     [[nodiscard]] RecordingLimits limits() const;
+    [[nodiscard]] bool keepsTokenPrefixes() const;
+    void setKeepsTokenPrefixes(bool keeps); ///< applies to what is recorded from now on
     void setWantedHere(bool wanted);
     void setWantedAtAll(bool wanted);
     /// 0: as by default. Older and further data go at once.

@@ -125,6 +125,11 @@ void RecordingSign::fillMenu()
     all->setCheckable(true);
     all->setChecked(m_keeper.isWantedAtAll());
     connect(all, &QAction::toggled, &m_keeper, &RecordingKeeper::setWantedAtAll);
+    QAction* prefixes = menu()->addAction(tr("Record the first %1 characters of &tokens").arg(usualTokenPrefix));
+    prefixes->setObjectName(QStringLiteral("recordTokenPrefixes"));
+    prefixes->setCheckable(true);
+    prefixes->setChecked(m_keeper.keepsTokenPrefixes());
+    connect(prefixes, &QAction::toggled, &m_keeper, &RecordingKeeper::setKeepsTokenPrefixes);
     menu()->addSeparator();
     const RecordingLimits limits = m_keeper.limits();
     const auto megabytes = int(limits.bytes / mebibyte);

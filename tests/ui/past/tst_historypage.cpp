@@ -2,6 +2,8 @@
 #include "common/messagestrip.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "past/historypage.h"
+#include "past/pasttext.h"
+#include "recording/recordingcut.h"
 #include "ui/past/recordedwindow.h"
 
 #include <QCheckBox>
@@ -19,6 +21,7 @@ class HistoryPageTest final : public QObject {
 private Q_SLOTS:
     void listsWhoHeldWhat();
     void aHoldLeadsToItsMoment();
+    void statesWhatItCovers();
     void sumsUp();
     void saysWhatToDoWhereNothingIs();
     void aSavedPartIsOpenedWithoutAServer();
@@ -69,6 +72,24 @@ void HistoryPageTest::listsWhoHeldWhat()
         page->findChild<QCheckBox*>(QStringLiteral("onlySelectedLock"))->text().contains(QStringLiteral("lock:other")));
     QTRY_COMPARE(page->model()->rowCount(), 1);
     QCOMPARE(rowOf(page->model(), QStringLiteral("lock:other")), 0);
+}
+
+void HistoryPageTest::statesWhatItCovers()
+{
+    RecordedWindow fixture;
+    HistoryPage* page = pageOf(fixture);
+    QVERIFY(page);
+    QTRY_VERIFY(rowOf(page->model(), QStringLiteral("lock:mine")) >= 0);
+    const auto* coverage = page->findChild<QLabel*>(QStringLiteral("historyCoverage"));
+    QVERIFY(coverage->isVisible() && !coverage->text().isEmpty());
+
+    Result<Recording> whole = Recording::open(fixture.fake->recording()->file);
+    CutOptions options;
+    options.wanted.key = "lock:other";
+    const QString part = fixture.data.filePath(QStringLiteral("part.lockrec"));
+    QVERIFY(whole && cutRecording(*whole, options, part));
+    page->setFile(part, true);
+    QTRY_VERIFY(coverage->text().contains(filterSentence({ options.wanted, true })));
 }
 
 void HistoryPageTest::aHoldLeadsToItsMoment()

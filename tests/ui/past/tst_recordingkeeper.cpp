@@ -14,6 +14,7 @@ class RecordingKeeperTest final : public QObject {
 private Q_SLOTS:
     void whatIsWatchedIsRecorded();
     void offForOneConnectionOrForAll();
+    void tokenPrefixesAreOptIn();
     void limitsAreKept();
     void theSandboxTakesItsRecordingAlong();
     void onlyFaultsAreLoud();
@@ -30,6 +31,18 @@ void RecordingKeeperTest::whatIsWatchedIsRecorded()
     auto* sign = fixture.window.findChild<RecordingSign*>();
     QTRY_VERIFY(sign->text().startsWith(QStringLiteral("Recording: ")));
     QVERIFY(sign->toolTip().contains(QStringLiteral("cache-1.example.net")));
+}
+
+void RecordingKeeperTest::tokenPrefixesAreOptIn()
+{
+    RecordedWindow fixture;
+    QCOMPARE(fixture.fake->recording()->tokenPrefix, 0);
+    auto* sign = fixture.window.findChild<RecordingSign*>();
+    Q_EMIT sign->menu()->aboutToShow();
+    sign->findChild<QAction*>(QStringLiteral("recordTokenPrefixes"))->trigger();
+    QCOMPARE(fixture.fake->recording()->tokenPrefix, usualTokenPrefix);
+    fixture.connectWindow();
+    QCOMPARE(fixture.fake->recording()->tokenPrefix, usualTokenPrefix);
 }
 
 void RecordingKeeperTest::offForOneConnectionOrForAll()
