@@ -116,7 +116,8 @@ QStringList limitTexts(const LockHistory& history)
         texts += RecordingText::tr("locks may be missing: keys that the recorder had no permission to read: %1")
                      .arg(history.unreadableKeys);
     if (history.unreadHolds > 0)
-        texts += RecordingText::tr("holds that ended before their holder could be read: %1").arg(history.unreadHolds);
+        texts += RecordingText::tr("holds that ended before their holder could be read: at least %1")
+                     .arg(history.unreadHolds);
     return texts;
 }
 

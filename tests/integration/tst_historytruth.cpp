@@ -21,6 +21,8 @@ namespace {
 constexpr int historyPatience = 60000;
 /// How late a stalled recorder may date what it sees.
 constexpr qint64 lateMs = 3000;
+/// How late a stalled worker may date its acquisition.
+constexpr qint64 earlyMs = 500;
 const QString workerPython = QStringLiteral("/usr/bin/python3"); // the one that knows the distribution's packages
 
 struct LoggedHold {
@@ -36,7 +38,8 @@ struct HistoryScore {
     int right = 0; ///< holds with the right ending
     int named = 0; ///< holds with the right holder
     int handedOver = 0; ///< of the right ones
-    QStringList violations;
+    QStringList misreported; ///< with a wrong ending that is stated as certain
+    QStringList unreported; ///< absent, outside any gap
 };
 
 qint64 loggedMs(const QJsonValue& time)
@@ -64,8 +67,9 @@ bool isSameEnding(const QString& truth, const QString& reported)
 /// Compares the workers' holds with the lines of `history --json`.
 class HistoryReferee {
 public:
-    HistoryReferee(const QList<QJsonObject>& history, QList<qint64> faultTimes)
+    HistoryReferee(const QList<QJsonObject>& history, QList<qint64> faultTimes, bool countsAreExact)
         : m_faultTimes(std::move(faultTimes))
+        , m_countsAreExact(countsAreExact)
     {
         for (const QJsonObject& line : history) {
             if (line.contains(QLatin1StringView("ended")))
@@ -75,19 +79,27 @@ public:
                     loggedMs(gap.value(QLatin1StringView("until"))) });
         }
     }
-    [[nodiscard]] HistoryScore score(const QList<LoggedHold>& truth)
+    [[nodiscard]] HistoryScore score(QList<LoggedHold> truth)
     {
         HistoryScore score;
-        for (const LoggedHold& hold : truth) {
+        const QList<LoggedHold> allRows = m_rows;
+        // A hold that was missed in a gap must not take the row of a later one.
+        std::stable_partition(truth.begin(), truth.end(), [this](const LoggedHold& hold) { return !isInGap(hold); });
+        for (const LoggedHold& hold : std::as_const(truth)) {
             const std::optional<LoggedHold> row = takeRow(hold);
             const bool isRight = row && isSameEnding(hold.ended, row->ended);
             score.right += isRight ? 1 : 0;
             score.named += row && !row->fingerprint.isEmpty() ? 1 : 0;
             score.handedOver += isRight && row->ended == QLatin1StringView("handed_over") ? 1 : 0;
-            if (row ? !isRight && !row->isUncertain && knowsItsEnding(hold) : !isInGap(hold))
-                score.violations += QStringLiteral("%1 #%2 from %3 %4; history: %5")
-                                        .arg(hold.key, hold.fingerprint, QString::number(hold.fromMs), hold.ended,
-                                            row ? row->ended : QStringLiteral("nothing"));
+            const QString name = QStringLiteral("%1 #%2 %3").arg(hold.key, hold.fingerprint, hold.ended);
+            const auto isNear = [&hold](const LoggedHold& other) {
+                return other.key == hold.key && other.fingerprint.isEmpty()
+                    && std::abs(other.fromMs - hold.fromMs) < lateMs;
+            };
+            if (row && !isRight && !row->isUncertain && knowsItsEnding(hold))
+                score.misreported += name + QStringLiteral(" is reported as ") + row->ended;
+            if (!row && !isInGap(hold) && (m_countsAreExact || std::none_of(allRows.begin(), allRows.end(), isNear)))
+                score.unreported += name;
         }
         return score;
     }
@@ -100,7 +112,7 @@ private:
             [&hold](const LoggedHold& row) { return row.key == hold.key && row.fingerprint == hold.fingerprint; });
         if (found == m_rows.end()) {
             found = std::find_if(m_rows.begin(), m_rows.end(), [&hold](const LoggedHold& row) {
-                return row.key == hold.key && row.fingerprint.isEmpty() && row.untilMs >= hold.fromMs - lateMs
+                return row.key == hold.key && row.fingerprint.isEmpty() && row.untilMs >= hold.fromMs - earlyMs
                     && row.fromMs <= hold.untilMs + lateMs;
             });
         }
@@ -109,7 +121,7 @@ private:
     [[nodiscard]] bool isInGap(const LoggedHold& hold) const
     {
         return std::any_of(m_gaps.begin(), m_gaps.end(), [&hold](const std::pair<qint64, qint64>& gap) {
-            return gap.first <= hold.untilMs + lateMs && (gap.second == 0 || gap.second >= hold.fromMs);
+            return gap.first <= hold.untilMs + lateMs / 3 && (gap.second == 0 || gap.second >= hold.fromMs);
         });
     }
     /// A worker cannot tell whether an abandoned lock was lost before it expired, or why a release failed.
@@ -122,6 +134,7 @@ private:
     }
 
     QList<qint64> m_faultTimes;
+    bool m_countsAreExact; // of holds with an unknown holder
     QList<LoggedHold> m_rows;
     QList<std::pair<qint64, qint64>> m_gaps;
 };
@@ -146,12 +159,14 @@ private:
     [[nodiscard]] QList<QJsonObject> history(const QByteArray& key = {});
     [[nodiscard]] QString endingOf(const QByteArray& key);
     [[nodiscard]] HistoryScore finish(int server);
+    void verifyInvariant(const HistoryScore& score);
 
     std::unique_ptr<CliFixture> m_cli;
     std::unique_ptr<GroupFixture> m_servers;
     std::unique_ptr<QProcess> m_recorder;
     std::unique_ptr<QProcess> m_workers;
     QByteArray m_log;
+    bool m_hasNotifications = false;
     QList<qint64> m_faultTimes;
 };
 
@@ -175,11 +190,18 @@ void HistoryTruthTest::init()
     m_servers = std::make_unique<GroupFixture>(2, options);
     m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI));
     m_log.clear();
+    m_hasNotifications = notifications;
     m_faultTimes.clear();
 }
 
 void HistoryTruthTest::cleanup()
 {
+    for (QProcess* process : { m_workers.get(), m_recorder.get() }) {
+        if (process) {
+            process->kill();
+            process->waitForFinished();
+        }
+    }
     m_workers.reset();
     m_recorder.reset();
 }
@@ -253,10 +275,19 @@ HistoryScore HistoryTruthTest::finish(int server)
     for (const QJsonObject& line : lines)
         truth += loggedHoldOf(line, "fingerprint");
     std::sort(truth.begin(), truth.end(), [](const LoggedHold& a, const LoggedHold& b) { return a.fromMs < b.fromMs; });
-    const HistoryScore score = HistoryReferee(history(), m_faultTimes).score(truth);
+    const HistoryScore score = HistoryReferee(history(), m_faultTimes, m_hasNotifications).score(truth);
     qInfo("%d holds: %d with the right ending (%d of them handed_over), %d with their holder", int(truth.size()),
         score.right, score.handedOver, score.named);
     return score;
+}
+
+void HistoryTruthTest::verifyInvariant(const HistoryScore& score)
+{
+    qInfo("%d holds are absent outside admitted uncertainty", int(score.unreported.size()));
+    QVERIFY2(score.misreported.isEmpty(), qPrintable(score.misreported.join(u'\n')));
+    // Client tracking merges simultaneous changes to a key, which can hide a hold without a trace.
+    const qsizetype tolerated = m_hasNotifications ? 0 : m_log.count('\n') / 100;
+    QVERIFY2(score.unreported.size() <= tolerated, qPrintable(score.unreported.join(u'\n')));
 }
 
 void HistoryTruthTest::onLoopbackNearlyAllEndingsAreRight()
@@ -264,7 +295,7 @@ void HistoryTruthTest::onLoopbackNearlyAllEndingsAreRight()
     start(QStringLiteral("redis://127.0.0.1:%1").arg(m_servers->server(0).port()));
     runHolds(300);
     const HistoryScore score = finish(0);
-    QCOMPARE(score.violations, QStringList());
+    verifyInvariant(score);
     QVERIFY(score.right * 100 >= m_log.count('\n') * 98);
 }
 
@@ -308,7 +339,7 @@ void HistoryTruthTest::throughFaultsNothingIsMisreported()
     QTRY_COMPARE_WITH_TIMEOUT(endingOf("lock:not-replicated"), QStringLiteral("lost"), historyPatience);
     runHolds(30);
 
-    QCOMPARE(finish(1).violations, QStringList());
+    verifyInvariant(finish(1));
     QCOMPARE(endingOf("lock:replicated"), QStringLiteral("still_held"));
 }
 

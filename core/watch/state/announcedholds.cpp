@@ -78,7 +78,7 @@ std::optional<SteadyTime> AnnouncedHolds::firstTouch(QByteArrayView key) const
 bool AnnouncedHolds::hasUnread(QByteArrayView key, bool countsTouches) const
 {
     const Entry* entry = find(key);
-    return entry && (!entry->ended.empty() || (countsTouches && entry->touches >= 4));
+    return entry && (!entry->ended.empty() || (countsTouches && countOf(*entry) >= 4));
 }
 
 /// With client tracking, a hold is two touches: its acquisition and its end.
@@ -87,6 +87,7 @@ std::vector<UnreadHold> AnnouncedHolds::take(Entry& entry, quint32 unexplainedTo
     std::vector<UnreadHold> holds = std::exchange(entry.ended, {});
     holds.insert(holds.end(), unexplainedTouches / 2, UnreadHold { entry.firstTouch, KeyVerb::Ignored });
     entry.touches = 0;
+    entry.hasCarry = false;
     entry.endOfKnown.reset();
     return holds;
 }
@@ -102,7 +103,11 @@ std::vector<UnreadHold> AnnouncedHolds::takeAfterEnd(QByteArrayView key, bool co
     Entry* entry = find(key);
     if (!entry)
         return {};
-    std::vector<UnreadHold> holds = take(*entry, countsTouches && entry->touches > 0 ? entry->touches - 1 : 0);
+    // An even count includes the acquisition of the next hold.
+    const quint32 next = countsTouches && entry->touches > 0 && countOf(*entry) % 2 == 0 ? 1 : 0;
+    std::vector<UnreadHold> holds = take(*entry, countsTouches && entry->touches > 0 ? countOf(*entry) - 1 : 0);
+    entry->touches = next;
+    entry->firstTouch = entry->lastTouch;
     dropIfEmpty(key, *entry);
     return holds;
 }
@@ -113,7 +118,13 @@ std::vector<UnreadHold> AnnouncedHolds::takeBeforeHolder(QByteArrayView key, boo
     if (!entry)
         return {};
     entry->openedAt.reset(); // the hold that was read
-    return takeAfterEnd(key, countsTouches);
+    const bool isAhead = countsTouches && countOf(*entry) > 0 && countOf(*entry) % 2 == 0;
+    std::vector<UnreadHold> holds = takeAfterEnd(key, countsTouches);
+    if (isAhead) {
+        forget(key);
+        carryTouch(key);
+    }
+    return holds;
 }
 
 std::vector<UnreadHold> AnnouncedHolds::takeOfMissing(QByteArrayView key, bool isKnownName)
@@ -126,7 +137,11 @@ std::vector<UnreadHold> AnnouncedHolds::takeOfMissing(QByteArrayView key, bool i
         return {};
     }
     const bool isLock = isKnownName || entry->hasTtl || entry->touches > 0;
+    const quint32 next = entry->touches % 2;
     std::vector<UnreadHold> holds = take(*entry, entry->touches);
+    entry->touches = next;
+    entry->firstTouch = entry->lastTouch;
+    entry->isLeftOver = next > 0;
     dropIfEmpty(key, *entry);
     return isLock ? holds : std::vector<UnreadHold>();
 }
@@ -140,6 +155,18 @@ quint32 AnnouncedHolds::confirmHolder(QByteArrayView key, bool isAfterEnd)
     const auto holds = quint32(hasEnd ? entry->ended.size() + (entry->openedAt ? 1 : 0) : entry->touches / 2);
     forget(key);
     return holds;
+}
+
+/// One touch more than the reading explains is usually the end of the hold that was just read.
+void AnnouncedHolds::carryTouch(QByteArrayView key) { entryOf(key).hasCarry = true; }
+
+void AnnouncedHolds::noteHandover(QByteArrayView key)
+{
+    const Entry* entry = find(key);
+    const bool isAhead = entry && countOf(*entry) == 3;
+    forget(key);
+    if (isAhead)
+        carryTouch(key);
 }
 
 void AnnouncedHolds::forget(QByteArrayView key)

@@ -43,6 +43,8 @@ public:
     /// The known holder was read again. `isAfterEnd`: the read was sent after the announced end.
     /// Returns how many announced holds this leaves unexplained.
     [[nodiscard]] quint32 confirmHolder(QByteArrayView key, bool isAfterEnd);
+    /// The known holder was replaced, with no other hold in between.
+    void noteHandover(QByteArrayView key);
     void forget(QByteArrayView key);
     void clear() { m_entries.clear(); }
 
@@ -57,6 +59,7 @@ private:
         std::vector<UnreadHold> ended;
         bool hasTtl = false;
         bool isLeftOver = false; ///< the only touch was followed by a read that found nothing
+        bool hasCarry = false; ///< see carryTouch()
         quint32 touches = 0;
         SteadyTime firstTouch {};
         SteadyTime lastTouch {};
@@ -69,6 +72,8 @@ private:
     [[nodiscard]] const Entry* find(QByteArrayView key) const;
     [[nodiscard]] Entry* find(QByteArrayView key) { return const_cast<Entry*>(std::as_const(*this).find(key)); }
     [[nodiscard]] Entry& entryOf(QByteArrayView key);
+    [[nodiscard]] static quint32 countOf(const Entry& entry) { return entry.touches + (entry.hasCarry ? 1 : 0); }
+    void carryTouch(QByteArrayView key);
     static void noteTouch(Entry& entry, SteadyTime now);
     [[nodiscard]] static std::vector<UnreadHold> take(Entry& entry, quint32 unexplainedTouches);
     void dropIfEmpty(QByteArrayView key, const Entry& entry);

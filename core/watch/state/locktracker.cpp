@@ -368,7 +368,7 @@ void LockTracker::changeHolder(LockStore::Slot& slot, const LockLook& look)
     setDeadline(slot, look.deadline);
     ++m_holdersSeen;
     noteEnding(ending);
-    m_announced.forget(slot.record().key);
+    m_announced.noteHandover(slot.record().key);
     if (!m_options.keepEvents)
         return;
     LockEvent event = eventOf(slot.record(), ending, sourceOf(look.hints));

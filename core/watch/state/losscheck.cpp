@@ -101,6 +101,13 @@ bool LossCheck::defer(const KeyReading& reading, const ChangeHints& hints)
     m_tracker.losses().noteDisappearance();
     if (gone->isStale)
         return false; // the first sample on this connection is recent enough
+    // Long holds have an allowance of their own, so that a stream of short ones cannot hide their eviction.
+    const bool isLong = gone->noticedAt - gone->firstSeen >= longHold;
+    if (isLong && (!m_longHoldCheckedAt || m_clock.now() - *m_longHoldCheckedAt >= calmCheckInterval)) {
+        m_longHoldCheckedAt = m_clock.now();
+        if (!m_isSampling)
+            m_timer.start(0ms);
+    }
     // A sample that is on its way was executed after this read, because replies arrive in order.
     if (!m_isSampling && !m_timer.isActive()) {
         const ServerCounters* last = m_tracker.losses().latest();

@@ -55,6 +55,7 @@ private:
     QHash<QByteArray, Deferred> m_deferred;
     QTimer m_timer; // until the next sample is allowed
     std::optional<SteadyTime> m_checkedAt; // when a disappearance last caused a sample
+    std::optional<SteadyTime> m_longHoldCheckedAt;
     quint64 m_acquisitions = 0; // of the tracker, at the last sample
     quint32 m_session = 0; // distinguishes replies from an earlier connection
     bool m_isOn = false;
