@@ -53,6 +53,27 @@ void writeHolderToken(JsonWriter& json, bool isPast, bool hasToken, const QByteA
     json.stringOrNull(hasToken ? QString::fromLatin1(token.mid(1)) : QString());
 }
 
+/// Each field is present only where it applies.
+void writeEnding(JsonWriter& json, const LockEvent& event)
+{
+    if (const std::optional<HoldEnd> end = holdEndOf(event)) {
+        json.name("ended");
+        json.string(holdEndName(*end));
+    }
+    if (event.loss != LossCause::None) {
+        json.name("loss");
+        json.string(lossCauseName(event.loss));
+    }
+    if (!event.forcedBy.isEmpty()) {
+        json.name("forced_by");
+        json.string(event.forcedBy);
+    }
+    if (event.unread) {
+        json.name("unread");
+        json.boolean(true);
+    }
+}
+
 QList<OwnerHint> hintsOf(FamilyId family, bool hasToken, const QByteArray& token)
 {
     return hasToken ? FamilyRegistry::instance().ownerHints(family, token) : QList<OwnerHint>();
@@ -479,15 +500,7 @@ QByteArray eventToJson(const LockEvent& event, const WatchStatus& status, bool i
     json.string(lockEventSourceName(event.source));
     json.name("certain");
     json.boolean(event.certain);
-    json.name("ended");
-    const std::optional<HoldEnd> end = holdEndOf(event);
-    json.stringOrNull(end ? QString(holdEndName(*end)) : QString());
-    json.name("loss");
-    json.stringOrNull(QString(lossCauseName(event.loss)));
-    json.name("forced_by");
-    json.stringOrNull(event.forcedBy);
-    json.name("unread");
-    json.boolean(event.unread);
+    writeEnding(json, event);
     json.endObject();
     return json.take();
 }

@@ -159,7 +159,7 @@ void CliRecordingsTest::thePastIsWhatWasListedThen()
         for (const QString& field : lock.keys()) {
             const bool isOfTheLook = QStringList { QStringLiteral("token"), QStringLiteral("ttl_ms"),
                 QStringLiteral("expires_at"), QStringLiteral("first_seen"), QStringLiteral("acquired_at"),
-                QStringLiteral("held_ms"), QStringLiteral("idle_s") }
+                QStringLiteral("held_ms"), QStringLiteral("held_bound"), QStringLiteral("idle_s") }
                                          .contains(field);
             QVERIFY2(recorded.contains(field), qPrintable(field));
             if (!isOfTheLook)
