@@ -54,8 +54,7 @@ void BehaviourEvidence::dropExpired(SteadyTime now)
     if (now - m_droppedAt < leaseCleanupInterval)
         return;
     m_droppedAt = now;
-    for (auto lease = m_leases.begin(); lease != m_leases.end();)
-        lease = lease->deadline < now ? m_leases.erase(lease) : std::next(lease);
+    m_leases.removeIf([now](QHash<size_t, Lease>::iterator lease) { return lease->deadline < now; });
 }
 
 void BehaviourEvidence::noteToken(const QByteArray& key, QByteArrayView value)
