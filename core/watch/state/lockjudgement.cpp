@@ -68,7 +68,10 @@ private:
 
 void LockTracker::beginPass(quint32 pass)
 {
-    m_pass = quint16(pass % 0xffff + 1);
+    // After a failover the new watcher numbers its scans from 1 again. A repeated number would make every known lock
+    // count as seen, and the missing ones would stay in the table.
+    const auto numbered = quint16(pass % 0xffff + 1);
+    m_pass = numbered > m_pass ? numbered : quint16(m_pass % 0xffff + 1);
     m_possible.beginPass();
     m_unreadable.beginPass();
     m_isRefusalOld = true;
