@@ -298,7 +298,8 @@ Result<int> TraceCommand::present(Session& session, const TraceReport& report)
             = makeError(report.refusal->kind == ErrorKind::Permission ? ErrorKind::Permission : ErrorKind::NotSupported,
                 report.stopDetail, report.refusal->endpoint);
         error.command = report.refusal->command;
-        return fail(error);
+        session.streams().err->write(errorText(error, name(), invocation().json));
+        return traceRefusedStatus;
     }
     if (report.stop != TraceStop::None && invocation().json)
         session.note(report.stopDetail);

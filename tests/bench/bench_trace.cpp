@@ -25,9 +25,9 @@ QByteArray tokenOf(int number)
 QByteArray clientOf(int number) { return "10.0.3." + QByteArray::number(number % 50) + ":40000"; }
 
 /// One acquisition with a refused attempt, a renewal and a release: 8 lines.
-void addLockCycle(MonitorCapture& capture, int step)
+template <int keyCount> void addLockCycle(MonitorCapture& capture, int step)
 {
-    const QByteArray key = "lock:order:" + QByteArray::number(step % 1000);
+    const QByteArray key = "lock:order:" + QByteArray::number(step % keyCount);
     capture.setNx(clientOf(step), key, tokenOf(step));
     capture.setNx(clientOf(step + 1), key, tokenOf(-step));
     capture.extend(clientOf(step), key, tokenOf(step));
@@ -42,7 +42,7 @@ void addCacheTraffic(MonitorCapture& capture, int step)
             i % 4 == 0 ? QByteArrayList { "SET", key, QByteArray(200, 'x'), "EX", "60" }
                        : QByteArrayList { "GET", key });
     }
-    addLockCycle(capture, step);
+    addLockCycle<1000>(capture, step);
 }
 
 /// The worst case for memory: every line has a new lock and a new connection, and nothing is released.
@@ -52,7 +52,7 @@ void addEndlessLock(MonitorCapture& capture, int step)
         "10.1.0.1:" + QByteArray::number(step), "lock:job:" + QByteArray::number(step), tokenOf(step), 3'600'000);
 }
 
-bool measure(const char* name, void (*addStep)(MonitorCapture&, int), qint64 lines)
+bool measure(const char* name, void (*addStep)(MonitorCapture&, int), qint64 lines, double leastRate = 500'000)
 {
     TraceAnalysis analysis;
     NodeTrace& node = analysis.addNode();
@@ -77,7 +77,7 @@ bool measure(const char* name, void (*addStep)(MonitorCapture&, int), qint64 lin
     return bench::report(name,
         { { QStringLiteral("lines"), node.lines() }, { QStringLiteral("bytes"), node.bytes() },
             { QStringLiteral("locks"), report.locks.size() } },
-        { { "lines per CPU second", std::round(double(node.lines()) * CLOCKS_PER_SEC / double(ticks)), 500'000,
+        { { "lines per CPU second", std::round(double(node.lines()) * CLOCKS_PER_SEC / double(ticks)), leastRate,
               bench::Goal::Kind::AtLeast },
             { "peak resident MB", std::round(double(usage.ru_maxrss) * 1024 / 1e6), 100 } });
 }
@@ -89,7 +89,9 @@ int main(int argc, char** argv)
     const QCoreApplication application(argc, argv);
     const qint64 lines = QCoreApplication::arguments().value(1, QStringLiteral("3000000")).toLongLong();
     bool isMet = measure("trace: 90% cache commands", addCacheTraffic, lines);
-    isMet = measure("trace: lock commands only", addLockCycle, lines) && isMet;
-    isMet = measure("trace: a new lock and connection on every line", addEndlessLock, lines) && isMet;
+    isMet = measure("trace: lock commands only, 1,000 keys", addLockCycle<1000>, lines) && isMet;
+    isMet = measure("trace: lock commands only, a new key for every hold", addLockCycle<1'000'000'000>, lines) && isMet;
+    // The safety check refuses a server that is faster than this.
+    isMet = measure("trace: a new lock and connection on every line", addEndlessLock, lines, 100'000) && isMet;
     return isMet ? 0 : 1;
 }

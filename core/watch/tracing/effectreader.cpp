@@ -460,7 +460,7 @@ bool EffectReader::report(const KeyUse& use)
     effect.wasChecked = effect.checkedOwner || use.testsVacancy || use.readsTtl;
     effect.hasTtlArgument = m_hasNumber;
     effect.readsTtl = use.readsTtl;
-    effect.asksToAcquire = use.testsVacancy || use.readsTtl || use.memberReads > 1;
+    effect.asksToAcquire = use.testsVacancy || (!use.writes && (use.readsTtl || use.memberReads > 1));
     if (use.writes)
         return send(effect, Kind::Grant, use.key);
     if (use.deletes)

@@ -256,17 +256,25 @@ bool KeyTrace::onGrant(const LockEffect& effect, const TokenFacts& token)
     const bool isString = effect.type == KeyType::String;
     const auto held = std::ranges::find_if(m_holds, [&](const TracedHold& hold) { return hold.token.id == token.id; });
     const bool mayRenew = token.isDistinct || effect.checkedOwner || !isString;
-    // In an unknown state, a script that compared the value and then wrote it is more likely a renewal.
-    const bool isFirstRenewal = !m_isKnown && m_holds.empty() && isString && effect.checkedOwner && m_trails.empty();
-    if ((held != m_holds.end() && mayRenew) || isFirstRenewal) {
+    if (held != m_holds.end() && mayRenew) {
         onRenew(effect, token);
+        return true;
+    }
+    // In an unknown state, a script that looked for the token and then wrote it is more likely a renewal. It may still
+    // be an acquisition, so the hold dates from now.
+    const bool wasWaiting = m_trails.contains(token.id);
+    if (!m_isKnown && effect.checkedOwner && !effect.asksToAcquire && !wasWaiting && (!isString || m_holds.empty())) {
+        m_isShared = m_isShared || !m_holds.empty();
+        m_isKnown = isString;
+        TracedHold& hold = addHold(token, effect.timeUs);
+        hold.peers.add(effect.peer());
+        renew(hold, effect);
         return true;
     }
     std::erase_if(m_holds, [&](const TracedHold& hold) { return isString || hold.token.id == 0; });
     m_isShared = m_isShared || !m_holds.empty();
     m_isKnown = m_isKnown || isString;
-    // Without a reading, a renewal script that looks up its member resembles an acquisition.
-    acquire(effect, token).isExact = m_isKnown || effect.asksToAcquire;
+    acquire(effect, token);
     noteChange(effect.timeUs);
     endWait(effect.peer(), token);
     return false;

@@ -44,7 +44,7 @@ struct LockEffect {
     bool isAtomic = false; ///< part of a script or a transaction
     bool wasChecked = false; ///< Grant: the script read the key first
     bool checkedOwner = false; ///< Grant: the script read the value or a member, not only the key's existence
-    bool asksToAcquire = false; ///< Check: the script tested whether the key is free
+    bool asksToAcquire = false; ///< Check, Grant: the script tested whether the key is free
     bool hasTtlArgument = false; ///< Check: the script received a number, as acquire and renew scripts do
     bool readsTtl = false; ///< Check: the script read the TTL, as clients do that sleep until a notification
 

@@ -70,7 +70,9 @@ std::vector<TracedLockSummary> NodeSummarizer::locks()
         const bool isIdleAndFree = key.trace.state() == TracedLock::State::Free && key.touchedUs == 0;
         if (isIdleAndFree && !key.isPinned)
             continue;
-        if (key.isLock() || (key.wasWritten && key.readUs == 0 && guessFamily(key).own == Verdict::Lock))
+        const bool isLock
+            = key.isLock() || (key.wasWritten && key.readUs == 0 && guessFamily(key).own == Verdict::Lock);
+        if (isLock && !m_node.isAuxiliary(key))
             summaries.push_back(summarize(id, key));
     }
     for (const TracedLockSummary& summary : summaries) {

@@ -86,7 +86,7 @@ void NodeTrace::onLine(const MonitorLine& line)
     if (isBackwards)
         onFlush();
     m_reader.read(line);
-    if (m_growth > traceMemoryBudget / 4)
+    if (m_keyBytes > traceMemoryBudget)
         evict();
 }
 
@@ -108,14 +108,22 @@ bool NodeTrace::isNamedLock(QByteArrayView key) const
         || m_registry.isDeclaredName(key);
 }
 
-TracedKey& NodeTrace::addKey(qint32 database, QByteArrayView key, KeyType type)
+bool NodeTrace::isAuxiliary(const TracedKey& key) const
+{
+    // A member that was only looked up or removed does not reveal the type.
+    return !key.isPinned
+        && (m_registry.isAuxiliary(key.key, key.type)
+            || (key.type == KeyType::Hash && m_registry.isAuxiliary(key.key, KeyType::SortedSet)));
+}
+
+TracedKey& NodeTrace::addKey(qint32 database, QByteArrayView key, KeyType type, bool isNamed)
 {
     // An evicted key may have changed holder unnoticed.
     TracedKey added { KeyTrace(std::max(m_epochUs, m_evictedUs)), key.toByteArray(), database, type };
-    added.isNamedLock = isNamedLock(key);
+    added.isNamedLock = isNamed;
     added.isPinned = m_scope.key && QByteArrayView(*m_scope.key) == key;
     added.epoch = m_epoch;
-    m_growth += tracedKeyBytes(added);
+    m_keyBytes += tracedKeyBytes(added);
     return m_keys.try_emplace(traceKeyId(database, traceView(key)), std::move(added)).first->second;
 }
 
@@ -127,14 +135,13 @@ TracedKey* NodeTrace::admit(const LockEffect& effect)
     if (!isRelevant)
         return nullptr;
     const QByteArrayView key = traceBytes(effect.key);
-    if (!isNamedLock(key)) {
+    const bool isNamed = isNamedLock(key);
+    if (!isNamed) {
         const bool isPlainWrite = effect.kind == Grant && (!effect.wasChecked || effect.expiresUs == traceNever);
         if (isPlainWrite || !(effect.kind == Attempt ? mayBeLockValue(effect.token) : looksLikeLockToken(effect.token)))
             return nullptr;
     }
-    if (m_registry.isAuxiliary(key, effect.type == KeyType::Other ? KeyType::SortedSet : effect.type))
-        return nullptr;
-    return &addKey(effect.database, key, effect.type == KeyType::Other ? KeyType::Hash : effect.type);
+    return &addKey(effect.database, key, effect.type == KeyType::Other ? KeyType::Hash : effect.type, isNamed);
 }
 
 void NodeTrace::catchUp(TracedKey& key) const
@@ -168,8 +175,10 @@ bool NodeTrace::onEffect(const LockEffect& effect)
     const bool wasRefused = key->trace.failedAttempts() > failuresBefore || (effect.kind == Attempt && isWaiting);
     if (wasRefused && m_recentlyRefused[m_refusals % m_recentlyRefused.size()] != effect.keyId)
         m_recentlyRefused[++m_refusals % m_recentlyRefused.size()] = effect.keyId;
-    m_growth += std::max<qint64>(tracedKeyBytes(*key) - bytesBefore, 0);
-    if (effect.kind <= Check && key->trace.needsReading() && (key->isLock() || looksLikeLockToken(effect.token)))
+    m_keyBytes += tracedKeyBytes(*key) - bytesBefore;
+    // A saved capture has no server to read from.
+    if (!m_name.isEmpty() && effect.kind <= Check && key->trace.needsReading()
+        && (key->isLock() || looksLikeLockToken(effect.token)))
         requestReading(*key, effect.keyId);
     return isWaiting;
 }
@@ -201,7 +210,6 @@ void NodeTrace::onUnsubscribe(const PeerRef& peer, std::string_view channel)
 /// Keeps the keys with findings, then the locks, then the other candidates; within each class the recently used.
 void NodeTrace::evict()
 {
-    m_growth = 0;
     struct Rank {
         int importance;
         qint64 touchedUs;
@@ -218,11 +226,12 @@ void NodeTrace::evict()
         ranks.push_back({ importance, key.touchedUs, id, tracedKeyBytes(key) });
         total += ranks.back().bytes;
     }
-    if (total <= traceMemoryBudget)
+    m_keyBytes = total;
+    if (total <= traceMemoryBudget * 3 / 4)
         return;
     std::ranges::sort(ranks, {}, [](const Rank& rank) { return std::pair(rank.importance, rank.touchedUs); });
-    for (auto rank = ranks.begin(); total > traceMemoryBudget / 2; ++rank) {
-        total -= rank->bytes;
+    for (auto rank = ranks.begin(); m_keyBytes > traceMemoryBudget / 2; ++rank) {
+        m_keyBytes -= rank->bytes;
         m_evictedLocks += rank->importance > 0 ? 1 : 0;
         m_keys.erase(rank->id);
     }
@@ -239,7 +248,7 @@ void NodeTrace::requestReading(TracedKey& key, quint64 id)
 
 void NodeTrace::addSeed(const TraceSeed& seed)
 {
-    TracedKey& key = addKey(seed.database, seed.key, seed.type);
+    TracedKey& key = addKey(seed.database, seed.key, seed.type, isNamedLock(seed.key));
     const quint64 id = traceKeyId(seed.database, traceView(seed.key));
     if (seed.family != FamilyId::None) {
         key.family = seed.family;
@@ -265,7 +274,7 @@ std::vector<TraceReadRequest> NodeTrace::takeReadRequests(size_t most)
             continue;
         }
         key.isQueuedForReading = false;
-        if (key.trace.needsReading())
+        if (key.trace.needsReading() && !isAuxiliary(key))
             requests.push_back({ key.key, key.database, key.type });
     }
     return requests;

@@ -89,6 +89,8 @@ public:
 
     /// Brings all keys up to the current time and returns them.
     [[nodiscard]] const std::unordered_map<quint64, TracedKey>& settledKeys();
+    /// Whether the key is a library's bookkeeping beside a lock, such as a waiter queue.
+    [[nodiscard]] bool isAuxiliary(const TracedKey& key) const;
     [[nodiscard]] const QString& name() const { return m_name; }
     [[nodiscard]] const PeerTable& peers() const { return m_peers; }
     [[nodiscard]] const std::optional<std::vector<ListedClient>>& clients() const { return m_clients; }
@@ -109,7 +111,7 @@ private:
     void onLine(const MonitorLine& line);
     [[nodiscard]] bool isNamedLock(QByteArrayView key) const;
     [[nodiscard]] TracedKey* admit(const LockEffect& effect);
-    TracedKey& addKey(qint32 database, QByteArrayView key, KeyType type);
+    TracedKey& addKey(qint32 database, QByteArrayView key, KeyType type, bool isNamed);
     void catchUp(TracedKey& key) const;
     void requestReading(TracedKey& key, quint64 id);
     [[nodiscard]] KeyState stateOf(TracedKey& key, const TraceReading& reading, qint64 readUs) const;
@@ -132,7 +134,7 @@ private:
     qint64 m_clientsListedUs = 0;
     quint64 m_epoch = 0; // advances whenever the state of every key becomes unknown
     qint64 m_epochUs = 0;
-    qint64 m_growth = 0; // bytes added since the last eviction check
+    qint64 m_keyBytes = 0; // an estimate, recomputed at each eviction
     qint64 m_firstUs = 0;
     qint64 m_nowUs = 0;
     qint64 m_lines = 0;

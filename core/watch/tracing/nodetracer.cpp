@@ -19,8 +19,9 @@ namespace {
 constexpr Milliseconds loadSampleInterval { 400 };
 constexpr Milliseconds guardInterval { 100 };
 constexpr size_t keysPerTraceRound = 100;
-/// A trace stops after this many consecutive rounds that are this much slower than before it started.
-constexpr int mostSlowRounds = 4;
+/// A trace stops when this many of the recent rounds are this much slower than before it started. They need not be
+/// consecutive: a server that stalls repeatedly answers quickly in between.
+constexpr size_t mostSlowRounds = 4;
 constexpr Milliseconds slowRoundMargin { 250 };
 /// The longest wait for a reply, or for the stream to catch up, and the longest pause of this process.
 constexpr Milliseconds longestTraceStall { 3000 };
@@ -72,7 +73,8 @@ void NodeTracer::measure(std::function<void()> done)
 
 void NodeTracer::sampleLoad(const QByteArray& firstInfo, SteadyTime firstAt)
 {
-    m_control.send({ "INFO" }, [this, firstInfo, firstAt](const Result<ReplyView>& reply) {
+    m_control.send({ "INFO" }, [this, firstInfo, firstAt, sentAt = steadyNow()](const Result<ReplyView>& reply) {
+        m_baseLatency = std::min(m_baseLatency, steadyNow() - sentAt);
         if (!reply)
             return finishMeasuring(reply.error());
         TraceNodeLoad load = traceLoadOf(firstInfo, reply->bytes(), traceSpanSince(firstAt));
@@ -168,8 +170,9 @@ void NodeTracer::beginRound()
     m_round->marker = m_nonce + QByteArray::number(++m_rounds);
     m_round->sentAt = steadyNow();
     m_control.send({ "PING", m_round->marker }, [this, sentAt = steadyNow()](const Result<ReplyView>&) {
-        m_slowRounds = steadyNow() - sentAt > m_baseLatency + slowRoundMargin ? m_slowRounds + 1 : 0;
-        if (m_slowRounds >= mostSlowRounds) {
+        m_slowRounds <<= 1;
+        m_slowRounds[0] = steadyNow() - sentAt > m_baseLatency + slowRoundMargin;
+        if (m_slowRounds.count() >= mostSlowRounds) {
             stop(TraceStop::Latency,
                 tr("The latency of %1 rose to %2.").arg(m_load.node, durationText(traceSpanSince(sentAt))));
         }

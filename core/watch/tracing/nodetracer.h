@@ -6,6 +6,8 @@
 
 #include <QTimer>
 
+#include <bitset>
+
 namespace lockscope {
 
 /// Traces one server. A control connection measures the load, reads keys and guards the server while a second
@@ -77,7 +79,7 @@ private:
     std::optional<Round> m_round;
     const QByteArray m_nonce;
     qint64 m_rounds = 0;
-    int m_slowRounds = 0;
+    std::bitset<16> m_slowRounds; // the latest rounds
     bool m_canListById = true;
     bool m_canReadInfo = true;
     bool m_isMonitoring = false;

@@ -69,9 +69,14 @@ void selectTracedLocks(TracedLocks& locks, const std::vector<WaitEdge>& edges, c
     }
 }
 
-/// Contended locks first, and among them those whose holder waits for nothing; then active locks; then by age.
-void addTracedLocks(TraceReport& report, TracedLocks& locks, const std::vector<WaitEdge>& edges)
+/// Deadlocked locks first; then contended ones, beginning with those whose holder waits for nothing; then active
+/// locks; then by age.
+void addTracedLocks(
+    TraceReport& report, TracedLocks& locks, const std::vector<WaitEdge>& edges, const std::vector<WaitCycle>& cycles)
 {
+    std::vector<bool> isDeadlocked(locks.size());
+    for (const WaitCycle& cycle : cycles)
+        isDeadlocked[cycle.edges.front().held] = cycle.link != WaitEdge::Link::Address;
     std::vector<bool> isBlocked(locks.size());
     for (const WaitEdge& edge : edges) {
         if (edge.link == WaitEdge::Link::Address)
@@ -86,9 +91,9 @@ void addTracedLocks(TraceReport& report, TracedLocks& locks, const std::vector<W
     }
     const auto rank = [&](size_t i) {
         const TracedLock& lock = locks[i].lock;
-        return std::tuple<bool, bool, qsizetype, bool, bool, qint64, const QByteArray&>(lock.waiters.isEmpty(),
-            isBlocked[i], -lock.waiters.size(), locks[i].key->trace.incidents().empty(), !lock.hasActivity(),
-            -lock.heldMs.value_or(-1000) / 1000, lock.key);
+        return std::tuple<bool, bool, bool, qsizetype, bool, bool, qint64, const QByteArray&>(!isDeadlocked[i],
+            lock.waiters.isEmpty(), isBlocked[i], -lock.waiters.size(), locks[i].key->trace.incidents().empty(),
+            !lock.hasActivity(), -lock.heldMs.value_or(-1000) / 1000, lock.key);
     };
     std::ranges::sort(order, {}, rank);
     for (const size_t i : order) {
@@ -172,11 +177,12 @@ TraceReport TraceAnalysis::report(bool isFinal, std::optional<qint64> localNowMs
     const qint64 leastStallUs = isFinal
         ? std::clamp(report.durationMs * traceMillisecond / 2, traceSecond, 3 * traceSecond)
         : 3 * traceSecond;
-    report.findings = traceFindings(locks, findWaitCycles(locks, edges, leastStallUs), m_scope.names);
+    const std::vector<WaitCycle> cycles = findWaitCycles(locks, edges, leastStallUs);
+    report.findings = traceFindings(locks, cycles, m_scope.names);
     const bool hasAnonymousClients = std::ranges::any_of(locks, [](const TracedLockSummary& summary) {
         return summary.isSelected && !summary.waits.empty() && summary.waits.front()->peers.latest()->isAnonymous;
     });
-    addTracedLocks(report, locks, edges);
+    addTracedLocks(report, locks, edges, cycles);
     addTraceNotes(report, blockedClients, hasAnonymousClients);
     return report;
 }

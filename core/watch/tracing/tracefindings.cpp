@@ -149,8 +149,7 @@ TraceFinding cycleFinding(const std::vector<TracedLockSummary>& locks, const Wai
                 addFindingName(finding.victims, waiter.client);
         }
     }
-    sentences += TraceFindingText::tr("Neither lock ownership nor the waits have changed for at least %1.")
-                     .arg(tracedSpanText(cycle.stallUs));
+    sentences += TraceFindingText::tr("The cycle has lasted for at least %1.").arg(tracedSpanText(cycle.stallUs));
     finding.certainty = cycle.link == WaitEdge::Link::Thread ? TraceCertainty::Observed : TraceCertainty::Probable;
     if (cycle.link == WaitEdge::Link::Address) {
         sentences += TraceFindingText::tr("These addresses may serve several threads, so the cycle does not prove a "

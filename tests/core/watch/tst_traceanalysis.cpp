@@ -341,6 +341,9 @@ void TraceAnalysisTest::recordedNodeLibraries()
         return QString::fromLatin1(text).remove(QRegularExpression(QStringLiteral(R"(127\.0\.0\.|:\d+)")));
     };
     QCOMPARE(hosts(parties(report, "report")), QStringLiteral("11<12"));
+    // The capture starts during the hold, and redlock renews with SET.
+    QCOMPARE(report.find(0, "report")->acquisitions, 0);
+    QVERIFY(!report.find(0, "report")->isHeldExact);
     QCOMPARE(hosts(parties(report, "semaphore:exports")), QStringLiteral("31,32<33"));
     QCOMPARE(hosts(problems(report)), QStringLiteral("deadlock 21,22>; work_outlasts_ttl 41>42"));
 }
