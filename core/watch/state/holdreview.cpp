@@ -10,6 +10,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
+constexpr quint32 alwaysRepresentativeHolds = 200;
 constexpr Milliseconds shortestUnrenewedHold = 1min;
 /// A TTL of days protects no better than none, so nobody should have to wait for two thirds of it.
 constexpr Milliseconds longestUnrenewedHold = 30min;
@@ -46,7 +47,8 @@ quint32 asUsualMs(Milliseconds time) { return quint32(std::clamp<qint64>(time.co
 
 } // namespace
 
-LockDoubts reviewedDoubts(const LockRecord& record, const std::optional<HoldHistory::Usual>& usual, SteadyTime now)
+LockDoubts reviewedDoubts(
+    const LockRecord& record, const std::optional<HoldHistory::Usual>& usual, quint32 heldPeers, SteadyTime now)
 {
     const LockDoubts before = record.extras->doubts ? *record.extras->doubts : LockDoubts();
     LockDoubts doubts = before;
@@ -56,7 +58,9 @@ LockDoubts reviewedDoubts(const LockRecord& record, const std::optional<HoldHist
     if (usual && usual->isLeftToExpire && record.hasDeadline() && record.renewals == 0)
         return doubts;
     const Milliseconds held = record.surelyHeldFor(now);
-    const int factor = usual ? suspectFactor(record, usual->holds) : 0;
+    // Short holds end first. While most peers are still held, the few that have ended are not representative.
+    const bool isRepresentative = usual && usual->holds >= std::min(heldPeers, alwaysRepresentativeHolds);
+    const int factor = isRepresentative ? suspectFactor(record, usual->holds) : 0;
     if (factor > 0 && held > usual->limit * factor) {
         doubts.usualHoldMs = asUsualMs(usual->limit);
         doubts.usualHolds = usual->holds;

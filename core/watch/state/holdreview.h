@@ -11,7 +11,8 @@ inline constexpr Milliseconds shortestSuspectHold { 10'000 };
 
 /// The lock's doubts, with the fields about its hold time set as of `now`. A hold is too long by comparison with
 /// `usual`, the earlier holds of similar keys, or because it has used most of a long TTL without a renewal.
+/// `heldPeers`: how many similar keys are held now, this one included.
 [[nodiscard]] LockDoubts reviewedDoubts(
-    const LockRecord& record, const std::optional<HoldHistory::Usual>& usual, SteadyTime now);
+    const LockRecord& record, const std::optional<HoldHistory::Usual>& usual, quint32 heldPeers, SteadyTime now);
 
 } // namespace lockscope

@@ -19,6 +19,8 @@ using std::chrono::duration_cast;
 constexpr quint32 manyHistories = 20'000;
 /// A lock that ends this close to its deadline counts as expired.
 constexpr auto expiryTolerance = 20ms;
+/// Held locks are counted by pattern from this age on, well before the first of them can be suspected.
+constexpr auto shortestCountedHold = 2s;
 
 qint32 boundedMs(SteadyTime::duration time)
 {
@@ -106,6 +108,8 @@ bool LockTracker::reviewHolds(quint32 count)
     const SteadyTime now = m_clock.now();
     for (quint32 looked = 0; looked < std::min(slots, count); ++looked) {
         m_reviewed = (m_reviewed + 1) % slots;
+        if (m_reviewed == 0)
+            m_heldByPattern = std::exchange(m_heldInRound, {});
         LockStore::Slot& slot = m_store.slot(m_reviewed);
         if (owns(slot) && slot.record().state != LockState::Stale && reviewHold(slot, now))
             isNews = true;
@@ -116,9 +120,14 @@ bool LockTracker::reviewHolds(quint32 count)
 bool LockTracker::reviewHold(LockStore::Slot& slot, SteadyTime now)
 {
     const LockRecord& record = slot.record();
+    if (record.heldFor(now) < shortestCountedHold)
+        return false;
+    const std::optional<HoldHistory::Usual> usual = holds().usual(record.key);
+    if (usual)
+        ++m_heldInRound[usual->pattern];
     if (record.heldFor(now) < shortestSuspectHold)
         return false;
-    LockDoubts doubts = reviewedDoubts(record, holds().usual(record.key), now);
+    LockDoubts doubts = reviewedDoubts(record, usual, usual ? m_heldByPattern.value(usual->pattern) : 0, now);
     if (record.extras->doubts ? doubts == *record.extras->doubts : doubts.isEmpty())
         return false;
     m_store.edit(slot).extras.set(&LockExtras::doubts, shared(std::move(doubts)));

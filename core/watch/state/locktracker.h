@@ -217,6 +217,8 @@ private:
     DeadlineQueue m_deadlines;
     std::unordered_map<quint32, SteadyTime> m_awaited; ///< gone: by then a notification has said how; by slot
     HoldHistory m_holds;
+    QHash<QByteArray, quint32> m_heldByPattern; ///< as counted by the last complete round of reviewHolds()
+    QHash<QByteArray, quint32> m_heldInRound;
     std::vector<LockId> m_close; ///< on screen, sorted by slot
     quint32 m_reviewed = 0; ///< where the round of reviewHolds() stands
     quint16 m_pass = 0;

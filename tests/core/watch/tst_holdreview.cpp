@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/steppedclock.h"
 #include "watch/state/holdreview.h"
+#include "watch/state/locktracker.h"
 
 #include <QTest>
 
@@ -31,7 +33,7 @@ LockRecord renewedLock(Milliseconds held, const QByteArray& key)
 
 HoldLength lengthOf(const LockRecord& record, HoldHistory& history)
 {
-    return reviewedDoubts(record, history.usual(record.key), reviewTime).holdLength();
+    return reviewedDoubts(record, history.usual(record.key), 1, reviewTime).holdLength();
 }
 
 void noteHolds(HoldHistory& history, int count, Milliseconds held, const QByteArray& key = "lock:job:1")
@@ -50,6 +52,7 @@ private Q_SLOTS:
     void tokenAgeDoesNotProveMissingRenewals();
     void leaderIsHealthy();
     void keysLeftToExpireAreHealthy();
+    void earlyReleasesAmongManyHeldKeysProveNothing();
     void oneIncidentDoesNotBecomeUsual();
     void historySurvivesAsJson();
 };
@@ -111,6 +114,29 @@ void TestHoldReview::keysLeftToExpireAreHealthy()
     QCOMPARE(lengthOf(heldLock(55min, 1h), history), HoldLength::Unknown);
     noteHolds(history, 100, 1s);
     QCOMPARE(lengthOf(heldLock(55min, 1h), history), HoldLength::LongerThanPeers);
+}
+
+/// Deduplication keys stay until they expire, except for a few whose job fails at once.
+void TestHoldReview::earlyReleasesAmongManyHeldKeysProveNothing()
+{
+    SteppedClock clock;
+    LockTracker tracker(clock, {});
+    noteHolds(tracker.holds(), 3, 500ms);
+    for (int i = 0; i < 30; ++i) {
+        KeyReading reading;
+        reading.outcome = KeyReading::Outcome::Present;
+        reading.sample.key = "lock:job:" + QByteArray::number(i);
+        reading.sample.value = "7f9c2ba4e88f827d6160455076058" + QByteArray::number(100 + i);
+        reading.sample.ttlMs = 600'000;
+        reading.sentAt = reading.receivedAt = clock.now();
+        tracker.apply(reading, {});
+    }
+    for (int second = 0; second < 60; ++second) {
+        clock.advance(1s);
+        QVERIFY(!tracker.reviewHolds(1024));
+    }
+    noteHolds(tracker.holds(), 100, 500ms);
+    QVERIFY(tracker.reviewHolds(1024));
 }
 
 void TestHoldReview::oneIncidentDoesNotBecomeUsual()
