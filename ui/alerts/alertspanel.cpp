@@ -12,6 +12,7 @@
 #include "common/locktext.h"
 #include "common/messagestrip.h"
 #include "common/plaintip.h"
+#include "common/presentation.h"
 #include "deployment/alertwatch.h"
 
 #include <QBoxLayout>
@@ -173,6 +174,7 @@ AlertsPanel::AlertsPanel(AlertWatch& alerts, QWidget* parent)
         if (const Notice* notice = m_alerts.find(m_shownId))
             copyText(notice->cause);
     });
+    connect(&Presentation::instance(), &Presentation::changed, this, &AlertsPanel::fill);
     connect(&m_alerts, &AlertWatch::changed, this, [this] {
         if (isVisible())
             fill();
@@ -283,7 +285,9 @@ void AlertsPanel::fill()
     m_list->setCurrentItem(current ? current : m_list->topLevelItem(0));
     m_summary->setText(alertSummary(m_alerts));
     m_remarks->setText(m_alerts.remarks().lines.join(QLatin1Char('\n')));
-    m_remarks->setVisible(!m_alerts.remarks().lines.isEmpty());
+    // The panel is low, so firing alerts get the room. The remarks name hosts, which a presentation hides.
+    const bool qualifiesSummary = m_alerts.firingCount() == 0 || m_alerts.remarks().isPartial;
+    m_remarks->setVisible(qualifiesSummary && !m_alerts.remarks().lines.isEmpty() && !Presentation::isOn());
     if (m_alerts.trouble().isEmpty())
         m_trouble->clear();
     else
