@@ -87,6 +87,17 @@ bool isUnambiguous(const NameSense& name)
     return !name.ofMeasure && !name.ofDescription && !name.ofOtherLock && !name.ofSubject;
 }
 
+/// `page_lock:12:user:7`: the identifier after the lock word is the resource, so the user is not what is locked.
+bool namesResourceFirst(QByteArrayView key)
+{
+    const qsizetype identifier = std::find_if(key.begin(), key.end(), isDigit) - key.begin();
+    if (identifier == 0 || identifier == key.size() || key[identifier - 1] != ':')
+        return false;
+    const QByteArrayView prefix = key.first(identifier - 1);
+    const NameSense name = nameSenseOf(prefix);
+    return lockWordIn(lastPart(prefix)) == LockWord::Lock && !name.ofSubject && !name.ofSecret;
+}
+
 bool isLockRecord(const Evidence& seen, const NameSense& name, LockWord word)
 {
     const RecordSense record = recordSenseOf(seen.sample.value);
@@ -98,8 +109,9 @@ bool isLockRecord(const Evidence& seen, const NameSense& name, LockWord word)
         return false;
     const RecordFields& fields = record.fields;
     const bool isTokenOnly = fields.hasToken && fields.count <= mostNamelessFields;
+    const bool mayBeLockout = name.ofSubject && !(seen.hasTtl && namesResourceFirst(seen.sample.key));
     return (record.isOpaque && seen.hasTtl)
-        || (!fields.isEntity() && (isTokenOnly || (fields.namesContext && !name.ofSubject)));
+        || (!fields.isEntity() && (isTokenOnly || (fields.namesContext && !mayBeLockout)));
 }
 
 /// Whether a text can say who holds a lock, since when or why, unlike a label or a list of codes.
@@ -185,6 +197,15 @@ bool isOfOwner(const Evidence& seen)
         && (last == QByteArrayView("owner") || last == QByteArrayView("holder"));
 }
 
+/// `worker-3`, `task_executor_0`
+bool namesWorker(const Evidence& seen)
+{
+    if (seen.value.kind != ValueKind::Holder || seen.value.isWrapped)
+        return false;
+    const QByteArray text = seen.sample.value.toLower();
+    return text.contains("worker") || text.contains("executor") || text.contains("runner");
+}
+
 /// The name indicates work in progress, a scheduled job or an exclusive role.
 Recognition weighWork(const Evidence& seen, const NameSense& name)
 {
@@ -211,7 +232,8 @@ Recognition weighWork(const Evidence& seen, const NameSense& name)
     const bool namesTheJob
         = isMark && (seen.sample.key.contains(seen.sample.value) || nameSenseOf(seen.sample.value).ofWork);
     const bool isJob = (name.ofSchedule && !name.ofAddress && (seen.isMark() || namesTheJob || seen.isShaped()))
-        || ((name.ofJob || name.ofActivity) && seen.value.isUnique() && !seen.value.isWrapped);
+        || ((name.ofJob || name.ofActivity) && seen.value.isUnique() && !seen.value.isWrapped)
+        || (name.ofJob && !name.endsInAttribute && !name.ofAddress && seen.isShortLived() && namesWorker(seen));
     return isJob && seen.hasTtl ? Recognition { 0.5F, jobAndHolder, "", !name.ofSchedule } : Recognition {};
 }
 

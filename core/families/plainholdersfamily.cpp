@@ -24,6 +24,7 @@ constexpr const char* mayListResources
 
 constexpr float holdersConfidence = 0.55F;
 constexpr qint64 longestReentrantTtlMs = 120'000;
+constexpr int mostHoldDetailFields = 8;
 
 /// How well the elements of a key fit holders. The weakest element decides.
 enum class HolderFit : quint8 { None, Name, Token, Process };
@@ -61,10 +62,16 @@ qint64 scoreAsMs(double score)
     return 0;
 }
 
-/// A hold count, a time or a lock mode.
+/// A hold count, a time, a lock mode, or a small record that says since when or why the lock is held.
 bool isHoldDetail(const KeyElement& field)
 {
     const ValueKind kind = valueSenseOf(field.value).kind;
+    if (kind == ValueKind::Data) {
+        const RecordFields record = recordSenseOf(field.value).fields;
+        // A record that names its own holder belongs to a field that is a resource.
+        return record.namesContext && !record.namesHolder && !record.namesOtherData && !record.isEntity()
+            && record.count <= mostHoldDetailFields;
+    }
     const QByteArray word = field.value.left(16).toLower();
     return kind == ValueKind::Time || kind == ValueKind::Mark || isEntryCount(field.value) || word == "r" || word == "w"
         || word == "read" || word == "write" || word == "shared" || word == "exclusive";
@@ -77,6 +84,14 @@ bool isReentrantLock(const KeySample& sample, const NameSense& name)
         && sample.ttlMs <= longestReentrantTtlMs && only.value.size() == 1 && isEntryCount(only.value)
         && holderFitOf(only.name) >= HolderFit::Token && !name.ofSecret && !name.ofData && !name.ofMeasure
         && !name.ofPresence && !name.ofAddress;
+}
+
+/// Concurrency limiters often expire each member by its score and set no TTL. Without a TTL, the other words for
+/// permits are too weak: `inflight` is also a queue of unacknowledged messages.
+bool namesPermits(const KeySample& sample, const NameSense& name)
+{
+    return sample.type == KeyType::SortedSet && name.ofPermits
+        && (sample.ttlMs >= 0 || sample.key.toLower().contains("concurrency"));
 }
 
 /// Whether the name indicates a queue, an index, a history or statistics rather than holders.
@@ -116,8 +131,8 @@ public:
             return {};
         const LockWord word = lockWordIn(sample.key);
         const NameSense name = nameSenseOf(sample.key);
-        const bool isNamed = word > LockWord::Part || (word == LockWord::Part && sample.ttlMs >= 0)
-            || (name.ofPermits && sample.ttlMs >= 0 && m_type == KeyType::SortedSet);
+        const bool isNamed
+            = word > LockWord::Part || (word == LockWord::Part && sample.ttlMs >= 0) || namesPermits(sample, name);
         if (!isNamed)
             return isReentrantLock(sample, name) ? Recognition { leastLockConfidence, reentrantHolder }
                                                  : Recognition {};

@@ -165,13 +165,16 @@ bool isHolder(QByteArrayView value)
             && std::any_of(value.begin(), value.end(), isDigit));
 }
 
+bool saysInUse(QByteArrayView value) { return isAmong(value, { "inuse", "in_use", "in-use" }); }
+
 ValueKind kindOfText(QByteArrayView value)
 {
     if (value.isEmpty())
         return ValueKind::Empty;
     if (isAmong(value, { "0", "false", "off", "no", "none", "null", "unlocked", "open", "free", "released", "idle" }))
         return ValueKind::Off;
-    if (isAmong(
+    if (saysInUse(value)
+        || isAmong(
             value, { "locked", "closed", "enabled", "disabled", "active", "inactive", "auto", "manual", "default" }))
         return ValueKind::State;
     if (isAmong(value, { "1", "true", "on", "yes", "ok", "x" }))
@@ -256,7 +259,7 @@ ValueSense valueSenseOf(QByteArrayView value)
         const bool isName = sense.kind == ValueKind::Holder || sense.kind == ValueKind::Word;
         sense.isProcess = sense.kind == ValueKind::Holder && isProcessName(text);
         sense.hasRandomPart = isName && hasUuidPart(text);
-        sense.saysLocked = saysLocked(text);
+        sense.saysLocked = saysLocked(text) || saysInUse(text);
     }
     return sense;
 }

@@ -164,6 +164,16 @@ bool isInsideIdentifier(QByteArrayView key, qsizetype end, Word word)
     return word.size() <= 3 && ((start > 0 && isDigit(key[start - 1])) || (end < key.size() && isDigit(key[end])));
 }
 
+/// Whether the word that ends at `end` labels the next part of the name and so says nothing about the value:
+/// `blob:sha256:DIGEST`, or the hash tag in `{tenantId:7}orders`.
+bool labelsNamePart(QByteArrayView key, qsizetype end, Word word)
+{
+    const QByteArrayView rest = key.sliced(end);
+    if (word == "id")
+        return key.startsWith('{') && rest.startsWith(':') && key.indexOf('}') > end;
+    return word == "sha" && (rest.startsWith("256:") || rest.startsWith("512:")) && rest.size() >= 64;
+}
+
 /// The bytes with which lockWordAt() finds something.
 constexpr std::array<bool, 256> makeBeginnings()
 {
@@ -213,7 +223,7 @@ NameSense nameSenseOf(QByteArrayView key)
         if (!isWordBoundary(key, end))
             continue;
         const Word word = wordEndingAt(key, end, room);
-        const WordTopics topics = topicsOfWord(word);
+        const WordTopics topics = labelsNamePart(key, end, word) ? WordTopics() : topicsOfWord(word);
         const bool isMeasure = topics.testFlag(WordTopic::Measure);
         const bool isLock = word.starts_with("lock") || word.ends_with("lock") || word == "mutex";
         const bool isLast = end == lastEnd;
