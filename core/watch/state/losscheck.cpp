@@ -128,11 +128,10 @@ void LossCheck::release(QByteArrayView key)
 {
     if (m_deferred.isEmpty())
         return;
-    const auto found = m_deferred.constFind(QByteArray::fromRawData(key.data(), key.size()));
-    if (found == m_deferred.constEnd())
+    const QByteArray name = QByteArray::fromRawData(key.data(), key.size());
+    if (!m_deferred.contains(name))
         return;
-    const Deferred deferred = *found;
-    m_deferred.erase(found);
+    const Deferred deferred = m_deferred.take(name);
     m_handler(deferred.reading, deferred.hints);
     if (m_deferred.isEmpty())
         Q_EMIT settled();
