@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/restorable.h"
 
+#include "base/bytetext.h"
 #include "families/familyregistry.h"
 
 #include <QCoreApplication>
@@ -12,12 +13,12 @@ QString restoreObstacle(FamilyId family, OldValueState value)
     const auto text = [](const char* words) { return QCoreApplication::translate("lockscope::Restore", words); };
     switch (value) {
     case OldValueState::TooLarge:
-        return text(QT_TRANSLATE_NOOP("lockscope::Restore", "its value was too large to keep"));
+        return text(QT_TRANSLATE_NOOP("lockscope::Restore", "its value was too large to save"));
     case OldValueState::Unreadable:
-        return text(QT_TRANSLATE_NOOP(
-            "lockscope::Restore", "its value could not be read before the act (DUMP was not permitted, say)"));
+        return text(QT_TRANSLATE_NOOP("lockscope::Restore",
+            "its value could not be read before the action (for example, DUMP was not permitted)"));
     case OldValueState::None:
-        return text(QT_TRANSLATE_NOOP("lockscope::Restore", "it has no value that could come back"));
+        return text(QT_TRANSLATE_NOOP("lockscope::Restore", "it has no value to restore"));
     case OldValueState::Kept:
         break;
     }
@@ -27,9 +28,17 @@ QString restoreObstacle(FamilyId family, OldValueState value)
 
 QString restoreObstacle(const ForceReleaseTarget& target, OldValueState value)
 {
-    return target.together.isEmpty() ? restoreObstacle(target.family, value)
-                                     : QCoreApplication::translate("lockscope::Restore",
-                                         "it stands in several keys at once, and the value of one alone could be kept");
+    if (target.together.isEmpty())
+        return restoreObstacle(target.family, value);
+    constexpr qsizetype mostNamed = 10;
+    QStringList names;
+    for (const QByteArray& key : target.together.mid(0, mostNamed))
+        names += displayText(key);
+    if (target.together.size() > mostNamed)
+        names += QStringLiteral("…");
+    return QCoreApplication::translate("lockscope::Restore",
+        "the lock spans several keys, so the release also deletes %1, and only one key's value can be saved")
+        .arg(names.join(QStringLiteral(", ")));
 }
 
 } // namespace lockscope
