@@ -192,7 +192,7 @@ void CliRecordingsTest::historyTellsWhoAndHowItEnded()
     QCOMPARE(holds[1].value(QLatin1StringView("ended")).toString(), QStringLiteral("expired"));
     const CliResult table
         = m_cli->run({ QStringLiteral("history"), QStringLiteral("lock:there"), QStringLiteral("--in"), m_file });
-    QVERIFY2(table.out.contains("by force") && table.out.contains("stuck"), table.out.constData());
+    QVERIFY2(table.out.contains("force-released") && table.out.contains("stuck"), table.out.constData());
     const CliResult sums = m_cli->run({ QStringLiteral("history"), QStringLiteral("--stats"), QStringLiteral("--by"),
         QStringLiteral("holder"), QStringLiteral("--in"), m_file, QStringLiteral("--json") });
     QCOMPARE(sums.lines().size(), 3);
@@ -315,19 +315,23 @@ void CliRecordingsTest::aSignalEndsTheReading()
         writer.write(delta, pastTime(atMs), atMs);
     writer.tick(pastTime(beginMs + 100'000));
     writer.writeTo(nullptr);
-    const auto process
-        = m_cli->start(arguments.split(QLatin1Char(' ')) + QStringList { QStringLiteral("--in"), m_file });
-    const QDir opened(QStringLiteral("/proc/%1/fd").arg(process->processId()));
-    const auto isOpen = [&] {
-        const QFileInfoList files = opened.entryInfoList(QDir::Files | QDir::System);
-        return std::any_of(
-            files.begin(), files.end(), [this](const QFileInfo& file) { return file.symLinkTarget() == m_file; });
+    const auto interruptWhileReading = [&] {
+        const auto process
+            = m_cli->start(arguments.split(QLatin1Char(' ')) + QStringList { QStringLiteral("--in"), m_file });
+        const QDir opened(QStringLiteral("/proc/%1/fd").arg(process->processId()));
+        const auto isOpen = [&] {
+            const QFileInfoList files = opened.entryInfoList(QDir::Files | QDir::System);
+            return std::any_of(
+                files.begin(), files.end(), [this](const QFileInfo& file) { return file.symLinkTarget() == m_file; });
+        };
+        while (!isOpen() && !process->waitForFinished(0) && process->state() != QProcess::NotRunning) { }
+        process->terminate();
+        return CliFixture::finish(*process);
     };
-    QElapsedTimer timer;
-    timer.start();
-    while (!isOpen() && timer.elapsed() < 20'000) { }
-    process->terminate();
-    const CliResult ended = CliFixture::finish(*process);
+    // On a busy machine, the program can finish reading before this process gets to send the signal.
+    CliResult ended = interruptWhileReading();
+    for (int attempt = 1; attempt < 5 && ended.status == 0; ++attempt)
+        ended = interruptWhileReading();
     QCOMPARE(ended.status, 130);
     QVERIFY2(ended.out.size() < 100'000, ended.out.left(200).constData());
 }
