@@ -47,7 +47,7 @@ else
 fi
 
 if [[ $starts == lockscope-cli ]]; then
-    say "no display here (neither DISPLAY nor WAYLAND_DISPLAY is set): watching in the terminal instead"
+    say "no display found (neither DISPLAY nor WAYLAND_DISPLAY is set): watching in the terminal instead"
     [[ $opens == named ]] || options+=(--uri "sandbox:?workload=demo")
     exec "$root/build/release/app/cli/lockscope-cli" "${options[@]}" watch
 fi

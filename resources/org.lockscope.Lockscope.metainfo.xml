@@ -7,16 +7,16 @@
   <summary>See, understand and safely release distributed locks in Redis</summary>
   <summary xml:lang="zh_CN">查看、理解并安全释放 Redis 中的分布式锁</summary>
   <description>
-    <p>Lockscope shows the live locks of a Redis server as they come and go: who holds each one, for how long still, since when, and how often it was renewed.</p>
+    <p>Lockscope shows the locks on a Redis server in real time, with their holder, remaining TTL, age and renewals.</p>
     <p xml:lang="zh_CN">Lockscope 实时显示 Redis 服务器上的锁：由谁持有、还剩多久、从何时开始、续期了多少次。</p>
-    <p>Operators can acquire, extend and release locks, and end one that its holder left behind: only while the holder that was seen still has it, and with a reason that goes into an audit log.</p>
-    <p xml:lang="zh_CN">运维人员可以获取、续期和释放锁，也可以结束持有者遗留的锁：仅当所见的持有者仍持有该锁时才会执行，并且原因会写入审计日志。</p>
+    <p>Operators can acquire, extend and release locks, and force-release an abandoned lock. Each force-release checks the holder's token and is recorded in an audit log.</p>
+    <p xml:lang="zh_CN">运维人员可以获取、续期和释放锁，也可以强制释放持有者遗留的锁：仅当所见的持有者仍持有该锁时才会执行，并且原因会写入审计日志。</p>
     <ul>
-      <li>Says how complete and how old the picture is, and where it has gaps</li>
+      <li>Shows whether the lock list is complete and up to date</li>
       <li xml:lang="zh_CN">始终说明数据有多完整、多新，以及哪里有缺口</li>
       <li>A read-only mode that refuses every write before a byte is sent</li>
       <li xml:lang="zh_CN">只读模式会在发送任何字节之前拒绝一切写入</li>
-      <li>The same for a terminal, with JSON: lockscope-cli</li>
+      <li>A command-line tool with JSON output: lockscope-cli</li>
       <li xml:lang="zh_CN">终端中同样可用，并支持 JSON：lockscope-cli</li>
     </ul>
   </description>

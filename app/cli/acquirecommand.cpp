@@ -31,7 +31,7 @@ Error withHolder(Session& session, Error error)
             += QStringLiteral(", ") + Cli::tr("held by %1").arg(displayText(signatureOf(withoutFence(seen->token))));
     error.detail += QStringLiteral(", ")
         + (seen->ttlMs < 0 ? Cli::tr("without TTL")
-                           : Cli::tr("for %1 still").arg(durationText(Milliseconds(seen->ttlMs))));
+                           : Cli::tr("for another %1").arg(durationText(Milliseconds(seen->ttlMs))));
     return error;
 }
 
@@ -57,7 +57,7 @@ Status checkScripts(Session& session, const QByteArray& key)
     refused.kind = ErrorKind::Permission;
     const QString words = refused.detail.section(QStringLiteral(", with args"), 0, 0); // without the script's text
     refused.detail = words.isEmpty() ? QString() : QString(words + QStringLiteral("; "));
-    refused.detail += Cli::tr("without scripts the lock could be neither renewed nor given back, so it was not taken");
+    refused.detail += Cli::tr("the lock was not acquired, because it cannot be renewed or released without scripts");
     return fail(refused);
 }
 
@@ -68,19 +68,20 @@ class AcquireCommand final : public Command {
 public:
     AcquireCommand()
         : Command({ "acquire", CommandGroup::OwnLocks, Argument::Key, "KEY [-- COMMAND ARGS…]",
-            Cli::tr("takes a lock; with a command, holds it while that runs"),
+            Cli::tr("acquire a lock, or hold one while a command runs"),
             { { QStringLiteral("lockscope-cli acquire lock:backup --wait 10m -- ./backup.sh"),
-                  Cli::tr("one backup at a time; the lock is renewed, and given back at the end") },
+                  Cli::tr("run one backup at a time; the lock is renewed, then released when the command exits") },
                 { QStringLiteral("lockscope-cli acquire lock:deploy --ttl 5m > token.txt"),
-                    Cli::tr("a lock that outlives the command: extend and release take the file") } } })
+                    Cli::tr(
+                        "keep a lock after the command exits; pass the file to the extend and release commands") } } })
     {
         invocation().isForOwnLock = true;
-        add(ttlOption(invocation(), m_ttl, Cli::tr("the lease (30s; Redlock: 8s)")));
-        add({ "wait", "TIME", Cli::tr("how long to try while somebody else holds it (0)"), duration(m_wait) });
+        add(ttlOption(invocation(), m_ttl, Cli::tr("TTL of the lock (default: 30s; Redlock: 8s)")));
+        add({ "wait", "TIME", Cli::tr("how long to wait if the lock is held (default: 0)"), duration(m_wait) });
         add(tokenOptions(invocation(), m_token));
-        add({ "conflict-exit", "N", Cli::tr("the exit status where somebody else holds it (1)"),
+        add({ "conflict-exit", "N", Cli::tr("exit code if the lock is held (default: 1)"),
             number(m_conflictStatus, 0, 255) });
-        add({ "fence", "", Cli::tr("with a fencing token, from a counter beside the lock"), flag(m_fence) });
+        add({ "fence", "", Cli::tr("also issue a fencing token from a counter next to the lock"), flag(m_fence) });
         add(reasonOption(invocation()));
         add(oneDatabaseOption(invocation()));
         add(armOption(invocation()));
@@ -100,7 +101,7 @@ private:
 Status AcquireCommand::takeRest(const QStringList& rest)
 {
     if (!std::all_of(rest.begin(), rest.end(), isText))
-        return usage(Cli::tr("the command after -- is no UTF-8"));
+        return usage(Cli::tr("the command after -- is not valid UTF-8"));
     if (rest.isEmpty())
         return usage(Cli::tr("the command after -- is missing"));
     m_child = rest;
@@ -145,7 +146,7 @@ Result<int> AcquireCommand::run(Session& session)
     session.write(grantText(*grant, invocation().json));
     if (session.outputClosed()) {
         giveBack(session, *grant);
-        return fail(ErrorKind::Storage, QStringLiteral("standard output is closed: nobody got the token"));
+        return fail(ErrorKind::Storage, QStringLiteral("standard output is closed, so the token could not be printed"));
     }
     return 0;
 }

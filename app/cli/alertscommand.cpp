@@ -49,22 +49,22 @@ private:
 
 AlertsCommand::AlertsCommand()
     : Command({ "alerts", CommandGroup::Past, Argument::Own, "[silence MATCH]",
-        Cli::tr("what is wrong with the locks, since when, and why"),
-        { { QStringLiteral("lockscope-cli alerts"), Cli::tr("what fires, what may, and what was resolved lately") },
-            { QStringLiteral("lockscope-cli alerts --check"), Cli::tr("what is wrong in alerts.conf") },
+        Cli::tr("show current alerts, check rules, and manage silences"),
+        { { QStringLiteral("lockscope-cli alerts"), Cli::tr("show firing, pending and recently resolved alerts") },
+            { QStringLiteral("lockscope-cli alerts --check"), Cli::tr("check alerts.conf for errors") },
             { QStringLiteral("lockscope-cli alerts --rehearse --since 12h"),
-                Cli::tr("what would have fired last night, by the rules as they are now") },
+                Cli::tr("show what would have fired last night under the current rules") },
             { QStringLiteral("lockscope-cli alerts silence 'orders:*' --for 2h --reason \"migration\""),
-                Cli::tr("nobody is told of these locks for two hours") } } })
+                Cli::tr("silence alerts for these locks for two hours") } } })
 {
-    add({ "check", "", Cli::tr("says what is wrong in the rules"), flag(m_checks) });
+    add({ "check", "", Cli::tr("check the rules for errors"), flag(m_checks) });
     add({ "test-hook", "NAME", Cli::tr("send a test alert through this hook, and resolve it"), text(m_testedHook) });
-    add({ "rehearse", "", Cli::tr("judges a recording instead of the server"), flag(m_rehearses) });
+    add({ "rehearse", "", Cli::tr("evaluate the rules against a recording instead of the server"), flag(m_rehearses) });
     add(rulesOption(m_rulesFile));
     add(recordingOption(m_recording));
-    add({ "since", "WHEN", Cli::tr("--rehearse: from then on"), moment(m_since) });
-    add({ "until", "WHEN", Cli::tr("--rehearse: before then"), moment(m_until) });
-    add({ "for", "TIME", Cli::tr("silence: how long; 0 ends one; a bare number counts seconds"),
+    add({ "since", "WHEN", Cli::tr("with --rehearse: start time"), moment(m_since) });
+    add({ "until", "WHEN", Cli::tr("with --rehearse: end time"), moment(m_until) });
+    add({ "for", "TIME", Cli::tr("duration of the silence; 0 removes it; a number without a unit means seconds"),
         duration(m_for, { Milliseconds(1000) }) });
     add({ "dry-run", "", Cli::tr("silence: show what the silence matches without saving it"),
         flag(invocation().dryRun) });
@@ -83,15 +83,15 @@ Status AlertsCommand::check()
         return {};
     arguments.removeFirst();
     if (arguments.value(0).trimmed().isEmpty())
-        return usage(Cli::tr("write alerts silence MATCH: the name of a rule, or a filter like 'orders:*'"));
+        return usage(Cli::tr("usage: alerts silence MATCH, where MATCH is a rule name or a filter such as 'orders:*'"));
     if (invocation().dryRun) {
         m_for = m_for.value_or(Milliseconds(1));
         return {};
     }
     if (!m_for)
-        return usage(Cli::tr("a silence has an end: --for 2h"));
+        return usage(Cli::tr("a silence requires a duration: --for 2h"));
     if (*m_for > Milliseconds(0) && invocation().reason.isEmpty())
-        return usage(Cli::tr("a silence has a reason: --reason TEXT"));
+        return usage(Cli::tr("a silence requires a reason: --reason TEXT"));
     return {};
 }
 
@@ -102,7 +102,7 @@ Result<AlertFileContents> AlertsCommand::readRules() const
     if (!text)
         return fail(text.error());
     if (!m_rulesFile.isEmpty() && !text->has_value())
-        return fail(ErrorKind::Unreadable, Cli::tr("%1: there is no such file").arg(path));
+        return fail(ErrorKind::Unreadable, Cli::tr("%1: no such file").arg(path));
     return parseAlertFile(text->value_or(QByteArray()));
 }
 
@@ -120,8 +120,7 @@ Result<int> AlertsCommand::checkRules(Session& session) const
         return faultyRulesStatus;
     const auto on = std::count_if(
         contents->rules.begin(), contents->rules.end(), [](const AlertRule& rule) { return rule.isOn; });
-    session.note(
-        Cli::tr("%1: no faults; rules that are on: %2, hooks: %3").arg(path).arg(on).arg(contents->hooks.size()));
+    session.note(Cli::tr("%1: no errors; enabled rules: %2, hooks: %3").arg(path).arg(on).arg(contents->hooks.size()));
     return 0;
 }
 
@@ -144,7 +143,8 @@ Result<int> AlertsCommand::show(Session& session) const
         if (const Result<AlertState> window = readAlertState(alertFiles(invocation()).ofWindow());
             window && window->isWatched) {
             state = window;
-            session.note(Cli::tr("no recorder is running; an open window evaluates the rules, without running hooks"));
+            session.note(
+                Cli::tr("no recorder is running; an open Lockscope window evaluates the rules but does not run hooks"));
         }
     }
     const qint64 nowMs = SystemClock::instance().wallNow().toMSecsSinceEpoch();
@@ -168,7 +168,7 @@ Result<int> AlertsCommand::show(Session& session) const
     }
     if (notices.isEmpty() && state->remarks.isPartial)
         session.note(
-            Cli::tr("The rules were evaluated for only some locks of %1, and none is firing.").arg(state->server));
+            Cli::tr("The rules were evaluated for only some locks on %1, and no alert is firing.").arg(state->server));
     else if (notices.isEmpty())
         session.note(Cli::tr("No alerts for %1 as of %2.").arg(state->server, wallTimeText(state->savedMs)));
     return 0;
@@ -227,7 +227,7 @@ Result<int> AlertsCommand::rehearse(Session& session) const
     if (!hasBegun)
         session.note(Cli::tr("nothing was recorded at that time"));
     else
-        session.note(Cli::tr("until %1: %2 notices would have been told").arg(wallTimeText(knownMs)).arg(told));
+        session.note(Cli::tr("alerts that would have fired up to %1: %2").arg(wallTimeText(knownMs)).arg(told));
     return session.exitStatus(0);
 }
 

@@ -46,7 +46,8 @@ QString severityText(AlertSeverity severity)
 
 Option rulesOption(QString& file)
 {
-    return { "rules", "FILE", Cli::tr("this file of alert rules, instead of alerts.conf in the settings"), text(file) };
+    return { "rules", "FILE", Cli::tr("alert rules file (default: alerts.conf in the configuration folder)"),
+        text(file) };
 }
 
 QString rulesFile(const QString& named) { return named.isEmpty() ? standardAlertFile() : named; }
@@ -106,8 +107,9 @@ QByteArray noticeOutput(const Notice& notice, bool json)
 
 QString hookText(const HookRun& run)
 {
-    const QString text = Cli::tr("the hook %1, %2: %3")
-                             .arg(run.hook, wallTimeText(run.atMs), run.hasSucceeded ? Cli::tr("told") : run.result);
+    const QString text
+        = Cli::tr("hook %1, %2: %3")
+              .arg(run.hook, wallTimeText(run.atMs), run.hasSucceeded ? Cli::tr("delivered") : run.result);
     return run.output.isEmpty()
         ? text
         : text + QStringLiteral("\n    ") + QString(run.output).replace(QLatin1Char('\n'), QStringLiteral("\n    "));

@@ -44,14 +44,14 @@ private:
 };
 
 AskCommand::AskCommand()
-    : Command({ "ask", CommandGroup::OthersLocks, Argument::Key, "KEY",
-        Cli::tr("asks the holder of a lock to let go of it, if it listens"),
-        { { QStringLiteral("lockscope-cli ask lock:orders:42 --reason 'the shop is closed'"),
-              Cli::tr("says how many listen for that") },
-            { QStringLiteral("lockscope-cli ask lock:orders:42 --wait 1s || lockscope-cli show lock:orders:42"),
-                Cli::tr("status 1 if the same holder has it still") } } })
+    : Command(
+        { "ask", CommandGroup::OthersLocks, Argument::Key, "KEY", Cli::tr("ask the holder of a lock to release it"),
+            { { QStringLiteral("lockscope-cli ask lock:orders:42 --reason 'the shop is closed'"),
+                  Cli::tr("send the request and show the number of subscribers") },
+                { QStringLiteral("lockscope-cli ask lock:orders:42 --wait 1s || lockscope-cli show lock:orders:42"),
+                    Cli::tr("exit with 1 if the same holder still has the lock") } } })
 {
-    add({ "wait", "TIME", Cli::tr("how long to wait until it has let go"), duration(m_wait) });
+    add({ "wait", "TIME", Cli::tr("how long to wait for the holder to release the lock"), duration(m_wait) });
     add(reasonOption(invocation()));
     add(oneDatabaseOption(invocation()));
     add(armOption(invocation()));
@@ -79,8 +79,9 @@ void AskCommand::tell(Session& session, const AskReport& report, std::optional<b
     if (!invocation().json) {
         session.writeLine(listenersText(report));
         if (hasLetGo)
-            session.writeLine(*hasLetGo ? Cli::tr("Its holder has let go of it.")
-                                        : Cli::tr("The same holder has it still after %1.").arg(durationText(*m_wait)));
+            session.writeLine(*hasLetGo
+                    ? Cli::tr("The holder has released the lock.")
+                    : Cli::tr("The same holder still has the lock after %1.").arg(durationText(*m_wait)));
         return;
     }
     JsonWriter json;

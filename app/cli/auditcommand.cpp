@@ -40,14 +40,14 @@ QString remarks(const AuditEntry& entry)
     if (!lost.isEmpty())
         parts += Cli::tr("(cannot be restored: %1)").arg(lost);
     if (entry.relatedId > 0)
-        parts += Cli::tr("(of entry %1)").arg(entry.relatedId);
+        parts += Cli::tr("(for entry %1)").arg(entry.relatedId);
     if (entry.restoredBy > 0)
-        parts += Cli::tr("(put back by entry %1)").arg(entry.restoredBy);
+        parts += Cli::tr("(restored by entry %1)").arg(entry.restoredBy);
     if (entry.aftermath && entry.aftermath->afterMs >= 0)
         parts += Cli::tr("(next holder %1 after %2)")
                      .arg(entry.aftermath->nextFingerprint, durationText(Milliseconds(entry.aftermath->afterMs)));
     else if (entry.aftermath)
-        parts += Cli::tr("(nobody took it within %1)").arg(durationText(Milliseconds(entry.aftermath->watchedMs)));
+        parts += Cli::tr("(not acquired again within %1)").arg(durationText(Milliseconds(entry.aftermath->watchedMs)));
     for (const AuditNodeResult& node : entry.nodes)
         parts += QStringLiteral("%1: %2").arg(shown(node.node), QString::fromUtf8(node.outcome));
     if (!entry.error.isEmpty())
@@ -79,7 +79,7 @@ TextTable auditTable(Session& session)
 QString verdictText(const AuditVerdict& verdict, const QString& file)
 {
     if (!verdict.whole)
-        return Cli::tr("BROKEN: %1 (%2); the %3 rows before fit").arg(verdict.fault, file).arg(verdict.rows);
+        return Cli::tr("BROKEN: %1 (%2); the preceding %3 rows are intact").arg(verdict.fault, file).arg(verdict.rows);
     return Cli::tr("whole: %1 entries in %2 rows (%3); head %4")
         .arg(verdict.entries)
         .arg(verdict.rows)
@@ -136,29 +136,29 @@ private:
 };
 
 AuditCommand::AuditCommand()
-    : Command({ "audit", CommandGroup::OthersLocks, Argument::None, "",
-        Cli::tr("what operators did: lists, verifies, exports"),
-        { { QStringLiteral("lockscope-cli audit --since 24h"), Cli::tr("who ended which lock, and why") },
-            { QStringLiteral("lockscope-cli audit --verify"), Cli::tr("whether somebody has changed the log") } } })
+    : Command({ "audit", CommandGroup::OthersLocks, Argument::None, "", Cli::tr("list, verify or export the audit log"),
+        { { QStringLiteral("lockscope-cli audit --since 24h"), Cli::tr("show who released which lock, and why") },
+            { QStringLiteral("lockscope-cli audit --verify"), Cli::tr("check whether the log has been altered") } } })
 {
-    add({ "since", "WHEN", Cli::tr("from then on: 2h, 7d, 2026-03-01, 2026-03-01T12:00:00Z"),
+    add({ "since", "WHEN", Cli::tr("start time, such as 2h, 7d, 2026-03-01 or 2026-03-01T12:00:00Z"),
         moment(m_query.sinceMs) });
-    add({ "until", "WHEN", Cli::tr("before then"), moment(m_query.untilMs) });
-    add({ "key", "GLOB", Cli::tr("only locks with keys like this"), bytes(m_key) });
-    add({ "user", "NAME", Cli::tr("only acts of this account or Redis user"), text(m_query.user) });
-    add({ "action", "NAME", Cli::tr("only such acts: force_release, restore, write_armed…"),
+    add({ "until", "WHEN", Cli::tr("end time"), moment(m_query.untilMs) });
+    add({ "key", "GLOB", Cli::tr("only keys that match this pattern"), bytes(m_key) });
+    add({ "user", "NAME", Cli::tr("only actions by this account or Redis user"), text(m_query.user) });
+    add({ "action", "NAME", Cli::tr("only these actions: force_release, restore, write_armed…"),
         loggedWord(actionWords(), m_query.action) });
     add({ "outcome", "NAME",
-        Cli::tr("only acts that ended so: released, outcome_unknown…; unfinished: without an outcome"),
+        Cli::tr("only these outcomes: released, outcome_unknown…; unfinished means no outcome was recorded"),
         loggedWord(outcomeWords(), m_query.outcome) });
-    add({ "limit", "N", Cli::tr("the newest N"), number(m_query.limit, 1) });
-    add({ "verify", "", Cli::tr("checks the chain of entries; status 1 where it is broken"), flag(m_verify) });
-    add({ "export", "FILE", Cli::tr("writes them to FILE.csv or FILE.json"), [this](const QString& file) -> Status {
-             m_exportFile = file;
-             const QString suffix = QFileInfo(file).suffix().toLower();
-             const bool isKnown = suffix == QLatin1StringView("csv") || suffix == QLatin1StringView("json");
-             return isKnown ? Status() : usage(Cli::tr("a FILE.csv or FILE.json is needed"));
-         } });
+    add({ "limit", "N", Cli::tr("only the newest N entries"), number(m_query.limit, 1) });
+    add({ "verify", "", Cli::tr("verify the hash chain; exit with 1 if it is broken"), flag(m_verify) });
+    add({ "export", "FILE", Cli::tr("export the entries to FILE.csv or FILE.json"),
+        [this](const QString& file) -> Status {
+            m_exportFile = file;
+            const QString suffix = QFileInfo(file).suffix().toLower();
+            const bool isKnown = suffix == QLatin1StringView("csv") || suffix == QLatin1StringView("json");
+            return isKnown ? Status() : usage(Cli::tr("expected FILE.csv or FILE.json"));
+        } });
 }
 
 Status AuditCommand::check()
@@ -170,7 +170,7 @@ Status AuditCommand::check()
     if (m_query.sinceMs && m_query.untilMs && *m_query.sinceMs > *m_query.untilMs)
         return usage(Cli::tr("--since is later than --until"));
     if (m_verify && !m_exportFile.isEmpty())
-        return usage(Cli::tr("--verify and --export exclude each other"));
+        return usage(Cli::tr("--verify and --export cannot be used together"));
     return {};
 }
 
@@ -194,7 +194,7 @@ Result<int> AuditCommand::exportAll(Session& session, const AuditBook& book) con
     if (!written)
         return fail(written.error());
     if (*written == 0)
-        session.complain(Cli::tr("no entry fits: %1 has none").arg(m_exportFile));
+        session.complain(Cli::tr("no entries match: %1 contains none").arg(m_exportFile));
     if (!invocation().json) {
         session.writeLine(Cli::tr("%1 entries written to %2").arg(*written).arg(m_exportFile));
         return 0;

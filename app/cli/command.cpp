@@ -15,7 +15,7 @@ Command::Command(Facts facts)
         return;
     const auto readKey = [this](const QString& typed) -> Status {
         if (!m_invocation.arguments.isEmpty())
-            return usage(Cli::tr("the key is also given as an argument"));
+            return usage(Cli::tr("the key was already specified as an argument"));
         m_invocation.arguments += argumentText(bytesOfEscaped(argumentBytes(typed)));
         m_invocation.isKeyExact = true;
         return {};

@@ -71,7 +71,7 @@ QStringList optionNames(const std::vector<Option>& options)
 tl::unexpected<Error> unknownCommand(const QString& typed, const std::vector<CommandPointer>& commands)
 {
     if (typed.contains(QLatin1StringView("://")))
-        return usage(Cli::tr("an address stands behind --uri, before or behind a command"));
+        return usage(Cli::tr("pass the address with --uri, before or after the command"));
     QStringList names { QStringLiteral("help") };
     for (const CommandPointer& command : commands)
         names += command->name();
@@ -124,7 +124,7 @@ Status checkArguments(const Command& command)
     if (arguments.size() > most)
         return usage(Cli::tr("unexpected argument '%1'").arg(arguments.at(most)));
     if (command.facts().argument == Argument::Key && command.invocation().key().isEmpty())
-        return usage(Cli::tr("%1 needs a KEY").arg(command.name()));
+        return usage(Cli::tr("%1 requires a KEY").arg(command.name()));
     return {};
 }
 
@@ -184,7 +184,7 @@ Result<ParsedCommandLine> parse(const QStringList& arguments)
             optionNames(sharedOptions(nobody)) + (command ? optionNames(command->options()) : QStringList()));
     }
     if (words.isEmpty())
-        return usage(Cli::tr("a command is missing"));
+        return usage(Cli::tr("no command was given"));
     if (!command)
         return unknownCommand(words.first(), commands);
     if (!isUnderstood)

@@ -54,7 +54,7 @@ QString comparisonTable(const ComparisonReport& report)
         text += row.last() + QLatin1Char('\n');
     }
     return text
-        + Cli::tr("means of %1 runs each with 95% confidence intervals (Student), in turn; seeds from %2\n")
+        + Cli::tr("mean of %1 interleaved runs each, with 95% confidence intervals (Student's t); seeds start at %2\n")
               .arg(report.plan.repeats)
               .arg(report.plan.load.seed);
 }

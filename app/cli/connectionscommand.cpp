@@ -85,12 +85,12 @@ Result<int> importConnections(Session& session, const QString& file)
             session.complain(imported.connection.name + QStringLiteral(": ") + note);
     }
     if (hasPasswords)
-        session.note(Cli::tr(
-            "the passwords in the export were not taken over: they are asked for; delete the file when you are done"));
+        session.note(Cli::tr("passwords were not imported, and you will be prompted for them; delete the export file "
+                             "when you are done"));
     if (session.invocation().json)
         session.write(connectionListJson(added) + '\n');
     else
-        session.writeLine(Cli::tr("export of %1: %2 connections saved, %3 were here already, %4 cannot be used")
+        session.writeLine(Cli::tr("export from %1: %2 connections saved, %3 already present, %4 unusable")
                               .arg(import->program)
                               .arg(added.connections.size())
                               .arg(known)
@@ -101,15 +101,15 @@ Result<int> importConnections(Session& session, const QString& file)
 class ConnectionsCommand final : public Command {
 public:
     ConnectionsCommand()
-        : Command({ "connections", CommandGroup::Deployment, Argument::None, "",
-            Cli::tr("the saved connections; adds those of other tools"),
-            { { QStringLiteral("lockscope-cli connections"), Cli::tr("their names, as --connection takes them") },
-                { QStringLiteral("lockscope-cli connections --json > connections.json"),
-                    Cli::tr("for a colleague, who imports the file; passwords are not in it") } } })
+        : Command(
+            { "connections", CommandGroup::Deployment, Argument::None, "", Cli::tr("list or import saved connections"),
+                { { QStringLiteral("lockscope-cli connections"), Cli::tr("list the names that --connection accepts") },
+                    { QStringLiteral("lockscope-cli connections --json > connections.json"),
+                        Cli::tr("export the connections for a colleague, without passwords") } } })
     {
         add({ "import", "FILE",
-            Cli::tr("saves the connections of an export of RedisInsight, RESP.app, Another Redis Desktop Manager or "
-                    "Tiny RDM, or of connections --json; without passwords"),
+            Cli::tr("import connections, without passwords, from RedisInsight, RESP.app, Another Redis Desktop "
+                    "Manager, Tiny RDM or connections --json"),
             text(m_importFile) });
     }
     [[nodiscard]] Result<int> run(Session& session) override;
@@ -130,7 +130,7 @@ Result<int> ConnectionsCommand::run(Session& session)
     if (invocation().json)
         session.write(connectionListJson(*book) + '\n');
     else if (book->connections.isEmpty())
-        session.note(Cli::tr("no connection is saved yet; the window saves them"));
+        session.note(Cli::tr("there are no saved connections; you can save them in the window"));
     else
         session.write(listText(*book).toUtf8());
     return session.exitStatus(0);

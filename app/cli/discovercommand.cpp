@@ -91,20 +91,19 @@ QString sampleText(const DiscoveryReport& report)
 QString nothingText(const DiscoveryReport& report)
 {
     if (report.server.completeness.keysScanned == 0)
-        return Cli::tr("This database has no keys. Locks may be in another one: redis://HOST/1");
-    return Cli::tr(
-        "No names that hold locks were found. Try again while locks are held, in another database (redis://HOST/1), "
-        "or name the keys yourself: lockscope-cli list --match GLOB");
+        return Cli::tr("This database has no keys. Try another database: redis://HOST/1");
+    return Cli::tr("No lock patterns were found. Try again while locks are held, try another database "
+                   "(redis://HOST/1), or specify the keys: lockscope-cli list --match GLOB");
 }
 
 class DiscoverCommand final : public Command {
 public:
     DiscoverCommand()
-        : Command({ "discover", CommandGroup::Look, Argument::None, "",
-            Cli::tr("which names hold locks here, and the --match to use"),
-            { { QStringLiteral("lockscope-cli discover"), Cli::tr("on a server that you do not know yet") },
-                { QStringLiteral("lockscope-cli discover --db all --match 'orders:*'"),
-                    Cli::tr("only among these names, in every database") } } })
+        : Command(
+            { "discover", CommandGroup::Look, Argument::None, "", Cli::tr("find the key patterns that hold locks"),
+                { { QStringLiteral("lockscope-cli discover"), Cli::tr("explore an unfamiliar server") },
+                    { QStringLiteral("lockscope-cli discover --db all --match 'orders:*'"),
+                        Cli::tr("search only these keys, in every database") } } })
     {
         add(databasesOption(invocation()));
         add(budgetOption(invocation()));

@@ -29,10 +29,10 @@ class DoctorCommand final : public Command {
 public:
     DoctorCommand()
         : Command({ "doctor", CommandGroup::Deployment, Argument::None, "",
-            Cli::tr("is this deployment safe for locks, and can it be watched"),
-            { { QStringLiteral("lockscope-cli doctor"), Cli::tr("every finding, with how to mend it") },
+            Cli::tr("check whether the deployment is safe for locks"),
+            { { QStringLiteral("lockscope-cli doctor"), Cli::tr("show every finding and its fix") },
                 { QStringLiteral("lockscope-cli doctor --quiet"),
-                    Cli::tr("for cron: a line a finding; status 5 where one is serious") } } })
+                    Cli::tr("for cron: one line per finding; exit with 5 if a finding is serious") } } })
     {
         add(databasesOption(invocation()));
         add(budgetOption(invocation()));
@@ -47,8 +47,10 @@ Result<int> DoctorCommand::run(Session& session)
         return fail(opened.error());
     // Progress is for somebody who waits in front of a terminal.
     if (session.streams().outIsTerminal && !invocation().json) {
-        QObject::connect(&session.deployment(), &Deployment::examinationProgressed, &session,
-            [&session](int done, int parts) { session.note(Cli::tr("examined %1 of %2 parts").arg(done).arg(parts)); });
+        QObject::connect(
+            &session.deployment(), &Deployment::examinationProgressed, &session, [&session](int done, int parts) {
+                session.note(Cli::tr("completed %1 of %2 checks").arg(done).arg(parts));
+            });
     }
     const Result<DoctorReport> report = session.await(session.deployment().examine({}));
     if (!report)

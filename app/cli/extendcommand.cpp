@@ -12,16 +12,15 @@ namespace {
 class ExtendCommand final : public Command {
 public:
     ExtendCommand()
-        : Command(
-            { "extend", CommandGroup::OwnLocks, Argument::Key, "KEY", Cli::tr("prolongs a lock whose token you have"),
-                { { QStringLiteral("lockscope-cli extend lock:deploy --token-file token.txt --ttl 5m"),
-                      Cli::tr("five minutes from now on, with what acquire has printed") },
-                    { QStringLiteral("lockscope-cli extend lock:deploy --token-file - --ttl 5m < token.txt"),
-                        Cli::tr("the token from standard input") } } })
+        : Command({ "extend", CommandGroup::OwnLocks, Argument::Key, "KEY", Cli::tr("extend a lock using its token"),
+            { { QStringLiteral("lockscope-cli extend lock:deploy --token-file token.txt --ttl 5m"),
+                  Cli::tr("extend to five minutes from now, using the output of acquire") },
+                { QStringLiteral("lockscope-cli extend lock:deploy --token-file - --ttl 5m < token.txt"),
+                    Cli::tr("read the token from standard input") } } })
     {
         invocation().isForOwnLock = true;
         add(tokenOptions(invocation(), m_token));
-        add(ttlOption(invocation(), m_ttl, Cli::tr("the new lease, from now on")));
+        add(ttlOption(invocation(), m_ttl, Cli::tr("new TTL, counted from now")));
         add(reasonOption(invocation()));
         add(oneDatabaseOption(invocation()));
         add(armOption(invocation()));
@@ -29,8 +28,8 @@ public:
     [[nodiscard]] Status check() override
     {
         if (!m_token)
-            return usage(Cli::tr("%1 needs --token T or --token-file FILE").arg(name()));
-        return m_ttl ? Status() : usage(Cli::tr("extend needs --ttl TIME"));
+            return usage(Cli::tr("%1 requires --token T or --token-file FILE").arg(name()));
+        return m_ttl ? Status() : usage(Cli::tr("extend requires --ttl TIME"));
     }
     [[nodiscard]] Result<int> run(Session& session) override;
 

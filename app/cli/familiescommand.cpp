@@ -63,8 +63,9 @@ QString verdictOf(const FamilyRegistry& registry, const FamilySighting& sighting
         return Cli::tr("yes");
     if (*sighting.objection)
         return QCoreApplication::translate("lockscope::FamilyFile", sighting.objection);
-    return sighting.takenBy == FamilyId::None ? Cli::tr("no")
-                                              : Cli::tr("no: %1 is surer").arg(registry.name(sighting.takenBy));
+    return sighting.takenBy == FamilyId::None
+        ? Cli::tr("no")
+        : Cli::tr("no: %1 is a better match").arg(registry.name(sighting.takenBy));
 }
 
 QString previewText(const FamilyOverview& overview)
@@ -77,7 +78,7 @@ QString previewText(const FamilyOverview& overview)
             verdictOf(registry, sighting), displayText(sighting.token, 30), sighting.owner,
             sighting.ttlMs < 0 ? QStringLiteral("-") : durationText(Milliseconds(sighting.ttlMs)) });
     if (rows.size() == 1)
-        return Cli::tr("No key has a name that a declared family claims.") + QLatin1Char('\n');
+        return Cli::tr("No key matches a declared family.") + QLatin1Char('\n');
     return familyTable(rows);
 }
 
@@ -105,7 +106,7 @@ QList<FamilyFileFault> unmatched(const FamilyOverview& overview)
         const FamilyDeclaration& declared = overview.registry->declared(id)->declaration();
         if (!isSeen)
             lines.append({ declared.line,
-                Cli::tr("no key of this server has a name like %1")
+                Cli::tr("no key on this server matches %1")
                     .arg(displayText(declared.keyTexts.join(", "), widestFamilyCell)) });
     }
     return lines;
@@ -153,17 +154,15 @@ private:
 
 FamiliesCommand::FamiliesCommand()
     : Command({ "families", CommandGroup::Deployment, Argument::None, "",
-        Cli::tr("the lock libraries; checks and previews your own"),
-        { { QStringLiteral("lockscope-cli families --check families.conf"), Cli::tr("what is wrong in your file") },
+        Cli::tr("list lock libraries, and check your own declarations"),
+        { { QStringLiteral("lockscope-cli families --check families.conf"), Cli::tr("check your file for errors") },
             { QStringLiteral("lockscope-cli families --mark lock:orders:42 lock"),
-                Cli::tr("this key of the server is a lock, whatever it looks like") } } })
+                Cli::tr("always treat this key as a lock") } } })
 {
     invocation().needsGoodFamilies = false;
-    add({ "check", "FILE", Cli::tr("says what is wrong in this families file"), text(m_checkFile) });
-    add({ "preview", "", Cli::tr("shows which keys of the server the declared families match"), flag(m_preview) });
-    add({ "mark", "KEY",
-        Cli::tr("with lock, none or forget behind it: what this key of the server is, from now on; --db names its "
-                "database"),
+    add({ "check", "FILE", Cli::tr("check this families file for errors"), text(m_checkFile) });
+    add({ "preview", "", Cli::tr("show which keys on the server match the declared families"), flag(m_preview) });
+    add({ "mark", "KEY", Cli::tr("mark a key as lock or none, or forget the mark; --db selects the database"),
         bytes(m_markedKey) });
     add(databasesOption(invocation()));
 }
@@ -179,7 +178,7 @@ Status FamiliesCommand::check()
     const QString word = arguments.isEmpty() ? QString() : arguments.takeFirst();
     m_mark = keyMarkByName(word);
     if (m_markedKey->isEmpty() || (!m_mark && word != QLatin1StringView("forget")))
-        return usage(Cli::tr("write --mark KEY lock, none or forget"));
+        return usage(Cli::tr("usage: --mark KEY lock|none|forget"));
     return {};
 }
 
@@ -193,7 +192,7 @@ Result<FamilyOverview> FamiliesCommand::readOverview() const
         return fail(text.error());
     overview.fileExists = text->has_value();
     if (named && !overview.fileExists)
-        return fail(ErrorKind::Unreadable, Cli::tr("%1: there is no such file").arg(overview.file));
+        return fail(ErrorKind::Unreadable, Cli::tr("%1: no such file").arg(overview.file));
     FamilyFileContents contents = parseFamilyFile(text->value_or(QByteArray()), QFileInfo(overview.file).fileName());
     overview.faults = contents.faults;
     overview.doubts = contents.doubts;
@@ -214,10 +213,11 @@ Result<int> FamiliesCommand::markKey(Session& session) const
     const Status marked = MarkFile().mark(server, database, *m_markedKey, m_mark);
     if (!marked)
         return fail(marked.error());
-    const char* text = !m_mark ? QT_TRANSLATE_NOOP("lockscope::Cli", "%1 in db %2 of %3 is judged by what it shows")
+    const char* text = !m_mark
+        ? QT_TRANSLATE_NOOP("lockscope::Cli", "%1 in db %2 of %3 is classified automatically again")
         : m_mark == KeyMark::Lock
-        ? QT_TRANSLATE_NOOP("lockscope::Cli", "%1 in db %2 of %3 is listed as a lock from now on")
-        : QT_TRANSLATE_NOOP("lockscope::Cli", "%1 in db %2 of %3 is taken for no lock from now on");
+        ? QT_TRANSLATE_NOOP("lockscope::Cli", "%1 in db %2 of %3 is now listed as a lock")
+        : QT_TRANSLATE_NOOP("lockscope::Cli", "%1 in db %2 of %3 is no longer treated as a lock");
     session.note(Cli::tr(text).arg(displayText(*m_markedKey)).arg(database).arg(server));
     return 0;
 }
@@ -257,7 +257,7 @@ Result<int> FamiliesCommand::run(Session& session)
                          .arg(overview->preview->keysRead)
                          .arg(durationText(whole.passTime)));
     } else if (overview->doubts.isEmpty() && (!m_checkFile.isEmpty() || m_preview)) {
-        session.note(Cli::tr("%1: %2 families declared, no faults")
+        session.note(Cli::tr("%1: %2 families declared, no errors")
                          .arg(overview->file)
                          .arg(overview->registry->declaredIds().size()));
     }

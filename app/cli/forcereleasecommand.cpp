@@ -149,7 +149,7 @@ bool isConfirmed(Session& session, LockRelease& release)
     TerminalPrompt prompt;
     const ReleaseReview& review = release.review();
     for (const QString& line : cautionLines(review)) {
-        const QString question = line + QLatin1Char(' ') + Cli::tr("End it all the same? Type yes: ");
+        const QString question = line + QLatin1Char(' ') + Cli::tr("Release it anyway? Type yes: ");
         if (prompt.ask(session, session.environmentPrefix() + question, TerminalPrompt::Echo::On) != QByteArray("yes"))
             return false;
     }
@@ -207,22 +207,24 @@ private:
 
 ForceReleaseCommand::ForceReleaseCommand()
     : Command({ "force-release", CommandGroup::OthersLocks, Argument::Own, "KEY | --match GLOB | --filter TEXT",
-        Cli::tr("ends locks of somebody else's, recorded in the audit log"),
+        Cli::tr("force-release another client's locks"),
         { { QStringLiteral("lockscope-cli force-release lock:orders:42 --any-token --dry-run"),
-              Cli::tr("who holds it, whether he seems alive, and what would happen") },
+              Cli::tr("preview the holder, its signs of life, and the effect of a release") },
             { QStringLiteral("lockscope-cli force-release --filter 'holder:=web-3:*' --reason 'web-3 is gone' --yes"),
-                Cli::tr("every lock of a host that has died") } } })
+                Cli::tr("release all locks of a failed host") } } })
 {
     add(filterOption(m_filter));
-    add({ "possible", "", Cli::tr("also what may be a lock, each with what speaks against it"), flag(m_possible) });
-    add({ "expect-token", "TOKEN", Cli::tr("only while this token still holds it"), bytes(m_expectToken) });
-    add({ "any-token", "", Cli::tr("whoever holds it"), flag(m_anyToken) });
+    add({ "possible", "", Cli::tr("include possible locks, and show why each may not be a lock"), flag(m_possible) });
+    add({ "expect-token", "TOKEN", Cli::tr("release only if this token still holds the lock"), bytes(m_expectToken) });
+    add({ "any-token", "", Cli::tr("release regardless of the holder"), flag(m_anyToken) });
     add(reasonOption(invocation()));
-    add({ "ticket", "TEXT", Cli::tr("of the incident; goes into the audit log"), sentence(m_ticket) });
+    add({ "ticket", "TEXT", Cli::tr("incident ticket, recorded in the audit log"), sentence(m_ticket) });
     add(confirmationOptions(invocation()));
-    add({ "rate", "N", Cli::tr("at most N locks a second; Ctrl+C stops between two"), rate(m_rate) });
-    add({ "report", "FILE", Cli::tr("writes each lock's result: CSV, or JSON for FILE.json"), text(m_reportFile) });
-    add({ "watch-after", "TIME", Cli::tr("how long to look who gets the lock next (500ms)"), duration(m_watchAfter) });
+    add({ "rate", "N", Cli::tr("rate limit: at most N locks per second; Ctrl+C stops after the current lock"),
+        rate(m_rate) });
+    add({ "report", "FILE", Cli::tr("write each lock's result as CSV, or as JSON for FILE.json"), text(m_reportFile) });
+    add({ "watch-after", "TIME", Cli::tr("how long to watch for the next holder (default: 500ms)"),
+        duration(m_watchAfter) });
     addActs();
     add(oneDatabaseOption(invocation()));
     add(budgetOption(invocation()));
@@ -235,14 +237,14 @@ void ForceReleaseCommand::addActs()
     for (int i = 0; i < lockActCount; ++i)
         acts += QString(lockActName(LockAct(i)));
     add({ "act", "NAME",
-        Cli::tr("release (default), shorten, add-ttl, take-over, hand-back or kill-connection; with --ttl"),
+        Cli::tr("release (default), shorten, add-ttl, take-over, hand-back or kill-connection; see --ttl"),
         oneOf(acts, m_act, [](const QString& name) { return lockActByName(name); }) });
-    add({ "ttl", "TIME", Cli::tr("the lease that the act leaves"),
+    add({ "ttl", "TIME", Cli::tr("TTL to set with the action"),
         duration(m_ttl, { Milliseconds(1), Milliseconds(1) }) });
-    add({ "new-token", "TOKEN", Cli::tr("hand-back: the token that comes back"), bytes(m_newToken) });
-    add({ "client", "ID", Cli::tr("kill-connection: which of the clients that may be the holder's"),
+    add({ "new-token", "TOKEN", Cli::tr("with hand-back: the token to restore"), bytes(m_newToken) });
+    add({ "client", "ID", Cli::tr("with kill-connection: the ID of the client to disconnect"),
         number(m_client, 1, std::numeric_limits<qint64>::max()) });
-    add({ "partly", "", Cli::tr("in a cluster: leaves alone what lies in other slots"), flag(m_partly) });
+    add({ "partly", "", Cli::tr("in a cluster: skip related keys in other slots"), flag(m_partly) });
 }
 
 Status ForceReleaseCommand::checkAct() const
@@ -250,18 +252,18 @@ Status ForceReleaseCommand::checkAct() const
     const QString name = lockActName(m_act);
     const bool handsBack = m_act == LockAct::HandBack;
     if (needsTtl(m_act) && !m_ttl && !handsBack)
-        return usage(Cli::tr("--act %1 needs --ttl TIME").arg(name));
+        return usage(Cli::tr("--act %1 requires --ttl TIME").arg(name));
     if (!needsTtl(m_act) && m_ttl)
-        return usage(Cli::tr("--act %1 takes no --ttl").arg(name));
+        return usage(Cli::tr("--act %1 does not accept --ttl").arg(name));
     if (handsBack && (!m_expectToken || !m_newToken || m_newToken->isEmpty()))
-        return usage(Cli::tr("--act hand-back needs --expect-token, that of the operator, and --new-token, the one "
-                             "that comes back"));
+        return usage(Cli::tr(
+            "--act hand-back requires --expect-token (the operator's token) and --new-token (the token to restore)"));
     if (!handsBack && m_newToken)
-        return usage(Cli::tr("--new-token is for --act hand-back"));
+        return usage(Cli::tr("--new-token requires --act hand-back"));
     if (m_act != LockAct::KillConnection && m_client != 0)
-        return usage(Cli::tr("--client is for --act kill-connection"));
+        return usage(Cli::tr("--client requires --act kill-connection"));
     if (takesMany() && (handsBack || m_act == LockAct::KillConnection))
-        return usage(Cli::tr("--act %1 is for one KEY").arg(name));
+        return usage(Cli::tr("--act %1 requires a single KEY").arg(name));
     return {};
 }
 
@@ -269,15 +271,15 @@ Status ForceReleaseCommand::checkSelection() const
 {
     const bool selects = !invocation().deployment.watch.matches.isEmpty() || m_filter;
     if (takesMany() != selects)
-        return usage(Cli::tr("force-release needs either a KEY, or --match GLOB or --filter TEXT"));
+        return usage(Cli::tr("force-release requires either a KEY, --match GLOB or --filter TEXT"));
     if (m_expectToken && m_anyToken)
-        return usage(Cli::tr("--expect-token and --any-token exclude each other"));
+        return usage(Cli::tr("--expect-token and --any-token cannot be used together"));
     if (takesMany() && m_expectToken)
-        return usage(Cli::tr("--expect-token is for one KEY; --match keeps the tokens it saw"));
+        return usage(Cli::tr("--expect-token requires a single KEY; --match checks the tokens found by the scan"));
     if (!takesMany() && !m_expectToken && !m_anyToken)
-        return usage(Cli::tr("force-release KEY needs --expect-token T or --any-token"));
+        return usage(Cli::tr("force-release KEY requires --expect-token T or --any-token"));
     if (!takesMany() && m_possible)
-        return usage(Cli::tr("--possible is for --match"));
+        return usage(Cli::tr("--possible requires --match"));
     return {};
 }
 
@@ -286,7 +288,7 @@ Status ForceReleaseCommand::check()
     if (const Status selection = checkSelection(); !selection)
         return selection;
     if (invocation().reason.isEmpty() && !invocation().dryRun)
-        return usage(Cli::tr("force-release needs --reason TEXT"));
+        return usage(Cli::tr("force-release requires --reason TEXT"));
     return checkAct();
 }
 
@@ -412,7 +414,7 @@ void ForceReleaseCommand::writeReport(Session& session, const QList<ForceRelease
     const Status written = saveFile(
         m_reportFile, isJson ? releaseReportJson(request, results) : csvFile(releaseReportCsv(request, results)));
     if (!written)
-        session.complain(Cli::tr("the locks were acted on as told above, but %1").arg(errorMessage(written.error())));
+        session.complain(Cli::tr("the actions above were completed, but %1").arg(errorMessage(written.error())));
 }
 
 int ForceReleaseCommand::conclude(Session& session, const QList<ForceReleaseResult>& results, LeftOut possible) const
@@ -440,7 +442,7 @@ Status ForceReleaseCommand::checkBefore() const
     if (const Status writable = checkWritable(); !writable && !typed.dryRun)
         return writable;
     if (!typed.dryRun && !typed.yes && !TerminalPrompt::isPossible())
-        return usage(Cli::tr("there is no terminal to ask on: force-release needs --yes"));
+        return usage(Cli::tr("there is no terminal for confirmation: force-release requires --yes"));
     return m_reportFile.isEmpty() ? Status() : canSaveFile(m_reportFile);
 }
 

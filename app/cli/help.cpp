@@ -15,13 +15,13 @@ QString groupTitle(CommandGroup group)
 {
     switch (group) {
     case CommandGroup::Look:
-        return Cli::tr("Who holds what");
+        return Cli::tr("Inspect locks");
     case CommandGroup::Past:
-        return Cli::tr("What happened");
+        return Cli::tr("History and alerts");
     case CommandGroup::OwnLocks:
-        return Cli::tr("Locks of your own");
+        return Cli::tr("Your own locks");
     case CommandGroup::OthersLocks:
-        return Cli::tr("Locks of somebody else's");
+        return Cli::tr("Other clients' locks");
     case CommandGroup::Deployment:
         break;
     }
@@ -90,14 +90,15 @@ QString paragraph(const QString& title, const QString& lines)
 
 QString introduction()
 {
-    return Cli::tr("lockscope-cli shows who holds which distributed lock in Redis, and ends those that are stuck.")
+    return Cli::tr("lockscope-cli shows who holds each distributed lock in Redis, and safely releases stuck locks.")
         + QLatin1Char('\n')
-        + paragraph(Cli::tr("Try"),
-            exampleLines({ { QStringLiteral("lockscope-cli list"), Cli::tr("the locks of the server on this machine") },
-                { QStringLiteral("lockscope-cli list --uri redis://HOST"), Cli::tr("those of another server") },
+        + paragraph(Cli::tr("Quick start"),
+            exampleLines({ { QStringLiteral("lockscope-cli list"), Cli::tr("list the locks on the local server") },
+                { QStringLiteral("lockscope-cli list --uri redis://HOST"),
+                    Cli::tr("list the locks on another server") },
                 { QStringLiteral("lockscope-cli watch --uri 'sandbox:?workload=demo'"),
-                    Cli::tr("a private server with demo locks") },
-                { QStringLiteral("lockscope-cli help"), Cli::tr("all commands") } }));
+                    Cli::tr("watch a private server with demo locks") },
+                { QStringLiteral("lockscope-cli help"), Cli::tr("show all commands") } }));
 }
 
 QString generalHelp()
@@ -114,12 +115,11 @@ QString generalHelp()
         text += paragraph(groupTitle(CommandGroup(group)), lines);
     }
     Invocation nobody;
-    text += paragraph(Cli::tr("Options for every command"), optionLines(sharedOptions(nobody)));
-    return text + QLatin1Char('\n') + Cli::tr("lockscope-cli help COMMAND: its own options, and examples.")
-        + QLatin1Char('\n') + Cli::tr("A TIME is like 250ms, 90s, 5m or 2h.") + QStringLiteral("\n\n")
-        + Cli::tr("Exit status: 0 done; 1 lock not obtained, not held or lost; 2 wrong usage; 3 no connection or "
-                  "refused; 4 a stress run saw its locks violated; 5 the doctor found something serious; 130 "
-                  "interrupted.")
+    text += paragraph(Cli::tr("Global options"), optionLines(sharedOptions(nobody)));
+    return text + QLatin1Char('\n') + Cli::tr("Run lockscope-cli help COMMAND for a command's options and examples.")
+        + QLatin1Char('\n') + Cli::tr("TIME is a duration such as 250ms, 90s, 5m or 2h.") + QStringLiteral("\n\n")
+        + Cli::tr("Exit status: 0 success; 1 lock not acquired, not held or lost; 2 usage error; 3 connection failed "
+                  "or request refused; 4 stress test found a violation; 5 serious finding; 130 interrupted.")
         + QLatin1Char('\n');
 }
 
@@ -132,7 +132,7 @@ QString commandHelp(const Command& command)
     if (!command.options().empty())
         text += paragraph(Cli::tr("Options"), optionLines(command.options()));
     text += paragraph(Cli::tr("Examples"), exampleLines(facts.examples)) + command.moreHelp();
-    return text + QLatin1Char('\n') + Cli::tr("lockscope-cli help: the options for every command, and the exit status.")
+    return text + QLatin1Char('\n') + Cli::tr("Run lockscope-cli help for global options and exit codes.")
         + QLatin1Char('\n');
 }
 

@@ -97,7 +97,7 @@ void tellOverlaps(Session& session, const LockHistory& history)
             + overlapText(history, overlap));
     }
     if (told < history.overlaps.size())
-        session.note(Cli::tr("held by several at once %1 times more").arg(history.overlaps.size() - told));
+        session.note(Cli::tr("%1 more overlapping holds").arg(history.overlaps.size() - told));
 }
 
 void writeCoverage(Session& session, const LockHistory& history)
@@ -121,12 +121,12 @@ void noteCoverage(Session& session, const LockHistory& history, const HistoryQue
         return session.note(Cli::tr("nothing was recorded at that time"));
     if (history.intervals.empty() && history.gaps.empty() && limits.isEmpty() && query.holder.isEmpty())
         return session.note(
-            Cli::tr("nobody was seen to hold it from %1 to %2")
+            Cli::tr("no holds were recorded from %1 to %2")
                 .arg(wallTimeText(std::max(history.firstMs, query.sinceMs)), wallTimeText(history.lastMs)));
     if (history.intervals.empty())
-        session.note(Cli::tr("no matching hold in the part that was recorded"));
+        session.note(Cli::tr("no matching holds in the recorded period"));
     if (history.intervals.empty() && !query.holder.isEmpty() && history.tokenPrefixes.isEmpty())
-        session.note(Cli::tr("--holder finds part of a token only in a recording made with record --token-prefix"));
+        session.note(Cli::tr("--holder can match part of a token only in a recording made with record --token-prefix"));
     session.note(coveredText(history, query.sinceMs));
 }
 
@@ -154,24 +154,23 @@ private:
 
 HistoryCommand::HistoryCommand()
     : Command({ "history", CommandGroup::Past, Argument::Own, "[KEY]",
-        Cli::tr("who held a lock, when, and how it ended"),
-        { { QStringLiteral("lockscope-cli history orders:42 --since 03:00"), Cli::tr("one lock, since three o'clock") },
+        Cli::tr("show who held a lock, when, and how each hold ended"),
+        { { QStringLiteral("lockscope-cli history orders:42 --since 03:00"), Cli::tr("show one lock since 03:00") },
             { QStringLiteral("lockscope-cli history --stats --by prefix"),
-                Cli::tr("which names are held longest, and who expired under their holder") },
+                Cli::tr("show which locks are held longest, and which expired while held") },
             { QStringLiteral("lockscope-cli history --since 1h --out incident.lockrec"),
-                Cli::tr("the last hour as a file for the ticket") } } })
+                Cli::tr("export the last hour for a ticket") } } })
 {
     add({ "holder", "TEXT", Cli::tr("only this holder: a token, a recorded token prefix, a #fingerprint or a host"),
         text(m_holder) });
-    add({ "since", "WHEN", Cli::tr("from then on: 03:12, 2h, 7d, 2026-03-01T12:00:00Z"), moment(m_since) });
-    add({ "until", "WHEN", Cli::tr("before then"), moment(m_until) });
+    add({ "since", "WHEN", Cli::tr("start time, such as 03:12, 2h, 7d or 2026-03-01T12:00:00Z"), moment(m_since) });
+    add({ "until", "WHEN", Cli::tr("end time"), moment(m_until) });
     add(recordingOption(m_file));
-    add({ "stats", "", Cli::tr("sums instead of single holds, what was held longest first"), flag(m_statistics) });
-    add({ "by", "lock|prefix|holder", Cli::tr("what --stats sums up (lock)"),
+    add({ "stats", "", Cli::tr("show totals instead of individual holds, longest first"), flag(m_statistics) });
+    add({ "by", "lock|prefix|holder", Cli::tr("how --stats groups the holds (default: lock)"),
         oneWord({ QStringLiteral("lock"), QStringLiteral("prefix"), QStringLiteral("holder") }, m_by) });
-    add({ "out", "FILE", Cli::tr("writes that part of the recording to a file of its own"), text(m_out) });
-    add({ "hide-names", "", Cli::tr("with --out: puts other names in place of keys, holders and servers"),
-        flag(m_hidesNames) });
+    add({ "out", "FILE", Cli::tr("export the selected part of the recording to a file"), text(m_out) });
+    add({ "hide-names", "", Cli::tr("with --out: anonymize keys, holders and servers"), flag(m_hidesNames) });
 }
 
 Status HistoryCommand::check()
@@ -179,7 +178,7 @@ Status HistoryCommand::check()
     if (m_since && m_until && *m_since > *m_until)
         return usage(Cli::tr("--since is later than --until"));
     if (m_hidesNames && m_out.isEmpty())
-        return usage(Cli::tr("--hide-names is for --out"));
+        return usage(Cli::tr("--hide-names requires --out"));
     return {};
 }
 
@@ -201,7 +200,7 @@ void HistoryCommand::noteForced(Session& session, LockHistory& history) const
     if (entries)
         noteForcedEnds(history, *entries);
     else
-        session.note(Cli::tr("who ended locks by force is not known: %1").arg(entries.error().detail));
+        session.note(Cli::tr("cannot determine who force-released locks: %1").arg(entries.error().detail));
 }
 
 void HistoryCommand::writeHolds(Session& session, const LockHistory& history) const

@@ -121,7 +121,7 @@ void writePossible(const LockSnapshot& snapshot, const Writer& write)
         return;
     std::sort(rows.begin() + 1, rows.end());
     columns.push_back(LockColumn::Owner);
-    write('\n' + Cli::tr("These may be locks:").toUtf8() + '\n');
+    write('\n' + Cli::tr("Possible locks:").toUtf8() + '\n');
     TextTable table = lockTable(columns, write);
     for (LockRow& row : rows)
         table.add(std::move(row));
@@ -133,13 +133,13 @@ QStringList nothingFoundTexts(const LockSnapshot& snapshot, const Invocation& in
 {
     QStringList texts;
     if (snapshot.status.possible > 0 && !invocation.deployment.watch.possible)
-        texts += Cli::tr("--possible shows what may be a lock, and why it may be none");
+        texts += Cli::tr("use --possible to show possible locks and why they may not be locks");
     if (const QString elsewhere = elsewhereText(snapshot.status); !elsewhere.isEmpty())
         texts += elsewhere + QStringLiteral(" (--db all)");
     texts += snapshot.status.completeness.keysScanned > 0
-        ? Cli::tr("locks come and go: watch follows them. If you know a lock's name, show NAME tells what it is, and "
-                  "families --mark NAME lock lists it from now on")
-        : Cli::tr("no key was there to look at");
+        ? Cli::tr("short-lived locks are easier to see with watch. If you know a lock's name, run show NAME to inspect "
+                  "the key, or families --mark NAME lock to always list it")
+        : Cli::tr("there were no keys to scan");
     return texts;
 }
 
@@ -167,11 +167,11 @@ QByteArray suspectText(const LockSnapshot& snapshot)
 QString suspectNote(const LockSnapshot& snapshot, qsizetype locks, bool isWatched)
 {
     QString text
-        = Cli::tr("%1 of %2 may be stuck").arg(snapshot.locks.size()).arg(completenessText(snapshot.status, locks));
+        = Cli::tr("%1 of %2 possibly stuck").arg(snapshot.locks.size()).arg(completenessText(snapshot.status, locks));
     if (!isWatched)
         text += QStringLiteral(" - ")
-            + Cli::tr(
-                "one look sees only what has no TTL; --duration 30 watches renewals, holds and connections first");
+            + Cli::tr("a single snapshot cannot observe renewals; use --duration 30 to watch renewals, holds and "
+                      "connections first");
     return text;
 }
 
@@ -200,20 +200,21 @@ private:
 };
 
 ListCommand::ListCommand()
-    : Command({ "list", CommandGroup::Look, Argument::None, "", Cli::tr("the live locks, once"),
+    : Command({ "list", CommandGroup::Look, Argument::None, "", Cli::tr("list the current locks"),
         { { QStringLiteral("lockscope-cli list --filter 'ttl<5m' --sort -held"),
-              Cli::tr("what ends within five minutes, the oldest first") },
+              Cli::tr("list locks that expire within five minutes, oldest first") },
             { QStringLiteral("lockscope-cli list --stuck --duration 30s"),
-                Cli::tr("what may be stuck, with the evidence that half a minute gives") } } })
+                Cli::tr("list possibly stuck locks after watching for 30 seconds") } } })
 {
     add(tableOptions(m_choice));
-    add({ "stuck", "", Cli::tr("only locks that may be stuck, the most suspicious first, with the evidence"),
+    add({ "stuck", "", Cli::tr("list only possibly stuck locks with their evidence, most suspicious first"),
         flag(m_stuck) });
-    add({ "possible", "", Cli::tr("also what may be a lock, each with what speaks against it"),
+    add({ "possible", "", Cli::tr("include possible locks, and show why each may not be a lock"),
         flag(invocation().deployment.watch.possible) });
-    add({ "duration", "TIME", Cli::tr("watches so long before it lists; a bare number counts seconds"),
+    add({ "duration", "TIME", Cli::tr("how long to watch before listing; a number without a unit means seconds"),
         duration(m_duration, { Milliseconds(1000) }) });
-    add({ "at", "WHEN", Cli::tr("the locks as they were then, from the recording: 03:12, 2h, 2026-03-01T12:00:00Z"),
+    add({ "at", "WHEN",
+        Cli::tr("list the locks at a past time from the recording, such as 03:12, 2h or 2026-03-01T12:00:00Z"),
         moment(m_at) });
     add(recordingOption(m_recording));
     add(databasesOption(invocation()));
@@ -224,11 +225,11 @@ ListCommand::ListCommand()
 Status ListCommand::check()
 {
     if (!m_recording.isEmpty() && !m_at)
-        return usage(Cli::tr("--in needs --at: a moment of that recording"));
+        return usage(Cli::tr("--in requires --at with a time in the recording"));
     if (m_at && isWatched())
-        return usage(Cli::tr("--at and --duration exclude each other"));
+        return usage(Cli::tr("--at and --duration cannot be used together"));
     return invocation().json && !m_choice.columns.empty()
-        ? usage(Cli::tr("--columns is for the table; --json always has all of a lock"))
+        ? usage(Cli::tr("--columns applies only to the table; --json always includes all fields"))
         : Status();
 }
 
@@ -290,7 +291,7 @@ QString ListCommand::summary(const LockSnapshot& snapshot, qsizetype locks) cons
     const QString all = completenessText(snapshot.status, locks);
     if (!m_choice.filter)
         return all;
-    return Cli::tr("%1 fit the filter, of %2").arg(lockCount(snapshot)).arg(all);
+    return Cli::tr("%1 matching, of %2").arg(lockCount(snapshot)).arg(all);
 }
 
 void ListCommand::tell(Session& session, const LockSnapshot& snapshot, qsizetype locks) const
@@ -360,9 +361,8 @@ Result<int> ListCommand::run(Session& session)
         return 0;
     }
     if (writeLocks(session, *snapshot))
-        session.note(
-            Cli::tr("what has an … is shortened: show KEY and list --json have it whole, and commands take it as it "
-                    "stands here"));
+        session.note(Cli::tr("values with … are shortened: show KEY and list --json print them in full, and commands "
+                             "accept the shortened form"));
     tell(session, *snapshot, locks);
     return 0;
 }

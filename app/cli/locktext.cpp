@@ -166,19 +166,19 @@ QString completenessText(const WatchStatus& status, qsizetype locks)
     const Completeness& whole = status.completeness;
     const QString count = foundText(status, locks);
     if (status.hidingTrouble() && whole.completedAt)
-        return Cli::tr("PARTIAL: %1 here, and maybe others elsewhere; %2 keys looked at in %3")
+        return Cli::tr("PARTIAL: %1 here, and possibly more on other servers; %2 keys scanned in %3")
             .arg(count)
             .arg(whole.keysScanned)
             .arg(durationText(whole.passTime));
     if (!whole.complete) {
-        return Cli::tr("PARTIAL: %1 so far, %2 of about %3 keys looked at")
+        return Cli::tr("PARTIAL: %1 so far, %2 of about %3 keys scanned")
             .arg(count)
             .arg(whole.keysScanned)
             .arg(whole.keysExpected);
     }
     return Cli::tr(status.tellsAll()
-            ? QT_TRANSLATE_NOOP("lockscope::Cli", "%1, complete: %2 keys looked at in %3")
-            : QT_TRANSLATE_NOOP("lockscope::Cli", "PARTIAL: %1, %2 keys looked at in %3, and not all could be read"))
+            ? QT_TRANSLATE_NOOP("lockscope::Cli", "%1, complete: %2 keys scanned in %3")
+            : QT_TRANSLATE_NOOP("lockscope::Cli", "PARTIAL: %1, %2 keys scanned in %3, and some could not be read"))
         .arg(count)
         .arg(whole.keysScanned)
         .arg(durationText(whole.passTime));

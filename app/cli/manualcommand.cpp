@@ -41,8 +41,7 @@ QString manOfStressChoices(const char* title, const QList<StressChoice>& choices
 QString manPage()
 {
     const Grammar grammar = readGrammar();
-    QString text
-        = manHead(QStringLiteral("lockscope-cli"), "distributed locks in Redis: who holds them, and ending one");
+    QString text = manHead(QStringLiteral("lockscope-cli"), "inspect and release distributed locks in Redis");
     text += QStringLiteral(".SH SYNOPSIS\n\\fBlockscope\\-cli\\fR [OPTIONS] COMMAND [OPTIONS]\n.SH COMMANDS\n");
     for (const CommandWord& command : grammar.commands) {
         text += QStringLiteral(".SS \"%1\"\n%2\n")
@@ -50,11 +49,11 @@ QString manPage()
         for (const OptionWord& option : command.options)
             text += manEntry(option.name, option.value, option.summary);
     }
-    text += QStringLiteral(".SH OPTIONS FOR EVERY COMMAND\n");
+    text += QStringLiteral(".SH GLOBAL OPTIONS\n");
     for (const OptionWord& option : grammar.options)
         text += manEntry(option.name, option.value, option.summary);
-    text += manOfStressChoices("STRATEGIES OF STRESS", stressStrategies());
-    text += manOfStressChoices("FAULTS OF STRESS", stressFaults());
+    text += manOfStressChoices("STRESS STRATEGIES", stressStrategies());
+    text += manOfStressChoices("STRESS FAULTS", stressFaults());
     const QString help = generalHelp().trimmed();
     text += QStringLiteral(".SH EXIT STATUS\n") + manText(help.section(u'\n', -1)) + u'\n';
     return text + QStringLiteral(".SH SEE ALSO\n\\fBlockscope\\fR(1), \\fBredis\\-cli\\fR(1)\n");
@@ -63,7 +62,7 @@ QString manPage()
 /// The window's page, from what `lockscope --help` prints: QCommandLineParser's form, options with a text beside them.
 QString windowManPage(const QString& help)
 {
-    QString text = manHead(QStringLiteral("lockscope"), "window on the distributed locks in Redis");
+    QString text = manHead(QStringLiteral("lockscope"), "graphical viewer for distributed locks in Redis");
     text += QStringLiteral(".SH SYNOPSIS\n\\fBlockscope\\fR [OPTIONS]\n.SH OPTIONS\n");
     static const QRegularExpression entry(QStringLiteral("^  (-.*?)  +(\\S.*)$"));
     static const QRegularExpression more(QStringLiteral("^ {8,}(\\S.*)$"));

@@ -28,7 +28,7 @@ Result<MetricsAddress> readMetricsAddress(const QString& typed)
     else if (address.host.contains(QLatin1Char(':')))
         isNumber = false;
     if (!isNumber || address.host.isEmpty())
-        return usage(Cli::tr("a port is needed, like 9717 or 0.0.0.0:9717"));
+        return usage(Cli::tr("expected a port, such as 9717 or 0.0.0.0:9717"));
     return address;
 }
 

@@ -68,7 +68,7 @@ Result<Milliseconds> readDuration(const QString& typed, const DurationRule& rule
     const std::optional<Milliseconds> read = typedDuration(typed, rule.bareUnit);
     if (read && *read >= rule.least && *read <= rule.most)
         return *read;
-    return usage(Cli::tr("a time is needed, like 250ms, 90s, 5m or 2h, and %1 at most").arg(durationText(rule.most)));
+    return usage(Cli::tr("expected a duration such as 250ms, 90s, 5m or 2h, up to %1").arg(durationText(rule.most)));
 }
 
 Option::Reader moment(std::optional<qint64>& place)
@@ -88,7 +88,7 @@ Result<qint64> readNumber(const QString& typed, qint64 least, qint64 most)
     const qint64 read = typed.toLongLong(&isNumber);
     if (isNumber && read >= least && read <= most)
         return read;
-    return usage(Cli::tr("a whole number is needed, %1 to %2").arg(least).arg(most));
+    return usage(Cli::tr("expected a whole number from %1 to %2").arg(least).arg(most));
 }
 
 Option::Reader rate(double& place)
@@ -98,7 +98,7 @@ Option::Reader rate(double& place)
         bool isNumber = false;
         const double read = typed.toDouble(&isNumber);
         if (!isNumber || !(read > 0) || read > largest)
-            return usage(Cli::tr("a number a second is needed, above 0 and %1 at most").arg(qint64(largest)));
+            return usage(Cli::tr("expected a rate per second above 0 and up to %1").arg(qint64(largest)));
         place = read;
         return {};
     };
@@ -125,10 +125,10 @@ tl::unexpected<Error> unknownWord(const QString& typed, const QStringList& known
     const QString all = known.join(QStringLiteral(", "));
     constexpr qsizetype mostNamed = 20; // more of them hide the nearest
     if (near.isEmpty())
-        return usage(Cli::tr("'%1' is unknown. Known: %2").arg(shown, all));
+        return usage(Cli::tr("'%1' is unknown. Valid values: %2").arg(shown, all));
     return usage(known.size() > mostNamed
             ? Cli::tr("'%1' is unknown; did you mean %2?").arg(shown, near)
-            : Cli::tr("'%1' is unknown; did you mean %2? Known: %3").arg(shown, near, all));
+            : Cli::tr("'%1' is unknown; did you mean %2? Valid values: %3").arg(shown, near, all));
 }
 
 Option::Reader oneWord(const QStringList& known, QString& place)

@@ -9,7 +9,7 @@ namespace lockscope::cli {
 
 Option recordingOption(QString& file)
 {
-    return { "in", "FILE", Cli::tr("this recording, instead of the connection's own"), text(file) };
+    return { "in", "FILE", Cli::tr("recording to read (default: the connection's recording)"), text(file) };
 }
 
 Result<Recording> openRecording(Session& session, const QString& file)
@@ -17,8 +17,8 @@ Result<Recording> openRecording(Session& session, const QString& file)
     const QString path = file.isEmpty() ? standardRecording(session.invocation().deployment.specs) : file;
     if (file.isEmpty() && !QFileInfo::exists(path))
         return fail(ErrorKind::Unreadable,
-            Cli::tr("nothing was recorded of this server yet: lockscope-cli record does it, and so does the window "
-                    "while it watches (%1)")
+            Cli::tr("there is no recording for this server yet: run lockscope-cli record, or watch the server in the "
+                    "window (%1)")
                 .arg(path));
     Result<Recording> recording = Recording::open(path);
     if (recording)

@@ -50,29 +50,28 @@ private:
 };
 
 RecordCommand::RecordCommand()
-    : Command({ "record", CommandGroup::Past, Argument::None, "",
-        Cli::tr("keeps what happens to the locks, for later questions"),
+    : Command({ "record", CommandGroup::Past, Argument::None, "", Cli::tr("record lock events for later analysis"),
         { { QStringLiteral("lockscope-cli record"),
-              Cli::tr("until it is stopped; history and the window read it meanwhile") },
+              Cli::tr("record until stopped; history and the window can read the recording at the same time") },
             { QStringLiteral("lockscope-cli record --out night.lockrec --duration 8h"),
-                Cli::tr("one night, in a file of its own") },
+                Cli::tr("record one night to a separate file") },
             { QStringLiteral("lockscope-cli record --alerts"),
-                Cli::tr("and tells what is wrong with the locks, here and to the hooks of alerts.conf") },
+                Cli::tr("also evaluate alert rules and run the hooks in alerts.conf") },
             { QStringLiteral("lockscope-cli record --metrics 9717"),
-                Cli::tr("with figures for Prometheus at http://127.0.0.1:9717/metrics") } } })
+                Cli::tr("also serve Prometheus metrics at http://127.0.0.1:9717/metrics") } } })
 {
-    add({ "out", "FILE", Cli::tr("writes to this file, instead of the connection's own recording"),
-        text(m_options.file) });
-    add({ "max-size", "MIB", Cli::tr("keeps so many megabytes, the oldest go first (256)"),
+    add({ "out", "FILE", Cli::tr("file to write (default: the connection's recording)"), text(m_options.file) });
+    add({ "max-size", "MIB", Cli::tr("retention size in MiB; the oldest data is deleted first (default: 256)"),
         number(m_mebibytes, 1, 1024 * 1024) });
-    add({ "max-age", "TIME", Cli::tr("keeps so much time (7d); a bare number counts seconds"),
+    add({ "max-age", "TIME", Cli::tr("retention time (default: 7d); a number without a unit means seconds"),
         duration(m_options.limits.age, { Milliseconds(1000), Milliseconds(1000) }) });
-    add({ "token-prefix", "N", Cli::tr("records the first N bytes of each token (8 is typical), to search logs for"),
+    add({ "token-prefix", "N",
+        Cli::tr("record the first N bytes of each token (typically 8) for searching application logs"),
         number(m_tokenPrefix, 0, longestTokenPrefix) });
-    add({ "duration", "TIME", Cli::tr("ends after this time; a bare number counts seconds"),
+    add({ "duration", "TIME", Cli::tr("stop after this time; a number without a unit means seconds"),
         duration(m_duration, { Milliseconds(1000) }) });
     add({ "metrics", "[HOST:]PORT",
-        Cli::tr("serves figures for Prometheus there, at /metrics; on 127.0.0.1 without HOST"),
+        Cli::tr("serve Prometheus metrics at /metrics on this port (default host: 127.0.0.1)"),
         [this](const QString& typed) -> Status {
             const Result<MetricsAddress> read = readMetricsAddress(typed);
             if (!read)
@@ -82,7 +81,7 @@ RecordCommand::RecordCommand()
         } });
     add({ "wait-for-port", "", Cli::tr("--metrics: if the port is in use, keep recording and retry instead of exiting"),
         flag(m_waitsForPort) });
-    add({ "alerts", "", Cli::tr("judges the alert rules while it records"), flag(m_judges) });
+    add({ "alerts", "", Cli::tr("evaluate alert rules while recording"), flag(m_judges) });
     add(rulesOption(m_rulesFile));
     add(databasesOption(invocation()));
     add(budgetOption(invocation()));
@@ -92,7 +91,7 @@ RecordCommand::RecordCommand()
 Status RecordCommand::check()
 {
     if (!m_rulesFile.isEmpty() && !m_judges)
-        return usage(Cli::tr("--rules is for --alerts"));
+        return usage(Cli::tr("--rules requires --alerts"));
     if (m_waitsForPort && !m_metricsAddress)
         return usage(Cli::tr("--wait-for-port requires --metrics"));
     return {};
@@ -123,7 +122,7 @@ void RecordCommand::reportAlerts(Session& session, AlertKeeper& alerts)
         for (const QString& fault : alerts.faults())
             session.complain(fault);
         if (alerts.faults().isEmpty())
-            session.note(Cli::tr("the rules were read again"));
+            session.note(Cli::tr("the rules were reloaded"));
     });
 }
 
@@ -154,7 +153,7 @@ void RecordCommand::tell(Session& session)
     if (!status || status->error == m_told)
         return;
     m_told = status->error;
-    session.complain(m_told ? errorMessage(*m_told) : Cli::tr("the recording goes on"));
+    session.complain(m_told ? errorMessage(*m_told) : Cli::tr("recording resumed"));
 }
 
 Status RecordCommand::watch(Session& session, QEventLoop& loop)
@@ -192,7 +191,7 @@ void RecordCommand::conclude(Session& session, const RecorderStatus& status) con
     const auto length = Milliseconds(SystemClock::instance().wallNow().toMSecsSinceEpoch() - status.sinceMs);
     if (!invocation().json)
         return session.note(
-            Cli::tr("%1 events in %2, kept in %3").arg(status.events).arg(durationText(length), status.file));
+            Cli::tr("%1 events in %2, saved in %3").arg(status.events).arg(durationText(length), status.file));
     JsonWriter json;
     json.beginObject();
     json.name("file");

@@ -12,12 +12,11 @@ namespace {
 class ReleaseCommand final : public Command {
 public:
     ReleaseCommand()
-        : Command({ "release", CommandGroup::OwnLocks, Argument::Key, "KEY",
-            Cli::tr("ends a lock whose token you have"),
+        : Command({ "release", CommandGroup::OwnLocks, Argument::Key, "KEY", Cli::tr("release a lock using its token"),
             { { QStringLiteral("lockscope-cli release lock:deploy --token-file token.txt"),
-                  Cli::tr("with what acquire has printed") },
+                  Cli::tr("release using the output of acquire") },
                 { QStringLiteral("lockscope-cli release lock:deploy --token-file token.txt --reason 'deploy is done'"),
-                    Cli::tr("and the audit log knows of it") } } })
+                    Cli::tr("also record the release in the audit log") } } })
     {
         invocation().isForOwnLock = true;
         add(tokenOptions(invocation(), m_token));
@@ -27,7 +26,7 @@ public:
     }
     [[nodiscard]] Status check() override
     {
-        return m_token ? Status() : usage(Cli::tr("%1 needs --token T or --token-file FILE").arg(name()));
+        return m_token ? Status() : usage(Cli::tr("%1 requires --token T or --token-file FILE").arg(name()));
     }
     [[nodiscard]] Result<int> run(Session& session) override;
 

@@ -31,9 +31,9 @@ QString outcomeText(ReleaseOutcome outcome)
     case ReleaseOutcome::Done:
         return Cli::tr("done");
     case ReleaseOutcome::Unneeded:
-        return Cli::tr("nothing to be done: its lease is so already");
+        return Cli::tr("nothing to be done: the TTL already meets the request");
     case ReleaseOutcome::NotSent:
-        return Cli::tr("not sent: stopped before its turn");
+        return Cli::tr("not sent: the batch was stopped first");
     case ReleaseOutcome::AlreadyGone:
         return Cli::tr("already gone");
     case ReleaseOutcome::HolderChanged:
@@ -43,7 +43,7 @@ QString outcomeText(ReleaseOutcome outcome)
     case ReleaseOutcome::OutcomeUnknown:
         break;
     }
-    return Cli::tr("outcome unknown, not sent again");
+    return Cli::tr("outcome unknown, not retried");
 }
 
 QString plannedText(const ForceReleaseResult& expected)
@@ -140,10 +140,10 @@ QString lockLine(const ReleaseCandidate& candidate, const ForceReleaseResult& ex
 QString afterwardsText(const LockInspection& seen)
 {
     if (!seen.exists)
-        return Cli::tr("it is gone now");
+        return Cli::tr("the lock is now gone");
     if (!seen.hasToken)
-        return Cli::tr("it is held now");
-    return Cli::tr("it is held now with %1").arg(displayText(seen.token));
+        return Cli::tr("the lock is now held");
+    return Cli::tr("the lock is now held with token %1").arg(displayText(seen.token));
 }
 
 void writeTarget(JsonWriter& json, const ReleaseReview& review, qsizetype index, const ForceReleaseResult& expected)
@@ -179,22 +179,22 @@ QString restoreOutcomeText(const RestoreResult& result)
 {
     switch (result.outcome) {
     case RestoreOutcome::Restored:
-        return Cli::tr("put back; remaining %1").arg(restoredTtlText(result.ttlMs));
+        return Cli::tr("restored; remaining %1").arg(restoredTtlText(result.ttlMs));
     case RestoreOutcome::Possible:
-        return Cli::tr("to be put back on %1, database %2; remaining %3")
+        return Cli::tr("to be restored on %1, database %2; remaining %3")
             .arg(result.server, QString::number(result.database), restoredTtlText(result.ttlMs));
     case RestoreOutcome::KeyExists:
         if (result.isOneHolder)
             return Cli::tr("not restored: the lock has been acquired since the release");
-        return Cli::tr("left alone: the key is there, somebody holds it");
+        return Cli::tr("left alone: the key exists and has a holder");
     case RestoreOutcome::Expired:
-        return Cli::tr("left alone: its lease would have ended by itself meanwhile");
+        return Cli::tr("left alone: its TTL would already have expired");
     case RestoreOutcome::Refused:
         return Cli::tr("nothing was done");
     case RestoreOutcome::OutcomeUnknown:
         break;
     }
-    return Cli::tr("outcome unknown, not sent again");
+    return Cli::tr("outcome unknown, not retried");
 }
 
 } // namespace
@@ -256,8 +256,8 @@ Confirmation confirmationOf(const ReleaseReview& review, Environment environment
     const QString act = actTitle(review.act().act);
     const QString fingerprint = confirmationFingerprint(review.targets());
     QString question = review.targetCount() == 1
-        ? Cli::tr("%1: 1 lock. Its holder is not told and goes on working.").arg(act)
-        : Cli::tr("%1: %2 locks. Their holders are not told and go on working.").arg(act).arg(review.targetCount());
+        ? Cli::tr("%1: 1 lock. The holder is not notified and keeps running.").arg(act)
+        : Cli::tr("%1: %2 locks. The holders are not notified and keep running.").arg(act).arg(review.targetCount());
     const QList<ForceReleaseTarget> targets = review.targets();
     if (std::any_of(targets.begin(), targets.end(), [](const ForceReleaseTarget& one) { return one.isOneOfSeveral; }))
         question += QLatin1Char(' ') + Cli::tr("Selected holders: %1.").arg(targets.size());
@@ -288,10 +288,10 @@ QByteArray resultsText(const QList<ForceReleaseResult>& results)
         for (const QByteArray& key : result.left)
             text += QStringLiteral("; ") + Cli::tr("left alone: %1").arg(displayText(key));
         if (result.canRestore && result.auditId > 0)
-            text += QStringLiteral(" (") + Cli::tr("lockscope-cli restore %1 puts it back").arg(result.auditId)
+            text += QStringLiteral(" (") + Cli::tr("to undo: lockscope-cli restore %1").arg(result.auditId)
                 + QLatin1Char(')');
         if (!result.noWayBack.isEmpty())
-            text += QStringLiteral("; ") + Cli::tr("it cannot be restored: %1").arg(result.noWayBack);
+            text += QStringLiteral("; ") + Cli::tr("the lock cannot be restored: %1").arg(result.noWayBack);
         if (result.next)
             text += QStringLiteral(". ") + nextHolderText(*result.next);
         if (result.afterwards)
@@ -313,7 +313,7 @@ QByteArray restoreText(const RestoreResult& result)
     }
     if (result.afterwards)
         text += QStringLiteral("; ")
-            + (result.afterwards->exists ? Cli::tr("the key is there now") : Cli::tr("the key is not there"));
+            + (result.afterwards->exists ? Cli::tr("the key now exists") : Cli::tr("the key does not exist"));
     return text.toUtf8() + '\n';
 }
 
@@ -330,7 +330,7 @@ QString leftOutText(LeftOut possible)
     if (possible == 0)
         return {};
     return Cli::tr(
-        "left out: %n keys that match and may be no locks (--possible takes them, too)", nullptr, int(possible));
+        "left out: %n matching keys that may not be locks (use --possible to include them)", nullptr, int(possible));
 }
 
 int statusOf(const QList<ForceReleaseResult>& results, LeftOut possible)

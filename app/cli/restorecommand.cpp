@@ -28,7 +28,7 @@ bool isRestoreConfirmed(Session& session)
 {
     TerminalPrompt prompt;
     const QString question = session.environmentPrefix()
-        + Cli::tr("Put it back? Whoever waits for it goes on waiting; its holder may have gone. Type yes: ");
+        + Cli::tr("Restore the lock? Waiters will stay blocked, and the holder may no longer be running. Type yes: ");
     return prompt.ask(session, question, TerminalPrompt::Echo::On) == QByteArray("yes");
 }
 
@@ -36,14 +36,14 @@ class RestoreCommand final : public Command {
 public:
     RestoreCommand()
         : Command({ "restore", CommandGroup::OthersLocks, Argument::Own, "AUDIT_ID",
-            Cli::tr("puts back what an entry of the audit log has ended"),
-            { { QStringLiteral("lockscope-cli restore 1 --dry-run"), Cli::tr("what would be put back") },
+            Cli::tr("restore a force-released lock from the audit log"),
+            { { QStringLiteral("lockscope-cli restore 1 --dry-run"), Cli::tr("preview the restore") },
                 { QStringLiteral("lockscope-cli restore 1 --yes --reason 'wrong lock'"),
-                    Cli::tr("with its old value and what was left of its lease") } } })
+                    Cli::tr("restore the previous value and remaining TTL") } } })
     {
         add(reasonOption(invocation()));
         add(confirmationOptions(invocation()));
-        add({ "on-other-server", "", Cli::tr("also where server or database are not those of the entry"),
+        add({ "on-other-server", "", Cli::tr("allow restoring on a different server or database"),
             flag(m_onOtherServer) });
         add(oneDatabaseOption(invocation()));
         add(armOption(invocation()));
@@ -51,7 +51,7 @@ public:
     [[nodiscard]] Status check() override
     {
         m_auditId = invocation().arguments.value(0).toLongLong();
-        return m_auditId > 0 ? Status() : usage(Cli::tr("restore needs the AUDIT_ID of an entry: a number"));
+        return m_auditId > 0 ? Status() : usage(Cli::tr("restore requires a numeric AUDIT_ID"));
     }
     [[nodiscard]] Result<int> run(Session& session) override;
 
@@ -68,7 +68,7 @@ Result<int> RestoreCommand::run(Session& session)
     if (invocation().deployment.environment == Environment::Production && !invocation().arm && !invocation().dryRun)
         return fail(ErrorKind::NotArmed);
     if (!invocation().dryRun && !invocation().yes && !TerminalPrompt::isPossible())
-        return fail(ErrorKind::Usage, Cli::tr("there is no terminal to ask on: restore needs --yes"));
+        return fail(ErrorKind::Usage, Cli::tr("there is no terminal for confirmation: restore requires --yes"));
     if (const Status opened = session.open(); !opened)
         return fail(opened.error());
     RestoreRequest request { m_auditId, invocation().reason, m_onOtherServer, true };
@@ -84,7 +84,7 @@ Result<int> RestoreCommand::run(Session& session)
     if (!invocation().yes) {
         session.streams().err->write(restoreText(*plan));
         if (!isRestoreConfirmed(session)) {
-            session.note(Cli::tr("nothing was put back"));
+            session.note(Cli::tr("nothing was restored"));
             return session.exitStatus(1);
         }
     }

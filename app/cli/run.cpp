@@ -37,8 +37,8 @@ Error withKeychainNote(Error error, const Invocation& invocation)
     if (!isWanted || invocation.keychainConnection.isEmpty())
         return error;
     error.detail += QStringLiteral("; ")
-        + Cli::tr("the password of %1 is kept in the desktop's secret service, which lockscope-cli does not read: "
-                  "let the connection get it from a command (secret-tool, pass), which serves the window too")
+        + Cli::tr("the password for %1 is stored in the desktop keychain, which lockscope-cli does not read: configure "
+                  "a password command (secret-tool, pass), which also works in the window")
               .arg(invocation.keychainConnection);
     return error;
 }

@@ -86,8 +86,7 @@ Status Session::open()
     const QList<ConnectionSpec>& specs = m_invocation.deployment.specs;
     if (std::any_of(specs.cbegin(), specs.cend(), [](const ConnectionSpec& spec) { return spec.tls.insecure; }))
         note(Cli::tr(
-            "insecure=true: nobody checks the server's certificate, and whoever stands in between can read and change "
-            "everything"));
+            "insecure=true: the server's certificate is not verified, so traffic can be intercepted and modified"));
     m_deployment->start();
     return armIfAsked();
 }

@@ -42,11 +42,11 @@ Status checkOwnFamily(const QStringList& names, const QList<ConnectionSpec>& spe
         masters += spec.topology == Topology::Sandbox ? spec.sandbox.masters : 1;
     for (const QString& name : names) {
         if (name == QLatin1StringView("plain") && masters > 1)
-            return usage(Cli::tr("several masters form a Redlock: --family plain needs one --uri"));
+            return usage(Cli::tr("several masters form a Redlock: --family plain requires a single --uri"));
         if (name == QLatin1StringView("redlock") && masters == 1)
-            return usage(Cli::tr("--family redlock needs several independent masters: give --uri more than once"));
+            return usage(Cli::tr("--family redlock requires several independent masters: repeat --uri"));
         if (name != QLatin1StringView("plain") && name != QLatin1StringView("redlock"))
-            return usage(Cli::tr("a lock of one's own is plain or redlock, not of family '%1'").arg(name));
+            return usage(Cli::tr("--family must be plain or redlock for your own locks, not '%1'").arg(name));
     }
     return {};
 }
@@ -75,7 +75,7 @@ Status loadFamilies(Invocation& invocation)
     if (const std::optional<Error>& error = invocation.families->error())
         return fail(*error);
     if (!invocation.families->exists())
-        return fail(ErrorKind::Unreadable, Cli::tr("%1: there is no such file").arg(invocation.families->path()));
+        return fail(ErrorKind::Unreadable, Cli::tr("%1: no such file").arg(invocation.families->path()));
     if (!invocation.families->isGood())
         return usage(invocation.families->faultTexts().join(QStringLiteral("; ")));
     return {};
@@ -103,7 +103,7 @@ Result<std::optional<SavedConnection>> savedConnection(const TypedTargets& typed
     if (!typed.connection)
         return std::nullopt;
     if (!typed.uris.isEmpty())
-        return usage(Cli::tr("--connection and --uri exclude each other"));
+        return usage(Cli::tr("--connection and --uri cannot be used together"));
     const Result<SavedConnections> book = SavedConnectionsFile().load();
     if (!book)
         return fail(book.error());
@@ -188,7 +188,7 @@ Status settleDatabases(Invocation& invocation)
         return {};
     }
     if (databases->isSeveral())
-        return usage(Cli::tr("%1 works in one database: --db needs one number").arg(invocation.command));
+        return usage(Cli::tr("%1 works on one database: --db requires a single number").arg(invocation.command));
     if (databases->numbers.isEmpty())
         return {};
     for (ConnectionSpec& spec : invocation.deployment.specs)
@@ -203,15 +203,14 @@ Status checkConsent(const Invocation& invocation)
     if (!watch.enableNotifications)
         return {};
     if (watch.listen == ListenChoice::Tracking || watch.listen == ListenChoice::Poll)
-        return usage(
-            Cli::tr("--enable-notifications and --listen %1 exclude each other").arg(listenChoiceName(watch.listen)));
+        return usage(Cli::tr("--enable-notifications and --listen %1 cannot be used together")
+                         .arg(listenChoiceName(watch.listen)));
     if (invocation.deployment.readOnly)
-        return usage(
-            Cli::tr("--enable-notifications changes the server's configuration, which --read-only refuses: leave one "
-                    "of them out"));
+        return usage(Cli::tr("--enable-notifications changes the server's configuration, which --read-only does not "
+                             "allow: remove one of the two options"));
     if (invocation.deployment.environment == Environment::Production && !invocation.arm)
         return usage(Cli::tr("--enable-notifications changes the server's configuration, which a production connection "
-                             "refuses: leave it out, or set notify-keyspace-events on the server"));
+                             "does not allow: remove the option, or set notify-keyspace-events on the server"));
     return {};
 }
 
@@ -231,56 +230,58 @@ std::vector<Option> sharedOptions(Invocation& invocation)
             [&typed](Milliseconds read) { typed.credentials.passwordRefresh = read; });
     };
     return {
-        { "uri", "URI", Cli::tr("the server (else $LOCKSCOPE_URI); several: a Redlock"), texts(typed.uris), true },
-        { "connection", "NAME", Cli::tr("a saved connection instead of --uri: NAME or GROUP/NAME"),
+        { "uri", "URI", Cli::tr("server URI (default: $LOCKSCOPE_URI); repeat for a Redlock"), texts(typed.uris),
+            true },
+        { "connection", "NAME", Cli::tr("use a saved connection instead of --uri: NAME or GROUP/NAME"),
             text(typed.connection) },
-        { "password-file", "FILE", Cli::tr("reads the password from the file's first line"),
+        { "password-file", "FILE", Cli::tr("read the password from the first line of a file"),
             texts(typed.credentials.passwordFiles), true },
-        { "password-command", "COMMAND", Cli::tr("run this command to get the password; it runs again if rejected"),
+        { "password-command", "COMMAND",
+            Cli::tr("run this command to get the password; it runs again if the password is rejected"),
             text(typed.credentials.passwordCommand) },
-        { "password-refresh", "TIME", Cli::tr("how often to renew the password from its command, or off (4m)"),
+        { "password-refresh", "TIME", Cli::tr("how often to rerun the password command, or off (default: 4m)"),
             readRefresh },
         { "sentinel-password-file", "FILE", Cli::tr("read the Sentinels' password from this file"),
             text(typed.credentials.sentinelPasswordFile) },
-        { "match", "GLOB", Cli::tr("only keys like this are locks; repeatable"), addMatch, true },
+        { "match", "GLOB", Cli::tr("treat only keys that match this pattern as locks; repeatable"), addMatch, true },
         { "family", "NAME", Cli::tr("only locks of this library; repeatable"), texts(typed.families), true },
-        { "families-file", "FILE", Cli::tr("your own lock families; else $LOCKSCOPE_FAMILIES_FILE"),
+        { "families-file", "FILE", Cli::tr("file with your own lock families (default: $LOCKSCOPE_FAMILIES_FILE)"),
             text(typed.familiesFile) },
-        { "timeout", "TIME", Cli::tr("how long to wait for the server (5s)"),
+        { "timeout", "TIME", Cli::tr("how long to wait for the server (default: 5s)"),
             duration(deployment.timeout, { Milliseconds(1), Milliseconds(1), longestTimeout }) },
-        { "json", "", Cli::tr("one JSON document, or one JSON object a line"), flag(invocation.json) },
-        { "pace", "auto|gentle|full", Cli::tr("how hard a listing may press the server (auto)"),
+        { "json", "", Cli::tr("print one JSON document, or one JSON object per line"), flag(invocation.json) },
+        { "pace", "auto|gentle|full", Cli::tr("how much load a scan may put on the server (default: auto)"),
             oneOf({ QStringLiteral("auto"), QStringLiteral("gentle"), QStringLiteral("full") }, deployment.watch.pace,
                 &paceByName) },
-        { "enable-notifications", "", Cli::tr("switches on the keyspace events that watching needs"),
+        { "enable-notifications", "", Cli::tr("enable the keyspace notifications needed for watching"),
             flag(deployment.watch.enableNotifications) },
-        { "read-only", "", Cli::tr("refuses whatever would write, before it is sent"), flag(typed.readOnly) },
+        { "read-only", "", Cli::tr("refuse all writes before they are sent"), flag(typed.readOnly) },
         { "environment", "NAME", Cli::tr("production (refuses writes without --arm), staging or development"),
             text(typed.environment) },
-        { "quiet", "", Cli::tr("no notes, only results and errors"), flag(invocation.quiet) },
-        { "verbose", "", Cli::tr("logs what happens to standard error"), flag(invocation.verbose) },
-        { "help", "", Cli::tr("this text; with a command, its own"), [](const QString&) -> Status { return {}; } },
-        { "version", "", Cli::tr("the version"), [](const QString&) -> Status { return {}; } },
+        { "quiet", "", Cli::tr("print only results and errors"), flag(invocation.quiet) },
+        { "verbose", "", Cli::tr("write a diagnostic log to standard error"), flag(invocation.verbose) },
+        { "help", "", Cli::tr("show this help, or help for a command"), [](const QString&) -> Status { return {}; } },
+        { "version", "", Cli::tr("show the version"), [](const QString&) -> Status { return {}; } },
     };
 }
 
 Option databasesOption(Invocation& invocation)
 {
     invocation.scansDatabases = true;
-    return { "db", "LIST", Cli::tr("the databases, like 0,3-5, or all; else the URI's own"),
+    return { "db", "LIST", Cli::tr("databases, such as 0,3-5 or all (default: from the URI)"),
         text(invocation.typed.databases) };
 }
 
 Option oneDatabaseOption(Invocation& invocation)
 {
     invocation.worksInOneDatabase = true;
-    return { "db", "NUMBER", Cli::tr("the database; else the URI's own"), text(invocation.typed.databases) };
+    return { "db", "NUMBER", Cli::tr("database (default: from the URI)"), text(invocation.typed.databases) };
 }
 
 Option budgetOption(Invocation& invocation)
 {
     return { "budget", "KEYS_PER_S",
-        Cli::tr("most keys a second that are read only to verify (as the server bears it)"),
+        Cli::tr("maximum keys read per second for verification (default: adapts to server load)"),
         number(invocation.deployment.watch.verifyRate, 1, largestVerifyRate) };
 }
 
@@ -292,13 +293,13 @@ Option deepOption(Invocation& invocation)
 
 Option armOption(Invocation& invocation)
 {
-    return { "arm", "", Cli::tr("in production: lets this one command write; goes into the audit log"),
+    return { "arm", "", Cli::tr("allow this command to write to production; recorded in the audit log"),
         flag(invocation.arm) };
 }
 
 Option reasonOption(Invocation& invocation)
 {
-    return { "reason", "TEXT", Cli::tr("why; goes into the audit log"), sentence(invocation.reason) };
+    return { "reason", "TEXT", Cli::tr("reason, recorded in the audit log"), sentence(invocation.reason) };
 }
 
 Option ttlOption(Invocation& invocation, std::optional<Milliseconds>& ttl, const QString& summary)
@@ -310,7 +311,7 @@ Option ttlOption(Invocation& invocation, std::optional<Milliseconds>& ttl, const
             return fail(lease.error());
         ttl = *lease;
         if (*lease < hardlyMeant && typed.back().isDigit())
-            invocation.remarks += Cli::tr("--ttl %1 is %1 milliseconds; %1 seconds are written %1s").arg(typed);
+            invocation.remarks += Cli::tr("--ttl %1 means %1 milliseconds; for %1 seconds, use %1s").arg(typed);
         return {};
     };
     return { "ttl", "TIME", summary, read };
@@ -324,25 +325,27 @@ std::vector<Option> tokenOptions(Invocation& invocation, std::optional<QByteArra
     };
     const auto readFile = [&invocation, &token, take](const QString& file) -> Status {
         if (token)
-            return usage(Cli::tr("--token and --token-file exclude each other"));
+            return usage(Cli::tr("--token and --token-file cannot be used together"));
         const Result<Secret> secret = readSecretFile(file);
         if (!secret)
             return fail(secret.error());
         const QByteArray typed = tokenOfLine(secret->reveal());
         // Where it has to be found again it is, blank or not; a new one is as it stands there.
         if (typed.trimmed() != typed)
-            invocation.remarks += Cli::tr("the token in %1 begins or ends with a blank, which belongs to it").arg(file);
+            invocation.remarks
+                += Cli::tr("the token in %1 begins or ends with a space, which is treated as part of the token")
+                       .arg(file);
         return take(typed);
     };
-    return { { "token", "TOKEN", Cli::tr("the token; others see it in the process list: prefer --token-file"),
+    return { { "token", "TOKEN", Cli::tr("the token; visible in the process list, so prefer --token-file"),
                  [take](const QString& typed) -> Status { return take(argumentBytes(typed)); } },
-        { "token-file", "FILE", Cli::tr("reads the token from a file, or from standard input with -"), readFile } };
+        { "token-file", "FILE", Cli::tr("read the token from a file, or from standard input with -"), readFile } };
 }
 
 std::vector<Option> confirmationOptions(Invocation& invocation)
 {
-    return { { "dry-run", "", Cli::tr("shows what would be done"), flag(invocation.dryRun) },
-        { "yes", "", Cli::tr("does not ask"), flag(invocation.yes) } };
+    return { { "dry-run", "", Cli::tr("show what would be done without doing it"), flag(invocation.dryRun) },
+        { "yes", "", Cli::tr("do not ask for confirmation"), flag(invocation.yes) } };
 }
 
 void applySavedPatterns(Invocation& invocation)

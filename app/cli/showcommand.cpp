@@ -34,7 +34,7 @@ QString holderText(const LockHolder& holder)
 QString waitersText(const LockInspection& seen)
 {
     if (seen.waiters < 0)
-        return Cli::tr("not known: %1").arg(seen.waitersReason);
+        return Cli::tr("unknown: %1").arg(seen.waitersReason);
     QStringList names;
     for (const QByteArray& waiter : seen.firstWaiters)
         names += displayText(waiter);
@@ -85,12 +85,11 @@ QString lookText(const ReleaseImpact& impact, std::optional<KeyMark> mark)
             QString::number(double(seen.confidence), 'f', 2) + QStringLiteral(": ") + seen.rule);
     if (mark)
         line(QT_TRANSLATE_NOOP("lockscope::Cli", "verdict"),
-            mark == KeyMark::Lock ? Cli::tr("a lock: somebody has marked it so")
-                                  : Cli::tr("no lock: somebody has marked it so"));
+            mark == KeyMark::Lock ? Cli::tr("a lock: marked manually") : Cli::tr("not a lock: marked manually"));
     else if (verdictAt(seen.confidence) != Verdict::Lock)
         line(QT_TRANSLATE_NOOP("lockscope::Cli", "verdict"),
-            seen.family == FamilyId::None ? Cli::tr("no lock: nothing speaks for one")
-                                          : Cli::tr("may be no lock: it is not listed without --possible"));
+            seen.family == FamilyId::None ? Cli::tr("not a lock: no evidence found")
+                                          : Cli::tr("possible lock: listed only with --possible"));
     line(QT_TRANSLATE_NOOP("lockscope::Cli", "doubt"), seen.doubt);
     if (seen.mode != LockMode::Exclusive)
         line(QT_TRANSLATE_NOOP("lockscope::Cli", "mode"), lockModeName(seen.mode));
@@ -102,7 +101,7 @@ QString lookText(const ReleaseImpact& impact, std::optional<KeyMark> mark)
     } else if (seen.hasToken) {
         line(QT_TRANSLATE_NOOP("lockscope::Cli", "token"), displayText(seen.token));
     } else if (!seen.held) {
-        line(QT_TRANSLATE_NOOP("lockscope::Cli", "holder"), Cli::tr("nobody holds it at this moment"));
+        line(QT_TRANSLATE_NOOP("lockscope::Cli", "holder"), Cli::tr("the lock is not held at this time"));
     } else if (seen.type == "string") {
         line(QT_TRANSLATE_NOOP("lockscope::Cli", "value"), Cli::tr("no token (%1 bytes)").arg(seen.valueBytes));
     } else if (seen.elements > 0) { // 0: of a type that is not known here, or too long to be read
@@ -119,7 +118,7 @@ QString lookText(const ReleaseImpact& impact, std::optional<KeyMark> mark)
     if (seen.held && seen.family != FamilyId::None)
         line(QT_TRANSLATE_NOOP("lockscope::Cli", "alive?"), impactLines(impact).first().text);
     line(QT_TRANSLATE_NOOP("lockscope::Cli", "remaining"),
-        seen.ttlMs < 0 ? Cli::tr("no TTL: it will never expire by itself") : durationText(Milliseconds(seen.ttlMs)));
+        seen.ttlMs < 0 ? Cli::tr("no TTL: the lock will never expire") : durationText(Milliseconds(seen.ttlMs)));
     if (seen.idleSeconds >= 0)
         line(QT_TRANSLATE_NOOP("lockscope::Cli", "idle"), durationText(std::chrono::seconds(seen.idleSeconds)));
     if (seen.fence)
@@ -136,20 +135,20 @@ QString lookText(const ReleaseImpact& impact, std::optional<KeyMark> mark)
 class ShowCommand final : public Command {
 public:
     ShowCommand()
-        : Command({ "show", CommandGroup::Look, Argument::Key, "KEY", Cli::tr("everything known of one lock"),
-            { { QStringLiteral("lockscope-cli show lock:orders:42"), Cli::tr("who holds it, and until when") },
+        : Command({ "show", CommandGroup::Look, Argument::Key, "KEY", Cli::tr("show the details of one lock"),
+            { { QStringLiteral("lockscope-cli show lock:orders:42"), Cli::tr("show the holder and expiry time") },
                 { QStringLiteral("lockscope-cli show lock:orders:42 --json | jq .owner"),
-                    Cli::tr("what its token tells of the holder, for a script") },
+                    Cli::tr("extract holder details from the token, for a script") },
                 { QStringLiteral("lockscope-cli show lock:orders:42 --note > ticket.md"),
-                    Cli::tr("what a ticket should say: holder, evidence, what was done") } } })
+                    Cli::tr("write an incident note with the holder, evidence and actions") } } })
     {
         add(oneDatabaseOption(invocation()));
-        add({ "note", "", Cli::tr("Markdown for the ticket, with what the audit log knows of the lock"),
+        add({ "note", "", Cli::tr("print a Markdown incident note, including the lock's audit log entries"),
             flag(m_isNote) });
     }
     [[nodiscard]] Status check() override
     {
-        return m_isNote && invocation().json ? usage(Cli::tr("--note and --json exclude each other")) : Status();
+        return m_isNote && invocation().json ? usage(Cli::tr("--note and --json cannot be used together")) : Status();
     }
     [[nodiscard]] Result<int> run(Session& session) override;
 

@@ -80,7 +80,7 @@ Result<int> runSilence(Session& session, Milliseconds length, const QList<AlertR
     if (const Status added = addSilence(alertFiles(invocation), silence); !added)
         return fail(added.error());
     if (ends)
-        session.note(Cli::tr("%1 is not silenced any more").arg(silence.match));
+        session.note(Cli::tr("%1 is no longer silenced").arg(silence.match));
     else
         session.note(Cli::tr("silenced until %1: %2").arg(wallTimeText(silence.untilMs), silence.match));
     return 0;

@@ -151,7 +151,7 @@ QString Stress::text(const StressReport& report) const
                        .arg(report.sectionsPerSecond(), 0, 'f', 0);
     text += mastersLine(report) + latencyLine("acquire", report.acquire) + latencyLine("wait", report.wait)
         + latencyLine("release", report.release);
-    text += Cli::tr("%1 attempts, %2 refused, %3 timeouts, %4 lost, %5 errors, %6 of unknown outcome\n")
+    text += Cli::tr("%1 attempts, %2 refused, %3 timeouts, %4 lost, %5 errors, %6 with unknown outcome\n")
                 .arg(counters.attempts)
                 .arg(counters.refused)
                 .arg(counters.timeouts)
@@ -163,11 +163,12 @@ QString Stress::text(const StressReport& report) const
                 .arg(milliseconds(report.longestWait))
                 .arg(report.config.seed);
     if (report.oracle.staleWritesBlocked > 0)
-        text += Cli::tr("fencing blocked %1 stale writes, which would have landed\n")
+        text += Cli::tr("fencing blocked %1 stale writes that would otherwise have succeeded\n")
                     .arg(report.oracle.staleWritesBlocked);
     if (report.violationCount() == 0)
         return text + Cli::tr("no violation\n");
-    text += Cli::tr("VIOLATED: %1 overlaps, %2 lost updates, %3 deletions of another's lock, %4 orphans, %5 in all\n")
+    text += Cli::tr(
+        "VIOLATED: %1 overlaps, %2 lost updates, %3 deletions of another client's lock, %4 orphans, %5 in total\n")
                 .arg(report.oracle.overlaps)
                 .arg(report.oracle.lostUpdates)
                 .arg(report.oracle.foreignDeletes)
@@ -189,7 +190,7 @@ Option::Reader durationRange(DurationRange& place, const DurationRule& rule)
         const Result<Milliseconds> most = readDuration(ends.last(), rule);
         if (!least || !most || ends.size() > 2 || *most < *least)
             return usage(
-                Cli::tr("a time is needed, or a range like 5ms..20ms, and %1 at most").arg(durationText(rule.most)));
+                Cli::tr("expected a duration or a range such as 5ms..20ms, up to %1").arg(durationText(rule.most)));
         place = { *least, *most };
         return {};
     };
@@ -218,11 +219,11 @@ private:
 
 StressCommand::StressCommand()
     : Command({ "stress", CommandGroup::Deployment, Argument::None, "",
-        Cli::tr("does a way of locking hold under load and faults"),
+        Cli::tr("test a locking strategy under load and faults"),
         { { QStringLiteral("lockscope-cli stress --uri sandbox: --strategy lua --duration 5s"),
-              Cli::tr("on a private server that ends with the run") },
+              Cli::tr("run on a temporary private server") },
             { QStringLiteral("lockscope-cli stress --uri sandbox: --compare set-nx,lua --duration 2s --repeats 2"),
-                Cli::tr("two strategies under the same load") } } })
+                Cli::tr("compare two strategies under the same load") } } })
 {
     addLoad();
     addLocks();
@@ -231,18 +232,19 @@ StressCommand::StressCommand()
 
 void StressCommand::addLoad()
 {
-    add({ "clients", "N", Cli::tr("virtual clients (16)"), number(m_config.clients) });
-    add({ "keys", "N", Cli::tr("locks that they share (4)"), number(m_config.keys) });
-    add({ "hold", "TIME[..TIME]", Cli::tr("length of the work under the lock (0)"),
+    add({ "clients", "N", Cli::tr("number of virtual clients (default: 16)"), number(m_config.clients) });
+    add({ "keys", "N", Cli::tr("number of shared locks (default: 4)"), number(m_config.keys) });
+    add({ "hold", "TIME[..TIME]", Cli::tr("time spent holding the lock (default: 0)"),
         durationRange(m_config.hold, { Milliseconds(1), Milliseconds(0), Milliseconds(86'400'000) }) });
-    add({ "duration", "TIME", Cli::tr("ends after this time; a bare number counts seconds (10s)"),
+    add({ "duration", "TIME", Cli::tr("stop after this time; a number without a unit means seconds (default: 10s)"),
         duration(m_duration, { Milliseconds(1000) }) });
-    add({ "sections", "N", Cli::tr("ends after so many critical sections"), number(m_config.sections) });
-    add({ "rate", "N", Cli::tr("plans so many sections a second, whatever the answers take"), rate(m_config.rate) });
-    add({ "connections", "N", Cli::tr("sockets that carry the clients; as many as clients: one for each"),
+    add({ "sections", "N", Cli::tr("stop after this many critical sections"), number(m_config.sections) });
+    add({ "rate", "N", Cli::tr("schedule this many sections per second, regardless of latency"), rate(m_config.rate) });
+    add({ "connections", "N", Cli::tr("number of connections; set it to --clients for one connection per client"),
         number(m_config.connections) });
-    add({ "threads", "N", Cli::tr("threads that carry the clients"), number(m_config.threads) });
-    add({ "fault", "NAME[:P=V,...]", Cli::tr("does harm: at=5s, for=2s, every=10s, and its own; repeatable"),
+    add({ "threads", "N", Cli::tr("number of client threads"), number(m_config.threads) });
+    add({ "fault", "NAME[:P=V,...]",
+        Cli::tr("inject a fault, with at=5s, for=2s, every=10s and fault-specific parameters; repeatable"),
         [this](const QString& typed) -> Status {
             const Result<FaultSpec> fault = parseFault(typed.toUtf8());
             if (!fault)
@@ -251,11 +253,12 @@ void StressCommand::addLoad()
             return {};
         },
         true });
-    add({ "stop-at-violation", "", Cli::tr("ends with the first violation"), flag(m_config.stopAtViolation) });
-    add({ "seed", "N", Cli::tr("the same seed makes the same schedule"), [this](const QString& typed) -> Status {
-             m_config.seed = typed.toULongLong();
-             return m_config.seed > 0 ? Status() : usage(Cli::tr("a whole number is needed, 1 or more"));
-         } });
+    add({ "stop-at-violation", "", Cli::tr("stop at the first violation"), flag(m_config.stopAtViolation) });
+    add({ "seed", "N", Cli::tr("random seed; the same seed produces the same schedule"),
+        [this](const QString& typed) -> Status {
+            m_config.seed = typed.toULongLong();
+            return m_config.seed > 0 ? Status() : usage(Cli::tr("expected a whole number of at least 1"));
+        } });
 }
 
 void StressCommand::addLocks()
@@ -263,33 +266,36 @@ void StressCommand::addLocks()
     QStringList strategies;
     for (const StressChoice& choice : stressStrategies())
         strategies += QString::fromLatin1(choice.name);
-    add({ "strategy", "NAME", Cli::tr("how the clients lock (set-nx)"), oneWord(strategies, m_strategy) });
-    add({ "compare", "NAME,...", Cli::tr("runs several strategies under the same load, in turn, and compares them"),
+    add({ "strategy", "NAME", Cli::tr("locking strategy (default: set-nx)"), oneWord(strategies, m_strategy) });
+    add({ "compare", "NAME,...", Cli::tr("run several strategies in turn under the same load and compare them"),
         [this](const QString& typed) -> Status {
             for (const QString& name : typed.split(QLatin1Char(','), Qt::SkipEmptyParts))
                 m_compared.append(name.trimmed().toUtf8());
-            return m_compared.size() > 1 ? Status() : usage(Cli::tr("two strategies are needed, or more: A,B"));
+            return m_compared.size() > 1 ? Status() : usage(Cli::tr("expected at least two strategies: A,B"));
         } });
-    add({ "repeats", "N", Cli::tr("compare: runs of each strategy (5)"), number(m_repeats) });
-    add({ "ttl", "TIME", Cli::tr("the lease (10s)"), duration(m_config.ttl, { Milliseconds(1), Milliseconds(1) }) });
-    add({ "wait", "TIME", Cli::tr("how long a client tries for a lock (10s)"), duration(m_config.wait) });
-    add({ "renew", "", Cli::tr("extends the lease at each third of the TTL"), flag(m_config.renew) });
-    add({ "retry", "TIME[..TIME]", Cli::tr("pause between the tries of clients that poll (50ms..250ms)"),
+    add({ "repeats", "N", Cli::tr("with --compare: runs per strategy (default: 5)"), number(m_repeats) });
+    add({ "ttl", "TIME", Cli::tr("TTL of each lock (default: 10s)"),
+        duration(m_config.ttl, { Milliseconds(1), Milliseconds(1) }) });
+    add({ "wait", "TIME", Cli::tr("how long a client waits for a lock (default: 10s)"), duration(m_config.wait) });
+    add({ "renew", "", Cli::tr("renew the lock at intervals of one third of the TTL"), flag(m_config.renew) });
+    add({ "retry", "TIME[..TIME]", Cli::tr("delay between attempts of polling clients (default: 50ms..250ms)"),
         durationRange(m_config.retry, { Milliseconds(1), Milliseconds(1), Milliseconds(60'000) }) });
-    add({ "readers", "PERCENT", Cli::tr("read-write: sections that only read (80)"), number(m_config.readers) });
-    add({ "permits", "N", Cli::tr("semaphore: holders at a time (3)"), number(m_config.permits) });
+    add({ "readers", "PERCENT", Cli::tr("with read-write: percentage of read-only sections (default: 80)"),
+        number(m_config.readers) });
+    add({ "permits", "N", Cli::tr("with semaphore: number of concurrent holders (default: 3)"),
+        number(m_config.permits) });
 }
 
 void StressCommand::addReports()
 {
-    add({ "out", "FILE", Cli::tr("writes the report: FILE.json for programs, FILE.html for people"),
-        [this](const QString& file) -> Status {
-            m_outFile = file;
-            const bool isKnown = file.endsWith(QLatin1StringView(".json")) || file.endsWith(QLatin1StringView(".html"));
-            return isKnown ? Status() : usage(Cli::tr("a FILE.json or FILE.html is needed"));
-        } });
-    add({ "history", "FILE", Cli::tr("writes every operation, one JSON object a line"), text(m_config.historyFile) });
-    add({ "record", "FILE", Cli::tr("writes who was inside when, as a recording: lockscope FILE shows it"),
+    add({ "out", "FILE", Cli::tr("write the report to FILE.json or FILE.html"), [this](const QString& file) -> Status {
+             m_outFile = file;
+             const bool isKnown
+                 = file.endsWith(QLatin1StringView(".json")) || file.endsWith(QLatin1StringView(".html"));
+             return isKnown ? Status() : usage(Cli::tr("expected FILE.json or FILE.html"));
+         } });
+    add({ "history", "FILE", Cli::tr("write every operation, one JSON object per line"), text(m_config.historyFile) });
+    add({ "record", "FILE", Cli::tr("save the critical sections as a recording; open it with lockscope FILE"),
         text(m_config.recordingFile) });
 }
 
@@ -316,15 +322,15 @@ QString StressCommand::moreHelp() const
 Status StressCommand::checkComparison() const
 {
     if (m_compared.isEmpty())
-        return m_repeats ? usage(Cli::tr("--repeats is for --compare")) : Status();
+        return m_repeats ? usage(Cli::tr("--repeats requires --compare")) : Status();
     const QString other = !m_strategy.isEmpty() ? QStringLiteral("strategy")
         : !m_config.historyFile.isEmpty()       ? QStringLiteral("history")
         : !m_config.recordingFile.isEmpty()     ? QStringLiteral("record")
                                                 : QString();
     if (!other.isEmpty())
-        return usage(Cli::tr("--compare and --%1 exclude each other").arg(other));
+        return usage(Cli::tr("--compare and --%1 cannot be used together").arg(other));
     if (m_outFile.endsWith(QLatin1StringView(".html")))
-        return usage(Cli::tr("a comparison is written as JSON: --out FILE.json"));
+        return usage(Cli::tr("a comparison can be saved only as JSON: --out FILE.json"));
     return {};
 }
 

@@ -71,13 +71,14 @@ Option filterOption(std::optional<LockFilter>& filter)
     const auto read = [&filter](const QString& typed) -> Status {
         const LockFilter parsed = LockFilter::parse(typed);
         if (parsed.isEmpty())
-            return usage(Cli::tr("a filter is needed, like 'holder:web-3 ttl<5m'"));
+            return usage(Cli::tr("expected a filter such as 'holder:web-3 ttl<5m'"));
         if (!parsed.errors().isEmpty())
             return usage(parsed.errors().first());
         filter = parsed;
         return {};
     };
-    Option option { "filter", "TEXT", Cli::tr("only locks that fit, as in the window: 'holder:web-3 held>10m'"), read };
+    Option option { "filter", "TEXT", Cli::tr("only locks that match a filter, such as 'holder:web-3 held>10m'"),
+        read };
     option.needsTargets = true;
     return option;
 }
@@ -90,7 +91,7 @@ std::vector<Option> tableOptions(TableChoice& choice)
         return read(typed);
     };
     return { std::move(filter),
-        { "sort", "[-]COLUMN", Cli::tr("by this column; with - the largest first"),
+        { "sort", "[-]COLUMN", Cli::tr("sort by this column; prefix it with - for descending order"),
             [&choice](const QString& typed) -> Status { return readSort(typed, choice.sort); } },
         { "columns", "A,B,...",
             Cli::tr("state, key, family, token, owner, remaining, held, renewals, database, node, rhythm, waiters, "

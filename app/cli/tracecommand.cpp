@@ -115,24 +115,25 @@ private:
 
 TraceCommand::TraceCommand()
     : Command({ "trace", CommandGroup::Look, Argument::Own, "[KEY]",
-        Cli::tr("Find holders, waiters and locking bugs with MONITOR"),
+        Cli::tr("find holders, waiters and locking bugs with MONITOR"),
         { { QStringLiteral("lockscope-cli trace lock:orders:42 --duration 3s --yes"),
-              Cli::tr("Show who holds this lock and who waits for it") },
+              Cli::tr("show who holds this lock and who waits for it") },
             { QStringLiteral("lockscope-cli trace --duration 3s --yes --fail-on-findings"),
-                Cli::tr("Check an application's locking during its integration tests") } } })
+                Cli::tr("check an application's locking during its integration tests") } } })
 {
-    add({ "duration", "DURATION", Cli::tr("How long to run MONITOR (default: 10s; at most 5m)"),
+    add({ "duration", "DURATION", Cli::tr("how long to run MONITOR (default: 10s; at most 5m)"),
         duration(m_duration, { Milliseconds(1000), Milliseconds(100), longestTraceDuration }) });
-    add({ "max-size", "MIB", Cli::tr("Stop after this much MONITOR output (default: 256)"),
+    add({ "max-size", "MIB", Cli::tr("stop after this much MONITOR output (default: 256)"),
         number(m_maxMebibytes, 1, 65'536) });
-    add({ "yes", "", Cli::tr("Start without asking for confirmation"), flag(invocation().yes) });
-    add({ "force", "", Cli::tr("Start even if traffic, CPU or memory make MONITOR risky"), flag(m_request.force) });
-    add({ "in", "FILE", Cli::tr("Analyse saved redis-cli MONITOR output instead of a server (- for standard input)"),
+    add({ "yes", "", Cli::tr("start without asking for confirmation"), flag(invocation().yes) });
+    add({ "force", "", Cli::tr("start even if traffic, CPU or memory usage makes MONITOR risky"),
+        flag(m_request.force) });
+    add({ "in", "FILE", Cli::tr("analyze saved redis-cli MONITOR output instead of a server (- for standard input)"),
         text(m_input) });
-    add({ "names", "FILE", Cli::tr("Show host or pod names from a file in hosts format"), text(m_names) });
-    add({ "out", "FILE", Cli::tr("Also save the report: as HTML if the name ends in .html, otherwise as JSON"),
+    add({ "names", "FILE", Cli::tr("show host or pod names from a file in hosts format"), text(m_names) });
+    add({ "out", "FILE", Cli::tr("also save the report: as HTML if the name ends in .html, otherwise as JSON"),
         text(m_output) });
-    add({ "fail-on-findings", "", Cli::tr("Exit with code 5 if there is a warning or a critical finding"),
+    add({ "fail-on-findings", "", Cli::tr("exit with code 5 if there is a warning or a critical finding"),
         flag(m_failsOnFindings) });
     add(databasesOption(invocation()));
     add(reasonOption(invocation()));
@@ -271,7 +272,7 @@ void TraceCommand::offerLocks(Session& session, const TraceReport& report)
                                     .argument("lock")
                                     .database(lock.database)
                                     .text(commandTarget(invocation()));
-        session.note(Cli::tr("%1 is used as a lock, but a scan does not recognise it. To list it, run: %2")
+        session.note(Cli::tr("%1 is used as a lock, but scans do not recognize it. To list it, run: %2")
                          .arg(displayText(lock.key, 120), command));
     }
 }

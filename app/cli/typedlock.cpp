@@ -29,8 +29,8 @@ Status findShortenedKey(Session& session, const QByteArray& typed)
             keys += lock.key;
     }
     if (keys.size() > 1)
-        return usage(Cli::tr("the key is shortened, and %1 locks are shown so: list --json has their whole keys")
-                         .arg(keys.size()));
+        return usage(
+            Cli::tr("the shortened key matches %1 locks: use list --json to see the full keys").arg(keys.size()));
     if (keys.size() == 1)
         setKey(session, keys.first());
     return session.open();

@@ -43,13 +43,13 @@ private:
 
 WaitCommand::WaitCommand()
     : Command({ "wait", CommandGroup::OwnLocks, Argument::Key, "KEY",
-        Cli::tr("ends as soon as nobody holds a lock, and takes nothing"),
+        Cli::tr("wait until a lock is free, without acquiring it"),
         { { QStringLiteral("lockscope-cli wait lock:migration && ./start-workers.sh"),
-              Cli::tr("goes on when the migration is done") },
+              Cli::tr("continue when the migration has finished") },
             { QStringLiteral("lockscope-cli wait lock:migration --for 30s"),
-                Cli::tr("status 1 if it is still held then") } } })
+                Cli::tr("exit with 1 if the lock is still held after the timeout") } } })
 {
-    add({ "for", "TIME", Cli::tr("how long at the most; a bare number counts seconds"),
+    add({ "for", "TIME", Cli::tr("maximum time to wait; a number without a unit means seconds"),
         duration(m_longest, { Milliseconds(1000) }) });
     add(oneDatabaseOption(invocation()));
 }
@@ -87,7 +87,7 @@ int WaitCommand::conclude(Session& session, const LockInspection& seen) const
         json.endObject();
         session.write(json.take() + '\n');
     } else if (isFree) {
-        session.note(Cli::tr("%1: nobody holds it, after %2").arg(displayText(seen.key), durationText(waited())));
+        session.note(Cli::tr("%1: free after %2").arg(displayText(seen.key), durationText(waited())));
     } else {
         session.complain(
             Cli::tr("%1: still held after %2, by %3")

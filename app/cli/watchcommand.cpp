@@ -32,10 +32,8 @@ constexpr size_t mostEvents = 100'000;
 QString consequence(const WatchStatus& status)
 {
     if (status.listening == ListenMode::Tracking)
-        return Cli::tr(
-            "following by client tracking: whether a lock was released, has expired or was evicted is concluded from "
-            "its deadline");
-    return Cli::tr("polling, short holds can be missed");
+        return Cli::tr("using client tracking: release, expiry and eviction are inferred from each lock's expiry time");
+    return Cli::tr("polling; short holds can be missed");
 }
 
 /// Why changes are not heard by notifications, and what that means; the way out, if there is one.
@@ -45,27 +43,28 @@ QString listenNote(const WatchStatus& status)
     if (status.notificationsRefusal && !diagnose(*status.notificationsRefusal).what.isEmpty())
         return errorMessage(*status.notificationsRefusal) + QStringLiteral(": ") + result;
     if (status.listenChoice == ListenChoice::Tracking && status.listening == ListenMode::Polling)
-        return Cli::tr("client tracking is refused: %1").arg(result);
+        return Cli::tr("client tracking was refused: %1").arg(result);
     if (status.listenChoice == ListenChoice::Tracking || status.listenChoice == ListenChoice::Poll)
         return result;
     // All that is needed is published, and yet nothing is heard.
     const bool isDenied = !status.notifyFlags.isEmpty() && status.missingNotifyFlags.isEmpty();
     if (status.notifications == NotificationSetting::Forbidden && isDenied)
-        return Cli::tr("the server sends keyspace events, but this user may not subscribe to them: %1").arg(result);
+        return Cli::tr("the server sends keyspace events, but this user is not permitted to subscribe to them: %1")
+            .arg(result);
     // A readable setting lists what is missing. Without CONFIG GET both lists are empty.
     if (status.notifications == NotificationSetting::Forbidden && status.missingNotifyFlags.isEmpty())
         return status.notificationsRefusal
-            ? Cli::tr("this user may not subscribe to keyspace events: %1").arg(result)
+            ? Cli::tr("this user is not permitted to subscribe to keyspace events: %1").arg(result)
             : Cli::tr(
                 "CONFIG GET is not available, so it is unknown whether keyspace events are enabled; they are used "
                 "if they arrive. Until then: %1")
                   .arg(result);
     if (status.notifications == NotificationSetting::Forbidden)
-        return Cli::tr("the server sends no keyspace events, and this user may not switch them on: %1").arg(result);
-    if (status.readOnly)
-        return Cli::tr("the server sends no keyspace events, and --read-only leaves its settings alone: %1")
+        return Cli::tr("the server sends no keyspace events, and this user is not permitted to enable them: %1")
             .arg(result);
-    return Cli::tr("the server sends no keyspace events: %1 (--enable-notifications switches them on)").arg(result);
+    if (status.readOnly)
+        return Cli::tr("the server sends no keyspace events, and --read-only prevents enabling them: %1").arg(result);
+    return Cli::tr("the server sends no keyspace events: %1 (use --enable-notifications to enable them)").arg(result);
 }
 
 /// A table that is drawn, not events that are written.
@@ -170,8 +169,8 @@ Result<int> Watch::run()
     if (m_onScreen)
         openBoard();
     else if (m_wishes.choice.sort || !m_wishes.choice.columns.empty())
-        m_session.note(
-            Cli::tr("--sort and --columns are for the table on a terminal: here events come as they happen"));
+        m_session.note(Cli::tr(
+            "--sort and --columns apply only to the table on a terminal; events are printed in the order they occur"));
     m_session.run(m_loop);
     if (m_board)
         closeBoard(m_session, std::exchange(m_board, nullptr));
@@ -198,8 +197,8 @@ void Watch::followFamilies()
         for (const QString& fault : file.faultTexts())
             m_session.complain(fault);
         m_session.note(file.isGood()
-                ? Cli::tr("%1 was read again: %2 families declared").arg(file.path()).arg(file.families())
-                : Cli::tr("%1 has faults: the families read before stay in use").arg(file.path()));
+                ? Cli::tr("%1 was reloaded: %2 families declared").arg(file.path()).arg(file.families())
+                : Cli::tr("%1 has errors: the previously loaded families remain in use").arg(file.path()));
     });
     file.follow();
 }
@@ -270,12 +269,12 @@ void Watch::lookAtSilence(const WatchStatus& status)
     if (m_onScreen || std::exchange(m_wasSilent, isSilent) == isSilent)
         return;
     if (!isSilent)
-        return m_session.note(Cli::tr("the server answers again"));
+        return m_session.note(Cli::tr("the server is responding again"));
     const Clock& clock = SystemClock::instance();
     const QDateTime since = status.silentSince ? wallTimeOf(*status.silentSince, clock)
         : status.gapSinceMs > 0                ? QDateTime::fromMSecsSinceEpoch(status.gapSinceMs)
                                                : clock.wallNow();
-    m_session.note(Cli::tr("the server has not answered since %1: what happens to locks meanwhile is not known")
+    m_session.note(Cli::tr("the server has not replied since %1: lock changes since then are unknown")
                        .arg(since.toLocalTime().toString(QStringLiteral("HH:mm:ss"))));
 }
 
@@ -349,7 +348,7 @@ void Watch::writeEvents(const LockDelta& delta)
         return;
     m_leftOut += delta.eventsDropped;
     m_session.write(leftOutToJson(delta.eventsDropped, m_leftOut, SystemClock::instance()) + '\n');
-    m_session.note(Cli::tr("%1 events were left out: more came than could be kept").arg(delta.eventsDropped));
+    m_session.note(Cli::tr("%1 events were dropped because the buffer was full").arg(delta.eventsDropped));
 }
 
 Status Watch::writeSnapshot()
@@ -432,7 +431,7 @@ public:
     {
         const TableChoice& choice = m_wishes.choice;
         return invocation().json && (choice.sort || !choice.columns.empty())
-            ? usage(Cli::tr("--sort and --columns are for the table, and --json writes events"))
+            ? usage(Cli::tr("--sort and --columns apply only to the table, but --json prints events"))
             : Status();
     }
     [[nodiscard]] Result<int> run(Session& session) override
@@ -448,23 +447,24 @@ private:
 
 WatchCommand::WatchCommand()
     : Command({ "watch", CommandGroup::Look, Argument::None, "",
-        Cli::tr("follows the locks live: a table on a terminal, else events"),
+        Cli::tr("watch locks live in a table, or as an event stream"),
         { { QStringLiteral("lockscope-cli watch --filter family:redisson"),
-              Cli::tr("a board; ? names its keys, q ends it") },
+              Cli::tr("open the terminal UI; ? shows the keys, q quits") },
             { QStringLiteral("lockscope-cli watch --json --duration 60s --snapshot-at-end locks.json"),
-                Cli::tr("a minute of events, and at last the locks that are there") } } })
+                Cli::tr("print events for one minute, then save the remaining locks") } } })
 {
     WatchOptions& watch = invocation().deployment.watch;
     add(tableOptions(m_wishes.choice));
-    add({ "possible", "", Cli::tr("also what may be a lock, each with what speaks against it"), flag(watch.possible) });
-    add({ "duration", "TIME", Cli::tr("ends after this time; a bare number counts seconds"),
+    add({ "possible", "", Cli::tr("include possible locks, and show why each may not be a lock"),
+        flag(watch.possible) });
+    add({ "duration", "TIME", Cli::tr("stop after this time; a number without a unit means seconds"),
         duration(m_wishes.duration, { Milliseconds(1000) }) });
-    add({ "snapshot-at-end", "FILE", Cli::tr("at the end, writes the live locks as list --json does"),
+    add({ "snapshot-at-end", "FILE", Cli::tr("on exit, write the current locks in the format of list --json"),
         text(m_wishes.snapshotFile) });
-    add({ "in", "FILE", Cli::tr("tells a recording again, instead of a server's present"), text(m_wishes.recording) });
-    add({ "speed", "N", Cli::tr("with --in: so many times as fast as it happened (1)"), rate(m_wishes.speed) });
-    add({ "since", "WHEN", Cli::tr("with --in: from then on"), moment(m_wishes.sinceMs) });
-    add({ "listen", "auto|notifications|tracking|poll", Cli::tr("how changes are heard (auto)"),
+    add({ "in", "FILE", Cli::tr("replay a recording instead of watching a server"), text(m_wishes.recording) });
+    add({ "speed", "N", Cli::tr("with --in: replay speed (default: 1)"), rate(m_wishes.speed) });
+    add({ "since", "WHEN", Cli::tr("with --in: start time"), moment(m_wishes.sinceMs) });
+    add({ "listen", "auto|notifications|tracking|poll", Cli::tr("change detection method (default: auto)"),
         oneOf({ QStringLiteral("auto"), QStringLiteral("notifications"), QStringLiteral("tracking"),
                   QStringLiteral("poll") },
             watch.listen, &listenChoiceByName) });

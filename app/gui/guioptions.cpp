@@ -28,38 +28,39 @@ void addOptions(QCommandLineParser& parser)
     };
     add("uri",
         QT_TRANSLATE_NOOP("lockscope::GuiOptions",
-            "What to watch; without it $LOCKSCOPE_URI, else redis://127.0.0.1:6379/0. Several are independent masters "
-            "of one quorum."),
+            "Server to watch (default: $LOCKSCOPE_URI, then redis://127.0.0.1:6379/0). Repeat for the independent "
+            "masters of a Redlock."),
         "URI");
     add("connection",
-        QT_TRANSLATE_NOOP("lockscope::GuiOptions", "A saved connection instead of --uri: NAME or GROUP/NAME."), "NAME");
-    add("db", QT_TRANSLATE_NOOP("lockscope::GuiOptions", "The databases, like 0,3-5, or all; else the URI's own."),
+        QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Use a saved connection instead of --uri: NAME or GROUP/NAME."),
+        "NAME");
+    add("db", QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Databases, such as 0,3-5 or all (default: from the URI)."),
         "LIST");
     add("sandbox", QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Open a private server with demo locks."));
-    add("read-only",
-        QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Refuse every command that would write, before anything is sent."));
+    add("read-only", QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Refuse all writes before they are sent."));
     add("environment",
         QT_TRANSLATE_NOOP("lockscope::GuiOptions",
-            "production, staging or development; else $LOCKSCOPE_ENVIRONMENT, else as remembered. Production is "
-            "read-only until writes are armed."),
+            "production, staging or development (default: $LOCKSCOPE_ENVIRONMENT, then the last setting). Production "
+            "is read-only unless you enable writes."),
         "NAME");
-    add("match", QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Which keys count as locks; may be given more than once."),
+    add("match",
+        QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Treat only keys that match this pattern as locks; repeatable."),
         "GLOB");
     add("pace",
-        QT_TRANSLATE_NOOP("lockscope::GuiOptions", "How hard a listing may press the server: auto, gentle or full."),
+        QT_TRANSLATE_NOOP("lockscope::GuiOptions", "How much load a scan may put on the server: auto, gentle or full."),
         "PACE");
     add("listen",
         QT_TRANSLATE_NOOP("lockscope::GuiOptions",
-            "How changes are heard: auto, notifications, tracking or poll; without it as chosen last."),
+            "Change detection method: auto, notifications, tracking or poll (default: the last setting)."),
         "MODE");
     add("budget",
         QT_TRANSLATE_NOOP("lockscope::GuiOptions",
-            "Most keys a second that are read only to verify; without it as chosen last, at first as the server bears "
-            "it."),
+            "Maximum keys read per second for verification (default: the last setting; if there is none, adapts to "
+            "server load)."),
         "KEYS_PER_S");
-    add("timeout", QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Deadline of one command in milliseconds."), "MS");
+    add("timeout", QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Command timeout in milliseconds."), "MS");
     add("enable-notifications",
-        QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Consent to switch on the smallest set of keyspace event classes."));
+        QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Enable the minimum set of keyspace notifications on the server."));
     add("password-file",
         QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Read the password from the first line of this file."), "FILE");
     add("password-command",
@@ -67,28 +68,28 @@ void addOptions(QCommandLineParser& parser)
             "Run this command to get the password. It runs again if the server rejects the password."),
         "COMMAND");
     add("password-refresh",
-        QT_TRANSLATE_NOOP(
-            "lockscope::GuiOptions", "How often to renew the password from its command, or off. Default: 4m."),
+        QT_TRANSLATE_NOOP("lockscope::GuiOptions", "How often to rerun the password command, or off. Default: 4m."),
         "TIME");
     add("sentinel-password-file",
         QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Read the Sentinels' password from the first line of this file."),
         "FILE");
     add("families-file",
         QT_TRANSLATE_NOOP("lockscope::GuiOptions",
-            "Your own lock families; without it $LOCKSCOPE_FAMILIES_FILE, else lockscope/families.conf."),
+            "File with your own lock families (default: $LOCKSCOPE_FAMILIES_FILE, then lockscope/families.conf)."),
         "FILE");
     add("theme", QT_TRANSLATE_NOOP("lockscope::GuiOptions", "light, dark or system."), "THEME");
     add("screenshot",
-        QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Write the window as PNG after the first complete pass, and exit."),
+        QT_TRANSLATE_NOOP(
+            "lockscope::GuiOptions", "Save the window as a PNG after the first complete scan, then exit."),
         "FILE");
     parser.addPositionalArgument(QStringLiteral("uri"),
-        QCoreApplication::translate("lockscope::GuiOptions", "A server, as --uri takes it."),
+        QCoreApplication::translate("lockscope::GuiOptions", "A server, in the same format as --uri."),
         QStringLiteral("[URI...]"));
     parser.addPositionalArgument(QStringLiteral("recording"),
-        QCoreApplication::translate("lockscope::GuiOptions", "A recording to open, instead of a server."),
+        QCoreApplication::translate("lockscope::GuiOptions", "A recording to open instead of a server."),
         QStringLiteral("[RECORDING]"));
     parser.addPositionalArgument(QStringLiteral("link"),
-        QCoreApplication::translate("lockscope::GuiOptions", "Or a link to a lock, as the window copies it."),
+        QCoreApplication::translate("lockscope::GuiOptions", "A link to a lock, as copied from the window."),
         QStringLiteral("[lockscope://...]"));
     parser.addHelpOption();
     parser.addVersionOption();
@@ -135,7 +136,8 @@ Status readSaved(GuiOptions& options, const QCommandLineParser& parser)
         return {};
     if (!givenUris(parser).isEmpty() || parser.isSet(QStringLiteral("sandbox")))
         return fail(ErrorKind::Usage,
-            QCoreApplication::translate("lockscope::GuiOptions", "--connection excludes --uri and --sandbox"));
+            QCoreApplication::translate(
+                "lockscope::GuiOptions", "--connection cannot be used with --uri or --sandbox"));
     const Result<SavedConnections> book = SavedConnectionsFile().load();
     if (!book)
         return fail(book.error());
@@ -153,7 +155,8 @@ Status readLink(GuiOptions& options, const QString& typed, const QCommandLinePar
         { "uri", "connection", "sandbox", "password-file", "password-command", "sentinel-password-file" }) {
         if (parser.isSet(QString::fromLatin1(other)))
             return fail(ErrorKind::Usage,
-                QCoreApplication::translate("lockscope::GuiOptions", "a link excludes --%1: it names its server")
+                QCoreApplication::translate(
+                    "lockscope::GuiOptions", "--%1 cannot be used with a link, which already specifies a server")
                     .arg(QString::fromLatin1(other)));
     }
     const Result<LockLink> link = parseLockLink(typed);
@@ -177,7 +180,7 @@ Status readPositional(GuiOptions& options, const QCommandLineParser& parser)
         || parser.isSet(QStringLiteral("connection"));
     if (arguments.size() > 1 || isAddressed)
         return fail(ErrorKind::Usage,
-            QCoreApplication::translate("lockscope::GuiOptions", "one recording, or a server: not both"));
+            QCoreApplication::translate("lockscope::GuiOptions", "specify either one recording or a server, not both"));
     const QUrl address(arguments.first());
     options.recording = address.isLocalFile() ? address.toLocalFile() : arguments.first();
     return {};
@@ -189,7 +192,7 @@ Result<QStringList> chosenUris(const QCommandLineParser& parser, const QByteArra
     const bool sandbox = parser.isSet(QStringLiteral("sandbox"));
     if (sandbox && !uris.isEmpty())
         return fail(ErrorKind::Usage,
-            QCoreApplication::translate("lockscope::GuiOptions", "--sandbox and --uri exclude each other"));
+            QCoreApplication::translate("lockscope::GuiOptions", "--sandbox and --uri cannot be used together"));
     if (sandbox)
         return QStringList { QStringLiteral("sandbox:?workload=demo") };
     if (!uris.isEmpty())
@@ -241,20 +244,21 @@ Status readWatchOptions(GuiOptions& options, const QCommandLineParser& parser)
     const auto listen = listenChoiceByName(parser.value(QStringLiteral("listen")));
     if (!listen)
         return fail(ErrorKind::Usage,
-            QCoreApplication::translate("lockscope::GuiOptions", "--listen is auto, notifications, tracking or poll"));
+            QCoreApplication::translate(
+                "lockscope::GuiOptions", "--listen must be auto, notifications, tracking or poll"));
     options.listenGiven = parser.isSet(QStringLiteral("listen"));
     options.choice.listen = *listen;
     if (options.enableNotifications && (*listen == ListenChoice::Tracking || *listen == ListenChoice::Poll))
         return fail(ErrorKind::Usage,
             QCoreApplication::translate(
-                "lockscope::GuiOptions", "--enable-notifications goes with --listen auto or notifications"));
+                "lockscope::GuiOptions", "--enable-notifications requires --listen auto or notifications"));
     if (!parser.isSet(QStringLiteral("budget")))
         return {};
     bool valid = false;
     options.verifyRate = parser.value(QStringLiteral("budget")).toInt(&valid);
     if (!valid || options.verifyRate < 1 || options.verifyRate > largestVerifyRate)
         return fail(ErrorKind::Usage,
-            QCoreApplication::translate("lockscope::GuiOptions", "--budget is a number of keys a second, 1 to %1")
+            QCoreApplication::translate("lockscope::GuiOptions", "--budget must be from 1 to %1 keys per second")
                 .arg(largestVerifyRate));
     return {};
 }
@@ -271,7 +275,7 @@ Status readEnvironment(GuiOptions& options, const QCommandLineParser& parser)
     if (!environment)
         return fail(ErrorKind::Usage,
             QCoreApplication::translate("lockscope::GuiOptions",
-                "--environment (or $LOCKSCOPE_ENVIRONMENT) is production, staging or development"));
+                "--environment (or $LOCKSCOPE_ENVIRONMENT) must be production, staging or development"));
     options.choice.environment = *environment;
     return {};
 }
@@ -283,8 +287,8 @@ Status readSwitches(GuiOptions& options, const QCommandLineParser& parser)
     if (options.enableNotifications && options.choice.readOnly)
         return fail(ErrorKind::Usage,
             QCoreApplication::translate("lockscope::GuiOptions",
-                "--enable-notifications changes the server's configuration, which --read-only refuses: leave one of "
-                "them out"));
+                "--enable-notifications changes the server's configuration, which --read-only does not allow: remove "
+                "one of the two options"));
     options.familiesFile = parser.value(QStringLiteral("families-file"));
     options.screenshotFile = parser.value(QStringLiteral("screenshot"));
     if (const Status allowed = checkOutputFile(options.screenshotFile, parser.positionalArguments()); !allowed)
@@ -299,20 +303,19 @@ Status readSwitches(GuiOptions& options, const QCommandLineParser& parser)
         options.theme = themeModeByName(parser.value(QStringLiteral("theme")));
         if (!options.theme)
             return fail(ErrorKind::Usage,
-                QCoreApplication::translate("lockscope::GuiOptions", "--theme is light, dark or system"));
+                QCoreApplication::translate("lockscope::GuiOptions", "--theme must be light, dark or system"));
     }
     if (parser.isSet(QStringLiteral("timeout"))) {
         bool valid = false;
         options.timeout = Milliseconds(parser.value(QStringLiteral("timeout")).toInt(&valid));
         if (!valid || options.timeout.count() < 1)
             return fail(ErrorKind::Usage,
-                QCoreApplication::translate(
-                    "lockscope::GuiOptions", "--timeout is a number of milliseconds, 1 or more"));
+                QCoreApplication::translate("lockscope::GuiOptions", "--timeout must be at least 1 millisecond"));
     }
     const std::optional<Pace> pace = paceByName(parser.value(QStringLiteral("pace")));
     if (!pace)
-        return fail(
-            ErrorKind::Usage, QCoreApplication::translate("lockscope::GuiOptions", "--pace is auto, gentle or full"));
+        return fail(ErrorKind::Usage,
+            QCoreApplication::translate("lockscope::GuiOptions", "--pace must be auto, gentle or full"));
     options.pace = *pace;
     return readWatchOptions(options, parser);
 }

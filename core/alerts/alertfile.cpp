@@ -147,13 +147,13 @@ void AlertFileParser::beginSection(const QString& line)
         QRegularExpression::CaseInsensitiveOption);
     const QRegularExpressionMatch match = form.match(line);
     if (!match.hasMatch())
-        return fault(
-            AlertText::tr("a section is [rule NAME] or [hook NAME]; a name has up to 40 letters, digits, -, _ and ."));
+        return fault(AlertText::tr(
+            "a section must be [rule NAME] or [hook NAME]; a name can have up to 40 letters, digits, -, _ and ."));
     const QString kind = match.captured(1).toLower();
     const QString name = match.captured(2);
     const QString section = kind + QLatin1Char(' ') + name;
     if (const int earlier = m_seen.value(section); earlier > 0)
-        return fault(AlertText::tr("[%1] stands in line %2 already").arg(section).arg(earlier));
+        return fault(AlertText::tr("[%1] is already defined on line %2").arg(section).arg(earlier));
     m_seen.insert(section, m_line);
     m_saysSomething = false;
     if (kind == QLatin1StringView("hook")) {
@@ -226,16 +226,16 @@ void AlertFileParser::readEntry(const QString& line)
         return;
     const qsizetype equals = line.indexOf(QLatin1Char('='));
     if (equals <= 0)
-        return fault(AlertText::tr("a line is KEY = VALUE, [SECTION] or # a comment"));
+        return fault(AlertText::tr("expected KEY = VALUE, [SECTION] or a # comment"));
     if (m_section == Section::None)
-        return fault(AlertText::tr("this belongs into a section: begin with [rule NAME]"));
+        return fault(AlertText::tr("this line must be inside a section: start with [rule NAME]"));
     const QString key = line.left(equals).trimmed().toLower();
     const QByteArray written = line.mid(equals + 1).trimmed().toUtf8();
     const QByteArrayView plain = withoutComment(written);
     // The quotes of a command belong to its words.
     const QString value = QString::fromUtf8(m_section == Section::Hook ? plain : withoutQuotes(plain)).trimmed();
     if (const int earlier = m_seen.value(key); earlier > 0)
-        return fault(AlertText::tr("'%1' stands in line %2 already").arg(key).arg(earlier));
+        return fault(AlertText::tr("'%1' is already set on line %2").arg(key).arg(earlier));
     m_seen.insert(key, m_line);
     if (value.isEmpty())
         return fault(AlertText::tr("'%1' has no value").arg(key));
@@ -267,7 +267,7 @@ void AlertFileParser::readRule(const QString& key, const QString& value)
         const QString word = value.toLower();
         m_rule.isOn = word == QLatin1StringView("yes") || word == QLatin1StringView("true");
         if (!m_rule.isOn && word != QLatin1StringView("no") && word != QLatin1StringView("false"))
-            fault(AlertText::tr("'enabled' is yes or no"));
+            fault(AlertText::tr("'enabled' must be yes or no"));
         return;
     }
     default:
@@ -286,7 +286,7 @@ void AlertFileParser::readHook(const QString& key, const QString& value)
     case 1:
         readTime(value, m_hook.limit);
         if (m_hook.limit < 1s || m_hook.limit > 1h)
-            fault(AlertText::tr("'limit' is a time from 1s to 1h"));
+            fault(AlertText::tr("'limit' must be a duration from 1s to 1h"));
         return;
     case 2:
         return readStates(value);
@@ -306,8 +306,8 @@ void AlertFileParser::addUnknown(const QString& key, const QStringList& known)
 {
     const auto near = closestWord(known, QStringView(key));
     fault(near == known.end()
-            ? AlertText::tr("'%1' is not known; there are %2").arg(key, known.join(QStringLiteral(", ")))
-            : AlertText::tr("'%1' is not known (did you mean '%2'?)").arg(key, *near));
+            ? AlertText::tr("'%1' is unknown; valid values: %2").arg(key, known.join(QStringLiteral(", ")))
+            : AlertText::tr("'%1' is unknown (did you mean '%2'?)").arg(key, *near));
 }
 
 void AlertFileParser::readFilter(const QString& value)
@@ -380,7 +380,7 @@ void AlertFileParser::readTime(const QString& value, Milliseconds& time)
     if (const std::optional<Milliseconds> read = typedDuration(typed, 1s))
         time = *read;
     else
-        fault(AlertText::tr("'%1': a time is 500ms, 30s, 5m, 2h or 1d").arg(value));
+        fault(AlertText::tr("'%1': expected a duration such as 500ms, 30s, 5m, 2h or 1d").arg(value));
 }
 
 void AlertFileParser::readSeverity(const QString& value, AlertSeverity& severity)
@@ -388,7 +388,7 @@ void AlertFileParser::readSeverity(const QString& value, AlertSeverity& severity
     if (const std::optional<AlertSeverity> read = alertSeverityByName(value))
         severity = *read;
     else
-        fault(AlertText::tr("'severity' is info, warning or critical"));
+        fault(AlertText::tr("'severity' must be info, warning or critical"));
 }
 
 } // namespace
@@ -403,23 +403,23 @@ QString faultText(const AlertFileFault& fault, const QString& fileName)
 // Each line that begins with "#" and no blank is an example: taking the "#" away makes it work (a test does).
 QByteArray alertFileTemplate()
 {
-    return R"(# Alert rules of your own, for Lockscope. A # at the beginning of a line makes a comment.
-# Lockscope reads this file again whenever it changes. What each key means: docs/alerts.md.
+    return R"(# Custom alert rules for Lockscope. Lines that begin with # are comments.
+# Lockscope reloads this file whenever it changes. For all keys, see docs/alerts.md.
 
-# A lock that is held for too long. The filter is what you would type above the table of locks.
+# A lock that is held for too long. The filter has the same syntax as in the window.
 
 #[rule slow-invoices]
 #filter = lock:invoice:* held>10m
 #severity = critical
 
-# A lock that somebody must always hold.
+# A lock that must always have a holder.
 
 #[rule no-scheduler]
 #filter = lock:leader:scheduler
 #condition = fewer-than 1
 #for = 30s
 
-# A rule that came with the program, changed or switched off by its name: holder-gone, lost, fence-back,
+# Change or disable a default rule by using its name: holder-gone, lost, fence-back,
 # renewals-missed, waiters, held-long, no-ttl or lease-expired.
 
 #[rule waiters]
@@ -428,7 +428,7 @@ QByteArray alertFileTemplate()
 #[rule held-long]
 #enabled = no
 
-# Who is told, without a shell: the notice comes as JSON on standard input.
+# A hook runs without a shell and receives the alert as JSON on standard input.
 
 #[hook mail]
 #command = /usr/share/lockscope/hooks/mail oncall@example.org

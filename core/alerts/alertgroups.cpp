@@ -384,12 +384,12 @@ Notice AlertJudge::blindNotice(const AlertMoment& moment) const
     notice.sinceMs = m_blindness ? m_blindness->sinceMs : m_blindSinceMs;
     notice.changedMs = m_blindness ? notice.sinceMs : moment.wallMs;
     const bool isPartial = std::count(m_sight.begin(), m_sight.end(), Sight::Whole) > 0;
-    notice.cause = AlertText::tr("The locks are seen again");
+    notice.cause = AlertText::tr("Locks are visible again");
     if (m_blindness)
-        notice.cause = (isPartial ? AlertText::tr("Not all locks are seen: %1")
-                                  : AlertText::tr("Nothing is known of the locks: %1"))
-                           .arg(m_blindness->why);
-    notice.evidence = AlertText::tr("Of locks that are not seen no notice begins, fires or is resolved.");
+        notice.cause
+            = (isPartial ? AlertText::tr("Some locks are not visible: %1") : AlertText::tr("Lock state is unknown: %1"))
+                  .arg(m_blindness->why);
+    notice.evidence = AlertText::tr("Alerting is paused for unreachable locks.");
     notice.look = SuggestedCommand("doctor").text(m_setting.target.orNode(m_locks.status().nodeName(0)));
     return notice;
 }

@@ -97,7 +97,7 @@ Status AlertKeeper::begin()
     if (const Status taken = m_lock.take(500ms); !taken) {
         if (m_lock.isTakenElsewhere())
             return fail(ErrorKind::Taken,
-                AlertText::tr("another program judges the locks of %1 already").arg(m_options.setting.server));
+                AlertText::tr("another program is already evaluating alerts for %1").arg(m_options.setting.server));
         return taken;
     }
     if (const Result<bool> read = readRules(); !read)
@@ -113,7 +113,7 @@ Status AlertKeeper::begin()
     Result<AlertState> state = readAlertState(m_options.files);
     if (!state && state.error().kind == ErrorKind::Unreadable && setAside(m_options.files.state)) {
         // Whoever watches at night must not stay away because of what he once knew.
-        m_faults = { AlertText::tr("what fired before is not known: %1 is damaged, and kept as %1.damaged")
+        m_faults = { AlertText::tr("previous alerts are unknown: %1 is damaged and was saved as %1.damaged")
                          .arg(m_options.files.state) };
         state = AlertState();
     }
@@ -278,7 +278,7 @@ void AlertKeeper::save()
     state.heartbeatMs = m_heartbeat.count();
     state.blindness = m_judge.blindness();
     if (!m_judge.hasStatus())
-        state.blindness = Blindness { now.wallMs, AlertText::tr("not all locks have been read yet") };
+        state.blindness = Blindness { now.wallMs, AlertText::tr("the scan is not complete yet") };
     state.remarks = m_judge.remarks(now);
     if (!m_isForWindow && !m_faults.isEmpty())
         state.remarks.lines += m_faults;

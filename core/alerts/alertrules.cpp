@@ -57,7 +57,7 @@ QList<AlertRule> shippedAlertRules()
 {
     QList<AlertRule> rules;
     AlertRule gone = shippedRule("holder-gone",
-        QT_TRANSLATE_NOOP("lockscope::Alerts", "has no TTL, and the connection of its holder is gone"),
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "has no TTL, and its holder's connection is gone"),
         AlertCondition::HolderGone);
     gone.filterText = QStringLiteral("state:no_ttl");
     gone.filter = LockFilter::parse(gone.filterText);
@@ -70,18 +70,17 @@ QList<AlertRule> shippedAlertRules()
     lost.severity = AlertSeverity::Critical;
     rules += lost;
     AlertRule fence = shippedRule("fence-back",
-        QT_TRANSLATE_NOOP("lockscope::Alerts", "has a fencing token that went back"), AlertCondition::FenceBack);
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "has a fencing token that decreased"), AlertCondition::FenceBack);
     fence.keep = 10min;
     fence.severity = AlertSeverity::Critical;
     rules += fence;
     // The third missing one is the last before the usual lease ends, and then it has to be told as well.
     AlertRule missed = shippedRule("renewals-missed",
-        QT_TRANSLATE_NOOP("lockscope::Alerts", "is not renewed any more by its holder"), AlertCondition::RenewalsMissed,
-        2);
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "is no longer being renewed"), AlertCondition::RenewalsMissed, 2);
     missed.keep = 1min;
     rules += missed;
     AlertRule waiters = shippedRule("waiters",
-        QT_TRANSLATE_NOOP("lockscope::Alerts", "has ever more waiters, and none of them gets it"),
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "has a growing number of waiters, and none of them acquires the lock"),
         AlertCondition::WaitersPile, 10);
     waiters.wait = 1min;
     rules += waiters;
@@ -94,8 +93,9 @@ QList<AlertRule> shippedAlertRules()
         QT_TRANSLATE_NOOP("lockscope::Alerts", "has no TTL and has been held for five minutes"), AlertCondition::NoTtl);
     noTtl.wait = 4min;
     rules += noTtl;
-    AlertRule expired = shippedRule("lease-expired",
-        QT_TRANSLATE_NOOP("lockscope::Alerts", "repeatedly expires under its holder"), AlertCondition::LeaseExpired, 3);
+    AlertRule expired
+        = shippedRule("lease-expired", QT_TRANSLATE_NOOP("lockscope::Alerts", "repeatedly expires while still in use"),
+            AlertCondition::LeaseExpired, 3);
     expired.keep = 10min;
     rules += expired;
     return rules;

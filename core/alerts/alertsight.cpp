@@ -46,13 +46,13 @@ QString upheavalText(LossCause cause, const QString& server)
 
 QString expiryEvidence(const ExpiryStreaks::Streak& streak)
 {
-    QString why = AlertText::tr("Other holds of such keys end with a release.");
+    QString why = AlertText::tr("Similar locks are normally released before they expire.");
     if (streak.evidence == ExpiryStreaks::Evidence::SameToken)
         why = AlertText::tr("The holder then acquired the lock again with the same token.");
     else if (streak.evidence == ExpiryStreaks::Evidence::Contended)
         why = AlertText::tr("A waiting client acquired the lock immediately.");
-    return AlertText::tr(
-        "The TTL of %1 ran out before a release; occurrences: %2. %3 Increase the TTL or renew the lock earlier.")
+    return AlertText::tr("The TTL of %1 expired before the lock was released (occurrences: %2). %3 Increase the TTL or "
+                         "renew the lock earlier.")
         .arg(durationText(streak.ttl), QString::number(streak.expiries), why);
 }
 
@@ -155,15 +155,15 @@ void AlertJudge::noteBlindness(const AlertMoment& moment)
     QString why;
     if (!isLinked) {
         const QString who = membersThat(status, m_setting.server, [](const NodeStatus& node) { return !node.isUp(); });
-        why = status.error ? AlertText::tr("no link to %1: %2").arg(who, errorMessage(*status.error))
-                           : AlertText::tr("no link to %1").arg(who);
+        why = status.error ? AlertText::tr("no connection to %1: %2").arg(who, errorMessage(*status.error))
+                           : AlertText::tr("no connection to %1").arg(who);
     } else if (status.silentSince) {
-        why = AlertText::tr("no answer from %1").arg(membersThat(status, m_setting.server, [](const NodeStatus& node) {
+        why = AlertText::tr("no reply from %1").arg(membersThat(status, m_setting.server, [](const NodeStatus& node) {
             return node.silentSince.has_value();
         }));
     } else {
-        why = status.gapOpen ? AlertText::tr("changes were missed, and all locks are read again")
-                             : AlertText::tr("not all locks have been read yet");
+        why = status.gapOpen ? AlertText::tr("changes were missed; rescanning all locks")
+                             : AlertText::tr("the scan is not complete yet");
     }
     if (!m_blindness) {
         // A server that hangs is away from its last answer on, and not only when its link is given up.
@@ -257,9 +257,8 @@ void AlertJudge::noteFence(const LockEvent& event, const AlertMoment& moment)
     }
     if (*number <= known->highest && event.token != known->token) {
         addIncident(AlertCondition::FenceBack, event,
-            AlertText::tr(
-                "Its holder got the fencing token %1 after %2 had been given. What is guarded by these numbers "
-                "refuses the new holder, or lets a late one write.")
+            AlertText::tr("The holder received fencing token %1 after %2 had already been issued. The protected "
+                          "resource may reject the new holder or accept writes from an old one.")
                 .arg(*number)
                 .arg(known->highest),
             moment);

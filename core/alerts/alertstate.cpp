@@ -58,7 +58,7 @@ Result<QJsonObject> readObject(const QString& path)
     if (!document)
         return fail(ErrorKind::Unreadable, AlertText::tr("%1: %2").arg(path, document.error().detail));
     if (document->object().value(QStringLiteral("version")).toInt() > stateVersion)
-        return fail(ErrorKind::NotSupported, AlertText::tr("%1 was written by a later version").arg(path));
+        return fail(ErrorKind::NotSupported, AlertText::tr("%1 was written by a newer version").arg(path));
     return document->object();
 }
 
@@ -206,8 +206,8 @@ QList<Notice> presentNotices(const AlertState& state, qint64 nowMs, const Comman
     blind.state = NoticeState::CannotTell;
     blind.server = state.server;
     blind.sinceMs = blind.changedMs = state.savedMs > 0 ? state.savedMs : nowMs;
-    blind.cause = state.savedMs > 0 ? AlertText::tr("Nothing is known of the locks: nobody judges them any more")
-                                    : AlertText::tr("Nothing is known of the locks: nobody has judged them yet");
+    blind.cause = state.savedMs > 0 ? AlertText::tr("Lock state is unknown: alert evaluation has stopped")
+                                    : AlertText::tr("Lock state is unknown: alerts have not been evaluated yet");
     blind.look = blind.mend = SuggestedCommand("record").flag("alerts").inScope().text(target);
     if (state.isWatched && !isCurrent) {
         blind.cause = AlertText::tr("The alert state is out of date");
@@ -220,7 +220,7 @@ QList<Notice> presentNotices(const AlertState& state, qint64 nowMs, const Comman
         blind.mend.clear();
     } else if (state.isWatched) {
         blind.sinceMs = blind.changedMs = state.blindness->sinceMs;
-        blind.cause = AlertText::tr("Nothing is known of the locks: %1").arg(state.blindness->why);
+        blind.cause = AlertText::tr("Lock state is unknown: %1").arg(state.blindness->why);
         blind.look = SuggestedCommand("doctor").text(target);
         blind.mend.clear();
     }

@@ -232,7 +232,7 @@ QString HookRunner::failureOf(const Running& running)
     const QProcess& process = *running.process;
     const AlertHook& hook = running.task.hook;
     if (running.isOverdue)
-        return AlertText::tr("did not end within %1 and was killed").arg(durationText(hook.limit));
+        return AlertText::tr("did not finish within %1 and was killed").arg(durationText(hook.limit));
     if (process.error() == QProcess::FailedToStart)
         return AlertText::tr("%1 cannot be started: %2").arg(hookProgramText(hook), process.errorString());
     if (process.exitStatus() == QProcess::CrashExit)

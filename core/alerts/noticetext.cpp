@@ -27,28 +27,28 @@ struct ConditionWords {
     const char* many;
 };
 constexpr ConditionWords conditionWords[] = {
-    { QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 fits the rule %2"),
-        QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks fit the rule %2") },
-    { QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 is held far longer than usual"),
-        QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks are held far longer than usual") },
-    { QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 has no TTL and nobody left to release it"),
-        QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks have no TTL and nobody left to release them") },
-    { QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 is not renewed any more"),
-        QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks are not renewed any more") },
-    { QT_TRANSLATE_NOOP("lockscope::Alerts", "waiters pile up at %1"),
-        QT_TRANSLATE_NOOP("lockscope::Alerts", "waiters pile up at %1 locks") },
-    { QT_TRANSLATE_NOOP("lockscope::Alerts", "the fencing token of %1 went back"),
-        QT_TRANSLATE_NOOP("lockscope::Alerts", "the fencing tokens of %1 locks went back") },
-    { QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 is gone, and nobody was seen to release it"),
-        QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks are gone, and nobody was seen to release them") },
-    { QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks are too many"),
-        QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks are too many") },
-    { QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks are too few"),
-        QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks are too few") },
+    { QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 matches the rule %2"),
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks match the rule %2") },
+    { QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 has been held much longer than usual"),
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks have been held much longer than usual") },
+    { QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 has no TTL, and its holder is gone"),
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks have no TTL, and their holders are gone") },
+    { QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 is no longer being renewed"),
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks are no longer being renewed") },
+    { QT_TRANSLATE_NOOP("lockscope::Alerts", "waiters are piling up on %1"),
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "waiters are piling up on %1 locks") },
+    { QT_TRANSLATE_NOOP("lockscope::Alerts", "the fencing token of %1 decreased"),
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "the fencing tokens of %1 locks decreased") },
+    { QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 disappeared without being released"),
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks disappeared without being released") },
+    { QT_TRANSLATE_NOOP("lockscope::Alerts", "too many locks: %1"),
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "too many locks: %1") },
+    { QT_TRANSLATE_NOOP("lockscope::Alerts", "too few locks: %1"),
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "too few locks: %1") },
     { QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 has no TTL and has been held for a long time"),
         QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks have no TTL and have been held for a long time") },
-    { QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 repeatedly expires under its holder"),
-        QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks repeatedly expire under their holders") },
+    { QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 repeatedly expires while still in use"),
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks repeatedly expire while still in use") },
 };
 static_assert(std::size(conditionWords) == size_t(alertConditionCount));
 
@@ -204,7 +204,7 @@ QString NoticeWriter::evidenceOf(const AlertFinding& finding) const
         text = AlertText::tr("Held for %1.")
                    .arg(heldSign(record.heldBound(m_moment.now)) + durationText(record.heldFor(m_moment.now)));
     if (record.extras->waiters > 0)
-        text += QLatin1Char(' ') + AlertText::tr("Waiting for it: %1.").arg(record.extras->waiters);
+        text += QLatin1Char(' ') + AlertText::tr("Waiters: %1.").arg(record.extras->waiters);
     return text;
 }
 
@@ -238,7 +238,7 @@ void NoticeWriter::writeCause()
     if (what.contains(QLatin1StringView("%2")))
         what = what.arg(leading().name);
     if (m_notice.keyCount > m_leadingCount)
-        what = AlertText::tr("%1, and something is wrong with %2 more")
+        what = AlertText::tr("%1, and %2 more locks are affected")
                    .arg(what, QLocale::c().toString(qulonglong(m_notice.keyCount - m_leadingCount)));
     QString cause = m_notice.holder;
     if (m_isGone)

@@ -80,13 +80,13 @@ QString SilencePreview::text() const
     if (const QString rule = m_matcher.onlyRule(); !rule.isEmpty())
         return AlertText::tr("The silence covers every alert of the rule %1.").arg(rule);
     if (m_lockCount == 0)
-        return AlertText::tr("The silence matches no lock that is held now.");
+        return AlertText::tr("The silence matches no currently held locks.");
     QStringList keys;
     for (const QByteArray& key : m_keys)
         keys += displayText(key, longestPreviewedKey);
     if (m_lockCount > m_keys.size())
         keys += QString(QChar(0x2026));
-    return AlertText::tr("Locks that the silence matches now (%1): %2")
+    return AlertText::tr("Locks that currently match the silence (%1): %2")
         .arg(QString::number(m_lockCount), keys.join(QStringLiteral(", ")));
 }
 

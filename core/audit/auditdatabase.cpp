@@ -48,7 +48,7 @@ tl::unexpected<Error> AuditDatabase::failure(const QSqlError& error) const
     case Busy:
     case Locked:
         if (const QString holder = lockHolder(m_file); !holder.isEmpty())
-            return failure(HistoryText::tr("%1 keeps it locked").arg(holder));
+            return failure(HistoryText::tr("locked by %1").arg(holder));
         break;
     case ReadOnly:
     case InputOutput:
@@ -269,7 +269,7 @@ Result<AuditVerdict> AuditDatabase::inspect()
         for (int i = 0; i < columns; ++i)
             fields[i] = query.value(i);
         if (query.value(columns).toByteArray() != previous)
-            return broken(id, HistoryText::tr("entry %1 does not follow the one before it"));
+            return broken(id, HistoryText::tr("entry %1 does not follow the previous entry"));
         const QByteArray hash = query.value(columns + 1).toByteArray();
         if (auditschema::hashOf(fields, previous) != hash)
             return broken(id, HistoryText::tr("entry %1 was altered"));
@@ -285,7 +285,7 @@ Result<AuditVerdict> AuditDatabase::inspect()
     if (!last)
         return fail(last.error());
     if (*last != verdict.rows)
-        return broken(verdict.rows + 1, HistoryText::tr("entry %1 and what came after it was cut off"));
+        return broken(verdict.rows + 1, HistoryText::tr("entry %1 and all later entries were removed"));
     verdict.whole = true;
     return verdict;
 }

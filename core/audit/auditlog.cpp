@@ -101,7 +101,8 @@ Result<AuditVerdict> AuditLog::inspect() const
         AuditVerdict verdict;
         verdict.whole = noted.isEmpty();
         if (!verdict.whole)
-            verdict.fault = HistoryText::tr("the file is gone; it had %1 rows").arg(QString::fromUtf8(noted.first()));
+            verdict.fault
+                = HistoryText::tr("the file is missing; it had %1 rows").arg(QString::fromUtf8(noted.first()));
         return verdict;
     }
     AuditDatabase database;
@@ -112,8 +113,8 @@ Result<AuditVerdict> AuditLog::inspect() const
         return verdict;
     if (noted.size() != 2) {
         verdict->whole = false;
-        verdict->fault = HistoryText::tr("%1, which notes how far the log has come, is damaged: whether entries were "
-                                         "cut off at the end cannot be told. The next entry writes it anew")
+        verdict->fault = HistoryText::tr("%1, which records the end of the log, is damaged, so truncation cannot be "
+                                         "detected. The next entry recreates the file")
                              .arg(head.fileName());
         return verdict;
     }
@@ -126,8 +127,8 @@ Result<AuditVerdict> AuditLog::inspect() const
         verdict->whole = false;
         verdict->badRow = qMin(row, verdict->rows + 1);
         verdict->fault = hash->isEmpty()
-            ? HistoryText::tr("the rows after %1 were cut off; there were %2").arg(verdict->rows).arg(row)
-            : HistoryText::tr("the log is not the one that was written here: entry %1 is another one").arg(row);
+            ? HistoryText::tr("the rows after %1 were removed; there were %2").arg(verdict->rows).arg(row)
+            : HistoryText::tr("the log has been replaced: entry %1 differs from the one written here").arg(row);
     }
     return verdict;
 }

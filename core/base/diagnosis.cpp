@@ -21,96 +21,103 @@ struct TroubleFacts {
 // In the order of Trouble.
 constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
     {},
-    { "sentinel",
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "this is a Sentinel: it has no locks, and knows where they are"),
-        nullptr, QT_TRANSLATE_NOOP("lockscope::Diagnosis", "connect through it: %2") },
+    { "sentinel", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "this server is a Sentinel and stores no locks"), nullptr,
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "connect through the Sentinel: %2") },
     { "cluster_node",
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "this is one node of a cluster, and has only a part of its locks"),
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the locks of this node are shown"),
+        QT_TRANSLATE_NOOP(
+            "lockscope::Diagnosis", "this server is one node of a cluster and stores only some of the locks"),
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "only this node's locks are shown"),
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "connect to the whole cluster: %2") },
     { "key_elsewhere",
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "this is one node of a cluster, and the key lives on another one"),
+        QT_TRANSLATE_NOOP(
+            "lockscope::Diagnosis", "this server is one node of a cluster, and the key is on another node"),
         nullptr, QT_TRANSLATE_NOOP("lockscope::Diagnosis", "nothing was changed; connect to the whole cluster: %2") },
     { "replica_without_data",
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "this is a replica that has not got its data yet: what it does not show may be held all the same"),
-        nullptr, QT_TRANSLATE_NOOP("lockscope::Diagnosis", "ask its master, %2") },
+        QT_TRANSLATE_NOOP(
+            "lockscope::Diagnosis", "this replica has not synchronized yet, so held locks may be missing"),
+        nullptr, QT_TRANSLATE_NOOP("lockscope::Diagnosis", "connect to its master, %2") },
     { "replica_cut_off",
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "this is a replica that has lost its master: it shows old locks, and lacks new ones"),
-        nullptr, QT_TRANSLATE_NOOP("lockscope::Diagnosis", "look whether its master runs, %2, and ask that one") },
-    { "several_servers",
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "connections to this address reach different servers: each shows only its own locks"),
+            "this replica is disconnected from its master, so it shows outdated locks and misses new ones"),
         nullptr,
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "connect to each server by its own address, past the balancer") },
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "check that its master, %2, is running, and connect to it") },
+    { "several_servers",
+        QT_TRANSLATE_NOOP(
+            "lockscope::Diagnosis", "connections to this address reach different servers, each with its own locks"),
+        nullptr,
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "bypass the load balancer and connect to each server directly") },
     { "data_lost",
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "the server came back without locks that were held: they are free, while their holders may still work"),
+            "the server restarted and lost locks that were held: they are free, but their holders may still be "
+            "running"),
         nullptr,
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "look after the work of those holders before others begin the same; doctor tells what a restart forgets") },
+            "check whether those holders are still running, because work may be duplicated; run doctor to see what is "
+            "lost on restart") },
     { "read_only_replica",
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "this is a replica: locks are taken and released on its master"),
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "locks can be looked at"),
+        QT_TRANSLATE_NOOP(
+            "lockscope::Diagnosis", "this server is a replica: locks are acquired and released on its master"),
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "locks can still be read"),
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "connect to its master, %2") },
     { "saving_fails",
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the server refuses writes because saving its data fails"),
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "locks can be looked at, and end with their TTL"),
-        QT_TRANSLATE_NOOP(
-            "lockscope::Diagnosis", "make room on its disk and save again; until then this lets writes through"),
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the server refuses writes because it cannot save its snapshot"),
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "locks can still be read, and they still expire after their TTL"),
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis",
+            "free disk space on the server and save again; to allow writes until then, run this command"),
         "CONFIG SET stop-writes-on-bgsave-error no\nBGSAVE" },
     { "appending_fails",
         QT_TRANSLATE_NOOP(
             "lockscope::Diagnosis", "the server refuses writes because it cannot write its append-only file"),
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "locks can be looked at, and end with their TTL"),
-        QT_TRANSLATE_NOOP(
-            "lockscope::Diagnosis", "make room on its disk: it goes on by itself as soon as it can write") },
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "locks can still be read, and they still expire after their TTL"),
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "free disk space on the server; writes resume automatically") },
     { "too_few_replicas",
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the server refuses writes because it has too few good replicas"),
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "locks can be looked at, and end with their TTL"),
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "bring the replicas back; until then this lets writes through"),
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the server refuses writes because it has too few healthy replicas"),
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "locks can still be read, and they still expire after their TTL"),
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "restore the replicas; to allow writes until then, run this command"),
         "CONFIG SET min-replicas-to-write 0" },
-    { "out_of_memory", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the server's memory is full: no lock can be taken"),
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "locks can still be released, and end with their TTL"),
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "free memory, or raise the limit as far as the machine allows; this tells what is in use"),
+    { "out_of_memory",
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the server's memory is full, so no lock can be acquired"),
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "locks can still be released, and they still expire after their TTL"),
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "free memory or raise the limit; this command shows memory usage"),
         "INFO memory" },
     { "writes_paused",
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "writes are paused, as for a failover: no lock can be taken or released until that ends"),
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "locks can be looked at"),
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "wait, or end the pause"), "CLIENT UNPAUSE" },
+            "writes are paused, for example for a failover: no lock can be acquired or released until the pause ends"),
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "locks can still be read"),
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "wait, or cancel the pause"), "CLIENT UNPAUSE" },
     { "loading", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the server is loading its data"), nullptr,
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "wait until it has; acquire --wait does so by itself") },
+        QT_TRANSLATE_NOOP(
+            "lockscope::Diagnosis", "wait until loading finishes; acquire --wait does this automatically") },
     { "master_down",
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "this replica has lost its master, and shows no old data"), nullptr,
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "look whether its master runs, %2, and ask that one") },
-    { "cluster_down", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the cluster does not serve this part of its keys"),
-        nullptr, QT_TRANSLATE_NOOP("lockscope::Diagnosis", "bring the failed nodes back; this tells which"),
+        QT_TRANSLATE_NOOP(
+            "lockscope::Diagnosis", "this replica is disconnected from its master and does not serve stale data"),
+        nullptr,
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "check that its master, %2, is running, and connect to it") },
+    { "cluster_down", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the cluster does not serve this key's slot"), nullptr,
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "restore the failed nodes; this command lists them"),
         "CLUSTER NODES" },
-    { "too_many_clients", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the server takes no more clients"), nullptr,
+    { "too_many_clients", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the server has reached its client limit"), nullptr,
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "trying again and again makes it worse: end clients that nobody needs, or raise the limit, on a "
-            "connection that is open already"),
+            "retrying adds load: use an existing connection to close unused clients or raise the limit"),
         "CLIENT LIST\nCONFIG SET maxclients NUMBER" },
     { "protected_mode",
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the server accepts only local connections (protected mode)"),
+        nullptr,
         QT_TRANSLATE_NOOP(
-            "lockscope::Diagnosis", "the server lets in only what comes from its own machine (protected mode)"),
-        nullptr,
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "set a password there, or go through ssh: ssh=HOST in the URI") },
-    { "tls_wanted", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "this port speaks TLS"), nullptr,
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "write rediss:// instead of redis://") },
-    { "closed_at_once", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the connection was closed before the first answer"),
+            "lockscope::Diagnosis", "set a password on the server, or connect through SSH with ssh=HOST in the URI") },
+    { "tls_wanted", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "this port requires TLS"), nullptr,
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "use rediss:// instead of redis://") },
+    { "closed_at_once", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the connection was closed before the first reply"),
         nullptr,
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "a port that wants TLS does so: try rediss://; or a balancer stands there, and no server behind it") },
+            "the port may require TLS (try rediss://), or belong to a load balancer with no server behind it") },
     { "told_out_of_reach",
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the servers named an address that cannot be reached from here"),
+        QT_TRANSLATE_NOOP(
+            "lockscope::Diagnosis", "the servers announced an address that is unreachable from this machine"),
         nullptr,
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "%2 named it: reach it as they do, through ssh (ssh=HOST in the URI), or let them announce an address "
-            "that is known here (cluster-announce-ip, replica-announce-ip)") },
+            "%2 announced the address: connect through SSH (ssh=HOST in the URI), or configure a reachable address "
+            "(cluster-announce-ip, replica-announce-ip)") },
     { "password_rejected",
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the server rejected the password from the password command"),
         nullptr,
@@ -121,9 +128,10 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
             "if the Sentinels have their own credentials, set sentinel_username and sentinel_password in the URI, or "
             "use --sentinel-password-file") },
-    { "command_missing", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "%1 is not to be had here"), nullptr, nullptr },
+    { "command_missing", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "%1 is not available on this server"), nullptr,
+        nullptr },
     { "closed_at_command",
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the connection is closed at %1, so that it is not to be had here"),
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "%1 is not available: the connection is closed when it is sent"),
         nullptr, nullptr },
 } };
 
@@ -181,22 +189,21 @@ struct Loss {
 };
 
 constexpr Loss losses[] = {
-    { " SCAN ",
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "a lock whose name is known can be looked at all the same: show KEY"),
+    { " SCAN ", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "you can still inspect a lock by name with show KEY"),
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "locks cannot be searched without it: connect to the server itself, past what stands between") },
+            "locks cannot be listed without this command: bypass the proxy and connect to the server directly") },
     { " EVAL EVALSHA SCRIPT LOAD ",
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "locks can be looked at, and end with their TTL"),
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "locks can still be read, and they still expire after their TTL"),
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "locks can be neither renewed nor released without scripts: connect to the server itself, past what stands "
-            "between") },
+            "renewing a lock requires scripts, and so does releasing most locks: bypass the proxy and connect to the "
+            "server directly") },
     { " PSUBSCRIBE SUBSCRIBE CLIENT TRACKING CLIENT ID ",
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the keys are read again and again instead"),
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "to hear changes at once, connect to the server itself, past what stands between") },
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "Lockscope polls the keys instead"),
+        QT_TRANSLATE_NOOP(
+            "lockscope::Diagnosis", "for immediate updates, bypass the proxy and connect to the server directly") },
 };
-constexpr const char* anyLoss = QT_TRANSLATE_NOOP(
-    "lockscope::Diagnosis", "a proxy refuses it, or it was renamed: connect to the server itself, or have it allowed");
+constexpr const char* anyLoss = QT_TRANSLATE_NOOP("lockscope::Diagnosis",
+    "a proxy blocks the command, or it was renamed: connect to the server directly, or allow the command");
 
 void addLoss(Diagnosis& diagnosis, const QByteArray& command)
 {
@@ -221,7 +228,7 @@ QString addressThatHelps(const Error& error, Trouble trouble)
         return QStringLiteral("redis-cluster://") + place;
     if (trouble == Trouble::Sentinel)
         return QStringLiteral("redis-sentinel://%1/?master=NAME").arg(place);
-    return diagnosisText(QT_TRANSLATE_NOOP("lockscope::Diagnosis", "which INFO replication names"));
+    return diagnosisText(QT_TRANSLATE_NOOP("lockscope::Diagnosis", "shown by INFO replication"));
 }
 
 } // namespace

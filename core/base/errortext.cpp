@@ -31,19 +31,19 @@ QString errorTitle(ErrorKind kind)
     case ErrorKind::Permission:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "permission denied"));
     case ErrorKind::Timeout:
-        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "no answer in time"));
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "timed out"));
     case ErrorKind::ConnectionLost:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "connection lost"));
     case ErrorKind::Protocol:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "not a Redis reply"));
     case ErrorKind::Server:
-        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "the server refused"));
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "the server refused the command"));
     case ErrorKind::ReadOnly:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "this connection is read-only"));
     case ErrorKind::NotArmed:
-        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "writes to production are not armed"));
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "writes to production are not enabled"));
     case ErrorKind::ServerReadOnly:
-        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "the server takes no writes"));
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "the server does not accept writes"));
     case ErrorKind::Loading:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "the server is not ready"));
     case ErrorKind::Busy:
@@ -55,11 +55,11 @@ QString errorTitle(ErrorKind kind)
     case ErrorKind::NotHeld:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "the lock is not held with that token"));
     case ErrorKind::NoSuchKey:
-        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "there is no such key"));
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "no such key"));
     case ErrorKind::Taken:
-        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "the lock is taken"));
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "the lock is already held"));
     case ErrorKind::Expired:
-        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "the lease is over"));
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "the lease has expired"));
     case ErrorKind::NoQuorum:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "no quorum"));
     case ErrorKind::OutcomeUnknown:
@@ -73,7 +73,7 @@ QString errorTitle(ErrorKind kind)
     case ErrorKind::Internal:
         break;
     }
-    return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "internal fault"));
+    return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "internal error"));
 }
 
 QString errorMessage(const Error& error)
@@ -94,21 +94,21 @@ QString windowHintOfKind(ErrorKind kind)
 {
     switch (kind) {
     case ErrorKind::Usage:
-        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "check what was typed"));
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "check the input"));
     case ErrorKind::Authentication:
-        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "give user and password"));
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "enter a username and password"));
     case ErrorKind::Timeout:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "the server may be blocked or stopped"));
     case ErrorKind::ReadOnly:
         return translated(QT_TRANSLATE_NOOP(
-            "lockscope::ErrorText", "nothing was sent; connect again without the box Read-only to write"));
+            "lockscope::ErrorText", "nothing was sent; to write, reconnect with Read-only turned off"));
     case ErrorKind::NotArmed:
         return translated(
-            QT_TRANSLATE_NOOP("lockscope::ErrorText", "nothing was sent; arm the writes first (Ctrl+Shift+W)"));
+            QT_TRANSLATE_NOOP("lockscope::ErrorText", "nothing was sent; enable writes first (Ctrl+Shift+W)"));
     case ErrorKind::NotSupported:
-        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "this version cannot do it"));
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "this version does not support it"));
     case ErrorKind::Taken:
-        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "wait for it, or ask the holder"));
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "wait for the lock, or contact the holder"));
     default:
         return {};
     }
@@ -124,80 +124,82 @@ QString hintOfKind(ErrorKind kind)
     case ErrorKind::Usage:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "see --help"));
     case ErrorKind::Resolve:
-        return translated(
-            QT_TRANSLATE_NOOP("lockscope::ErrorText", "check the host name in the URI and the name service"));
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "check the host name in the URI, and DNS"));
     case ErrorKind::Connect:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
-            "check that the server runs, listens on this address, and that no firewall is in between"));
+            "check that the server is running, listens on this address, and is not blocked by a firewall"));
     case ErrorKind::Tls:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
-            "check the certificate, cacert= and the host name; a plain port needs redis:// instead of rediss://"));
+            "check the certificate, cacert= and the host name; for a port without TLS, use redis:// instead of "
+            "rediss://"));
     case ErrorKind::Ssh:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
-            "try ssh by hand to the same host: it must get in without a question (agent, key, known host)"));
+            "run ssh to the same host manually: it must connect without prompting (check the agent, key and known "
+            "hosts)"));
     case ErrorKind::Authentication:
-        return translated(QT_TRANSLATE_NOOP(
-            "lockscope::ErrorText", "give user and password in the URI, in $REDISCLI_AUTH or with --password-file"));
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
+            "provide the username and password in the URI, in $REDISCLI_AUTH or with --password-file"));
     case ErrorKind::Permission:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
-            "ask for the missing ACL rule; docs/access-rights.md lists what an observer and an operator need"));
+            "ask an administrator for the missing ACL permission; docs/access-rights.md lists the permissions for "
+            "observers and operators"));
     case ErrorKind::Timeout:
         return translated(
             QT_TRANSLATE_NOOP("lockscope::ErrorText", "the server may be blocked or stopped; try a longer --timeout"));
     case ErrorKind::ConnectionLost:
-        return translated(
-            QT_TRANSLATE_NOOP("lockscope::ErrorText", "nothing was changed; try again when the connection is back"));
+        return translated(QT_TRANSLATE_NOOP(
+            "lockscope::ErrorText", "nothing was changed; try again when the connection is restored"));
     case ErrorKind::Protocol:
         return translated(
-            QT_TRANSLATE_NOOP("lockscope::ErrorText", "check that host and port are those of a Redis server"));
+            QT_TRANSLATE_NOOP("lockscope::ErrorText", "check that the host and port belong to a Redis server"));
     case ErrorKind::Server:
-        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "the text above is the server's own"));
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "check the key and the server's state"));
     case ErrorKind::ReadOnly:
         return translated(
-            QT_TRANSLATE_NOOP("lockscope::ErrorText", "nothing was sent; start without --read-only to write"));
+            QT_TRANSLATE_NOOP("lockscope::ErrorText", "nothing was sent; to write, run without --read-only"));
     case ErrorKind::NotArmed:
-        return translated(QT_TRANSLATE_NOOP(
-            "lockscope::ErrorText", "nothing was sent; arm the writes first: --arm, or Arm writes in the window"));
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
+            "nothing was sent; enable writes first with --arm, or with Enable writes in the window"));
     case ErrorKind::ServerReadOnly:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "connect to the master, or wait for its replicas"));
     case ErrorKind::Loading:
-        return translated(
-            QT_TRANSLATE_NOOP("lockscope::ErrorText", "wait until the server has loaded its data or found its master"));
-    case ErrorKind::Busy:
         return translated(QT_TRANSLATE_NOOP(
-            "lockscope::ErrorText", "a script blocks the server; SCRIPT KILL ends one that wrote nothing"));
+            "lockscope::ErrorText", "wait until the server has loaded its data or reconnected to its master"));
+    case ErrorKind::Busy:
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
+            "a script is blocking the server; SCRIPT KILL stops a script that has not written anything"));
     case ErrorKind::OutOfMemory:
         return translated(
-            QT_TRANSLATE_NOOP("lockscope::ErrorText", "locks can still be released; acquiring needs free memory"));
+            QT_TRANSLATE_NOOP("lockscope::ErrorText", "locks can still be released; acquiring requires free memory"));
     case ErrorKind::NotSupported:
         return translated(
-            QT_TRANSLATE_NOOP("lockscope::ErrorText", "it takes another server, file, program or setting"));
+            QT_TRANSLATE_NOOP("lockscope::ErrorText", "this requires a different server, file, program or setting"));
     case ErrorKind::NotHeld:
-        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "look who holds it now before you act"));
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "check the current holder before you continue"));
     case ErrorKind::NoSuchKey:
         return translated(QT_TRANSLATE_NOOP(
-            "lockscope::ErrorText", "nobody holds it: it was released, has expired, or has another name or database"));
+            "lockscope::ErrorText", "the lock was released, has expired, or has a different name or database"));
     case ErrorKind::Taken:
-        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "wait with --wait, or ask the holder"));
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "use --wait, or contact the holder"));
     case ErrorKind::Expired:
         return translated(QT_TRANSLATE_NOOP(
-            "lockscope::ErrorText", "somebody else may hold the lock by now; choose a longer TTL, or renew earlier"));
+            "lockscope::ErrorText", "another client may now hold the lock; use a longer TTL, or renew earlier"));
     case ErrorKind::NoQuorum:
-        return translated(QT_TRANSLATE_NOOP(
-            "lockscope::ErrorText", "bring the masters back that failed; more than half of them must answer"));
+        return translated(
+            QT_TRANSLATE_NOOP("lockscope::ErrorText", "restore the failed masters; a majority must be reachable"));
     case ErrorKind::OutcomeUnknown:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
-            "the command may have run; look at the lock before you decide, it was not sent again"));
+            "the command may have run and was not retried; check the lock before you continue"));
     case ErrorKind::Cancelled:
-        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "start it again if you still need it"));
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "run the command again if needed"));
     case ErrorKind::Storage:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "check free space and permissions"));
     case ErrorKind::Unreadable:
-        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "check its name, its permissions and its text"));
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "check the file's name, permissions and contents"));
     case ErrorKind::Internal:
         break;
     }
-    return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "please report it with the log"));
+    return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "please report this error and include the log"));
 }
 
 } // namespace

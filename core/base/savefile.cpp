@@ -75,40 +75,42 @@ QString whoseText(const QByteArray& target)
     const QByteArray folder = folderOf(target);
     if (::stat(target.constData(), &found) == 0 && !mayAccess(target, W_OK)) {
         if (found.st_uid != ::geteuid())
-            return SavingText::tr("it belongs to %1, and you may not change it").arg(userName(found.st_uid));
-        return SavingText::tr("it is write-protected");
+            return SavingText::tr("the file belongs to %1, and you do not have permission to change it")
+                .arg(userName(found.st_uid));
+        return SavingText::tr("the file is write-protected");
     }
     if (::stat(folder.constData(), &found) == 0 && !mayAccess(folder, W_OK | X_OK)) {
         if (found.st_uid != ::geteuid())
-            return SavingText::tr("its folder belongs to %1, and you may not write there").arg(userName(found.st_uid));
-        return SavingText::tr("its folder is read-only");
+            return SavingText::tr("the folder belongs to %1, and you do not have permission to write there")
+                .arg(userName(found.st_uid));
+        return SavingText::tr("the folder is read-only");
     }
-    return SavingText::tr("the system does not let you replace it");
+    return SavingText::tr("the system does not allow replacing the file");
 }
 
 QString causeText(int errorNumber, const QByteArray& target)
 {
     switch (errorNumber) {
     case ENOSPC:
-        return SavingText::tr("no space is left on its disk");
+        return SavingText::tr("no space is left on the disk");
     case EDQUOT:
-        return SavingText::tr("your share of the disk space is used up");
+        return SavingText::tr("your disk quota is exceeded");
     case EFBIG:
-        return SavingText::tr("no space is left for it: files may not be larger here (ulimit -f)");
+        return SavingText::tr("no space is left: the file size limit was reached (ulimit -f)");
     case EROFS:
-        return SavingText::tr("its disk is read-only");
+        return SavingText::tr("the file system is read-only");
     case EACCES:
     case EPERM:
         return whoseText(target);
     case ENOENT:
     case ENOTDIR:
-        return SavingText::tr("there is no folder %1").arg(QFile::decodeName(folderOf(target)));
+        return SavingText::tr("the folder %1 does not exist").arg(QFile::decodeName(folderOf(target)));
     case EISDIR:
-        return SavingText::tr("it is a folder");
+        return SavingText::tr("the path is a folder");
     case EBUSY:
-        return SavingText::tr("it is mounted by itself and cannot be replaced; mount its folder instead");
+        return SavingText::tr("the file is a mount point and cannot be replaced; mount its folder instead");
     case ELOOP:
-        return SavingText::tr("it is a link that leads to itself");
+        return SavingText::tr("the path is a symbolic link that points to itself");
     default:
         return QString::fromLocal8Bit(std::strerror(errorNumber)); // NOLINT(concurrency-mt-unsafe): glibc's is safe
     }
@@ -301,17 +303,16 @@ Status FileLock::take(std::chrono::milliseconds patience)
     QString program;
     if (m_lock.error() == QLockFile::LockFailedError) {
         if (!m_lock.getLockInfo(&process, &host, &program))
-            return fail(
-                ErrorKind::Storage, m_path + QStringLiteral(": ") + SavingText::tr("another program keeps it locked"));
+            return fail(ErrorKind::Storage,
+                m_path + QStringLiteral(": ") + SavingText::tr("the file is locked by another program"));
         return fail(ErrorKind::Storage,
             m_path + QStringLiteral(": ")
-                + SavingText::tr("%1 (process %2 on %3) keeps it locked").arg(program).arg(process).arg(host));
+                + SavingText::tr("the file is locked by %1 (process %2 on %3)").arg(program).arg(process).arg(host));
     }
     // A lock needs place on the disk, too.
     if (const Status possible = canSaveFile(m_path); !possible)
         return possible;
-    return fail(ErrorKind::Storage,
-        m_path + QStringLiteral(": ") + SavingText::tr("it cannot be locked against other programs"));
+    return fail(ErrorKind::Storage, m_path + QStringLiteral(": ") + SavingText::tr("the file cannot be locked"));
 }
 
 QString lockHolder(const QString& path)

@@ -29,7 +29,8 @@ Result<Secret> readSecretFile(const QString& path)
     const QByteArray line = text->split('\n').first();
     if (line.isEmpty() && !text->trimmed().isEmpty())
         return fail(ErrorKind::Unreadable,
-            path + QStringLiteral(": ") + SecretFileText::tr("its first line is empty, and only that one counts"));
+            path + QStringLiteral(": ")
+                + SecretFileText::tr("the first line is empty, and only the first line is used"));
     return Secret(line, path);
 }
 
@@ -43,13 +44,13 @@ QString secretDoubt(const Secret& secret)
     if (bytes.isEmpty())
         what = QT_TRANSLATE_NOOP("lockscope::SecretFile", "%1 is empty");
     else if (!isUtf8(bytes))
-        what = QT_TRANSLATE_NOOP("lockscope::SecretFile", "%1 is no UTF-8, which most passwords are: save it as UTF-8");
+        what = QT_TRANSLATE_NOOP("lockscope::SecretFile", "%1 is not valid UTF-8: save it as UTF-8");
     else if (std::ranges::any_of(QByteArrayView(" \t\n\r"), isAtAnEnd))
-        what = QT_TRANSLATE_NOOP("lockscope::SecretFile", "%1 begins or ends with a blank");
+        what = QT_TRANSLATE_NOOP("lockscope::SecretFile", "%1 begins or ends with a space");
     else if (!unseenIn(bytes).isEmpty())
-        what = QT_TRANSLATE_NOOP("lockscope::SecretFile", "%1 has a character that nobody sees");
+        what = QT_TRANSLATE_NOOP("lockscope::SecretFile", "%1 contains an invisible character");
     else if (bytes.size() > 1 && bytes.front() == bytes.back() && (isAtAnEnd('"') || isAtAnEnd('\'')))
-        what = QT_TRANSLATE_NOOP("lockscope::SecretFile", "%1 stands in quotes, which were sent with it");
+        what = QT_TRANSLATE_NOOP("lockscope::SecretFile", "%1 is enclosed in quotes, which were sent as part of it");
     if (!what)
         return {};
     const QString which = secret.origin().isEmpty() ? SecretFileText::tr("the password")

@@ -145,7 +145,7 @@ struct Mistake {
 Mistake habitIn(QByteArrayView text)
 {
     if (text.trimmed().isEmpty())
-        return { 0, QT_TRANSLATE_NOOP("lockscope::TextFile", "there is nothing in it") };
+        return { 0, QT_TRANSLATE_NOOP("lockscope::TextFile", "the file is empty") };
     bool inText = false;
     for (qsizetype at = 0; at < text.size(); ++at) {
         const char c = text[at];
@@ -155,18 +155,22 @@ Mistake habitIn(QByteArrayView text)
         } else if (inText) {
             at += c == '\\';
             if (c == '\n')
-                return { at, QT_TRANSLATE_NOOP("lockscope::TextFile", "a text ends in the line in which it begins") };
+                return { at,
+                    QT_TRANSLATE_NOOP("lockscope::TextFile", "a string must end on the line where it begins") };
         } else if (c == '#' || c == '/') {
-            return { at, QT_TRANSLATE_NOOP("lockscope::TextFile", "JSON has no comments") };
+            return { at, QT_TRANSLATE_NOOP("lockscope::TextFile", "JSON does not allow comments") };
         } else if (c == ',' && std::ranges::any_of(QByteArrayView("}],"), [next = rest.sliced(1).trimmed()](char end) {
                        return next.startsWith(end);
                    })) {
-            return { at, QT_TRANSLATE_NOOP("lockscope::TextFile", "there is a comma too many") };
+            return { at, QT_TRANSLATE_NOOP("lockscope::TextFile", "there is an extra comma") };
         } else if (c == '`') {
-            return { at, QT_TRANSLATE_NOOP("lockscope::TextFile", "the ` of a chat or a page does not belong to it") };
+            return { at,
+                QT_TRANSLATE_NOOP("lockscope::TextFile",
+                    "remove the backtick (`), which may have been copied from a chat or web page") };
         } else if (c == '\''
             || std::ranges::any_of(curlyQuotes, [rest](const char* quote) { return rest.startsWith(quote); })) {
-            return { at, QT_TRANSLATE_NOOP("lockscope::TextFile", "texts stand in straight double quotes") };
+            return { at,
+                QT_TRANSLATE_NOOP("lockscope::TextFile", "strings must be enclosed in straight double quotes") };
         }
     }
     return {};
@@ -180,7 +184,7 @@ Result<QByteArray> readText(const QString& path, qint64 largest, TextPart part)
     const auto unreadable
         = [&path](const QString& why) { return fail(ErrorKind::Unreadable, path + QStringLiteral(": ") + why); };
     if (!isInput && QFileInfo(path).isDir())
-        return unreadable(ReadingText::tr("it is a folder"));
+        return unreadable(ReadingText::tr("the path is a folder"));
     QFile file(path);
     if (!(isInput ? file.open(stdin, QIODevice::ReadOnly) : file.open(QIODevice::ReadOnly)))
         return unreadable(file.errorString());
@@ -197,7 +201,7 @@ Result<QByteArray> readText(const QString& path, qint64 largest, TextPart part)
     if (file.error() != QFileDevice::NoError)
         return unreadable(file.errorString());
     if (bytes.size() > largest)
-        return unreadable(ReadingText::tr("it is larger than %1 KiB").arg(largest / 1024));
+        return unreadable(ReadingText::tr("the file is larger than %1 KiB").arg(largest / 1024));
     return plainText(bytes);
 }
 
@@ -221,7 +225,7 @@ QString unseenIn(QByteArrayView text)
     if (std::ranges::all_of(text, isPlain))
         return {};
     if (!isUtf8(text))
-        return ReadingText::tr("the byte 0x%1, which is no UTF-8")
+        return ReadingText::tr("the byte 0x%1, which is not valid UTF-8")
             .arg(uint(firstStrayByte(text)), 2, 16, QLatin1Char('0'));
     const QList<uint> characters = QString::fromUtf8(text).toUcs4();
     for (qsizetype i = 0; i < characters.size(); ++i) {
@@ -236,23 +240,22 @@ QString typedDoubt(QByteArrayView text)
     if (text.isEmpty())
         return {};
     if (const QString unseen = unseenIn(text); !unseen.isEmpty())
-        return ReadingText::tr("there is something that nobody sees: %1").arg(unseen);
+        return ReadingText::tr("it contains an invisible character: %1").arg(unseen);
     const auto isAtAnEnd = [text](const char* sign) { return text.startsWith(sign) || text.endsWith(sign); };
     for (const char* quote : curlyQuotes) {
         if (isAtAnEnd(quote))
-            return ReadingText::tr("the curly quote %1 is taken for a part of the name: take it away")
+            return ReadingText::tr("the curly quote %1 is treated as part of the name: remove it")
                 .arg(QString::fromUtf8(quote));
     }
     for (const char* sign : { "\"", "'", "`", ",", ";" }) {
         const bool isEscaped = text.size() > 1 && text[text.size() - 2] == '\\';
         if ((text.endsWith(sign) && !isEscaped) || (text.startsWith(sign) && *sign != ',' && *sign != ';'))
             return ReadingText::tr(
-                "the sign %1 at its end is taken for a part of the name: take it away, or write \\%1 "
-                "where it belongs there")
+                "the trailing %1 is treated as part of the name: remove it, or write \\%1 if it is intended")
                 .arg(QString::fromUtf8(sign));
     }
     if (isAtAnEnd(" ") || isAtAnEnd("\t"))
-        return ReadingText::tr("the blank at its end is taken for a part of the name");
+        return ReadingText::tr("the trailing space is treated as part of the name");
     return lookalikeWarning(QString::fromUtf8(text));
 }
 

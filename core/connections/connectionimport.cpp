@@ -33,8 +33,8 @@ constexpr qsizetype longestStart = 4096; ///< of a file, where its form is looke
 
 QString unknownExport()
 {
-    return ConnectionText::tr("this is no export of RedisInsight, RESP.app, Another Redis Desktop Manager or Tiny RDM, "
-                              "and no list of Lockscope, that can be read");
+    return ConnectionText::tr("the file is not a readable export from RedisInsight, RESP.app, Another Redis Desktop "
+                              "Manager, Tiny RDM or Lockscope");
 }
 
 using Names = ExportFields::Names;
@@ -186,10 +186,11 @@ void ImportedEntryReader::readTls()
     const bool checksNot = m_fields.answer({ "verifyServerCert", "sslOptions.rejectUnauthorized" }) == Answer::No
         || m_fields.answer({ "ssl_ignore_all_errors", "ssl.allowInsecure" }) == Answer::Yes;
     if (checksNot)
-        m_result.notes.append(ConnectionText::tr(
-            "It accepted any certificate; here the certificate is checked until you say otherwise."));
+        m_result.notes.append(ConnectionText::tr("The original connection accepted any certificate. Lockscope verifies "
+                                                 "the certificate unless you turn this off."));
     if (!m_textsOfFiles.isEmpty())
-        m_result.notes.append(ConnectionText::tr("Not a file, save it as one and choose it: %1.")
+        m_result.notes.append(ConnectionText::tr(
+            "These items are embedded in the export. Save each one to a file and select that file: %1.")
                                   .arg(m_textsOfFiles.join(QStringLiteral(", "))));
     if (m_spec.tls.certificateFile.isEmpty() != m_spec.tls.keyFile.isEmpty()) {
         m_spec.tls.certificateFile.clear();
@@ -226,10 +227,11 @@ void ImportedEntryReader::readSsh()
     }
     const QString shown
         = destination.host.isEmpty() ? QStringLiteral("?") : displayText(destination.text().toUtf8(), longestName);
-    m_result.notes.append((isGood
-            ? ConnectionText::tr("It goes through SSH (%1) with your own keys; those of the export are not taken over.")
-            : ConnectionText::tr("It went through SSH (%1), which cannot be taken over: name the way yourself."))
-                              .arg(shown));
+    m_result.notes.append(
+        (isGood ? ConnectionText::tr(
+             "The connection uses SSH (%1) with your own keys. Keys in the export are not imported.")
+                : ConnectionText::tr("The SSH settings (%1) cannot be imported. Enter them manually."))
+            .arg(shown));
 }
 
 /// What keeps an operator from harm stays on where the export is not clear.
@@ -247,8 +249,9 @@ void ImportedEntryReader::readGuards()
     if (m_fields.unclear().isEmpty())
         return;
     connection.readOnly = true;
-    m_result.notes.append(ConnectionText::tr("Not understood, so it is read-only until you have looked at it: %1.")
-                              .arg(m_fields.unclear().join(QStringLiteral(", "))));
+    m_result.notes.append(
+        ConnectionText::tr("Some settings were not recognized, so the connection is read-only until you review it: %1.")
+            .arg(m_fields.unclear().join(QStringLiteral(", "))));
 }
 
 void ImportedEntryReader::readRest()
@@ -270,16 +273,16 @@ void ImportedEntryReader::check()
     // A host like `x@y` would be read as another host, with a user.
     if (checked && *checked != m_spec)
         checked = fail(ErrorKind::Usage,
-            ConnectionText::tr("one of its fields holds more than belongs there, like a user in the host"));
+            ConnectionText::tr("a field has unexpected content, such as a username in the host field"));
     if (!m_isAddressClear)
         checked = fail(ErrorKind::Usage,
-            ConnectionText::tr("how to reach its server is not clear (%1); mend that in the export")
+            ConnectionText::tr("the server address is ambiguous (%1); fix it in the export")
                 .arg(m_fields.unclear().join(QStringLiteral(", "))));
     m_result.isUsable = checked.has_value();
     if (checked)
         m_result.connection.specs = { *checked };
     else
-        m_result.notes.append(ConnectionText::tr("It cannot be used: %1.").arg(checked.error().detail));
+        m_result.notes.append(ConnectionText::tr("The connection cannot be used: %1.").arg(checked.error().detail));
     if (m_result.connection.name.isEmpty())
         m_result.connection.name = checked ? checked->endpoint().text() : QStringLiteral("?");
 }
@@ -293,7 +296,7 @@ ConnectionImport readOwnList(const SavedConnections& book)
         ImportedConnection imported;
         if (connection.passwordSource == PasswordSource::Command)
             imported.notes.append(
-                ConnectionText::tr("Its password came from a command, which is not taken over: %1")
+                ConnectionText::tr("The password command was not imported: %1")
                     .arg(displayText(connection.passwordCommand.join(QLatin1Char(' ')).toUtf8(), longestName)));
         if (connection.passwordSource != PasswordSource::None)
             connection.passwordSource = PasswordSource::Ask;
@@ -311,7 +314,7 @@ ConnectionImport readOwnList(const SavedConnections& book)
         unread.connection.id = newConnectionId();
         unread.connection.name
             = name.isEmpty() ? QStringLiteral("?") : displayText(name.simplified().toUtf8(), longestName);
-        unread.notes = { ConnectionText::tr("It cannot be used: %1.").arg(book.faults[i]) };
+        unread.notes = { ConnectionText::tr("The connection cannot be used: %1.").arg(book.faults[i]) };
         import.connections.append(unread);
     }
     return import;
@@ -445,10 +448,10 @@ Result<ConnectionImport> parseConnectionExport(const QByteArray& bytes)
     import.program = opened->program.isEmpty() ? programOf(entries) : opened->program;
     addEntries(entries, {}, groupsOf(opened->document), import);
     if (import.connections.size() > mostConnections)
-        return fail(
-            ErrorKind::NotSupported, ConnectionText::tr("it holds more than %1 connections").arg(mostConnections));
+        return fail(ErrorKind::NotSupported,
+            ConnectionText::tr("the file contains more than %1 connections").arg(mostConnections));
     if (import.connections.isEmpty())
-        return fail(ErrorKind::Usage, ConnectionText::tr("its groups hold no connection"));
+        return fail(ErrorKind::Usage, ConnectionText::tr("the groups contain no connections"));
     return import;
 }
 

@@ -54,25 +54,25 @@ QString probeStepTitle(ProbeStep::Kind kind)
 {
     switch (kind) {
     case Kind::Resolve:
-        return ConnectionText::tr("Find the address");
+        return ConnectionText::tr("Resolve the address");
     case Kind::Connect:
         return ConnectionText::tr("Connect");
     case Kind::Tls:
         return ConnectionText::tr("Encrypt (TLS)");
     case Kind::Login:
-        return ConnectionText::tr("Log in");
+        return ConnectionText::tr("Authenticate");
     case Kind::Ping:
         return ConnectionText::tr("Ping");
     case Kind::Role:
         return ConnectionText::tr("Role");
     case Kind::Master:
-        return ConnectionText::tr("Ask for the master");
+        return ConnectionText::tr("Find the master");
     case Kind::Nodes:
-        return ConnectionText::tr("Ask for the nodes");
+        return ConnectionText::tr("Find the nodes");
     case Kind::Reading:
         return ConnectionText::tr("Read locks");
     case Kind::Capabilities:
-        return ConnectionText::tr("What can be watched");
+        return ConnectionText::tr("Change detection");
     }
     return {};
 }
@@ -182,16 +182,17 @@ QString ConnectionProbe::passedText(ProbeStep::Kind kind) const
 {
     switch (kind) {
     case Kind::Tls:
-        return ConnectionText::tr("encrypted; the certificate is good");
+        return ConnectionText::tr("encrypted; the certificate is valid");
     case Kind::Login:
         return ConnectionText::tr("accepted");
     case Kind::Ping:
-        return ConnectionText::tr("answered");
+        return ConnectionText::tr("replied");
     default:
         break;
     }
     const QString via = m_server.spec.endpoint().via;
-    return via.isEmpty() ? ConnectionText::tr("connected") : ConnectionText::tr("connected by ssh through %1").arg(via);
+    return via.isEmpty() ? ConnectionText::tr("connected")
+                         : ConnectionText::tr("connected over SSH through %1").arg(via);
 }
 
 void ConnectionProbe::showState(Connection::State state)
@@ -210,8 +211,8 @@ void ConnectionProbe::showState(Connection::State state)
         return;
     const bool isUnchecked = m_steps.constLast().kind == Kind::Tls && m_server.spec.tls.insecure;
     if (isUnchecked)
-        end(StepState::Warned, ConnectionText::tr("encrypted, but anybody could be at the other end"),
-            ConnectionText::tr("Name the CA certificate, and let the certificate be checked."));
+        end(StepState::Warned, ConnectionText::tr("encrypted, but the server's identity is not verified"),
+            ConnectionText::tr("Select the CA certificate and turn on certificate verification."));
     else
         end(StepState::Passed, passedText(m_steps.constLast().kind));
     begin(kind);
@@ -251,7 +252,8 @@ void ConnectionProbe::serverLost(const Error& error)
     const bool isOwnDoor = m_server.part == ProbePart::Sentinel && error.serverCode == "WRONGPASS";
     if (isOwnDoor && hadCredentials && !m_first.hasSentinelCredentials()) {
         end(StepState::Warned, errorMessage(error),
-            ConnectionText::tr("Those are the master's, then. The Sentinel is tried again without."));
+            ConnectionText::tr(
+                "The credentials are assumed to be for the master. Reconnecting to the Sentinel without them."));
         Server again = m_server;
         again.spec.user.clear();
         again.spec.password = Secret();

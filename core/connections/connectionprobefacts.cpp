@@ -39,15 +39,15 @@ void ConnectionProbe::showFacts(const ServerFacts& facts)
     const QString name = QString::fromUtf8(facts.flavour + ' ' + facts.version);
     const bool isReplica = facts.role == "slave";
     if (facts.role.isEmpty())
-        end(FactState::Warned, ConnectionText::tr("the user may not run INFO"),
+        end(FactState::Warned, ConnectionText::tr("the user is not permitted to run INFO"),
             grantAdvice(m_server.spec, { QStringLiteral("info") }));
     else if (!isReplica)
-        end(FactState::Passed, ConnectionText::tr("%1, a master").arg(name));
+        end(FactState::Passed, ConnectionText::tr("%1, master").arg(name));
     else if (isOfCluster(m_server.part))
-        end(FactState::Passed, ConnectionText::tr("%1, a replica").arg(name));
+        end(FactState::Passed, ConnectionText::tr("%1, replica").arg(name));
     else
-        end(FactState::Warned, ConnectionText::tr("%1, a replica").arg(name),
-            ConnectionText::tr("Locks are taken on the master: connect to that one."));
+        end(FactState::Warned, ConnectionText::tr("%1, replica").arg(name),
+            ConnectionText::tr("Locks are acquired on the master. Connect to the master instead."));
     tryReading(facts);
 }
 
@@ -78,14 +78,15 @@ void ConnectionProbe::showReading(const ServerFacts& facts)
 {
     const QString comma = QStringLiteral(", ");
     if (!m_absent.isEmpty())
-        end(FactState::Failed, ConnectionText::tr("the server does not have %1").arg(m_absent.join(comma)),
-            ConnectionText::tr("Its operator has renamed or disabled that; without it no lock can be listed."));
+        end(FactState::Failed, ConnectionText::tr("the server does not support %1").arg(m_absent.join(comma)),
+            ConnectionText::tr("The command was renamed or disabled. Locks cannot be listed without it."));
     else if (!m_refused.isEmpty())
-        end(FactState::Failed, ConnectionText::tr("the user may not run %1").arg(m_refused.join(comma)),
+        end(FactState::Failed, ConnectionText::tr("the user is not permitted to run %1").arg(m_refused.join(comma)),
             grantAdvice(m_server.spec, m_refused));
     else if (facts.mode == "cluster" && !isOfCluster(m_server.part))
-        end(FactState::Warned, ConnectionText::tr("only its own part of a cluster"),
-            ConnectionText::tr("This server is a node of a cluster: choose Cluster as the kind, to see all of it."));
+        end(FactState::Warned, ConnectionText::tr("only this node's share of the cluster"),
+            ConnectionText::tr(
+                "This server is a cluster node. Select Cluster as the connection type to see all locks."));
     else
         end(FactState::Passed, ConnectionText::tr("allowed"));
     if (m_absent.isEmpty() && m_refused.isEmpty())
@@ -98,11 +99,12 @@ void ConnectionProbe::showCapabilities(const ServerFacts& facts)
 {
     begin(StepKind::Capabilities);
     if (!facts.configReadable)
-        end(FactState::Warned, ConnectionText::tr("the server does not show its configuration"),
-            ConnectionText::tr("Changes are then heard by client tracking, or by polling."));
+        end(FactState::Warned, ConnectionText::tr("the server's configuration is not readable"),
+            ConnectionText::tr("Changes are detected by client tracking or polling instead."));
     else if (!facts.notifyFlags.contains('K') && !facts.notifyFlags.contains('E'))
         end(FactState::Warned, ConnectionText::tr("keyspace notifications are off"),
-            ConnectionText::tr("Client tracking is used instead; it does not tell how a lock ended."));
+            ConnectionText::tr(
+                "Client tracking is used instead. It does not report whether a lock was released or expired."));
     else
         end(FactState::Passed,
             ConnectionText::tr("keyspace notifications %1, %2 keys")

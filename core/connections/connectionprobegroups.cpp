@@ -58,8 +58,9 @@ void ConnectionProbe::askSentinel()
         if (reply)
             showMaster(*reply);
         else if (reply.error().kind == ErrorKind::NotSupported || reply.error().kind == ErrorKind::Server) {
-            end(GroupState::Failed, ConnectionText::tr("it is no Sentinel"),
-                ConnectionText::tr("Name the Sentinels, usually at port 26379; or choose One server as the kind."));
+            end(GroupState::Failed, ConnectionText::tr("the server is not a Sentinel"),
+                ConnectionText::tr(
+                    "Enter the Sentinel addresses (usually port 26379), or select Standalone as the connection type."));
             serverDone(false);
         } else {
             serverLost(reply.error());
@@ -87,11 +88,11 @@ void ConnectionProbe::listMasters()
     m_connection->send({ "SENTINEL", "MASTERS" }, [this](Result<ReplyView> reply) {
         const QStringList names = reply ? masterNames(*reply) : QStringList();
         end(GroupState::Failed,
-            ConnectionText::tr("it knows no master %1").arg(displayText(m_masterName, longestGroupWord)),
-            !reply ? ConnectionText::tr("SENTINEL MASTERS in redis-cli lists the names.")
+            ConnectionText::tr("the Sentinel has no master named %1").arg(displayText(m_masterName, longestGroupWord)),
+            !reply ? ConnectionText::tr("Run SENTINEL MASTERS in redis-cli to list the names.")
                 : names.isEmpty()
-                ? ConnectionText::tr("It watches over no master at all: is it the right Sentinel?")
-                : ConnectionText::tr("The masters that it knows: %1. Write one of them as master name.")
+                ? ConnectionText::tr("This Sentinel monitors no masters. Check that the address is correct.")
+                : ConnectionText::tr("Known masters: %1. Enter one of these as the master name.")
                       .arg(names.join(QStringLiteral(", "))));
         serverDone(false);
     });
@@ -104,8 +105,9 @@ void ConnectionProbe::askNodes()
         if (reply) {
             showNodes(*reply);
         } else if (reply.error().detail.contains(QLatin1StringView("cluster support disabled"))) {
-            end(GroupState::Failed, ConnectionText::tr("it is no node of a cluster"),
-                ConnectionText::tr("Choose One server as the kind, or name a node of the cluster."));
+            end(GroupState::Failed, ConnectionText::tr("the server is not a cluster node"),
+                ConnectionText::tr(
+                    "Select Standalone as the connection type, or enter the address of a cluster node."));
             serverDone(false);
         } else {
             serverLost(reply.error());
@@ -118,16 +120,17 @@ void ConnectionProbe::showNodes(ReplyView reply)
     const ClusterShape shape = shapeOf(reply, m_server.spec.endpoint());
     const int missing = clusterSlotCount - shape.servedSlots;
     if (shape.masters.isEmpty()) {
-        end(GroupState::Failed, ConnectionText::tr("no node of it has a slot"),
-            ConnectionText::tr("It has lost its cluster, or was never taken in: CLUSTER NODES in redis-cli tells."));
+        end(GroupState::Failed, ConnectionText::tr("no node has any slots assigned"),
+            ConnectionText::tr(
+                "The node has left its cluster or never joined one. Run CLUSTER NODES in redis-cli for details."));
         serverDone(false);
         return;
     }
     const QString masters = ConnectionText::tr("%Ln masters", nullptr, int(shape.masters.size()));
     if (missing > 0)
-        end(GroupState::Warned, ConnectionText::tr("%1; nobody serves %2 slots").arg(masters).arg(missing),
-            ConnectionText::tr("Locks in those slots can be neither seen nor taken: CLUSTER NODES in redis-cli tells "
-                               "who had them."));
+        end(GroupState::Warned, ConnectionText::tr("%1; %2 slots are not served").arg(masters).arg(missing),
+            ConnectionText::tr("Locks in those slots cannot be read or acquired. Run CLUSTER NODES in redis-cli to "
+                               "find the affected nodes."));
     else
         end(GroupState::Passed, masters);
     m_isCluster = true;

@@ -58,11 +58,11 @@ Status readLinkPart(LockLink& link, const QByteArray& name, const QByteArray& va
         bool isNumber = false;
         link.database = value.toInt(&isNumber);
         if (!isNumber || link.database < 0)
-            return badLink(LinkText::tr("the database of the link is no number"));
+            return badLink(LinkText::tr("the database in the link is not a number"));
     } else if (name == "uri") {
         const Result<ConnectionSpec> spec = parseConnectionUri(QString::fromUtf8(value));
         if (!spec || spec->endpoints.isEmpty())
-            return badLink(LinkText::tr("the link names no server that can be reached"));
+            return badLink(LinkText::tr("the link contains no usable server address"));
         link.servers.append(addressOf(*spec));
     }
     return {};
@@ -106,7 +106,7 @@ bool isLockLink(QStringView text) { return text.trimmed().startsWith(linkScheme,
 Result<LockLink> parseLockLink(const QString& text)
 {
     if (!isLockLink(text) || text.size() > longestLink)
-        return badLink(LinkText::tr("this is no link of Lockscope's: lockscope://open?uri=…&key=…"));
+        return badLink(LinkText::tr("this is not a Lockscope link (expected lockscope://open?uri=…&key=…)"));
     const QByteArray link = text.trimmed().toUtf8();
     if (!isWellEncoded(link))
         return badLink(LinkText::tr("the link is damaged: copy it again"));
@@ -121,7 +121,7 @@ Result<LockLink> parseLockLink(const QString& text)
             return fail(taken.error());
     }
     if (read.servers.isEmpty() || read.servers.size() > mostLinkedServers)
-        return badLink(LinkText::tr("the link names no server that can be reached"));
+        return badLink(LinkText::tr("the link contains no usable server address"));
     return read;
 }
 

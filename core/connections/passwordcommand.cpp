@@ -50,7 +50,7 @@ public:
     [[nodiscard]] Result<Secret> timeoutError(Milliseconds timeout) const
     {
         return fail(ErrorKind::Timeout,
-            ConnectionText::tr("the password command %1 did not end within %2 s")
+            ConnectionText::tr("the password command %1 did not finish within %2 s")
                 .arg(m_name)
                 .arg(double(timeout.count()) / 1000));
     }
@@ -60,7 +60,7 @@ public:
         if (error() == FailedToStart)
             return noPassword(m_name, errorString());
         if (exitStatus() != NormalExit || exitCode() != 0)
-            return noPassword(m_name, ConnectionText::tr("ended with status %1").arg(exitCode()));
+            return noPassword(m_name, ConnectionText::tr("exited with status %1").arg(exitCode()));
         QByteArray line = m_output.split('\n').constFirst();
         if (line.endsWith('\r'))
             line.chop(1);

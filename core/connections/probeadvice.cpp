@@ -30,19 +30,19 @@ QString sshCommand(const ConnectionSpec& spec)
 QString sshAdvice(const Error& error, const ConnectionSpec& spec)
 {
     if (error.kind == ErrorKind::NotSupported)
-        return ConnectionText::tr("Install ssh on this machine, and try again.");
+        return ConnectionText::tr("Install ssh on this machine and try again.");
     if (error.kind == ErrorKind::Resolve)
-        return ConnectionText::tr("Check the name of the host that ssh goes to, or its entry in ~/.ssh/config.");
+        return ConnectionText::tr("Check the SSH host name, or its entry in ~/.ssh/config.");
     if (error.detail.contains(QLatin1StringView("Host key verification failed")))
-        return ConnectionText::tr("The host's key is not known here, or has changed. Run %1 in a terminal, compare the "
-                                  "fingerprint with the one that its administrator tells, and accept no other.")
+        return ConnectionText::tr("The host key is unknown or has changed. Run %1 in a terminal, and accept the key "
+                                  "only if its fingerprint matches the one from the administrator.")
             .arg(sshCommand(spec));
     if (error.kind == ErrorKind::Ssh)
-        return ConnectionText::tr("%1 must get in without a question: load the key into the agent (ssh-add), or name "
-                                  "it in ~/.ssh/config, and have it allowed over there.")
+        return ConnectionText::tr("%1 must connect without prompting. Add your key to the agent (ssh-add) or to "
+                                  "~/.ssh/config, and authorize it on the SSH host.")
             .arg(sshCommand(spec));
-    return ConnectionText::tr("Run %1 in a terminal. If it gets in, the server is not reached from there: check its "
-                              "address as that host sees it, and that its sshd allows forwarding.")
+    return ConnectionText::tr("Run %1 in a terminal. If it connects, the SSH host cannot reach the server: check the "
+                              "server's address as seen from that host, and that sshd allows forwarding.")
         .arg(sshCommand(spec));
 }
 
@@ -50,73 +50,73 @@ QString tlsAdvice(const Error& error, const TlsOptions& options)
 {
     for (const QString& file : { options.caCertificateFile, options.certificateFile, options.keyFile }) {
         if (!file.isEmpty() && error.detail.startsWith(file))
-            return ConnectionText::tr(
-                "Check that the file is there, that you may read it, and that it holds PEM text.");
+            return ConnectionText::tr("Check that the file exists, is readable, and is in PEM format.");
     }
     const std::optional<CertificateFault> fault = certificateFaultIn(error.detail);
     if (!fault)
-        return ConnectionText::tr(
-            "Does this port speak TLS at all? If so, it may want a client certificate and its key, "
-            "or refuse the one that it was given.");
+        return ConnectionText::tr("Check that this port uses TLS. If it does, the server may require a client "
+                                  "certificate and key, or may have rejected the one provided.");
     switch (*fault) {
     case CertificateFault::Authority:
-        return ConnectionText::tr("Name the CA certificate that the server's operator gives you.");
+        return ConnectionText::tr("Select the CA certificate provided by the server's administrator.");
     case CertificateFault::Name:
-        return ConnectionText::tr(
-            "Write the host as the certificate has it, or put that name into Server name (SNI). If it is the name of a "
-            "stranger, somebody may stand in between.");
+        return ConnectionText::tr("Use the host name from the certificate, or enter it under Server name (SNI). If you "
+                                  "do not recognize the name, the connection may be intercepted.");
     case CertificateFault::Time:
-        return ConnectionText::tr("Have the certificate renewed, and check the clock of this machine.");
+        return ConnectionText::tr("Renew the certificate, and check this machine's clock.");
     case CertificateFault::Other:
         break;
     }
-    return ConnectionText::tr("Have the certificate mended, or name another CA certificate.");
+    return ConnectionText::tr("Replace the certificate, or select a different CA certificate.");
 }
 
 QString passwordAdvice(const Error& error, const ConnectionSpec& spec, ProbePart part)
 {
     if (error.serverCode == "DENIED")
-        return ConnectionText::tr("The server lets in only what comes from its own machine (protected mode): set a "
-                                  "password there, or go through SSH.");
+        return ConnectionText::tr("The server accepts only local connections (protected mode). Set a password on the "
+                                  "server, or connect through SSH.");
     if (part == ProbePart::SentinelMaster)
-        return ConnectionText::tr("User and password of this connection are those of the master, not of the Sentinels: "
-                                  "check them there.");
+        return ConnectionText::tr(
+            "This connection's username and password are for the master, not the Sentinels. Check them on the master.");
     if (part == ProbePart::Sentinel)
         return ConnectionText::tr("The Sentinel requires its own credentials. Check the Sentinel user and the Sentinel "
                                   "password of this connection.");
     if (spec.password.isEmpty())
-        return ConnectionText::tr("It was tried without a password: choose where the password comes from, or type it.");
+        return ConnectionText::tr("No password was sent. Select a password source, or enter the password.");
     if (spec.user.isEmpty())
         return ConnectionText::tr(
-            "Wrong password for user 'default'. If yours belongs to another user, name that user too.");
-    return ConnectionText::tr("There is no user %1, or it is switched off, or its password is another one; the server "
-                              "does not say which. ACL GETUSER %1 tells an administrator.")
+            "Wrong password for user 'default'. If the password belongs to another user, enter that username too.");
+    return ConnectionText::tr("The user %1 does not exist, is disabled, or has a different password. An administrator "
+                              "can check with ACL GETUSER %1.")
         .arg(displayText(spec.user.toUtf8(), longestWord));
 }
 
 QString databaseAdvice(const Error& error, const ConnectionSpec& spec)
 {
     if (error.detail.contains(QLatin1StringView("cluster mode")) && spec.memberOf == Topology::Cluster)
-        return ConnectionText::tr("This cluster has database 0 only; those of Valkey 9 may have more.");
+        return ConnectionText::tr("This cluster supports only database 0. Valkey 9 clusters can have more databases.");
     if (error.detail.contains(QLatin1StringView("cluster mode")))
-        return ConnectionText::tr("This server is a node of a cluster: choose Cluster as the kind.");
+        return ConnectionText::tr("This server is a cluster node. Select Cluster as the connection type.");
     if (error.detail.contains(QLatin1StringView("out of range")))
-        return ConnectionText::tr("The server has fewer databases (16, unless it was told otherwise): choose a smaller "
-                                  "number. If it is a node of a cluster, choose Cluster as the kind.");
+        return ConnectionText::tr("The database number is out of range (servers have 16 by default). Select a lower "
+                                  "number, or select Cluster as the connection type if the server is a cluster node.");
     return {};
 }
 
 QString connectAdvice(const Error& error, const ConnectionSpec& spec, ProbePart part)
 {
     if (spec.link == LinkKind::Unix)
-        return ConnectionText::tr("Check the path, that the server runs, and that you may read and write its socket.");
+        return ConnectionText::tr(
+            "Check the path, that the server is running, and that you have read and write access to the socket.");
     if (part == ProbePart::SentinelMaster || part == ProbePart::ClusterMaster)
-        return ConnectionText::tr("This address is told by the servers themselves and must be reachable from here. If "
-                                  "it is known only over there, go through SSH, or have them announce another one.");
+        return ConnectionText::tr(
+            "The servers announce this address, and it must be reachable from this machine. If the address is "
+            "internal, connect through SSH or configure the servers to announce a different one.");
     if (error.kind == ErrorKind::Timeout)
-        return ConnectionText::tr("Nothing answers there at all: is the address right, or does a firewall swallow it?");
+        return ConnectionText::tr(
+            "There is no reply. Check the address, and whether a firewall is dropping the connection.");
     return ConnectionText::tr(
-        "Check that the server runs, that it listens on this address and port, and that no firewall is in between.");
+        "Check that the server is running, listens on this address and port, and is not blocked by a firewall.");
 }
 
 } // namespace
@@ -135,8 +135,8 @@ QString refusedCommand(const Error& error)
 QString grantAdvice(const ConnectionSpec& spec, const QStringList& commands)
 {
     const QString user = spec.user.isEmpty() ? QStringLiteral("default") : spec.user;
-    return ConnectionText::tr("Have it granted: ACL SETUSER %1 +%2. docs/access-rights.md lists what an observer "
-                              "and an operator need.")
+    return ConnectionText::tr("To grant the permission, run ACL SETUSER %1 +%2. docs/access-rights.md lists the "
+                              "permissions for observers and operators.")
         .arg(displayText(user.toUtf8(), longestWord), commands.join(QLatin1StringView(" +")));
 }
 
@@ -144,14 +144,14 @@ QString standInAdvice(ProbePart part)
 {
     switch (part) {
     case ProbePart::QuorumMaster:
-        return ConnectionText::tr("More than half of the masters must answer for a lock to be taken.");
+        return ConnectionText::tr("A majority of the masters must be reachable to acquire a lock.");
     case ProbePart::Sentinel:
-        return ConnectionText::tr("Another Sentinel can stand in for it.");
+        return ConnectionText::tr("Another Sentinel can be used instead.");
     case ProbePart::ClusterNode:
-        return ConnectionText::tr(
-            "Other nodes tell about the cluster too; if this one is gone for good, take it out of the list.");
+        return ConnectionText::tr("Other nodes can also provide the cluster layout. If this node was removed "
+                                  "permanently, remove it from the list.");
     case ProbePart::ClusterMaster:
-        return ConnectionText::tr("The locks in its slots cannot be seen until then.");
+        return ConnectionText::tr("Locks in this node's slots are not visible until it is reachable.");
     case ProbePart::Only:
     case ProbePart::SentinelMaster:
         break;
@@ -171,7 +171,8 @@ QString probeAdvice(ProbeStep::Kind step, const Error& error, const ConnectionSp
     if (const QString command = refusedCommand(error); !command.isEmpty())
         return grantAdvice(spec, { command });
     if (error.kind == ErrorKind::Resolve)
-        return ConnectionText::tr("Check the host's name. One that only another machine knows is reached through SSH.");
+        return ConnectionText::tr(
+            "Check the host name. If the name resolves only on another machine, connect through SSH.");
     if (const QString advice = databaseAdvice(error, spec); !advice.isEmpty())
         return advice;
     // What the server said has its remedy already, the same as everywhere else.
@@ -179,13 +180,12 @@ QString probeAdvice(ProbeStep::Kind step, const Error& error, const ConnectionSp
         return errorHint(error);
     const bool maySpeakTls = error.kind == ErrorKind::ConnectionLost && spec.link == LinkKind::Tcp;
     if (error.kind == ErrorKind::Protocol || maySpeakTls)
-        return ConnectionText::tr(
-            "Is this a Redis port? A port that wants TLS ends a plain connection: switch TLS on.");
+        return ConnectionText::tr("Check that this is a Redis port. If the port requires TLS, turn TLS on.");
     if (step == AdvisedStep::Connect)
         return connectAdvice(error, spec, part);
     if (error.kind == ErrorKind::Timeout)
-        return ConnectionText::tr("It is connected and says nothing: the server is blocked (a slow script, a stopped "
-                                  "process), or this is no Redis port.");
+        return ConnectionText::tr("The connection is open, but there is no reply. The server may be blocked by a slow "
+                                  "script or stopped, or this may not be a Redis port.");
     return errorHint(error);
 }
 

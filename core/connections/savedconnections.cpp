@@ -99,7 +99,7 @@ Result<QList<ConnectionSpec>> readSpecs(const QJsonArray& uris, PasswordSource s
         specs.append(std::move(*spec));
     }
     if (specs.isEmpty())
-        return fail(ErrorKind::Usage, ConnectionText::tr("it has no URI"));
+        return fail(ErrorKind::Usage, ConnectionText::tr("the connection has no URI"));
     return specs;
 }
 
@@ -142,7 +142,8 @@ bool readReadOnly(const QJsonValue& value, bool otherwise, QStringList& doubts)
         return otherwise;
     const std::optional<bool> truth = truthOf(value.isString() ? value.toString() : value.toVariant().toString());
     if (!truth)
-        doubts.append(ConnectionText::tr("'read_only' is true or false: it is read-only until that is mended"));
+        doubts.append(
+            ConnectionText::tr("'read_only' must be true or false: the connection is read-only until this is fixed"));
     return truth.value_or(true);
 }
 
@@ -169,10 +170,10 @@ bool doubtUnknownFields(const QJsonObject& object, QStringList& doubts)
         const bool guards = (word == "environment" || word == "read_only") && keyOf(object, meant).isEmpty();
         isGuarded = isGuarded || guards;
         const QString shown = displayText(key.toUtf8(), longestShownName);
-        doubts.append(guards
-                ? ConnectionText::tr("unknown field '%1' (did you mean '%2'?): it is read-only until that is mended")
-                      .arg(shown, QString::fromLatin1(meant))
-                : ConnectionText::tr("unknown field '%1'").arg(shown));
+        doubts.append(guards ? ConnectionText::tr(
+                          "unknown field '%1' (did you mean '%2'?): the connection is read-only until this is fixed")
+                                   .arg(shown, QString::fromLatin1(meant))
+                             : ConnectionText::tr("unknown field '%1'").arg(shown));
     }
     return isGuarded;
 }
@@ -238,14 +239,15 @@ Result<SavedConnection> readConnection(const QJsonObject& object, QStringList& d
     connection.group = cleanGroup(textOf(object, "group"));
     const std::optional<PasswordSource> source = passwordSourceByName(textOf(object, "password").trimmed().toLower());
     if (!source && !keyOf(object, "password").isEmpty()) // not quoted: it may be a password
-        doubts.append(ConnectionText::tr("'password' is none, ask, keychain or command: it will be asked for"));
+        doubts.append(ConnectionText::tr(
+            "'password' must be none, ask, keychain or command: you will be prompted for the password"));
     connection.passwordSource = source.value_or(PasswordSource::Ask);
     Result<QList<ConnectionSpec>> specs = readSpecs(listOf(fieldOf(object, "uris")), connection.passwordSource);
     if (!specs)
         return fail(specs.error());
     connection.specs = std::move(*specs);
     if (wantsOtherTls(object, connection.specs))
-        return fail(ErrorKind::Usage, ConnectionText::tr("it asks for TLS: write its address with rediss://"));
+        return fail(ErrorKind::Usage, ConnectionText::tr("the connection requests TLS: use rediss:// in its address"));
     // Whoever dropped it has to be asked for it.
     const auto isHidden = [](const ConnectionSpec& spec) { return spec.isLoneWord; };
     if (connection.passwordSource == PasswordSource::None && std::ranges::any_of(connection.specs, isHidden))
@@ -259,7 +261,7 @@ Result<SavedConnection> readConnection(const QJsonObject& object, QStringList& d
     const bool isSaid = !environment.isUndefined() && !environment.isNull() && environment != QJsonValue(QString());
     if (isSaid && !known)
         return fail(ErrorKind::Usage,
-            ConnectionText::tr("its environment is not known: write development, staging, production or unspecified"));
+            ConnectionText::tr("unknown environment: use development, staging, production or unspecified"));
     connection.environment = known.value_or(Environment::Unspecified);
     // Where it is not said, what can do harm is read-only.
     connection.readOnly
@@ -377,7 +379,7 @@ QString topologyTitle(const SavedConnection& connection)
     case Topology::Standalone:
         break;
     }
-    return spec.link == LinkKind::Unix ? ConnectionText::tr("Unix socket") : ConnectionText::tr("One server");
+    return spec.link == LinkKind::Unix ? ConnectionText::tr("Unix socket") : ConnectionText::tr("Standalone");
 }
 
 QString cleanLine(const QString& text) { return cleanText(text.simplified()); }
@@ -423,12 +425,12 @@ Result<SavedConnection> SavedConnections::find(const QString& name) const
         return found.first();
     if (found.size() > 1)
         return fail(ErrorKind::Usage,
-            ConnectionText::tr("several saved connections are called %1; write GROUP/NAME").arg(shownName(name)));
+            ConnectionText::tr("several saved connections are named %1; use GROUP/NAME").arg(shownName(name)));
     if (connections.size() > names.size())
         names.append(QString(QChar(0x2026)));
     return fail(ErrorKind::Usage,
-        names.isEmpty() ? ConnectionText::tr("no connection is saved yet")
-                        : ConnectionText::tr("no saved connection is called %1; there are: %2")
+        names.isEmpty() ? ConnectionText::tr("there are no saved connections")
+                        : ConnectionText::tr("no saved connection is named %1; available: %2")
                               .arg(shownName(name), names.join(QStringLiteral(", "))));
 }
 
@@ -469,9 +471,10 @@ Result<SavedConnections> parseSavedConnections(const QByteArray& text)
     const QJsonObject root = document->object();
     const int version = root.value(QLatin1StringView("version")).toVariant().toInt(); // "1" is 1
     if (version > bookVersion)
-        return fail(ErrorKind::NotSupported, ConnectionText::tr("it was written by a later version of Lockscope"));
+        return fail(
+            ErrorKind::NotSupported, ConnectionText::tr("the file was written by a newer version of Lockscope"));
     if (version < 1 || !root.value(QLatin1StringView("connections")).isArray())
-        return fail(ErrorKind::Unreadable, ConnectionText::tr("it is not a list of connections"));
+        return fail(ErrorKind::Unreadable, ConnectionText::tr("the file is not a list of connections"));
     SavedConnections book;
     book.root = root;
     book.root.remove(QLatin1StringView("connections"));
@@ -490,7 +493,7 @@ Result<SavedConnections> parseSavedConnections(const QByteArray& text)
             continue;
         }
         book.faults.append(ConnectionText::tr("%1: %2").arg(name.isEmpty() ? QStringLiteral("?") : name,
-            connection ? ConnectionText::tr("its id stands twice") : connection.error().detail));
+            connection ? ConnectionText::tr("duplicate connection ID") : connection.error().detail));
         book.unread.append(withoutPasswords(value.toObject()));
     }
     return book;

@@ -36,7 +36,7 @@ std::optional<ConnectionSpec> followedAddress(const QList<ConnectionSpec>& given
 QString followedText(const ConnectionSpec& followed, const Error& error)
 {
     return QCoreApplication::translate(
-        "lockscope::Deployment", "%1: %2; going on with %3 (follow=no in the URI stays with that one server)")
+        "lockscope::Deployment", "%1: %2; continuing with %3 (add follow=no to the URI to stay on the original server)")
         .arg(followed.followedFrom, diagnose(error).what, followed.redactedUri());
 }
 

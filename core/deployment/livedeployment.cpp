@@ -29,7 +29,7 @@ Status checkOptions(const DeploymentOptions& options)
         if (SandboxServer::isPossible())
             return {};
         return fail(ErrorKind::NotSupported,
-            DeploymentText::tr("the sandbox needs the program redis-server (Debian: apt install redis-server)"));
+            DeploymentText::tr("the sandbox requires redis-server (Debian: apt install redis-server)"));
     }
     // Whether these servers make sense together is the same question for the engine.
     const auto topology = ServerTopology::make(options.specs, std::make_shared<CommandGate>(true));

@@ -110,16 +110,16 @@ Result<QList<MarkedKey>> MarkFile::load() const
     const QJsonObject root = document->object();
     const int version = root.value(QLatin1StringView("version")).toVariant().toInt(); // "1" is 1
     if (version < 1 || !root.value(QLatin1StringView("marks")).isArray())
-        return markFault(m_path, MarkText::tr("it is no list of marked keys"), ErrorKind::Unreadable);
+        return markFault(m_path, MarkText::tr("the file is not a list of marked keys"), ErrorKind::Unreadable);
     if (version > markVersion)
-        return markFault(m_path, MarkText::tr("a later version has written it"), ErrorKind::NotSupported);
+        return markFault(m_path, MarkText::tr("the file was written by a newer version"), ErrorKind::NotSupported);
     QList<MarkedKey> keys;
     for (const QJsonValue& value : root.value(QLatin1StringView("marks")).toArray()) {
         const std::optional<MarkedKey> marked = markedKeyOf(value.toObject());
         // A key that was said to be none must not come back as a lock: nothing is left out in silence.
         if (!marked)
             return markFault(m_path,
-                MarkText::tr("entry %1 is not understood: it needs server, db, key, and as mark lock or none")
+                MarkText::tr("entry %1 is invalid: it requires server, db, key, and a mark of lock or none")
                     .arg(keys.size() + 1),
                 ErrorKind::Unreadable);
         keys.append(*marked);

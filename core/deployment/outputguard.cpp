@@ -92,14 +92,14 @@ QString refusalOfOutput(const QString& resolved, const QStringList& inputs, Outp
     if (isAuditFile(resolved))
         return OutputGuardText::tr("%1 belongs to an audit log or another database. Choose another file");
     if (isConfigurationFile(resolved))
-        return OutputGuardText::tr("%1 is a configuration file of Lockscope. Choose another file");
+        return OutputGuardText::tr("%1 is a Lockscope configuration file. Choose another file");
     const bool isStored = isInRecordingsFolder(resolved);
     if (isStored && (resolved.endsWith(u".alerts.json") || resolved.endsWith(u".silences.json")))
         return OutputGuardText::tr("%1 stores alerts or silences. Choose another file");
     if (use == OutputUse::Replace && isLiveRecording(resolved))
         return OutputGuardText::tr("%1 is being recorded. Choose another file");
     if (use == OutputUse::Replace && isStored && QFileInfo::exists(resolved))
-        return OutputGuardText::tr("%1 is the recording of a connection. Choose another file");
+        return OutputGuardText::tr("%1 is a connection's recording file. Choose another file");
     if (QFileInfo(resolved).isFile() && isOneOfFiles(resolved, inputs))
         return OutputGuardText::tr("%1 is also an input of this operation. Choose another file");
     return {};

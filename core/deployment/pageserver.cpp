@@ -49,12 +49,12 @@ Status PageServer::listen(const QString& host, quint16 port)
     if (address.isNull())
         address = QHostInfo::fromName(host).addresses().value(0);
     if (address.isNull())
-        return fail(ErrorKind::Usage, PageText::tr("%1 is no address of this machine").arg(host));
+        return fail(ErrorKind::Usage, PageText::tr("%1 is not an address of this machine").arg(host));
     if (address == QHostAddress::AnyIPv6)
         address = QHostAddress::Any; // Qt would otherwise refuse IPv4 clients
     if (!m_server.listen(address, port))
         return fail(ErrorKind::Usage,
-            PageText::tr("port %1 of %2 is not to be had: %3").arg(port).arg(host, m_server.errorString()));
+            PageText::tr("port %1 on %2 is not available: %3").arg(port).arg(host, m_server.errorString()));
     return {};
 }
 

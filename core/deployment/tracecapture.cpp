@@ -89,7 +89,7 @@ Result<TraceReport> analyseCapture(
     TraceReport report = analysis.report();
     if (!*isAtEnd) {
         report.stop = TraceStop::Cancelled;
-        report.stopDetail = TraceCaptureText::tr("The analysis was cancelled before the end of the capture.");
+        report.stopDetail = TraceCaptureText::tr("The analysis was canceled before the end of the capture.");
     } else if (!isWhole) {
         report.stop = TraceStop::TruncatedInput;
         report.stopDetail

@@ -118,9 +118,9 @@ void TraceRun::onPreflight(const Result<TracePreflight>& preflight)
         node.trace = &m_analysis.addNode(node.tracer->load().node);
     if (!preflight->isLoadUnknown || m_request.force)
         return writeIntent();
-    const QString detail = tr("MONITOR was not started, because the server does not report its load with INFO. A trace "
-                              "needs the ACL permissions +monitor, +info and +client|list. Force the trace to start it "
-                              "without the load check.");
+    const QString detail
+        = tr("MONITOR was not started because the server's load could not be read with INFO. A trace requires the ACL "
+             "permissions +monitor, +info and +client|list. To skip the load check, force the trace.");
     fallBack(makeError(ErrorKind::Permission, detail), detail);
 }
 
@@ -196,7 +196,8 @@ void TraceRun::monitor()
                 bytes += other.trace->bytes();
             if (bytes > m_request.maxBytes) {
                 stop(TraceStop::ByteLimit,
-                    tr("The trace reached its limit of %1.").arg(QLocale().formattedDataSize(m_request.maxBytes, 1)));
+                    tr("The trace reached its size limit of %1.")
+                        .arg(QLocale().formattedDataSize(m_request.maxBytes, 1)));
             }
         });
         if (m_phase == Phase::Monitoring)
@@ -233,8 +234,8 @@ void TraceRun::fallBack(const Error& refusal, const QString& detail)
     m_stop = TraceStop::MonitorRefused;
     m_stopDetail = detail;
     m_refusal = refusal;
-    m_notes += tr("Without MONITOR, the report shows only what idle times and CLIENT LIST suggest. Polling waiters and "
-                  "mistakes are not visible.");
+    m_notes += tr("Without MONITOR, the report is based only on idle times and CLIENT LIST. Polling waiters and "
+                  "locking bugs cannot be detected.");
     m_deadline.start(2 * m_setting.timeout);
     const std::function<void()> inspected = afterAllNodes([this] { conclude(); });
     for (const Node& node : m_nodes) {
@@ -259,9 +260,10 @@ void TraceRun::stop(TraceStop reason, const QString& detail)
         m_stopDetail = detail;
     }
     if (detail.isEmpty() && reason == TraceStop::Suspended)
-        m_stopDetail = tr("Lockscope disconnected before being suspended, so that the server does not buffer for it.");
+        m_stopDetail
+            = tr("Lockscope disconnected before being suspended, so that the server does not buffer MONITOR output.");
     else if (detail.isEmpty() && reason == TraceStop::Cancelled)
-        m_stopDetail = tr("The trace was cancelled.");
+        m_stopDetail = tr("The trace was canceled.");
     // A server that is in trouble gets no further commands.
     const bool isHealthy
         = reason == TraceStop::None || reason == TraceStop::Cancelled || reason == TraceStop::ByteLimit;

@@ -55,13 +55,15 @@ CapabilityVerdict judged(const NodeAnswers& node, const Words& command)
     const qsizetype index = asked.indexOf(command.first().toLower());
     if (const Result<KeptReply>& info = node.answer(asked); info && index >= 2) {
         if (info->at(size_t(index - 2)).items.empty())
-            return { CapabilityState::Missing, DoctorText::tr("the server has no command of this name") };
+            return { CapabilityState::Missing, DoctorText::tr("the server does not support this command") };
         // Servers without users let everybody do what they have.
         if (const Result<KeptReply>& who = node.answer(whoAmICommand()); !who && who.error().kind == ErrorKind::Server)
             return { CapabilityState::Available, {} };
     }
-    return { CapabilityState::Unknown,
-        DoctorText::tr("only trying would tell: ACL DRYRUN is not available (%1)").arg(refusalText(dry.error())) };
+    return {
+        CapabilityState::Unknown,
+        DoctorText::tr("cannot be checked in advance: ACL DRYRUN is not available (%1)").arg(refusalText(dry.error()))
+    };
 }
 
 /// The messages of the libraries that are here, each on a channel of its own.
@@ -101,7 +103,7 @@ CapabilityVerdict notificationsOf(const NodeAnswers& node)
     const ServerSetting flags = node.setting("notify-keyspace-events");
     if (!flags.value)
         return { CapabilityState::Unknown,
-            flags.error ? refusalText(*flags.error) : DoctorText::tr("the server does not have this setting") };
+            flags.error ? refusalText(*flags.error) : DoctorText::tr("the server does not support this setting") };
     const QByteArray needed = withChannels(chooseChannels(node.scope().matches, *flags.value),
         neededNotifyClasses(*node.scope().registry, node.scope().families));
     const QByteArray missing = missingNotifyClasses(needed, *flags.value);
@@ -130,9 +132,8 @@ private:
 QString nextEar(const CapabilityVerdict& tracking)
 {
     return tracking.state == CapabilityState::Available
-        ? DoctorText::tr("changes are heard by CLIENT TRACKING: how a lock ended is concluded, not told")
-        : DoctorText::tr(
-            "where CLIENT TRACKING is refused, too, passes follow each other: short locks may not be seen");
+        ? DoctorText::tr("changes are detected by CLIENT TRACKING: release and expiry are inferred")
+        : DoctorText::tr("if CLIENT TRACKING is also refused, Lockscope polls and may miss short-lived locks");
 }
 
 void addListening(Capabilities& list, const NodeAnswers& node)
@@ -142,38 +143,38 @@ void addListening(Capabilities& list, const NodeAnswers& node)
     const CapabilityVerdict configSet
         = configGet.state == CapabilityState::Missing ? configGet : judged(node, configSetCommand());
     list.add("config_get", QStringLiteral("CONFIG GET"), configGet,
-        DoctorText::tr("whether notifications are on is not known before one comes, and the doctor can check less; %1")
+        DoctorText::tr("the notification setting is unknown until an event arrives, and doctor runs fewer checks; %1")
             .arg(nextEar(tracking)),
         true);
-    list.add("config_set", QStringLiteral("CONFIG SET"), configSet,
-        DoctorText::tr("notifications cannot be switched on from here"));
+    list.add(
+        "config_set", QStringLiteral("CONFIG SET"), configSet, DoctorText::tr("Lockscope cannot enable notifications"));
     const CapabilityVerdict notifications = notificationsOf(node);
     list.add("notifications", DoctorText::tr("keyspace notifications"), notifications, nextEar(tracking));
     list.add("tracking", QStringLiteral("CLIENT TRACKING"), tracking,
-        DoctorText::tr("where notifications are not to be had, passes follow each other: short locks may not be seen"),
+        DoctorText::tr("without notifications, Lockscope polls and may miss short-lived locks"),
         notifications.state != CapabilityState::Available);
 }
 
 void addReading(Capabilities& list, const NodeAnswers& node)
 {
     list.add("info", QStringLiteral("INFO"), tried(node, infoCommand()),
-        DoctorText::tr("version, role, memory and replicas are not known"), true);
+        DoctorText::tr("version, role, memory and replicas are unknown"), true);
     list.add("scan", QStringLiteral("SCAN"), tried(node, scanCommand()),
-        DoctorText::tr("locks cannot be found: only single keys can be looked at"), true);
+        DoctorText::tr("locks cannot be listed; only individual keys can be inspected"), true);
     list.add("time", QStringLiteral("TIME"),
         node.clock ? CapabilityVerdict { CapabilityState::Available, {} }
                    : CapabilityVerdict { node.clockRefusal ? CapabilityState::Missing : CapabilityState::Unknown,
                        node.clockRefusal ? refusalText(*node.clockRefusal) : QString() },
-        DoctorText::tr("the server's clock is taken for ours: deadlines that are times of day may be shown wrong"));
+        DoctorText::tr("the server's clock is assumed to match this machine's, so absolute deadlines may be wrong"));
     list.add("client_list", QStringLiteral("CLIENT LIST"), tried(node, clientListCommand()),
-        DoctorText::tr("whether the connection of a holder is still there is not known"), true);
+        DoctorText::tr("Lockscope cannot check whether a holder is still connected"), true);
     list.add("script_exists", QStringLiteral("SCRIPT EXISTS"), tried(node, fingerprintCommand(*node.scope().registry)),
-        DoctorText::tr("lock libraries are recognised by their keys alone"));
+        DoctorText::tr("lock libraries are recognized by their keys only"));
     list.add("slowlog", QStringLiteral("SLOWLOG"), tried(node, { "SLOWLOG", "LEN" }),
-        DoctorText::tr("slow scripts cannot be found"));
+        DoctorText::tr("slow scripts cannot be detected"));
     if (node.isCluster())
         list.add("cluster", QStringLiteral("CLUSTER INFO"), tried(node, { "CLUSTER", "INFO" }),
-            DoctorText::tr("the state of the cluster is not known"));
+            DoctorText::tr("the cluster state is unknown"));
 }
 
 void addActing(Capabilities& list, const NodeAnswers& node)
@@ -182,22 +183,23 @@ void addActing(Capabilities& list, const NodeAnswers& node)
     list.add("eval", QStringLiteral("EVAL"), eval,
         DoctorText::tr("locks cannot be extended, and only string locks can be released (with WATCH and MULTI)"),
         node.scope().mayEverWrite);
-    list.add("set", QStringLiteral("SET"), judged(node, setCommand(node)), DoctorText::tr("locks cannot be taken"),
+    list.add("set", QStringLiteral("SET"), judged(node, setCommand(node)), DoctorText::tr("locks cannot be acquired"),
         node.scope().mayEverWrite);
     list.add("publish", QStringLiteral("PUBLISH"), publishingOf(node),
-        DoctorText::tr(
-            "waiters that a message wakes are not woken: locks of those libraries cannot be force-released"));
+        DoctorText::tr("waiters cannot be notified, so locks of libraries that use Pub/Sub cannot be force-released"));
     list.add("dump", QStringLiteral("DUMP"), judged(node, dumpCommand(node)),
-        DoctorText::tr("the audit log cannot keep what a force-release deletes, so that it cannot be put back"));
+        DoctorText::tr("the audit log cannot save the deleted value, so a force-release cannot be undone"));
     list.add("restore", QStringLiteral("RESTORE"), judged(node, restoreCommand(node)),
-        DoctorText::tr("what was force-released cannot be put back"));
+        DoctorText::tr("force-released locks cannot be restored"));
     list.add("acl", QStringLiteral("ACL WHOAMI"), tried(node, whoAmICommand()),
-        DoctorText::tr("the audit log names no user, and what is not permitted is only known when it is tried"));
+        DoctorText::tr(
+            "the audit log omits the Redis user, and missing permissions are detected only when a command fails"));
     const Words dry = dryRun(node, setCommand(node));
     list.add("acl_dryrun", QStringLiteral("ACL DRYRUN"),
-        dry.isEmpty() ? CapabilityVerdict { CapabilityState::Unknown, DoctorText::tr("the user is not known") }
+        dry.isEmpty() ? CapabilityVerdict { CapabilityState::Unknown, DoctorText::tr("the user is unknown") }
                       : tried(node, dry),
-        DoctorText::tr("what is not permitted is only known when it is tried: nothing is greyed beforehand"));
+        DoctorText::tr(
+            "missing permissions are detected only when a command fails, so actions are not disabled in advance"));
 }
 
 } // namespace

@@ -42,12 +42,12 @@ Finding& FindingList::addUnreadable(const QString& title, const Words& command, 
 {
     Finding& finding = add(Severity::Unknown, title,
         DoctorText::tr("could not be checked: %1: %2").arg(commandText(command), refusalText(error)));
-    finding.why = DoctorText::tr("What cannot be read is not known to be good.");
+    finding.why = DoctorText::tr("This setting could not be verified and may be unsafe.");
     if (error.kind == ErrorKind::Permission)
-        finding.mend = DoctorText::tr("Allow this user the command, or look for yourself as an administrator.");
-    else
         finding.mend
-            = DoctorText::tr("Look for yourself on the server, or in the console of the service that runs it.");
+            = DoctorText::tr("Grant this user permission to run the command, or check manually as an administrator.");
+    else
+        finding.mend = DoctorText::tr("Check manually on the server, or in your provider's console.");
     return finding;
 }
 

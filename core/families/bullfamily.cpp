@@ -10,26 +10,25 @@ namespace lockscope {
 
 namespace {
 
-constexpr const char* bullNameAndToken
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "a random UUID under the name of a job of Bull");
+constexpr const char* bullNameAndToken = QT_TRANSLATE_NOOP("lockscope::Rules", "a random UUID in a Bull job key");
 constexpr const char* otherPrefix
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "a random UUID under a name that ends like a job of Bull");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a random UUID in a key with a Bull job key suffix");
 constexpr const char* bullMqNameAndToken
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "worker and counter as BullMQ writes them, under the name of a job");
-constexpr const char* workerRule = QT_TRANSLATE_NOOP("lockscope::Rules", "the id of the worker in the token");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a worker ID and counter in BullMQ's format, in a job key");
+constexpr const char* workerRule = QT_TRANSLATE_NOOP("lockscope::Rules", "the worker ID in the token");
 constexpr const char* bullJobRole = QT_TRANSLATE_NOOP("lockscope::Roles", "job");
 constexpr const char* bullStalledRole = QT_TRANSLATE_NOOP("lockscope::Roles", "jobs that may have stalled");
 constexpr const char* bullInQueue
     = QT_TRANSLATE_NOOP("lockscope::Waiters", "Jobs wait in their queue, not for this lock.");
 constexpr const char* bullExplanation = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "Deletes the lock of the job if it still holds this token. That does not free the job: the stalled check of the "
-    "queue puts it back after up to two intervals (30 s each). If the worker still runs, the job then runs twice.");
+    "Deletes the job's lock if it still has this token. The queue's stalled-job check then requeues the job within two "
+    "intervals (30 s each). If the worker is still running, the job runs twice.");
 
-constexpr const char* bullAfterwards = QT_TRANSLATE_NOOP(
-    "lockscope::Afterwards", "the worker goes on and fails at the end of the job; the stalled check puts the job back");
+constexpr const char* bullAfterwards = QT_TRANSLATE_NOOP("lockscope::Afterwards",
+    "the worker keeps running and fails at the end of the job; the stalled-job check requeues the job");
 constexpr const char* bullDanger = QT_TRANSLATE_NOOP("lockscope::Afterwards",
-    "A job that stalls a second time fails for good (`maxStalledCount` is 1 by default), and a release "
-    "makes it stall. If the worker is dead, its lock ends by itself within the lease");
+    "A release stalls the job, and a job that stalls twice fails permanently (`maxStalledCount` is 1 by default). If "
+    "the worker is dead, the lock expires within its TTL");
 
 constexpr QByteArrayView bullSuffix = ":lock";
 

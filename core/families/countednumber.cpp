@@ -14,18 +14,17 @@ namespace lockscope {
 namespace {
 
 constexpr const char* freePermits = QT_TRANSLATE_NOOP("lockscope::Counts",
-    "no lock, but a number: how many permits of a semaphore are free. Without it nobody gets one any more");
+    "not a lock: this counter holds the free permits of a semaphore. Without it, no client can get a permit");
 constexpr const char* semaphoreMark = QT_TRANSLATE_NOOP("lockscope::Counts",
-    "no lock, but a semaphore's mark that it was made. Without it the next program makes it anew, with one holder too "
-    "many");
-constexpr const char* runningJobs = QT_TRANSLATE_NOOP(
-    "lockscope::Counts", "no lock, but a number: how many jobs of this kind run. Without it more of them run than may");
-constexpr const char* limitOrSize
-    = QT_TRANSLATE_NOOP("lockscope::Counts", "no lock, but a number: a limit, a size or a setting that programs read");
+    "not a lock: this key marks a semaphore as initialized. Without it, the next client recreates the semaphore and "
+    "allows an extra holder");
+constexpr const char* runningJobs = QT_TRANSLATE_NOOP("lockscope::Counts",
+    "not a lock: this counter holds the number of running jobs. Without it, the concurrency limit can be exceeded");
+constexpr const char* limitOrSize = QT_TRANSLATE_NOOP(
+    "lockscope::Counts", "not a lock: this number is a limit, size or setting that applications read");
 constexpr const char* versionOrSequence = QT_TRANSLATE_NOOP(
-    "lockscope::Counts", "no lock, but a number that has to go on: a version or a sequence begins again without it");
-constexpr const char* amount
-    = QT_TRANSLATE_NOOP("lockscope::Counts", "no lock, but a number: it counts how many there are");
+    "lockscope::Counts", "not a lock: this number is a version or sequence, which restarts if it is deleted");
+constexpr const char* amount = QT_TRANSLATE_NOOP("lockscope::Counts", "not a lock: this number is a counter");
 
 struct CountWord {
     QByteArrayView word;

@@ -17,13 +17,14 @@ namespace lockscope {
 
 namespace {
 
-constexpr const char* otherType = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the key has another type");
+constexpr const char* otherType = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the key has a different type");
 constexpr const char* otherToken
-    = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the token does not look as it was declared");
+    = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the token does not match the declared format");
 constexpr const char* onlyReleased = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "Of declared families only locks whose key is a string with the token as its value can be changed; others can "
-    "only be released.");
-constexpr const char* declaredNoHolder = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "no holder where it was declared");
+    "A lock of a declared family can be modified only if it is a string that holds the token. Other locks can only be "
+    "released.");
+constexpr const char* declaredNoHolder
+    = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "no holder was found at the declared location");
 constexpr const char* missingTtl = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the key has no TTL");
 constexpr const char* unwantedTtl = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the key has a TTL");
 constexpr const char* tooLong = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the value is too long for a token");
@@ -31,21 +32,20 @@ constexpr const char* tooLong = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the 
 constexpr const char* auxiliaryRole = QT_TRANSLATE_NOOP("lockscope::Roles", "auxiliary key, deleted with the lock");
 constexpr const char* keptRole = QT_TRANSLATE_NOOP("lockscope::Roles", "auxiliary key, kept");
 constexpr const char* declaredQueueRole = QT_TRANSLATE_NOOP("lockscope::Roles", "waiter queue");
-constexpr const char* wakeRole = QT_TRANSLATE_NOOP("lockscope::Roles", "list that wakes a waiter");
+constexpr const char* wakeRole = QT_TRANSLATE_NOOP("lockscope::Roles", "list used to wake a waiter");
 constexpr const char* declaredFenceRole = QT_TRANSLATE_NOOP("lockscope::Roles", "fencing counter");
 constexpr const char* undeclaredWaiters
-    = QT_TRANSLATE_NOOP("lockscope::Waiters", "The declaration of this family names no queue and no channel.");
+    = QT_TRANSLATE_NOOP("lockscope::Waiters", "This family's declaration specifies no queue or channel.");
 
 constexpr const char* deletesLock = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "Deletes the lock if it still has this token, and its auxiliary keys with it, and wakes the waiters as the "
-    "families "
-    "file declares it. The holder is not told.");
+    "Deletes the lock and its auxiliary keys if it still has this token, and wakes waiters as declared in the families "
+    "file. The holder is not notified.");
 constexpr const char* deletesField = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "Deletes the lock's field if it still contains this token, and wakes the waiters as the families file declares. "
-    "The other fields of the hash are kept. The holder is not notified.");
+    "Deletes the lock's field if it still contains this token, and wakes waiters as declared in the families file. The "
+    "other fields of the hash are kept. The holder is not notified.");
 constexpr const char* removesHolder = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "Removes this one holder if it is still there, and wakes the waiters as the families file declares it. When nobody "
-    "is left, the lock and its auxiliary keys are gone. The holder is not told.");
+    "Removes this holder if it is still present, and wakes waiters as declared in the families file. When no holder "
+    "remains, the lock and its auxiliary keys are deleted. The holder is not notified.");
 
 QLatin1StringView placeName(HolderPlace place)
 {

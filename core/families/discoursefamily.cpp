@@ -10,7 +10,7 @@ namespace lockscope {
 namespace {
 
 constexpr const char* discourseOwnDeadline
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "the value is the time at which the key expires, in seconds");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "the value is the key's expiry time in seconds");
 
 constexpr const char* discourseVersion = "Discourse";
 
@@ -34,10 +34,10 @@ std::unique_ptr<LockFamily> makeDiscourseFamily()
     return std::make_unique<StringFamily>(StringFamily::Description {
         .name = "discourse",
         .facts = { "Discourse `DistributedMutex`", "`NAMESPACE:KEY`: string",
-            "the time when it expires, in seconds since 1970: two takers in one second share it",
-            "60 s by default and 1 s more, not renewed",
+            "the expiry time in Unix seconds; clients that acquire in the same second share it",
+            "60 s by default, plus 1 s; not renewed",
             QT_TRANSLATE_NOOP(
-                "lockscope::Afterwards", "it goes on; it notes at its end that it held the lock for too long") },
+                "lockscope::Afterwards", "the holder keeps running and later logs that it held the lock too long") },
         .recognise = recogniseDiscourse,
         .sizes = { 10, 10 },
         .fingerprints = { { "bcec1d9b3bbcfb089dc0b7316771be9f011872b6", "lock", discourseVersion },

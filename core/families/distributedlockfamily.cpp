@@ -14,12 +14,12 @@ namespace lockscope {
 namespace {
 
 constexpr const char* distributedLockTokenRule
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "machine, process and GUID as DistributedLock writes them, and a TTL");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a machine, process and GUID in DistributedLock's format, and a TTL");
 constexpr const char* distributedLockBareRule
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "machine, process and GUID as DistributedLock writes them");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a machine, process and GUID in DistributedLock's format");
 constexpr const char* readersRole = QT_TRANSLATE_NOOP("lockscope::Roles", "readers");
-constexpr const char* distributedLockExplanation = QT_TRANSLATE_NOOP(
-    "lockscope::Recipes", "Deletes the key if it still holds this token. The holder learns it at its next renewal.");
+constexpr const char* distributedLockExplanation = QT_TRANSLATE_NOOP("lockscope::Recipes",
+    "Deletes the key if it still holds this token. The holder detects the loss at its next renewal.");
 
 constexpr const char* distributedLockVersion = "DistributedLock 2.8";
 
@@ -77,9 +77,9 @@ std::unique_ptr<LockFamily> makeDistributedLockFamily()
         .name = "distributedlock",
         .facts
         = { "DistributedLock (.NET): mutex, and writer of the reader-writer lock", "`NAME`, `NAME.writer`: string",
-            "`MACHINE_PID_GUID`, a waiting writer with `_WRITERWAITING` behind: host and process",
+            "`MACHINE_PID_GUID`, with the suffix `_WRITERWAITING` for a waiting writer",
             "30 s by default, renewed every 9 s",
-            QT_TRANSLATE_NOOP("lockscope::Afterwards", "its `HandleLostToken` fires at the next renewal") },
+            QT_TRANSLATE_NOOP("lockscope::Afterwards", "the holder's `HandleLostToken` fires at the next renewal") },
         .recognise = recogniseDistributedLock,
         .sizes = { 36, maximumTokenBytes },
         .fingerprints = { { "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", "release", distributedLockVersion },

@@ -13,7 +13,8 @@ constexpr const char* readersAndTtl
     = QT_TRANSLATE_NOOP("lockscope::Rules", "a set named NAME.readers of MACHINE_PID_GUID, and a TTL");
 constexpr const char* readersWithoutTtl
     = QT_TRANSLATE_NOOP("lockscope::Rules", "a set named NAME.readers of MACHINE_PID_GUID, but no TTL");
-constexpr const char* writerRole = QT_TRANSLATE_NOOP("lockscope::Roles", "writer, or the mark of a writer that waits");
+constexpr const char* writerRole
+    = QT_TRANSLATE_NOOP("lockscope::Roles", "the writer, or the marker of a waiting writer");
 
 constexpr QByteArrayView readersSuffix = ".readers";
 
@@ -31,7 +32,7 @@ if redis.call('SISMEMBER', KEYS[1], shown) == 0 then return {'changed', redis.ca
 if redis.call('SCARD', KEYS[1]) > 1 then return {'shared', redis.call('SCARD', KEYS[1])} end
 )";
 constexpr const char* onlyReaders = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "A reader's place keeps out writers only: other readers would still get in. Take the writer's place instead.");
+    "Taking over a reader blocks only writers, so other readers could still enter. Take over the writer instead.");
 
 class DistributedLockReaders final : public LockFamily {
 public:
@@ -41,10 +42,11 @@ public:
     [[nodiscard]] FamilyFacts facts() const override
     {
         return { "DistributedLock.Redis reader-writer lock, readers (.NET)",
-            "`NAME.readers`: set; `NAME.writer`: string of the writer, or of the one that waits",
+            "`NAME.readers`: set; `NAME.writer`: string for the current or waiting writer",
             "`MACHINE_PID_GUID`: machine and process", "30 s, renewed every 9 s",
             QT_TRANSLATE_NOOP("lockscope::Afterwards",
-                "is told by HandleLostToken. A dead reader's id stays while other readers keep the set alive") };
+                "the holder is notified through HandleLostToken. A dead reader's ID remains while other readers keep "
+                "the set alive") };
     }
 
     [[nodiscard]] Recognition recognise(const KeySample& sample) const override
@@ -80,7 +82,7 @@ public:
     {
         return { WaiterSource::Kind::None, {},
             QT_TRANSLATE_NOOP("lockscope::Waiters",
-                "Waiters ask again and again; only one waiting writer leaves its mark in the key NAME.writer.") };
+                "Waiters poll. Only one waiting writer leaves a marker, in the key NAME.writer.") };
     }
 
     [[nodiscard]] EventMeaning meaningOf(QByteArrayView event) const override { return elementEventMeaning(event); }
@@ -90,9 +92,8 @@ public:
         static const QByteArray source = recipeFor(KeyType::Set, distributedLockReadersReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Removes this one reader; the others stay. A waiting writer finds out when it asks again. The reader "
-                "is "
-                "told at its next renewal.") };
+                "Removes this reader and keeps the others. A waiting writer notices at its next attempt. The reader "
+                "detects the loss at its next renewal.") };
     }
 
     [[nodiscard]] ActRecipe actRecipe(LockAct act) const override

@@ -23,7 +23,7 @@ public:
     {
         return { "DistributedLock.Redis semaphore (.NET)", "`NAME`: sorted set of holders with deadlines",
             "`MACHINE_PID_GUID`: machine and process", "30 s, renewed every 9 s",
-            QT_TRANSLATE_NOOP("lockscope::Afterwards", "is told by HandleLostToken") };
+            QT_TRANSLATE_NOOP("lockscope::Afterwards", "the holder is notified through HandleLostToken") };
     }
 
     [[nodiscard]] Recognition recognise(const KeySample& sample) const override
@@ -57,8 +57,8 @@ public:
         static const QByteArray source = sortedSetMemberRecipe();
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Removes this one holder; the others stay. Waiters find out when they ask again. The holder is told at "
-                "its next renewal.") };
+                "Removes this holder and keeps the others. Waiters notice at their next attempt. The holder detects "
+                "the loss at its next renewal.") };
     }
 
     [[nodiscard]] ActRecipe actRecipe(LockAct act) const override

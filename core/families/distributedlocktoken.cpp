@@ -15,7 +15,7 @@ namespace {
 
 constexpr qsizetype guidLength = 32;
 constexpr const char* machineRule
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "machine and process as DistributedLock writes them");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a machine and process in DistributedLock's format");
 
 } // namespace
 

@@ -85,7 +85,7 @@ void Parser::checkNames()
     for (const OwnerPattern& owner : std::as_const(m_contents.owners)) {
         for (const QByteArray& name : owner.families) {
             if (!names.contains(name))
-                addFault(owner.line, FamilyFileText::tr("there is no family '%1'").arg(displayText(name, 40)));
+                addFault(owner.line, FamilyFileText::tr("unknown family '%1'").arg(displayText(name, 40)));
         }
     }
 }
@@ -114,14 +114,14 @@ void Parser::beginSection(QByteArrayView line)
     const QByteArray name = inside.sliced(blank + 1).trimmed().toByteArray();
     if (blank < 0 || (kind != QByteArrayView("family") && kind != QByteArrayView("owner")) || !isSectionName(name))
         return addFault(m_line,
-            FamilyFileText::tr(
-                "a section is [family NAME] or [owner NAME]; a name has up to 40 letters, digits, -, _ and ."));
+            FamilyFileText::tr("a section must be [family NAME] or [owner NAME]; a name can have up to 40 letters, "
+                               "digits, -, _ and ."));
     const bool isFamily = kind == QByteArrayView("family");
     const auto same = std::find_if(m_contents.families.begin(), m_contents.families.end(),
         [&](const FamilyDeclaration& family) { return family.name == name; });
     if (isFamily && same != m_contents.families.end())
         return addFault(m_line,
-            FamilyFileText::tr("the family '%1' is declared in line %2 already")
+            FamilyFileText::tr("the family '%1' is already declared on line %2")
                 .arg(QString::fromLatin1(name))
                 .arg(same->line));
     if (isFamily && m_contents.families.size() == maximumDeclaredFamilies)
@@ -152,9 +152,9 @@ void Parser::readEntry(QByteArrayView line)
         return;
     const qsizetype equals = line.indexOf('=');
     if (equals <= 0)
-        return addFault(m_line, FamilyFileText::tr("a line is KEY = VALUE, [SECTION] or # a comment"));
+        return addFault(m_line, FamilyFileText::tr("expected KEY = VALUE, [SECTION] or a # comment"));
     if (!m_section)
-        return addFault(m_line, FamilyFileText::tr("this belongs into a section: begin with [family NAME]"));
+        return addFault(m_line, FamilyFileText::tr("this line must be inside a section: start with [family NAME]"));
     m_section->readEntry(m_line, line.first(equals).trimmed(), line.sliced(equals + 1).trimmed());
 }
 

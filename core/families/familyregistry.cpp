@@ -26,8 +26,7 @@ namespace lockscope {
 
 namespace {
 
-constexpr const char* serialisedRule
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "what the program's serializer has wrapped");
+constexpr const char* serialisedRule = QT_TRANSLATE_NOOP("lockscope::Rules", "the content of a serialized value");
 constexpr float likely = 0.5F;
 constexpr size_t mostFamilies = FamilySet().size() - 1;
 
@@ -98,7 +97,7 @@ FamilyRegistry::FamilyRegistry()
     if (shipped.open(QIODevice::ReadOnly)) {
         for (FamilyDeclaration& family : parseShippedFamilies(shipped.readAll()).families) {
             if (family.evidence.isEmpty())
-                family.rule = QT_TRANSLATE_NOOP("lockscope::Rules", "name, type and value as this library leaves them");
+                family.rule = QT_TRANSLATE_NOOP("lockscope::Rules", "the name, type and value match this library");
             if (family.waiters.isEmpty())
                 family.waiters = m_families.front()->waiters({}).reason;
             m_shipped.push_back(std::make_shared<const DeclaredFamily>(std::move(family)));
@@ -210,7 +209,7 @@ Result<std::shared_ptr<const FamilyRegistry>> FamilyRegistry::withDeclared(
         if (index == mostFamilies)
             return fail(ErrorKind::Usage,
                 QCoreApplication::translate("lockscope::FamilyFile",
-                    "so many names of families were declared since the start that none is left: start anew"));
+                    "too many family names have been declared since startup: restart Lockscope"));
         if (place == families.end())
             families.push_back(family);
         else

@@ -182,12 +182,12 @@ bool FamilySection::isSeen(QByteArrayView text)
 {
     const QString unseen = unseenIn(text);
     if (!unseen.isEmpty())
-        addFault(FamilyFileText::tr(isUtf8(text)
-                ? QT_TRANSLATE_NOOP("lockscope::FamilyFile",
-                    "there is something that nobody sees: %1. Take it away; where it belongs to the name, write its "
-                    "bytes as \\xHH")
-                : QT_TRANSLATE_NOOP("lockscope::FamilyFile",
-                    "there is %1: save the file as UTF-8; where it belongs to the name, write it as \\xHH"))
+        addFault(FamilyFileText::tr(isUtf8(text) ? QT_TRANSLATE_NOOP("lockscope::FamilyFile",
+                                        "the line contains an invisible character: %1. Remove it, or write its bytes "
+                                        "as \\xHH if it is part of the name")
+                                                 : QT_TRANSLATE_NOOP("lockscope::FamilyFile",
+                                                     "the line contains %1: save the file as UTF-8, or write the byte "
+                                                     "as \\xHH if it is part of the name"))
                      .arg(unseen));
     return unseen.isEmpty();
 }
@@ -204,7 +204,8 @@ void FamilySection::readEntry(int line, QByteArrayView key, QByteArrayView value
     if (found == table.end())
         return addUnknown(key);
     if (const int before = m_lines.value(m_entry); before > 0 && !found->repeatable)
-        return addFault(FamilyFileText::tr("'%1' is in line %2 already").arg(QString::fromLatin1(m_entry)).arg(before));
+        return addFault(
+            FamilyFileText::tr("'%1' is already set on line %2").arg(QString::fromLatin1(m_entry)).arg(before));
     m_lines.insert(m_entry, line);
     if (found->form == EntryFacts::Form::Prose) {
         value = withoutQuotes(withoutProseComment(value));
@@ -231,8 +232,8 @@ int FamilySection::wordIndex(QByteArrayView value, std::initializer_list<const c
             return int(all.size());
         all += QString::fromLatin1(word);
     }
-    addFault(
-        FamilyFileText::tr("'%1' is one of: %2").arg(QString::fromLatin1(m_entry), all.join(QStringLiteral(", "))));
+    addFault(FamilyFileText::tr("'%1' must be one of: %2")
+                 .arg(QString::fromLatin1(m_entry), all.join(QStringLiteral(", "))));
     return -1;
 }
 
@@ -251,7 +252,7 @@ QByteArray FamilySection::proseOf(QByteArrayView value)
 {
     if (isUtf8(value) && value.size() <= 500)
         return QString::fromUtf8(value).trimmed().toUtf8(); // other blanks than ASCII has, too
-    addFault(FamilyFileText::tr("this has to be UTF-8 of at most 500 bytes"));
+    addFault(FamilyFileText::tr("the value must be valid UTF-8 of at most 500 bytes"));
     return {};
 }
 
@@ -261,7 +262,7 @@ std::shared_ptr<const QRegularExpression> FamilySection::expressionOf(QByteArray
     const QString pattern = QString::fromUtf8(value);
     QRegularExpression plain(pattern);
     if (!plain.isValid()) {
-        addFault(FamilyFileText::tr("the regular expression: %1, at character %2")
+        addFault(FamilyFileText::tr("invalid regular expression: %1, at character %2")
                      .arg(plain.errorString())
                      .arg(plain.patternErrorOffset() + 1));
         return {};
@@ -271,8 +272,9 @@ std::shared_ptr<const QRegularExpression> FamilySection::expressionOf(QByteArray
     // Tokens are bytes: a line end is one like any other.
     auto expression = std::make_shared<QRegularExpression>(bounded, QRegularExpression::DotMatchesEverythingOption);
     if (!expression->isValid()) {
-        addFault(
-            FamilyFileText::tr("the regular expression: %1, at character %2").arg(expression->errorString()).arg(1));
+        addFault(FamilyFileText::tr("invalid regular expression: %1, at character %2")
+                     .arg(expression->errorString())
+                     .arg(1));
         return {};
     }
     expression->optimize();
@@ -334,7 +336,7 @@ void FamilySection::readToken(QByteArrayView value)
             QStringList all;
             for (const TokenWord& one : tokenWords)
                 all += QString::fromLatin1(one.word);
-            return addFault(FamilyFileText::tr("'token' is one of: %1, or /a regular expression/")
+            return addFault(FamilyFileText::tr("'token' must be one of: %1, or /a regular expression/")
                                 .arg(all.join(QStringLiteral(", "))));
         }
         if (known->test)
@@ -353,7 +355,7 @@ void FamilySection::readLength(QByteArrayView value)
     m_family.sizes = { ends.first().trimmed().toUShort(&isFirst), ends.last().trimmed().toUShort(&isLast) };
     if (!isFirst || !isLast || ends.size() > 2 || m_family.sizes.shortest > m_family.sizes.longest
         || m_family.sizes.longest > maximumTokenBytes)
-        addFault(FamilyFileText::tr("'length' is a number of bytes, 0 to 1024, or two with a - between them"));
+        addFault(FamilyFileText::tr("'length' must be a number of bytes from 0 to 1024, or a range such as 16-32"));
 }
 
 void FamilySection::readMode(QByteArrayView value)
@@ -369,15 +371,15 @@ void FamilySection::readCount(QByteArrayView value)
     else if (value.startsWith("field ") && !value.sliced(6).trimmed().isEmpty())
         m_family.countField = bytesOf(value.sliced(6).trimmed());
     else
-        addFault(
-            FamilyFileText::tr("'%1' is one of: %2").arg(QStringLiteral("count"), QStringLiteral("value, field NAME")));
+        addFault(FamilyFileText::tr("'%1' must be one of: %2")
+                     .arg(QStringLiteral("count"), QStringLiteral("value, field NAME")));
 }
 
 void FamilySection::readHeld(QByteArrayView value)
 {
     if (!value.startsWith("field "))
         return addFault(
-            FamilyFileText::tr("'%1' is one of: %2").arg(QStringLiteral("held"), QStringLiteral("field NAME")));
+            FamilyFileText::tr("'%1' must be one of: %2").arg(QStringLiteral("held"), QStringLiteral("field NAME")));
     m_family.countField = bytesOf(value.sliced(6).trimmed());
     m_family.countMarksHeld = true;
 }
@@ -426,7 +428,7 @@ void FamilySection::readConfidence(QByteArrayView value)
         } else if (word.startsWith(beyond) && durationOf(word.mid(beyond.size())) >= 0) {
             when.beyondMs = durationOf(word.mid(beyond.size()));
         } else {
-            return addFault(FamilyFileText::tr("'%1' is one of: %2")
+            return addFault(FamilyFileText::tr("'%1' must be one of: %2")
                                 .arg(displayText(word, 40), QStringLiteral("no-ttl, no-name, renewed, beyond-10s")));
         }
     }
@@ -438,7 +440,7 @@ void FamilySection::readConfidence(QByteArrayView value)
 
 void FamilySection::addConfidenceFault(int line)
 {
-    addFault(line, FamilyFileText::tr("'confidence' is a number from 0.5 to 1"));
+    addFault(line, FamilyFileText::tr("'confidence' must be a number from 0.5 to 1"));
 }
 
 void FamilySection::readScript(QByteArrayView value)
@@ -447,7 +449,7 @@ void FamilySection::readScript(QByteArrayView value)
     const qsizetype comma = value.indexOf(',');
     const QByteArrayView sha1 = value.first(std::max<qsizetype>(blank, 0));
     if (!isHex40(sha1) || comma < blank)
-        return addFault(FamilyFileText::tr("'script' is its SHA1, what it does, a comma and the version"));
+        return addFault(FamilyFileText::tr("'script' must be a SHA1, a description, a comma and a version"));
     m_family.scripts.append({ sha1.toByteArray(), value.sliced(blank, comma - blank).trimmed().toByteArray(),
         value.sliced(comma + 1).trimmed().toByteArray() });
 }
@@ -469,7 +471,7 @@ void FamilySection::readWakeTtl(QByteArrayView value)
     bool isNumber = false;
     const qint64 ms = value.toByteArray().toLongLong(&isNumber);
     if (!isNumber || ms < 1 || ms > 86'400'000)
-        return addFault(FamilyFileText::tr("'wake-ttl' is a number of milliseconds, 1 to 86400000"));
+        return addFault(FamilyFileText::tr("'wake-ttl' must be from 1 to 86400000 milliseconds"));
     m_family.wakeTtlMs = ms;
 }
 
@@ -514,7 +516,7 @@ std::optional<NameTemplate> FamilySection::templateOf(int line, QByteArrayView v
     std::optional<NameTemplate> result = NameTemplate::parse(value, commonPlaceholders(), fault);
     if (result && result->isKeyItself()) {
         result.reset();
-        fault = FamilyFileText::tr("this is the lock itself");
+        fault = FamilyFileText::tr("this name refers to the lock itself");
     }
     if (!result)
         addFault(line, fault);
@@ -548,7 +550,8 @@ void FamilySection::finishFamily()
     m_family.owners = std::exchange(m_owners, {});
     const bool shaped = !m_family.token.tests.isEmpty() || m_family.token.expression;
     if (m_anyKeyLine > 0 && !shaped)
-        addFault(m_anyKeyLine, FamilyFileText::tr("this matches any key: at least one character has to be literal"));
+        addFault(
+            m_anyKeyLine, FamilyFileText::tr("this pattern matches every key: at least one character must be literal"));
     if (!m_lines.contains("confidence"))
         m_family.confidences = { { shaped ? 0.99F : 0.9F } };
     // A guess is only worth something where the library has been seen.
@@ -567,7 +570,8 @@ void FamilySection::onlyFor(const char* entry, bool fits, const char* needs)
         m_faults.cbegin(), m_faults.cend(), [line](const FamilyFileFault& fault) { return fault.line == line; });
     if (line > 0 && !fits && !isFaulty)
         addFault(line,
-            FamilyFileText::tr("'%1' goes only with %2").arg(QString::fromLatin1(entry), QString::fromLatin1(needs)));
+            FamilyFileText::tr("'%1' can be used only with %2")
+                .arg(QString::fromLatin1(entry), QString::fromLatin1(needs)));
 }
 
 void FamilySection::finishHashFields()

@@ -6,10 +6,10 @@ namespace lockscope {
 // Each line that begins with "#" and no blank is an example: taking the "#" away makes it work (a test does).
 QByteArray familyFileTemplate()
 {
-    return R"(# Lock families of your own, for Lockscope. A # at the beginning of a line makes a comment.
-# Lockscope reads this file again whenever it changes. What each key means: docs/families-file.md.
+    return R"(# Custom lock families for Lockscope. Lines that begin with # are comments.
+# Lockscope reloads this file whenever it changes. For all keys, see docs/families-file.md.
 
-# A lock in a string, the token is its value. <order> takes what stands there in the name of the key.
+# A string lock whose value is the token. <order> matches that part of the key name.
 
 #[family billing]
 #about = Billing's own mutex (Perl)
@@ -23,7 +23,7 @@ QByteArray familyFileTemplate()
 #fence = billing:<order>:fence
 #auxiliary = billing:<order>:info
 
-# A hash: one field names the holder, another one counts how often it has entered.
+# A hash with the holder in one field and the reentrancy count in another.
 
 #[family importer]
 #key = importer:<name>
@@ -44,7 +44,7 @@ QByteArray familyFileTemplate()
 #mode = semaphore
 #deadline = score-ms
 
-# Who holds a lock, told from tokens of families that Lockscope knows already.
+# Extract holder details from the tokens of built-in families.
 
 #[owner workers]
 #families = plain, redsync

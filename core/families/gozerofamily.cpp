@@ -11,9 +11,9 @@ namespace lockscope {
 namespace {
 
 constexpr const char* goZeroNameAndToken
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "16 letters, a TTL, and the name says lock");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "16 letters, a TTL, and a lock-like name");
 constexpr const char* halfSecond
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "16 letters, a TTL of whole seconds and a half, and the name says lock");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "16 letters, a TTL with an extra 500 ms, and a lock-like name");
 constexpr const char* goZeroTokenOnly = QT_TRANSLATE_NOOP("lockscope::Rules", "16 letters and a TTL");
 
 constexpr const char* goZeroVersion = "go-zero";
@@ -35,9 +35,10 @@ std::unique_ptr<LockFamily> makeGoZeroFamily()
 {
     return std::make_unique<StringFamily>(StringFamily::Description {
         .name = "go-zero",
-        .facts = { "go-zero `RedisLock` (Go)", "`NAME`: string", "16 random letters",
-            "whole seconds and 500 ms more, not renewed",
-            QT_TRANSLATE_NOOP("lockscope::Afterwards", "it goes on; acquiring once more it may take the key again") },
+        .facts
+        = { "go-zero `RedisLock` (Go)", "`NAME`: string", "16 random letters", "whole seconds plus 500 ms, not renewed",
+            QT_TRANSLATE_NOOP("lockscope::Afterwards",
+                "the holder keeps running, and can recreate the key if it acquires the lock again") },
         .recognise = recogniseGoZero,
         .sizes = { 16, 16 },
         .fingerprints = { { "dbecad63894903ddf755d05d73a3eb7432ef75c0", "lock", goZeroVersion },

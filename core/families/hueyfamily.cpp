@@ -10,8 +10,8 @@ namespace lockscope {
 namespace {
 
 constexpr const char* lockFields
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "fields NAME.lock.LOCK among the results of Huey");
-constexpr const char* lockRule = QT_TRANSLATE_NOOP("lockscope::Rules", "the name of Huey's lock in its field");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "NAME.lock.LOCK fields in Huey's results hash");
+constexpr const char* lockRule = QT_TRANSLATE_NOOP("lockscope::Rules", "the Huey lock name in the field");
 
 // Results of tasks stand in the same hash, under the ids of their tasks, and there may be many of them. What a lock's
 // field holds is up to Huey's serializer.
@@ -34,7 +34,7 @@ constexpr QByteArrayView mark = ".lock.";
 bool isLock(const KeyElement& field) { return field.name.indexOf(mark) > 0; }
 
 constexpr const char* onlyField = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "The lock is one field of a hash that also holds results: it has no lease, and nobody compares its value.");
+    "The lock is one field of a hash that also stores results. It has no TTL, and its value is never compared.");
 
 class HueyLocks final : public LockFamily {
 public:
@@ -44,10 +44,10 @@ public:
     [[nodiscard]] FamilyFacts facts() const override
     {
         return { "Huey `lock_task` (Python)",
-            "`huey.results.NAME`: hash, a field `NAME.lock.LOCK` for each lock beside the results of tasks",
-            "none: the field's name is the lock's, its value a serialized 1",
-            "none: a lock of a killed worker stays for ever",
-            "goes on; its release deletes the lock, whoever has it by then" };
+            "`huey.results.NAME`: hash, a field `NAME.lock.LOCK` for each lock, next to the task results",
+            "none: the field is named after the lock, and its value is a serialized 1",
+            "none: a killed worker's lock remains forever",
+            "the holder keeps running; its release deletes the lock regardless of the current holder" };
     }
 
     [[nodiscard]] Recognition recognise(const KeySample& sample) const override
@@ -89,8 +89,8 @@ public:
         static const QByteArray source = recipeFor(KeyType::Hash, hueyReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Removes the field of this one lock; the results of tasks stay. Tasks that found it locked have failed "
-                "already and are not woken.") };
+                "Removes this lock's field and keeps the task results. Tasks that found the lock held have already "
+                "failed and are not woken.") };
     }
     [[nodiscard]] ActRecipe actRecipe(LockAct act) const override
     {

@@ -13,16 +13,16 @@ namespace lockscope {
 namespace {
 
 constexpr const char* laravelNameAndToken
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "16 letters and digits under a name that Laravel gives");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "16 letters and digits in a key that follows Laravel's lock naming");
 constexpr const char* prefixAndToken
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "16 letters and digits under a prefix of Laravel");
-constexpr const char* slotAndToken = QT_TRANSLATE_NOOP(
-    "lockscope::Rules", "20 letters and digits under a prefix of Laravel, and a TTL: Redis::funnel");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "16 letters and digits under a Laravel prefix");
+constexpr const char* slotAndToken
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "20 letters and digits under a Laravel prefix, and a TTL: Redis::funnel");
 constexpr const char* lockNameAndToken
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "16 letters and digits, a TTL, and the name says lock");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "16 letters and digits, a TTL, and a lock-like name");
 constexpr const char* laravelTokenOnly = QT_TRANSLATE_NOOP("lockscope::Rules", "16 letters and digits and a TTL");
 
-constexpr const char* laravelVersion = "Laravel, and the text of the Redis documentation";
+constexpr const char* laravelVersion = "Laravel, and the script in the Redis documentation";
 
 Recognition recogniseLaravel(const KeySample& sample)
 {
@@ -60,11 +60,11 @@ std::unique_ptr<LockFamily> makeLaravelFamily()
         .facts = { "Laravel cache locks, unique jobs, overlapping jobs, scheduler, funnel (PHP)",
             "`PREFIX:NAME`; `laravel_unique_job:…`, `laravel-queue-overlap:…`, `framework/schedule-…`, slots of "
             "`Redis::funnel`: string",
-            "16 random letters and digits, 20 of a slot, or an owner that the program chose",
-            "as the program chose, unique jobs none by default; from 13.16 on the program may `refresh` it",
+            "16 random letters and digits, 20 for a funnel slot, or a custom owner",
+            "set by the application, none by default for unique jobs; `refresh` is available since 13.16",
             QT_TRANSLATE_NOOP("lockscope::Afterwards",
-                "it goes on, and its `refresh` fails; before 13.24 a unique job deletes the key at its end whoever "
-                "holds it") },
+                "the holder keeps running, and its `refresh` fails; before 13.24, a unique job deletes the key when it "
+                "finishes, even if another client holds the lock") },
         .recognise = recogniseLaravel,
         .sizes = { 16, 20 },
         .fingerprints = { { "647c65a442733a1aa440f99908d249d13b4d6c4a", "release", laravelVersion } },

@@ -38,25 +38,25 @@ const char* leaseActExplanation(LockAct act)
     switch (act) {
     case LockAct::Shorten:
         return QT_TRANSLATE_NOOP("lockscope::Recipes",
-            "The lease ends earlier, if this token still holds the lock; it never ends later than now. A holder that "
-            "renews sets it back to its full length at its next renewal.");
+            "Shortens the TTL if this token still holds the lock. The TTL is never extended. If the holder renews the "
+            "lock, the full TTL is set again.");
     case LockAct::AddTtl:
         return QT_TRANSLATE_NOOP("lockscope::Recipes",
-            "The lock gets a TTL, if this token still holds it and it has none. From then on it ends by itself.");
+            "Sets a TTL if this token still holds the lock and the lock has none. The lock then expires "
+            "automatically.");
     case LockAct::TakeOver:
         return QT_TRANSLATE_NOOP("lockscope::Recipes",
-            "A token of yours takes the place of the holder's, so that nobody else gets in while you study the case. "
-            "It "
-            "ends by itself at the time you give, and can be handed back before. The old holder goes on running, and "
-            "learns of it only when it renews or releases.");
+            "Replaces the holder's token with yours, so that no other client acquires the lock while you investigate. "
+            "The lock expires after the time you set, and you can hand it back earlier. The old holder keeps running "
+            "and notices only when it renews or releases.");
     case LockAct::HandBack:
         return QT_TRANSLATE_NOOP("lockscope::Recipes",
-            "The old token comes back with what was left of its lease, if yours is still there. A holder that has "
-            "noticed the loss meanwhile does not renew any more: then the lock ends with that lease.");
+            "Restores the previous token and its remaining TTL if the lock still has your token. A holder that has "
+            "already noticed the loss stops renewing, so the lock then expires.");
     case LockAct::KillConnection:
         return QT_TRANSLATE_NOOP("lockscope::Recipes",
-            "Closes one client's connection by its id and address. The lock is not touched: it stays until its lease "
-            "ends. The program may connect again at once and still believe that it holds the lock.");
+            "Closes one client connection by ID and address. The lock remains until it expires. The client may "
+            "reconnect immediately and continue as the holder.");
     case LockAct::Release:
         break;
     }

@@ -23,7 +23,7 @@ QList<AuxiliaryKey> LockFamily::auxiliaryKeys(const QByteArray& /*key*/) const {
 WaiterSource LockFamily::waiters(const QByteArray& /*key*/) const
 {
     return { WaiterSource::Kind::None, {},
-        QT_TRANSLATE_NOOP("lockscope::Waiters", "this kind of lock keeps no queue") };
+        QT_TRANSLATE_NOOP("lockscope::Waiters", "this type of lock has no waiter queue") };
 }
 
 bool LockFamily::spansKeys(QByteArrayView /*token*/) const { return false; }
@@ -46,7 +46,7 @@ ReleaseRecipe LockFamily::releaseRecipe() const
     static const QByteArray source = compareAndDeleteScript();
     return { source,
         QT_TRANSLATE_NOOP("lockscope::Recipes",
-            "Deletes the key if it still holds this token. The holder is not told: it may go on believing that it has "
+            "Deletes the key if it still holds this token. The holder is not notified and may continue as if it held "
             "the lock.") };
 }
 

@@ -16,10 +16,10 @@ constexpr const char* mlanettRedisLockNameAndToken
     = QT_TRANSLATE_NOOP("lockscope::Rules", "host and process under lock:owner:, without a TTL");
 constexpr const char* mlanettRedisLockNameTokenTtl
     = QT_TRANSLATE_NOOP("lockscope::Rules", "host and process under lock:owner:");
-constexpr const char* expiryRole = QT_TRANSLATE_NOOP("lockscope::Roles", "time when it expires");
+constexpr const char* expiryRole = QT_TRANSLATE_NOOP("lockscope::Roles", "expiry time");
 constexpr const char* mlanettRedisLockExplanation = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "Deletes the key if it still holds this token, and the key with the time when it expires. In a cluster that one "
-    "only where both lie in one slot. The holder is not told.");
+    "Deletes the key if it still holds this token, along with its expiry key. In a cluster, the expiry key is deleted "
+    "only if both keys are in the same slot. The holder is not notified.");
 
 constexpr QByteArrayView ownerPrefix = "lock:owner:";
 constexpr QByteArrayView expiryPrefix = "lock:expire:";
@@ -32,8 +32,8 @@ Recognition recogniseMlanettRedisLock(const KeySample& sample)
                             : Recognition { 0.6F, mlanettRedisLockNameTokenTtl };
 }
 
-constexpr const char* endBeside = QT_TRANSLATE_NOOP(
-    "lockscope::Recipes", "The lock has no TTL by design: a second key says when it ends. Shorten the lease instead.");
+constexpr const char* endBeside = QT_TRANSLATE_NOOP("lockscope::Recipes",
+    "This lock has no TTL by design: a second key stores its expiry time. Use Shorten the TTL instead.");
 
 constexpr const char* mlanettRedisLockCompare = R"(local shown = redis.call('GETRANGE', KEYS[1], 0, 1024)
 if shown ~= ARGV[1] then return {'changed', shown} end
@@ -90,7 +90,8 @@ public:
     }
     [[nodiscard]] const char* restoreObstacle() const override
     {
-        return QT_TRANSLATE_NOOP("lockscope::Restore", "a second key says when this lock ends, and it was not kept");
+        return QT_TRANSLATE_NOOP(
+            "lockscope::Restore", "the lock's expiry time is in a second key, which was not saved");
     }
 };
 
@@ -100,11 +101,11 @@ std::unique_ptr<LockFamily> makeMlanettRedisLockFamily()
 {
     return std::make_unique<MlanettRedisLockFamily>(StringFamily::Description {
         .name = "mlanett-redis-lock",
-        .facts = { "mlanett-redis-lock (Ruby)",
-            "`lock:owner:NAME`, and `lock:expire:NAME` with the time when it expires: strings",
-            "`HOST:PID`: host and process",
-            "no TTL: the second key holds seconds since 1970, and the next taker looks at it",
-            QT_TRANSLATE_NOOP("lockscope::Afterwards", "it goes on; extending and releasing it fail") },
+        .facts
+        = { "mlanett-redis-lock (Ruby)", "`lock:owner:NAME`, and `lock:expire:NAME` with the expiry time: strings",
+            "`HOST:PID`: host and process", "no TTL: the second key stores a Unix time, which the next client checks",
+            QT_TRANSLATE_NOOP(
+                "lockscope::Afterwards", "the holder keeps running, and cannot extend or release the lock") },
         .recognise = recogniseMlanettRedisLock,
         .sizes = { 3, maximumTokenBytes },
         .isAuxiliary = isExpiry,

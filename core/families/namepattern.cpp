@@ -30,7 +30,7 @@ std::optional<char> escapedByte(QByteArrayView text, qsizetype& at, QString& fau
 {
     ++at;
     if (at == text.size()) {
-        fault = FamilyFileText::tr("a \\ at the end");
+        fault = FamilyFileText::tr("the pattern ends with a \\");
         return {};
     }
     const char c = text[at++];
@@ -45,7 +45,7 @@ std::optional<char> escapedByte(QByteArrayView text, qsizetype& at, QString& fau
     const int high = at + 1 < text.size() ? hexDigit(text[at]) : -1;
     const int low = at + 1 < text.size() ? hexDigit(text[at + 1]) : -1;
     if (high < 0 || low < 0) {
-        fault = FamilyFileText::tr("\\x needs two hexadecimal digits");
+        fault = FamilyFileText::tr("\\x must be followed by two hexadecimal digits");
         return {};
     }
     at += 2;
@@ -59,7 +59,7 @@ std::optional<QByteArray> placeholderName(QByteArrayView text, qsizetype& at, QS
     const QByteArrayView name = end < 0 ? QByteArrayView() : text.sliced(at + 1, end - at - 1);
     if (name.isEmpty() || !std::all_of(name.begin(), name.end(), isNameByte)) {
         fault = FamilyFileText::tr(
-            "'<' begins a placeholder like <name>: letters, digits, - and _; write \\< for the sign itself");
+            "'<' starts a placeholder such as <name>, made of letters, digits, - and _; write \\< for a literal '<'");
         return {};
     }
     at = end + 1;
@@ -139,8 +139,9 @@ std::optional<NamePattern> NamePattern::parse(QByteArrayView text, QString& faul
                 return {};
             if (*name == "key" || pattern.m_placeholders.contains(*name)) {
                 fault = FamilyFileText::tr(*name == "key"
-                        ? QT_TRANSLATE_NOOP("lockscope::FamilyFile", "<key> is the whole key: choose another name")
-                        : QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the placeholder <%1> stands there twice"))
+                        ? QT_TRANSLATE_NOOP(
+                            "lockscope::FamilyFile", "<key> is reserved for the whole key: choose another name")
+                        : QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the placeholder <%1> appears twice"))
                             .replace(QLatin1StringView("%1"), QString::fromLatin1(*name));
                 return {};
             }
@@ -148,7 +149,7 @@ std::optional<NamePattern> NamePattern::parse(QByteArrayView text, QString& faul
             pattern.m_placeholders.append(*name);
         } else if (c == '[') {
             if (!pattern.parseSet(text, ++at)) {
-                fault = FamilyFileText::tr("'[' without ']'; write \\[ for the sign");
+                fault = FamilyFileText::tr("'[' has no closing ']'; write \\[ for a literal bracket");
                 return {};
             }
         } else {
@@ -161,7 +162,7 @@ std::optional<NamePattern> NamePattern::parse(QByteArrayView text, QString& faul
         }
     }
     if (pattern.m_elements.empty() || pattern.m_elements.size() > mostElements) {
-        fault = FamilyFileText::tr("a pattern has 1 to 1024 characters");
+        fault = FamilyFileText::tr("a pattern must have 1 to 1024 characters");
         return {};
     }
     pattern.noteEnds();
@@ -267,8 +268,8 @@ std::optional<NameTemplate> NameTemplate::parse(QByteArrayView text, const QList
             if (!name)
                 return {};
             if (*name != "key" && !known.contains(*name)) {
-                fault = FamilyFileText::tr(
-                    "the placeholder <%1> is not in every key pattern of this family; there is always <key>")
+                fault = FamilyFileText::tr("the placeholder <%1> does not appear in every key pattern of this family; "
+                                           "<key> is always available")
                             .arg(QString::fromLatin1(*name));
                 return {};
             }

@@ -10,9 +10,9 @@ namespace lockscope {
 namespace {
 
 constexpr const char* fileLock = QT_TRANSLATE_NOOP(
-    "lockscope::Rules", "a number of readers, or exclusive, under PREFIX/lockfiles/HASH as Nextcloud has them");
-constexpr const char* onlyShared = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "The value says how many read the file, or that somebody writes it: a token in its place would be no such thing.");
+    "lockscope::Rules", "a reader count or 'exclusive' under PREFIX/lockfiles/HASH, in Nextcloud's format");
+constexpr const char* onlyShared = QT_TRANSLATE_NOOP(
+    "lockscope::Recipes", "The value is a reader count or an exclusive marker, so it cannot be replaced with a token.");
 
 constexpr QByteArrayView folder = "/lockfiles/";
 
@@ -51,8 +51,8 @@ public:
         static const QByteArray source = recipeFor(KeyType::String, nextcloudReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Takes one reader of the file away, or the one who writes it, if the value is still the one that was "
-                "shown. Other readers stay. Whose lock it was is not known.") };
+                "Removes one reader, or the writer, if the value is unchanged. Other readers remain. The removed "
+                "holder cannot be identified.") };
     }
 };
 
@@ -63,9 +63,9 @@ std::unique_ptr<LockFamily> makeNextcloudFamily()
     return std::make_unique<NextcloudFamily>(StringFamily::Description {
         .name = "nextcloud",
         .facts = { "Nextcloud and ownCloud file locks (PHP)", "`PREFIX/lockfiles/HASH`: string",
-            "none: how many read the file, or `exclusive`", "1 h, set anew by everybody who takes the lock",
+            "none: the number of readers, or `exclusive`", "1 h, reset on every acquisition",
             QT_TRANSLATE_NOOP("lockscope::Afterwards",
-                "goes on with the file; giving its lock back it takes one away from who holds it by then") },
+                "the holder keeps using the file; its later unlock removes another holder's lock, if there is one") },
         .recognise = recogniseNextcloud,
         .sizes = { 1, 11 },
         .ownerHints = noOwnerHints,

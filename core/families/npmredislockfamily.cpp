@@ -14,7 +14,7 @@ namespace {
 constexpr const char* npmRedisLockNameAndToken
     = QT_TRANSLATE_NOOP("lockscope::Rules", "13 digits under lock., and a TTL");
 constexpr const char* npmRedisLockOwnDeadline
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "13 digits under lock. that are the time when the key expires");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "13 digits under lock. that match the key's expiry time");
 
 Recognition recogniseNpmRedisLock(const KeySample& sample)
 {
@@ -34,11 +34,11 @@ std::unique_ptr<LockFamily> makeNpmRedisLockFamily()
 {
     return std::make_unique<StringFamily>(StringFamily::Description {
         .name = "npm-redis-lock",
-        .facts = { "redis-lock (Node.js)", "`lock.NAME`: string",
-            "the time when it expires, in milliseconds since 1970", "5 s by default, not renewed",
+        .facts = { "redis-lock (Node.js)", "`lock.NAME`: string", "the expiry time in Unix milliseconds",
+            "5 s by default, not renewed",
             QT_TRANSLATE_NOOP("lockscope::Afterwards",
-                "it goes on; at its end it deletes the key whoever holds it, if its own clock says that it has not "
-                "expired") },
+                "the holder keeps running; when it finishes, it deletes the key even if another client holds the lock, "
+                "unless its own clock shows that the lock has expired") },
         .recognise = recogniseNpmRedisLock,
         .sizes = { 13, 13 },
         .ownerHints = noOwnerHints,

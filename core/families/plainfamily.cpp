@@ -18,34 +18,34 @@ namespace lockscope {
 
 namespace {
 
-constexpr const char* namedByOperator = QT_TRANSLATE_NOOP("lockscope::Rules", "named by the operator");
-constexpr const char* namedWithTtl = QT_TRANSLATE_NOOP("lockscope::Rules", "named by the operator, and it has a TTL");
+constexpr const char* namedByOperator = QT_TRANSLATE_NOOP("lockscope::Rules", "specified by the operator");
+constexpr const char* namedWithTtl = QT_TRANSLATE_NOOP("lockscope::Rules", "specified by the operator, and has a TTL");
 constexpr const char* namedWithToken
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "named by the operator, with a TTL and a value shaped like a token");
-constexpr const char* lockLikeName = QT_TRANSLATE_NOOP("lockscope::Rules", "the name says lock");
-constexpr const char* plainNameAndTtl = QT_TRANSLATE_NOOP("lockscope::Rules", "the name says lock, and it has a TTL");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "specified by the operator, with a TTL and a token-like value");
+constexpr const char* lockLikeName = QT_TRANSLATE_NOOP("lockscope::Rules", "a lock-like name");
+constexpr const char* plainNameAndTtl = QT_TRANSLATE_NOOP("lockscope::Rules", "a lock-like name and a TTL");
 constexpr const char* plainNameAndToken
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "the name says lock, with a TTL and a value shaped like a token");
-constexpr const char* tokenAndTtl = QT_TRANSLATE_NOOP("lockscope::Rules", "a value shaped like a token, and a TTL");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a lock-like name, a TTL and a token-like value");
+constexpr const char* tokenAndTtl = QT_TRANSLATE_NOOP("lockscope::Rules", "a token-like value and a TTL");
 constexpr const char* workAndHolder
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "the name says that somebody is at it, and the value says who");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "the name suggests work in progress, and the value identifies a holder");
 
 constexpr const char* valueIsData
-    = QT_TRANSLATE_NOOP("lockscope::Doubts", "its value is data (an object, a list, a text), where a lock has a token");
+    = QT_TRANSLATE_NOOP("lockscope::Doubts", "its value is data (an object, a list or text) rather than a token");
 constexpr const char* valueIsNumber
-    = QT_TRANSLATE_NOOP("lockscope::Doubts", "its value is a number: it may count something, or be a setting");
+    = QT_TRANSLATE_NOOP("lockscope::Doubts", "its value is a number, which may be a counter or a setting");
 constexpr const char* valueIsState
-    = QT_TRANSLATE_NOOP("lockscope::Doubts", "its value tells how something is and not who has it, and it has no TTL");
-constexpr const char* saysNobody = QT_TRANSLATE_NOOP("lockscope::Doubts", "its value says that nobody has it");
+    = QT_TRANSLATE_NOOP("lockscope::Doubts", "its value is a status rather than a holder, and it has no TTL");
+constexpr const char* saysNobody = QT_TRANSLATE_NOOP("lockscope::Doubts", "its value indicates that it is not held");
 constexpr const char* nameIsOfMeasure
-    = QT_TRANSLATE_NOOP("lockscope::Doubts", "its name speaks of a setting or a number about locks");
+    = QT_TRANSLATE_NOOP("lockscope::Doubts", "its name suggests a lock setting or statistic");
 constexpr const char* nameIsOfSecret = QT_TRANSLATE_NOOP(
-    "lockscope::Doubts", "its name speaks of something else that has such values: a session, a token, a checksum");
+    "lockscope::Doubts", "its name suggests a session, token, checksum or other data that resembles a lock");
 constexpr const char* onlyOneWord = QT_TRANSLATE_NOOP(
-    "lockscope::Doubts", "lock is only a part of a word in its name, and its value names no holder");
+    "lockscope::Doubts", "'lock' is only part of a word in its name, and its value identifies no holder");
 constexpr const char* livesLong = QT_TRANSLATE_NOOP(
-    "lockscope::Doubts", "its name says nothing of a lock, and it lives for longer than locks usually do");
-constexpr const char* onlyWork = QT_TRANSLATE_NOOP("lockscope::Rules", "the name says that somebody is at it");
+    "lockscope::Doubts", "its name does not suggest a lock, and its TTL is longer than is usual for locks");
+constexpr const char* onlyWork = QT_TRANSLATE_NOOP("lockscope::Rules", "the name suggests work in progress");
 constexpr const char* nameAndRecord
     = QT_TRANSLATE_NOOP("lockscope::Rules", "the name indicates a lock, and the value describes its holder or purpose");
 constexpr const char* valueSaysLocked
@@ -363,8 +363,8 @@ Recognition PlainFamily::recognise(const KeySample& sample) const
 
 FamilyFacts PlainFamily::facts() const
 {
-    return { "SET NX PX as documented, and everything else that leaves a token in a string key", "`NAME`: string",
-        "any; its shape may tell host, process or time", "as the application chose",
+    return { "SET NX PX as documented, and any other lock that stores a token in a string", "`NAME`: string",
+        "any; it may contain a host, process or time", "set by the application",
         QT_TRANSLATE_NOOP("lockscope::Afterwards", "the old holder will not notice") };
 }
 
@@ -388,9 +388,9 @@ ReleaseRecipe PlainFamily::releaseRecipe() const
     static const QByteArray source = sharedFormReleaseScript();
     return { source,
         QT_TRANSLATE_NOOP("lockscope::Recipes",
-            "Deletes the key if it still holds this token, and wakes waiters as Spring Integration and "
-            "python-redis-lock do, whose locks can look the same. The holder is not told: it may go on believing that "
-            "it has the lock.") };
+            "Deletes the key if it still holds this token, and wakes any Spring Integration or python-redis-lock "
+            "waiters, because their locks can look the same. The holder is not notified and may continue as if it held "
+            "the lock.") };
 }
 
 ActRecipe PlainFamily::actRecipe(LockAct act) const

@@ -13,15 +13,15 @@ namespace {
 constexpr const char* pythonRedisLockNameAndToken
     = QT_TRANSLATE_NOOP("lockscope::Rules", "18 random bytes in base64 under lock:");
 constexpr const char* ownIdUnderLock = QT_TRANSLATE_NOOP(
-    "lockscope::Rules", "a text under lock:, on a server that knows the scripts of python-redis-lock");
+    "lockscope::Rules", "a string under lock:, on a server that has cached the python-redis-lock scripts");
 constexpr const char* signalRole = QT_TRANSLATE_NOOP("lockscope::Roles", "signal list");
-constexpr const char* blocked = QT_TRANSLATE_NOOP(
-    "lockscope::Waiters", "Waiters block on the signal list: the server does not tell on which list a client blocks.");
+constexpr const char* blocked = QT_TRANSLATE_NOOP("lockscope::Waiters",
+    "Waiters block on the signal list, and Redis does not report which list a client is blocked on.");
 constexpr const char* pythonRedisLockExplanation = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "Deletes the key if it still holds this token, and puts one element into the signal list, so that a waiter wakes. "
-    "In a cluster the waiter is only woken where both keys lie in one slot. The holder is not told.");
+    "Deletes the key if it still holds this token, and pushes to the signal list to wake a waiter. In a cluster, the "
+    "waiter is woken only if both keys are in the same slot. The holder is not notified.");
 constexpr const char* asleep = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "Who waits for this lock sleeps until a release wakes it, by default for ever: a lease that ends wakes nobody.");
+    "Waiters sleep until a release wakes them, with no timeout by default. Expiry does not wake them.");
 
 constexpr const char* pythonRedisLockVersion = "python-redis-lock 4.0.1";
 
@@ -81,9 +81,10 @@ std::unique_ptr<LockFamily> makePythonRedisLockFamily()
     return std::make_unique<PythonRedisLockFamily>(StringFamily::Description {
         .name = "python-redis-lock",
         .facts = { "python-redis-lock (Python)", "`lock:NAME`: string; `lock-signal:NAME`: list that wakes one waiter",
-            "base64 of 18 random bytes, or an id that the program chose",
-            "none by default, else `expire`; with `auto_renewal` every two thirds of it",
-            QT_TRANSLATE_NOOP("lockscope::Afterwards", "it goes on; its `release` then raises `NotAcquired`") },
+            "base64 of 18 random bytes, or a custom ID",
+            "none by default, else `expire`; with `auto_renewal`, renewed after two thirds of the TTL",
+            QT_TRANSLATE_NOOP(
+                "lockscope::Afterwards", "the holder keeps running; its `release` then raises `NotAcquired`") },
         .recognise = recognisePythonRedisLock,
         .sizes = { 1, maximumTokenBytes },
         .fingerprints = { { "90da91872223f85eb1376a17e3c4df21ace8c54b", "unlock", pythonRedisLockVersion },

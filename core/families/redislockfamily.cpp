@@ -15,12 +15,12 @@ namespace lockscope {
 namespace {
 
 constexpr const char* redislockNameAndToken
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "16 random bytes in base64url, a TTL, and the name says lock");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "16 random bytes in base64url, a TTL, and a lock-like name");
 constexpr const char* nameAndMetadata = QT_TRANSLATE_NOOP(
-    "lockscope::Rules", "16 random bytes in base64url and text behind, a TTL, and the name says lock");
+    "lockscope::Rules", "16 random bytes in base64url followed by text, a TTL, and a lock-like name");
 constexpr const char* redislockTokenOnly
     = QT_TRANSLATE_NOOP("lockscope::Rules", "16 random bytes in base64url and a TTL");
-constexpr const char* metadataRule = QT_TRANSLATE_NOOP("lockscope::Rules", "what the program wrote behind the token");
+constexpr const char* metadataRule = QT_TRANSLATE_NOOP("lockscope::Rules", "metadata appended to the token");
 
 constexpr const char* redislockVersion = "redislock 0.10.0";
 
@@ -67,9 +67,9 @@ std::unique_ptr<LockFamily> makeRedislockFamily()
     return std::make_unique<StringFamily>(StringFamily::Description {
         .name = "redislock",
         .facts = { "bsm/redislock (Go)", "`NAME`, or several keys of one slot: string",
-            "base64url of 16 random bytes, then what the program wrote: often host, process or job",
-            "as the program chose; only where it calls `Refresh`",
-            QT_TRANSLATE_NOOP("lockscope::Afterwards", "it goes on; `Refresh` and `Release` then fail") },
+            "base64url of 16 random bytes, followed by optional metadata such as host, process or job",
+            "set by the application; renewed only by `Refresh`",
+            QT_TRANSLATE_NOOP("lockscope::Afterwards", "the holder keeps running; `Refresh` and `Release` then fail") },
         .recognise = recogniseRedislock,
         .sizes = { 22, maximumTokenBytes },
         .fingerprints = { { "eb0c00d98f6f33b4262419a509002884540f30be", "obtain", redislockVersion },

@@ -15,7 +15,7 @@ constexpr const char* prefixAndFields
 constexpr const char* prefixAndOlderFields
     = QT_TRANSLATE_NOOP("lockscope::Rules", "a hash named rql:lock:NAME with acq_id, ts and ini_ttl");
 constexpr const char* acquirerRule
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "process, thread and fiber in the acquirer's id");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "process, thread and fiber in the acquirer ID");
 constexpr const char* redisQueuedLocksQueueRole = QT_TRANSLATE_NOOP("lockscope::Roles", "waiter queue");
 
 constexpr QByteArrayView lockPrefix = "rql:lock:";
@@ -50,9 +50,9 @@ public:
     [[nodiscard]] FamilyFacts facts() const override
     {
         return { "redis_queued_locks (Ruby)", "`rql:lock:NAME`: hash; `rql:lock_queue:NAME`: sorted set of waiters",
-            "`rql:acq:PID/THREAD/FIBER/RACTOR/IDENT`: process and thread", "as the application chose",
+            "`rql:acq:PID/THREAD/FIBER/RACTOR/IDENT`: process and thread", "set by the application",
             QT_TRANSLATE_NOOP(
-                "lockscope::Afterwards", "the old holder will not notice; the waiters line up again by themselves") };
+                "lockscope::Afterwards", "the old holder will not notice; waiters rejoin the queue automatically") };
     }
 
     [[nodiscard]] Recognition recognise(const KeySample& sample) const override
@@ -111,8 +111,8 @@ public:
         static const QByteArray source = recipeFor(KeyType::Hash, redisQueuedLocksReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Empties the queue and deletes the lock if it still has this holder, as the library's own release of a "
-                "lock by name does. The waiters line up again by themselves, perhaps in another order.") };
+                "Empties the queue and deletes the lock if it still has this holder, as the library does when it "
+                "releases a lock by name. Waiters rejoin the queue automatically, possibly in a different order.") };
     }
 
     [[nodiscard]] QList<QByteArray> releaseKeys(const QByteArray& key) const override

@@ -10,16 +10,16 @@ namespace lockscope {
 namespace {
 
 constexpr const char* prefixAndTimes = QT_TRANSLATE_NOOP(
-    "lockscope::Rules", "a sorted set named semaphore:NAME of UUIDs with the times they came, and a TTL");
+    "lockscope::Rules", "a sorted set named semaphore:NAME of UUIDs with their acquisition times, and a TTL");
 constexpr const char* prefixInside = QT_TRANSLATE_NOOP(
-    "lockscope::Rules", "a sorted set with semaphore: in its name, of UUIDs with the times they came, and a TTL");
+    "lockscope::Rules", "a sorted set of UUIDs and their acquisition times, with semaphore: in its name and a TTL");
 
 constexpr qsizetype redisSemaphorePermitsUuidLength = 36;
 constexpr double clockTolerance = 60'000; // ms by which a client's clock may be ahead of the server's
 
 constexpr const char* timeOfArrival = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "The key holds the times at which holders came or renewed; how long a lease is, the programs alone know. So no end "
-    "can be set.");
+    "The key stores when each holder acquired or renewed. Only the application knows the lease length, so an expiry "
+    "cannot be set.");
 
 /// `UUID`, `UUID-suffix`, `UUID_0` or `UUID-suffix_0`.
 bool isPermit(QByteArrayView member)
@@ -63,10 +63,11 @@ public:
     [[nodiscard]] FamilyFacts facts() const override
     {
         return { "redis-semaphore: Semaphore, MultiSemaphore (Node.js)",
-            "`semaphore:NAME`: sorted set of holders with the time they came or renewed",
+            "`semaphore:NAME`: sorted set of holders with their last acquisition or renewal time",
             "UUID, with the application's suffix if any", "10 s, renewed every 8 s",
             QT_TRANSLATE_NOOP("lockscope::Afterwards",
-                "is told at its next renewal; the redlock variants may take it again on nodes that lost it") };
+                "the holder detects the loss at its next renewal; the redlock variants may reacquire the lock on nodes "
+                "that lost it") };
     }
 
     [[nodiscard]] Recognition recognise(const KeySample& sample) const override
@@ -131,8 +132,8 @@ public:
         static const QByteArray source = recipeFor(KeyType::SortedSet, redisSemaphorePermitsReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Removes this one holder with all permits that it has; the others stay. Waiters find out when they ask "
-                "again. The holder is told at its next renewal.") };
+                "Removes this holder and all its permits, and keeps the other holders. Waiters notice at their next "
+                "attempt. The holder detects the loss at its next renewal.") };
     }
 
     [[nodiscard]] ActRecipe actRecipe(LockAct act) const override

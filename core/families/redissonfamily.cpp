@@ -11,8 +11,8 @@ namespace {
 
 constexpr const char* holderAndTtl
     = QT_TRANSLATE_NOOP("lockscope::Rules", "a hash with one field CLIENT_UUID:THREAD and its count, and a TTL");
-constexpr const char* holderWithoutTtl = QT_TRANSLATE_NOOP(
-    "lockscope::Rules", "a hash with one field CLIENT_UUID:THREAD and its count; Redisson would have set a TTL");
+constexpr const char* holderWithoutTtl = QT_TRANSLATE_NOOP("lockscope::Rules",
+    "a hash with one field CLIENT_UUID:THREAD and its count, but without the TTL that Redisson sets");
 constexpr const char* redissonQueueRole = QT_TRANSLATE_NOOP("lockscope::Roles", "waiter queue of a fair lock");
 constexpr const char* deadlineRole = QT_TRANSLATE_NOOP("lockscope::Roles", "deadlines of a fair lock's waiters");
 constexpr const char* redissonFenceRole = QT_TRANSLATE_NOOP("lockscope::Roles", "fencing counter");
@@ -78,11 +78,11 @@ public:
         return { "Redisson RLock: reentrant, fair, spin, fenced, non-reentrant (Java)",
             "`NAME`: hash; fair: `redisson_lock_queue:{NAME}` and `redisson_lock_timeout:{NAME}`; fenced: "
             "`redisson_lock_token:{NAME}`",
-            "field `CLIENT_UUID:THREAD_ID`, its value counts re-entries; two locks with the same UUID are of one "
-            "process",
+            "field `CLIENT_UUID:THREAD_ID`, with the reentrancy count as its value; the UUID identifies the process",
             "30 s, renewed every 10 s; an explicit lease is never renewed",
             QT_TRANSLATE_NOOP("lockscope::Afterwards",
-                "keeps running; its watchdog stops within 10 s, its `unlock()` throws; the lock does not come back") };
+                "the holder keeps running; its watchdog stops within 10 s and `unlock()` throws; the lock is not "
+                "recreated") };
     }
 
     [[nodiscard]] Recognition recognise(const KeySample& sample) const override
@@ -161,9 +161,9 @@ public:
         static const QByteArray source = wakingRecipeFor(KeyType::Hash, redissonReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Deletes the lock if it still has this holder, however often it has entered, drops dead waiters from a "
-                "fair lock's queue, and wakes the next waiter as Redisson does. The fencing counter stays. The holder "
-                "goes on running; its unlock() will fail.") };
+                "Deletes the lock if it still has this holder, regardless of the reentrancy count. Removes dead "
+                "waiters from a fair lock's queue and wakes the next waiter, as Redisson does. The fencing counter is "
+                "kept. The holder keeps running, and its unlock() will fail.") };
     }
 
     [[nodiscard]] QList<QByteArray> releaseKeys(const QByteArray& key) const override

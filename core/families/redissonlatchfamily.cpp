@@ -8,8 +8,8 @@ namespace lockscope {
 
 namespace {
 
-constexpr const char* latchName = QT_TRANSLATE_NOOP(
-    "lockscope::Rules", "a number without TTL under a name that says latch, as Redisson counts down");
+constexpr const char* latchName
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a number without a TTL under a latch-like name, in Redisson's format");
 
 // It is opened, not passed on: 1 instead of 0, as delete() publishes it, would close it again for those who wait.
 constexpr const char* redissonLatchReleaseBody = R"(local count = redis.call('GETRANGE', KEYS[1], 0, 1024)
@@ -19,8 +19,8 @@ redis.call('DEL', KEYS[1])
 return {'released', count}
 )";
 
-constexpr const char* onlyCount = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "A latch is a count that others wait for: nobody holds it, and there is no lease and no token.");
+constexpr const char* onlyCount = QT_TRANSLATE_NOOP(
+    "lockscope::Recipes", "A latch is a counter that clients wait on. It has no holder, TTL or token.");
 
 /// Unlike other channels it has braces of its own also around a name that has a hash tag.
 QByteArray latchChannel(const QByteArray& key) { return "redisson_countdownlatch__channel__{" + key + '}'; }
@@ -32,8 +32,8 @@ public:
 
     [[nodiscard]] FamilyFacts facts() const override
     {
-        return { "Redisson RCountDownLatch (Java)", "`NAME`: string, how often it is still to be counted down",
-            "none: who counts down is not stored", "none: it stays closed until the count is 0",
+        return { "Redisson RCountDownLatch (Java)", "`NAME`: string with the remaining count",
+            "none: no holder is stored", "none: the latch stays closed until the count is 0",
             "its `countDown()` finds no latch and does nothing" };
     }
 
@@ -63,8 +63,8 @@ public:
         static const QByteArray source = wakingRecipeFor(KeyType::String, redissonLatchReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Opens the latch if its count is still the one that was shown: deletes it and tells everybody who "
-                "waits, as the last countDown() does. What they waited for has not happened.") };
+                "Opens the latch if its count is unchanged: deletes the key and notifies all waiters, like the final "
+                "countDown(). The waiters continue even though the work they waited for is unfinished.") };
     }
     [[nodiscard]] ActRecipe actRecipe(LockAct act) const override
     {

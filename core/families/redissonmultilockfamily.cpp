@@ -13,7 +13,8 @@ namespace {
 constexpr const char* valuesAndTtl = QT_TRANSLATE_NOOP(
     "lockscope::Rules", "a hash with a holder, an expire_time and a lock_count for each locked value, and a TTL");
 constexpr const char* valuesWithoutTtl = QT_TRANSLATE_NOOP("lockscope::Rules",
-    "a hash with a holder, an expire_time and a lock_count for each locked value; Redisson would have set a TTL");
+    "a hash with a holder, an expire_time and a lock_count for each locked value, but without the TTL that Redisson "
+    "sets");
 
 constexpr qsizetype valueHashLength = 22; // 128 bits in base64 without padding
 constexpr QByteArrayView expireTime = ":expire_time";
@@ -66,7 +67,7 @@ if life >= 0 and life < want then redis.call('PEXPIRE', KEYS[1], ARGV[2]) end
 return {'done', shown, left}
 )";
 constexpr const char* endOfEachValue
-    = QT_TRANSLATE_NOOP("lockscope::Recipes", "Each holder has an end of its own in the key, so none is without one.");
+    = QT_TRANSLATE_NOOP("lockscope::Recipes", "Every holder already has its own expiry time in the key.");
 
 bool startsWithValueHash(QByteArrayView field)
 {
@@ -109,9 +110,9 @@ public:
     [[nodiscard]] FamilyFacts facts() const override
     {
         return { "Redisson faster multi-lock (Java)", "`GROUP`: hash with three fields for each locked value",
-            "`VALUE_HASH:CLIENT_UUID:THREAD_ID`; expiry and count of each in fields of their own",
+            "`VALUE_HASH:CLIENT_UUID:THREAD_ID`; separate fields store each expiry and count",
             "30 s, renewed every 10 s; an explicit lease is never renewed",
-            QT_TRANSLATE_NOOP("lockscope::Afterwards", "keeps running; its `unlock()` throws") };
+            QT_TRANSLATE_NOOP("lockscope::Afterwards", "the holder keeps running; its `unlock()` throws") };
     }
 
     [[nodiscard]] Recognition recognise(const KeySample& sample) const override

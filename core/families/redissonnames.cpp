@@ -14,10 +14,11 @@ namespace {
 
 constexpr qsizetype redissonNamesUuidLength = 36;
 constexpr const char* clientRule
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "Redisson's client id: the same in all locks of one process");
-constexpr const char* threadRule = QT_TRANSLATE_NOOP("lockscope::Rules", "Java thread id behind Redisson's client id");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "Redisson's client ID, shared by all locks of one process");
+constexpr const char* threadRule
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "the Java thread ID after Redisson's client ID");
 constexpr const char* transactionRule
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "the id of Redisson's transaction behind the thread");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "the Redisson transaction ID after the thread ID");
 
 } // namespace
 

@@ -62,10 +62,10 @@ public:
     {
         return { "Redisson RPermitExpirableSemaphore (Java)",
             "`{NAME}:timeout`: sorted set of permits with deadlines; `NAME`: string, the number of free permits",
-            "16 random bytes, which Redisson shows as 32 hexadecimal digits; up to 3.16.8 these digits",
-            "as taken; an expired permit stays until the next caller collects it",
-            QT_TRANSLATE_NOOP(
-                "lockscope::Afterwards", "keeps running; its `release()` fails, `tryRelease()` answers false") };
+            "16 random bytes, which Redisson shows as 32 hexadecimal digits; stored as those digits up to 3.16.8",
+            "set on acquisition; an expired permit remains until the next caller removes it",
+            QT_TRANSLATE_NOOP("lockscope::Afterwards",
+                "the holder keeps running; its `release()` fails and `tryRelease()` returns false") };
     }
 
     [[nodiscard]] Recognition recognise(const KeySample& sample) const override
@@ -114,9 +114,8 @@ public:
         static const QByteArray source = wakingRecipeFor(KeyType::SortedSet, redissonPermitsReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Takes this one permit back, adds it to the free ones, and tells the waiters the new number as "
-                "Redisson "
-                "does. The other permits stay.") };
+                "Returns this permit to the free pool and notifies waiters of the new count, as Redisson does. Other "
+                "permits are kept.") };
     }
 
     [[nodiscard]] QList<QByteArray> releaseKeys(const QByteArray& key) const override
@@ -149,7 +148,7 @@ public:
     [[nodiscard]] const char* restoreObstacle() const override
     {
         return QT_TRANSLATE_NOOP("lockscope::Restore",
-            "its permit counts among the free ones again: with the old one back there would be one too many");
+            "its permit was returned to the free pool, so restoring it would create an extra permit");
     }
 };
 

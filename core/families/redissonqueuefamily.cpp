@@ -10,9 +10,8 @@ namespace lockscope {
 namespace {
 
 constexpr const char* queueWithoutLock = QT_TRANSLATE_NOOP(
-    "lockscope::Rules", "the waiter queue of a fair lock that nobody holds: its first waiter keeps all others out");
-constexpr const char* waiterDeadlineRole
-    = QT_TRANSLATE_NOOP("lockscope::Roles", "until when each waiter keeps its place");
+    "lockscope::Rules", "the waiter queue of a fair lock with no holder: the first waiter blocks all others");
+constexpr const char* waiterDeadlineRole = QT_TRANSLATE_NOOP("lockscope::Roles", "deadlines of the queued waiters");
 
 // Who of them is alive cannot be seen. Each that goes is told: who lives lines up again, and the dead stay away.
 constexpr const char* redissonQueueReleaseBody = R"(local waiters = redis.call('LRANGE', KEYS[1], 0, 9999)
@@ -31,8 +30,8 @@ end
 return {'released', waiters[1]}
 )";
 
-constexpr const char* onlyPlaces = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "Nobody holds this lock: there is a queue, and who stands first in it has no lease, but a place.");
+constexpr const char* onlyPlaces = QT_TRANSLATE_NOOP(
+    "lockscope::Recipes", "This lock has no holder. The first waiter has a queue position, but no TTL.");
 
 class RedissonQueue final : public LockFamily {
 public:
@@ -43,10 +42,10 @@ public:
     {
         return { "Redisson fair lock whose holder is gone (Java)",
             "`redisson_lock_queue:{NAME}`: list of waiters, without the lock `NAME`",
-            "`CLIENT_UUID:THREAD_ID` of the first waiter, which keeps all others out",
-            "none: each waiter keeps its place for 5 min by default, also when it is dead",
+            "`CLIENT_UUID:THREAD_ID` of the first waiter, which blocks all others",
+            "none: each waiter keeps its place for 5 min by default, even if it is dead",
             QT_TRANSLATE_NOOP("lockscope::Afterwards",
-                "if it is alive, it is told and lines up again; if it is dead, the next one gets the lock") };
+                "a live waiter is notified and rejoins the queue; if the waiter is dead, the next one gets the lock") };
     }
 
     [[nodiscard]] Recognition recognise(const KeySample& sample) const override
@@ -93,9 +92,9 @@ public:
         static const QByteArray source = wakingRecipeFor(KeyType::List, redissonQueueReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Takes the first waiter out of the queue, or with any token all of them, and tells each: who is alive "
-                "lines up again, and the dead no longer keep the others out. Nothing happens if somebody has the lock "
-                "by then.") };
+                "Removes the first waiter from the queue (all waiters if the token is not checked) and notifies the "
+                "removed waiters. Live waiters rejoin the queue, and dead ones stop blocking it. Nothing happens if "
+                "the lock has been acquired in the meantime.") };
     }
 
     [[nodiscard]] QList<QByteArray> releaseKeys(const QByteArray& key) const override
@@ -116,7 +115,7 @@ public:
 
     [[nodiscard]] const char* restoreObstacle() const override
     {
-        return QT_TRANSLATE_NOOP("lockscope::Restore", "who waits has lined up again meanwhile");
+        return QT_TRANSLATE_NOOP("lockscope::Restore", "the waiters have rejoined the queue since then");
     }
 
 private:

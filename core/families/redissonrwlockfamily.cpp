@@ -12,7 +12,7 @@ namespace {
 constexpr const char* modeAndHolders = QT_TRANSLATE_NOOP(
     "lockscope::Rules", "a hash with the field mode (read or write) and fields CLIENT_UUID:THREAD, and a TTL");
 constexpr const char* modeWithoutTtl = QT_TRANSLATE_NOOP("lockscope::Rules",
-    "a hash with the field mode (read or write) and fields CLIENT_UUID:THREAD; Redisson would have set a TTL");
+    "a hash with the field mode (read or write) and fields CLIENT_UUID:THREAD, but without the TTL that Redisson sets");
 
 // A writer takes everything with it, also what its own thread reads. Of readers only one goes: then the lock lives as
 // long as the longest hold of those who stay, and where no hold is left, they are dead and the lock ends.
@@ -100,7 +100,8 @@ public:
             "re-entries; field `mode`",
             "30 s, renewed every 10 s; an explicit lease is never renewed",
             QT_TRANSLATE_NOOP("lockscope::Afterwards",
-                "keeps running; its `unlock()` throws. A crashed reader's field stays while others renew the lock") };
+                "the holder keeps running; its `unlock()` throws. A crashed reader's field remains while others renew "
+                "the lock") };
     }
 
     [[nodiscard]] Recognition recognise(const KeySample& sample) const override
@@ -165,10 +166,9 @@ public:
         static const QByteArray source = wakingRecipeFor(KeyType::Hash, redissonRwlockReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Removes this one reader with its holds, or the writer with everything its thread has read. When "
-                "nobody "
-                "is left, the lock is deleted and the waiters are woken as Redisson does. The holder goes on running; "
-                "its unlock() will fail.") };
+                "Removes this reader and its holds, or the writer and its thread's read locks. When no holder remains, "
+                "the lock is deleted and waiters are woken, as Redisson does. The holder keeps running, and its "
+                "unlock() will fail.") };
     }
 
     [[nodiscard]] QList<QByteArray> releaseArguments(const QByteArray& key) const override
@@ -190,7 +190,7 @@ public:
     [[nodiscard]] const char* restoreObstacle() const override
     {
         return QT_TRANSLATE_NOOP(
-            "lockscope::Restore", "the holds of its readers are keys of their own, and they were not kept");
+            "lockscope::Restore", "its readers' holds are stored in separate keys, which were not saved");
     }
 
     [[nodiscard]] QByteArray operatorToken(const QByteArray& /*holder*/, const QByteArray& /*who*/) const override

@@ -10,11 +10,11 @@ namespace lockscope {
 
 namespace {
 
-constexpr const char* semaphoreName
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "a number in a key named HASH:semaphore, as Redisson names them for maps");
-constexpr const char* sayingSemaphore = QT_TRANSLATE_NOOP("lockscope::Rules", "a number, and the name says semaphore");
+constexpr const char* semaphoreName = QT_TRANSLATE_NOOP(
+    "lockscope::Rules", "a number in a key named HASH:semaphore, Redisson's format for map semaphores");
+constexpr const char* sayingSemaphore = QT_TRANSLATE_NOOP("lockscope::Rules", "a number under a semaphore-like name");
 constexpr const char* namedNumber
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "named by the operator, and a number without TTL as a semaphore leaves it");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "specified by the operator, and a number without a TTL, like a semaphore");
 
 // Nobody's permit is known, so what is compared is the number of free ones that was shown.
 constexpr const char* redissonSemaphoreReleaseBody = R"(local free = redis.call('GETRANGE', KEYS[1], 0, 1024)
@@ -26,8 +26,8 @@ redis.call('INCRBY', KEYS[1], 1)
 return {'released', free}
 )";
 
-constexpr const char* redissonSemaphoreNoHolder = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "The key holds a number of free permits and nothing of who has the others: there is no lease and no token.");
+constexpr const char* redissonSemaphoreNoHolder = QT_TRANSLATE_NOOP(
+    "lockscope::Recipes", "The key stores only the number of free permits. It has no holders, TTL or token.");
 
 bool isPermitCount(QByteArrayView bytes) { return isDigits(bytes.startsWith('-') ? bytes.sliced(1) : bytes, 10); }
 
@@ -51,8 +51,9 @@ public:
     [[nodiscard]] FamilyFacts facts() const override
     {
         return { "Redisson RSemaphore (Java)", "`NAME`: string, the number of free permits",
-            "none: no holder is stored", "none: a permit that is never given back is lost",
-            QT_TRANSLATE_NOOP("lockscope::Afterwards", "gives its permit back too: then there is one too many") };
+            "none: no holder is stored", "none: a permit that is never returned is lost",
+            QT_TRANSLATE_NOOP(
+                "lockscope::Afterwards", "the holder later returns its permit too, which creates an extra permit") };
     }
 
     // A number in a string may be anything. Below the plain family's own guess unless Redisson's scripts are on the
@@ -93,9 +94,9 @@ public:
         static const QByteArray source = wakingRecipeFor(KeyType::String, redissonSemaphoreReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Adds one permit, if the number of free permits is still the one that was shown, and tells the waiters "
-                "the new number as Redisson does. Whose permit it was is not known: if its holder gives it back later, "
-                "there is one too many.") };
+                "Adds one permit if the number of free permits is unchanged, and notifies waiters of the new count, as "
+                "Redisson does. The permit's holder cannot be identified. If that holder returns the permit later, "
+                "there will be one too many.") };
     }
 
     [[nodiscard]] QList<QByteArray> releaseArguments(const QByteArray& key) const override

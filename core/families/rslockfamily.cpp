@@ -12,7 +12,7 @@ namespace lockscope {
 namespace {
 
 constexpr const char* rslockNameAndToken
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "20 random bytes, a TTL, and the name says lock");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "20 random bytes, a TTL, and a lock-like name");
 constexpr const char* rslockTokenOnly = QT_TRANSLATE_NOOP("lockscope::Rules", "20 random bytes and a TTL");
 
 constexpr const char* rslockVersion = "rslock";
@@ -34,8 +34,9 @@ std::unique_ptr<LockFamily> makeRslockFamily()
         .name = "rslock",
         .facts
         = { "rslock (Rust), and others that follow the Redis documentation", "`NAME`: string, the same on every server",
-            "20 random bytes", "as the program chose; only where it extends",
-            QT_TRANSLATE_NOOP("lockscope::Afterwards", "it goes on; extending and unlocking it find no quorum") },
+            "20 random bytes", "set by the application; renewed only on request",
+            QT_TRANSLATE_NOOP(
+                "lockscope::Afterwards", "the holder keeps running; extend and unlock then fail to reach a quorum") },
         .recognise = recogniseRslock,
         .sizes = { 20, 20 },
         .fingerprints = { { "daf86bbf8740dd3ca86733367a016364b2110627", "unlock", rslockVersion },

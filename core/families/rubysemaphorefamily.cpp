@@ -8,10 +8,10 @@ namespace lockscope {
 
 namespace {
 
-constexpr const char* grabbedTokens = QT_TRANSLATE_NOOP(
-    "lockscope::Rules", "a hash named NAME:GRABBED of tokens with the times at which they were taken");
+constexpr const char* grabbedTokens
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a hash named NAME:GRABBED of tokens with their acquisition times");
 constexpr const char* freeTokensRole = QT_TRANSLATE_NOOP("lockscope::Roles", "free tokens");
-constexpr const char* existsRole = QT_TRANSLATE_NOOP("lockscope::Roles", "mark that the semaphore was made");
+constexpr const char* existsRole = QT_TRANSLATE_NOOP("lockscope::Roles", "initialization marker of the semaphore");
 
 constexpr QByteArrayView grabbedSuffix = ":GRABBED";
 
@@ -27,8 +27,8 @@ return {'released', token}
 )";
 
 constexpr const char* onlyTimeTaken = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "The key holds the tokens that are taken and when: there is no lease, and a semaphore whose keys ended would be "
-    "made anew while its tokens are in use.");
+    "The key stores acquired tokens and their times, without a TTL. If the keys expired, the semaphore would be "
+    "recreated while its tokens are in use.");
 
 /// Seconds since 1970, as Ruby's to_f writes them.
 bool isTimeTaken(const KeyElement& field)
@@ -46,13 +46,13 @@ public:
     [[nodiscard]] FamilyFacts facts() const override
     {
         return { "redis-semaphore, sidekiq-unique-jobs 6 (Ruby)",
-            "`SEMAPHORE:NAME:GRABBED`: hash of tokens that are taken; `:AVAILABLE`: list of free ones; `:EXISTS`, "
-            "`:VERSION`: marks, no locks",
-            "a number for each place, its value says when it was taken; sidekiq-unique-jobs: the job's id",
-            "none: a token of a killed program stays taken, unless `stale_client_timeout` is set",
+            "`SEMAPHORE:NAME:GRABBED`: hash of acquired tokens; `:AVAILABLE`: list of free tokens; `:EXISTS`, "
+            "`:VERSION`: markers",
+            "one number per permit, with its acquisition time as the value; the job ID for sidekiq-unique-jobs",
+            "none: a killed client keeps its token unless `stale_client_timeout` is set",
             QT_TRANSLATE_NOOP("lockscope::Afterwards",
-                "keeps running; if another has taken the same token by then, its `unlock` gives that one back, too: "
-                "one holder too many") };
+                "the holder keeps running; if another client has taken the same token, the holder's `unlock` returns "
+                "it too, which allows an extra holder") };
     }
 
     [[nodiscard]] Recognition recognise(const KeySample& sample) const override
@@ -95,7 +95,8 @@ public:
     {
         return { WaiterSource::Kind::None, {},
             QT_TRANSLATE_NOOP("lockscope::Waiters",
-                "Waiters block on the list of free tokens: the server does not tell on which list a client blocks.") };
+                "Waiters block on the list of free tokens, and Redis does not report which list a client is blocked "
+                "on.") };
     }
 
     [[nodiscard]] EventMeaning meaningOf(QByteArrayView event) const override { return elementEventMeaning(event); }
@@ -105,8 +106,8 @@ public:
         static const QByteArray source = recipeFor(KeyType::Hash, rubySemaphoreReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Takes this one token back and puts it among the free ones, where a waiter gets it, as the gem itself "
-                "does. The other holders and the semaphore stay.") };
+                "Returns this token to the free list, where a waiter can take it, as the gem does. The other holders "
+                "and the semaphore are kept.") };
     }
 
     [[nodiscard]] QList<QByteArray> releaseKeys(const QByteArray& key) const override
@@ -123,7 +124,7 @@ public:
     [[nodiscard]] const char* restoreObstacle() const override
     {
         return QT_TRANSLATE_NOOP("lockscope::Restore",
-            "its token is among the free ones again: with the old one back there would be one too many");
+            "its token was returned to the free list, so restoring it would create an extra token");
     }
 };
 

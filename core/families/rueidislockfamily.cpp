@@ -13,14 +13,14 @@ namespace {
 
 constexpr const char* rueidislockNameAndToken
     = QT_TRANSLATE_NOOP("lockscope::Rules", "24 bytes under rueidislock:, and a TTL");
-constexpr const char* siblingRole
-    = QT_TRANSLATE_NOOP("lockscope::Roles", "the same lock once more: a majority holds it");
-constexpr const char* invalidation = QT_TRANSLATE_NOOP(
-    "lockscope::Waiters", "Waiters are told by client-side caching: the server does not tell of which key.");
+constexpr const char* siblingRole = QT_TRANSLATE_NOOP(
+    "lockscope::Roles", "another copy of the same lock; holding the lock requires a majority of the copies");
+constexpr const char* invalidation = QT_TRANSLATE_NOOP("lockscope::Waiters",
+    "Waiters are notified through client-side caching, and Redis does not report which key they track.");
 constexpr const char* rueidislockExplanation = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "Deletes the key if it still holds this token, and the sibling keys that hold it too: with the majority gone the "
-    "context of the holder is cancelled at once. In a cluster the siblings lie in other slots, and each has to be "
-    "released by itself.");
+    "Deletes the key and its sibling keys if they still hold this token. Once the majority is gone, the holder's "
+    "context is canceled immediately. In a cluster, the siblings are in other slots and must be released "
+    "individually.");
 
 constexpr const char* rueidislockVersion = "rueidislock 1.0.76";
 
@@ -100,8 +100,8 @@ public:
     }
     [[nodiscard]] const char* restoreObstacle() const override
     {
-        return QT_TRANSLATE_NOOP("lockscope::Restore",
-            "several keys make this lock, and the value of only one was kept: that is no majority");
+        return QT_TRANSLATE_NOOP(
+            "lockscope::Restore", "this lock consists of several keys, and the single saved key is not a majority");
     }
 };
 
@@ -112,10 +112,10 @@ std::unique_ptr<LockFamily> makeRueidislockFamily()
     return std::make_unique<RueidislockFamily>(StringFamily::Description {
         .name = "rueidislock",
         .facts
-        = { "rueidislock (Go)", "`rueidislock:I:NAME`, by default three keys with I from 0 to 2, held with two: string",
+        = { "rueidislock (Go)", "`rueidislock:I:NAME`, strings; by default I is 0 to 2, and two keys form a majority",
             "24 random bytes", "5 s by default, renewed every 2.5 s",
             QT_TRANSLATE_NOOP(
-                "lockscope::Afterwards", "its context is cancelled at once, as soon as it has lost the majority") },
+                "lockscope::Afterwards", "the holder's context is canceled as soon as it loses the majority") },
         .recognise = recogniseRueidislock,
         .sizes = { 24, 24 },
         .fingerprints = { { "3875d208d9e377969d2022550302cc83ad17b584", "acquire (PXAT)", rueidislockVersion },

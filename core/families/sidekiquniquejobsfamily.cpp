@@ -14,13 +14,13 @@ namespace lockscope {
 namespace {
 
 constexpr const char* digestAndLocked
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "a hash named uniquejobs:DIGEST:LOCKED of job ids");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a hash named uniquejobs:DIGEST:LOCKED of job IDs");
 constexpr const char* prefixedAndLocked = QT_TRANSLATE_NOOP(
-    "lockscope::Rules", "a hash named PREFIX:DIGEST:LOCKED of Sidekiq's job ids, with a time or a description of each");
-constexpr const char* jobRule = QT_TRANSLATE_NOOP("lockscope::Rules", "Sidekiq's job id");
+    "lockscope::Rules", "a hash named PREFIX:DIGEST:LOCKED of Sidekiq job IDs, each with a time or description");
+constexpr const char* jobRule = QT_TRANSLATE_NOOP("lockscope::Rules", "Sidekiq job ID");
 constexpr const char* digestRole = QT_TRANSLATE_NOOP("lockscope::Roles", "digest of the job");
-constexpr const char* queuedRole = QT_TRANSLATE_NOOP("lockscope::Roles", "jobs that may take the lock next");
-constexpr const char* primedRole = QT_TRANSLATE_NOOP("lockscope::Roles", "jobs that are taking the lock");
+constexpr const char* queuedRole = QT_TRANSLATE_NOOP("lockscope::Roles", "jobs queued for the lock");
+constexpr const char* primedRole = QT_TRANSLATE_NOOP("lockscope::Roles", "jobs that are acquiring the lock");
 constexpr const char* infoRole = QT_TRANSLATE_NOOP("lockscope::Roles", "description of the lock");
 constexpr const char* indexRole = QT_TRANSLATE_NOOP("lockscope::Roles", "index of all digests");
 
@@ -61,7 +61,7 @@ constexpr const char* digestKeys = R"(for _, i in ipairs({ 2, 4, 5 }) do
 end
 )";
 constexpr const char* reaped = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "The gem collects locks whose job it does not find, every 600 s: an operator's token would be taken for one.");
+    "Every 600 s, the gem reaps locks without a matching job, which would include a lock with an operator's token.");
 
 /// Where `uniquejobs:` begins, at the start of the key or behind a colon; -1: nowhere, or no digest follows.
 qsizetype digestStart(QByteArrayView key)
@@ -111,9 +111,10 @@ public:
         return { "sidekiq-unique-jobs 8 and 9 (Ruby)",
             "`uniquejobs:DIGEST:LOCKED`: hash; 8 also `DIGEST`, `:QUEUED`, `:PRIMED`, `:INFO`; index "
             "`uniquejobs:digests`",
-            "field: job id; 9 stores worker, queue, limit and time with it", "none unless `lock_ttl` is set",
+            "the field is the job ID; version 9 also stores worker, queue, limit and time",
+            "none unless `lock_ttl` is set",
             QT_TRANSLATE_NOOP(
-                "lockscope::Afterwards", "nothing: the job runs on. Locks without a job are collected every 600 s") };
+                "lockscope::Afterwards", "the job keeps running. Locks without a job are reaped every 600 s") };
     }
 
     [[nodiscard]] Recognition recognise(const KeySample& sample) const override
@@ -181,9 +182,8 @@ public:
     {
         return { WaiterSource::Kind::None, {},
             QT_TRANSLATE_NOOP("lockscope::Waiters",
-                "Jobs of version 8 wait in BLMOVE: CLIENT LIST shows such clients, but not for which key; version 9 "
-                "stores "
-                "nothing of them.") };
+                "In version 8, jobs block in BLMOVE, and CLIENT LIST does not show which key they wait for. Version 9 "
+                "does not store waiters.") };
     }
 
     [[nodiscard]] EventMeaning meaningOf(QByteArrayView event) const override { return elementEventMeaning(event); }
@@ -193,9 +193,8 @@ public:
         static const QByteArray source = recipeFor(KeyType::Hash, sidekiqUniqueJobsReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Removes this job from the lock. If no other job holds it, its digest and description and their "
-                "entries "
-                "in the index go too. A job of version 8 that waits is let in. The job itself goes on running.") };
+                "Removes this job from the lock. If no other job holds the lock, its digest, description and index "
+                "entries are deleted too. A waiting version 8 job is woken. The job itself keeps running.") };
     }
 
     [[nodiscard]] QList<QByteArray> releaseKeys(const QByteArray& key) const override
@@ -221,8 +220,8 @@ public:
 
     [[nodiscard]] const char* restoreObstacle() const override
     {
-        return QT_TRANSLATE_NOOP("lockscope::Restore",
-            "the lock's digest and its entry in the index were not kept: the gem would never collect it");
+        return QT_TRANSLATE_NOOP(
+            "lockscope::Restore", "the lock's digest and index entry were not saved, so the gem would never reap it");
     }
 
 private:

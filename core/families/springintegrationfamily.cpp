@@ -14,19 +14,18 @@ namespace lockscope {
 
 namespace {
 
-constexpr const char* springIntegrationNameTokenTtl
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "a random UUID under REGISTRY:PATH, the name says lock, at most 60 s");
+constexpr const char* springIntegrationNameTokenTtl = QT_TRANSLATE_NOOP(
+    "lockscope::Rules", "a random UUID under REGISTRY:PATH, a lock-like name, and a TTL of at most 60 s");
 constexpr const char* springIntegrationNameAndToken
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "a random UUID under REGISTRY:PATH, and the name says lock");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a random UUID under REGISTRY:PATH, and a lock-like name");
 constexpr const char* springIntegrationTokenOnly
     = QT_TRANSLATE_NOOP("lockscope::Rules", "a random UUID under REGISTRY:PATH");
-constexpr const char* byPattern = QT_TRANSLATE_NOOP("lockscope::Waiters",
-    "Waiting programs subscribe to all channels of a registry by one pattern, or ask again and again: they cannot be "
-    "counted for one lock.");
+constexpr const char* byPattern = QT_TRANSLATE_NOOP(
+    "lockscope::Waiters", "Waiters poll or subscribe to a whole registry, so they cannot be counted per lock.");
 constexpr const char* springIntegrationExplanation = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "Deletes the key if it still holds this token, and publishes its name on the channel of the registry, so that "
-    "waiters wake: where the name has several colons, on each that the registry may have. The holder is not told "
-    "before its next renewal.");
+    "Deletes the key if it still holds this token, and publishes its name on the registry's channel to wake waiters. "
+    "If the name has several colons, every possible registry channel is used. The holder detects the loss at its next "
+    "renewal.");
 
 // pcall for the channels of older versions: an ACL user that has only `&REGISTRY-channel:*` can still release.
 constexpr const char* springPublish = R"(local perKey = (#ARGV - 2) / 2
@@ -85,10 +84,10 @@ std::unique_ptr<LockFamily> makeSpringIntegrationFamily()
         .name = "spring-integration",
         .facts = { "Spring Integration `RedisLockRegistry` (Java)",
             "`REGISTRY:PATH`: string; channel `REGISTRY-channel:KEY`, in older versions `REGISTRY-channel`",
-            "UUID version 4, one for all locks of a registry object: the same on many keys is one process",
-            "60 s by default; every third of it where a task scheduler is set",
+            "UUID version 4, shared by all locks of one registry object",
+            "60 s by default; renewed at every third of the TTL if a task scheduler is set",
             QT_TRANSLATE_NOOP("lockscope::Afterwards",
-                "its next renewal reports the loss; `unlock()` throws `ConcurrentModificationException`") },
+                "the holder's next renewal reports the loss; `unlock()` throws `ConcurrentModificationException`") },
         .recognise = recogniseSpringIntegration,
         .sizes = { 36, 36 },
         .fingerprints = { { "175897a4e379e99e79a54937be09226f76cdcfe5", "obtain", springIntegrationVersion },

@@ -40,8 +40,8 @@ ReleaseRecipe StringFamily::togetherRecipe()
     static const QByteArray source = releaseTogetherScript();
     return { source,
         QT_TRANSLATE_NOOP("lockscope::Recipes",
-            "Deletes the key if it still holds this token, and with it the other keys of the same lock, which hold "
-            "the same token. The holder is not told: it may go on believing that it has the lock.") };
+            "Deletes the key if it still holds this token, along with the lock's other keys that hold the same token. "
+            "The holder is not notified and may continue as if it held the lock.") };
 }
 
 ActRecipe StringFamily::actRecipe(LockAct act) const

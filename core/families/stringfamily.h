@@ -57,7 +57,7 @@ private:
 [[nodiscard]] inline QList<OwnerHint> noOwnerHints(const QByteArray& /*token*/) { return {}; }
 
 inline constexpr const char* expiryIsTheToken = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "The value is the time when the lock expires: an operator's token in its place would be read as a time, and let "
-    "others in.");
+    "The value is the lock's expiry time. An operator's token would be interpreted as a timestamp, which would let "
+    "other clients acquire the lock.");
 
 } // namespace lockscope

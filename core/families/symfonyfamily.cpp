@@ -55,8 +55,8 @@ public:
         return { "Symfony Lock RedisStore (PHP)",
             "`NAME`: sorted set of tokens with deadlines, and `__write__` when exclusive", "base64 of 32 random bytes",
             "300 s; renewed only by `refresh()`",
-            QT_TRANSLATE_NOOP(
-                "lockscope::Afterwards", "keeps running; its next `refresh()` throws `LockConflictedException`") };
+            QT_TRANSLATE_NOOP("lockscope::Afterwards",
+                "the holder keeps running; its next `refresh()` throws `LockConflictedException`") };
     }
 
     [[nodiscard]] Recognition recognise(const KeySample& sample) const override
@@ -104,8 +104,8 @@ public:
         static const QByteArray source = recipeFor(KeyType::SortedSet, symfonyReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Removes this token and the mark of exclusive use; other readers stay, with the lease of the longest. "
-                "Waiters find out when they ask again.") };
+                "Removes this token and the exclusive marker. Other readers are kept, and the key gets the longest "
+                "remaining TTL. Waiters notice at their next attempt.") };
     }
 
     [[nodiscard]] ActRecipe actRecipe(LockAct act) const override

@@ -92,9 +92,9 @@ Status checkPlan(const ComparisonPlan& plan)
 {
     const auto usage = [](const char* text) { return fail(ErrorKind::Usage, StressText::tr(text)); };
     if (plan.strategies.size() < 2)
-        return usage(QT_TRANSLATE_NOOP("lockscope::Stress", "a comparison needs two strategies or more"));
+        return usage(QT_TRANSLATE_NOOP("lockscope::Stress", "a comparison requires at least two strategies"));
     if (QSet<QByteArray>(plan.strategies.begin(), plan.strategies.end()).size() != plan.strategies.size())
-        return usage(QT_TRANSLATE_NOOP("lockscope::Stress", "a comparison needs each strategy once"));
+        return usage(QT_TRANSLATE_NOOP("lockscope::Stress", "each strategy can appear only once in a comparison"));
     if (plan.repeats < 1 || plan.repeats > mostRepeats)
         return usage(QT_TRANSLATE_NOOP("lockscope::Stress", "repeats: 1 to 100"));
     for (const QByteArray& strategy : plan.strategies) {

@@ -74,7 +74,7 @@ void LabReplica::sendReplicaOf()
 void LabReplica::askInStep()
 {
     if (steadyNow() > m_giveUpAt)
-        return finish(fail(ErrorKind::Timeout, StressText::tr("the replica did not get in step with its master")));
+        return finish(fail(ErrorKind::Timeout, StressText::tr("the replica did not synchronize with its master")));
     if (!m_control->isReady())
         return;
     m_control->send({ "INFO", "replication" }, [this](const Result<ReplyView>& reply) {

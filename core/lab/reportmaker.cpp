@@ -258,17 +258,17 @@ void ReportMaker::cutLanes(StressReport& report) const
 void ReportMaker::addNotes(StressReport& report) const
 {
     if (!report.linearizability.complete)
-        report.notes.append(StressText::tr("The order was checked for the first %1 operations only.")
+        report.notes.append(StressText::tr("Linearizability was checked for the first %1 operations only.")
                                 .arg(report.linearizability.operations));
     if (report.linearizability.kind == LinearizabilityVerdict::Kind::Undecided)
-        report.notes.append(StressText::tr("The check of the order came to no verdict: too much was open at once."));
+        report.notes.append(
+            StressText::tr("The linearizability check was inconclusive: too many operations were concurrent."));
     const auto behind = qint64(report.counters.planned) - qint64(report.wait.count());
     if (m_plan.config.rate > 0 && behind > qint64(report.counters.planned) / 100)
-        report.notes.append(
-            StressText::tr("%1 of %2 planned sections had not got their lock at the end: the rate was too high, or the "
-                           "clients too few.")
-                .arg(behind)
-                .arg(report.counters.planned));
+        report.notes.append(StressText::tr("%1 of %2 scheduled sections never acquired their lock. The rate was too "
+                                           "high, or there were too few clients.")
+                                .arg(behind)
+                                .arg(report.counters.planned));
     if (report.keysLeft > 0)
         report.notes.append(StressText::tr("%1 keys with the prefix %2 could not be removed.")
                                 .arg(report.keysLeft)

@@ -20,9 +20,10 @@ Status setParameter(FaultSpec& spec, const FaultFacts& facts, const QByteArray& 
     if (name == "at" || name == "for" || name == "every") {
         const Result<Milliseconds> time = parseDuration(value);
         if (!time || time->count() < 0)
-            return usage(StressText::tr("%1: '%2' is no time (250ms, 2s, 1m)").arg(text(spec.name), text(value)));
+            return usage(
+                StressText::tr("%1: '%2' is not a duration (250ms, 2s, 1m)").arg(text(spec.name), text(value)));
         if (name != "at" && time->count() == 0)
-            return usage(StressText::tr("%1: '%2' may not be 0").arg(text(spec.name), text(name)));
+            return usage(StressText::tr("%1: '%2' must not be 0").arg(text(spec.name), text(name)));
         (name == "at" ? spec.at : name == "for" ? spec.length : spec.every) = *time;
         return {};
     }
@@ -34,7 +35,7 @@ Status setParameter(FaultSpec& spec, const FaultFacts& facts, const QByteArray& 
             names.append(QStringLiteral("for"));
         for (const FaultParameter& parameter : facts.parameters)
             names.append(QString::fromLatin1(parameter.name));
-        return usage(StressText::tr("%1 has no parameter '%2'; it has %3")
+        return usage(StressText::tr("%1 has no parameter '%2'; valid parameters: %3")
                          .arg(text(spec.name), text(name), names.join(QStringLiteral(", "))));
     }
     bool isGood = false;
@@ -45,7 +46,8 @@ Status setParameter(FaultSpec& spec, const FaultFacts& facts, const QByteArray& 
     else
         isGood = value.toInt(&isGood) >= 0 && isGood;
     if (!isGood)
-        return usage(StressText::tr("%1: '%2' is no value for '%3'").arg(text(spec.name), text(value), text(name)));
+        return usage(
+            StressText::tr("%1: '%2' is not a valid value for '%3'").arg(text(spec.name), text(value), text(name)));
     spec.parameters.insert(name, value);
     return {};
 }
@@ -62,15 +64,16 @@ int nodesOf(const StressConfig& config)
 Status checkServers(const StressConfig& config, const Strategy& strategy)
 {
     if (config.servers.isEmpty())
-        return usage(StressText::tr("a server is missing"));
+        return usage(StressText::tr("no server was specified"));
     if (config.isFollowed() && strategy.facts().usesQuorum)
-        return usage(StressText::tr("%1 needs independent masters, one URI each: behind Sentinel and in a cluster a "
-                                    "lock has one master")
+        return usage(StressText::tr(
+            "%1 requires independent masters, one URI each: with Sentinel or Cluster, a lock has only one master")
                          .arg(text(config.strategy)));
     if (config.isFollowed() && config.servers.size() > 1)
-        return usage(StressText::tr("a Sentinel or cluster URI stands alone: several are independent masters"));
+        return usage(StressText::tr(
+            "a Sentinel or cluster URI cannot be combined with others: multiple URIs mean independent masters"));
     if (nodesOf(config) > 1 && !strategy.facts().usesQuorum)
-        return usage(StressText::tr("%1 locks on one server; several are for redlock").arg(text(config.strategy)));
+        return usage(StressText::tr("%1 uses one server; multiple servers require redlock").arg(text(config.strategy)));
     return {};
 }
 
@@ -86,14 +89,14 @@ Status checkNumbers(const StressConfig& config)
         what = QT_TRANSLATE_NOOP("lockscope::Stress", "TTL: 1 ms to one day");
     else if (config.hold.least.count() < 0 || config.hold.most < config.hold.least
         || config.hold.most.count() > 86'400'000)
-        what = QT_TRANSLATE_NOOP("lockscope::Stress", "hold: from least to most, 0 to one day");
+        what = QT_TRANSLATE_NOOP("lockscope::Stress", "hold: MIN..MAX, from 0 to one day");
     else if (config.retry.least.count() < 1 || config.retry.most < config.retry.least
         || config.retry.most.count() > 60'000)
-        what = QT_TRANSLATE_NOOP("lockscope::Stress", "retry: from least to most, 1 ms to one minute");
+        what = QT_TRANSLATE_NOOP("lockscope::Stress", "retry: MIN..MAX, from 1 ms to one minute");
     else if (!between(config.duration.count(), 1, 86'400'000) || config.sections < 0)
         what = QT_TRANSLATE_NOOP("lockscope::Stress", "duration: 1 ms to one day");
     else if (!(config.rate >= 0 && config.rate <= 1e6))
-        what = QT_TRANSLATE_NOOP("lockscope::Stress", "rate: up to 1000000 sections a second");
+        what = QT_TRANSLATE_NOOP("lockscope::Stress", "rate: up to 1000000 sections per second");
     else if (!between(config.connections, 0, 10'000))
         what = QT_TRANSLATE_NOOP("lockscope::Stress", "connections: up to 10000");
     else if (!between(config.threads, 0, 64))
@@ -146,7 +149,7 @@ Result<Milliseconds> parseDuration(const QByteArray& value)
             return Milliseconds(qint64(number));
         break;
     }
-    return usage(StressText::tr("'%1' is no time (250ms, 2s, 1m)").arg(QString::fromUtf8(value)));
+    return usage(StressText::tr("'%1' is not a duration (250ms, 2s, 1m)").arg(QString::fromUtf8(value)));
 }
 
 Result<FaultSpec> parseFault(const QByteArray& written)
@@ -181,7 +184,7 @@ Status checkFault(const StressConfig& config, const FaultSpec& spec)
         return usage(StressText::tr("unknown fault '%1'").arg(text(spec.name)));
     if (fault->facts().needsSandbox && !config.isSandbox())
         return fail(ErrorKind::Usage,
-            StressText::tr("%1 touches the server: only a sandbox is let in for it (--uri sandbox:)")
+            StressText::tr("%1 disrupts the server and is allowed only in a sandbox (--uri sandbox:)")
                 .arg(text(spec.name)));
     const bool isCluster = !config.servers.isEmpty() && config.servers.first().topology == Topology::Cluster;
     return isCluster ? Status() : checkFaultNode(spec, nodesOf(config));
@@ -190,7 +193,7 @@ Status checkFault(const StressConfig& config, const FaultSpec& spec)
 Status checkFaultNode(const FaultSpec& spec, int nodes)
 {
     if (spec.parameters.value("node", "0").toInt() >= nodes)
-        return usage(StressText::tr("%1: there are %2 servers, the first is node=0").arg(text(spec.name)).arg(nodes));
+        return usage(StressText::tr("%1: there are %2 servers, numbered from node=0").arg(text(spec.name)).arg(nodes));
     return {};
 }
 
@@ -208,7 +211,7 @@ Status checkConfig(const StressConfig& config)
         return fail(ErrorKind::ReadOnly, QStringLiteral("stress"));
     if (config.production)
         return fail(ErrorKind::NotSupported,
-            StressText::tr("this connection is marked as production: the lab puts no load on it"));
+            StressText::tr("this connection is marked as production, so stress tests are not allowed"));
     if (const Status numbers = checkNumbers(config); !numbers)
         return numbers;
     if (const Status servers = checkServers(config, *strategy); !servers)

@@ -359,8 +359,7 @@ void StressDirector::sweep()
 {
     m_servers.sweep(m_plan.prefix, [this](const Result<qint64>& left) {
         if (!left)
-            m_report.notes.append(
-                StressText::tr("Whether keys were left behind could not be checked: %1").arg(left.error().detail));
+            m_report.notes.append(StressText::tr("Could not check for leftover keys: %1").arg(left.error().detail));
         m_report.keysLeft = left.value_or(-1);
         report();
     });
@@ -376,7 +375,7 @@ void StressDirector::report()
     m_report.scenes = m_lanes.scenes();
     if (m_timeline->wasFiredByHand())
         m_report.notes.append(
-            StressText::tr("Faults were fired by hand: the seed alone does not make this run again."));
+            StressText::tr("Faults were injected manually, so the seed alone does not reproduce this run."));
     ReportMaker maker(m_plan, *m_referee, m_threads);
     maker.complete(m_report, m_box.endChecks);
     m_isOver = true;

@@ -46,7 +46,7 @@ QString verdict(const StressReport& report)
     const quint64 count = report.violationCount();
     const QString text = count == 0
         ? StressText::tr("No violation in %1 critical sections.").arg(report.counters.sections)
-        : StressText::tr("Violated: %1 times in %2 critical sections.").arg(count).arg(report.counters.sections);
+        : StressText::tr("%1 violations in %2 critical sections.").arg(count).arg(report.counters.sections);
     return QStringLiteral("<p class=\"verdict %1\">%2</p>\n")
         .arg(count == 0 ? QStringLiteral("good") : QStringLiteral("bad"), text.toHtmlEscaped());
 }
@@ -56,29 +56,29 @@ QString figures(const StressReport& report)
     const StressCounters& c = report.counters;
     QString html = QStringLiteral("<table>\n");
     html += pair(StressText::tr("Sections"),
-        StressText::tr("%1, %2 a second").arg(c.sections).arg(report.sectionsPerSecond(), 0, 'f', 0));
+        StressText::tr("%1, %2 per second").arg(c.sections).arg(report.sectionsPerSecond(), 0, 'f', 0));
     html += pair(StressText::tr("Attempts"),
-        StressText::tr("%1, refused %2, given up %3").arg(c.attempts).arg(c.refused).arg(c.timeouts));
+        StressText::tr("%1, %2 refused, %3 timed out").arg(c.attempts).arg(c.refused).arg(c.timeouts));
     html += pair(StressText::tr("Leases"),
-        StressText::tr("%1 lost before their release, %2 overrun (worst %3 ms), %4 renewals")
+        StressText::tr("%1 lost before release, %2 overrun (worst: %3 ms), %4 renewals")
             .arg(c.lost)
             .arg(c.overruns)
             .arg(milliseconds(c.overrunWorst))
             .arg(c.renewals));
     html += pair(StressText::tr("Outcomes"),
-        StressText::tr("%1 errors, %2 writes of unknown outcome").arg(c.errors).arg(c.indeterminate));
+        StressText::tr("%1 errors, %2 writes with unknown outcome").arg(c.errors).arg(c.indeterminate));
     html += pair(StressText::tr("Stale writes"),
-        StressText::tr("%1 landed, %2 blocked by fencing, %3 updates lost")
+        StressText::tr("%1 succeeded, %2 blocked by fencing, %3 updates lost")
             .arg(report.oracle.staleWritesLanded)
             .arg(report.oracle.staleWritesBlocked)
             .arg(report.oracle.lostUpdates));
     html += pair(StressText::tr("Orphans"),
-        StressText::tr("%1, of which %2 outlived their lease; free again after %3 ms at the worst")
+        StressText::tr("%1, of which %2 outlived their lease; longest time until free: %3 ms")
             .arg(report.oracle.orphans)
             .arg(report.oracle.stuckOrphans)
             .arg(milliseconds(report.oracle.orphanWorst / 1000)));
     html += pair(StressText::tr("Fairness"),
-        StressText::tr("Jain's index %1, longest wait %2 ms, %3 clients never got a lock")
+        StressText::tr("Jain's index %1, longest wait %2 ms, %3 clients never acquired a lock")
             .arg(report.fairness, 0, 'f', 3)
             .arg(milliseconds(report.longestWait))
             .arg(report.starvedClients));
@@ -98,10 +98,10 @@ QString latencyTable(const StressReport& report)
             html += cell(milliseconds(value), true);
         html += QStringLiteral("</tr>\n");
     };
-    row(StressText::tr("from wanting a lock to having it"), report.wait);
-    row(StressText::tr("the granting attempt"), report.acquire);
+    row(StressText::tr("total wait for a lock"), report.wait);
+    row(StressText::tr("successful attempt"), report.acquire);
     row(StressText::tr("release"), report.release);
-    row(StressText::tr("hand-over to a waiter"), report.handover);
+    row(StressText::tr("handover to a waiter"), report.handover);
     return html + QStringLiteral("</table>\n");
 }
 
@@ -118,8 +118,8 @@ QString violationTable(const StressReport& report)
         return {};
     QString html = heading(StressText::tr("Violations"));
     html += QStringLiteral("<table><tr>");
-    for (const char* name : { QT_TRANSLATE_NOOP("lockscope::Stress", "what"),
-             QT_TRANSLATE_NOOP("lockscope::Stress", "why"), QT_TRANSLATE_NOOP("lockscope::Stress", "key"),
+    for (const char* name : { QT_TRANSLATE_NOOP("lockscope::Stress", "violation"),
+             QT_TRANSLATE_NOOP("lockscope::Stress", "cause"), QT_TRANSLATE_NOOP("lockscope::Stress", "key"),
              QT_TRANSLATE_NOOP("lockscope::Stress", "first client · token"),
              QT_TRANSLATE_NOOP("lockscope::Stress", "second client · token"),
              QT_TRANSLATE_NOOP("lockscope::Stress", "ms") })
@@ -139,21 +139,20 @@ QString violationTable(const StressReport& report)
 QString orderText(const StressReport& report)
 {
     const LinearizabilityVerdict& verdict = report.linearizability;
-    QString html = heading(StressText::tr("Order of the operations"));
+    QString html = heading(StressText::tr("Linearizability"));
     QString text;
     switch (verdict.kind) {
     case LinearizabilityVerdict::Kind::NotChecked:
         text = StressText::tr("Not checked.");
         break;
     case LinearizabilityVerdict::Kind::Linearizable:
-        text
-            = StressText::tr("%1 operations are linearizable: the lock service kept its word.").arg(verdict.operations);
+        text = StressText::tr("All %1 operations are linearizable.").arg(verdict.operations);
         break;
     case LinearizabilityVerdict::Kind::Violated:
-        text = StressText::tr("No order of these operations explains their answers:");
+        text = StressText::tr("No valid order of these operations explains the replies:");
         break;
     case LinearizabilityVerdict::Kind::Undecided:
-        text = StressText::tr("The check came to no verdict.");
+        text = StressText::tr("The check was inconclusive.");
         break;
     }
     html += QStringLiteral("<p>%1</p>\n").arg(text.toHtmlEscaped());
@@ -174,8 +173,8 @@ QString scenario(const StressReport& report)
             .arg(config.hold.least.count())
             .arg(config.hold.most.count()));
     if (config.rate > 0)
-        html += pair(StressText::tr("Planned"),
-            StressText::tr("%1 sections a second (latencies count from the planned start)").arg(config.rate));
+        html += pair(StressText::tr("Scheduled"),
+            StressText::tr("%1 sections per second (latency is measured from the scheduled start)").arg(config.rate));
     for (const FaultSpec& fault : config.faults)
         html += pair(StressText::tr("Fault"), QString::fromUtf8(fault.text()));
     html += pair(StressText::tr("Seed"), QString::number(config.seed));

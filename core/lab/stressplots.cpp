@@ -241,12 +241,12 @@ QString throughput(const StressReport& report)
         return {};
     Plot plot(220, 0, points.back().first, 0, roundUp(most), false);
     plot.bands(report, 0, points.back().first);
-    plot.axes(secondsTitle(), StressText::tr("sections a second"));
+    plot.axes(secondsTitle(), StressText::tr("sections per second"));
     if (report.config.rate > 0)
         plot.line(planned, "line dashed");
     plot.line(points, "line");
     plot.timeTicks(points.back().first);
-    return plot.svg(StressText::tr("Throughput over time; faults as bands"));
+    return plot.svg(StressText::tr("Throughput over time, with faults shown as bands"));
 }
 
 QString waitOverTime(const StressReport& report)
@@ -273,7 +273,7 @@ QString waitOverTime(const StressReport& report)
     plot.line(high, "line dashed");
     plot.line(median, "line");
     plot.timeTicks(median.back().first);
-    return plot.svg(StressText::tr("Time from wanting a lock to having it: median, and p99 (dashed)"));
+    return plot.svg(StressText::tr("Total wait for a lock: median (solid) and p99 (dashed)"));
 }
 
 QString percentiles(const StressReport& report)
@@ -303,7 +303,7 @@ QString percentiles(const StressReport& report)
     plot.line(acquire, "line dashed");
     plot.line(release, "line dotted");
     return plot.svg(
-        StressText::tr("Latency by percentile: waiting (solid), the granting attempt (dashed), release (dotted)"));
+        StressText::tr("Latency by percentile: total wait (solid), successful attempt (dashed), release (dotted)"));
 }
 
 QString lanes(const StressReport& report)

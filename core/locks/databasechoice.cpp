@@ -17,7 +17,7 @@ tl::unexpected<Error> wrong()
 {
     return fail(ErrorKind::Usage,
         QCoreApplication::translate(
-            "lockscope::Databases", "databases are written as numbers and ranges, like 0,3-5, or as the word all"));
+            "lockscope::Databases", "expected database numbers and ranges such as 0,3-5, or all"));
 }
 
 /// -1 if it is no number of a database.
@@ -67,7 +67,8 @@ Result<DatabaseChoice> parseDatabaseChoice(const QString& text)
             return wrong();
         if (last - first >= mostNamedDatabases || choice.numbers.size() + last - first >= mostNamedDatabases)
             return fail(ErrorKind::Usage,
-                QCoreApplication::translate("lockscope::Databases", "at most %1 databases can be named; write all")
+                QCoreApplication::translate(
+                    "lockscope::Databases", "at most %1 databases can be listed; use all instead")
                     .arg(mostNamedDatabases));
         for (int number = first; number <= last; ++number)
             choice.numbers.append(number);

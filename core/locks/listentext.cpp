@@ -15,28 +15,29 @@ QString blindSpotText(BlindSpot spot, const WatchStatus& status)
     switch (spot) {
     case BlindSpot::Flush:
         return QCoreApplication::translate(
-            "lockscope::Listening", "FLUSHDB and FLUSHALL are not announced: the next pass finds them.");
+            "lockscope::Listening", "FLUSHDB and FLUSHALL send no notifications. The next scan detects them.");
     case BlindSpot::SwapDatabases:
-        return QCoreApplication::translate("lockscope::Listening", "SWAPDB is not announced: the next pass finds it.");
+        return QCoreApplication::translate(
+            "lockscope::Listening", "SWAPDB sends no notifications. The next scan detects it.");
     case BlindSpot::HowItEnded:
         return QCoreApplication::translate("lockscope::Listening",
-            "Nobody tells how a lock ended: whether it was released, has expired or was evicted is concluded from its "
-            "deadline.");
+            "The server does not report why a lock disappeared. Release, expiry and eviction are inferred from the "
+            "lock's expiry time.");
     case BlindSpot::BetweenReads:
         return QCoreApplication::translate(
-            "lockscope::Listening", "A holder that comes and goes between two reads of a key is not seen.");
+            "lockscope::Listening", "A hold that starts and ends between two reads can be missed.");
     case BlindSpot::ShortHolds:
         break;
     }
     if (status.listening != ListenMode::Polling)
         return QCoreApplication::translate("lockscope::Listening",
-            "More keys change than may be read at once: of those whose names do not say lock, one that is held for a "
-            "short time may never appear. Name them with --match, or declare their family.");
+            "Keys are changing faster than the read budget allows. Short-lived locks without a lock-like name may be "
+            "missed. Specify them with --match, or declare their family.");
     return status.pollInterval.count() > 0
-        ? QCoreApplication::translate("lockscope::Listening", "A lock held for less than %1 may never appear.")
+        ? QCoreApplication::translate("lockscope::Listening", "Locks held for less than %1 may be missed.")
               .arg(durationText(status.pollInterval))
         : QCoreApplication::translate(
-            "lockscope::Listening", "A lock held for less than the time between two passes may never appear.");
+            "lockscope::Listening", "Locks held for less than the scan interval may be missed.");
 }
 
 QString pollingText(const WatchStatus& status)
@@ -54,9 +55,10 @@ QString whyNoNotifications(const WatchStatus& status)
         return errorMessage(*status.notificationsRefusal) + QLatin1Char('.');
     if (status.notifications == NotificationSetting::Forbidden)
         return QCoreApplication::translate("lockscope::Listening",
-            "The server publishes no keyspace notifications that this user may hear, or does not say whether it does.");
+            "This user receives no keyspace notifications from the server, or the notification setting cannot be "
+            "read.");
     return QCoreApplication::translate(
-        "lockscope::Listening", "Keyspace notifications are off, or lack what locks need.");
+        "lockscope::Listening", "Keyspace notifications are off, or do not include the required event classes.");
 }
 
 } // namespace
@@ -68,7 +70,7 @@ QString listenText(const WatchStatus& status)
         return QCoreApplication::translate("lockscope::Listening", "Notifications on");
     case ListenMode::Tracking:
         return QCoreApplication::translate("lockscope::Listening", "Client tracking") + QStringLiteral(" \u2013 ")
-            + QCoreApplication::translate("lockscope::Listening", "not told how a lock ended");
+            + QCoreApplication::translate("lockscope::Listening", "release and expiry are inferred");
     case ListenMode::Polling:
         return pollingText(status);
     case ListenMode::None:
@@ -83,13 +85,13 @@ QString listenReason(const WatchStatus& status)
         return {};
     const bool polling = status.listening == ListenMode::Polling;
     if (status.listenChoice == (polling ? ListenChoice::Poll : ListenChoice::Tracking))
-        return QCoreApplication::translate("lockscope::Listening", "Chosen so.");
+        return QCoreApplication::translate("lockscope::Listening", "Selected manually.");
     QStringList reasons;
     if (status.listenChoice != ListenChoice::Tracking)
         reasons += whyNoNotifications(status);
     if (polling && status.trackingRefused)
         reasons += QCoreApplication::translate(
-            "lockscope::Listening", "Client tracking is refused by the server, or not permitted to this user.");
+            "lockscope::Listening", "Client tracking is not supported by the server, or not permitted for this user.");
     return reasons.join(QLatin1Char(' '));
 }
 

@@ -82,15 +82,15 @@ QStringList omissionTexts(const WatchStatus& status, const QString& user)
     if (status.unreadable > 0) {
         const QString account = user.isEmpty() ? QStringLiteral("default") : user;
         texts += omissionText(QT_TRANSLATE_N_NOOP("lockscope::Omissions",
-                                  "%n keys could not be read, and locks may be among them: %1. This user lacks the "
-                                  "right; ACL SETUSER %2 '%3' grants it"),
+                                  "%n keys could not be read and may include locks: %1. This user lacks a permission; "
+                                  "to grant it, run ACL SETUSER %2 '%3'"),
             int(status.unreadable))
                      .arg(namesText(status), account,
                          rightToRead(status.refusal.value_or(Error()), status.unreadableKeys));
     }
     if (!status.databasesLeftOut.isEmpty())
         texts += omissionText(QT_TRANSLATE_N_NOOP("lockscope::Omissions",
-                                  "%n databases with keys were not looked at: %1. Name them with --db"),
+                                  "%n databases with keys were not scanned: %1. Select them with --db"),
             int(status.databasesLeftOut.size()))
                      .arg(numbers(status.databasesLeftOut));
     return texts;
@@ -101,7 +101,7 @@ QString sampledOutText(const WatchStatus& status)
     if (status.sampledOut == 0)
         return {};
     return omissionText(QT_TRANSLATE_N_NOOP("lockscope::Omissions",
-                            "%n keys were skipped because a sample of similar keys held no lock"),
+                            "%n keys were skipped because a sample of similar keys contained no locks"),
         int(std::min<quint64>(status.sampledOut, INT_MAX)));
 }
 

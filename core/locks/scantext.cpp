@@ -13,7 +13,7 @@ QString lagText(const ScanSource& scan)
     const QString bytes = QLocale::c().formattedDataSize(scan.lagBytes.value_or(0), 1, QLocale::DataSizeSIFormat);
     if (!scan.lagSeconds)
         return QCoreApplication::translate("lockscope::Scan", "%1 behind").arg(bytes);
-    return QCoreApplication::translate("lockscope::Scan", "%1 behind, last sign of life %2 s ago")
+    return QCoreApplication::translate("lockscope::Scan", "%1 behind, last contact %2 s ago")
         .arg(bytes)
         .arg(*scan.lagSeconds);
 }
@@ -48,7 +48,7 @@ QString scanSummary(const WatchStatus& status)
             .arg(wanted)
             .arg(status.scan.whyMaster);
     if (onReplicas > 0)
-        return QCoreApplication::translate("lockscope::Scan", "scanned on %1 replicas (at worst %2)")
+        return QCoreApplication::translate("lockscope::Scan", "scanned on %1 replicas (worst lag: %2)")
             .arg(onReplicas)
             .arg(lagText(status.scan));
     return {};
@@ -67,8 +67,8 @@ QStringList scanTexts(const WatchStatus& status)
     }
     if (onReplica)
         lines += QCoreApplication::translate("lockscope::Scan",
-            "Each lock found there is read on its master before it is shown. What a replica has not got yet is known "
-            "by what the master announces, or found by a later pass.");
+            "Each lock found on a replica is confirmed on its master before it is shown. Locks not yet replicated are "
+            "detected through the master's notifications or a later scan.");
     return lines;
 }
 

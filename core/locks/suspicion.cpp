@@ -111,9 +111,8 @@ QString noTtlText(const LockRecord& record, SteadyTime now)
 
 QString missedText(const RenewalRhythm& rhythm, SteadyTime now)
 {
-    return SuspicionText::tr(
-        "It was renewed every %1 and has stopped: the last renewal came %2 ago, renewals missing: %3. It "
-        "ends by itself unless it is renewed again.")
+    return SuspicionText::tr("The lock was renewed every %1, but renewals have stopped. Last renewal: %2 ago. Missed "
+                             "renewals: %3. The lock will expire unless it is renewed again.")
         .arg(durationText(Milliseconds(rhythm.periodMs)), ago(rhythm.lastBeat, now))
         .arg(rhythm.overdue);
 }
@@ -124,7 +123,7 @@ QString heldLongText(const LockRecord& record, SteadyTime now)
     if (doubts.holdLength() == HoldLength::LongForItsTtl)
         return SuspicionText::tr("Held for %1 without a renewal. The lock expires in %2.")
             .arg(durationText(record.heldFor(now)), durationText(record.remaining(now)));
-    return SuspicionText::tr("Held for %1. Of %2 holds seen of %3, 99 in 100 were over within %4.")
+    return SuspicionText::tr("Held for %1. Across %2 observed holds of %3, the p99 duration is %4.")
         .arg(durationText(record.heldFor(now)))
         .arg(doubts.usualHolds)
         .arg(displayText(doubts.pattern, identityCharacters), durationText(Milliseconds(doubts.usualHoldMs)));
@@ -134,17 +133,16 @@ QString linkText(const LockRecord& record, SteadyTime now)
 {
     const LockDoubts& doubts = *record.extras->doubts;
     QString result
-        = SuspicionText::tr("Its token names the connection %1 (%2), which the server listed last %3 ago and does not "
-                            "list any more.")
+        = SuspicionText::tr("The token refers to the connection %1 (%2), which was last seen %3 ago and is now gone.")
               .arg(displayText(doubts.identity, identityCharacters), displayText(doubts.address, identityCharacters),
                   ago(doubts.lastConnected, now));
     if (isRenewedSince(record, doubts.goneSince))
         result += QLatin1Char(' ')
-            + SuspicionText::tr("Yet it was renewed %1 ago: something renews it, perhaps on another connection.")
+            + SuspicionText::tr("However, the lock was renewed %1 ago, possibly from another connection.")
                   .arg(ago(record.extras->rhythm->lastBeat, now));
     else
         result += QLatin1Char(' ')
-            + SuspicionText::tr("A program that reconnects under another name would look the same.");
+            + SuspicionText::tr("A client that reconnects under a different name would look the same.");
     return result;
 }
 
@@ -213,10 +211,11 @@ QString suspicionEvidence(const LockRecord& record, SuspicionKind kind, SteadyTi
 QString rhythmText(const LockRecord& record, SteadyTime now)
 {
     if (!record.extras->rhythm)
-        return SuspicionText::tr("no renewal was seen");
+        return SuspicionText::tr("no renewal observed");
     const RenewalRhythm& rhythm = *record.extras->rhythm;
     if (rhythm.periodMs == 0)
-        return SuspicionText::tr("renewed %1 ago; too few times for a rhythm").arg(ago(rhythm.lastBeat, now));
+        return SuspicionText::tr("renewed %1 ago; too few renewals to determine an interval")
+            .arg(ago(rhythm.lastBeat, now));
     QString result = SuspicionText::tr("renews every %1, last %2 ago")
                          .arg(durationText(Milliseconds(rhythm.periodMs)), ago(rhythm.lastBeat, now));
     if (rhythm.missed > 0)

@@ -40,7 +40,7 @@ RoundAnswer answerOf(NodeVote vote, qint64 number = 0)
 RoundAnswer oddAnswer()
 {
     RoundAnswer answer;
-    answer.error = makeError(ErrorKind::Protocol, OperationText::tr("SET was answered with something unknown"));
+    answer.error = makeError(ErrorKind::Protocol, OperationText::tr("unexpected reply to SET"));
     answer.mayHaveRun = true;
     return answer;
 }
@@ -76,7 +76,7 @@ RoundAnswer judgeCounter(const ReplyView& reply)
     if (isNumber)
         return answerOf(NodeVote::Yes, last);
     RoundAnswer answer;
-    answer.error = makeError(ErrorKind::Server, OperationText::tr("the fencing counter is no number"));
+    answer.error = makeError(ErrorKind::Server, OperationText::tr("the fencing counter is not a number"));
     return answer;
 }
 
@@ -96,7 +96,8 @@ bool mayChange(ErrorKind kind)
 
 Error unanswered()
 {
-    return makeError(ErrorKind::OutcomeUnknown, OperationText::tr("it was given up before the server had answered"));
+    return makeError(
+        ErrorKind::OutcomeUnknown, OperationText::tr("the request was canceled before the server replied"));
 }
 
 } // namespace
@@ -277,8 +278,8 @@ void AcquireFlow::onReleased(const QByteArray& token, std::optional<qint64> answ
     if (!answer)
         m_error = unsettled(m_error);
     else if (m_error.kind == ErrorKind::OutcomeUnknown)
-        m_error.detail += *answer == 1 ? OperationText::tr("; it had been taken and was released again")
-                                       : OperationText::tr("; it is not held with this request's token");
+        m_error.detail += *answer == 1 ? OperationText::tr("; the lock was acquired and has been released again")
+                                       : OperationText::tr("; the lock is not held with this request's token");
     if (--m_awaited == 0)
         tryAgainOrReport();
 }
@@ -319,7 +320,7 @@ void AcquireFlow::tryAgainOrReport()
 Error AcquireFlow::unsettled(Error error) const
 {
     if (error.kind == ErrorKind::OutcomeUnknown && m_isOwnToken)
-        error.detail += OperationText::tr("; if the lock was taken all the same, its token is %1")
+        error.detail += OperationText::tr("; if the lock was acquired anyway, its token is %1")
                             .arg(QString::fromLatin1(m_request.token));
     return error;
 }

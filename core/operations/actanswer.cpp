@@ -13,20 +13,20 @@ namespace lockscope {
 QString declinedText(QByteArrayView word, qint64 count)
 {
     if (word == QByteArrayView("shared"))
-        return OperationText::tr("%1 holders share the lease of this key: setting it would end the others, too")
+        return OperationText::tr("%1 holders share the TTL of this key, so changing it would affect all of them")
             .arg(count);
     if (word == QByteArrayView("reader"))
         return OperationText::tr(
-            "this holder is a reader: in its place you would keep out writers only, and other readers would get in");
+            "this holder is a reader: taking its place would block writers, but not other readers");
     if (word == QByteArrayView("split"))
-        return OperationText::tr("the key that says when the lock ends lies in another slot of the cluster");
+        return OperationText::tr("the key that stores the lock's expiry time is in another cluster slot");
     return {};
 }
 
 Error wrongTypeError(const QByteArray& type)
 {
     Error error = makeError(ErrorKind::Server,
-        OperationText::tr("the key is a %1, which this lock family never leaves").arg(displayText(type)));
+        OperationText::tr("the key is a %1, a type that this library never uses").arg(displayText(type)));
     error.serverCode = "WRONGTYPE";
     return error;
 }
@@ -44,16 +44,15 @@ bool isScriptRefusal(const Error& error)
 Error scriptRequiredError()
 {
     return makeError(ErrorKind::Permission,
-        OperationText::tr("this action needs a Lua script, and the server does not allow EVAL. Without scripts, "
-                          "Lockscope can only release a lock that is a token in a string key. Enable EVAL (+eval for "
+        OperationText::tr("this action requires a Lua script, but the server does not allow EVAL. Without scripts, "
+                          "Lockscope can release only locks that store a token in a string key. Enable EVAL (+eval for "
                           "an ACL user), or release the lock from its application"));
 }
 
 QString partOfLockText()
 {
-    return OperationText::tr(
-        "no lock, but a key that a library keeps beside one: end the lock itself, and it goes or stays as that library "
-        "wants it");
+    return OperationText::tr("this is an auxiliary key of a lock, not the lock itself: release the lock, and its "
+                             "auxiliary keys are handled as the library would");
 }
 
 ActCall actCall(const LockFamily& family, const ForceReleaseTarget& target, bool otherSlots)
@@ -86,8 +85,8 @@ void readActOutcome(ForceReleaseResult& result, const ReplyView& reply)
         result.outcome = ReleaseOutcome::HolderChanged;
     } else if (word == QByteArrayView("counts")) {
         refuseAct(result, ErrorKind::NotSupported,
-            OperationText::tr("this is no lock: the number %1 in it counts something, as its name or the keys beside "
-                              "it say. Whoever deletes or changes it takes away what others wait for")
+            OperationText::tr("this is not a lock: its name or related keys show that the number %1 is a counter. "
+                              "Deleting or changing it would affect clients that depend on it")
                 .arg(displayText(result.token)));
         result.token.clear();
     } else if (const QString why = declinedText(word, reply.at(1).toInteger()); !why.isEmpty()) {
@@ -97,8 +96,7 @@ void readActOutcome(ForceReleaseResult& result, const ReplyView& reply)
         setActFailure(result, wrongTypeError(result.token));
         result.token.clear();
     } else {
-        result.error
-            = makeError(ErrorKind::OutcomeUnknown, OperationText::tr("the script was answered with something unknown"));
+        result.error = makeError(ErrorKind::OutcomeUnknown, OperationText::tr("unexpected reply from the script"));
     }
 }
 
@@ -128,15 +126,16 @@ Status checkActTarget(const ForceReleaseTarget& target, const ActRecipe& recipe)
     if (!kills && !recipe.isPossible())
         return fail(ErrorKind::NotSupported, QCoreApplication::translate("lockscope::Recipes", recipe.obstacle));
     if (target.act != LockAct::Release && target.anyToken)
-        return wrong(QT_TRANSLATE_NOOP("lockscope::Operations", "this act needs the token that holds the lock"));
+        return wrong(QT_TRANSLATE_NOOP("lockscope::Operations", "this action requires the holder's token"));
     if (kills && (target.clientId <= 0 || target.clientAddress.isEmpty()))
-        return wrong(QT_TRANSLATE_NOOP("lockscope::Operations", "closing a connection needs its id and address"));
+        return wrong(QT_TRANSLATE_NOOP("lockscope::Operations", "closing a connection requires its ID and address"));
     const bool endless = target.act == LockAct::HandBack && target.ttlMs == -1;
     if (needsTtl(target.act) && !endless && target.ttlMs < 1)
         return wrong(QT_TRANSLATE_NOOP("lockscope::Operations", "the TTL must be at least 1 ms"));
     const bool swaps = target.act == LockAct::TakeOver || target.act == LockAct::HandBack;
     if (swaps && (target.newToken.isEmpty() || target.newToken == target.expectedToken))
-        return wrong(QT_TRANSLATE_NOOP("lockscope::Operations", "taking over needs another token than the holder's"));
+        return wrong(
+            QT_TRANSLATE_NOOP("lockscope::Operations", "a take-over requires a token that differs from the holder's"));
     return {};
 }
 
@@ -146,9 +145,9 @@ Error splitError(const QList<QByteArray>& others)
     for (const QByteArray& key : others)
         names.append(displayText(key, 80));
     Error error = makeError(ErrorKind::NotSupported,
-        OperationText::tr("in this cluster these keys of the lock lie in other slots, so one script cannot do it all: "
-                          "%1. It can be done "
-                          "for the lock's own key alone; what these keep then stays, and who waits there is not woken")
+        OperationText::tr("these related keys are in other cluster slots, so one script cannot update them all: %1. "
+                          "The action can be limited to the lock's own key, but then the related keys are left "
+                          "unchanged and waiters are not notified")
             .arg(names.join(QStringLiteral(", "))));
     error.serverCode = "CROSSSLOT";
     return error;

@@ -175,7 +175,7 @@ void ActFlow::onKilled(const Result<ReplyView>& reply)
         m_result.outcome = ReleaseOutcome::Done;
     else
         refuseAct(m_result, ErrorKind::NotHeld,
-            OperationText::tr("there is no connection with this id and address any more"));
+            OperationText::tr("the connection with this ID and address no longer exists"));
     finish();
 }
 

@@ -67,25 +67,27 @@ ImpactLine evidenceLine(const HolderEvidence& evidence)
     case HolderEvidence::Verdict::Connected: {
         QStringList clients;
         for (const ClientSeen& client : evidence.clients.mid(0, 3))
-            clients.append(ImpactText::tr("%1 %2 (%3), silent for %4")
+            clients.append(ImpactText::tr("%1 %2 (%3), idle for %4")
                                .arg(displayText(client.address), displayText(client.name, 60), client.why,
                                    durationText(std::chrono::seconds(client.idleSeconds))));
         if (evidence.clients.size() > clients.size())
             clients.append(QStringLiteral("…"));
-        return { subject, ImpactText::tr("Probably connected now: %1.").arg(clients.join(QStringLiteral("; "))), true };
+        return { subject, ImpactText::tr("Probably still connected: %1.").arg(clients.join(QStringLiteral("; "))),
+            true };
     }
     case HolderEvidence::Verdict::NotSeen:
         return { subject,
-            ImpactText::tr("None of %1 open connections looks like this holder's (a hint only).")
+            ImpactText::tr("None of the %1 open connections appears to belong to this holder. This does not prove that "
+                           "the holder is gone.")
                 .arg(evidence.connections) };
     case HolderEvidence::Verdict::Undecidable:
-        return { subject, ImpactText::tr("Not known: its token names no program.") };
+        return { subject, ImpactText::tr("Unknown: the token does not identify a client.") };
     case HolderEvidence::Verdict::NotPermitted:
-        return { subject, ImpactText::tr("Not known: this user may not see who is connected (+client|list).") };
+        return { subject, ImpactText::tr("Unknown: this user lacks permission to list clients (+client|list).") };
     case HolderEvidence::Verdict::Unasked:
         break;
     }
-    return { subject, ImpactText::tr("Not known: nobody was asked.") };
+    return { subject, ImpactText::tr("Unknown: the client list was not read.") };
 }
 
 ImpactLine waitersLine(const LockInspection& seen)
@@ -93,11 +95,11 @@ ImpactLine waitersLine(const LockInspection& seen)
     const QString subject = ImpactText::tr("Waiting");
     if (seen.waiters < 0 && seen.waitersReason.isEmpty())
         return { subject,
-            ImpactText::tr("Not known: no lock library is recognised here, so nothing tells how others wait.") };
+            ImpactText::tr("Unknown: the lock library was not recognized, so waiters cannot be detected.") };
     if (seen.waiters < 0)
-        return { subject, ImpactText::tr("Not known: %1").arg(seen.waitersReason) };
+        return { subject, ImpactText::tr("Unknown: %1").arg(seen.waitersReason) };
     if (seen.waiters == 0)
-        return { subject, ImpactText::tr("Nobody is seen to wait.") };
+        return { subject, ImpactText::tr("No waiters detected.") };
     QStringList first;
     for (const QByteArray& waiter : seen.firstWaiters.mid(0, 3))
         first.append(displayText(waiter, 60));
@@ -109,8 +111,10 @@ ImpactLine fencingLine(const LockInspection& seen)
 {
     const QString subject = ImpactText::tr("Fencing");
     if (seen.fence)
-        return { subject, ImpactText::tr("Counter at %1: whoever checks it refuses the old holder.").arg(*seen.fence) };
-    return { subject, ImpactText::tr("No protection if the old holder still runs: both could write.") };
+        return { subject,
+            ImpactText::tr("The counter is at %1. Resources that check it reject the old holder.").arg(*seen.fence) };
+    return { subject,
+        ImpactText::tr("No protection: if the old holder is still running, two clients could write at once.") };
 }
 
 QString listed(const QList<QByteArray>& keys)
@@ -127,11 +131,11 @@ QString actTitle(LockAct act)
 {
     switch (act) {
     case LockAct::Shorten:
-        return ImpactText::tr("Shorten the lease");
+        return ImpactText::tr("Shorten the TTL");
     case LockAct::AddTtl:
         return ImpactText::tr("Add the missing TTL");
     case LockAct::TakeOver:
-        return ImpactText::tr("Take over for a time");
+        return ImpactText::tr("Take over temporarily");
     case LockAct::HandBack:
         return ImpactText::tr("Hand back");
     case LockAct::KillConnection:
@@ -181,16 +185,16 @@ QList<ImpactLine> impactLines(const ReleaseImpact& impact)
             .remove(QLatin1Char('`')) });
     if (const QString danger = dangerText(impact.seen.family); !danger.isEmpty())
         lines.append({ ImpactText::tr("Danger"),
-            ImpactText::tr("%1. Gentler: %2").arg(danger, actTitle(*gentlerAct(impact.seen.family))), true });
+            ImpactText::tr("%1. Safer alternative: %2").arg(danger, actTitle(*gentlerAct(impact.seen.family))), true });
     if (!impact.seen.together.isEmpty())
         lines.append({ ImpactText::tr("Together"),
-            ImpactText::tr("The same token holds these keys, too, as one lock: %1. A release ends them all.")
+            ImpactText::tr(
+                "The same token also holds these keys as part of one lock: %1. Releasing the lock removes all of them.")
                 .arg(listed(impact.seen.together)) });
     if (!impact.otherSlots.isEmpty())
         lines.append({ ImpactText::tr("Cluster"),
-            ImpactText::tr("These keys of the lock lie in other slots, so no single script reaches all: %1. They are "
-                           "left alone, and "
-                           "who waits there is not woken.")
+            ImpactText::tr("These related keys are in other slots, which one script cannot reach: %1. They are left "
+                           "unchanged, and their waiters are not notified.")
                 .arg(listed(impact.otherSlots)),
             true });
     return lines;
@@ -208,7 +212,7 @@ QString releaseOutcomeText(ReleaseOutcome outcome)
     case ReleaseOutcome::AlreadyGone:
         return ImpactText::tr("already gone");
     case ReleaseOutcome::HolderChanged:
-        return ImpactText::tr("another holder, left alone");
+        return ImpactText::tr("another holder, skipped");
     case ReleaseOutcome::Refused:
         return ImpactText::tr("refused");
     case ReleaseOutcome::NotSent:
@@ -226,8 +230,8 @@ QString nodeLookText(const NodeLook& look)
         return text + errorTitle(look.error->kind);
     if (!look.exists)
         return text + ImpactText::tr("nothing");
-    text
-        += look.hasToken ? displayText(look.token, maximumTokenCharacters) : ImpactText::tr("a value that is no token");
+    text += look.hasToken ? displayText(look.token, maximumTokenCharacters)
+                          : ImpactText::tr("a value that is not a token");
     return text + QStringLiteral(", ")
         + (look.ttlMs < 0 ? ImpactText::tr("no TTL") : durationText(Milliseconds(look.ttlMs)));
 }
@@ -239,11 +243,11 @@ QString nodeForecastText(const NodeForecast& forecast)
     case ReleaseOutcome::Released:
         return ImpactText::tr("%1 (to be released)").arg(look);
     case ReleaseOutcome::Done:
-        return ImpactText::tr("%1 (to be done)").arg(look);
+        return ImpactText::tr("%1 (to be changed)").arg(look);
     case ReleaseOutcome::AlreadyGone:
         return look;
     case ReleaseOutcome::Refused:
-        return ImpactText::tr("%1 (cannot be asked)").arg(look);
+        return ImpactText::tr("%1 (unreachable)").arg(look);
     default:
         return QStringLiteral("%1 (%2)").arg(look, releaseOutcomeText(forecast.outcome));
     }
@@ -267,7 +271,7 @@ QString missingRightsText(const ReleaseImpact& impact, LockAct act)
     QStringList rules;
     for (const QString& right : missing)
         rules += QLatin1Char('\'') + right + QLatin1Char('\'');
-    return ImpactText::tr("This user lacks the right: %1 (granted by: ACL SETUSER %2 %3)")
+    return ImpactText::tr("This user lacks a permission: %1 (to grant it: ACL SETUSER %2 %3)")
         .arg(missing.join(QLatin1Char(' ')), displayText(impact.user, maximumTokenCharacters),
             rules.join(QLatin1Char(' ')));
 }
@@ -286,13 +290,13 @@ QString nextHolderText(const NextHolder& next)
     case NextHolder::Kind::Other:
         return ImpactText::tr("Next holder after %1: %2").arg(after, who);
     case NextHolder::Kind::SameAgain:
-        return ImpactText::tr("The old holder took it again after %1: it is still running.").arg(after);
+        return ImpactText::tr("The old holder reacquired the lock after %1, so it is still running.").arg(after);
     case NextHolder::Kind::Nobody:
-        return ImpactText::tr("Nobody took it within %1.").arg(watched);
+        return ImpactText::tr("No client acquired the lock within %1.").arg(watched);
     case NextHolder::Kind::Unknown:
         break;
     }
-    return ImpactText::tr("It is not known who came next: the lock could not be read.");
+    return ImpactText::tr("The next holder is unknown because the lock could not be read.");
 }
 
 QString confirmationFingerprint(const QList<ForceReleaseTarget>& targets)

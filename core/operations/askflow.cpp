@@ -92,15 +92,19 @@ QString listenersText(const AskReport& report)
 {
     const QString channel = displayText(report.channel, longestChannelText);
     QString text = report.listeners == 0
-        ? OperationText::tr("Nobody has subscribed to %1: its holder will hardly hear you.").arg(channel)
-        : OperationText::tr("%1 listening on %2. Whether the holder is among them, nobody can tell.")
+        ? OperationText::tr("No client is subscribed to %1, so the holder is unlikely to receive the request.")
+              .arg(channel)
+        : OperationText::tr("Subscribers on %2: %1. The holder may or may not be among them.")
               .arg(report.listeners)
               .arg(channel);
     if (report.nodesCounted < report.nodes)
         text += QLatin1Char(' ')
-            + OperationText::tr("Only %1 of %2 masters could be counted.").arg(report.nodesCounted).arg(report.nodes);
+            + OperationText::tr("Subscribers could be counted on only %1 of %2 masters.")
+                  .arg(report.nodesCounted)
+                  .arg(report.nodes);
     if (report.replicas > 0)
-        text += QLatin1Char(' ') + OperationText::tr("Who listens on a replica hears it too, and is not counted.");
+        text += QLatin1Char(' ')
+            + OperationText::tr("Subscribers on replicas also receive the request, but are not counted.");
     return text;
 }
 

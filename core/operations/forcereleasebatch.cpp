@@ -272,8 +272,8 @@ std::optional<Error> ForceReleaseBatch::lossOf(qsizetype index) const
     if (isKept || m_request.evenIfLost || m_request.targets.at(index).act != LockAct::Release)
         return {};
     return makeError(ErrorKind::NotSupported,
-        QCoreApplication::translate(
-            "lockscope::Restore", "nothing could put it back afterwards: %1. Release it by itself, and confirm that")
+        QCoreApplication::translate("lockscope::Restore",
+            "this release could not be undone later: %1. Release the lock individually and confirm the warning")
             .arg(restoreObstacle(m_request.targets.at(index), state)));
 }
 

@@ -60,7 +60,7 @@ int likeness(const Traits& traits, const ClientSeen& client, QString& why)
 {
     for (const QByteArray& id : traits.ids) {
         if (client.name.contains(id)) {
-            why = OperationText::tr("its name contains the holder's token or id");
+            why = OperationText::tr("the client name contains the holder's token or ID");
             return 3;
         }
     }
@@ -68,16 +68,16 @@ int likeness(const Traits& traits, const ClientSeen& client, QString& why)
         return 0;
     const bool named = client.name.contains(traits.host);
     if (named && !traits.pid.isEmpty() && client.name.contains(traits.pid)) {
-        why = OperationText::tr("its name contains the holder's host and process");
+        why = OperationText::tr("the client name contains the holder's host and process ID");
         return 3;
     }
     if (named) {
-        why = OperationText::tr("its name contains the holder's host; there may be several programs on it");
+        why = OperationText::tr("the client name contains the holder's host, which may run several programs");
         return 2;
     }
     const qsizetype port = client.address.lastIndexOf(':');
     if (port > 0 && client.address.first(port) == traits.host) {
-        why = OperationText::tr("it comes from the holder's address; there may be several programs on it");
+        why = OperationText::tr("the client connects from the holder's address, which several programs may share");
         return 1;
     }
     return 0;

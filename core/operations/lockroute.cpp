@@ -50,7 +50,7 @@ Result<QList<qsizetype>> LockRoute::mastersIn(const TopologyMap& map) const
     // A master that Sentinel has replaced has left its locks to the new one.
     if (map.kind == Topology::Sentinel && map.isKnown())
         return QList<qsizetype> { 0 };
-    return fail(ErrorKind::Usage, OperationText::tr("no connection leads to this server"), place.node);
+    return fail(ErrorKind::Usage, OperationText::tr("there is no connection to this server"), place.node);
 }
 
 LockRoute::Next LockRoute::goOn(const Error& error, const Endpoint& asked, const TopologyMap& map, SteadyTime now)

@@ -354,9 +354,8 @@ void LockTarget::releaseSeen(const ReleaseRequest& request, const LockInspection
     if (actingFamily(*m_registry, seen.family).releaseRecipe().luaSource == compareAndDeleteScript())
         return releasePlain(request, std::move(handler));
     if (!seen.hasToken)
-        return handler(fail(ErrorKind::NotSupported,
-            OperationText::tr(
-                "nothing in it tells who holds it, so there is no token to compare: force-release can end it")));
+        return handler(fail(
+            ErrorKind::NotSupported, OperationText::tr("the lock contains no token to compare: use force-release")));
     ForceReleaseTarget target { request.key, seen.family, request.token };
     target.partly = true;
     auto ended = [self = QPointer(this), request, isString = seen.type == "string", handler = std::move(handler)](
@@ -384,7 +383,7 @@ void LockTarget::forceRelease(const ForceReleaseTarget& target, UniqueFunction<v
     round->whole.target = target;
     if (target.act == LockAct::KillConnection) {
         refuseAct(round->whole, ErrorKind::NotSupported,
-            OperationText::tr("a connection is one server's: connect to that master by itself to close it"));
+            OperationText::tr("a connection belongs to one server: connect to that master directly to close it"));
         return round->handler(std::move(round->whole));
     }
     round->whole.nodes.resize(m_masters.size());
@@ -429,8 +428,8 @@ void LockTarget::undoTakeOver(const std::shared_ptr<ActRound>& round)
                 NodeRelease& node = round->whole.nodes[i];
                 node.outcome = ReleaseOutcome::Refused;
                 node.error = makeError(ErrorKind::NoQuorum,
-                    OperationText::tr(
-                        "it had taken the new token, and got the old one back: too few of the others did"));
+                    OperationText::tr("this master accepted the new token, but the change was rolled back because too "
+                                      "few other masters accepted it"));
             }
             if (--round->awaited == 0)
                 round->handler(std::move(round->whole));

@@ -311,7 +311,7 @@ void OperationService::forceRelease(ForceReleaseRequest request, Completion<QLis
         return completion.finish(fail(writable.error()));
     if (request.targets.isEmpty() || request.reason.trimmed().isEmpty())
         return completion.finish(
-            fail(ErrorKind::Usage, OperationText::tr("a force-release needs at least one lock and a reason")));
+            fail(ErrorKind::Usage, OperationText::tr("a force-release requires at least one lock and a reason")));
     const LockRoute route = m_router.routeTo(firstKey, request.targets.first().place);
     auto* batch = new ForceReleaseBatch(m_router, m_audit, std::move(request), std::move(completion), this);
     ++m_tasks;
@@ -410,7 +410,7 @@ void OperationService::startRestore(
 void OperationService::arm(const ArmRequest& request, Completion<WriteAccess> completion)
 {
     if (request.reason.trimmed().isEmpty())
-        return completion.finish(fail(ErrorKind::Usage, OperationText::tr("arming the writes needs a reason")));
+        return completion.finish(fail(ErrorKind::Usage, OperationText::tr("enabling writes requires a reason")));
     QStringList servers;
     for (const MasterNode& master : m_router.map().masters)
         servers.append(master.name());

@@ -33,7 +33,7 @@ std::optional<Error> predictedRefusal(
 {
     if (target.act == LockAct::KillConnection && !lock.nodes.isEmpty())
         return makeError(ErrorKind::NotSupported,
-            OperationText::tr("a connection is one server's: connect to that master by itself to close it"));
+            OperationText::tr("a connection belongs to one server: connect to that master directly to close it"));
     if (target.act == LockAct::KillConnection)
         return std::nullopt;
     const LockFamily& family = actingFamily(FamilyRegistry::instance(), target.family);

@@ -66,7 +66,7 @@ Error noQuorum(const QStringList& nodes, const std::vector<RoundAnswer>& answers
     if (alike)
         return *first;
     return makeError(ErrorKind::NoQuorum,
-        OperationText::tr("%1 of %2 masters agreed, %3 are needed; these failed: %4")
+        OperationText::tr("%1 of %2 masters agreed, but %3 are required; these failed: %4")
             .arg(votesFor(answers, NodeVote::Yes))
             .arg(nodes.size())
             .arg(quorumOf(nodes.size()))
@@ -134,14 +134,14 @@ bool mayHoldOurs(const std::vector<RoundAnswer>& answers, size_t master, bool is
 Error notHeld(NodeVote vote)
 {
     return makeError(ErrorKind::NotHeld,
-        vote == NodeVote::Taken ? OperationText::tr("it is held with another token")
-                                : OperationText::tr("nobody holds it: there is no such key any more"));
+        vote == NodeVote::Taken ? OperationText::tr("the lock is held with another token")
+                                : OperationText::tr("the key no longer exists"));
 }
 
 Error leaseOver(qsizetype masters)
 {
     return makeError(masters > 1 ? ErrorKind::Expired : ErrorKind::NotHeld,
-        OperationText::tr("the lease was over before the answer came"));
+        OperationText::tr("the lease expired before the reply arrived"));
 }
 
 Error acquireRefusal(const QStringList& nodes, const std::vector<RoundAnswer>& answers)
@@ -152,8 +152,8 @@ Error acquireRefusal(const QStringList& nodes, const std::vector<RoundAnswer>& a
         return failed > 0 ? onlyFailure(answers.front()) : makeError(ErrorKind::Taken);
     if (taken < quorumOf(nodes.size()) && failed > 0)
         return noQuorum(nodes, answers);
-    return makeError(
-        ErrorKind::Taken, OperationText::tr("somebody else holds it on %1 of %2 masters").arg(taken).arg(nodes.size()));
+    return makeError(ErrorKind::Taken,
+        OperationText::tr("another client holds the lock on %1 of %2 masters").arg(taken).arg(nodes.size()));
 }
 
 Error holdRefusal(const QStringList& nodes, const std::vector<RoundAnswer>& answers)
@@ -166,10 +166,10 @@ Error holdRefusal(const QStringList& nodes, const std::vector<RoundAnswer>& answ
     if (nodes.size() - taken - missing >= quorumOf(nodes.size()))
         return noQuorum(nodes, answers);
     if (missing >= taken)
-        return makeError(
-            ErrorKind::Expired, OperationText::tr("it is gone from %1 of %2 masters").arg(missing).arg(nodes.size()));
+        return makeError(ErrorKind::Expired,
+            OperationText::tr("the lock is missing on %1 of %2 masters").arg(missing).arg(nodes.size()));
     return makeError(ErrorKind::NotHeld,
-        OperationText::tr("another token holds it on %1 of %2 masters").arg(taken).arg(nodes.size()));
+        OperationText::tr("the lock is held with another token on %1 of %2 masters").arg(taken).arg(nodes.size()));
 }
 
 Result<LockInspection> quorumLook(const QStringList& nodes, std::vector<Result<LockInspection>> looks)
@@ -187,7 +187,7 @@ Result<LockInspection> quorumLook(const QStringList& nodes, std::vector<Result<L
     // What is gone is only known to be gone if those that are silent could not have it.
     if (failed >= quorumOf(seen.size()))
         return fail(
-            ErrorKind::NoQuorum, OperationText::tr("%1 of %2 masters did not answer").arg(failed).arg(seen.size()));
+            ErrorKind::NoQuorum, OperationText::tr("%1 of %2 masters did not reply").arg(failed).arg(seen.size()));
     const auto most = std::max_element(
         votes.begin(), votes.end(), [](const auto& left, const auto& right) { return left.second < right.second; });
     LockInspection* best = nullptr;
@@ -228,7 +228,7 @@ void sumUpAct(ForceReleaseResult& result)
     if (swaps && result.outcome == ReleaseOutcome::Done && swapped < quorumOf(result.nodes.size())) {
         result.outcome = ReleaseOutcome::Refused;
         result.error = makeError(ErrorKind::NoQuorum,
-            OperationText::tr("only %1 of %2 masters took the new token, so nobody holds the lock with it")
+            OperationText::tr("only %1 of %2 masters accepted the new token, so the lock is not held with that token")
                 .arg(swapped)
                 .arg(result.nodes.size()));
     }

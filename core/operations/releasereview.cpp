@@ -58,7 +58,7 @@ QString clientsText(const ReleaseCandidate& candidate)
     QStringList names;
     for (const ClientSeen& client : candidate.impact->evidence.clients)
         names.append(QString::number(client.id) + QLatin1Char(' ') + displayText(client.address));
-    return ReviewText::tr("several connections may be the holder's, and none is chosen: %1")
+    return ReviewText::tr("several connections may belong to the holder, and none is selected: %1")
         .arg(names.join(QStringLiteral(", ")));
 }
 
@@ -111,14 +111,15 @@ QList<ForceReleaseResult> resultsOfHolders(const ReleaseCandidate& candidate)
 QString doubtOf(const ReleaseCandidate& candidate)
 {
     if (candidate.mark == KeyMark::None)
-        return ReviewText::tr("somebody has marked it as none");
+        return ReviewText::tr("it is marked as not a lock");
     if (candidate.mark == KeyMark::Lock || verdictOf(candidate.seen) == Verdict::Lock)
         return {};
     if (const QString doubt = doubtText(candidate.seen); !doubt.isEmpty())
         return doubt;
     return !candidate.found.doubt.isEmpty()
         ? candidate.found.doubt
-        : ReviewText::tr("neither its name nor its value says so; it is taken for one because you named it");
+        : ReviewText::tr(
+            "neither its name nor its value suggests a lock; it is treated as one because you specified it");
 }
 
 } // namespace
@@ -377,17 +378,17 @@ std::optional<Error> ReleaseReview::obstacleFor(const ReleaseCandidate& candidat
     if (act == LockAct::HandBack && m_act.newToken.isEmpty()) {
         const auto taken = m_taken.constFind({ candidate.seen.database, candidate.seen.key });
         if (taken == m_taken.cend() || taken->operatorToken != candidate.seen.token)
-            return makeError(ErrorKind::Usage, ReviewText::tr("You have not taken it over in this window."));
+            return makeError(ErrorKind::Usage, ReviewText::tr("You have not taken over this lock in this window."));
     }
     if (act == LockAct::KillConnection && (!candidate.impact || candidate.impact->evidence.clients.isEmpty()))
-        return makeError(ErrorKind::Usage, ReviewText::tr("Nothing tells which connection is the holder's."));
+        return makeError(ErrorKind::Usage, ReviewText::tr("The holder's connection cannot be identified."));
     return {};
 }
 
 QString ReleaseReview::obstacle(LockAct act) const
 {
     if (act == LockAct::KillConnection && count() > 1)
-        return ReviewText::tr("One lock at a time.");
+        return ReviewText::tr("Select a single lock.");
     QString first;
     for (const ReleaseCandidate& candidate : m_candidates) {
         const std::optional<Error> obstacle = obstacleFor(candidate, act);
@@ -396,7 +397,7 @@ QString ReleaseReview::obstacle(LockAct act) const
         if (!obstacle && !isUnneeded)
             return {};
         if (first.isEmpty())
-            first = obstacle ? obstacle->detail : ReviewText::tr("It has a TTL already.");
+            first = obstacle ? obstacle->detail : ReviewText::tr("The lock already has a TTL.");
     }
     return first;
 }
@@ -422,7 +423,7 @@ ReleaseForecast ReleaseReview::forecast(const ReleaseCandidate& candidate) const
     if (!candidate.seen.hasToken && m_aim == ReleaseAim::Shown)
         return { ReleaseOutcome::Refused,
             makeError(ErrorKind::Usage,
-                ReviewText::tr("no token tells who holds it: it can only be released whoever that is")) };
+                ReviewText::tr("the lock has no token, so it can only be released without a token check")) };
     if (std::optional<Error> refusal
         = predictedRefusal(commonTarget(candidate), candidate.found, serverFacts(candidate)))
         return { ReleaseOutcome::Refused, std::move(refusal) };

@@ -56,7 +56,7 @@ Status RestoreTask::checkEntry() const
     const AuditEntry& entry = m_old.entry;
     if (endedNothing(entry.outcome))
         return fail(ErrorKind::Usage,
-            RestoreText::tr("entry %1 changed nothing (%2): there is nothing to put back")
+            RestoreText::tr("entry %1 changed nothing (%2), so there is nothing to restore")
                 .arg(entry.id)
                 .arg(entry.outcome));
     const bool hasValue = !m_old.payload.isEmpty() && entry.ttlMs >= -1;
@@ -64,9 +64,9 @@ Status RestoreTask::checkEntry() const
         entry.oldValueState == OldValueState::Kept && !hasValue ? OldValueState::None : entry.oldValueState);
     if (why.isEmpty() && !takesLockAway(entry.action))
         why = RestoreText::tr(
-            "it left the lock to its holder, who may have released it since: put back, it would be held by nobody");
+            "the holder kept the lock and may have released it since; a restored lock would have no holder");
     if (!why.isEmpty())
-        return fail(ErrorKind::Usage, RestoreText::tr("entry %1 cannot be put back: %2").arg(entry.id).arg(why));
+        return fail(ErrorKind::Usage, RestoreText::tr("entry %1 cannot be restored: %2").arg(entry.id).arg(why));
     return {};
 }
 
@@ -98,15 +98,14 @@ void RestoreTask::onCompared(bool isOurs)
     const AuditEntry& entry = m_old.entry;
     if (entry.server == m_result.server && entry.database == m_result.database)
         return finish(fail(ErrorKind::Usage,
-            RestoreText::tr(
-                "another server answers at %1 than when entry %2 was made (run_id and replication id are "
-                "others), or it was started anew: the lock may never have been there. Choose to put it back "
-                "on another server (--on-other-server) if it belongs there")
+            RestoreText::tr("the server at %1 has been replaced or restarted since entry %2 was written (run_id and "
+                            "replication ID differ), so the lock may never have existed there. To restore it anyway, "
+                            "allow restoring on another server (--on-other-server)")
                 .arg(entry.server)
                 .arg(entry.id)));
     finish(fail(ErrorKind::Usage,
-        RestoreText::tr("entry %1 is of %2, database %3, and this is %4, database %5: connect there, or choose to put "
-                        "it back on another server (--on-other-server)")
+        RestoreText::tr("entry %1 is for %2, database %3, but this is %4, database %5: connect to the original server, "
+                        "or allow restoring on another server (--on-other-server)")
             .arg(QString::number(entry.id), entry.server, QString::number(entry.database), m_result.server,
                 QString::number(m_result.database))));
 }

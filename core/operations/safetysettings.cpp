@@ -60,11 +60,12 @@ SafetySettings SafetySettings::read(const QString& file)
         if (said)
             limit = std::min(limit.value_or(*said), *said);
         else if (isLimit)
-            safety.faults
-                += SafetyText::tr("%1:%2: maximum-locks-per-act needs a number, 1 or more").arg(path).arg(entry.line);
+            safety.faults += SafetyText::tr("%1:%2: maximum-locks-per-act must be a number of at least 1")
+                                 .arg(path)
+                                 .arg(entry.line);
         else if (entry.name.startsWith(QLatin1StringView("safety/"), Qt::CaseInsensitive)
             || closestWord(names, QStringView(key)) != names.end())
-            safety.faults += SafetyText::tr("%1:%2: unknown limit '%3' (there is maximum-locks-per-act)")
+            safety.faults += SafetyText::tr("%1:%2: unknown limit '%3' (expected maximum-locks-per-act)")
                                  .arg(path)
                                  .arg(entry.line)
                                  .arg(key.left(40));

@@ -210,7 +210,7 @@ void DeltaWriter::beginSegment(SteadyTime now)
         if (m_segments->isAtStart())
             return giveUp(makeError(ErrorKind::Storage,
                 RecordingText::tr(
-                    "the recording cannot go on: its limit is too small for so many locks: allow it more room")));
+                    "recording stopped: the size limit is too small for this many locks; increase the limit")));
         if (const Status dropped = m_segments->dropSegment(); !dropped)
             return giveUp(dropped.error());
         wanted = std::numeric_limits<qint64>::max();

@@ -37,13 +37,13 @@ QString holdEndText(HoldEnd end)
     case HoldEnd::Expired:
         return RecordingText::tr("expired");
     case HoldEnd::Forced:
-        return RecordingText::tr("ended by force");
+        return RecordingText::tr("force-released");
     case HoldEnd::Evicted:
         return RecordingText::tr("evicted");
     case HoldEnd::Lost:
         return RecordingText::tr("lost by the server");
     case HoldEnd::HandedOver:
-        return RecordingText::tr("went to another holder");
+        return RecordingText::tr("passed to another holder");
     case HoldEnd::StillHeld:
         return RecordingText::tr("still held");
     case HoldEnd::Unknown:
@@ -56,7 +56,7 @@ QString holdEndText(const LockHistory& history, const HeldInterval& held)
 {
     if (held.ended == HoldEnd::Forced && held.act != 0) {
         const AuditEntry& act = history.acts[held.act];
-        return RecordingText::tr("by force: %1, \"%2\"")
+        return RecordingText::tr("force-released by %1, \"%2\"")
             .arg(displayText(act.osUser.toUtf8(), longestReason), displayText(act.reason.toUtf8(), longestReason));
     }
     const bool isLoss = held.ended == HoldEnd::Lost || held.ended == HoldEnd::Evicted;
@@ -77,7 +77,7 @@ QString holderText(const HistoryHolder& holder)
 
 QString overlapText(const LockHistory& history, const HoldOverlap& overlap)
 {
-    return RecordingText::tr("held by several at once %1: %2, then %3")
+    return RecordingText::tr("overlapping holders %1: %2, then %3")
         .arg(stretchText(overlap.fromMs, overlap.untilMs), holderText(history.holderOf(overlap.first)),
             holderText(history.holderOf(overlap.second)));
 }
@@ -100,8 +100,8 @@ QString filterText(const RecordedFilter& filter)
     if (selection.database)
         parts += RecordingText::tr("database %1").arg(*selection.database);
     const QString what = parts.isEmpty() ? RecordingText::tr("selected locks") : parts.join(QStringLiteral("; "));
-    return filter.isExport ? RecordingText::tr("other locks are not known: this export contains only %1").arg(what)
-                           : RecordingText::tr("other locks are not known: the recorder watched only %1").arg(what);
+    return filter.isExport ? RecordingText::tr("other locks are unknown: this export contains only %1").arg(what)
+                           : RecordingText::tr("other locks are unknown: the recorder watched only %1").arg(what);
 }
 
 QStringList limitTexts(const LockHistory& history)
@@ -110,10 +110,10 @@ QStringList limitTexts(const LockHistory& history)
     for (const RecordedFilter& filter : history.filters)
         texts += filterText(filter);
     if (history.wasPolled)
-        texts
-            += RecordingText::tr("short holds may be missing: the server was polled, because it announced no changes");
+        texts += RecordingText::tr(
+            "short holds may be missing: the server sent no change notifications, so the recorder used polling");
     if (history.unreadableKeys > 0)
-        texts += RecordingText::tr("locks may be missing: keys that the recorder had no permission to read: %1")
+        texts += RecordingText::tr("locks may be missing: the recorder lacked permission to read some keys: %1")
                      .arg(history.unreadableKeys);
     if (history.unreadHolds > 0)
         texts += RecordingText::tr("holds that ended before their holder could be read: at least %1")
@@ -125,7 +125,7 @@ QString coveredText(const LockHistory& history, qint64 sinceMs)
 {
     if (history.firstMs == 0)
         return {};
-    return RecordingText::tr("the answer covers the time %1")
+    return RecordingText::tr("the results cover the period %1")
         .arg(stretchText(std::min(std::max(history.firstMs, sinceMs), history.lastMs), history.lastMs));
 }
 
@@ -134,17 +134,17 @@ QString gapText(const RecordedGap& gap)
     const QString when = gapTimeText(gap);
     switch (gap.reason) {
     case GapReason::NotRecorded:
-        return RecordingText::tr("not known: nobody was recording %1").arg(when);
+        return RecordingText::tr("unknown: no recorder was running %1").arg(when);
     case GapReason::LinkLost:
-        return RecordingText::tr("not known: the server's changes could not be heard %1").arg(when);
+        return RecordingText::tr("unknown: changes could not be received from the server %1").arg(when);
     case GapReason::Storage:
-        return RecordingText::tr("not known: the recording could not be written %1").arg(when);
+        return RecordingText::tr("unknown: the recording could not be written %1").arg(when);
     case GapReason::TooMany:
-        return RecordingText::tr("short holds may be missing: more changed than could be kept %1").arg(when);
+        return RecordingText::tr("short holds may be missing: the event buffer overflowed %1").arg(when);
     case GapReason::Damaged:
         break;
     }
-    return RecordingText::tr("not known: the file is damaged %1").arg(when);
+    return RecordingText::tr("unknown: the file is damaged %1").arg(when);
 }
 
 } // namespace lockscope

@@ -102,10 +102,10 @@ Status checkHeader(QByteArrayView header, const QString& path)
 {
     const QByteArrayView expected(magic);
     if (header.size() < headerBytes || !header.startsWith(expected))
-        return fail(ErrorKind::Unreadable, RecordingText::tr("%1 is no recording").arg(path));
+        return fail(ErrorKind::Unreadable, RecordingText::tr("%1 is not a recording").arg(path));
     if (takeFixed<quint16>(header, expected.size()) > version)
         return fail(
-            ErrorKind::NotSupported, RecordingText::tr("%1 was written by a later version of Lockscope").arg(path));
+            ErrorKind::NotSupported, RecordingText::tr("%1 was written by a newer version of Lockscope").arg(path));
     return {};
 }
 
@@ -197,7 +197,7 @@ Status SegmentWriter::openFile()
         return {};
     const QString holder = lockHolder(m_path);
     const QString who = holder.isEmpty() ? RecordingText::tr("another program") : holder;
-    return fail(ErrorKind::Taken, RecordingText::tr("%1 writes this recording already: %2").arg(who, m_path));
+    return fail(ErrorKind::Taken, RecordingText::tr("%1 is already writing this recording: %2").arg(who, m_path));
 }
 
 /// Reads what is there, and ends what a killed writer has left open.
@@ -451,7 +451,7 @@ Status SegmentWriter::tick(qint64 nowMs)
 {
     struct stat found { };
     if (::fstat(m_descriptor, &found) == 0 && found.st_nlink == 0)
-        return fault(RecordingText::tr("somebody has deleted it"));
+        return fault(RecordingText::tr("the file was deleted"));
     m_lastTickMs = nowMs;
     QByteArray alive;
     putFixed(alive, nowMs);

@@ -136,10 +136,9 @@ Status readSurroundings(const QStringList& before, AddressParts& parts)
     }
     if (others.isEmpty())
         return {};
-    return wrongCommand(
-        RedisText::tr("this redis-cli runs in a container or on another machine, and its address counts "
-                      "there: write redis://HOST:PORT as seen from here, with ?ssh=USER@MACHINE where "
-                      "ssh leads there"));
+    return wrongCommand(RedisText::tr("this redis-cli command runs in a container or on another machine, so its "
+                                      "address is valid only there: use redis://HOST:PORT with an address that is "
+                                      "reachable from this machine, and add ?ssh=USER@MACHINE if you need SSH"));
 }
 
 /// `--cluster check 10.0.0.1:7000 --cluster-timeout 5`: the words up to the next option; `at` goes to the last of them.
@@ -178,12 +177,12 @@ Result<QString> uriOfClientCommand(const QString& text)
         const std::optional<ClientOption> option = optionByName(words[at]);
         // Not quoted: it may be a password.
         if (!option)
-            return wrongCommand(RedisText::tr("the redis-cli line has an option that redis-cli does not know"));
+            return wrongCommand(RedisText::tr("the redis-cli command has an unknown option"));
         if (option->hasValue && ++at == words.size())
-            return wrongCommand(RedisText::tr("the last option of the redis-cli line has no value"));
+            return wrongCommand(RedisText::tr("the last option of the redis-cli command has no value"));
         if (option->take && words[at].contains(shellVariable))
-            return wrongCommand(RedisText::tr("the redis-cli line has a variable of a shell, which is not known here: "
-                                              "write its value, or leave a password out to be asked for it"));
+            return wrongCommand(RedisText::tr("the redis-cli command contains a shell variable: replace it with its "
+                                              "value, or omit the password to be prompted for it"));
         if (option->take)
             option->take(parts, words[at]);
     }

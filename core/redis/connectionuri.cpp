@@ -135,14 +135,14 @@ Result<ConnectionSpec> UriReader::read(const QString& text)
     const QString& uri = *pasted;
     const qsizetype colon = uri.indexOf(QLatin1Char(':'));
     if (colon <= 0)
-        return wrong(RedisText::tr("the URI has no scheme; write redis://HOST:PORT"));
+        return wrong(RedisText::tr("the URI has no scheme; use redis://HOST:PORT"));
     if (const Status scheme = readScheme(uri.left(colon)); !scheme)
         return fail(scheme.error());
 
     QString rest = uri.mid(colon + 1);
     if (m_spec.topology != Topology::Sandbox) {
         if (!rest.startsWith(QLatin1StringView("//")))
-            return wrong(RedisText::tr("after the scheme of the URI comes ://"));
+            return wrong(RedisText::tr("the URI scheme must be followed by ://"));
         rest.remove(0, 2);
     }
     if (m_spec.topology == Topology::Sentinel)
@@ -193,8 +193,7 @@ Status UriReader::readScheme(const QString& name)
         m_spec.link = scheme.link;
         return {};
     }
-    return wrong(
-        RedisText::tr("the URI's scheme is none of redis, rediss, unix, redis-sentinel, redis-cluster, sandbox"));
+    return wrong(RedisText::tr("the URI scheme must be redis, rediss, unix, redis-sentinel, redis-cluster or sandbox"));
 }
 
 void UriReader::readUser(const QString& text)
@@ -214,8 +213,8 @@ Status UriReader::readEndpoints(const QString& text)
         if (text.isEmpty())
             return {};
         return wrong(m_spec.topology == Topology::Sandbox
-                ? RedisText::tr("after sandbox: only ?NAME=VALUE may follow")
-                : RedisText::tr("the path of a Unix socket is absolute: unix:///run/redis.sock"));
+                ? RedisText::tr("sandbox: can be followed only by ?NAME=VALUE")
+                : RedisText::tr("a Unix socket path must be absolute: unix:///run/redis.sock"));
     }
     const bool several = m_spec.topology != Topology::Standalone;
     for (const QString& part : several ? text.split(QLatin1Char(',')) : QStringList { text }) {
@@ -234,8 +233,8 @@ Result<Endpoint> UriReader::readEndpoint(const QString& text) const
     QString portText;
     bool hasPort = false;
     if (!text.startsWith(QLatin1Char('[')) && text.contains(QLatin1Char(',')))
-        return wrong(RedisText::tr("several hosts: write redis-cluster://HOST,HOST for a cluster, and "
-                                   "redis-sentinel://HOST,HOST?master=NAME for Sentinels"));
+        return wrong(RedisText::tr("the URI has several hosts: use redis-cluster://HOST,HOST for a cluster, or "
+                                   "redis-sentinel://HOST,HOST?master=NAME for Sentinel"));
     if (text.startsWith(QLatin1Char('['))) {
         const qsizetype end = text.indexOf(QLatin1Char(']'));
         endpoint.host = QString::fromUtf8(percentDecoded(text.mid(1, end < 0 ? -1 : end - 1)));
@@ -243,27 +242,27 @@ Result<Endpoint> UriReader::readEndpoint(const QString& text) const
         hasPort = behind.startsWith(QLatin1Char(':'));
         portText = behind.mid(1);
         if (end < 0 || (!behind.isEmpty() && !hasPort) || !isIpv6Literal(endpoint.host))
-            return wrong(RedisText::tr("what stands in brackets must be an IPv6 address"));
+            return wrong(RedisText::tr("the text in brackets must be an IPv6 address"));
     } else {
         const qsizetype colon = text.indexOf(QLatin1Char(':'));
         endpoint.host = colon < 0 ? text : text.left(colon);
         hasPort = colon >= 0;
         portText = colon < 0 ? QString() : text.mid(colon + 1);
         if (portText.contains(QLatin1Char(':')))
-            return wrong(RedisText::tr("more than one colon in the address; an IPv6 address stands in brackets"));
+            return wrong(RedisText::tr("the address has more than one colon; enclose an IPv6 address in brackets"));
     }
     const auto isOdd
         = [](QChar c) { return c.isSpace() || !c.isPrint() || QStringLiteral("[]\"'<>\\^`{|}%,@#$/?=&").contains(c); };
     if (endpoint.host.isEmpty())
         return wrong(RedisText::tr("the URI has no host"));
     if (!text.startsWith(QLatin1Char('[')) && std::ranges::any_of(endpoint.host, isOdd))
-        return wrong(RedisText::tr("the host has a character that no host name has"));
+        return wrong(RedisText::tr("the host name contains an invalid character"));
     if (hasPort) {
         bool ok = false;
         endpoint.port = portText.toUShort(&ok);
         if (!ok || endpoint.port == 0)
-            return wrong(RedisText::tr(
-                "the port must be a number from 1 to 65535; / and ? in a password are written %2F and %3F"));
+            return wrong(
+                RedisText::tr("the port must be a number from 1 to 65535; in a password, write / as %2F and ? as %3F"));
     }
     return endpoint;
 }
@@ -271,14 +270,14 @@ Result<Endpoint> UriReader::readEndpoint(const QString& text) const
 Status UriReader::readPath(const QString& path)
 {
     if (m_spec.topology == Topology::Sandbox)
-        return path.isEmpty() ? Status() : wrong(RedisText::tr("after sandbox: only ?NAME=VALUE may follow"));
+        return path.isEmpty() ? Status() : wrong(RedisText::tr("sandbox: can be followed only by ?NAME=VALUE"));
     if (m_spec.link != LinkKind::Unix)
         return path.size() <= 1                     ? Status()
             : m_spec.topology == Topology::Sentinel ? readSentinelPath(path.mid(1))
                                                     : readDatabase(path.mid(1));
     const QString file = QString::fromUtf8(percentDecoded(path));
     if (file.isEmpty() || file.endsWith(QLatin1Char('/')))
-        return wrong(RedisText::tr("the URI has no path of a Unix socket"));
+        return wrong(RedisText::tr("the URI has no Unix socket path"));
     m_spec.endpoints = { Endpoint { {}, 0, file } };
     return {};
 }
@@ -300,7 +299,7 @@ Status UriReader::readDatabase(const QString& text)
     if (ok)
         m_spec.database = text.toInt(&ok);
     if (!ok || m_spec.database == std::numeric_limits<int>::max())
-        return wrong(RedisText::tr("the database must be a number from 0 on"));
+        return wrong(RedisText::tr("the database must be a number of 0 or more"));
     return {};
 }
 
@@ -310,15 +309,15 @@ Status UriReader::readQuery(const QString& query)
     for (const QString& part : query.split(QLatin1Char('&'), Qt::SkipEmptyParts)) {
         const qsizetype equals = part.indexOf(QLatin1Char('='));
         if (equals < 0)
-            return wrong(RedisText::tr("an option of the URI is written NAME=VALUE"));
+            return wrong(RedisText::tr("URI options must have the form NAME=VALUE"));
         const QString name = part.left(equals);
         const std::optional<UriOption> option = uriOptionByName(name);
         // The name is not quoted: behind a `?` in a password it would be a part of it.
         if (!option)
-            return wrong(RedisText::tr("the URI has an option that its scheme does not know"));
+            return wrong(RedisText::tr("the URI has an option that its scheme does not support"));
         const bool mayRepeat = *option == UriOption::Node || *option == UriOption::OfTheirs;
         if (!mayRepeat && seen.contains(*option))
-            return wrong(RedisText::tr("the option %1 stands twice in the URI").arg(name));
+            return wrong(RedisText::tr("the option %1 appears twice in the URI").arg(name));
         seen += *option;
         const QString value = QString::fromUtf8(percentDecoded(part.mid(equals + 1)));
         if (const Status read = readOption(*option, name, value); !read)
@@ -347,7 +346,7 @@ Status UriReader::readOption(UriOption option, const QString& name, const QStrin
     }
     if (m_spec.link != LinkKind::Unix)
         return readNetworkOption(option, name, value);
-    return wrong(RedisText::tr("the URI has an option that its scheme does not know"));
+    return wrong(RedisText::tr("the URI has an option that its scheme does not support"));
 }
 
 Status UriReader::readNetworkOption(UriOption option, const QString& name, const QString& value)
@@ -385,7 +384,7 @@ Status UriReader::readNetworkOption(UriOption option, const QString& name, const
     case UriOption::Verification:
         return readVerification(name, value);
     default:
-        return wrong(RedisText::tr("the URI has an option that its scheme does not know"));
+        return wrong(RedisText::tr("the URI has an option that its scheme does not support"));
     }
 }
 
@@ -413,21 +412,21 @@ Status UriReader::readScan(const QString& value)
     m_spec.scanOnReplica = value == QLatin1StringView("replica");
     if (m_spec.scanOnReplica || value == QLatin1StringView("master"))
         return {};
-    return wrong(RedisText::tr("scan is master or replica"));
+    return wrong(RedisText::tr("scan must be master or replica"));
 }
 
 Status UriReader::readFollow(const QString& value)
 {
     const std::optional<bool> isOn = truthOf(value);
     m_spec.staysThere = isOn == false;
-    return isOn ? Status() : wrong(RedisText::tr("follow is yes or no"));
+    return isOn ? Status() : wrong(RedisText::tr("follow must be yes or no"));
 }
 
 Status UriReader::readTls(const QString& value)
 {
     const std::optional<bool> isOn = truthOf(value);
     if (!isOn)
-        return wrong(RedisText::tr("ssl is true or false"));
+        return wrong(RedisText::tr("ssl must be true or false"));
     // A scheme that says TLS is not overruled: that would be the unsafe reading.
     if (*isOn)
         m_spec.link = LinkKind::Tls;
@@ -438,7 +437,7 @@ Status UriReader::readInsecure(const QString& name, const QString& value)
 {
     const std::optional<bool> isInsecure = truthOf(value);
     if (!isInsecure)
-        return wrong(RedisText::tr("%1 is true or false").arg(name));
+        return wrong(RedisText::tr("%1 must be true or false").arg(name));
     m_spec.tls.insecure = *isInsecure;
     return {};
 }
@@ -452,7 +451,7 @@ Status UriReader::readVerification(const QString& name, const QString& value)
         QStringLiteral("ca"), QStringLiteral("2") };
     if (m_spec.tls.insecure || checked.contains(word) || truthOf(word) == true)
         return {};
-    return wrong(RedisText::tr("%1 is required or none; here none is written insecure=true").arg(name));
+    return wrong(RedisText::tr("%1 must be required or none; instead of none, use insecure=true").arg(name));
 }
 
 Status UriReader::readTlsText(const QString& name, const QString& value, QString& target)
@@ -470,15 +469,15 @@ Status UriReader::readSandboxOption(UriOption option, const QString& value)
         m_spec.sandbox.masters = value.toInt(&ok);
         if (ok && m_spec.sandbox.masters >= 1 && m_spec.sandbox.masters <= mostSandboxMasters)
             return {};
-        return wrong(RedisText::tr("masters is a number from 1 to %1").arg(mostSandboxMasters));
+        return wrong(RedisText::tr("masters must be a number from 1 to %1").arg(mostSandboxMasters));
     }
     if (option == UriOption::Workload) {
         m_spec.sandbox.demoWorkload = value == QLatin1StringView("demo");
         if (m_spec.sandbox.demoWorkload || value == QLatin1StringView("none"))
             return {};
-        return wrong(RedisText::tr("workload is demo or none"));
+        return wrong(RedisText::tr("workload must be demo or none"));
     }
-    return wrong(RedisText::tr("the sandbox knows the options masters and workload"));
+    return wrong(RedisText::tr("the sandbox supports only the options masters and workload"));
 }
 
 void UriReader::finishCredentials()
@@ -515,15 +514,16 @@ Status UriReader::finish()
     if (m_spec.sentinelMaster.isEmpty())
         m_spec.sentinelMaster = std::exchange(m_pathMaster, {});
     if (!m_pathMaster.isEmpty() && m_pathMaster != m_spec.sentinelMaster)
-        return wrong(RedisText::tr("the database must be a number from 0 on"));
+        return wrong(RedisText::tr("the database must be a number of 0 or more"));
     if (m_spec.topology == Topology::Sentinel && m_spec.sentinelMaster.isEmpty())
-        return wrong(RedisText::tr("a Sentinel URI names its master: ?master=NAME"));
+        return wrong(RedisText::tr("a Sentinel URI requires the master name: ?master=NAME"));
     if (m_spec.topology == Topology::Cluster && !m_spec.sentinelMaster.isEmpty())
-        return wrong(RedisText::tr("a cluster has no Sentinels: write redis-sentinel://HOST?master=NAME for those"));
+        return wrong(
+            RedisText::tr("a cluster does not use Sentinels: for Sentinel, use redis-sentinel://HOST?master=NAME"));
     if (m_spec.link != LinkKind::Tls && m_spec.tls != TlsOptions())
-        return wrong(RedisText::tr("an option of the URI belongs to TLS: write rediss:// for it"));
+        return wrong(RedisText::tr("the URI has a TLS option: use rediss://"));
     if (m_spec.tls.certificateFile.isEmpty() != m_spec.tls.keyFile.isEmpty())
-        return wrong(RedisText::tr("cert and key go together"));
+        return wrong(RedisText::tr("cert and key must be used together"));
     return {};
 }
 

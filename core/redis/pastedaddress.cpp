@@ -70,7 +70,7 @@ Result<QString> uriOfConfiguration(const QString& text)
         } else if (name == QLatin1StringView("ssl")) {
             const std::optional<bool> isOn = truthOf(value);
             if (!isOn)
-                return wrongPaste(RedisText::tr("ssl is true or false"));
+                return wrongPaste(RedisText::tr("ssl must be true or false"));
             parts.isTls = *isOn;
         } else if (name == QLatin1StringView("sslhost")) {
             parts.add("sni", value.trimmed());
@@ -82,10 +82,10 @@ Result<QString> uriOfConfiguration(const QString& text)
         // The rest is about that library's own patience and threads.
     }
     if (places.isEmpty())
-        return wrongPaste(RedisText::tr("no server stands in it; write redis://HOST:PORT"));
+        return wrongPaste(RedisText::tr("the text contains no server address; use redis://HOST:PORT"));
     if (places.size() > 1 && parts.master.isEmpty())
-        return wrongPaste(RedisText::tr("several servers stand in it: write redis-cluster://HOST:PORT,HOST:PORT for a "
-                                        "cluster, and the master alone for one that has replicas"));
+        return wrongPaste(RedisText::tr("the text contains several servers: use redis-cluster://HOST:PORT,HOST:PORT "
+                                        "for a cluster, or only the master's address for a server with replicas"));
     parts.place = places.join(QLatin1Char(','));
     return parts.uri();
 }

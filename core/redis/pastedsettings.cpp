@@ -155,7 +155,8 @@ private:
 Status SettingsReader::put(QString& part, const QString& value)
 {
     if (!part.isEmpty() && part != value)
-        return wrongSetting(RedisText::tr("several servers stand in these settings: paste the lines of one"));
+        return wrongSetting(
+            RedisText::tr("these settings contain several servers: paste the lines for one server only"));
     part = value;
     return {};
 }
@@ -181,8 +182,8 @@ Status SettingsReader::take(const PastedSetting& setting)
     if (value.isEmpty())
         return {};
     if (isVariable(value) && !isPassword && (isAboutTls || isPlace || isPort || isDatabase || isUser || isMaster))
-        return wrongSetting(RedisText::tr("a variable stands in the place of an address: write its value, like "
-                                          "redis://HOST:PORT"));
+        return wrongSetting(
+            RedisText::tr("the address is a variable: replace it with its value, such as redis://HOST:PORT"));
     if (isRedisUri(value)) // docker's REDIS_PORT has one, too
         return put(m_parts.whole, value);
     if (isPassword)
@@ -228,7 +229,7 @@ std::optional<Result<QString>> SettingsReader::read(const QString& text)
         return parts.uri();
     }
     if (m_parts.place.isEmpty())
-        return wrongSetting(RedisText::tr("no server stands in it; write redis://HOST:PORT"));
+        return wrongSetting(RedisText::tr("the text contains no server address; use redis://HOST:PORT"));
     if (m_parts.place.startsWith(QLatin1Char('/')) || m_parts.place.contains(QLatin1Char(',')))
         m_parts.port.clear();
     if (!m_parts.master.isEmpty()) {

@@ -161,7 +161,7 @@ Status SandboxServer::Private::prepare()
     executable = findProgram(options.program);
     if (executable.isEmpty()) {
         return fail(ErrorKind::NotSupported,
-            QStringLiteral("%1 is not on this machine (Debian package: redis-server)").arg(options.program));
+            QStringLiteral("%1 is not installed (Debian package: redis-server)").arg(options.program));
     }
     for (const QString& base : { QDir::tempPath(), QStringLiteral("/tmp") }) {
         folder = std::make_unique<QTemporaryDir>(base + QStringLiteral("/lockscope-XXXXXX"));
@@ -169,7 +169,8 @@ Status SandboxServer::Private::prepare()
         if (folder->isValid() && QFile::encodeName(socketPath).size() <= longestSocketPath)
             return {};
     }
-    return fail(ErrorKind::Storage, QStringLiteral("no temporary folder for the sandbox: ") + folder->errorString());
+    return fail(ErrorKind::Storage,
+        QStringLiteral("cannot create a temporary folder for the sandbox: ") + folder->errorString());
 }
 
 QStringList SandboxServer::Private::commandLine() const

@@ -45,7 +45,7 @@ Error sentinelTrouble(QByteArrayView info, const ConnectionSpec& spec)
 {
     const QStringList names = namesOfMasters(info);
     const QString watched
-        = names.isEmpty() ? QString() : RedisText::tr("it watches over %1").arg(names.join(QStringLiteral(", ")));
+        = names.isEmpty() ? QString() : RedisText::tr("it monitors %1").arg(names.join(QStringLiteral(", ")));
     QStringList ways;
     for (const QString& name : names)
         ways += uriOf(
@@ -138,7 +138,7 @@ QList<Error> greetingTroubles(const ReplyView& hello, bool hasKeys, const Connec
 {
     QList<Error> troubles;
     const QString place = spec.endpoint().text();
-    const QString refused = RedisText::tr("INFO, which would tell more, is refused");
+    const QString refused = RedisText::tr("details are unavailable because INFO is not permitted");
     for (qsizetype i = 0; i + 1 < hello.size(); i += 2) {
         const QByteArrayView field = hello.at(i).bytes();
         const QByteArrayView value = hello.at(i + 1).bytes();

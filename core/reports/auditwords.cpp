@@ -17,7 +17,7 @@ struct AuditLabel {
 constexpr AuditLabel actionLabels[] = {
     { auditaction::forceRelease, QT_TRANSLATE_NOOP("lockscope::Audit", "Force-release") },
     { auditaction::restore, QT_TRANSLATE_NOOP("lockscope::Audit", "Restore") },
-    { auditaction::writeArmed, QT_TRANSLATE_NOOP("lockscope::Audit", "Writes armed") },
+    { auditaction::writeArmed, QT_TRANSLATE_NOOP("lockscope::Audit", "Writes enabled") },
     { auditaction::shorten, QT_TRANSLATE_NOOP("lockscope::Audit", "Shorten") },
     { auditaction::addTtl, QT_TRANSLATE_NOOP("lockscope::Audit", "Add a TTL") },
     { auditaction::takeOver, QT_TRANSLATE_NOOP("lockscope::Audit", "Take over") },
@@ -26,27 +26,27 @@ constexpr AuditLabel actionLabels[] = {
     { auditaction::acquire, QT_TRANSLATE_NOOP("lockscope::Audit", "Acquire") },
     { auditaction::extend, QT_TRANSLATE_NOOP("lockscope::Audit", "Extend") },
     { auditaction::release, QT_TRANSLATE_NOOP("lockscope::Audit", "Release") },
-    { auditaction::ask, QT_TRANSLATE_NOOP("lockscope::Audit", "Asked the holder") },
+    { auditaction::ask, QT_TRANSLATE_NOOP("lockscope::Audit", "Release request") },
     { auditaction::trace, QT_TRANSLATE_NOOP("lockscope::Audit", "Trace") },
 };
 
 constexpr AuditLabel outcomeLabels[] = {
     { "released", QT_TRANSLATE_NOOP("lockscope::Audit", "released") },
     { "restored", QT_TRANSLATE_NOOP("lockscope::Audit", "restored") },
-    { "armed", QT_TRANSLATE_NOOP("lockscope::Audit", "armed") },
+    { "armed", QT_TRANSLATE_NOOP("lockscope::Audit", "enabled") },
     { "done", QT_TRANSLATE_NOOP("lockscope::Audit", "done") },
     { "already_gone", QT_TRANSLATE_NOOP("lockscope::Audit", "already gone") },
     { "holder_changed", QT_TRANSLATE_NOOP("lockscope::Audit", "holder changed") },
-    { "key_exists", QT_TRANSLATE_NOOP("lockscope::Audit", "key was there") },
-    { "expired", QT_TRANSLATE_NOOP("lockscope::Audit", "expired meanwhile") },
+    { "key_exists", QT_TRANSLATE_NOOP("lockscope::Audit", "key already existed") },
+    { "expired", QT_TRANSLATE_NOOP("lockscope::Audit", "already expired") },
     { "refused", QT_TRANSLATE_NOOP("lockscope::Audit", "refused") },
     { "outcome_unknown", QT_TRANSLATE_NOOP("lockscope::Audit", "outcome unknown") },
     { "acquired", QT_TRANSLATE_NOOP("lockscope::Audit", "acquired") },
     { "extended", QT_TRANSLATE_NOOP("lockscope::Audit", "extended") },
-    { "taken", QT_TRANSLATE_NOOP("lockscope::Audit", "taken by somebody else") },
-    { "not_held", QT_TRANSLATE_NOOP("lockscope::Audit", "not held any more") },
+    { "taken", QT_TRANSLATE_NOOP("lockscope::Audit", "held by another client") },
+    { "not_held", QT_TRANSLATE_NOOP("lockscope::Audit", "no longer held") },
     { "not_sent", QT_TRANSLATE_NOOP("lockscope::Audit", "not sent") },
-    { "unfinished", QT_TRANSLATE_NOOP("lockscope::Audit", "no outcome written") },
+    { "unfinished", QT_TRANSLATE_NOOP("lockscope::Audit", "no outcome recorded") },
 };
 
 /// Carries tr() for the texts of this file that people read.

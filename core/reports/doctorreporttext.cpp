@@ -165,7 +165,7 @@ QString countsText(const DoctorReport& report)
 QString nodeText(const NodeCapabilities& node)
 {
     if (node.version.isEmpty())
-        return ReportText::tr("does not tell what it is");
+        return ReportText::tr("server type not reported");
     return QStringLiteral("%1 %2, %3")
         .arg(QString::fromUtf8(node.flavour), QString::fromUtf8(node.version), QString::fromUtf8(node.role));
 }
@@ -197,7 +197,7 @@ QString doctorReportText(const DoctorReport& report, const QString& title, const
     for (const NodeCapabilities& node : report.nodes)
         lost += lostText(node, options.width);
     if (!lost.isEmpty())
-        text += QLatin1Char('\n') + ReportText::tr("What is not allowed here, and what that costs").toUpper()
+        text += QLatin1Char('\n') + ReportText::tr("Missing permissions and their effects").toUpper()
             + QLatin1Char('\n') + lost;
     return text + QLatin1Char('\n') + ReportText::tr("%1; in %2").arg(countsText(report), durationText(report.took))
         + QLatin1Char('\n');

@@ -106,10 +106,10 @@ void LockMeter::writeFamilies(MetricsWriter& writer)
                     double(locks), { { "family", m_counts[i].family }, { "state", { name.data(), name.size() } } });
         }
     }
-    writer.begin(Kind::Gauge, "lockscope_oldest_hold_seconds", "How long the lock is held that is held longest.");
+    writer.begin(Kind::Gauge, "lockscope_oldest_hold_seconds", "Age of the oldest held lock.");
     for (size_t i = 0; i < m_counts.size(); ++i)
         writer.sample(secondsOf(present[i].oldest), { { "family", m_counts[i].family } });
-    writer.begin(Kind::Gauge, "lockscope_waiters", "Who waits for a lock, where its library stores it.");
+    writer.begin(Kind::Gauge, "lockscope_waiters", "Number of waiters, for libraries that expose them.");
     for (size_t i = 0; i < m_counts.size(); ++i) {
         if (present[i].waiters >= 0)
             writer.sample(double(present[i].waiters), { { "family", m_counts[i].family } });
@@ -119,9 +119,9 @@ void LockMeter::writeFamilies(MetricsWriter& writer)
         for (const Counts& counts : m_counts)
             writer.sample(double(counts.*field), { { "family", counts.family } });
     };
-    writeCounter("lockscope_acquisitions", "Locks that were taken.", &Counts::acquisitions);
-    writeCounter("lockscope_releases", "Locks that were given back, or deleted.", &Counts::releases);
-    writeCounter("lockscope_expiries", "Leases that ran out while somebody held the lock.", &Counts::expiries);
+    writeCounter("lockscope_acquisitions", "Total lock acquisitions.", &Counts::acquisitions);
+    writeCounter("lockscope_releases", "Total locks released or deleted.", &Counts::releases);
+    writeCounter("lockscope_expiries", "Total locks that expired while held.", &Counts::expiries);
     writeCounter("lockscope_losses", "Held locks that the server evicted, or lost in a restart, failover or flush.",
         &Counts::losses);
     // increase() misses the first loss of a series that starts at 1.
@@ -157,24 +157,24 @@ void LockMeter::writeWatch(MetricsWriter& writer) const
         [](const NodeStatus& node) { return node.isMember && node.isAnswering(); });
     // Of a cluster one master is enough, of independent ones a quorum.
     const bool isUp = status.isAnswering() || (status.link == LinkState::Ready && status.quorum == 0 && answering > 0);
-    write(Kind::Gauge, "lockscope_up", "1 while the Redis servers answer.", isUp);
-    write(Kind::Gauge, "lockscope_complete", "1 while no lock can be missing in these figures.",
+    write(Kind::Gauge, "lockscope_up", "Whether the Redis servers are responding.", isUp);
+    write(Kind::Gauge, "lockscope_complete", "Whether the lock list is complete.",
         status.isAnswering() && !status.gapOpen && status.tellsAll() && !status.hidingTrouble());
-    write(Kind::Gauge, "lockscope_servers", "Redis servers of this deployment.", double(status.memberCount()));
-    write(Kind::Gauge, "lockscope_servers_up", "Those that answer.", double(answering));
-    write(Kind::Gauge, "lockscope_server_troubles", "What the servers say is wrong with them.",
-        double(status.troubles.size()));
     write(
-        Kind::Gauge, "lockscope_unreadable_keys", "Keys that this Redis user may not read.", double(status.unreadable));
-    write(Kind::Gauge, "lockscope_possible_locks", "Keys that may be locks, and are not among them.",
+        Kind::Gauge, "lockscope_servers", "Number of Redis servers in this deployment.", double(status.memberCount()));
+    write(Kind::Gauge, "lockscope_servers_up", "Number of responding servers.", double(answering));
+    write(Kind::Gauge, "lockscope_server_troubles", "Number of detected server problems.",
+        double(status.troubles.size()));
+    write(Kind::Gauge, "lockscope_unreadable_keys", "Number of keys that this Redis user cannot read.",
+        double(status.unreadable));
+    write(Kind::Gauge, "lockscope_possible_locks", "Number of possible locks, which are not counted as locks.",
         double(status.possible));
-    write(Kind::Counter, "lockscope_gaps", "Times in which changes could not be heard.", double(m_gaps));
-    write(Kind::Counter, "lockscope_events_missed", "Changes that came too fast to be counted here.",
-        double(m_eventsMissed));
-    write(Kind::Gauge, "lockscope_events_per_second", "Changes that the servers told of.", status.eventsPerSecond);
-    write(Kind::Gauge, "lockscope_commands_per_second", "Commands that watching sends to the servers.",
+    write(Kind::Counter, "lockscope_gaps", "Total periods in which changes could not be received.", double(m_gaps));
+    write(Kind::Counter, "lockscope_events_missed", "Total lock events that were missed.", double(m_eventsMissed));
+    write(Kind::Gauge, "lockscope_events_per_second", "Change events received per second.", status.eventsPerSecond);
+    write(Kind::Gauge, "lockscope_commands_per_second", "Commands that Lockscope sends per second.",
         status.commandsPerSecond);
-    write(Kind::Gauge, "lockscope_traffic_bytes_per_second", "Bytes between the servers and the watch, both ways.",
+    write(Kind::Gauge, "lockscope_traffic_bytes_per_second", "Bytes that Lockscope sends and receives per second.",
         status.bytesPerSecond);
 }
 
@@ -200,14 +200,14 @@ QByteArray LockMeter::text(MetricsForm form, const Beside& beside)
     writeWatch(writer);
     writeFamilies(writer);
     writeEndings(writer);
-    writer.begin(Kind::Counter, "lockscope_forced_ends", "Locks that people ended, as the audit log here has them.");
+    writer.begin(Kind::Counter, "lockscope_forced_ends", "Total force-releases in the local audit log.");
     writer.sample(double(beside.forcedEnds));
     if (beside.alerts)
         writeAlerts(writer, *beside.alerts);
     if (!beside.hooks.isEmpty())
         writeHookMetrics(writer, beside.hooks);
     if (beside.recorder) {
-        writer.begin(Kind::Gauge, "lockscope_recording", "1 while the recording is written.");
+        writer.begin(Kind::Gauge, "lockscope_recording", "Whether the recording is being written.");
         writer.sample(beside.recorder->isWriting);
         writer.begin(Kind::Gauge, "lockscope_recording_bytes", "The size of the recording.");
         writer.sample(double(beside.recorder->fileBytes));

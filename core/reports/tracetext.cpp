@@ -130,7 +130,8 @@ QString tracedTreeText(const TraceReport& report, int mostLocks)
             text += indent + QString(i > 0 ? 2 : 0, u' ') + lines[i] + u'\n';
     }
     if (shown < report.locks.size())
-        text += u"  " + TraceText::tr("More locks: %1. The JSON output lists all.").arg(report.locks.size() - shown)
+        text += u"  "
+            + TraceText::tr("Additional locks: %1. The JSON output lists all of them.").arg(report.locks.size() - shown)
             + u'\n';
     return text;
 }
@@ -146,8 +147,8 @@ QString tracePreflightText(const TracePreflight& preflight, const TraceRequest& 
     for (const TraceNodeLoad& load : preflight.nodes)
         lines += traceLoadText(load);
     if (std::ranges::any_of(preflight.nodes, [](const TraceNodeLoad& load) { return load.bufferLimitBytes <= 0; }))
-        lines
-            += TraceText::tr("If this machine freezes or loses its network, the server may keep buffering the output.");
+        lines += TraceText::tr(
+            "If this machine freezes or loses its network connection, the server may keep buffering the output.");
     return lines.join(u'\n');
 }
 
@@ -157,7 +158,7 @@ QString traceSummaryText(const TraceReport& report)
         report.findings, [](const TraceFinding& finding) { return finding.severity != TraceSeverity::Info; });
     if (report.stop == TraceStop::MonitorRefused)
         return TraceText::tr("MONITOR did not run. Locks: %1.").arg(report.locks.size());
-    return TraceText::tr("Traced %1. Commands: %2. Locks: %3. Problems: %4.")
+    return TraceText::tr("Traced for %1. Commands: %2. Locks: %3. Problems: %4.")
         .arg(tracedMsText(report.durationMs), QLocale().toString(report.commands), QString::number(report.locks.size()),
             QString::number(warnings));
 }
@@ -228,7 +229,7 @@ QString traceToText(const TraceReport& report, int width, int mostLocks)
             text += wrappedTraceText(label.isEmpty() ? value : TraceText::tr("%1: %2").arg(label, value), 2, width);
     }
     if (report.locks.isEmpty())
-        text += u'\n' + TraceText::tr("No lock was seen.") + u'\n';
+        text += u'\n' + TraceText::tr("No locks were observed.") + u'\n';
     else
         text += u'\n' + TraceText::tr("Blocking tree") + u'\n' + tracedTreeText(report, mostLocks);
     for (const QString& note : report.notes)

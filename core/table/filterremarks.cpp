@@ -31,13 +31,15 @@ QString remarkOn(const FilterClause& clause)
         return {};
     const QString shown = displayText(clause.text.mid(clause.isNegated ? 1 : 0).toUtf8(), longestRemarkWord);
     if ((clause.field == FilterField::Ttl || clause.field == FilterField::Held) && clause.value.back().isDigit())
-        return RemarkText::tr("%1 counts seconds; minutes are written %1m.").arg(shown);
+        return RemarkText::tr("%1 means seconds. For minutes, use %1m.").arg(shown);
     const QString name = clause.field == FilterField::Text ? clause.value.toLower() : QString();
     if (name == QLatin1StringView("stuck"))
-        return RemarkText::tr("%1 is sought in keys and holders. Whatever may be stuck: stuck:").arg(shown);
+        return RemarkText::tr("%1 is matched as text against keys and holders. For possibly stuck locks, use stuck:")
+            .arg(shown);
     const QStringList states = stateNames();
     if (states.contains(name))
-        return RemarkText::tr("%1 is sought in keys and holders. The state is written state:%1").arg(shown);
+        return RemarkText::tr("%1 is matched as text against keys and holders. To filter by state, use state:%1")
+            .arg(shown);
     return {};
 }
 

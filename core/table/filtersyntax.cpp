@@ -197,7 +197,7 @@ void FilterParser::readComparison(FilterClause& clause, const QString& name)
     }
     clause.value = m_text.sliced(begin, m_at - begin);
     if (clause.op < (isDuration ? FilterOperator::Less : FilterOperator::Exact))
-        clause.error = FilterSyntaxText::tr("%1 takes the operators %2")
+        clause.error = FilterSyntaxText::tr("%1 supports the operators %2")
                            .arg(name, isDuration ? QStringLiteral("< <= > >=") : QStringLiteral("< <= > >= =="));
 }
 
@@ -206,8 +206,9 @@ void FilterParser::readName(FilterClause& clause, const QString& name)
     clause.value = readValue(clause);
     const bool isFree = clause.field == FilterField::Key || clause.field == FilterField::Holder;
     if (clause.op > (isFree ? FilterOperator::Exact : FilterOperator::Contains)) {
-        clause.error = isFree ? FilterSyntaxText::tr("%1 takes the operators %2").arg(name, QStringLiteral(": := =="))
-                              : FilterSyntaxText::tr("write %1:NAME").arg(name);
+        clause.error = isFree
+            ? FilterSyntaxText::tr("%1 supports the operators %2").arg(name, QStringLiteral(": := =="))
+            : FilterSyntaxText::tr("write %1:NAME").arg(name);
     } else if (clause.value.isEmpty() && clause.field != FilterField::Stuck) {
         clause.error = FilterSyntaxText::tr("the value is missing");
     } else if (!isFree && clause.error.isEmpty()) {
@@ -265,8 +266,8 @@ void FilterParser::readText(FilterClause& clause, bool isFirst)
     if (const QRegularExpressionMatch match = matchHere(unknownField); match.hasMatch()) {
         m_at = match.capturedEnd();
         clause.value = readWord();
-        clause.error = FilterSyntaxText::tr("unknown field; comparisons take ttl, held, renewals, waiters, missed or "
-                                            "db. Put text in double quotes to search for it");
+        clause.error = FilterSyntaxText::tr("unknown field; comparisons support ttl, held, renewals, waiters, missed "
+                                            "or db. Put text in double quotes to search for it");
         return;
     }
     clause.value = readValue(clause);

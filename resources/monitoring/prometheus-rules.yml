@@ -1,4 +1,4 @@
-# Rules for Prometheus over what `lockscope-cli record --metrics` serves. promtool check rules finds them good.
+# Prometheus alerting rules for the metrics of `lockscope-cli record --metrics`.
 groups:
   - name: lockscope
     rules:
@@ -7,60 +7,60 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }}: nobody watches the locks"
-          description: "The recorder does not answer. Look: systemctl status 'lockscope-record@*'"
+          summary: "{{ $labels.instance }}: the Lockscope recorder is down"
+          description: "Locks are not being monitored. Run: systemctl status 'lockscope-record@*'"
       - alert: RedisAway
         expr: lockscope_up == 0
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }}: the Redis servers do not answer"
-          description: "Nothing is known of the locks meanwhile. Look: lockscope-cli doctor"
+          summary: "{{ $labels.instance }}: the Redis servers are not responding"
+          description: "Lock state is unknown. Run: lockscope-cli doctor"
       - alert: LocksIncomplete
         expr: lockscope_complete == 0 and lockscope_up == 1
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }}: locks may be missing in the figures"
-          description: "The first pass goes on, a gap is open, or keys may not be read. Look: lockscope-cli list"
+          summary: "{{ $labels.instance }}: the lock metrics may be incomplete"
+          description: "The first scan is still running, changes were missed, or some keys are not readable. Run: lockscope-cli list"
       - alert: LockWithoutTtl
         expr: sum by (instance, family) (lockscope_locks{state="no_ttl"}) > 0
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }}: {{ $value }} locks of {{ $labels.family }} never end by themselves"
-          description: "If their holders die, everybody else waits for ever. Look: lockscope-cli list --filter state:no_ttl"
+          summary: "{{ $labels.instance }}: {{ $value }} {{ $labels.family }} locks have no TTL"
+          description: "If a holder crashes, other clients wait forever. Run: lockscope-cli list --filter state:no_ttl"
       - alert: LockHeldLong
         expr: lockscope_oldest_hold_seconds > 3600
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }}: a lock of {{ $labels.family }} is held for {{ $value | humanizeDuration }}"
-          description: "Look: lockscope-cli list --sort -held"
+          summary: "{{ $labels.instance }}: a {{ $labels.family }} lock has been held for {{ $value | humanizeDuration }}"
+          description: "Run: lockscope-cli list --sort -held"
       - alert: LocksExpireUnderTheirHolders
         expr: increase(lockscope_expiries_total[10m]) > 10
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }}: leases of {{ $labels.family }} run out before they are given back"
-          description: "Work may go on without its lock: the TTL is too short, or renewals come late. Look: lockscope-cli history --since 10m"
+          summary: "{{ $labels.instance }}: {{ $labels.family }} locks are expiring while held"
+          description: "Work may continue without its lock. The TTL is too short, or renewals are late. Run: lockscope-cli history --since 10m"
       - alert: LockWaitersPileUp
         expr: lockscope_waiters > 20
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }}: {{ $value }} wait for locks of {{ $labels.family }}"
-          description: "Look: lockscope-cli list --sort -waiters"
+          summary: "{{ $labels.instance }}: {{ $value }} clients are waiting for {{ $labels.family }} locks"
+          description: "Run: lockscope-cli list --sort -waiters"
       - alert: LocksLost
         expr: increase(lockscope_losses_total[10m]) > 0
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }}: Redis dropped locks of {{ $labels.family }} that were held"
-          description: "It evicted them, or lost them in a restart: two may hold the same lock. Look: lockscope-cli doctor"
+          summary: "{{ $labels.instance }}: Redis lost held {{ $labels.family }} locks"
+          description: "The locks were lost to eviction, a restart, a failover or a flush. Two clients may hold the same lock. Run: lockscope-cli doctor"
       - alert: LockscopeRule
         expr: sum by (instance, rule, severity) (lockscope_alert_locks) > 0
         for: 1m
         annotations:
-          summary: "{{ $labels.instance }}: {{ $value }} locks by the rule {{ $labels.rule }}"
-          description: "What exactly, and what would help: lockscope-cli alerts"
+          summary: "{{ $labels.instance }}: {{ $value }} locks match the rule {{ $labels.rule }}"
+          description: "For details, run: lockscope-cli alerts"
       - alert: LockscopeHookFailing
         expr: increase(lockscope_hook_failures_total[10m]) > 2 or increase(lockscope_hook_dropped_total[10m]) > 0
         labels: {severity: warning}
@@ -72,5 +72,5 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }}: what happens to the locks is not recorded"
-          description: "The disk may be full. The recorder's own log says why"
+          summary: "{{ $labels.instance }}: lock events are not being recorded"
+          description: "The disk may be full. See the recorder's log for the cause."

@@ -14,20 +14,20 @@
 <context>
     <name>lockscope::AlertControl</name>
     <message numerus="yes">
-        <source>%Ln alerts: what is wrong with the locks, and what would help</source>
+        <source>%Ln alerts. Click for details and suggested actions.</source>
         <translation>
-            <numerusform>%Ln alert: what is wrong with the locks, and what would help</numerusform>
-            <numerusform>%Ln alerts: what is wrong with the locks, and what would help</numerusform>
+            <numerusform>%Ln alert. Click for details and suggested actions.</numerusform>
+            <numerusform>%Ln alerts. Click for details and suggested actions.</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>lockscope::AlertRulesDialog</name>
     <message numerus="yes">
-        <source>%Ln alerts would fire now, if it stays so:</source>
+        <source>%Ln alerts would fire if these conditions persist:</source>
         <translation>
-            <numerusform>%Ln alert would fire now, if it stays so:</numerusform>
-            <numerusform>%Ln alerts would fire now, if it stays so:</numerusform>
+            <numerusform>%Ln alert would fire if these conditions persist:</numerusform>
+            <numerusform>%Ln alerts would fire if these conditions persist:</numerusform>
         </translation>
     </message>
 </context>
@@ -68,17 +68,17 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>The chain is whole: %Ln entries.</source>
-        <translation>
-            <numerusform>The chain is whole: %Ln entry.</numerusform>
-            <numerusform>The chain is whole: %Ln entries.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln entries were written.</source>
         <translation>
             <numerusform>%Ln entry was written.</numerusform>
             <numerusform>%Ln entries were written.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The chain is intact: %Ln entries.</source>
+        <translation>
+            <numerusform>The chain is intact: %Ln entry.</numerusform>
+            <numerusform>The chain is intact: %Ln entries.</numerusform>
         </translation>
     </message>
 </context>
@@ -92,10 +92,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>left out: %n keys that match and may be no locks (--possible takes them, too)</source>
+        <source>left out: %n matching keys that may not be locks (use --possible to include them)</source>
         <translation>
-            <numerusform>left out: %n key that matches and may be no lock (--possible takes it, too)</numerusform>
-            <numerusform>left out: %n keys that match and may be no locks (--possible takes them, too)</numerusform>
+            <numerusform>left out: %n matching key that may not be a lock (use --possible to include it)</numerusform>
+            <numerusform>left out: %n matching keys that may not be locks (use --possible to include them)</numerusform>
         </translation>
     </message>
 </context>
@@ -123,10 +123,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln runs in turn</source>
+        <source>%Ln interleaved runs</source>
         <translation>
-            <numerusform>%Ln run in turn</numerusform>
-            <numerusform>%Ln runs in turn</numerusform>
+            <numerusform>%Ln run</numerusform>
+            <numerusform>%Ln interleaved runs</numerusform>
         </translation>
     </message>
 </context>
@@ -143,44 +143,44 @@
 <context>
     <name>lockscope::CompletenessStrip</name>
     <message numerus="yes">
-        <source>Paused · %Ln changes waiting</source>
+        <source>Paused · %Ln changes pending</source>
         <translation>
-            <numerusform>Paused · %Ln change waiting</numerusform>
-            <numerusform>Paused · %Ln changes waiting</numerusform>
+            <numerusform>Paused · %Ln change pending</numerusform>
+            <numerusform>Paused · %Ln changes pending</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>lockscope::ConnectionsDialog</name>
     <message numerus="yes">
-        <source>%Ln connections cannot be read; they stay in the file.</source>
+        <source>%Ln connections cannot be read and were left in the file.</source>
         <translation>
-            <numerusform>%Ln connection cannot be read; it stays in the file.</numerusform>
-            <numerusform>%Ln connections cannot be read; they stay in the file.</numerusform>
+            <numerusform>%Ln connection cannot be read and was left in the file.</numerusform>
+            <numerusform>%Ln connections cannot be read and were left in the file.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln connections are deleted.</source>
+        <source>%Ln connections were deleted.</source>
         <translation>
-            <numerusform>%Ln connection is deleted.</numerusform>
-            <numerusform>%Ln connections are deleted.</numerusform>
+            <numerusform>%Ln connection was deleted.</numerusform>
+            <numerusform>%Ln connections were deleted.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln connections are imported.</source>
+        <source>%Ln connections were imported.</source>
         <translation>
-            <numerusform>%Ln connection is imported.</numerusform>
-            <numerusform>%Ln connections are imported.</numerusform>
+            <numerusform>%Ln connection was imported.</numerusform>
+            <numerusform>%Ln connections were imported.</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>lockscope::FamiliesDialog</name>
     <message numerus="yes">
-        <source>Saved; %Ln families of yours are in use.</source>
+        <source>Saved. %Ln of your families are active.</source>
         <translation>
-            <numerusform>Saved; %Ln family of yours is in use.</numerusform>
-            <numerusform>Saved; %Ln families of yours are in use.</numerusform>
+            <numerusform>Saved. %Ln of your families is active.</numerusform>
+            <numerusform>Saved. %Ln of your families are active.</numerusform>
         </translation>
     </message>
 </context>
@@ -221,14 +221,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln may be locks</source>
-        <comment>keys</comment>
-        <translation>
-            <numerusform>%Ln may be a lock</numerusform>
-            <numerusform>%Ln may be locks</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 of %Ln rows</source>
         <translation>
             <numerusform>%1 of %Ln row</numerusform>
@@ -236,11 +228,19 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln probably stuck</source>
+        <source>%Ln possibly stuck</source>
         <comment>locks</comment>
         <translation>
-            <numerusform>%Ln probably stuck</numerusform>
-            <numerusform>%Ln probably stuck</numerusform>
+            <numerusform>%Ln possibly stuck</numerusform>
+            <numerusform>%Ln possibly stuck</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln possible locks</source>
+        <comment>keys</comment>
+        <translation>
+            <numerusform>%Ln possible lock</numerusform>
+            <numerusform>%Ln possible locks</numerusform>
         </translation>
     </message>
 </context>
@@ -305,44 +305,44 @@
 <context>
     <name>lockscope::ImportDialog</name>
     <message numerus="yes">
-        <source>An export of %1 with %Ln connections.</source>
-        <translation>
-            <numerusform>An export of %1 with %Ln connection.</numerusform>
-            <numerusform>An export of %1 with %Ln connections.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>&amp;Import %Ln connections</source>
         <translation>
             <numerusform>&amp;Import %Ln connection</numerusform>
             <numerusform>&amp;Import %Ln connections</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>An export from %1 with %Ln connections.</source>
+        <translation>
+            <numerusform>An export from %1 with %Ln connection.</numerusform>
+            <numerusform>An export from %1 with %Ln connections.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::JumpDialog</name>
     <message numerus="yes">
-        <source>%Ln locks of this holder</source>
+        <source>%Ln locks held by this holder</source>
         <translation>
-            <numerusform>%Ln lock of this holder</numerusform>
-            <numerusform>%Ln locks of this holder</numerusform>
+            <numerusform>%Ln lock held by this holder</numerusform>
+            <numerusform>%Ln locks held by this holder</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>lockscope::KeyField</name>
     <message numerus="yes">
-        <source>%Ln locks are shown so: type the whole key.</source>
+        <source>%Ln locks match this shortened name. Type the full key.</source>
         <translation>
-            <numerusform>%Ln lock is shown so: type the whole key.</numerusform>
-            <numerusform>%Ln locks are shown so: type the whole key.</numerusform>
+            <numerusform>%Ln lock matches this shortened name. Type the full key.</numerusform>
+            <numerusform>%Ln locks match this shortened name. Type the full key.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>Understood as the key that is shown so, %Ln bytes.</source>
+        <source>Interpreted as the existing key with this display name (%Ln bytes).</source>
         <translation>
-            <numerusform>Understood as the key that is shown so, %Ln byte.</numerusform>
-            <numerusform>Understood as the key that is shown so, %Ln bytes.</numerusform>
+            <numerusform>Interpreted as the existing key with this display name (%Ln byte).</numerusform>
+            <numerusform>Interpreted as the existing key with this display name (%Ln bytes).</numerusform>
         </translation>
     </message>
 </context>
@@ -369,13 +369,6 @@
 <context>
     <name>lockscope::Omissions</name>
     <message numerus="yes">
-        <source>%n keys were skipped because a sample of similar keys held no lock</source>
-        <translation>
-            <numerusform>%n key was skipped because a sample of similar keys held no lock</numerusform>
-            <numerusform>%n keys were skipped because a sample of similar keys held no lock</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n keys may be locks</source>
         <translation>
             <numerusform>%n key may be a lock</numerusform>
@@ -383,24 +376,31 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n keys could not be read, and locks may be among them: %1. This user lacks the right; ACL SETUSER %2 &apos;%3&apos; grants it</source>
-        <translation>
-            <numerusform>%n key could not be read, and may be a lock: %1. This user lacks the right; ACL SETUSER %2 &apos;%3&apos; grants it</numerusform>
-            <numerusform>%n keys could not be read, and locks may be among them: %1. This user lacks the right; ACL SETUSER %2 &apos;%3&apos; grants it</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n databases with keys were not looked at: %1. Name them with --db</source>
-        <translation>
-            <numerusform>%n database with keys was not looked at: %1. Name it with --db</numerusform>
-            <numerusform>%n databases with keys were not looked at: %1. Name them with --db</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 (%n keys)</source>
         <translation>
             <numerusform>%1 (%n key)</numerusform>
             <numerusform>%1 (%n keys)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n keys could not be read and may include locks: %1. This user lacks a permission; to grant it, run ACL SETUSER %2 &apos;%3&apos;</source>
+        <translation>
+            <numerusform>%n key could not be read and may be a lock: %1. This user lacks a permission; to grant it, run ACL SETUSER %2 &apos;%3&apos;</numerusform>
+            <numerusform>%n keys could not be read and may include locks: %1. This user lacks a permission; to grant it, run ACL SETUSER %2 &apos;%3&apos;</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n databases with keys were not scanned: %1. Select them with --db</source>
+        <translation>
+            <numerusform>%n database with keys was not scanned: %1. Select it with --db</numerusform>
+            <numerusform>%n databases with keys were not scanned: %1. Select them with --db</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n keys were skipped because a sample of similar keys contained no locks</source>
+        <translation>
+            <numerusform>%n key was skipped because a sample of similar keys contained no locks</numerusform>
+            <numerusform>%n keys were skipped because a sample of similar keys contained no locks</numerusform>
         </translation>
     </message>
 </context>
@@ -417,10 +417,10 @@
 <context>
     <name>lockscope::SentActsQuestion</name>
     <message numerus="yes">
-        <source>What you have sent for %Ln locks has no outcome yet:</source>
+        <source>Actions on %Ln locks are still in progress:</source>
         <translation>
-            <numerusform>What you have sent for %Ln lock has no outcome yet:</numerusform>
-            <numerusform>What you have sent for %Ln locks has no outcome yet:</numerusform>
+            <numerusform>An action on %Ln lock is still in progress:</numerusform>
+            <numerusform>Actions on %Ln locks are still in progress:</numerusform>
         </translation>
     </message>
 </context>
@@ -475,31 +475,31 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln deletions of another&apos;s lock</source>
-        <translation>
-            <numerusform>%Ln deletion of another&apos;s lock</numerusform>
-            <numerusform>%Ln deletions of another&apos;s lock</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln renewals of another&apos;s lock</source>
-        <translation>
-            <numerusform>%Ln renewal of another&apos;s lock</numerusform>
-            <numerusform>%Ln renewals of another&apos;s lock</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln fencing tokens that went back</source>
-        <translation>
-            <numerusform>%Ln fencing token that went back</numerusform>
-            <numerusform>%Ln fencing tokens that went back</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln orphans</source>
         <translation>
             <numerusform>%Ln orphan</numerusform>
             <numerusform>%Ln orphans</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln deletions of another client&apos;s lock</source>
+        <translation>
+            <numerusform>%Ln deletion of another client&apos;s lock</numerusform>
+            <numerusform>%Ln deletions of another client&apos;s lock</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln renewals of another client&apos;s lock</source>
+        <translation>
+            <numerusform>%Ln renewal of another client&apos;s lock</numerusform>
+            <numerusform>%Ln renewals of another client&apos;s lock</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln fencing token regressions</source>
+        <translation>
+            <numerusform>%Ln fencing token regression</numerusform>
+            <numerusform>%Ln fencing token regressions</numerusform>
         </translation>
     </message>
 </context>
@@ -513,20 +513,20 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln keys are taken for no locks from now on. Mark as › Forget what was said takes that back.</source>
+        <source>%Ln keys are no longer treated as locks. To undo this, choose Mark as › Remove mark.</source>
         <translation>
-            <numerusform>%Ln key is taken for no lock from now on. Mark as › Forget what was said takes that back.</numerusform>
-            <numerusform>%Ln keys are taken for no locks from now on. Mark as › Forget what was said takes that back.</numerusform>
+            <numerusform>%Ln key is no longer treated as a lock. To undo this, choose Mark as › Remove mark.</numerusform>
+            <numerusform>%Ln keys are no longer treated as locks. To undo this, choose Mark as › Remove mark.</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>lockscope::Timeline</name>
     <message numerus="yes">
-        <source>%Ln waited at most</source>
+        <source>up to %Ln waiting</source>
         <translation>
-            <numerusform>%Ln waited at most</numerusform>
-            <numerusform>%Ln waited at most</numerusform>
+            <numerusform>up to %Ln waiting</numerusform>
+            <numerusform>up to %Ln waiting</numerusform>
         </translation>
     </message>
 </context>
@@ -541,22 +541,22 @@
     </message>
 </context>
 <context>
-    <name>lockscope::Watch</name>
-    <message numerus="yes">
-        <source>%n locks</source>
-        <translation>
-            <numerusform>%n lock</numerusform>
-            <numerusform>%n locks</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>lockscope::UnknownAge</name>
     <message numerus="yes">
         <source>%n more locks have an unknown age and may also match.</source>
         <translation>
             <numerusform>%n more lock has an unknown age and may also match.</numerusform>
             <numerusform>%n more locks have an unknown age and may also match.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::Watch</name>
+    <message numerus="yes">
+        <source>%n locks</source>
+        <translation>
+            <numerusform>%n lock</numerusform>
+            <numerusform>%n locks</numerusform>
         </translation>
     </message>
 </context>

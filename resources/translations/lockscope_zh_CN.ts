@@ -4,10 +4,6 @@
 <context>
     <name>ConnectionText</name>
     <message>
-        <source>it has no URI</source>
-        <translation>它没有 URI</translation>
-    </message>
-    <message>
         <source>Quorum of %1 masters</source>
         <translation>%1 个主节点组成的法定多数组</translation>
     </message>
@@ -28,44 +24,8 @@
         <translation>Unix 套接字</translation>
     </message>
     <message>
-        <source>One server</source>
-        <translation>单台服务器</translation>
-    </message>
-    <message>
-        <source>several saved connections are called %1; write GROUP/NAME</source>
-        <translation>有多个已保存的连接名为 %1；请写成 分组/名称</translation>
-    </message>
-    <message>
-        <source>no connection is saved yet</source>
-        <translation>还没有保存的连接</translation>
-    </message>
-    <message>
-        <source>no saved connection is called %1; there are: %2</source>
-        <translation>没有名为 %1 的已保存连接；现有：%2</translation>
-    </message>
-    <message>
-        <source>it was written by a later version of Lockscope</source>
-        <translation>它由更新版本的 Lockscope 写入</translation>
-    </message>
-    <message>
-        <source>it is not a list of connections</source>
-        <translation>它不是连接列表</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>its id stands twice</source>
-        <translation>它的标识出现了两次</translation>
-    </message>
-    <message>
-        <source>The Sentinels have a password of their own; that of the master is kept.</source>
-        <translation>Sentinel 有自己的密码；保留的是主节点的密码。</translation>
-    </message>
-    <message>
-        <source>It accepted any certificate; here the certificate is checked until you say otherwise.</source>
-        <translation>它原先接受任何证书；在这里证书会被校验，除非您另行指定。</translation>
     </message>
     <message>
         <source>CA certificate</source>
@@ -80,32 +40,12 @@
         <translation>客户端密钥</translation>
     </message>
     <message>
-        <source>it holds more than %1 connections</source>
-        <translation>它包含超过 %1 个连接</translation>
-    </message>
-    <message>
-        <source>encrypted; the certificate is good</source>
-        <translation>已加密；证书有效</translation>
-    </message>
-    <message>
         <source>accepted</source>
         <translation>已接受</translation>
     </message>
     <message>
-        <source>answered</source>
-        <translation>已应答</translation>
-    </message>
-    <message>
         <source>connected</source>
         <translation>已连接</translation>
-    </message>
-    <message>
-        <source>Is this a Redis port? A port that wants TLS ends a plain connection: switch TLS on.</source>
-        <translation>这是 Redis 端口吗？要求 TLS 的端口会断开明文连接：请启用 TLS。</translation>
-    </message>
-    <message>
-        <source>Find the address</source>
-        <translation>查找地址</translation>
     </message>
     <message>
         <source>Connect</source>
@@ -116,10 +56,6 @@
         <translation>加密（TLS）</translation>
     </message>
     <message>
-        <source>Log in</source>
-        <translation>登录</translation>
-    </message>
-    <message>
         <source>Ping</source>
         <translation>Ping</translation>
     </message>
@@ -128,56 +64,8 @@
         <translation>角色</translation>
     </message>
     <message>
-        <source>Ask for the master</source>
-        <translation>查询主节点</translation>
-    </message>
-    <message>
-        <source>What can be watched</source>
-        <translation>可以观察的内容</translation>
-    </message>
-    <message>
-        <source>encrypted, but anybody could be at the other end</source>
-        <translation>已加密，但对端可能是任何人</translation>
-    </message>
-    <message>
-        <source>Name the CA certificate, and let the certificate be checked.</source>
-        <translation>请填写 CA 证书，并启用证书校验。</translation>
-    </message>
-    <message>
-        <source>SENTINEL MASTERS in redis-cli lists the names.</source>
-        <translation>在 redis-cli 中用 SENTINEL MASTERS 可列出名称。</translation>
-    </message>
-    <message>
-        <source>the user may not run INFO</source>
-        <translation>该用户无权执行 INFO</translation>
-    </message>
-    <message>
-        <source>%1, a replica</source>
-        <translation>%1，副本</translation>
-    </message>
-    <message>
-        <source>%1, a master</source>
-        <translation>%1，主节点</translation>
-    </message>
-    <message>
-        <source>Locks are taken on the master: connect to that one.</source>
-        <translation>锁在主节点上获取：请连接主节点。</translation>
-    </message>
-    <message>
-        <source>the server does not show its configuration</source>
-        <translation>服务器不显示其配置</translation>
-    </message>
-    <message>
-        <source>Changes are then heard by client tracking, or by polling.</source>
-        <translation>变更将通过客户端跟踪或轮询获知。</translation>
-    </message>
-    <message>
         <source>keyspace notifications are off</source>
         <translation>键空间通知已关闭</translation>
-    </message>
-    <message>
-        <source>Client tracking is used instead; it does not tell how a lock ended.</source>
-        <translation>改用客户端跟踪；它不说明锁是如何结束的。</translation>
     </message>
     <message>
         <source>keyspace notifications %1, %2 keys</source>
@@ -192,112 +80,16 @@
         <translation>密码命令为空</translation>
     </message>
     <message>
-        <source>the password command %1 did not end within %2 s</source>
-        <translation>密码命令 %1 未在 %2 秒内结束</translation>
-    </message>
-    <message>
-        <source>ended with status %1</source>
-        <translation>以状态 %1 结束</translation>
-    </message>
-    <message>
         <source>printed no password</source>
         <translation>没有输出密码</translation>
-    </message>
-    <message>
-        <source>Not a file, save it as one and choose it: %1.</source>
-        <translation>不是文件，请保存为文件后再选择：%1。</translation>
-    </message>
-    <message>
-        <source>It goes through SSH (%1) with your own keys; those of the export are not taken over.</source>
-        <translation>它经由 SSH（%1）连接，使用您自己的密钥；导出文件中的密钥不会被导入。</translation>
-    </message>
-    <message>
-        <source>It went through SSH (%1), which cannot be taken over: name the way yourself.</source>
-        <translation>它经由 SSH（%1）连接，无法导入：请自行填写 SSH 目标。</translation>
-    </message>
-    <message>
-        <source>one of its fields holds more than belongs there, like a user in the host</source>
-        <translation>其某个字段包含不属于该字段的内容，例如主机中带有用户</translation>
-    </message>
-    <message>
-        <source>Its password came from a command, which is not taken over: %1</source>
-        <translation>它的密码来自命令，该命令不会被导入：%1</translation>
-    </message>
-    <message>
-        <source>Ask for the nodes</source>
-        <translation>查询节点</translation>
     </message>
     <message>
         <source>Read locks</source>
         <translation>读取锁</translation>
     </message>
     <message>
-        <source>connected by ssh through %1</source>
-        <translation>已由 ssh 经由 %1 连接</translation>
-    </message>
-    <message>
-        <source>Those are the master&apos;s, then. The Sentinel is tried again without.</source>
-        <translation>那么它们属于主节点。将不带用户和密码再次尝试该 Sentinel。</translation>
-    </message>
-    <message>
-        <source>the server does not have %1</source>
-        <translation>服务器没有 %1</translation>
-    </message>
-    <message>
-        <source>Its operator has renamed or disabled that; without it no lock can be listed.</source>
-        <translation>其运维人员已将其改名或禁用；没有它就无法列出任何锁。</translation>
-    </message>
-    <message>
-        <source>the user may not run %1</source>
-        <translation>该用户无权运行 %1</translation>
-    </message>
-    <message>
-        <source>only its own part of a cluster</source>
-        <translation>只是集群中它自己的那一部分</translation>
-    </message>
-    <message>
-        <source>This server is a node of a cluster: choose Cluster as the kind, to see all of it.</source>
-        <translation>此服务器是集群的一个节点：请将类型选为“集群”，以查看全部内容。</translation>
-    </message>
-    <message>
         <source>allowed</source>
         <translation>允许</translation>
-    </message>
-    <message>
-        <source>it is no Sentinel</source>
-        <translation>它不是 Sentinel</translation>
-    </message>
-    <message>
-        <source>Name the Sentinels, usually at port 26379; or choose One server as the kind.</source>
-        <translation>请填写各 Sentinel，端口通常为 26379；或将类型选为“单台服务器”。</translation>
-    </message>
-    <message>
-        <source>it knows no master %1</source>
-        <translation>它不认识主节点 %1</translation>
-    </message>
-    <message>
-        <source>It watches over no master at all: is it the right Sentinel?</source>
-        <translation>它没有监视任何主节点：这是正确的 Sentinel 吗？</translation>
-    </message>
-    <message>
-        <source>The masters that it knows: %1. Write one of them as master name.</source>
-        <translation>它认识的主节点：%1。请将其中之一填为主节点名称。</translation>
-    </message>
-    <message>
-        <source>it is no node of a cluster</source>
-        <translation>它不是集群的节点</translation>
-    </message>
-    <message>
-        <source>Choose One server as the kind, or name a node of the cluster.</source>
-        <translation>请将类型选为“单台服务器”，或填写集群的某个节点。</translation>
-    </message>
-    <message>
-        <source>no node of it has a slot</source>
-        <translation>其中没有任何节点拥有槽位</translation>
-    </message>
-    <message>
-        <source>It has lost its cluster, or was never taken in: CLUSTER NODES in redis-cli tells.</source>
-        <translation>它已失去其集群，或从未加入：在 redis-cli 中用 CLUSTER NODES 可查看。</translation>
     </message>
     <message numerus="yes">
         <source>%Ln masters</source>
@@ -306,184 +98,408 @@
         </translation>
     </message>
     <message>
-        <source>%1; nobody serves %2 slots</source>
-        <translation>%1；有 %2 个槽位无人服务</translation>
-    </message>
-    <message>
-        <source>Locks in those slots can be neither seen nor taken: CLUSTER NODES in redis-cli tells who had them.</source>
-        <translation>这些槽位中的锁既看不到也无法获取：在 redis-cli 中用 CLUSTER NODES 可查看它们原属于谁。</translation>
-    </message>
-    <message>
-        <source>Install ssh on this machine, and try again.</source>
-        <translation>请在本机安装 ssh 后重试。</translation>
-    </message>
-    <message>
-        <source>Check the name of the host that ssh goes to, or its entry in ~/.ssh/config.</source>
-        <translation>请检查 ssh 目标主机的名称，或其在 ~/.ssh/config 中的条目。</translation>
-    </message>
-    <message>
-        <source>The host&apos;s key is not known here, or has changed. Run %1 in a terminal, compare the fingerprint with the one that its administrator tells, and accept no other.</source>
-        <translation>此处不认识该主机的密钥，或密钥已改变。请在终端运行 %1，将指纹与其管理员提供的指纹比对，不要接受其他指纹。</translation>
-    </message>
-    <message>
-        <source>%1 must get in without a question: load the key into the agent (ssh-add), or name it in ~/.ssh/config, and have it allowed over there.</source>
-        <translation>%1 必须无需询问即可登录：请将密钥载入代理（ssh-add），或写入 ~/.ssh/config，并让远端允许它。</translation>
-    </message>
-    <message>
-        <source>Run %1 in a terminal. If it gets in, the server is not reached from there: check its address as that host sees it, and that its sshd allows forwarding.</source>
-        <translation>请在终端运行 %1。如果能够登录，则说明从那里无法到达服务器：请检查该主机所见的地址，以及其 sshd 是否允许转发。</translation>
-    </message>
-    <message>
-        <source>Check that the file is there, that you may read it, and that it holds PEM text.</source>
-        <translation>请检查文件是否存在、您是否可以读取，以及其中是否为 PEM 文本。</translation>
-    </message>
-    <message>
-        <source>Does this port speak TLS at all? If so, it may want a client certificate and its key, or refuse the one that it was given.</source>
-        <translation>此端口是否支持 TLS？如果支持，它可能要求客户端证书及其密钥，或拒绝了所提供的证书。</translation>
-    </message>
-    <message>
-        <source>Name the CA certificate that the server&apos;s operator gives you.</source>
-        <translation>请填写服务器运维人员提供的 CA 证书。</translation>
-    </message>
-    <message>
-        <source>Write the host as the certificate has it, or put that name into Server name (SNI). If it is the name of a stranger, somebody may stand in between.</source>
-        <translation>请按证书中的名称填写主机，或将该名称填入“服务器名称（SNI）”。如果是陌生的名称，中间可能有人冒充。</translation>
-    </message>
-    <message>
-        <source>Have the certificate renewed, and check the clock of this machine.</source>
-        <translation>请让人更新证书，并检查本机的时钟。</translation>
-    </message>
-    <message>
-        <source>Have the certificate mended, or name another CA certificate.</source>
-        <translation>请让人修正证书，或填写另一个 CA 证书。</translation>
-    </message>
-    <message>
-        <source>The server lets in only what comes from its own machine (protected mode): set a password there, or go through SSH.</source>
-        <translation>服务器只接受来自其本机的连接（保护模式）：请在服务器上设置密码，或经由 SSH 连接。</translation>
-    </message>
-    <message>
-        <source>User and password of this connection are those of the master, not of the Sentinels: check them there.</source>
-        <translation>此连接的用户和密码是主节点的，而不是 Sentinel 的：请在主节点上核对。</translation>
-    </message>
-    <message>
-        <source>The Sentinel wants a password of its own, and there is one for this connection: give Sentinels and master the same, or let the Sentinels go without.</source>
-        <translation>该 Sentinel 要求自己的密码，而此连接只有一个密码：请让 Sentinel 与主节点使用相同的密码，或让 Sentinel 不设密码。</translation>
-    </message>
-    <message>
-        <source>It was tried without a password: choose where the password comes from, or type it.</source>
-        <translation>尝试时没有密码：请选择密码的来源，或输入密码。</translation>
-    </message>
-    <message>
-        <source>There is no user %1, or it is switched off, or its password is another one; the server does not say which. ACL GETUSER %1 tells an administrator.</source>
-        <translation>没有用户 %1，或它已被停用，或其密码不是这个；服务器不说明是哪一种。管理员可用 ACL GETUSER %1 查看。</translation>
-    </message>
-    <message>
-        <source>This server is a node of a cluster: choose Cluster as the kind.</source>
-        <translation>此服务器是集群的一个节点：请将类型选为“集群”。</translation>
-    </message>
-    <message>
-        <source>Check the path, that the server runs, and that you may read and write its socket.</source>
-        <translation>请检查路径、服务器是否在运行，以及您是否可以读写其套接字。</translation>
-    </message>
-    <message>
-        <source>This address is told by the servers themselves and must be reachable from here. If it is known only over there, go through SSH, or have them announce another one.</source>
-        <translation>此地址由服务器自己告知，必须能从这里到达。如果它只在远端可用，请经由 SSH 连接，或让服务器公布另一个地址。</translation>
-    </message>
-    <message>
-        <source>Nothing answers there at all: is the address right, or does a firewall swallow it?</source>
-        <translation>那里毫无应答：地址是否正确，还是被防火墙丢弃了？</translation>
-    </message>
-    <message>
-        <source>Check that the server runs, that it listens on this address and port, and that no firewall is in between.</source>
-        <translation>请检查服务器是否在运行、是否监听此地址和端口，以及中间是否有防火墙。</translation>
-    </message>
-    <message>
-        <source>More than half of the masters must answer for a lock to be taken.</source>
-        <translation>必须有超过半数的主节点应答，才能获取锁。</translation>
-    </message>
-    <message>
-        <source>Another Sentinel can stand in for it.</source>
-        <translation>其他 Sentinel 可以代替它。</translation>
-    </message>
-    <message>
-        <source>Other nodes tell about the cluster too; if this one is gone for good, take it out of the list.</source>
-        <translation>其他节点也能提供集群的信息；如果此节点已永久移除，请将其从列表中删除。</translation>
-    </message>
-    <message>
-        <source>The locks in its slots cannot be seen until then.</source>
-        <translation>在此之前，其槽位中的锁无法看到。</translation>
-    </message>
-    <message>
-        <source>Check the host&apos;s name. One that only another machine knows is reached through SSH.</source>
-        <translation>请检查主机名称。只有另一台机器才认识的主机，可经由 SSH 到达。</translation>
-    </message>
-    <message>
-        <source>It is connected and says nothing: the server is blocked (a slow script, a stopped process), or this is no Redis port.</source>
-        <translation>已连接但没有任何应答：服务器被阻塞（慢脚本、被停止的进程），或这不是 Redis 端口。</translation>
-    </message>
-    <message>
-        <source>It cannot be used: %1.</source>
-        <translation>无法使用：%1。</translation>
-    </message>
-    <message>
-        <source>&apos;read_only&apos; is true or false: it is read-only until that is mended</source>
-        <translation>&apos;read_only&apos; 为 true 或 false：在更正之前保持只读</translation>
-    </message>
-    <message>
-        <source>unknown field &apos;%1&apos; (did you mean &apos;%2&apos;?): it is read-only until that is mended</source>
-        <translation>未知字段“%1”（您是指“%2”吗？）：在更正之前保持只读</translation>
-    </message>
-    <message>
         <source>unknown field &apos;%1&apos;</source>
         <translation>未知字段“%1”</translation>
     </message>
     <message>
-        <source>&apos;password&apos; is none, ask, keychain or command: it will be asked for</source>
-        <translation>&apos;password&apos; 为 none、ask、keychain 或 command：将会询问密码</translation>
-    </message>
-    <message>
-        <source>it asks for TLS: write its address with rediss://</source>
-        <translation>它要求 TLS：请将其地址写为 rediss://</translation>
-    </message>
-    <message>
-        <source>its environment is not known: write development, staging, production or unspecified</source>
-        <translation>其环境未知：请写 development、staging、production 或 unspecified</translation>
-    </message>
-    <message>
-        <source>this is no export of RedisInsight, RESP.app, Another Redis Desktop Manager or Tiny RDM, and no list of Lockscope, that can be read</source>
+        <source>the file is not a readable export from RedisInsight, RESP.app, Another Redis Desktop Manager, Tiny RDM or Lockscope</source>
         <translation>这不是可读取的 RedisInsight、RESP.app、Another Redis Desktop Manager 或 Tiny RDM 的导出文件，也不是 Lockscope 的列表</translation>
     </message>
     <message>
-        <source>Not understood, so it is read-only until you have looked at it: %1.</source>
+        <source>The original connection accepted any certificate. Lockscope verifies the certificate unless you turn this off.</source>
+        <translation>它原先接受任何证书；在这里证书会被校验，除非您另行指定。</translation>
+    </message>
+    <message>
+        <source>These items are embedded in the export. Save each one to a file and select that file: %1.</source>
+        <translation>不是文件，请保存为文件后再选择：%1。</translation>
+    </message>
+    <message>
+        <source>The connection uses SSH (%1) with your own keys. Keys in the export are not imported.</source>
+        <translation>它经由 SSH（%1）连接，使用您自己的密钥；导出文件中的密钥不会被导入。</translation>
+    </message>
+    <message>
+        <source>The SSH settings (%1) cannot be imported. Enter them manually.</source>
+        <translation>它经由 SSH（%1）连接，无法导入：请自行填写 SSH 目标。</translation>
+    </message>
+    <message>
+        <source>Some settings were not recognized, so the connection is read-only until you review it: %1.</source>
         <translation>有内容未被理解，因此在您查看之前保持只读：%1。</translation>
     </message>
     <message>
-        <source>how to reach its server is not clear (%1); mend that in the export</source>
+        <source>a field has unexpected content, such as a username in the host field</source>
+        <translation>其某个字段包含不属于该字段的内容，例如主机中带有用户</translation>
+    </message>
+    <message>
+        <source>the server address is ambiguous (%1); fix it in the export</source>
         <translation>无法确定如何访问其服务器（%1）；请在导出文件中更正</translation>
     </message>
     <message>
-        <source>its groups hold no connection</source>
+        <source>The connection cannot be used: %1.</source>
+        <translation>无法使用：%1。</translation>
+    </message>
+    <message>
+        <source>The password command was not imported: %1</source>
+        <translation>它的密码来自命令，该命令不会被导入：%1</translation>
+    </message>
+    <message>
+        <source>the file contains more than %1 connections</source>
+        <translation>它包含超过 %1 个连接</translation>
+    </message>
+    <message>
+        <source>the groups contain no connections</source>
         <translation>其分组中没有连接</translation>
     </message>
     <message>
-        <source>line %1 is no YAML that can be read here</source>
+        <source>Resolve the address</source>
+        <translation>查找地址</translation>
+    </message>
+    <message>
+        <source>Authenticate</source>
+        <translation>登录</translation>
+    </message>
+    <message>
+        <source>Find the master</source>
+        <translation>查询主节点</translation>
+    </message>
+    <message>
+        <source>Find the nodes</source>
+        <translation>查询节点</translation>
+    </message>
+    <message>
+        <source>Change detection</source>
+        <translation>变更检测</translation>
+    </message>
+    <message>
+        <source>encrypted; the certificate is valid</source>
+        <translation>已加密；证书有效</translation>
+    </message>
+    <message>
+        <source>replied</source>
+        <translation>已响应</translation>
+    </message>
+    <message>
+        <source>connected over SSH through %1</source>
+        <translation>已由 ssh 经由 %1 连接</translation>
+    </message>
+    <message>
+        <source>encrypted, but the server&apos;s identity is not verified</source>
+        <translation>已加密，但对端可能是任何人</translation>
+    </message>
+    <message>
+        <source>Select the CA certificate and turn on certificate verification.</source>
+        <translation>请填写 CA 证书，并启用证书校验。</translation>
+    </message>
+    <message>
+        <source>The credentials are assumed to be for the master. Reconnecting to the Sentinel without them.</source>
+        <translation>那么它们属于主节点。将不带用户和密码再次尝试该 Sentinel。</translation>
+    </message>
+    <message>
+        <source>the user is not permitted to run INFO</source>
+        <translation>该用户无权执行 INFO</translation>
+    </message>
+    <message>
+        <source>%1, master</source>
+        <translation>%1，主节点</translation>
+    </message>
+    <message>
+        <source>%1, replica</source>
+        <translation>%1，副本</translation>
+    </message>
+    <message>
+        <source>Locks are acquired on the master. Connect to the master instead.</source>
+        <translation>锁在主节点上获取：请连接主节点。</translation>
+    </message>
+    <message>
+        <source>the server does not support %1</source>
+        <translation>服务器没有 %1</translation>
+    </message>
+    <message>
+        <source>The command was renamed or disabled. Locks cannot be listed without it.</source>
+        <translation>其运维人员已将其改名或禁用；没有它就无法列出任何锁。</translation>
+    </message>
+    <message>
+        <source>the user is not permitted to run %1</source>
+        <translation>该用户无权运行 %1</translation>
+    </message>
+    <message>
+        <source>only this node&apos;s share of the cluster</source>
+        <translation>只是集群中它自己的那一部分</translation>
+    </message>
+    <message>
+        <source>This server is a cluster node. Select Cluster as the connection type to see all locks.</source>
+        <translation>此服务器是集群的一个节点：请将类型选为“集群”，以查看全部内容。</translation>
+    </message>
+    <message>
+        <source>the server&apos;s configuration is not readable</source>
+        <translation>服务器不显示其配置</translation>
+    </message>
+    <message>
+        <source>Changes are detected by client tracking or polling instead.</source>
+        <translation>变更将通过客户端跟踪或轮询获知。</translation>
+    </message>
+    <message>
+        <source>Client tracking is used instead. It does not report whether a lock was released or expired.</source>
+        <translation>改用客户端跟踪；它不说明锁是如何结束的。</translation>
+    </message>
+    <message>
+        <source>the server is not a Sentinel</source>
+        <translation>它不是 Sentinel</translation>
+    </message>
+    <message>
+        <source>Enter the Sentinel addresses (usually port 26379), or select Standalone as the connection type.</source>
+        <translation>请填写各 Sentinel，端口通常为 26379；或将类型选为“单台服务器”。</translation>
+    </message>
+    <message>
+        <source>the Sentinel has no master named %1</source>
+        <translation>它不认识主节点 %1</translation>
+    </message>
+    <message>
+        <source>Run SENTINEL MASTERS in redis-cli to list the names.</source>
+        <translation>在 redis-cli 中用 SENTINEL MASTERS 可列出名称。</translation>
+    </message>
+    <message>
+        <source>This Sentinel monitors no masters. Check that the address is correct.</source>
+        <translation>它没有监视任何主节点：这是正确的 Sentinel 吗？</translation>
+    </message>
+    <message>
+        <source>Known masters: %1. Enter one of these as the master name.</source>
+        <translation>它认识的主节点：%1。请将其中之一填为主节点名称。</translation>
+    </message>
+    <message>
+        <source>the server is not a cluster node</source>
+        <translation>它不是集群的节点</translation>
+    </message>
+    <message>
+        <source>Select Standalone as the connection type, or enter the address of a cluster node.</source>
+        <translation>请将类型选为“单台服务器”，或填写集群的某个节点。</translation>
+    </message>
+    <message>
+        <source>no node has any slots assigned</source>
+        <translation>其中没有任何节点拥有槽位</translation>
+    </message>
+    <message>
+        <source>The node has left its cluster or never joined one. Run CLUSTER NODES in redis-cli for details.</source>
+        <translation>它已失去其集群，或从未加入：在 redis-cli 中用 CLUSTER NODES 可查看。</translation>
+    </message>
+    <message>
+        <source>%1; %2 slots are not served</source>
+        <translation>%1；有 %2 个槽位无人服务</translation>
+    </message>
+    <message>
+        <source>Locks in those slots cannot be read or acquired. Run CLUSTER NODES in redis-cli to find the affected nodes.</source>
+        <translation>这些槽位中的锁既看不到也无法获取：在 redis-cli 中用 CLUSTER NODES 可查看它们原属于谁。</translation>
+    </message>
+    <message>
+        <source>--password-command and --password-file cannot be combined</source>
+        <translation>--password-command 与 --password-file 不能同时使用</translation>
+    </message>
+    <message>
+        <source>the password command %1 did not finish within %2 s</source>
+        <translation>密码命令 %1 未在 %2 秒内结束</translation>
+    </message>
+    <message>
+        <source>exited with status %1</source>
+        <translation>以状态 %1 结束</translation>
+    </message>
+    <message>
+        <source>the password refresh interval must be 1s to 24h, or off</source>
+        <translation>密码刷新间隔必须为 1s 到 24h，或 off</translation>
+    </message>
+    <message>
+        <source>line %1 is not valid or supported YAML</source>
         <translation>第 %1 行不是可以读取的 YAML</translation>
     </message>
     <message>
-        <source>Have it granted: ACL SETUSER %1 +%2. docs/access-rights.md lists what an observer and an operator need.</source>
-        <translation>请让其授予：ACL SETUSER %1 +%2。docs/access-rights.md 列出了观察者和操作员所需的权限。</translation>
+        <source>Install ssh on this machine and try again.</source>
+        <translation>请在本机安装 ssh 后重试。</translation>
     </message>
     <message>
-        <source>Wrong password for user &apos;default&apos;. If yours belongs to another user, name that user too.</source>
+        <source>Check the SSH host name, or its entry in ~/.ssh/config.</source>
+        <translation>请检查 ssh 目标主机的名称，或其在 ~/.ssh/config 中的条目。</translation>
+    </message>
+    <message>
+        <source>The host key is unknown or has changed. Run %1 in a terminal, and accept the key only if its fingerprint matches the one from the administrator.</source>
+        <translation>此处不认识该主机的密钥，或密钥已改变。请在终端运行 %1，将指纹与其管理员提供的指纹比对，不要接受其他指纹。</translation>
+    </message>
+    <message>
+        <source>%1 must connect without prompting. Add your key to the agent (ssh-add) or to ~/.ssh/config, and authorize it on the SSH host.</source>
+        <translation>%1 必须无需询问即可登录：请将密钥载入代理（ssh-add），或写入 ~/.ssh/config，并让远端允许它。</translation>
+    </message>
+    <message>
+        <source>Run %1 in a terminal. If it connects, the SSH host cannot reach the server: check the server&apos;s address as seen from that host, and that sshd allows forwarding.</source>
+        <translation>请在终端运行 %1。如果能够登录，则说明从那里无法到达服务器：请检查该主机所见的地址，以及其 sshd 是否允许转发。</translation>
+    </message>
+    <message>
+        <source>Check that the file exists, is readable, and is in PEM format.</source>
+        <translation>请检查文件是否存在、您是否可以读取，以及其中是否为 PEM 文本。</translation>
+    </message>
+    <message>
+        <source>Check that this port uses TLS. If it does, the server may require a client certificate and key, or may have rejected the one provided.</source>
+        <translation>此端口是否支持 TLS？如果支持，它可能要求客户端证书及其密钥，或拒绝了所提供的证书。</translation>
+    </message>
+    <message>
+        <source>Select the CA certificate provided by the server&apos;s administrator.</source>
+        <translation>请填写服务器运维人员提供的 CA 证书。</translation>
+    </message>
+    <message>
+        <source>Use the host name from the certificate, or enter it under Server name (SNI). If you do not recognize the name, the connection may be intercepted.</source>
+        <translation>请按证书中的名称填写主机，或将该名称填入“服务器名称（SNI）”。如果是陌生的名称，中间可能有人冒充。</translation>
+    </message>
+    <message>
+        <source>Renew the certificate, and check this machine&apos;s clock.</source>
+        <translation>请让人更新证书，并检查本机的时钟。</translation>
+    </message>
+    <message>
+        <source>Replace the certificate, or select a different CA certificate.</source>
+        <translation>请让人修正证书，或填写另一个 CA 证书。</translation>
+    </message>
+    <message>
+        <source>The server accepts only local connections (protected mode). Set a password on the server, or connect through SSH.</source>
+        <translation>服务器只接受来自其本机的连接（保护模式）：请在服务器上设置密码，或经由 SSH 连接。</translation>
+    </message>
+    <message>
+        <source>This connection&apos;s username and password are for the master, not the Sentinels. Check them on the master.</source>
+        <translation>此连接的用户和密码是主节点的，而不是 Sentinel 的：请在主节点上核对。</translation>
+    </message>
+    <message>
+        <source>The Sentinel requires its own credentials. Check the Sentinel user and the Sentinel password of this connection.</source>
+        <translation>Sentinel 需要单独的凭据。请检查此连接的 Sentinel 用户和 Sentinel 密码。</translation>
+    </message>
+    <message>
+        <source>No password was sent. Select a password source, or enter the password.</source>
+        <translation>尝试时没有密码：请选择密码的来源，或输入密码。</translation>
+    </message>
+    <message>
+        <source>Wrong password for user &apos;default&apos;. If the password belongs to another user, enter that username too.</source>
         <translation>用户“default”的密码错误。如果您的密码属于另一个用户，请同时写明该用户。</translation>
     </message>
     <message>
-        <source>The server has fewer databases (16, unless it was told otherwise): choose a smaller number. If it is a node of a cluster, choose Cluster as the kind.</source>
+        <source>The user %1 does not exist, is disabled, or has a different password. An administrator can check with ACL GETUSER %1.</source>
+        <translation>没有用户 %1，或它已被停用，或其密码不是这个；服务器不说明是哪一种。管理员可用 ACL GETUSER %1 查看。</translation>
+    </message>
+    <message>
+        <source>This cluster supports only database 0. Valkey 9 clusters can have more databases.</source>
+        <translation>此集群只有 0 号数据库；Valkey 9 的集群可以有更多。</translation>
+    </message>
+    <message>
+        <source>This server is a cluster node. Select Cluster as the connection type.</source>
+        <translation>此服务器是集群的一个节点：请将类型选为“集群”。</translation>
+    </message>
+    <message>
+        <source>The database number is out of range (servers have 16 by default). Select a lower number, or select Cluster as the connection type if the server is a cluster node.</source>
         <translation>服务器的数据库没有这么多（除非另有设置，共 16 个）：请选择较小的编号。如果它是集群的节点，请将类型选为“集群”。</translation>
     </message>
     <message>
-        <source>This cluster has database 0 only; those of Valkey 9 may have more.</source>
-        <translation>此集群只有 0 号数据库；Valkey 9 的集群可以有更多。</translation>
+        <source>Check the path, that the server is running, and that you have read and write access to the socket.</source>
+        <translation>请检查路径、服务器是否在运行，以及您是否可以读写其套接字。</translation>
+    </message>
+    <message>
+        <source>The servers announce this address, and it must be reachable from this machine. If the address is internal, connect through SSH or configure the servers to announce a different one.</source>
+        <translation>此地址由服务器自己告知，必须能从这里到达。如果它只在远端可用，请经由 SSH 连接，或让服务器公布另一个地址。</translation>
+    </message>
+    <message>
+        <source>There is no reply. Check the address, and whether a firewall is dropping the connection.</source>
+        <translation>那里毫无响应：地址是否正确，还是被防火墙丢弃了？</translation>
+    </message>
+    <message>
+        <source>Check that the server is running, listens on this address and port, and is not blocked by a firewall.</source>
+        <translation>请检查服务器是否在运行、是否监听此地址和端口，以及中间是否有防火墙。</translation>
+    </message>
+    <message>
+        <source>To grant the permission, run ACL SETUSER %1 +%2. docs/access-rights.md lists the permissions for observers and operators.</source>
+        <translation>请让其授予：ACL SETUSER %1 +%2。docs/access-rights.md 列出了观察者和操作员所需的权限。</translation>
+    </message>
+    <message>
+        <source>A majority of the masters must be reachable to acquire a lock.</source>
+        <translation>必须有超过半数的主节点响应，才能获取锁。</translation>
+    </message>
+    <message>
+        <source>Another Sentinel can be used instead.</source>
+        <translation>其他 Sentinel 可以代替它。</translation>
+    </message>
+    <message>
+        <source>Other nodes can also provide the cluster layout. If this node was removed permanently, remove it from the list.</source>
+        <translation>其他节点也能提供集群的信息；如果此节点已永久移除，请将其从列表中删除。</translation>
+    </message>
+    <message>
+        <source>Locks in this node&apos;s slots are not visible until it is reachable.</source>
+        <translation>在此之前，其槽位中的锁无法看到。</translation>
+    </message>
+    <message>
+        <source>Check the host name. If the name resolves only on another machine, connect through SSH.</source>
+        <translation>请检查主机名称。只有另一台机器才认识的主机，可经由 SSH 到达。</translation>
+    </message>
+    <message>
+        <source>Check that this is a Redis port. If the port requires TLS, turn TLS on.</source>
+        <translation>这是 Redis 端口吗？要求 TLS 的端口会断开明文连接：请启用 TLS。</translation>
+    </message>
+    <message>
+        <source>The connection is open, but there is no reply. The server may be blocked by a slow script or stopped, or this may not be a Redis port.</source>
+        <translation>已连接但没有任何响应：服务器被阻塞（慢脚本、被停止的进程），或这不是 Redis 端口。</translation>
+    </message>
+    <message>
+        <source>the connection has no URI</source>
+        <translation>它没有 URI</translation>
+    </message>
+    <message>
+        <source>&apos;read_only&apos; must be true or false: the connection is read-only until this is fixed</source>
+        <translation>&apos;read_only&apos; 为 true 或 false：在更正之前保持只读</translation>
+    </message>
+    <message>
+        <source>unknown field &apos;%1&apos; (did you mean &apos;%2&apos;?): the connection is read-only until this is fixed</source>
+        <translation>未知字段“%1”（您是指“%2”吗？）：在更正之前保持只读</translation>
+    </message>
+    <message>
+        <source>&apos;databases&apos; must be a list such as 0,3-5, or all</source>
+        <translation>&apos;databases&apos; 必须是 0,3-5 这样的列表，或 all</translation>
+    </message>
+    <message>
+        <source>&apos;match&apos; must be a list of key patterns</source>
+        <translation>&apos;match&apos; 必须是键模式的列表</translation>
+    </message>
+    <message>
+        <source>&apos;sentinel_password&apos; must be keychain; passwords are not read from this file</source>
+        <translation>&apos;sentinel_password&apos; 必须为 keychain；不会从此文件读取密码</translation>
+    </message>
+    <message>
+        <source>&apos;password&apos; must be none, ask, keychain or command: you will be prompted for the password</source>
+        <translation>&apos;password&apos; 为 none、ask、keychain 或 command：将会询问密码</translation>
+    </message>
+    <message>
+        <source>the connection requests TLS: use rediss:// in its address</source>
+        <translation>它要求 TLS：请将其地址写为 rediss://</translation>
+    </message>
+    <message>
+        <source>unknown environment: use development, staging, production or unspecified</source>
+        <translation>其环境未知：请写 development、staging、production 或 unspecified</translation>
+    </message>
+    <message>
+        <source>Standalone</source>
+        <translation>单机</translation>
+    </message>
+    <message>
+        <source>several saved connections are named %1; use GROUP/NAME</source>
+        <translation>有多个已保存的连接名为 %1；请写成 分组/名称</translation>
+    </message>
+    <message>
+        <source>there are no saved connections</source>
+        <translation>还没有保存的连接</translation>
+    </message>
+    <message>
+        <source>no saved connection is named %1; available: %2</source>
+        <translation>没有名为 %1 的已保存连接；现有：%2</translation>
+    </message>
+    <message>
+        <source>the file was written by a newer version of Lockscope</source>
+        <translation>它由更新版本的 Lockscope 写入</translation>
+    </message>
+    <message>
+        <source>the file is not a list of connections</source>
+        <translation>它不是连接列表</translation>
+    </message>
+    <message>
+        <source>duplicate connection ID</source>
+        <translation>它的标识出现了两次</translation>
     </message>
 </context>
 <context>
@@ -513,14 +529,6 @@
         <translation>正在获取</translation>
     </message>
     <message>
-        <source>The lock you took</source>
-        <translation>您取得的锁</translation>
-    </message>
-    <message>
-        <source>SET key token NX PX ttl: taken only if nobody holds it, with a fresh random token. It ends by itself after the TTL.</source>
-        <translation>SET key token NX PX ttl：仅当无人持有时才能取得，使用新的随机令牌。TTL 到期后自行结束。</translation>
-    </message>
-    <message>
         <source>&amp;Key:</source>
         <translation>键（&amp;K）：</translation>
     </message>
@@ -529,103 +537,111 @@
         <translation>TTL（&amp;T）：</translation>
     </message>
     <message>
-        <source>Give it a time to wait, or ask the holder.</source>
-        <translation>请设定等待时间，或询问持有者。</translation>
-    </message>
-    <message>
         <source>With a &amp;fencing token</source>
         <translation>附带防护令牌(&amp;F)</translation>
-    </message>
-    <message>
-        <source>Rene&amp;w by itself until I release it</source>
-        <translation>自动续期，直到我释放(&amp;W)</translation>
     </message>
     <message>
         <source>&amp;Stop waiting</source>
         <translation>停止等待(&amp;S)</translation>
     </message>
     <message>
-        <source>A Redlock on %1 independent masters: taken if more than half of them give it in time. It ends by itself after the TTL.</source>
-        <translation>%1 台独立主节点上的 Redlock：超过半数及时授予才算获得。TTL 到期后自动结束。</translation>
+        <source>&amp;Database:</source>
+        <translation>数据库(&amp;D)：</translation>
     </message>
     <message>
-        <source>A number from a counter beside the lock, larger than that of every holder before: what guards the resource can refuse whoever comes late.</source>
+        <source>Rene&amp;w automatically until released</source>
+        <translation>自动续期，直到我释放(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Acquired lock</source>
+        <translation>您取得的锁</translation>
+    </message>
+    <message>
+        <source>Acquires a Redlock on %1 independent masters. A majority must grant the lock in time. The lock expires after the TTL.</source>
+        <translation>%1 台独立主节点上的 Redlock：超过半数及时授予才算获得。TTL 到期后自动过期。</translation>
+    </message>
+    <message>
+        <source>Runs SET key token NX PX ttl with a new random token. The lock is acquired only if it is free, and expires after the TTL.</source>
+        <translation>SET key token NX PX ttl：仅当无人持有时才能取得，使用新的随机令牌。TTL 到期后自动过期。</translation>
+    </message>
+    <message>
+        <source>A fencing token is a number that increases with every holder. The protected resource can use it to reject writes from an earlier holder.</source>
         <translation>来自锁旁计数器的编号，大于此前每个持有者的编号：资源的守护方可据此拒绝迟到者。</translation>
     </message>
     <message>
-        <source>At a third of the TTL, while this window is open. Without it the lock ends with its TTL.</source>
-        <translation>窗口打开期间，每过 TTL 的三分之一续期一次。不勾选则锁随 TTL 结束。</translation>
+        <source>Renews the lock at intervals of one third of the TTL while this window is open. Without renewal, the lock expires after its TTL.</source>
+        <translation>窗口打开期间，每过 TTL 的三分之一续期一次。不勾选则锁随 TTL 过期。</translation>
     </message>
     <message>
-        <source>Wait for it at &amp;most:</source>
+        <source>&amp;Maximum wait:</source>
         <translation>最多等待(&amp;M)：</translation>
     </message>
     <message>
-        <source>You stopped waiting. Nothing was taken.</source>
+        <source>Waiting was canceled. The lock was not acquired.</source>
         <translation>已停止等待，未获取任何锁。</translation>
     </message>
     <message>
-        <source>Asking the server…</source>
+        <source>Set a wait time, or contact the holder.</source>
+        <translation>请设定等待时间，或询问持有者。</translation>
+    </message>
+    <message>
+        <source>Waiting for the server…</source>
         <translation>正在询问服务器…</translation>
     </message>
     <message>
-        <source>Somebody else holds it; waiting for %1 of at most %2</source>
+        <source>Another client holds the lock. Waited %1 of at most %2.</source>
         <translation>已被他人持有；已等待 %1，最多 %2</translation>
-    </message>
-    <message>
-        <source>&amp;Database:</source>
-        <translation>数据库(&amp;D)：</translation>
     </message>
 </context>
 <context>
     <name>lockscope::ActChoice</name>
     <message>
-        <source>New lease</source>
-        <translation>新租约</translation>
-    </message>
-    <message>
-        <source>What to do</source>
-        <translation>要做什么</translation>
-    </message>
-    <message>
         <source>Connection</source>
         <translation>连接</translation>
-    </message>
-    <message>
-        <source>What it does</source>
-        <translation>它的作用</translation>
-    </message>
-    <message>
-        <source>New &amp;lease:</source>
-        <translation>新租约(&amp;L)：</translation>
     </message>
     <message>
         <source>C&amp;onnection:</source>
         <translation>连接(&amp;O)：</translation>
     </message>
     <message>
-        <source>not possible here</source>
-        <translation>此处不可行</translation>
-    </message>
-    <message>
         <source>%1 %2 – %3</source>
         <translation>%1 %2 – %3</translation>
     </message>
     <message>
-        <source>Not possible: %1</source>
-        <translation>不可行：%1</translation>
+        <source>New TTL</source>
+        <translation>新的 TTL</translation>
     </message>
     <message>
-        <source>Leave alone what lies in other slots of the cluster</source>
+        <source>Skip related keys in other cluster slots</source>
         <translation>不触碰集群中其他槽里的内容</translation>
     </message>
     <message>
-        <source>W&amp;hat to do:</source>
+        <source>Action</source>
+        <translation>操作</translation>
+    </message>
+    <message>
+        <source>Effect</source>
+        <translation>它的作用</translation>
+    </message>
+    <message>
+        <source>Actio&amp;n to take:</source>
         <translation>做什么（&amp;H）：</translation>
     </message>
     <message>
-        <source>Ends the lock as its library does, whatever token holds it then.</source>
-        <translation>按其库的方式结束该锁，无论届时由哪个令牌持有。</translation>
+        <source>New TT&amp;L:</source>
+        <translation>新的 TTL(&amp;L)：</translation>
+    </message>
+    <message>
+        <source>not available</source>
+        <translation>此处不可行</translation>
+    </message>
+    <message>
+        <source>Releases the lock as its library would, regardless of the current token.</source>
+        <translation>按其库的方式释放该锁，无论届时由哪个令牌持有。</translation>
+    </message>
+    <message>
+        <source>Not available: %1</source>
+        <translation>不可行：%1</translation>
     </message>
 </context>
 <context>
@@ -643,16 +659,8 @@
         <translation>刷新（&amp;R）</translation>
     </message>
     <message>
-        <source>Read the whole key space again now</source>
-        <translation>立即重新读取整个键空间</translation>
-    </message>
-    <message>
         <source>&amp;Enable notifications…</source>
         <translation>启用通知（&amp;E）…</translation>
-    </message>
-    <message>
-        <source>Ask before switching on keyspace notifications on the server</source>
-        <translation>先询问，再在服务器上打开键空间通知</translation>
     </message>
     <message>
         <source>&amp;Quit</source>
@@ -667,24 +675,8 @@
         <translation>获取（&amp;A）…</translation>
     </message>
     <message>
-        <source>Take a lock yourself</source>
-        <translation>自己取得一把锁</translation>
-    </message>
-    <message>
         <source>&amp;Force-release…</source>
         <translation>强制释放（&amp;F）…</translation>
-    </message>
-    <message>
-        <source>End the selected locks, after a look at who holds them</source>
-        <translation>先查看由谁持有，再结束所选的锁</translation>
-    </message>
-    <message>
-        <source>&amp;Look again</source>
-        <translation>再次查看（&amp;L）</translation>
-    </message>
-    <message>
-        <source>Ask the server again about the selected lock</source>
-        <translation>再次向服务器查询所选的锁</translation>
     </message>
     <message>
         <source>Copy &amp;key</source>
@@ -707,32 +699,16 @@
         <translation>复制为 JSON（&amp;J）</translation>
     </message>
     <message>
-        <source>Copy the lock as lockscope-cli lists it</source>
-        <translation>按 lockscope-cli 列出的形式复制此锁</translation>
-    </message>
-    <message>
         <source>Copy as redis-cli co&amp;mmands</source>
         <translation>复制为 redis-cli 命令（&amp;M）</translation>
-    </message>
-    <message>
-        <source>Copy commands that look at the lock and release it by compare-and-delete</source>
-        <translation>复制查看此锁并以“比较后删除”方式释放它的命令</translation>
     </message>
     <message>
         <source>F&amp;ilter</source>
         <translation>筛选（&amp;I）</translation>
     </message>
     <message>
-        <source>Type into the filter</source>
-        <translation>在筛选框中输入</translation>
-    </message>
-    <message>
         <source>&amp;Pause</source>
         <translation>暂停（&amp;P）</translation>
-    </message>
-    <message>
-        <source>Hold the table still; watching goes on (in the table: Space)</source>
-        <translation>让表格保持不动；观察仍在继续（在表格中：空格键）</translation>
     </message>
     <message>
         <source>C&amp;olumns</source>
@@ -745,10 +721,6 @@
     <message>
         <source>&amp;Go to the table</source>
         <translation>转到表格（&amp;G）</translation>
-    </message>
-    <message>
-        <source>Put the keyboard focus into the table of locks</source>
-        <translation>把键盘焦点移到锁的表格</translation>
     </message>
     <message>
         <source>&amp;Details</source>
@@ -771,10 +743,6 @@
         <translation>暂停活动（&amp;U）</translation>
     </message>
     <message>
-        <source>Hold the stream of events still; events are kept</source>
-        <translation>让事件流保持不动；事件仍会保留</translation>
-    </message>
-    <message>
         <source>&amp;Only the selected lock</source>
         <translation>仅所选的锁（&amp;O）</translation>
     </message>
@@ -785,10 +753,6 @@
     <message>
         <source>Theme: &amp;system</source>
         <translation>主题：跟随系统（&amp;S）</translation>
-    </message>
-    <message>
-        <source>Light or dark as the desktop says</source>
-        <translation>按桌面设置使用浅色或深色</translation>
     </message>
     <message>
         <source>Theme: &amp;light</source>
@@ -811,24 +775,12 @@
         <translation>全屏（&amp;F）</translation>
     </message>
     <message>
-        <source>Fill the screen</source>
-        <translation>占满整个屏幕</translation>
-    </message>
-    <message>
         <source>&amp;Keyboard shortcuts</source>
         <translation>键盘快捷键（&amp;K）</translation>
     </message>
     <message>
-        <source>All actions and their keys</source>
-        <translation>所有操作及其按键</translation>
-    </message>
-    <message>
         <source>&amp;About Lockscope</source>
         <translation>关于 Lockscope（&amp;A）</translation>
-    </message>
-    <message>
-        <source>Version and licence</source>
-        <translation>版本和许可证</translation>
     </message>
     <message>
         <source>Connection</source>
@@ -855,10 +807,6 @@
         <translation>为何是此状态？(&amp;W)</translation>
     </message>
     <message>
-        <source>Say why the lock is in its state, with the evidence</source>
-        <translation>说明锁为何处于此状态及其依据</translation>
-    </message>
-    <message>
         <source>Saved &amp;views</source>
         <translation>已保存的视图(&amp;V)</translation>
     </message>
@@ -869,10 +817,6 @@
     <message>
         <source>&amp;Save this view…</source>
         <translation>保存当前视图(&amp;S)…</translation>
-    </message>
-    <message>
-        <source>Keep this filter, order and choice of columns under a name</source>
-        <translation>以名称保存当前的筛选、排序和列选择</translation>
     </message>
     <message>
         <source>&amp;Groups</source>
@@ -891,64 +835,16 @@
         <translation>减少动画(&amp;M)</translation>
     </message>
     <message>
-        <source>Marks of what has changed stand still instead of fading</source>
-        <translation>变化标记保持静止，不再渐隐</translation>
-    </message>
-    <message>
         <source>&amp;Find my locks…</source>
         <translation>查找我的锁（&amp;F）…</translation>
-    </message>
-    <message>
-        <source>Sample the keys for patterns that name locks</source>
-        <translation>抽样键，找出像锁的键名模式</translation>
-    </message>
-    <message>
-        <source>&amp;Lock families…</source>
-        <translation>锁家族（&amp;L）…</translation>
-    </message>
-    <message>
-        <source>The lock libraries that are known, and your own declarations</source>
-        <translation>已知的锁库，以及您自己的声明</translation>
-    </message>
-    <message>
-        <source>Ar&amp;m writes…</source>
-        <translation>解锁写入(&amp;M)…</translation>
-    </message>
-    <message>
-        <source>Let this window write to production for ten minutes at most</source>
-        <translation>让此窗口可以写入生产环境，最多十分钟</translation>
     </message>
     <message>
         <source>&amp;Audit log…</source>
         <translation>审计日志(&amp;A)…</translation>
     </message>
     <message>
-        <source>What operators did, why, and with what outcome</source>
-        <translation>操作者做了什么、为什么、结果如何</translation>
-    </message>
-    <message>
         <source>Show the &amp;value…</source>
         <translation>显示值(&amp;V)…</translation>
-    </message>
-    <message>
-        <source>What stands in the key, as text, bytes or elements</source>
-        <translation>键中的内容：文本、字节或元素</translation>
-    </message>
-    <message>
-        <source>Show all of this &amp;holder</source>
-        <translation>显示此持有者的全部锁(&amp;H)</translation>
-    </message>
-    <message>
-        <source>Filter the table for everything that this holder has</source>
-        <translation>筛选出此持有者的所有锁</translation>
-    </message>
-    <message>
-        <source>What the server is, how whole the picture is, and what we cost it</source>
-        <translation>服务器的情况、画面是否完整，以及我们造成的负载</translation>
-    </message>
-    <message>
-        <source>Show or hide the locks that you hold yourself</source>
-        <translation>显示或隐藏您自己持有的锁</translation>
     </message>
     <message>
         <source>Ser&amp;ver</source>
@@ -963,168 +859,280 @@
         <translation>压力实验室(&amp;B)</translation>
     </message>
     <message>
-        <source>Try whether a lock strategy holds, and how fast it is</source>
-        <translation>试验一种加锁策略能否守住、有多快</translation>
-    </message>
-    <message>
         <source>Docto&amp;r</source>
         <translation>诊断(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Whether this deployment is safe for locks, and what it allows</source>
-        <translation>此部署对锁是否安全，以及它允许什么</translation>
     </message>
     <message>
         <source>C&amp;onnections…</source>
         <translation>连接(&amp;O)…</translation>
     </message>
     <message>
-        <source>The saved connections: add, change, try out and open them</source>
-        <translation>已保存的连接：添加、修改、测试和打开</translation>
-    </message>
-    <message>
         <source>New &amp;window…</source>
         <translation>新窗口(&amp;W)…</translation>
-    </message>
-    <message>
-        <source>Watch a further server in a window of its own</source>
-        <translation>在单独的窗口中观察另一台服务器</translation>
-    </message>
-    <message>
-        <source>F&amp;old short-lived locks</source>
-        <translation>折叠短暂的锁（&amp;O）</translation>
-    </message>
-    <message>
-        <source>Give locks that come and go within seconds one row for all with such names; never those that are at fault</source>
-        <translation>几秒内来去的锁按名称模式合为一行；有问题的锁从不折叠</translation>
-    </message>
-    <message>
-        <source>Let the row of a lock that has ended fade for a second</source>
-        <translation>已结束的锁，其行在一秒内淡出</translation>
     </message>
     <message>
         <source>&amp;Save this connection…</source>
         <translation>保存此连接(&amp;S)…</translation>
     </message>
     <message>
-        <source>Keep the server of this window under a name</source>
-        <translation>以一个名称保存此窗口的服务器</translation>
-    </message>
-    <message>
         <source>&amp;Try the sandbox</source>
         <translation>试用沙箱(&amp;T)</translation>
-    </message>
-    <message>
-        <source>A private server with demo locks, to try everything without harm</source>
-        <translation>带演示锁的私有服务器，可以放心尝试一切</translation>
-    </message>
-    <message>
-        <source>Copy a l&amp;ink to it</source>
-        <translation>复制它的链接(&amp;I)</translation>
-    </message>
-    <message>
-        <source>Copy a link that opens this server and this lock elsewhere</source>
-        <translation>复制一个链接，在别处打开此服务器和此锁</translation>
     </message>
     <message>
         <source>Copy an incident &amp;note</source>
         <translation>复制事件记录(&amp;N)</translation>
     </message>
     <message>
-        <source>Copy Markdown for the ticket: the lock, its holder, the evidence, and what was done</source>
-        <translation>复制用于工单的 Markdown：锁、持有者、依据以及所做的操作</translation>
-    </message>
-    <message>
         <source>Go &amp;to…</source>
         <translation>转到(&amp;T)…</translation>
-    </message>
-    <message>
-        <source>Type a key, a holder, a host, a command, a saved connection or a view, and go there</source>
-        <translation>输入键、持有者、主机、命令、已保存的连接或视图，即可转到</translation>
     </message>
     <message>
         <source>Wall board</source>
         <translation>看板</translation>
     </message>
     <message>
-        <source>Fill the screen with what a team looks at from a distance; Esc closes it</source>
-        <translation>用团队在远处查看的内容填满屏幕；按 Esc 关闭</translation>
-    </message>
-    <message>
         <source>H&amp;ide tokens and hosts</source>
         <translation>隐藏令牌和主机(&amp;I)</translation>
-    </message>
-    <message>
-        <source>Presentation mode: nobody who looks on sees a token or a host, and nothing can be ended</source>
-        <translation>演示模式：旁观者看不到令牌和主机，也不能结束任何锁</translation>
-    </message>
-    <message>
-        <source>&amp;Time line</source>
-        <translation>时间线(&amp;T)</translation>
-    </message>
-    <message>
-        <source>Unfold who held what, lock by lock; drag it to see the past</source>
-        <translation>展开谁持有过什么，逐个锁显示；拖动即可查看过去</translation>
     </message>
     <message>
         <source>&amp;Previous change</source>
         <translation>上一次变化(&amp;P)</translation>
     </message>
     <message>
-        <source>Go back to when the selected lock was taken or let go of</source>
-        <translation>回到所选锁被获取或释放的时刻</translation>
-    </message>
-    <message>
         <source>&amp;Next change</source>
         <translation>下一次变化(&amp;N)</translation>
-    </message>
-    <message>
-        <source>Go on to when the selected lock was taken or let go of</source>
-        <translation>前进到所选锁被获取或释放的时刻</translation>
-    </message>
-    <message>
-        <source>Ba&amp;ck to the present</source>
-        <translation>回到现在(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Show what is now</source>
-        <translation>显示当前状态</translation>
     </message>
     <message>
         <source>&amp;History</source>
         <translation>历史(&amp;H)</translation>
     </message>
     <message>
-        <source>Who held which lock, when, for how long, and how it ended</source>
-        <translation>谁持有过哪个锁、何时、多久以及如何结束</translation>
-    </message>
-    <message>
         <source>Al&amp;erts</source>
         <translation>告警(&amp;E)</translation>
     </message>
     <message>
-        <source>Show or hide what is wrong with the locks</source>
+        <source>Add, edit, test and open saved connections</source>
+        <translation>已保存的连接：添加、修改、测试和打开</translation>
+    </message>
+    <message>
+        <source>Save this window&apos;s connection under a name</source>
+        <translation>以一个名称保存此窗口的服务器</translation>
+    </message>
+    <message>
+        <source>Watch another server in a new window</source>
+        <translation>在单独的窗口中观察另一台服务器</translation>
+    </message>
+    <message>
+        <source>Open a private server with demo locks to try features safely</source>
+        <translation>带演示锁的私有服务器，可以放心尝试一切</translation>
+    </message>
+    <message>
+        <source>Sample the keyspace to find lock patterns</source>
+        <translation>抽样键，找出像锁的键名模式</translation>
+    </message>
+    <message>
+        <source>&amp;Lock libraries…</source>
+        <translation>锁库（&amp;L）…</translation>
+    </message>
+    <message>
+        <source>Show supported lock libraries and your own declarations</source>
+        <translation>已知的锁库，以及您自己的声明</translation>
+    </message>
+    <message>
+        <source>Rescan the keyspace now</source>
+        <translation>立即重新读取整个键空间</translation>
+    </message>
+    <message>
+        <source>&amp;Deep scan</source>
+        <translation>深度扫描(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Read every candidate key instead of sampling large groups</source>
+        <translation>读取每个候选键，而不是对大的分组抽样</translation>
+    </message>
+    <message>
+        <source>Enable keyspace notifications on the server, after confirmation</source>
+        <translation>先询问，再在服务器上打开键空间通知</translation>
+    </message>
+    <message>
+        <source>Enable wr&amp;ites…</source>
+        <translation>启用写入(&amp;M)…</translation>
+    </message>
+    <message>
+        <source>Allow this window to write to production for up to 10 minutes</source>
+        <translation>让此窗口可以写入生产环境，最多十分钟</translation>
+    </message>
+    <message>
+        <source>Show operator actions with their reasons and outcomes</source>
+        <translation>操作者做了什么、为什么、结果如何</translation>
+    </message>
+    <message>
+        <source>Acquire a lock manually</source>
+        <translation>自己取得一把锁</translation>
+    </message>
+    <message>
+        <source>Review and force-release the selected locks</source>
+        <translation>先查看由谁持有，再释放所选的锁</translation>
+    </message>
+    <message>
+        <source>Search a&amp;gain</source>
+        <translation>再次查看（&amp;L）</translation>
+    </message>
+    <message>
+        <source>Read the selected lock from the server again</source>
+        <translation>再次向服务器查询所选的锁</translation>
+    </message>
+    <message>
+        <source>Explain the lock&apos;s state and show the evidence</source>
+        <translation>说明锁为何处于此状态及其依据</translation>
+    </message>
+    <message>
+        <source>Show the key&apos;s value as text, bytes or elements</source>
+        <translation>键中的内容：文本、字节或元素</translation>
+    </message>
+    <message>
+        <source>Show all locks of this &amp;holder</source>
+        <translation>显示此持有者的全部锁(&amp;H)</translation>
+    </message>
+    <message>
+        <source>Filter the table to this holder&apos;s locks</source>
+        <translation>筛选出此持有者的所有锁</translation>
+    </message>
+    <message>
+        <source>Copy the lock in the JSON format of lockscope-cli</source>
+        <translation>按 lockscope-cli 列出的形式复制此锁</translation>
+    </message>
+    <message>
+        <source>Copy commands that inspect the lock and release it with compare-and-delete</source>
+        <translation>复制查看此锁并以“比较后删除”方式释放它的命令</translation>
+    </message>
+    <message>
+        <source>Copy l&amp;ink</source>
+        <translation>复制它的链接(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Copy a link that opens this lock on this server</source>
+        <translation>复制一个链接，在别处打开此服务器和此锁</translation>
+    </message>
+    <message>
+        <source>Copy a Markdown summary of the lock, holder, evidence and actions</source>
+        <translation>复制用于工单的 Markdown：锁、持有者、依据以及所做的操作</translation>
+    </message>
+    <message>
+        <source>Move the focus to the filter</source>
+        <translation>在筛选框中输入</translation>
+    </message>
+    <message>
+        <source>Freeze the table while watching continues (Space in the table)</source>
+        <translation>让表格保持不动；观察仍在继续（在表格中：空格键）</translation>
+    </message>
+    <message>
+        <source>Gr&amp;oup short-lived locks</source>
+        <translation>折叠短暂的锁（&amp;O）</translation>
+    </message>
+    <message>
+        <source>Show similar short-lived locks as one row, except those with problems</source>
+        <translation>几秒内来去的锁按名称模式合为一行；有问题的锁从不折叠</translation>
+    </message>
+    <message>
+        <source>Save the current filter, sort order and columns</source>
+        <translation>以名称保存当前的筛选、排序和列选择</translation>
+    </message>
+    <message>
+        <source>Move the focus to the lock table</source>
+        <translation>把键盘焦点移到锁的表格</translation>
+    </message>
+    <message>
+        <source>Search for a key, holder, host, command, saved connection or view</source>
+        <translation>输入键、持有者、主机、命令、已保存的连接或视图，即可转到</translation>
+    </message>
+    <message>
+        <source>Show server details, scan coverage and the load that Lockscope generates</source>
+        <translation>服务器的情况、画面是否完整，以及我们造成的负载</translation>
+    </message>
+    <message>
+        <source>Check whether this deployment is safe for locks, and review permissions</source>
+        <translation>此部署对锁是否安全，以及它允许什么</translation>
+    </message>
+    <message>
+        <source>Test the safety and speed of a locking strategy</source>
+        <translation>试验一种加锁策略能否守住、有多快</translation>
+    </message>
+    <message>
+        <source>Show or hide the locks that you hold</source>
+        <translation>显示或隐藏您自己持有的锁</translation>
+    </message>
+    <message>
+        <source>Show or hide alerts</source>
         <translation>显示或隐藏锁的问题</translation>
+    </message>
+    <message>
+        <source>Pause the event stream; new events are buffered</source>
+        <translation>让事件流保持不动；事件仍会保留</translation>
+    </message>
+    <message>
+        <source>Keep a released or expired lock visible for one second</source>
+        <translation>已结束的锁，其行在一秒内淡出</translation>
+    </message>
+    <message>
+        <source>Highlight changes without animation</source>
+        <translation>变化标记保持静止，不再渐隐</translation>
+    </message>
+    <message>
+        <source>Follow the desktop&apos;s light or dark setting</source>
+        <translation>按桌面设置使用浅色或深色</translation>
+    </message>
+    <message>
+        <source>Show a full-screen dashboard; Esc closes it</source>
+        <translation>用团队在远处查看的内容填满屏幕；按 Esc 关闭</translation>
+    </message>
+    <message>
+        <source>Presentation mode: hide tokens and hosts, and disable force-release</source>
+        <translation>演示模式：旁观者看不到令牌和主机，也不能释放任何锁</translation>
+    </message>
+    <message>
+        <source>Switch to full screen</source>
+        <translation>占满整个屏幕</translation>
+    </message>
+    <message>
+        <source>&amp;Timeline</source>
+        <translation>时间线(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Show the holders of each lock over time; drag to go back in time</source>
+        <translation>展开谁持有过什么，逐个锁显示；拖动即可查看过去</translation>
+    </message>
+    <message>
+        <source>Go to the previous acquisition or release of the selected lock</source>
+        <translation>回到所选锁被获取或释放的时刻</translation>
+    </message>
+    <message>
+        <source>Go to the next acquisition or release of the selected lock</source>
+        <translation>前进到所选锁被获取或释放的时刻</translation>
+    </message>
+    <message>
+        <source>Ba&amp;ck to live</source>
+        <translation>返回实时视图(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Return to the live view</source>
+        <translation>显示当前状态</translation>
+    </message>
+    <message>
+        <source>Show who held each lock, for how long, and how each hold ended</source>
+        <translation>谁持有过哪个锁、何时、多久以及如何结束</translation>
+    </message>
+    <message>
+        <source>List all actions and their shortcuts</source>
+        <translation>所有操作及其按键</translation>
+    </message>
+    <message>
+        <source>Version and license</source>
+        <translation>版本和许可证</translation>
     </message>
 </context>
 <context>
     <name>lockscope::ActivityModel</name>
-    <message>
-        <source>Told by the server&apos;s notification</source>
-        <translation>由服务器的通知得知</translation>
-    </message>
-    <message>
-        <source>Found by reading the key</source>
-        <translation>通过读取该键发现</translation>
-    </message>
-    <message>
-        <source>Found by a pass over the key space; it happened some time before</source>
-        <translation>由一轮键空间扫描发现；实际发生在此之前</translation>
-    </message>
-    <message>
-        <source>Time</source>
-        <translation>时间</translation>
-    </message>
     <message>
         <source>Event</source>
         <translation>事件</translation>
@@ -1142,28 +1150,60 @@
         <translation>TTL</translation>
     </message>
     <message>
-        <source>events since %1 may be missing; the state was read anew</source>
-        <translation>%1 以来的事件可能有遗漏；状态已重新读取</translation>
+        <source>Reported by a keyspace notification</source>
+        <translation>由服务器的通知得知</translation>
     </message>
     <message>
-        <source>%1, before it %2</source>
-        <translation>%1，之前为 %2</translation>
+        <source>Detected by reading the key</source>
+        <translation>通过读取该键发现</translation>
     </message>
     <message>
-        <source>Client tracking named the key; it was read then</source>
+        <source>Reported by client tracking, then confirmed by reading the key</source>
         <translation>客户端跟踪报出了该键，随后读取了它</translation>
     </message>
     <message>
-        <source>Nobody said whether it was released, or expired, in between</source>
+        <source>Detected by a scan; the change happened earlier</source>
+        <translation>由一轮键空间扫描发现；实际发生在此之前</translation>
+    </message>
+    <message>
+        <source>The hold ended before its holder could be read</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Inferred from the server&apos;s state: the lock disappeared before its TTL expired</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server did not report whether the previous hold was released or expired</source>
         <translation>没有人说明它在此期间是被释放了，还是到期了</translation>
     </message>
     <message>
-        <source>Nobody said how it ended: it is gone, and its time was over</source>
-        <translation>没有人说明它是怎样结束的：它已不在，而且时间已到</translation>
+        <source>Inferred: the lock was gone after its expiry time</source>
+        <translation>没有人说明它是怎样过期的：它已不在，而且时间已到</translation>
     </message>
     <message>
-        <source>Nobody said how it ended: it is gone before its time, released or evicted</source>
+        <source>Inferred: the lock disappeared before its expiry time, so it was released or evicted</source>
         <translation>没有人说明它是怎样结束的：它在到期之前就不在了，被释放或被驱逐</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>events since %1 may be missing; all locks were rescanned</source>
+        <translation>%1 以来的事件可能有遗漏；状态已重新读取</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>Force-released by %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, previously %2</source>
+        <translation>%1，之前为 %2</translation>
     </message>
 </context>
 <context>
@@ -1171,10 +1211,6 @@
     <message>
         <source>Recent events</source>
         <translation>最近事件</translation>
-    </message>
-    <message>
-        <source>Paused; newer events are kept back</source>
-        <translation>已暂停；较新的事件暂不显示</translation>
     </message>
     <message>
         <source>Only %1</source>
@@ -1189,257 +1225,321 @@
         <translation>最新的在前：%1</translation>
     </message>
     <message>
-        <source>Earlier events: on the time line</source>
+        <source>Paused; new events are buffered</source>
+        <translation>已暂停；较新的事件暂不显示</translation>
+    </message>
+    <message>
+        <source>Earlier events are on the timeline</source>
         <translation>更早的事件：见时间线</translation>
     </message>
 </context>
 <context>
     <name>lockscope::Afterwards</name>
     <message>
-        <source>the worker goes on and fails at the end of the job; the stalled check puts the job back</source>
-        <translation>工作进程继续运行，在作业结束时失败；停滞检查会把作业放回队列</translation>
-    </message>
-    <message>
-        <source>it goes on; it notes at its end that it held the lock for too long</source>
-        <translation>它继续运行；结束时会记录持锁时间过长</translation>
-    </message>
-    <message>
-        <source>its `HandleLostToken` fires at the next renewal</source>
-        <translation>下次续期时触发其 `HandleLostToken`</translation>
-    </message>
-    <message>
-        <source>is told by HandleLostToken. A dead reader&apos;s id stays while other readers keep the set alive</source>
-        <translation>由 HandleLostToken 得知。只要其他读者维持该集合，已死读者的标识就会保留</translation>
-    </message>
-    <message>
-        <source>is told by HandleLostToken</source>
-        <translation>由 HandleLostToken 得知</translation>
-    </message>
-    <message>
-        <source>it goes on; acquiring once more it may take the key again</source>
-        <translation>它继续运行；再次获取时可能重新取得该键</translation>
-    </message>
-    <message>
-        <source>it goes on; extending and releasing it fail</source>
-        <translation>它继续运行；延长和释放都会失败</translation>
-    </message>
-    <message>
-        <source>it goes on; at its end it deletes the key whoever holds it, if its own clock says that it has not expired</source>
-        <translation>它继续运行；结束时若其自身时钟认为尚未过期，则无论谁持有都会删除该键</translation>
-    </message>
-    <message>
-        <source>it goes on; its `release` then raises `NotAcquired`</source>
-        <translation>它继续运行；之后 `release` 抛出 `NotAcquired`</translation>
-    </message>
-    <message>
-        <source>it goes on; `Refresh` and `Release` then fail</source>
-        <translation>它继续运行；之后 `Refresh` 和 `Release` 失败</translation>
-    </message>
-    <message>
-        <source>is told at its next renewal; the redlock variants may take it again on nodes that lost it</source>
-        <translation>在下次续期时得知；redlock 变体可能在失去它的节点上重新取得</translation>
-    </message>
-    <message>
-        <source>keeps running; its watchdog stops within 10 s, its `unlock()` throws; the lock does not come back</source>
-        <translation>继续运行；其看门狗在 10 秒内停止，`unlock()` 抛出异常；锁不会回来</translation>
-    </message>
-    <message>
-        <source>keeps running; its `unlock()` throws</source>
-        <translation>继续运行；其 `unlock()` 抛出异常</translation>
-    </message>
-    <message>
-        <source>keeps running; its `release()` fails, `tryRelease()` answers false</source>
-        <translation>继续运行；其 `release()` 失败，`tryRelease()` 返回 false</translation>
-    </message>
-    <message>
-        <source>keeps running; its `unlock()` throws. A crashed reader&apos;s field stays while others renew the lock</source>
-        <translation>继续运行；其 `unlock()` 抛出异常。只要其他读者续期，崩溃读者的字段就会保留</translation>
-    </message>
-    <message>
-        <source>gives its permit back too: then there is one too many</source>
-        <translation>它也会归还许可：于是会多出一个</translation>
-    </message>
-    <message>
-        <source>it goes on; extending and unlocking it find no quorum</source>
-        <translation>它继续运行；延长和解锁得不到多数</translation>
-    </message>
-    <message>
-        <source>its context is cancelled at once, as soon as it has lost the majority</source>
-        <translation>一旦失去多数，其上下文立即被取消</translation>
-    </message>
-    <message>
-        <source>nothing: the job runs on. Locks without a job are collected every 600 s</source>
-        <translation>无影响：作业继续运行。没有作业的锁每 600 秒回收一次</translation>
-    </message>
-    <message>
-        <source>its next renewal reports the loss; `unlock()` throws `ConcurrentModificationException`</source>
-        <translation>其下次续期报告丢失；`unlock()` 抛出 `ConcurrentModificationException`</translation>
-    </message>
-    <message>
-        <source>keeps running; its next `refresh()` fails unless the lock is free, and then takes it again</source>
-        <translation>继续运行；下次 `refresh()` 失败，除非锁空闲，那时会重新取得</translation>
-    </message>
-    <message>
-        <source>A job that stalls a second time fails for good (`maxStalledCount` is 1 by default), and a release makes it stall. If the worker is dead, its lock ends by itself within the lease</source>
-        <translation>第二次停滞的任务会永久失败（`maxStalledCount` 默认为 1），而释放会使它停滞。如果工作进程已死，其锁会在租约内自行结束</translation>
-    </message>
-    <message>
-        <source>it goes on, and its `refresh` fails; before 13.24 a unique job deletes the key at its end whoever holds it</source>
-        <translation>它继续运行，其 `refresh` 会失败；13.24 之前，唯一任务结束时无论由谁持有都会删除该键</translation>
-    </message>
-    <message>
-        <source>goes on with the file; giving its lock back it takes one away from who holds it by then</source>
-        <translation>它继续处理文件；归还自己的锁时，会从届时的持有者那里减去一个</translation>
-    </message>
-    <message>
-        <source>if it is alive, it is told and lines up again; if it is dead, the next one gets the lock</source>
-        <translation>如果它仍存活，会得到通知并重新排队；如果已死，下一个会取得锁</translation>
-    </message>
-    <message>
-        <source>keeps running; if another has taken the same token by then, its `unlock` gives that one back, too: one holder too many</source>
-        <translation>继续运行；如果届时别人取得了相同的令牌，它的 `unlock` 也会归还那个令牌：多出一个持有者</translation>
-    </message>
-    <message>
-        <source>A holder that lives takes the lock back with its next `refresh()`, if nobody else has taken it by then. Take over instead: a token in its place makes the refresh fail</source>
-        <translation>仍然存活的持有者会在下一次 `refresh()` 时重新取得该锁，前提是届时没有别人取得。请改为接管：换上另一个令牌会使 refresh 失败</translation>
-    </message>
-    <message>
-        <source>it goes on restoring messages that nobody confirmed; another worker may do so too</source>
-        <translation>它继续恢复未被确认的消息；其他工作进程也可能这样做</translation>
-    </message>
-    <message>
-        <source>the scheduler fails at its next tick; the next one takes over when it asks again, after up to `max_interval`</source>
-        <translation>调度器在下一次运行时失败；下一个调度器再次询问时接管，最迟在 `max_interval` 之后</translation>
-    </message>
-    <message>
-        <source>the task goes on, the same task may start again; at its end it deletes the key whoever holds it</source>
-        <translation>任务继续运行，同一任务可能再次启动；结束时无论谁持有都会删除该键</translation>
-    </message>
-    <message>
-        <source>it goes on computing the value; another process may compute it too</source>
-        <translation>它继续计算该值；其他进程也可能同时计算</translation>
-    </message>
-    <message>
-        <source>it goes on scheduling and its heartbeat prolongs the next one&apos;s lock; at its end it deletes the key whoever holds it</source>
-        <translation>它继续调度，其心跳会延长下一个持有者的锁；结束时无论谁持有都会删除该键</translation>
-    </message>
-    <message>
-        <source>it goes on; its release then reports the other owner</source>
-        <translation>它继续运行；之后释放时报告另一个所有者</translation>
-    </message>
-    <message>
-        <source>it goes on; renewing it fails</source>
-        <translation>它继续运行；续期会失败</translation>
-    </message>
-    <message>
-        <source>it goes on; its release then throws `LockReleaseException`</source>
-        <translation>它继续运行；之后释放时抛出 `LockReleaseException`</translation>
-    </message>
-    <message>
-        <source>it is told at its next renewal, which by default throws</source>
-        <translation>它在下次续期时得知，默认会抛出异常</translation>
-    </message>
-    <message>
-        <source>a slow holder may delete the next one&apos;s lock at its end</source>
-        <translation>缓慢的持有者结束时可能删除下一个持有者的锁</translation>
-    </message>
-    <message>
-        <source>it goes on; its renewal does not take the key again</source>
-        <translation>它继续运行；续期不会重新取得该键</translation>
-    </message>
-    <message>
-        <source>nothing: it only keeps the same task from being queued again</source>
-        <translation>无影响：它只是防止同一任务再次入队</translation>
-    </message>
-    <message>
-        <source>it goes on until `Unlock` or `Extend` fails; with `WithSetNXOnExtend` it takes a missing key again</source>
-        <translation>它继续运行，直到 `Unlock` 或 `Extend` 失败；使用 `WithSetNXOnExtend` 时会重新取得缺失的键</translation>
-    </message>
-    <message>
-        <source>it goes on; its `release` then raises `LockNotOwnedError`</source>
-        <translation>它继续运行；之后 `release` 抛出 `LockNotOwnedError`</translation>
-    </message>
-    <message>
-        <source>the job goes on; without `safeUpdate` its end deletes or shortens the key whoever holds it</source>
-        <translation>作业继续运行；没有 `safeUpdate` 时，其结束会删除或缩短该键，无论谁持有</translation>
-    </message>
-    <message>
-        <source>it goes on; its release then throws `LostLockException`</source>
-        <translation>它继续运行；之后释放时抛出 `LostLockException`</translation>
-    </message>
-    <message>
-        <source>it may come back: its timer creates a missing key again at the next half of the lease, unless another one has it</source>
-        <translation>它可能回来：除非已被他人持有，其定时器会在租约下一个一半处重新创建缺失的键</translation>
-    </message>
-    <message>
-        <source>it goes on; its `release` then raises `ReleaseUnlockedLock`</source>
-        <translation>它继续运行；之后 `release` 抛出 `ReleaseUnlockedLock`</translation>
-    </message>
-    <message>
-        <source>it goes on; `extend` and `release` then find no quorum</source>
-        <translation>它继续运行；之后 `extend` 和 `release` 得不到多数</translation>
-    </message>
-    <message>
-        <source>it goes on; waiters notice within 3 s</source>
-        <translation>它继续运行；等待者在 3 秒内察觉</translation>
-    </message>
-    <message>
-        <source>it goes on; extending creates a missing key again unless told otherwise</source>
-        <translation>它继续运行；除非另有设置，延长会重新创建缺失的键</translation>
-    </message>
-    <message>
-        <source>it may come back: its renewal creates a missing key again within 6 s</source>
-        <translation>它可能回来：续期会在 6 秒内重新创建缺失的键</translation>
-    </message>
-    <message>
-        <source>its watcher tells the program at the next renewal</source>
-        <translation>其监视线程在下次续期时通知程序</translation>
-    </message>
-    <message>
-        <source>it goes on; another request may write the same session</source>
-        <translation>它会继续运行；另一个请求可能写入同一会话</translation>
-    </message>
-    <message>
-        <source>it goes on; its `release` then fails</source>
-        <translation>它会继续运行；之后它的 `release` 会失败</translation>
-    </message>
-    <message>
-        <source>it goes on; its `unlock` then fails</source>
-        <translation>它会继续运行；之后它的 `unlock` 会失败</translation>
-    </message>
-    <message>
-        <source>the job runs on, and one more may start beside it</source>
-        <translation>任务继续运行，旁边可能再启动一个</translation>
-    </message>
-    <message>
-        <source>the job runs on, and the same may be queued once more</source>
-        <translation>任务继续运行，同一任务可能再次入队</translation>
-    </message>
-    <message>
-        <source>the job runs on, and another worker may start it, too</source>
-        <translation>任务继续运行，另一个工作进程也可能启动它</translation>
-    </message>
-    <message>
-        <source>it goes on; its next `refresh()` fails</source>
-        <translation>它会继续运行；下一次 `refresh()` 会失败</translation>
-    </message>
-    <message>
-        <source>In versions 1.9.4 to 1.12 the worker then renews the lock that is gone without a pause, tens of thousands of times a second, until its program ends. Close its connection, or let the lease run out</source>
-        <translation>在 1.9.4 到 1.12 版本中，工作进程随后会不停地续期已不存在的锁，每秒数万次，直到程序结束。请关闭其连接，或让租约自行到期</translation>
-    </message>
-    <message>
         <source>the old holder will not notice</source>
         <translation>原持有者不会察觉</translation>
     </message>
     <message>
-        <source>the old holder will not notice; the waiters line up again by themselves</source>
+        <source>the worker keeps running and fails at the end of the job; the stalled-job check requeues the job</source>
+        <translation>工作进程继续运行，在作业结束时失败；停滞检查会把作业恢复队列</translation>
+    </message>
+    <message>
+        <source>A release stalls the job, and a job that stalls twice fails permanently (`maxStalledCount` is 1 by default). If the worker is dead, the lock expires within its TTL</source>
+        <translation>第二次停滞的任务会永久失败（`maxStalledCount` 默认为 1），而释放会使它停滞。如果工作进程已死，其锁会在租约内自动过期</translation>
+    </message>
+    <message>
+        <source>the holder keeps running and later logs that it held the lock too long</source>
+        <translation>它继续运行；结束时会记录持锁时间过长</translation>
+    </message>
+    <message>
+        <source>the holder&apos;s `HandleLostToken` fires at the next renewal</source>
+        <translation>下次续期时触发其 `HandleLostToken`</translation>
+    </message>
+    <message>
+        <source>the holder is notified through HandleLostToken. A dead reader&apos;s ID remains while other readers keep the set alive</source>
+        <translation>由 HandleLostToken 得知。只要其他读者维持该集合，已死读者的标识就会保留</translation>
+    </message>
+    <message>
+        <source>the holder is notified through HandleLostToken</source>
+        <translation>由 HandleLostToken 得知</translation>
+    </message>
+    <message>
+        <source>the holder keeps running, and can recreate the key if it acquires the lock again</source>
+        <translation>它继续运行；再次获取时可能重新取得该键</translation>
+    </message>
+    <message>
+        <source>the holder keeps running, and its `refresh` fails; before 13.24, a unique job deletes the key when it finishes, even if another client holds the lock</source>
+        <translation>它继续运行，其 `refresh` 会失败；13.24 之前，唯一任务结束时无论由谁持有都会删除该键</translation>
+    </message>
+    <message>
+        <source>the holder keeps running, and cannot extend or release the lock</source>
+        <translation>它继续运行；延长和释放都会失败</translation>
+    </message>
+    <message>
+        <source>the holder keeps using the file; its later unlock removes another holder&apos;s lock, if there is one</source>
+        <translation>它继续处理文件；归还自己的锁时，会从届时的持有者那里减去一个</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; when it finishes, it deletes the key even if another client holds the lock, unless its own clock shows that the lock has expired</source>
+        <translation>它继续运行；结束时若其自身时钟认为尚未过期，则无论谁持有都会删除该键</translation>
+    </message>
+    <message>
+        <source>the holder is not notified and keeps running</source>
+        <translation>持有者不会收到通知，并继续运行</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; its `release` then raises `NotAcquired`</source>
+        <translation>它继续运行；之后 `release` 抛出 `NotAcquired`</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; `Refresh` and `Release` then fail</source>
+        <translation>它继续运行；之后 `Refresh` 和 `Release` 失败</translation>
+    </message>
+    <message>
+        <source>the old holder will not notice; waiters rejoin the queue automatically</source>
         <translation>原持有者不会察觉；等待者会自行重新排队</translation>
+    </message>
+    <message>
+        <source>the holder detects the loss at its next renewal; the redlock variants may reacquire the lock on nodes that lost it</source>
+        <translation>在下次续期时得知；redlock 变体可能在失去它的节点上重新取得</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; its watchdog stops within 10 s and `unlock()` throws; the lock is not recreated</source>
+        <translation>持有者继续运行；其看门狗在 10 秒内停止，`unlock()` 抛出异常；锁不会重建</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; its `unlock()` throws</source>
+        <translation>继续运行；其 `unlock()` 抛出异常</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; its `release()` fails and `tryRelease()` returns false</source>
+        <translation>继续运行；其 `release()` 失败，`tryRelease()` 返回 false</translation>
+    </message>
+    <message>
+        <source>a live waiter is notified and rejoins the queue; if the waiter is dead, the next one gets the lock</source>
+        <translation>如果它仍存活，会得到通知并重新排队；如果已死，下一个会取得锁</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; its `unlock()` throws. A crashed reader&apos;s field remains while others renew the lock</source>
+        <translation>继续运行；其 `unlock()` 抛出异常。只要其他读者续期，崩溃读者的字段就会保留</translation>
+    </message>
+    <message>
+        <source>the holder later returns its permit too, which creates an extra permit</source>
+        <translation>它也会归还许可：于是会多出一个</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; extend and unlock then fail to reach a quorum</source>
+        <translation>它继续运行；延长和解锁得不到多数</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; if another client has taken the same token, the holder&apos;s `unlock` returns it too, which allows an extra holder</source>
+        <translation>继续运行；如果届时别人取得了相同的令牌，它的 `unlock` 也会归还那个令牌：多出一个持有者</translation>
+    </message>
+    <message>
+        <source>the holder&apos;s context is canceled as soon as it loses the majority</source>
+        <translation>一旦失去多数，其上下文立即被取消</translation>
+    </message>
+    <message>
+        <source>the job keeps running. Locks without a job are reaped every 600 s</source>
+        <translation>无影响：作业继续运行。没有作业的锁每 600 秒回收一次</translation>
+    </message>
+    <message>
+        <source>the holder&apos;s next renewal reports the loss; `unlock()` throws `ConcurrentModificationException`</source>
+        <translation>其下次续期报告丢失；`unlock()` 抛出 `ConcurrentModificationException`</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; its next `refresh()` throws `LockConflictedException`</source>
+        <translation>持有者继续运行；其下一次 `refresh()` 抛出 `LockConflictedException`</translation>
+    </message>
+    <message>
+        <source>the holder keeps restoring unacknowledged messages; another worker may do the same</source>
+        <translation>它继续恢复未被确认的消息；其他工作进程也可能这样做</translation>
+    </message>
+    <message>
+        <source>the scheduler fails at its next tick; another scheduler takes over within `max_interval`</source>
+        <translation>调度器在下一次运行时失败；下一个调度器再次询问时接管，最迟在 `max_interval` 之后</translation>
+    </message>
+    <message>
+        <source>the task keeps running and may start a second time; when it finishes, it deletes the key even if another client holds the lock</source>
+        <translation>任务继续运行，同一任务可能再次启动；结束时无论谁持有都会删除该键</translation>
+    </message>
+    <message>
+        <source>the holder keeps computing the value; another process may compute it too</source>
+        <translation>它继续计算该值；其他进程也可能同时计算</translation>
+    </message>
+    <message>
+        <source>the holder keeps scheduling, and its heartbeat extends the next holder&apos;s lock; on exit, it deletes the key even if another client holds the lock</source>
+        <translation>它继续调度，其心跳会延长下一个持有者的锁；结束时无论谁持有都会删除该键</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; its release then reports a different owner</source>
+        <translation>它继续运行；之后释放时报告另一个所有者</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; its renewal fails</source>
+        <translation>它继续运行；续期会失败</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; its release then throws `LockReleaseException`</source>
+        <translation>它继续运行；之后释放时抛出 `LockReleaseException`</translation>
+    </message>
+    <message>
+        <source>the holder detects the loss at its next renewal, which throws by default</source>
+        <translation>它在下次续期时得知，默认会抛出异常</translation>
+    </message>
+    <message>
+        <source>a slow holder may delete the next holder&apos;s lock when it finishes</source>
+        <translation>缓慢的持有者结束时可能删除下一个持有者的锁</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; its renewal does not recreate the key</source>
+        <translation>它继续运行；续期不会重新取得该键</translation>
+    </message>
+    <message>
+        <source>the task is not affected; the lock only prevents duplicates from being queued</source>
+        <translation>无影响：它只是防止同一任务再次入队</translation>
+    </message>
+    <message>
+        <source>the holder keeps running until `Unlock` or `Extend` fails; with `WithSetNXOnExtend`, it recreates a missing key</source>
+        <translation>它继续运行，直到 `Unlock` 或 `Extend` 失败；使用 `WithSetNXOnExtend` 时会重新取得缺失的键</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; its `release` then raises `LockNotOwnedError`</source>
+        <translation>它继续运行；之后 `release` 抛出 `LockNotOwnedError`</translation>
+    </message>
+    <message>
+        <source>the job keeps running; without `safeUpdate`, it deletes the key or shortens its TTL when it finishes, even if another client holds the lock</source>
+        <translation>作业继续运行；没有 `safeUpdate` 时，其结束会删除或缩短该键，无论谁持有</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; its release then throws `LostLockException`</source>
+        <translation>它继续运行；之后释放时抛出 `LostLockException`</translation>
+    </message>
+    <message>
+        <source>the lock may reappear: the holder&apos;s timer recreates a missing key after half of the TTL, unless another client has acquired it</source>
+        <translation>它可能回来：除非已被他人持有，其定时器会在租约下一个一半处重新创建缺失的键</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; its `release` then raises `ReleaseUnlockedLock`</source>
+        <translation>它继续运行；之后 `release` 抛出 `ReleaseUnlockedLock`</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; `extend` and `release` then fail to reach a quorum</source>
+        <translation>它继续运行；之后 `extend` 和 `release` 得不到多数</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; waiters notice within 3 s</source>
+        <translation>它继续运行；等待者在 3 秒内察觉</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; by default, extending the lock recreates a missing key</source>
+        <translation>它继续运行；除非另有设置，延长会重新创建缺失的键</translation>
+    </message>
+    <message>
+        <source>the lock may reappear: the holder&apos;s renewal recreates a missing key within 6 s</source>
+        <translation>它可能回来：续期会在 6 秒内重新创建缺失的键</translation>
+    </message>
+    <message>
+        <source>the holder&apos;s watcher notifies the application at the next renewal</source>
+        <translation>其监视线程在下次续期时通知程序</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; another request may write to the same session</source>
+        <translation>它会继续运行；另一个请求可能写入同一会话</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; its `release` then fails</source>
+        <translation>它会继续运行；之后它的 `release` 会失败</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; its `unlock` then fails</source>
+        <translation>它会继续运行；之后它的 `unlock` 会失败</translation>
+    </message>
+    <message>
+        <source>the job keeps running, and another may start alongside it</source>
+        <translation>任务继续运行，旁边可能再启动一个</translation>
+    </message>
+    <message>
+        <source>the job keeps running, and a duplicate may be queued</source>
+        <translation>任务继续运行，同一任务可能再次入队</translation>
+    </message>
+    <message>
+        <source>the job keeps running, and another worker may also start it</source>
+        <translation>任务继续运行，另一个工作进程也可能启动它</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; its next `refresh()` fails</source>
+        <translation>它会继续运行；下一次 `refresh()` 会失败</translation>
+    </message>
+    <message>
+        <source>the request keeps running; it cannot write the session once another request has locked it</source>
+        <translation>请求继续运行；另一个请求锁定会话后，它将无法写入会话</translation>
+    </message>
+    <message>
+        <source>the request keeps running, and another request can rebuild the same cache entry</source>
+        <translation>请求继续运行，另一个请求可以重建同一缓存项</translation>
+    </message>
+    <message>
+        <source>the task keeps running, and another worker can start it or use its resources</source>
+        <translation>任务继续运行，另一个 worker 可以启动它或使用其资源</translation>
+    </message>
+    <message>
+        <source>the task keeps running; an exclusive task can start when no holder is left</source>
+        <translation>任务继续运行；没有持有者后，独占任务即可启动</translation>
+    </message>
+    <message>
+        <source>the job keeps running, and the same query can be queued again</source>
+        <translation>作业继续运行，同一查询可以再次入队</translation>
+    </message>
+    <message>
+        <source>another pull request can plan and apply the project</source>
+        <translation>另一个拉取请求可以对该项目执行 plan 和 apply</translation>
+    </message>
+    <message>
+        <source>the transaction stays open; if another transaction then changes the row, Seata cannot roll it back automatically</source>
+        <translation>事务保持打开；若另一事务随后修改该行，Seata 将无法自动回滚</translation>
+    </message>
+    <message>
+        <source>the task keeps running, and another server can run it at the same time</source>
+        <translation>任务继续运行，另一台服务器可以同时运行它</translation>
+    </message>
+    <message>
+        <source>the process keeps running and is not notified</source>
+        <translation>进程继续运行，且不会收到通知</translation>
+    </message>
+    <message>
+        <source>the request keeps running; its release then reports a failure</source>
+        <translation>请求继续运行；其释放操作随后报告失败</translation>
+    </message>
+    <message>
+        <source>the refresh continues, and another process can refresh the same entry</source>
+        <translation>刷新继续进行，另一个进程可以刷新同一条目</translation>
+    </message>
+    <message>
+        <source>the task keeps running, and the same task can start again</source>
+        <translation>任务继续运行，同一任务可以再次启动</translation>
+    </message>
+    <message>
+        <source>the job keeps running, and one more job can start</source>
+        <translation>作业继续运行，并且可以再启动一个作业</translation>
+    </message>
+    <message>
+        <source>the fetch continues, but its result is not stored</source>
+        <translation>获取继续进行，但其结果不会保存</translation>
+    </message>
+    <message>
+        <source>the job keeps running, and another job of the queue can start</source>
+        <translation>作业继续运行，队列中的另一个作业可以启动</translation>
+    </message>
+    <message>
+        <source>In versions 1.9.4 to 1.12, the worker then retries the renewal tens of thousands of times per second until it exits. Close its connection, or let the lock expire</source>
+        <translation>在 1.9.4 到 1.12 版本中，工作进程随后会不停地续期已不存在的锁，每秒数万次，直到程序结束。请关闭其连接，或让租约自行到期</translation>
     </message>
 </context>
 <context>
     <name>lockscope::AlertControl</name>
     <message numerus="yes">
-        <source>%Ln alerts: what is wrong with the locks, and what would help</source>
+        <source>%Ln alerts. Click for details and suggested actions.</source>
         <translation>
             <numerusform>%Ln 个告警：锁出了什么问题，以及怎样处理</numerusform>
         </translation>
@@ -1468,70 +1568,70 @@
         <translation>您的规则</translation>
     </message>
     <message>
-        <source>Faults</source>
-        <translation>错误</translation>
-    </message>
-    <message>
-        <source>What would fire now</source>
-        <translation>现在会触发什么</translation>
-    </message>
-    <message>
         <source>Rule</source>
         <translation>规则</translation>
-    </message>
-    <message>
-        <source>What</source>
-        <translation>内容</translation>
     </message>
     <message>
         <source>Locks</source>
         <translation>锁</translation>
     </message>
     <message>
-        <source>This file is no UTF-8 text: it cannot be edited here.</source>
-        <translation>此文件不是 UTF-8 文本：无法在此编辑。</translation>
-    </message>
-    <message>
-        <source>There is no rules file yet: the shipped rules are in use.</source>
-        <translation>尚无规则文件：正在使用内置规则。</translation>
-    </message>
-    <message>
-        <source>Saving makes one. The examples do nothing while they are comments.</source>
-        <translation>保存即可创建。示例在注释状态下不起作用。</translation>
-    </message>
-    <message>
         <source>Line %1: %2</source>
         <translation>第 %1 行：%2</translation>
     </message>
     <message>
-        <source>Nothing would fire now.</source>
+        <source>Errors</source>
+        <translation>错误</translation>
+    </message>
+    <message>
+        <source>Preview</source>
+        <translation>预览</translation>
+    </message>
+    <message>
+        <source>Alert</source>
+        <translation>内容</translation>
+    </message>
+    <message>
+        <source>This file is not valid UTF-8 and cannot be edited here.</source>
+        <translation>此文件不是 UTF-8 文本：无法在此编辑。</translation>
+    </message>
+    <message>
+        <source>There is no rules file yet. The default rules are in use.</source>
+        <translation>尚无规则文件：正在使用内置规则。</translation>
+    </message>
+    <message>
+        <source>Saving creates the file. The examples have no effect until you uncomment them.</source>
+        <translation>保存即可创建。示例在注释状态下不起作用。</translation>
+    </message>
+    <message>
+        <source>Fix the errors to see the preview.</source>
+        <translation>请先改正错误，才能看到现在会触发什么。</translation>
+    </message>
+    <message>
+        <source>The preview is unavailable because the locks cannot be read.</source>
+        <translation>目前看不到锁：无法得知会触发什么。</translation>
+    </message>
+    <message>
+        <source>No alerts would fire now.</source>
         <translation>现在不会触发任何告警。</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln alerts would fire now, if it stays so:</source>
+        <source>%Ln alerts would fire if these conditions persist:</source>
         <translation>
             <numerusform>如果情况不变，现在会触发 %Ln 个告警：</numerusform>
         </translation>
     </message>
     <message>
-        <source>Mend the faults to see what would fire now.</source>
-        <translation>请先改正错误，才能看到现在会触发什么。</translation>
-    </message>
-    <message>
-        <source>Saved; the rules are in use.</source>
+        <source>Saved. The rules are now active.</source>
         <translation>已保存；规则正在使用。</translation>
     </message>
     <message>
-        <source>Your changes are not saved.</source>
+        <source>You have unsaved changes.</source>
         <translation>您的更改尚未保存。</translation>
     </message>
     <message>
-        <source>Save keeps them; closing once more throws them away.</source>
+        <source>Click Save to keep them, or close again to discard them.</source>
         <translation>“保存”会保留更改；再次关闭则会丢弃更改。</translation>
-    </message>
-    <message>
-        <source>The locks are not seen at present: what would fire is not known.</source>
-        <translation>目前看不到锁：无法得知会触发什么。</translation>
     </message>
 </context>
 <context>
@@ -1544,36 +1644,12 @@
 <context>
     <name>lockscope::Alerts</name>
     <message>
-        <source>&apos;%1&apos;: a time is 500ms, 30s, 5m, 2h or 1d</source>
-        <translation>“%1”：时间写作 500ms、30s、5m、2h 或 1d</translation>
-    </message>
-    <message>
-        <source>&apos;%1&apos;: a whole number belongs there</source>
-        <translation>“%1”：此处应为整数</translation>
-    </message>
-    <message>
-        <source>&apos;%1&apos; is not known; there are ttl&lt; ttl&gt; held&lt; held&gt; renewals&gt; waiters&gt; missed&gt;</source>
-        <translation>未知的“%1”；可用的有 ttl&lt; ttl&gt; held&lt; held&gt; renewals&gt; waiters&gt; missed&gt;</translation>
-    </message>
-    <message>
-        <source>&apos;%1&apos;: there is only %2</source>
-        <translation>“%1”：只有 %2</translation>
-    </message>
-    <message>
         <source>the file is larger than 1 MiB</source>
         <translation>文件大于 1 MiB</translation>
     </message>
     <message>
         <source>the line is longer than 8192 bytes</source>
         <translation>此行超过 8192 字节</translation>
-    </message>
-    <message>
-        <source>a section is [rule NAME] or [hook NAME]; a name has up to 40 letters, digits, -, _ and .</source>
-        <translation>节的形式为 [rule 名称] 或 [hook 名称]；名称最多 40 个字母、数字、-、_ 和 .</translation>
-    </message>
-    <message>
-        <source>[%1] stands in line %2 already</source>
-        <translation>[%1] 已在第 %2 行</translation>
     </message>
     <message>
         <source>this hook has no &apos;command&apos;</source>
@@ -1588,136 +1664,16 @@
         <translation>超过 %1 条规则</translation>
     </message>
     <message>
-        <source>a line is KEY = VALUE, [SECTION] or # a comment</source>
-        <translation>一行应为 KEY = VALUE、[SECTION] 或 # 注释</translation>
-    </message>
-    <message>
-        <source>this belongs into a section: begin with [rule NAME]</source>
-        <translation>这应属于某一节：请以 [rule 名称] 开始</translation>
-    </message>
-    <message>
-        <source>&apos;%1&apos; stands in line %2 already</source>
-        <translation>“%1”已在第 %2 行</translation>
-    </message>
-    <message>
         <source>&apos;%1&apos; has no value</source>
         <translation>“%1”没有值</translation>
-    </message>
-    <message>
-        <source>&apos;enabled&apos; is yes or no</source>
-        <translation>“enabled”应为 yes 或 no</translation>
-    </message>
-    <message>
-        <source>&apos;limit&apos; is a time from 1s to 1h</source>
-        <translation>“limit”应为 1s 到 1h 的时间</translation>
-    </message>
-    <message>
-        <source>&apos;%1&apos; is not known; there are %2</source>
-        <translation>未知的“%1”；可用的有 %2</translation>
-    </message>
-    <message>
-        <source>&apos;%1&apos; is not known (did you mean &apos;%2&apos;?)</source>
-        <translation>未知的“%1”（是否指“%2”？）</translation>
-    </message>
-    <message>
-        <source>a condition is one word; behind renewals-missed, waiters, more-than and fewer-than stands a number</source>
-        <translation>条件是一个词；renewals-missed、waiters、more-than 和 fewer-than 之后跟一个数</translation>
-    </message>
-    <message>
-        <source>&apos;severity&apos; is info, warning or critical</source>
-        <translation>“severity”应为 info、warning 或 critical</translation>
-    </message>
-    <message>
-        <source>Nothing is known of the locks: %1</source>
-        <translation>锁的情况未知：%1</translation>
-    </message>
-    <message>
-        <source>The locks are seen again</source>
-        <translation>又能看到锁了</translation>
-    </message>
-    <message>
-        <source>The server does not have this lock any more, and nobody was seen to release it: its holder may still rely on it while somebody else takes it.</source>
-        <translation>服务器上不再有此锁，也没有看到有人释放它：持有者可能仍然依赖它，而别人会获取它。</translation>
     </message>
     <message>
         <source>%1 failed over to %2</source>
         <translation>%1 已故障转移到 %2</translation>
     </message>
     <message>
-        <source>no link to %1: %2</source>
-        <translation>与 %1 没有连接：%2</translation>
-    </message>
-    <message>
-        <source>no link to %1</source>
-        <translation>与 %1 没有连接</translation>
-    </message>
-    <message>
-        <source>changes were missed, and all locks are read again</source>
-        <translation>错过了变化，正在重新读取所有锁</translation>
-    </message>
-    <message>
-        <source>not all locks have been read yet</source>
-        <translation>尚未读完所有锁</translation>
-    </message>
-    <message>
-        <source>%1 was started again or replaced</source>
-        <translation>%1 被重新启动或替换</translation>
-    </message>
-    <message>
-        <source>Its holder got the fencing token %1 after %2 had been given. What is guarded by these numbers refuses the new holder, or lets a late one write.</source>
-        <translation>在给出 %2 之后，其持有者得到了防护令牌 %1。由这些编号保护的对象会拒绝新持有者，或允许迟到者写入。</translation>
-    </message>
-    <message>
-        <source>another program judges the locks of %1 already</source>
-        <translation>另一个程序已在判断 %1 的锁</translation>
-    </message>
-    <message>
-        <source>has no TTL, and the connection of its holder is gone</source>
-        <translation>没有 TTL，且持有者的连接已断开</translation>
-    </message>
-    <message>
-        <source>was lost by its server, which was started again or replaced</source>
-        <translation>因服务器重新启动或被替换而丢失</translation>
-    </message>
-    <message>
-        <source>has a fencing token that went back</source>
-        <translation>的防护令牌倒退了</translation>
-    </message>
-    <message>
-        <source>is not renewed any more by its holder</source>
-        <translation>不再被持有者续期</translation>
-    </message>
-    <message>
-        <source>has ever more waiters, and none of them gets it</source>
-        <translation>的等待者越来越多，却没有一个得到它</translation>
-    </message>
-    <message>
-        <source>is held far longer than others of its name</source>
-        <translation>持有时间远长于同名的其他锁</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>%1 was written by a later version</source>
-        <translation>%1 由更新的版本写入</translation>
-    </message>
-    <message>
-        <source>Nothing is known of the locks: nobody judges them any more</source>
-        <translation>锁的情况未知：不再有人判断它们</translation>
-    </message>
-    <message>
-        <source>Nothing is known of the locks: nobody has judged them yet</source>
-        <translation>锁的情况未知：尚未有人判断它们</translation>
-    </message>
-    <message>
-        <source>never told: too many notices were waiting</source>
-        <translation>从未告知：等待的通知太多</translation>
-    </message>
-    <message>
-        <source>did not end within %1 and was killed</source>
-        <translation>未在 %1 内结束，已被终止</translation>
     </message>
     <message>
         <source>%1 cannot be started: %2</source>
@@ -1728,120 +1684,348 @@
         <translation>崩溃了</translation>
     </message>
     <message>
-        <source>ended with status %1</source>
-        <translation>以状态 %1 结束</translation>
-    </message>
-    <message>
-        <source>it is tried again in %1</source>
-        <translation>%1 后重试</translation>
-    </message>
-    <message>
-        <source>%1 fits the rule %2</source>
-        <translation>%1 符合规则 %2</translation>
-    </message>
-    <message>
-        <source>%1 locks fit the rule %2</source>
-        <translation>%1 个锁符合规则 %2</translation>
-    </message>
-    <message>
-        <source>%1 is held far longer than usual</source>
-        <translation>%1 的持有时间远长于平常</translation>
-    </message>
-    <message>
-        <source>%1 locks are held far longer than usual</source>
-        <translation>%1 个锁的持有时间远长于平常</translation>
-    </message>
-    <message>
-        <source>%1 has no TTL and nobody left to release it</source>
-        <translation>%1 没有 TTL，也没有人会释放它</translation>
-    </message>
-    <message>
-        <source>%1 locks have no TTL and nobody left to release them</source>
-        <translation>%1 个锁没有 TTL，也没有人会释放它们</translation>
-    </message>
-    <message>
-        <source>%1 is not renewed any more</source>
-        <translation>%1 不再被续期</translation>
-    </message>
-    <message>
-        <source>%1 locks are not renewed any more</source>
-        <translation>%1 个锁不再被续期</translation>
-    </message>
-    <message>
-        <source>waiters pile up at %1</source>
-        <translation>%1 处的等待者在堆积</translation>
-    </message>
-    <message>
-        <source>waiters pile up at %1 locks</source>
-        <translation>%1 个锁处的等待者在堆积</translation>
-    </message>
-    <message>
-        <source>the fencing token of %1 went back</source>
-        <translation>%1 的防护令牌倒退了</translation>
-    </message>
-    <message>
-        <source>the fencing tokens of %1 locks went back</source>
-        <translation>%1 个锁的防护令牌倒退了</translation>
-    </message>
-    <message>
-        <source>%1 is gone, and nobody was seen to release it</source>
-        <translation>%1 消失了，且没有看到有人释放它</translation>
-    </message>
-    <message>
-        <source>%1 locks are gone, and nobody was seen to release them</source>
-        <translation>%1 个锁消失了，且没有看到有人释放它们</translation>
-    </message>
-    <message>
-        <source>%1 locks are too many</source>
-        <translation>%1 个锁太多了</translation>
-    </message>
-    <message>
-        <source>%1 locks are too few</source>
-        <translation>%1 个锁太少了</translation>
-    </message>
-    <message>
         <source>Held for %1.</source>
         <translation>已持有 %1。</translation>
-    </message>
-    <message>
-        <source>Waiting for it: %1.</source>
-        <translation>等待它的数量：%1。</translation>
     </message>
     <message>
         <source>%1 is gone</source>
         <translation>%1 已不在</translation>
     </message>
     <message>
-        <source>Not all locks are seen: %1</source>
-        <translation>并非所有锁都能看到：%1</translation>
-    </message>
-    <message>
-        <source>Of locks that are not seen no notice begins, fires or is resolved.</source>
-        <translation>看不到的锁，其通知既不会产生、触发，也不会恢复。</translation>
-    </message>
-    <message>
-        <source>what fired before is not known: %1 is damaged, and kept as %1.damaged</source>
-        <translation>此前的告警未知：%1 已损坏，保留为 %1.damaged</translation>
-    </message>
-    <message>
-        <source>%1, and something is wrong with %2 more</source>
-        <translation>%1；另有 %2 个锁也有问题</translation>
-    </message>
-    <message>
         <source>many holders at the same time</source>
         <translation>许多持有者同时出现问题</translation>
     </message>
     <message>
-        <source>no answer from %1</source>
-        <translation>%1 没有应答</translation>
+        <source>a section must be [rule NAME] or [hook NAME]; a name can have up to 40 letters, digits, -, _ and .</source>
+        <translation>节的形式为 [rule 名称] 或 [hook 名称]；名称最多 40 个字母、数字、-、_ 和 .</translation>
+    </message>
+    <message>
+        <source>[%1] is already defined on line %2</source>
+        <translation>[%1] 已在第 %2 行</translation>
+    </message>
+    <message>
+        <source>expected KEY = VALUE, [SECTION] or a # comment</source>
+        <translation>一行应为 KEY = VALUE、[SECTION] 或 # 注释</translation>
+    </message>
+    <message>
+        <source>this line must be inside a section: start with [rule NAME]</source>
+        <translation>这应属于某一节：请以 [rule 名称] 开始</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is already set on line %2</source>
+        <translation>“%1”已在第 %2 行出现</translation>
+    </message>
+    <message>
+        <source>&apos;enabled&apos; must be yes or no</source>
+        <translation>“enabled”应为 yes 或 no</translation>
+    </message>
+    <message>
+        <source>&apos;limit&apos; must be a duration from 1s to 1h</source>
+        <translation>“limit”应为 1s 到 1h 的时间</translation>
+    </message>
+    <message>
+        <source>&apos;repeat&apos; must be 0 or at least 1s</source>
+        <translation>&apos;repeat&apos; 必须为 0 或至少 1s</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is unknown; valid values: %2</source>
+        <translation>未知的“%1”；可用的有 %2</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is unknown (did you mean &apos;%2&apos;?)</source>
+        <translation>未知的“%1”（是否指“%2”？）</translation>
+    </message>
+    <message>
+        <source>a condition is one word; renewals-missed, waiters, lease-expired, more-than and fewer-than take a number</source>
+        <translation>条件是一个单词；renewals-missed、waiters、lease-expired、more-than 和 fewer-than 后接一个数字</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos;: expected a duration such as 500ms, 30s, 5m, 2h or 1d</source>
+        <translation>“%1”：时间写作 500ms、30s、5m、2h 或 1d</translation>
+    </message>
+    <message>
+        <source>&apos;severity&apos; must be info, warning or critical</source>
+        <translation>“severity”应为 info、warning 或 critical</translation>
+    </message>
+    <message>
+        <source>Locks are visible again</source>
+        <translation>又能看到锁了</translation>
+    </message>
+    <message>
+        <source>Some locks are not visible: %1</source>
+        <translation>并非所有锁都能看到：%1</translation>
+    </message>
+    <message>
+        <source>Lock state is unknown: %1</source>
+        <translation>锁的情况未知：%1</translation>
+    </message>
+    <message>
+        <source>Alerting is paused for unreachable locks.</source>
+        <translation>无法访问的锁已暂停告警。</translation>
+    </message>
+    <message>
+        <source>another program is already evaluating alerts for %1</source>
+        <translation>另一个程序已在判断 %1 的锁</translation>
+    </message>
+    <message>
+        <source>previous alerts are unknown: %1 is damaged and was saved as %1.damaged</source>
+        <translation>此前的告警未知：%1 已损坏，保留为 %1.damaged</translation>
+    </message>
+    <message>
+        <source>the scan is not complete yet</source>
+        <translation>尚未读完所有锁</translation>
+    </message>
+    <message>
+        <source>Possibly stuck locks that match no alert rule yet: %1. List them with: %2</source>
+        <translation>尚未匹配任何告警规则的可能卡住的锁：%1。列出命令：%2</translation>
+    </message>
+    <message>
+        <source>Locks held for more than a minute: %1. Passive watching cannot distinguish a stuck holder from a busy one. Trace the oldest lock with: %2</source>
+        <translation>持有超过一分钟的锁：%1。被动监视无法区分卡住的持有者和繁忙的持有者。追踪最早的锁：%2</translation>
+    </message>
+    <message>
+        <source>has no TTL, and its holder&apos;s connection is gone</source>
+        <translation>没有 TTL，且持有者的连接已断开</translation>
+    </message>
+    <message>
+        <source>was lost in a restart, failover, flush or eviction</source>
+        <translation>因重启、故障转移、清空或淘汰而丢失</translation>
+    </message>
+    <message>
+        <source>has a fencing token that decreased</source>
+        <translation>的防护令牌倒退了</translation>
+    </message>
+    <message>
+        <source>is no longer being renewed</source>
+        <translation>不再被持有者续期</translation>
+    </message>
+    <message>
+        <source>has a growing number of waiters, and none of them acquires the lock</source>
+        <translation>的等待者越来越多，却没有一个得到它</translation>
+    </message>
+    <message>
+        <source>is held far longer than similar locks, or than its TTL suggests</source>
+        <translation>持有时间远超同类锁或其 TTL 所示的时间</translation>
+    </message>
+    <message>
+        <source>has no TTL and has been held for five minutes</source>
+        <translation>没有 TTL，且已持有五分钟</translation>
+    </message>
+    <message>
+        <source>repeatedly expires while still in use</source>
+        <translation>在使用期间反复过期</translation>
+    </message>
+    <message>
+        <source>The lock was %1. Its holder may still be working while another client acquires the lock.</source>
+        <translation>此锁%1。另一客户端获取锁时，其持有者可能仍在工作。</translation>
+    </message>
+    <message>
+        <source>%1 is evicting keys</source>
+        <translation>%1 正在淘汰键</translation>
+    </message>
+    <message>
+        <source>%1 was flushed</source>
+        <translation>%1 已被清空</translation>
+    </message>
+    <message>
+        <source>%1 took over in a failover</source>
+        <translation>%1 在故障转移中接管</translation>
+    </message>
+    <message>
+        <source>%1 was restarted or replaced</source>
+        <translation>%1 被重新启动或替换</translation>
+    </message>
+    <message>
+        <source>Similar locks are normally released before they expire.</source>
+        <translation>同类锁通常在过期前被释放。</translation>
+    </message>
+    <message>
+        <source>The holder then acquired the lock again with the same token.</source>
+        <translation>随后持有者使用同一令牌再次获取了锁。</translation>
+    </message>
+    <message>
+        <source>A waiting client acquired the lock immediately.</source>
+        <translation>等待的客户端立即获取了锁。</translation>
+    </message>
+    <message>
+        <source>The TTL of %1 expired before the lock was released (occurrences: %2). %3 Increase the TTL or renew the lock earlier.</source>
+        <translation>%1 的 TTL 在锁释放前过期（次数：%2）。%3 请增大 TTL 或提前续期。</translation>
+    </message>
+    <message>
+        <source>no connection to %1: %2</source>
+        <translation>与 %1 没有连接：%2</translation>
+    </message>
+    <message>
+        <source>no connection to %1</source>
+        <translation>与 %1 没有连接</translation>
+    </message>
+    <message>
+        <source>no reply from %1</source>
+        <translation>%1 没有响应</translation>
+    </message>
+    <message>
+        <source>changes were missed; rescanning all locks</source>
+        <translation>错过了变化，正在重新读取所有锁</translation>
+    </message>
+    <message>
+        <source>The holder received fencing token %1 after %2 had already been issued. The protected resource may reject the new holder or accept writes from an old one.</source>
+        <translation>在给出 %2 之后，其持有者得到了防护令牌 %1。由这些编号保护的对象会拒绝新持有者，或允许迟到者写入。</translation>
+    </message>
+    <message>
+        <source>%1 was written by a newer version</source>
+        <translation>%1 由更新的版本写入</translation>
+    </message>
+    <message>
+        <source>Lock state is unknown: alert evaluation has stopped</source>
+        <translation>锁的情况未知：不再有人判断它们</translation>
+    </message>
+    <message>
+        <source>Lock state is unknown: alerts have not been evaluated yet</source>
+        <translation>锁的情况未知：尚未有人判断它们</translation>
+    </message>
+    <message>
+        <source>The alert state is out of date</source>
+        <translation>告警状态已过时</translation>
+    </message>
+    <message>
+        <source>The recorder cannot save the alert state. Check the free disk space and the recorder&apos;s log.</source>
+        <translation>记录器无法保存告警状态。请检查磁盘剩余空间和记录器日志。</translation>
+    </message>
+    <message>
+        <source>The recorder has stopped updating the alert state. Check whether its process is suspended.</source>
+        <translation>记录器已停止更新告警状态。请检查其进程是否被挂起。</translation>
+    </message>
+    <message>
+        <source>hook %1: the program %2 is not executable</source>
+        <translation>钩子 %1：程序 %2 不可执行</translation>
+    </message>
+    <message>
+        <source>hook %1: the program %2 was not found</source>
+        <translation>钩子 %1：未找到程序 %2</translation>
+    </message>
+    <message>
+        <source>not delivered: the queue is full</source>
+        <translation>未送达：队列已满</translation>
+    </message>
+    <message>
+        <source>did not finish within %1 and was killed</source>
+        <translation>未在 %1 内结束，已被终止</translation>
+    </message>
+    <message>
+        <source>exited with status %1</source>
+        <translation>以状态 %1 结束</translation>
+    </message>
+    <message>
+        <source>%1; retrying in %2</source>
+        <translation>%1；%2 后重试</translation>
+    </message>
+    <message>
+        <source>%1 matches the rule %2</source>
+        <translation>%1 符合规则 %2</translation>
+    </message>
+    <message>
+        <source>%1 locks match the rule %2</source>
+        <translation>%1 个锁符合规则 %2</translation>
+    </message>
+    <message>
+        <source>%1 has been held much longer than usual</source>
+        <translation>%1 的持有时间远长于平常</translation>
+    </message>
+    <message>
+        <source>%1 locks have been held much longer than usual</source>
+        <translation>%1 个锁的持有时间远长于平常</translation>
+    </message>
+    <message>
+        <source>%1 has no TTL, and its holder is gone</source>
+        <translation>%1 没有 TTL，也没有人会释放它</translation>
+    </message>
+    <message>
+        <source>%1 locks have no TTL, and their holders are gone</source>
+        <translation>%1 个锁没有 TTL，也没有人会释放它们</translation>
+    </message>
+    <message>
+        <source>%1 is no longer being renewed</source>
+        <translation>%1 不再被续期</translation>
+    </message>
+    <message>
+        <source>%1 locks are no longer being renewed</source>
+        <translation>%1 个锁不再被续期</translation>
+    </message>
+    <message>
+        <source>waiters are piling up on %1</source>
+        <translation>%1 处的等待者在堆积</translation>
+    </message>
+    <message>
+        <source>waiters are piling up on %1 locks</source>
+        <translation>%1 个锁处的等待者在堆积</translation>
+    </message>
+    <message>
+        <source>the fencing token of %1 decreased</source>
+        <translation>%1 的防护令牌倒退了</translation>
+    </message>
+    <message>
+        <source>the fencing tokens of %1 locks decreased</source>
+        <translation>%1 个锁的防护令牌倒退了</translation>
+    </message>
+    <message>
+        <source>%1 disappeared without being released</source>
+        <translation>%1 消失了，且没有看到有人释放它</translation>
+    </message>
+    <message>
+        <source>%1 locks disappeared without being released</source>
+        <translation>%1 个锁消失了，且没有看到有人释放它们</translation>
+    </message>
+    <message>
+        <source>too many locks: %1</source>
+        <translation>%1 个锁太多了</translation>
+    </message>
+    <message>
+        <source>too few locks: %1</source>
+        <translation>%1 个锁太少了</translation>
+    </message>
+    <message>
+        <source>%1 has no TTL and has been held for a long time</source>
+        <translation>%1 没有 TTL，且已持有很长时间</translation>
+    </message>
+    <message>
+        <source>%1 locks have no TTL and have been held for a long time</source>
+        <translation>%1 把锁没有 TTL，且已持有很长时间</translation>
+    </message>
+    <message>
+        <source>%1 repeatedly expires while still in use</source>
+        <translation>%1 在使用期间反复过期</translation>
+    </message>
+    <message>
+        <source>%1 locks repeatedly expire while still in use</source>
+        <translation>%1 把锁在使用期间反复过期</translation>
+    </message>
+    <message>
+        <source>Waiters: %1.</source>
+        <translation>%1 个在等待它。</translation>
+    </message>
+    <message>
+        <source>%1, and %2 more locks are affected</source>
+        <translation>%1；另有 %2 个锁也有问题</translation>
+    </message>
+    <message>
+        <source>Passive watching cannot distinguish a stuck holder from a busy one. Run a trace before you release the lock.</source>
+        <translation>被动监视无法区分卡住的持有者和繁忙的持有者。释放锁之前请先运行追踪。</translation>
+    </message>
+    <message>
+        <source>The silence covers every alert of the rule %1.</source>
+        <translation>此静默涵盖规则 %1 的所有告警。</translation>
+    </message>
+    <message>
+        <source>The silence matches no currently held locks.</source>
+        <translation>此静默不匹配任何当前持有的锁。</translation>
+    </message>
+    <message>
+        <source>Locks that currently match the silence (%1): %2</source>
+        <translation>当前匹配此静默的锁（%1）：%2</translation>
     </message>
 </context>
 <context>
     <name>lockscope::AlertsPanel</name>
-    <message>
-        <source>cannot tell</source>
-        <translation>无法判断</translation>
-    </message>
     <message>
         <source>resolved</source>
         <translation>已恢复</translation>
@@ -1889,10 +2073,6 @@
         <translation>状态</translation>
     </message>
     <message>
-        <source>What</source>
-        <translation>内容</translation>
-    </message>
-    <message>
         <source>Locks</source>
         <translation>锁</translation>
     </message>
@@ -1908,14 +2088,6 @@
         <source>&amp;Rules…</source>
         <translation>规则(&amp;R)…</translation>
     </message>
-    <message>
-        <source>Copy the command that shows more</source>
-        <translation>复制可显示更多内容的命令</translation>
-    </message>
-    <message>
-        <source>Copy the command that would end it</source>
-        <translation>复制可结束它的命令</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln alerts</source>
         <translation>
@@ -1923,47 +2095,75 @@
         </translation>
     </message>
     <message>
-        <source>All is quiet</source>
-        <translation>一切平静</translation>
-    </message>
-    <message>
-        <source>Your alert rules have faults; the last good ones stay in use.</source>
-        <translation>您的告警规则有错误；最后一份正确的规则仍在使用。</translation>
-    </message>
-    <message>
         <source>&amp;Silence this…</source>
         <translation>静默此项(&amp;S)…</translation>
     </message>
     <message>
-        <source>Look:</source>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>Alerting is paused until the locks can be read</source>
+        <translation>告警已暂停，直到可以读取锁</translation>
+    </message>
+    <message>
+        <source>Alerts are pending</source>
+        <translation>有待定的告警</translation>
+    </message>
+    <message>
+        <source>All firing alerts are silenced</source>
+        <translation>所有触发的告警均已静默</translation>
+    </message>
+    <message>
+        <source>No alerts</source>
+        <translation>没有告警</translation>
+    </message>
+    <message>
+        <source>No alert is firing</source>
+        <translation>没有触发的告警</translation>
+    </message>
+    <message>
+        <source>Alert on this &amp;filter…</source>
+        <translation>为此筛选条件创建告警(&amp;F)…</translation>
+    </message>
+    <message>
+        <source>Alert</source>
+        <translation>内容</translation>
+    </message>
+    <message>
+        <source>Inspect:</source>
         <translation>查看：</translation>
     </message>
     <message>
-        <source>Mend:</source>
+        <source>Copy the command that shows details</source>
+        <translation>复制可显示更多内容的命令</translation>
+    </message>
+    <message>
+        <source>Trace:</source>
+        <translation>追踪：</translation>
+    </message>
+    <message>
+        <source>Copy the command that finds the holder and the waiters</source>
+        <translation>复制用于查找持有者和等待者的命令</translation>
+    </message>
+    <message>
+        <source>Fix:</source>
         <translation>修复：</translation>
+    </message>
+    <message>
+        <source>Copy the suggested command</source>
+        <translation>复制可结束它的命令</translation>
+    </message>
+    <message>
+        <source>The alert rules or silences have errors. The last valid ones stay in use.</source>
+        <translation>告警规则或静默有错误。继续使用最后一次有效的配置。</translation>
     </message>
 </context>
 <context>
     <name>lockscope::ArmDialog</name>
     <message>
-        <source>&amp;Arm writes</source>
-        <translation>解锁写入(&amp;A)</translation>
-    </message>
-    <message>
         <source>&amp;Cancel</source>
         <translation>取消(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Arm writes</source>
-        <translation>解锁写入</translation>
-    </message>
-    <message>
-        <source>Until the time is over this window can change locks on this server. Each act still asks for itself. The reason goes into the audit log.</source>
-        <translation>在时限内，此窗口可以更改该服务器上的锁。每次操作仍会单独询问。原因会写入审计日志。</translation>
-    </message>
-    <message>
-        <source>why: a ticket, an incident, a name</source>
-        <translation>原因：工单、事故或姓名</translation>
     </message>
     <message>
         <source>Reason</source>
@@ -1976,10 +2176,6 @@
         </translation>
     </message>
     <message>
-        <source>Time</source>
-        <translation>时间</translation>
-    </message>
-    <message>
         <source>&amp;Reason (required):</source>
         <translation>原因（必填）(&amp;R)：</translation>
     </message>
@@ -1987,28 +2183,48 @@
         <source>&amp;For:</source>
         <translation>时长(&amp;F)：</translation>
     </message>
+    <message>
+        <source>En&amp;able writes</source>
+        <translation>启用写入(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Enable writes</source>
+        <translation>启用写入</translation>
+    </message>
+    <message>
+        <source>This window can change locks on this server for the selected time. Each action still requires confirmation. The reason is recorded in the audit log.</source>
+        <translation>在所选时间内，此窗口可以更改该服务器上的锁。每个操作仍需确认。原因会记入审计日志。</translation>
+    </message>
+    <message>
+        <source>for example INC-118, stuck deploy lock</source>
+        <translation>例如 INC-118，部署锁卡住</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>时间</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ArmStrip</name>
-    <message>
-        <source>&amp;Disarm now</source>
-        <translation>立即锁定(&amp;D)</translation>
-    </message>
-    <message>
-        <source>Refuse writes again at once</source>
-        <translation>立即重新拒绝写入</translation>
-    </message>
     <message>
         <source>Read-only</source>
         <translation>只读</translation>
     </message>
     <message>
-        <source>Writes are armed: %1 left</source>
-        <translation>写入已解锁：剩余 %1</translation>
+        <source>&amp;Disable writes</source>
+        <translation>禁用写入(&amp;D)</translation>
     </message>
     <message>
-        <source>Read-only until you arm the writes, for ten minutes at most</source>
-        <translation>只读，直到您解锁写入（最多十分钟）</translation>
+        <source>Return to read-only mode now</source>
+        <translation>立即重新拒绝写入</translation>
+    </message>
+    <message>
+        <source>Writes enabled: %1 left</source>
+        <translation>已启用写入：剩余 %1</translation>
+    </message>
+    <message>
+        <source>Read-only. You can enable writes for up to 10 minutes.</source>
+        <translation>只读。您可以启用写入，最长 10 分钟。</translation>
     </message>
 </context>
 <context>
@@ -2018,32 +2234,32 @@
         <translation>先请求持有者(&amp;A)</translation>
     </message>
     <message>
-        <source>Sends a message that a program can listen for, to let go of its lock by itself</source>
+        <source>Publishes a release request. A holder that subscribes to these requests can release the lock itself.</source>
         <translation>发送一条程序可以监听的消息，请它自行释放锁</translation>
     </message>
     <message>
-        <source>Who would hear it</source>
-        <translation>谁会听到</translation>
+        <source>Subscribers</source>
+        <translation>订阅者</translation>
     </message>
     <message>
-        <source>Who listens is not known: %1</source>
-        <translation>无法得知谁在监听：%1</translation>
-    </message>
-    <message>
-        <source>Not asked: %1</source>
-        <translation>未请求：%1</translation>
-    </message>
-    <message>
-        <source>Asked at %1. %2</source>
-        <translation>于 %1 已请求。%2</translation>
-    </message>
-    <message>
-        <source>Asking…</source>
+        <source>Sending the request…</source>
         <translation>正在询问…</translation>
     </message>
     <message>
-        <source>Nobody knows whether it was asked: the answer of the server was lost.</source>
+        <source>The number of subscribers is unknown: %1</source>
+        <translation>无法得知谁在监听：%1</translation>
+    </message>
+    <message>
+        <source>The server&apos;s reply was lost. The request may or may not have been delivered.</source>
         <translation>无法得知是否已询问：服务器的回答丢失了。</translation>
+    </message>
+    <message>
+        <source>The request was not sent: %1</source>
+        <translation>未请求：%1</translation>
+    </message>
+    <message>
+        <source>Request sent at %1. %2</source>
+        <translation>于 %1 已请求。%2</translation>
     </message>
 </context>
 <context>
@@ -2055,10 +2271,6 @@
     <message>
         <source>Restore</source>
         <translation>恢复</translation>
-    </message>
-    <message>
-        <source>Writes armed</source>
-        <translation>解锁写入</translation>
     </message>
     <message>
         <source>Shorten</source>
@@ -2101,10 +2313,6 @@
         <translation>已恢复</translation>
     </message>
     <message>
-        <source>armed</source>
-        <translation>已解锁</translation>
-    </message>
-    <message>
         <source>done</source>
         <translation>已完成</translation>
     </message>
@@ -2115,14 +2323,6 @@
     <message>
         <source>holder changed</source>
         <translation>持有者已变</translation>
-    </message>
-    <message>
-        <source>key was there</source>
-        <translation>键已存在</translation>
-    </message>
-    <message>
-        <source>expired meanwhile</source>
-        <translation>其间已到期</translation>
     </message>
     <message>
         <source>refused</source>
@@ -2137,64 +2337,8 @@
         <translation>未发送</translation>
     </message>
     <message>
-        <source>no outcome written</source>
-        <translation>没有结果记录</translation>
-    </message>
-    <message>
-        <source>Put back, without a TTL as before.</source>
-        <translation>已放回，与原来一样没有 TTL。</translation>
-    </message>
-    <message>
-        <source>Put back; it ends by itself in %1.</source>
-        <translation>已放回；将在 %1 后自行结束。</translation>
-    </message>
-    <message>
-        <source>The key is free. It would come back without a TTL.</source>
-        <translation>键空闲。放回后没有 TTL。</translation>
-    </message>
-    <message>
-        <source>The key is free. It would come back with %1 left.</source>
-        <translation>键空闲。放回后剩余 %1。</translation>
-    </message>
-    <message>
-        <source>The key is there: somebody holds it by now, and is left alone.</source>
-        <translation>键已存在：现在有人持有，不会动它。</translation>
-    </message>
-    <message>
-        <source>Its lease would have ended by itself meanwhile: there is nothing to put back.</source>
-        <translation>其租约在此期间本来也会自行结束：没有可放回的内容。</translation>
-    </message>
-    <message>
         <source>Refused; nothing was changed.</source>
         <translation>被拒绝；没有更改任何内容。</translation>
-    </message>
-    <message>
-        <source>Outcome unknown: the answer was lost, and the command is not sent again. Look at the lock.</source>
-        <translation>结果未知：应答丢失，命令不会重发。请查看该锁。</translation>
-    </message>
-    <message>
-        <source>Nothing was deleted here</source>
-        <translation>此处没有删除任何内容</translation>
-    </message>
-    <message>
-        <source>Entry %1 has put it back already</source>
-        <translation>条目 %1 已将其放回</translation>
-    </message>
-    <message>
-        <source>The entry has no old value</source>
-        <translation>该条目没有旧值</translation>
-    </message>
-    <message>
-        <source>The old value was too large to keep</source>
-        <translation>旧值太大，没有保留</translation>
-    </message>
-    <message>
-        <source>The old value could not be read before the act</source>
-        <translation>操作前未能读取旧值</translation>
-    </message>
-    <message>
-        <source>The act changed nothing</source>
-        <translation>该操作没有更改任何内容</translation>
     </message>
     <message>
         <source>acquired</source>
@@ -2205,16 +2349,100 @@
         <translation>已延长</translation>
     </message>
     <message>
-        <source>taken by somebody else</source>
+        <source>Writes enabled</source>
+        <translation>启用写入</translation>
+    </message>
+    <message>
+        <source>Release request</source>
+        <translation>已请求持有者</translation>
+    </message>
+    <message>
+        <source>Trace</source>
+        <translation>追踪</translation>
+    </message>
+    <message>
+        <source>enabled</source>
+        <translation>已解锁</translation>
+    </message>
+    <message>
+        <source>key already existed</source>
+        <translation>键已存在</translation>
+    </message>
+    <message>
+        <source>already expired</source>
+        <translation>其间已到期</translation>
+    </message>
+    <message>
+        <source>held by another client</source>
         <translation>已被他人占用</translation>
     </message>
     <message>
-        <source>not held any more</source>
+        <source>no longer held</source>
         <translation>已不再持有</translation>
     </message>
     <message>
-        <source>Asked the holder</source>
-        <translation>已请求持有者</translation>
+        <source>no outcome recorded</source>
+        <translation>没有结果记录</translation>
+    </message>
+    <message>
+        <source>Restored without a TTL, as before.</source>
+        <translation>已恢复，与原来一样没有 TTL。</translation>
+    </message>
+    <message>
+        <source>Restored. The lock expires in %1.</source>
+        <translation>已恢复；将在 %1 后自动过期。</translation>
+    </message>
+    <message>
+        <source>This holder can be restored. The rest of the key is not changed.</source>
+        <translation>可以恢复此持有者。键的其余部分不变。</translation>
+    </message>
+    <message>
+        <source>The key is free. The lock will be restored without a TTL.</source>
+        <translation>键空闲。恢复后没有 TTL。</translation>
+    </message>
+    <message>
+        <source>The key is free. The lock will be restored with %1 remaining.</source>
+        <translation>键空闲。恢复后剩余 %1。</translation>
+    </message>
+    <message>
+        <source>This holder cannot be restored: the lock has been acquired since the release.</source>
+        <translation>无法恢复此持有者：释放之后锁已被获取。</translation>
+    </message>
+    <message>
+        <source>The key exists and has a new holder, so it is left unchanged.</source>
+        <translation>键已存在：现在有人持有，不会动它。</translation>
+    </message>
+    <message>
+        <source>The lock would already have expired, so there is nothing to restore.</source>
+        <translation>其租约在此期间本来也会自动过期：没有可恢复的内容。</translation>
+    </message>
+    <message>
+        <source>Outcome unknown: the reply was lost, and the command is not retried. Check the lock.</source>
+        <translation>结果未知：响应丢失，命令不会重发。请查看该锁。</translation>
+    </message>
+    <message>
+        <source>This action deleted nothing</source>
+        <translation>此处没有删除任何内容</translation>
+    </message>
+    <message>
+        <source>Already restored by entry %1</source>
+        <translation>条目 %1 已将其恢复</translation>
+    </message>
+    <message>
+        <source>The entry has no saved value</source>
+        <translation>该条目没有旧值</translation>
+    </message>
+    <message>
+        <source>The previous value was too large to save</source>
+        <translation>旧值太大，没有保留</translation>
+    </message>
+    <message>
+        <source>The previous value could not be read before the action</source>
+        <translation>操作前未能读取旧值</translation>
+    </message>
+    <message>
+        <source>The action changed nothing</source>
+        <translation>该操作没有更改任何内容</translation>
     </message>
 </context>
 <context>
@@ -2228,20 +2456,8 @@
         <translation>%1，实际为 %2</translation>
     </message>
     <message>
-        <source>%1 left then</source>
-        <translation>当时剩余 %1</translation>
-    </message>
-    <message>
         <source>no TTL</source>
         <translation>无 TTL</translation>
-    </message>
-    <message>
-        <source>kept for restore</source>
-        <translation>已保留，可恢复</translation>
-    </message>
-    <message>
-        <source>nobody within %1</source>
-        <translation>%1 内无人获取</translation>
     </message>
     <message>
         <source>%1 after %2</source>
@@ -2250,14 +2466,6 @@
     <message>
         <source>undoes entry %1</source>
         <translation>撤销条目 %1</translation>
-    </message>
-    <message>
-        <source>put back by entry %1</source>
-        <translation>由条目 %1 放回</translation>
-    </message>
-    <message>
-        <source>Select an entry to see all of it.</source>
-        <translation>选择一个条目以查看全部内容。</translation>
     </message>
     <message>
         <source>Entry</source>
@@ -2272,16 +2480,8 @@
         <translation>时间：</translation>
     </message>
     <message>
-        <source>Act:</source>
-        <translation>操作：</translation>
-    </message>
-    <message>
         <source>Key:</source>
         <translation>键：</translation>
-    </message>
-    <message>
-        <source>Family:</source>
-        <translation>锁库：</translation>
     </message>
     <message>
         <source>Token:</source>
@@ -2335,20 +2535,40 @@
         <source>Related:</source>
         <translation>相关：</translation>
     </message>
+    <message>
+        <source>%1 remaining at the time</source>
+        <translation>当时剩余 %1</translation>
+    </message>
+    <message>
+        <source>saved for restore</source>
+        <translation>已保留，可恢复</translation>
+    </message>
+    <message>
+        <source>none within %1</source>
+        <translation>%1 内无人获取</translation>
+    </message>
+    <message>
+        <source>restored by entry %1</source>
+        <translation>由条目 %1 恢复</translation>
+    </message>
+    <message>
+        <source>Select an entry to see its details.</source>
+        <translation>选择一个条目以查看全部内容。</translation>
+    </message>
+    <message>
+        <source>Action:</source>
+        <translation>操作：</translation>
+    </message>
+    <message>
+        <source>Library:</source>
+        <translation>锁库：</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::AuditModel</name>
     <message>
-        <source>Time</source>
-        <translation>时间</translation>
-    </message>
-    <message>
         <source>Who</source>
         <translation>操作者</translation>
-    </message>
-    <message>
-        <source>Act</source>
-        <translation>操作</translation>
     </message>
     <message>
         <source>Key</source>
@@ -2369,6 +2589,14 @@
     <message>
         <source>Server</source>
         <translation>服务器</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Action</source>
+        <translation>操作</translation>
     </message>
 </context>
 <context>
@@ -2406,14 +2634,6 @@
         <translation>过滤</translation>
     </message>
     <message>
-        <source>All acts</source>
-        <translation>所有操作</translation>
-    </message>
-    <message>
-        <source>Act</source>
-        <translation>操作</translation>
-    </message>
-    <message>
         <source>All outcomes</source>
         <translation>所有结果</translation>
     </message>
@@ -2442,30 +2662,12 @@
         <translation>最近 30 天</translation>
     </message>
     <message>
-        <source>Time</source>
-        <translation>时间</translation>
-    </message>
-    <message>
-        <source>Checks that no entry was changed, removed, moved or put in</source>
-        <translation>检查是否有条目被更改、删除、移动或插入</translation>
-    </message>
-    <message>
         <source>Entries</source>
         <translation>条目</translation>
     </message>
     <message>
         <source>Reading…</source>
         <translation>正在读取…</translation>
-    </message>
-    <message>
-        <source>No entry passes the filters.</source>
-        <translation>没有条目符合过滤条件。</translation>
-    </message>
-    <message>
-        <source>Nothing was done yet. Every force-release, every restore and every arming of writes
-leaves its entry here, before anything is sent to a server.</source>
-        <translation>尚无操作。每次强制释放、恢复和解锁写入，
-都会在向服务器发送任何内容之前在此留下条目。</translation>
     </message>
     <message numerus="yes">
         <source>%Ln entries</source>
@@ -2482,22 +2684,8 @@ leaves its entry here, before anything is sent to a server.</source>
         <translation>未连接</translation>
     </message>
     <message>
-        <source>Put the lock back, if its key is free</source>
-        <translation>如果键空闲，则放回该锁</translation>
-    </message>
-    <message>
         <source>Checking every entry…</source>
         <translation>正在检查每个条目…</translation>
-    </message>
-    <message numerus="yes">
-        <source>The chain is whole: %Ln entries.</source>
-        <translation>
-            <numerusform>链完整：%Ln 个条目。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 rows; note the last hash elsewhere to prove later that nothing was cut off: %2</source>
-        <translation>%1 行；请把最后的散列记在别处，以便日后证明没有被截断：%2</translation>
     </message>
     <message>
         <source>The chain is broken at row %1.</source>
@@ -2506,10 +2694,6 @@ leaves its entry here, before anything is sent to a server.</source>
     <message>
         <source>The chain is broken.</source>
         <translation>链已断裂。</translation>
-    </message>
-    <message>
-        <source>Found: %1. The %2 rows before it are as they were written. Keep the file as it is, and ask who had access to it.</source>
-        <translation>发现：%1。其前的 %2 行与写入时一致。请原样保留该文件，并查明谁能访问它。</translation>
     </message>
     <message>
         <source>Export the audit log</source>
@@ -2525,6 +2709,50 @@ leaves its entry here, before anything is sent to a server.</source>
             <numerusform>已写入 %Ln 个条目。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>All actions</source>
+        <translation>所有操作</translation>
+    </message>
+    <message>
+        <source>Action</source>
+        <translation>操作</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Checks that no entry was changed, removed, moved or inserted</source>
+        <translation>检查是否有条目被更改、删除、移动或插入</translation>
+    </message>
+    <message>
+        <source>No entries match the filters.</source>
+        <translation>没有条目符合过滤条件。</translation>
+    </message>
+    <message>
+        <source>The audit log is empty. Force-releases, restores and requests to enable writes
+are recorded here before anything is sent to a server.</source>
+        <translation>尚无操作。每次强制释放、恢复和启用写入，
+都会在向服务器发送任何内容之前在此留下条目。</translation>
+    </message>
+    <message>
+        <source>Restore the lock if its key is free</source>
+        <translation>如果键空闲，则恢复该锁</translation>
+    </message>
+    <message numerus="yes">
+        <source>The chain is intact: %Ln entries.</source>
+        <translation>
+            <numerusform>链完整：%Ln 个条目。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 rows. Store the last hash elsewhere so that you can detect truncation later: %2</source>
+        <translation>%1 行；请把最后的散列记在别处，以便日后证明没有被截断：%2</translation>
+    </message>
+    <message>
+        <source>Problem: %1. The preceding %2 rows are intact. Preserve the file and find out who had access to it.</source>
+        <translation>发现：%1。其前的 %2 行与写入时一致。请原样保留该文件，并查明谁能访问它。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::CapabilityCard</name>
@@ -2537,50 +2765,26 @@ leaves its entry here, before anything is sent to a server.</source>
         <translation>无</translation>
     </message>
     <message>
-        <source>What %1 allows</source>
+        <source>Permissions on %1</source>
         <translation>%1 允许什么</translation>
     </message>
 </context>
 <context>
     <name>lockscope::CautionBox</name>
     <message>
-        <source>It is a lock: en&amp;d it</source>
-        <translation>它确实是锁：结束它（&amp;D）</translation>
+        <source>This key is a lock: release it any&amp;way</source>
+        <translation>它确实是锁：释放它（&amp;D）</translation>
     </message>
     <message>
-        <source>End it, and lose it for &amp;good</source>
-        <translation>结束它，并永久丢失（&amp;G）</translation>
+        <source>Release even thou&amp;gh it cannot be restored</source>
+        <translation>释放它，并永久丢失（&amp;G）</translation>
     </message>
 </context>
 <context>
     <name>lockscope::Cli</name>
     <message>
-        <source>there is no terminal to ask on: force-release needs --yes</source>
-        <translation>没有可供询问的终端：force-release 需要 --yes</translation>
-    </message>
-    <message>
-        <source>--token and --token-file exclude each other</source>
-        <translation>--token 与 --token-file 不能同时使用</translation>
-    </message>
-    <message>
         <source>the token is empty</source>
         <translation>令牌为空</translation>
-    </message>
-    <message>
-        <source>--expect-token and --any-token exclude each other</source>
-        <translation>--expect-token 与 --any-token 不能同时使用</translation>
-    </message>
-    <message>
-        <source>--expect-token is for one KEY; --match keeps the tokens it saw</source>
-        <translation>--expect-token 只用于单个 KEY；--match 以它所看到的令牌为准</translation>
-    </message>
-    <message>
-        <source>force-release KEY needs --expect-token T or --any-token</source>
-        <translation>force-release KEY 需要 --expect-token T 或 --any-token</translation>
-    </message>
-    <message>
-        <source>force-release needs --reason TEXT</source>
-        <translation>force-release 需要 --reason TEXT</translation>
     </message>
     <message>
         <source>%1 has no option --%2</source>
@@ -2589,18 +2793,6 @@ leaves its entry here, before anything is sent to a server.</source>
     <message>
         <source>unexpected argument &apos;%1&apos;</source>
         <translation>多余的参数“%1”</translation>
-    </message>
-    <message>
-        <source>%1 needs a KEY</source>
-        <translation>%1 需要 KEY</translation>
-    </message>
-    <message>
-        <source>%1 needs --token T or --token-file FILE</source>
-        <translation>%1 需要 --token T 或 --token-file FILE</translation>
-    </message>
-    <message>
-        <source>a command is missing</source>
-        <translation>缺少命令</translation>
     </message>
     <message>
         <source>unknown command &apos;%1&apos;</source>
@@ -2655,98 +2847,6 @@ leaves its entry here, before anything is sent to a server.</source>
         <translation>节点</translation>
     </message>
     <message>
-        <source>PARTIAL: %1 so far, %2 of about %3 keys looked at</source>
-        <translation>不完整：目前 %1，约 %3 个键中已查看 %2 个</translation>
-    </message>
-    <message>
-        <source>%1, complete: %2 keys looked at in %3</source>
-        <translation>%1，完整：在 %3 内查看了 %2 个键</translation>
-    </message>
-    <message>
-        <source>follows the locks live: a table on a terminal, else events</source>
-        <translation>实时跟踪锁：终端中为表格，否则为事件</translation>
-    </message>
-    <message>
-        <source>everything known of one lock</source>
-        <translation>一把锁的全部已知信息</translation>
-    </message>
-    <message>
-        <source>takes a lock; with a command, holds it while that runs</source>
-        <translation>获取锁；带命令时，在命令运行期间持有</translation>
-    </message>
-    <message>
-        <source>ends locks of somebody else&apos;s, recorded in the audit log</source>
-        <translation>结束他人的锁，并记入审计日志</translation>
-    </message>
-    <message>
-        <source>reads the password from the file&apos;s first line</source>
-        <translation>从文件的第一行读取密码</translation>
-    </message>
-    <message>
-        <source>only keys like this are locks; repeatable</source>
-        <translation>只有这样的键才算锁；可重复</translation>
-    </message>
-    <message>
-        <source>one JSON document, or one JSON object a line</source>
-        <translation>一个 JSON 文档，或每行一个 JSON 对象</translation>
-    </message>
-    <message>
-        <source>how hard a listing may press the server (auto)</source>
-        <translation>列出时可给服务器多大负担 (auto)</translation>
-    </message>
-    <message>
-        <source>switches on the keyspace events that watching needs</source>
-        <translation>打开观察所需的键空间事件</translation>
-    </message>
-    <message>
-        <source>refuses whatever would write, before it is sent</source>
-        <translation>在发送之前拒绝一切写入</translation>
-    </message>
-    <message>
-        <source>no notes, only results and errors</source>
-        <translation>没有附注，只有结果和错误</translation>
-    </message>
-    <message>
-        <source>logs what happens to standard error</source>
-        <translation>把经过记录到标准错误</translation>
-    </message>
-    <message>
-        <source>at the end, writes the live locks as list --json does</source>
-        <translation>结束时像 list --json 那样写出当前的锁</translation>
-    </message>
-    <message>
-        <source>the token; others see it in the process list: prefer --token-file</source>
-        <translation>令牌；他人可在进程列表中看到：宜用 --token-file</translation>
-    </message>
-    <message>
-        <source>reads the token from a file, or from standard input with -</source>
-        <translation>从文件读取令牌，用 - 则从标准输入读取</translation>
-    </message>
-    <message>
-        <source>only while this token still holds it</source>
-        <translation>仅当此令牌仍持有它时</translation>
-    </message>
-    <message>
-        <source>whoever holds it</source>
-        <translation>不论由谁持有</translation>
-    </message>
-    <message>
-        <source>shows what would be done</source>
-        <translation>显示将会做什么</translation>
-    </message>
-    <message>
-        <source>does not ask</source>
-        <translation>不询问</translation>
-    </message>
-    <message>
-        <source>this text; with a command, its own</source>
-        <translation>此说明；带命令时为该命令的说明</translation>
-    </message>
-    <message>
-        <source>the version</source>
-        <translation>版本</translation>
-    </message>
-    <message>
         <source>released</source>
         <translation>已释放</translation>
     </message>
@@ -2759,10 +2859,6 @@ leaves its entry here, before anything is sent to a server.</source>
         <translation>未释放：持有者已变更</translation>
     </message>
     <message>
-        <source>outcome unknown, not sent again</source>
-        <translation>结果未知，没有重发</translation>
-    </message>
-    <message>
         <source>to be released</source>
         <translation>将被释放</translation>
     </message>
@@ -2773,14 +2869,6 @@ leaves its entry here, before anything is sent to a server.</source>
     <message>
         <source>%1: %2; holder %3 %4; remaining %5</source>
         <translation>%1：%2；持有者 %3 %4；剩余 %5</translation>
-    </message>
-    <message>
-        <source>it is held now</source>
-        <translation>现在由它持有</translation>
-    </message>
-    <message>
-        <source>it is gone now</source>
-        <translation>现在已不存在</translation>
     </message>
     <message>
         <source>Password for %1: </source>
@@ -2827,10 +2915,6 @@ leaves its entry here, before anything is sent to a server.</source>
         <translation>剩余时间</translation>
     </message>
     <message>
-        <source>no TTL: it will never expire by itself</source>
-        <translation>无 TTL：永远不会自行过期</translation>
-    </message>
-    <message>
         <source>idle</source>
         <translation>空闲时间</translation>
     </message>
@@ -2861,20 +2945,8 @@ leaves its entry here, before anything is sent to a server.</source>
         </translation>
     </message>
     <message>
-        <source>the command after -- is no UTF-8</source>
-        <translation>-- 之后的命令不是 UTF-8</translation>
-    </message>
-    <message>
-        <source>it is held now with %1</source>
-        <translation>现在由 %1 持有</translation>
-    </message>
-    <message>
         <source>standard output: %1</source>
         <translation>标准输出：%1</translation>
-    </message>
-    <message>
-        <source>not known: %1</source>
-        <translation>未知：%1</translation>
     </message>
     <message>
         <source>mode</source>
@@ -2883,10 +2955,6 @@ leaves its entry here, before anything is sent to a server.</source>
     <message>
         <source>holder</source>
         <translation>持有者</translation>
-    </message>
-    <message>
-        <source>nobody holds it at this moment</source>
-        <translation>此刻无人持有</translation>
     </message>
     <message>
         <source>no token (%1 elements)</source>
@@ -2937,14 +3005,6 @@ leaves its entry here, before anything is sent to a server.</source>
         <translation>仅为抽样：已扫描约 %2 个键中的 %1 个，读取 %3 个，用时 %4</translation>
     </message>
     <message>
-        <source>This database has no keys. Locks may be in another one: redis://HOST/1</source>
-        <translation>该数据库中没有键。锁可能在另一个数据库中：redis://HOST/1</translation>
-    </message>
-    <message>
-        <source>No names that hold locks were found. Try again while locks are held, in another database (redis://HOST/1), or name the keys yourself: lockscope-cli list --match GLOB</source>
-        <translation>没有发现像锁的键名。请在有锁被持有时重试，或换一个数据库（redis://HOST/1），或自行指定键：lockscope-cli list --match GLOB</translation>
-    </message>
-    <message>
         <source>FROM</source>
         <translation>来源</translation>
     </message>
@@ -2965,10 +3025,6 @@ leaves its entry here, before anything is sent to a server.</source>
         <translation>否</translation>
     </message>
     <message>
-        <source>no: %1 is surer</source>
-        <translation>否：%1 更为确定</translation>
-    </message>
-    <message>
         <source>MATCHES</source>
         <translation>是否匹配</translation>
     </message>
@@ -2977,48 +3033,8 @@ leaves its entry here, before anything is sent to a server.</source>
         <translation>TTL</translation>
     </message>
     <message>
-        <source>No key has a name that a declared family claims.</source>
-        <translation>没有键的名称属于所声明的家族。</translation>
-    </message>
-    <message>
-        <source>%1: there is no such file</source>
-        <translation>%1：没有此文件</translation>
-    </message>
-    <message>
-        <source>%1: %2 families declared, no faults</source>
-        <translation>%1：声明了 %2 个家族，没有错误</translation>
-    </message>
-    <message>
-        <source>says what is wrong in this families file</source>
-        <translation>说明此家族文件有什么错误</translation>
-    </message>
-    <message>
-        <source>shows which keys of the server the declared families match</source>
-        <translation>显示服务器上哪些键与所声明的家族匹配</translation>
-    </message>
-    <message>
-        <source>%1 was read again: %2 families declared</source>
-        <translation>已重新读取 %1：声明了 %2 个家族</translation>
-    </message>
-    <message>
-        <source>%1 has faults: the families read before stay in use</source>
-        <translation>%1 有错误：之前读取的家族继续使用</translation>
-    </message>
-    <message>
-        <source>(of entry %1)</source>
-        <translation>（条目 %1 的）</translation>
-    </message>
-    <message>
-        <source>(put back by entry %1)</source>
-        <translation>（由条目 %1 放回）</translation>
-    </message>
-    <message>
         <source>(next holder %1 after %2)</source>
         <translation>（下一个持有者 %1，于 %2 后）</translation>
-    </message>
-    <message>
-        <source>(nobody took it within %1)</source>
-        <translation>（%1 内无人获取）</translation>
     </message>
     <message>
         <source>unfinished</source>
@@ -3053,10 +3069,6 @@ leaves its entry here, before anything is sent to a server.</source>
         <translation>原因</translation>
     </message>
     <message>
-        <source>BROKEN: %1 (%2); the %3 rows before fit</source>
-        <translation>断裂：%1（%2）；其前的 %3 行相符</translation>
-    </message>
-    <message>
         <source>whole: %1 entries in %2 rows (%3); head %4</source>
         <translation>完整：%2 行中有 %1 个条目（%3）；末端 %4</translation>
     </message>
@@ -3069,72 +3081,12 @@ leaves its entry here, before anything is sent to a server.</source>
         <translation>没有条目（%1）</translation>
     </message>
     <message>
-        <source>--verify and --export exclude each other</source>
-        <translation>--verify 和 --export 互相排斥</translation>
-    </message>
-    <message>
         <source>%1 of %2</source>
         <translation>%1 / %2</translation>
     </message>
     <message>
         <source>nothing was done</source>
         <translation>什么也没做</translation>
-    </message>
-    <message>
-        <source>--enable-notifications and --listen %1 exclude each other</source>
-        <translation>--enable-notifications 与 --listen %1 互相排斥</translation>
-    </message>
-    <message>
-        <source>several masters form a Redlock: --family plain needs one --uri</source>
-        <translation>多台主节点构成 Redlock：--family plain 只能用一个 --uri</translation>
-    </message>
-    <message>
-        <source>--family redlock needs several independent masters: give --uri more than once</source>
-        <translation>--family redlock 需要多台独立主节点：请多次给出 --uri</translation>
-    </message>
-    <message>
-        <source>a lock of one&apos;s own is plain or redlock, not of family &apos;%1&apos;</source>
-        <translation>自己的锁只能是 plain 或 redlock，不能是“%1”类型</translation>
-    </message>
-    <message>
-        <source>--act %1 takes no --ttl</source>
-        <translation>--act %1 不接受 --ttl</translation>
-    </message>
-    <message>
-        <source>--act hand-back needs --expect-token, that of the operator, and --new-token, the one that comes back</source>
-        <translation>--act hand-back 需要 --expect-token（操作者的令牌）和 --new-token（要放回的令牌）</translation>
-    </message>
-    <message>
-        <source>--new-token is for --act hand-back</source>
-        <translation>--new-token 只用于 --act hand-back</translation>
-    </message>
-    <message>
-        <source>--client is for --act kill-connection</source>
-        <translation>--client 只用于 --act kill-connection</translation>
-    </message>
-    <message>
-        <source>--act %1 is for one KEY</source>
-        <translation>--act %1 只针对一个 KEY</translation>
-    </message>
-    <message>
-        <source>restore needs the AUDIT_ID of an entry: a number</source>
-        <translation>restore 需要条目的 AUDIT_ID：一个数</translation>
-    </message>
-    <message>
-        <source>Exit status: 0 done; 1 lock not obtained, not held or lost; 2 wrong usage; 3 no connection or refused; 4 a stress run saw its locks violated; 5 the doctor found something serious; 130 interrupted.</source>
-        <translation>退出状态：0 完成；1 未取得、未持有或已失去锁；2 用法错误；3 无法连接或被拒绝；4 压力运行发现锁被破坏；5 doctor 发现严重问题；130 被中断。</translation>
-    </message>
-    <message>
-        <source>%1 of %2 may be stuck</source>
-        <translation>%1 个可能卡住，共 %2</translation>
-    </message>
-    <message>
-        <source>one look sees only what has no TTL; --duration 30 watches renewals, holds and connections first</source>
-        <translation>一次查看只能发现没有 TTL 的锁；--duration 30 会先观察续期、持有时长和连接</translation>
-    </message>
-    <message>
-        <source>the lock was lost while the command ran; it gets SIGTERM, and SIGKILL five seconds later</source>
-        <translation>命令运行期间锁已丢失；向命令发送 SIGTERM，五秒后发送 SIGKILL</translation>
     </message>
     <message>
         <source>RHYTHM</source>
@@ -3157,200 +3109,12 @@ leaves its entry here, before anything is sent to a server.</source>
         <translation>%2 台主节点中 %1 台可用</translation>
     </message>
     <message>
-        <source>what operators did: lists, verifies, exports</source>
-        <translation>操作者做了什么：列出、校验、导出</translation>
-    </message>
-    <message>
-        <source>how changes are heard (auto)</source>
-        <translation>如何得知变化（auto）</translation>
-    </message>
-    <message>
-        <source>in production: lets this one command write; goes into the audit log</source>
-        <translation>在生产环境中：允许这一条命令写入；会记入审计日志</translation>
-    </message>
-    <message>
-        <source>only locks that may be stuck, the most suspicious first, with the evidence</source>
-        <translation>只列出可能卡住的锁，最可疑的在前，并附证据</translation>
-    </message>
-    <message>
-        <source>with a fencing token, from a counter beside the lock</source>
-        <translation>附带防护令牌，取自锁旁的计数器</translation>
-    </message>
-    <message>
-        <source>release (default), shorten, add-ttl, take-over, hand-back or kill-connection; with --ttl</source>
-        <translation>release（默认）、shorten、add-ttl、take-over、hand-back 或 kill-connection；配合 --ttl</translation>
-    </message>
-    <message>
-        <source>hand-back: the token that comes back</source>
-        <translation>hand-back：要放回的令牌</translation>
-    </message>
-    <message>
-        <source>kill-connection: which of the clients that may be the holder&apos;s</source>
-        <translation>kill-connection：可能属于持有者的客户端中的哪一个</translation>
-    </message>
-    <message>
-        <source>in a cluster: leaves alone what lies in other slots</source>
-        <translation>在集群中：不动其他槽中的键</translation>
-    </message>
-    <message>
-        <source>of the incident; goes into the audit log</source>
-        <translation>事件单号；写入审计日志</translation>
-    </message>
-    <message>
-        <source>writes each lock&apos;s result: CSV, or JSON for FILE.json</source>
-        <translation>写出每个锁的结果：CSV；FILE.json 则为 JSON</translation>
-    </message>
-    <message>
-        <source>also where server or database are not those of the entry</source>
-        <translation>服务器或数据库与条目不同时也执行</translation>
-    </message>
-    <message>
-        <source>checks the chain of entries; status 1 where it is broken</source>
-        <translation>校验条目链；断裂时状态为 1</translation>
-    </message>
-    <message>
-        <source>from then on: 2h, 7d, 2026-03-01, 2026-03-01T12:00:00Z</source>
-        <translation>从该时间起：2h、7d、2026-03-01、2026-03-01T12:00:00Z</translation>
-    </message>
-    <message>
-        <source>before then</source>
-        <translation>该时间之前</translation>
-    </message>
-    <message>
-        <source>only locks with keys like this</source>
-        <translation>只列出键符合此模式的锁</translation>
-    </message>
-    <message>
-        <source>only acts of this account or Redis user</source>
-        <translation>只列出该账户或 Redis 用户的操作</translation>
-    </message>
-    <message>
-        <source>only such acts: force_release, restore, write_armed…</source>
-        <translation>只列出这类操作：force_release、restore、write_armed…</translation>
-    </message>
-    <message>
-        <source>only acts that ended so: released, outcome_unknown…; unfinished: without an outcome</source>
-        <translation>只列出结果如此的操作：released、outcome_unknown…；unfinished：没有结果</translation>
-    </message>
-    <message>
-        <source>the newest N</source>
-        <translation>最新的 N 个</translation>
-    </message>
-    <message>
-        <source>writes them to FILE.csv or FILE.json</source>
-        <translation>将其写入 FILE.csv 或 FILE.json</translation>
-    </message>
-    <message>
-        <source>how the clients lock (set-nx)</source>
-        <translation>客户端如何加锁（set-nx）</translation>
-    </message>
-    <message>
-        <source>virtual clients (16)</source>
-        <translation>虚拟客户端数（16）</translation>
-    </message>
-    <message>
-        <source>locks that they share (4)</source>
-        <translation>它们共用的锁数（4）</translation>
-    </message>
-    <message>
-        <source>length of the work under the lock (0)</source>
-        <translation>持锁工作的时长（0）</translation>
-    </message>
-    <message>
-        <source>ends after so many critical sections</source>
-        <translation>完成这么多临界区后结束</translation>
-    </message>
-    <message>
-        <source>sockets that carry the clients; as many as clients: one for each</source>
-        <translation>承载客户端的套接字数；与客户端数相同则每个客户端各一个</translation>
-    </message>
-    <message>
-        <source>threads that carry the clients</source>
-        <translation>承载客户端的线程数</translation>
-    </message>
-    <message>
-        <source>extends the lease at each third of the TTL</source>
-        <translation>每过三分之一 TTL 续约一次</translation>
-    </message>
-    <message>
-        <source>read-write: sections that only read (80)</source>
-        <translation>read-write：只读临界区所占百分比（80）</translation>
-    </message>
-    <message>
-        <source>semaphore: holders at a time (3)</source>
-        <translation>semaphore：同时持有者数（3）</translation>
-    </message>
-    <message>
-        <source>does harm: at=5s, for=2s, every=10s, and its own; repeatable</source>
-        <translation>制造故障：at=5s、for=2s、every=10s 及其自身参数；可重复</translation>
-    </message>
-    <message>
-        <source>ends with the first violation</source>
-        <translation>出现第一次违规即结束</translation>
-    </message>
-    <message>
-        <source>the same seed makes the same schedule</source>
-        <translation>相同的种子得到相同的计划</translation>
-    </message>
-    <message>
-        <source>writes the report: FILE.json for programs, FILE.html for people</source>
-        <translation>写出报告：FILE.json 供程序使用，FILE.html 供人阅读</translation>
-    </message>
-    <message>
-        <source>writes every operation, one JSON object a line</source>
-        <translation>写出每个操作，每行一个 JSON 对象</translation>
-    </message>
-    <message>
         <source>done</source>
         <translation>已完成</translation>
     </message>
     <message>
-        <source>nothing to be done: its lease is so already</source>
-        <translation>无需操作：租约已是如此</translation>
-    </message>
-    <message>
-        <source>not sent: stopped before its turn</source>
-        <translation>未发送：轮到之前已停止</translation>
-    </message>
-    <message>
         <source>left alone: %1</source>
         <translation>未动：%1</translation>
-    </message>
-    <message>
-        <source>put back; remaining %1</source>
-        <translation>已放回；剩余 %1</translation>
-    </message>
-    <message>
-        <source>to be put back on %1, database %2; remaining %3</source>
-        <translation>将放回 %1，数据库 %2；剩余 %3</translation>
-    </message>
-    <message>
-        <source>left alone: the key is there, somebody holds it</source>
-        <translation>未动：键已存在，有人持有</translation>
-    </message>
-    <message>
-        <source>left alone: its lease would have ended by itself meanwhile</source>
-        <translation>未动：其租约在此期间本来也会自行结束</translation>
-    </message>
-    <message>
-        <source>the key is there now</source>
-        <translation>键现在存在</translation>
-    </message>
-    <message>
-        <source>the key is not there</source>
-        <translation>键不存在</translation>
-    </message>
-    <message>
-        <source>Put it back? Whoever waits for it goes on waiting; its holder may have gone. Type yes: </source>
-        <translation>要放回吗？等待者会继续等待；其持有者可能已经离开。输入 yes：</translation>
-    </message>
-    <message>
-        <source>there is no terminal to ask on: restore needs --yes</source>
-        <translation>没有可询问的终端：restore 需要 --yes</translation>
-    </message>
-    <message>
-        <source>nothing was put back</source>
-        <translation>没有放回任何内容</translation>
     </message>
     <message>
         <source>PRODUCTION: </source>
@@ -3367,33 +3131,15 @@ leaves its entry here, before anything is sent to a server.</source>
 </translation>
     </message>
     <message>
-        <source>%1 attempts, %2 refused, %3 timeouts, %4 lost, %5 errors, %6 of unknown outcome
-</source>
-        <translation>%1 次尝试，%2 次被拒，%3 次超时，%4 次失去，%5 个错误，%6 个结果未知
-</translation>
-    </message>
-    <message>
         <source>fairness %1, longest wait %2 ms, seed %3
 </source>
         <translation>公平性 %1，最长等待 %2 毫秒，种子 %3
 </translation>
     </message>
     <message>
-        <source>fencing blocked %1 stale writes, which would have landed
-</source>
-        <translation>防护令牌拦下了 %1 次本会落地的过期写入
-</translation>
-    </message>
-    <message>
         <source>no violation
 </source>
         <translation>没有违规
-</translation>
-    </message>
-    <message>
-        <source>VIOLATED: %1 overlaps, %2 lost updates, %3 deletions of another&apos;s lock, %4 orphans, %5 in all
-</source>
-        <translation>已被破坏：%1 次重叠，%2 次丢失更新，%3 次删除他人的锁，%4 个孤儿锁，共 %5 次
 </translation>
     </message>
     <message>
@@ -3415,46 +3161,6 @@ leaves its entry here, before anything is sent to a server.</source>
     <message>
         <source>only on --uri sandbox:</source>
         <translation>仅用于 --uri sandbox:</translation>
-    </message>
-    <message>
-        <source>following by client tracking: whether a lock was released, has expired or was evicted is concluded from its deadline</source>
-        <translation>用客户端跟踪收听：锁是被释放、到期还是被驱逐，由其期限推断</translation>
-    </message>
-    <message>
-        <source>polling, short holds can be missed</source>
-        <translation>轮询，可能错过短暂的持有</translation>
-    </message>
-    <message>
-        <source>client tracking is refused: %1</source>
-        <translation>客户端跟踪被拒绝：%1</translation>
-    </message>
-    <message>
-        <source>the server sends no keyspace events, and this user may not switch them on: %1</source>
-        <translation>服务器不发送键空间事件，此用户也不能打开它们：%1</translation>
-    </message>
-    <message>
-        <source>the server sends no keyspace events, and --read-only leaves its settings alone: %1</source>
-        <translation>服务器不发送键空间事件，而 --read-only 不改动其设置：%1</translation>
-    </message>
-    <message>
-        <source>the server sends no keyspace events: %1 (--enable-notifications switches them on)</source>
-        <translation>服务器不发送键空间事件：%1（--enable-notifications 可打开它们）</translation>
-    </message>
-    <message>
-        <source>live by client tracking: not told how a lock ended</source>
-        <translation>实时（客户端跟踪）：不会得知锁是怎样结束的</translation>
-    </message>
-    <message>
-        <source>%1 works in one database: --db needs one number</source>
-        <translation>%1 只在一个数据库中操作：--db 需要一个数字</translation>
-    </message>
-    <message>
-        <source>--enable-notifications changes the server&apos;s configuration, which --read-only refuses: leave one of them out</source>
-        <translation>--enable-notifications 会更改服务器配置，而 --read-only 拒绝更改：请去掉其中一个</translation>
-    </message>
-    <message>
-        <source>--enable-notifications changes the server&apos;s configuration, which a production connection refuses: leave it out, or set notify-keyspace-events on the server</source>
-        <translation>--enable-notifications 会更改服务器配置，而生产连接拒绝更改：请去掉该选项，或在服务器上设置 notify-keyspace-events</translation>
     </message>
     <message>
         <source>state</source>
@@ -3501,38 +3207,8 @@ leaves its entry here, before anything is sent to a server.</source>
         <translation>结论</translation>
     </message>
     <message>
-        <source>means of %1 runs each with 95% confidence intervals (Student), in turn; seeds from %2
-</source>
-        <translation>每种 %1 次运行的均值及 95% 置信区间（Student t），轮流进行；种子从 %2 起
-</translation>
-    </message>
-    <message>
         <source>run %1 of %2: %3</source>
         <translation>第 %1 次运行（共 %2 次）：%3</translation>
-    </message>
-    <message>
-        <source>runs several strategies under the same load, in turn, and compares them</source>
-        <translation>在同样的负载下轮流运行几种策略并加以比较</translation>
-    </message>
-    <message>
-        <source>compare: runs of each strategy (5)</source>
-        <translation>compare：每种策略的运行次数（5）</translation>
-    </message>
-    <message>
-        <source>--repeats is for --compare</source>
-        <translation>--repeats 只用于 --compare</translation>
-    </message>
-    <message>
-        <source>--compare and --%1 exclude each other</source>
-        <translation>--compare 与 --%1 互相排斥</translation>
-    </message>
-    <message>
-        <source>a comparison is written as JSON: --out FILE.json</source>
-        <translation>比较结果以 JSON 写出：--out FILE.json</translation>
-    </message>
-    <message>
-        <source>examined %1 of %2 parts</source>
-        <translation>已检查 %1/%2 部分</translation>
     </message>
     <message>
         <source>NAME</source>
@@ -3551,26 +3227,6 @@ leaves its entry here, before anything is sent to a server.</source>
         <translation>服务器</translation>
     </message>
     <message>
-        <source>no connection is saved yet; the window saves them</source>
-        <translation>还没有保存的连接；可在窗口程序中保存</translation>
-    </message>
-    <message>
-        <source>--connection and --uri exclude each other</source>
-        <translation>--connection 与 --uri 不能同时使用</translation>
-    </message>
-    <message>
-        <source>a saved connection instead of --uri: NAME or GROUP/NAME</source>
-        <translation>用已保存的连接代替 --uri：名称，或 分组/名称</translation>
-    </message>
-    <message>
-        <source>the password of %1 is kept in the desktop&apos;s secret service, which lockscope-cli does not read: let the connection get it from a command (secret-tool, pass), which serves the window too</source>
-        <translation>%1 的密码保存在桌面的密钥服务中，lockscope-cli 不读取该服务：请让此连接由命令（secret-tool、pass）获取密码，窗口程序也可使用</translation>
-    </message>
-    <message>
-        <source>insecure=true: nobody checks the server&apos;s certificate, and whoever stands in between can read and change everything</source>
-        <translation>insecure=true：没有检查服务器的证书，中间的任何人都能读取和更改一切</translation>
-    </message>
-    <message>
         <source>behind Sentinel, master %1
 </source>
         <translation>经由 Sentinel，主节点 %1
@@ -3583,60 +3239,12 @@ leaves its entry here, before anything is sent to a server.</source>
 </translation>
     </message>
     <message>
-        <source>the server sends keyspace events, but this user may not subscribe to them: %1</source>
-        <translation>服务器会发送键空间事件，但此用户无权订阅：%1</translation>
-    </message>
-    <message>
-        <source>without scripts the lock could be neither renewed nor given back, so it was not taken</source>
-        <translation>没有脚本就无法续期或归还锁，因此未取得该锁</translation>
-    </message>
-    <message>
         <source>(cannot be restored: %1)</source>
         <translation>（无法恢复：%1）</translation>
     </message>
     <message>
-        <source>no entry fits: %1 has none</source>
-        <translation>没有符合的条目：%1 没有任何条目</translation>
-    </message>
-    <message>
         <source>--since is later than --until</source>
         <translation>--since 晚于 --until</translation>
-    </message>
-    <message>
-        <source>the passwords in the export were not taken over: they are asked for; delete the file when you are done</source>
-        <translation>导出文件中的密码未被采用：将会询问密码；完成后请删除该文件</translation>
-    </message>
-    <message>
-        <source>export of %1: %2 connections saved, %3 were here already, %4 cannot be used</source>
-        <translation>%1 的导出文件：保存了 %2 个连接，%3 个已存在，%4 个无法使用</translation>
-    </message>
-    <message>
-        <source>no key of this server has a name like %1</source>
-        <translation>此服务器上没有名称像 %1 的键</translation>
-    </message>
-    <message>
-        <source>%1 in db %2 of %3 is judged by what it shows</source>
-        <translation>%3 的数据库 %2 中的 %1 重新按其内容判断</translation>
-    </message>
-    <message>
-        <source>%1 in db %2 of %3 is listed as a lock from now on</source>
-        <translation>%3 的数据库 %2 中的 %1 从现在起列为锁</translation>
-    </message>
-    <message>
-        <source>%1 in db %2 of %3 is taken for no lock from now on</source>
-        <translation>%3 的数据库 %2 中的 %1 从现在起不再视为锁</translation>
-    </message>
-    <message>
-        <source>End it all the same? Type yes: </source>
-        <translation>仍要结束它吗？请输入 yes：</translation>
-    </message>
-    <message>
-        <source>%1: 1 lock. Its holder is not told and goes on working.</source>
-        <translation>%1：1 个锁。其持有者不会得到通知，并会继续工作。</translation>
-    </message>
-    <message>
-        <source>%1: %2 locks. Their holders are not told and go on working.</source>
-        <translation>%1：%2 个锁。它们的持有者不会得到通知，并会继续工作。</translation>
     </message>
     <message>
         <source>Type yes: </source>
@@ -3647,76 +3255,8 @@ leaves its entry here, before anything is sent to a server.</source>
         <translation>请输入指纹 %1 的最后四个字符：</translation>
     </message>
     <message>
-        <source>the locks were acted on as told above, but %1</source>
-        <translation>已如上所述对锁进行了操作，但 %1</translation>
-    </message>
-    <message>
-        <source>the token in %1 begins or ends with a blank, which belongs to it</source>
-        <translation>%1 中的令牌以空格开头或结尾，该空格属于令牌</translation>
-    </message>
-    <message>
-        <source>write --mark KEY lock, none or forget</source>
-        <translation>请写 --mark KEY lock、none 或 forget</translation>
-    </message>
-    <message>
-        <source>--possible is for --match</source>
-        <translation>--possible 用于 --match</translation>
-    </message>
-    <message>
-        <source>an address stands behind --uri, before or behind a command</source>
-        <translation>地址写在 --uri 之后，放在命令之前或之后均可</translation>
-    </message>
-    <message>
         <source>WHY IT MAY BE NONE</source>
         <translation>可能不是锁的原因</translation>
-    </message>
-    <message>
-        <source>These may be locks:</source>
-        <translation>这些可能是锁：</translation>
-    </message>
-    <message>
-        <source>--possible shows what may be a lock, and why it may be none</source>
-        <translation>--possible 显示可能是锁的键，以及它可能不是锁的原因</translation>
-    </message>
-    <message>
-        <source>locks come and go: watch follows them. If you know a lock&apos;s name, show NAME tells what it is, and families --mark NAME lock lists it from now on</source>
-        <translation>锁时有时无：watch 可跟踪它们。如果您知道某个锁的名称，show NAME 会说明它是什么，families --mark NAME lock 可将其从现在起列出</translation>
-    </message>
-    <message>
-        <source>no key was there to look at</source>
-        <translation>没有可查看的键</translation>
-    </message>
-    <message>
-        <source>what has an … is shortened: show KEY and list --json have it whole, and commands take it as it stands here</source>
-        <translation>带 … 的内容已缩短：show KEY 和 list --json 有完整内容，命令也接受此处显示的形式</translation>
-    </message>
-    <message>
-        <source>the lock is left to its TTL, and ends by itself in %1</source>
-        <translation>该锁留待 TTL 到期，将在 %1 后自行结束</translation>
-    </message>
-    <message>
-        <source>PARTIAL: %1 here, and maybe others elsewhere; %2 keys looked at in %3</source>
-        <translation>不完整：此处 %1，其他地方可能还有；%3 内查看了 %2 个键</translation>
-    </message>
-    <message>
-        <source>PARTIAL: %1, %2 keys looked at in %3, and not all could be read</source>
-        <translation>不完整：%1，%3 内查看了 %2 个键，且并非全部可读</translation>
-    </message>
-    <message>
-        <source>most keys a second that are read only to verify (as the server bears it)</source>
-        <translation>每秒最多读取多少个仅用于核对的键（以服务器所能承受为准）</translation>
-    </message>
-    <message>
-        <source>also what may be a lock, each with what speaks against it</source>
-        <translation>也显示可能是锁的键，并各附反对的理由</translation>
-    </message>
-    <message>
-        <source>with lock, none or forget behind it: what this key of the server is, from now on; --db names its database</source>
-        <translation>后接 lock、none 或 forget：从现在起此服务器的这个键是什么；--db 指定其数据库</translation>
-    </message>
-    <message>
-        <source>saves the connections of an export of RedisInsight, RESP.app, Another Redis Desktop Manager or Tiny RDM, or of connections --json; without passwords</source>
-        <translation>保存 RedisInsight、RESP.app、Another Redis Desktop Manager 或 Tiny RDM 的导出文件，或 connections --json 输出中的连接；不含密码</translation>
     </message>
     <message>
         <source>  and holder %1</source>
@@ -3725,18 +3265,6 @@ leaves its entry here, before anything is sent to a server.</source>
     <message>
         <source>  and %1 more holders</source>
         <translation>  以及另外 %1 个持有者</translation>
-    </message>
-    <message>
-        <source>it cannot be restored: %1</source>
-        <translation>无法恢复：%1</translation>
-    </message>
-    <message>
-        <source>no lock: nothing speaks for one</source>
-        <translation>不是锁：没有任何支持的理由</translation>
-    </message>
-    <message>
-        <source>may be no lock: it is not listed without --possible</source>
-        <translation>可能不是锁：不加 --possible 不会列出</translation>
     </message>
     <message>
         <source>doubt</source>
@@ -3749,56 +3277,6 @@ leaves its entry here, before anything is sent to a server.</source>
     <message>
         <source>together</source>
         <translation>同属一锁</translation>
-    </message>
-    <message>
-        <source>the key is shortened, and %1 locks are shown so: list --json has their whole keys</source>
-        <translation>该键已缩短，有 %1 个锁这样显示：list --json 有它们完整的键</translation>
-    </message>
-    <message>
-        <source>%1 events were left out: more came than could be kept</source>
-        <translation>略过了 %1 个事件：到来的数量超出了可保存的数量</translation>
-    </message>
-    <message>
-        <source>a lock: somebody has marked it so</source>
-        <translation>锁：有人已这样标记</translation>
-    </message>
-    <message>
-        <source>no lock: somebody has marked it so</source>
-        <translation>不是锁：有人已这样标记</translation>
-    </message>
-    <message numerus="yes">
-        <source>left out: %n keys that match and may be no locks (--possible takes them, too)</source>
-        <translation>
-            <numerusform>略过了：%n 个匹配但可能不是锁的键（--possible 会包括它们）</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>one backup at a time; the lock is renewed, and given back at the end</source>
-        <translation>同一时间只跑一个备份；锁会自动续期，结束时归还</translation>
-    </message>
-    <message>
-        <source>a lock that outlives the command: extend and release take the file</source>
-        <translation>命令结束后仍然持有的锁：extend 和 release 使用这个文件</translation>
-    </message>
-    <message>
-        <source>the lease (30s; Redlock: 8s)</source>
-        <translation>租约（30s；Redlock：8s）</translation>
-    </message>
-    <message>
-        <source>how long to try while somebody else holds it (0)</source>
-        <translation>别人持有时尝试多久（0）</translation>
-    </message>
-    <message>
-        <source>who ended which lock, and why</source>
-        <translation>谁结束了哪把锁，为什么</translation>
-    </message>
-    <message>
-        <source>whether somebody has changed the log</source>
-        <translation>日志是否被人改过</translation>
-    </message>
-    <message>
-        <source>a FILE.csv or FILE.json is needed</source>
-        <translation>需要 FILE.csv 或 FILE.json</translation>
     </message>
     <message>
         <source>unknown option %1</source>
@@ -3817,156 +3295,12 @@ leaves its entry here, before anything is sent to a server.</source>
         <translation>%1 没有选项 --%2；是否想写 --%3？</translation>
     </message>
     <message>
-        <source>the saved connections; adds those of other tools</source>
-        <translation>已保存的连接；也可加入其他工具的连接</translation>
-    </message>
-    <message>
-        <source>their names, as --connection takes them</source>
-        <translation>它们的名称，可直接用于 --connection</translation>
-    </message>
-    <message>
-        <source>for a colleague, who imports the file; passwords are not in it</source>
-        <translation>给同事导入的文件；其中没有密码</translation>
-    </message>
-    <message>
-        <source>which names hold locks here, and the --match to use</source>
-        <translation>这里哪些名称是锁，该用怎样的 --match</translation>
-    </message>
-    <message>
-        <source>on a server that you do not know yet</source>
-        <translation>用于还不熟悉的服务器</translation>
-    </message>
-    <message>
-        <source>only among these names, in every database</source>
-        <translation>只看这些名称，查所有数据库</translation>
-    </message>
-    <message>
-        <source>is this deployment safe for locks, and can it be watched</source>
-        <translation>这套部署对锁是否安全，能否监视</translation>
-    </message>
-    <message>
-        <source>every finding, with how to mend it</source>
-        <translation>每一项发现，以及如何修复</translation>
-    </message>
-    <message>
-        <source>for cron: a line a finding; status 5 where one is serious</source>
-        <translation>用于 cron：每项发现一行；有严重问题时状态为 5</translation>
-    </message>
-    <message>
-        <source>prolongs a lock whose token you have</source>
-        <translation>延长您持有其令牌的锁</translation>
-    </message>
-    <message>
-        <source>five minutes from now on, with what acquire has printed</source>
-        <translation>从现在起五分钟，使用 acquire 输出的内容</translation>
-    </message>
-    <message>
-        <source>the token from standard input</source>
-        <translation>从标准输入读取令牌</translation>
-    </message>
-    <message>
-        <source>the new lease, from now on</source>
-        <translation>新的租约，从现在算起</translation>
-    </message>
-    <message>
-        <source>extend needs --ttl TIME</source>
-        <translation>extend 需要 --ttl TIME</translation>
-    </message>
-    <message>
-        <source>the lock libraries; checks and previews your own</source>
-        <translation>各种锁库；检查并预览您自己的声明</translation>
-    </message>
-    <message>
-        <source>what is wrong in your file</source>
-        <translation>您的文件哪里有错</translation>
-    </message>
-    <message>
-        <source>this key of the server is a lock, whatever it looks like</source>
-        <translation>服务器上的这个键是锁，不论它看起来像什么</translation>
-    </message>
-    <message>
-        <source>who holds it, whether he seems alive, and what would happen</source>
-        <translation>谁持有它、是否像是还活着、会发生什么</translation>
-    </message>
-    <message>
-        <source>every lock of a host that has died</source>
-        <translation>一台已宕机主机的所有锁</translation>
-    </message>
-    <message>
-        <source>at most N locks a second; Ctrl+C stops between two</source>
-        <translation>每秒最多 N 把锁；Ctrl+C 在两把之间停止</translation>
-    </message>
-    <message>
-        <source>how long to look who gets the lock next (500ms)</source>
-        <translation>观察多久，看谁接着得到锁（500ms）</translation>
-    </message>
-    <message>
-        <source>the lease that the act leaves</source>
-        <translation>操作之后的租约</translation>
-    </message>
-    <message>
-        <source>--act %1 needs --ttl TIME</source>
-        <translation>--act %1 需要 --ttl TIME</translation>
-    </message>
-    <message>
-        <source>force-release needs either a KEY, or --match GLOB or --filter TEXT</source>
-        <translation>force-release 需要一个 KEY，或者 --match GLOB 或 --filter TEXT</translation>
-    </message>
-    <message>
-        <source>Who holds what</source>
-        <translation>谁持有什么</translation>
-    </message>
-    <message>
-        <source>Locks of your own</source>
-        <translation>您自己的锁</translation>
-    </message>
-    <message>
-        <source>Locks of somebody else&apos;s</source>
-        <translation>别人的锁</translation>
-    </message>
-    <message>
         <source>Servers and lock libraries</source>
         <translation>服务器与锁库</translation>
     </message>
     <message>
-        <source>lockscope-cli shows who holds which distributed lock in Redis, and ends those that are stuck.</source>
-        <translation>lockscope-cli 显示 Redis 中的分布式锁由谁持有，并能结束卡住的锁。</translation>
-    </message>
-    <message>
-        <source>Try</source>
-        <translation>试试</translation>
-    </message>
-    <message>
-        <source>the locks of the server on this machine</source>
-        <translation>本机服务器上的锁</translation>
-    </message>
-    <message>
-        <source>those of another server</source>
-        <translation>另一台服务器上的锁</translation>
-    </message>
-    <message>
-        <source>a private server with demo locks</source>
-        <translation>带演示锁的私有服务器</translation>
-    </message>
-    <message>
-        <source>all commands</source>
-        <translation>所有命令</translation>
-    </message>
-    <message>
         <source>Usage: lockscope-cli COMMAND [OPTIONS]</source>
         <translation>用法：lockscope-cli COMMAND [OPTIONS]</translation>
-    </message>
-    <message>
-        <source>Options for every command</source>
-        <translation>所有命令共有的选项</translation>
-    </message>
-    <message>
-        <source>lockscope-cli help COMMAND: its own options, and examples.</source>
-        <translation>lockscope-cli help COMMAND：该命令自己的选项和示例。</translation>
-    </message>
-    <message>
-        <source>A TIME is like 250ms, 90s, 5m or 2h.</source>
-        <translation>TIME 写作 250ms、90s、5m 或 2h。</translation>
     </message>
     <message>
         <source>Usage: lockscope-cli %1 [OPTIONS] %2</source>
@@ -3981,220 +3315,24 @@ leaves its entry here, before anything is sent to a server.</source>
         <translation>示例</translation>
     </message>
     <message>
-        <source>lockscope-cli help: the options for every command, and the exit status.</source>
-        <translation>lockscope-cli help：所有命令共有的选项和退出状态。</translation>
-    </message>
-    <message>
-        <source>the live locks, once</source>
-        <translation>列出一次当前的锁</translation>
-    </message>
-    <message>
-        <source>what ends within five minutes, the oldest first</source>
-        <translation>五分钟内到期的锁，持有最久的在前</translation>
-    </message>
-    <message>
-        <source>what may be stuck, with the evidence that half a minute gives</source>
-        <translation>可能卡住的锁，附半分钟内看到的证据</translation>
-    </message>
-    <message>
-        <source>watches so long before it lists; a bare number counts seconds</source>
-        <translation>列出之前先观察这么久；只写数字时以秒计</translation>
-    </message>
-    <message>
-        <source>--columns is for the table; --json always has all of a lock</source>
-        <translation>--columns 只用于表格；--json 总是包含锁的全部内容</translation>
-    </message>
-    <message>
-        <source>%1 fit the filter, of %2</source>
-        <translation>%1 把符合过滤器，共 %2</translation>
-    </message>
-    <message>
-        <source>a time is needed, like 250ms, 90s, 5m or 2h, and %1 at most</source>
-        <translation>需要一段时间，如 250ms、90s、5m 或 2h，最长 %1</translation>
-    </message>
-    <message>
-        <source>a whole number is needed, %1 to %2</source>
-        <translation>需要一个整数，%1 到 %2</translation>
-    </message>
-    <message>
-        <source>&apos;%1&apos; is unknown. Known: %2</source>
-        <translation>“%1”未知。已知：%2</translation>
-    </message>
-    <message>
         <source>&apos;%1&apos; is unknown; did you mean %2?</source>
         <translation>“%1”未知；是否想写 %2？</translation>
-    </message>
-    <message>
-        <source>&apos;%1&apos; is unknown; did you mean %2? Known: %3</source>
-        <translation>“%1”未知；是否想写 %2？已知：%3</translation>
-    </message>
-    <message>
-        <source>ends a lock whose token you have</source>
-        <translation>结束您持有其令牌的锁</translation>
-    </message>
-    <message>
-        <source>with what acquire has printed</source>
-        <translation>使用 acquire 输出的内容</translation>
-    </message>
-    <message>
-        <source>and the audit log knows of it</source>
-        <translation>并记入审计日志</translation>
-    </message>
-    <message>
-        <source>puts back what an entry of the audit log has ended</source>
-        <translation>放回审计日志中某条记录所结束的锁</translation>
-    </message>
-    <message>
-        <source>what would be put back</source>
-        <translation>会放回什么</translation>
-    </message>
-    <message>
-        <source>with its old value and what was left of its lease</source>
-        <translation>带着原来的值和剩余的租约</translation>
-    </message>
-    <message>
-        <source>the server (else $LOCKSCOPE_URI); several: a Redlock</source>
-        <translation>服务器（否则用 $LOCKSCOPE_URI）；多个组成 Redlock</translation>
     </message>
     <message>
         <source>only locks of this library; repeatable</source>
         <translation>只要这个库的锁；可重复</translation>
     </message>
     <message>
-        <source>your own lock families; else $LOCKSCOPE_FAMILIES_FILE</source>
-        <translation>您自己的锁家族；否则用 $LOCKSCOPE_FAMILIES_FILE</translation>
-    </message>
-    <message>
-        <source>how long to wait for the server (5s)</source>
-        <translation>等待服务器多久（5s）</translation>
-    </message>
-    <message>
         <source>production (refuses writes without --arm), staging or development</source>
         <translation>production（没有 --arm 时拒绝写入）、staging 或 development</translation>
-    </message>
-    <message>
-        <source>the databases, like 0,3-5, or all; else the URI&apos;s own</source>
-        <translation>数据库，如 0,3-5 或 all；否则用 URI 中的</translation>
-    </message>
-    <message>
-        <source>the database; else the URI&apos;s own</source>
-        <translation>数据库；否则用 URI 中的</translation>
-    </message>
-    <message>
-        <source>why; goes into the audit log</source>
-        <translation>原因；记入审计日志</translation>
-    </message>
-    <message>
-        <source>--ttl %1 is %1 milliseconds; %1 seconds are written %1s</source>
-        <translation>--ttl %1 是 %1 毫秒；%1 秒写作 %1s</translation>
-    </message>
-    <message>
-        <source>who holds it, and until when</source>
-        <translation>谁持有它，到什么时候</translation>
-    </message>
-    <message>
-        <source>what its token tells of the holder, for a script</source>
-        <translation>令牌说明的持有者信息，供脚本使用</translation>
-    </message>
-    <message>
-        <source>does a way of locking hold under load and faults</source>
-        <translation>一种加锁方式在负载和故障下是否可靠</translation>
-    </message>
-    <message>
-        <source>on a private server that ends with the run</source>
-        <translation>在随运行结束的私有服务器上</translation>
-    </message>
-    <message>
-        <source>two strategies under the same load</source>
-        <translation>同一负载下的两种策略</translation>
-    </message>
-    <message>
-        <source>ends after this time; a bare number counts seconds (10s)</source>
-        <translation>这段时间后结束；只写数字时以秒计（10s）</translation>
-    </message>
-    <message>
-        <source>plans so many sections a second, whatever the answers take</source>
-        <translation>每秒计划这么多临界区，不论应答多慢</translation>
-    </message>
-    <message>
-        <source>a whole number is needed, 1 or more</source>
-        <translation>需要一个整数，1 或更大</translation>
-    </message>
-    <message>
-        <source>two strategies are needed, or more: A,B</source>
-        <translation>需要两种或更多策略：A,B</translation>
-    </message>
-    <message>
-        <source>the lease (10s)</source>
-        <translation>租约（10s）</translation>
-    </message>
-    <message>
-        <source>how long a client tries for a lock (10s)</source>
-        <translation>客户端为一把锁尝试多久（10s）</translation>
-    </message>
-    <message>
-        <source>pause between the tries of clients that poll (50ms..250ms)</source>
-        <translation>轮询的客户端两次尝试之间的停顿（50ms..250ms）</translation>
-    </message>
-    <message>
-        <source>a FILE.json or FILE.html is needed</source>
-        <translation>需要 FILE.json 或 FILE.html</translation>
-    </message>
-    <message>
-        <source>a filter is needed, like &apos;holder:web-3 ttl&lt;5m&apos;</source>
-        <translation>需要一个过滤器，如 &apos;holder:web-3 ttl&lt;5m&apos;</translation>
-    </message>
-    <message>
-        <source>only locks that fit, as in the window: &apos;holder:web-3 held&gt;10m&apos;</source>
-        <translation>只要符合的锁，写法与窗口相同：&apos;holder:web-3 held&gt;10m&apos;</translation>
-    </message>
-    <message>
-        <source>by this column; with - the largest first</source>
-        <translation>按这一列排序；带 - 时最大的在前</translation>
     </message>
     <message>
         <source>state, key, family, token, owner, remaining, held, renewals, database, node, rhythm, waiters, suspicion</source>
         <translation>state、key、family、token、owner、remaining、held、renewals、database、node、rhythm、waiters、suspicion</translation>
     </message>
     <message>
-        <source>ends as soon as nobody holds a lock, and takes nothing</source>
-        <translation>无人持有该锁时立即结束，自己不取锁</translation>
-    </message>
-    <message>
-        <source>goes on when the migration is done</source>
-        <translation>迁移完成后继续</translation>
-    </message>
-    <message>
-        <source>status 1 if it is still held then</source>
-        <translation>到时仍被持有则状态为 1</translation>
-    </message>
-    <message>
-        <source>how long at the most; a bare number counts seconds</source>
-        <translation>最多等多久；只写数字时以秒计</translation>
-    </message>
-    <message>
-        <source>%1: nobody holds it, after %2</source>
-        <translation>%1：%2 后无人持有</translation>
-    </message>
-    <message>
         <source>%1: still held after %2, by %3</source>
         <translation>%1：%2 后仍被 %3 持有</translation>
-    </message>
-    <message>
-        <source>--sort and --columns are for the table on a terminal: here events come as they happen</source>
-        <translation>--sort 和 --columns 用于终端上的表格：这里按发生顺序输出事件</translation>
-    </message>
-    <message>
-        <source>--sort and --columns are for the table, and --json writes events</source>
-        <translation>--sort 和 --columns 用于表格，而 --json 输出事件</translation>
-    </message>
-    <message>
-        <source>a minute of events, and at last the locks that are there</source>
-        <translation>一分钟的事件，最后是当时的锁</translation>
-    </message>
-    <message>
-        <source>ends after this time; a bare number counts seconds</source>
-        <translation>这段时间后结束；只写数字时以秒计</translation>
     </message>
     <message>
         <source>held by %1</source>
@@ -4203,38 +3341,6 @@ leaves its entry here, before anything is sent to a server.</source>
     <message>
         <source>without TTL</source>
         <translation>没有 TTL</translation>
-    </message>
-    <message>
-        <source>for %1 still</source>
-        <translation>还剩 %1</translation>
-    </message>
-    <message>
-        <source>the exit status where somebody else holds it (1)</source>
-        <translation>他人持有锁时的退出状态 (1)</translation>
-    </message>
-    <message>
-        <source>asks the holder of a lock to let go of it, if it listens</source>
-        <translation>请求锁的持有者释放它（如果它在监听）</translation>
-    </message>
-    <message>
-        <source>says how many listen for that</source>
-        <translation>说明有多少个在监听</translation>
-    </message>
-    <message>
-        <source>status 1 if the same holder has it still</source>
-        <translation>如果同一持有者仍然持有，状态为 1</translation>
-    </message>
-    <message>
-        <source>how long to wait until it has let go</source>
-        <translation>等待它释放的最长时间</translation>
-    </message>
-    <message>
-        <source>Its holder has let go of it.</source>
-        <translation>其持有者已释放它。</translation>
-    </message>
-    <message>
-        <source>The same holder has it still after %1.</source>
-        <translation>%1 之后同一持有者仍然持有它。</translation>
     </message>
     <message>
         <source>%1 s</source>
@@ -4261,74 +3367,6 @@ leaves its entry here, before anything is sent to a server.</source>
         <translation>已消失</translation>
     </message>
     <message>
-        <source>choose; so do PgUp, PgDn, Home, End and the mouse</source>
-        <translation>选择；PgUp、PgDn、Home、End 和鼠标也可以</translation>
-    </message>
-    <message>
-        <source>one lock: who holds it, since when, is he alive, what if I end it</source>
-        <translation>一个锁：谁持有、从何时起、是否存活、结束它会怎样</translation>
-    </message>
-    <message>
-        <source>end this lock: it asks why, and says what will happen</source>
-        <translation>结束此锁：会询问原因，并说明将发生什么</translation>
-    </message>
-    <message>
-        <source>filter while you type: orders, holder:web-3, held&gt;10m, state:no_ttl</source>
-        <translation>输入时即过滤：orders、holder:web-3、held&gt;10m、state:no_ttl</translation>
-    </message>
-    <message>
-        <source>only what may be stuck</source>
-        <translation>只显示可能卡住的</translation>
-    </message>
-    <message>
-        <source>sort by another column, or the other way</source>
-        <translation>按另一列或反向排序</translation>
-    </message>
-    <message>
-        <source>groups by holder or by name; Enter shows one</source>
-        <translation>按持有者或名称分组；Enter 显示其中一组</translation>
-    </message>
-    <message>
-        <source>the rows stand still, and go on</source>
-        <translation>各行静止，再按继续</translation>
-    </message>
-    <message>
-        <source>pause, and go on</source>
-        <translation>暂停，再按继续</translation>
-    </message>
-    <message>
-        <source>to the next change</source>
-        <translation>到下一次变化</translation>
-    </message>
-    <message>
-        <source>ten seconds back or on; &lt; and &gt; a minute</source>
-        <translation>后退或前进十秒；&lt; 和 &gt; 为一分钟</translation>
-    </message>
-    <message>
-        <source>twice or half as fast</source>
-        <translation>两倍或一半速度</translation>
-    </message>
-    <message>
-        <source>one step back; clears the filter</source>
-        <translation>后退一步；清除过滤</translation>
-    </message>
-    <message>
-        <source>draws the screen anew</source>
-        <translation>重绘屏幕</translation>
-    </message>
-    <message>
-        <source>ends</source>
-        <translation>结束</translation>
-    </message>
-    <message>
-        <source>held for longer than it was watched</source>
-        <translation>持有时间长于观察时间</translation>
-    </message>
-    <message>
-        <source>something speaks against it: Enter says what</source>
-        <translation>有可疑之处：按 Enter 查看</translation>
-    </message>
-    <message>
         <source>token %1</source>
         <translation>令牌 %1</translation>
     </message>
@@ -4337,40 +3375,16 @@ leaves its entry here, before anything is sent to a server.</source>
         <translation>操作者</translation>
     </message>
     <message>
-        <source>nobody holds it any more</source>
-        <translation>不再有人持有它</translation>
-    </message>
-    <message>
-        <source>its holder cannot be read</source>
-        <translation>无法读取其持有者</translation>
-    </message>
-    <message>
         <source>and %1 more</source>
         <translation>还有 %1 个</translation>
-    </message>
-    <message>
-        <source>not known: neither key nor token tells it</source>
-        <translation>未知：键和令牌都没有说明</translation>
-    </message>
-    <message>
-        <source>more than %1: it was held when watching began</source>
-        <translation>超过 %1：开始观察时它已被持有</translation>
     </message>
     <message>
         <source>%1, for %2</source>
         <translation>%1，已 %2</translation>
     </message>
     <message>
-        <source>not known: it was not seen to renew the lock</source>
-        <translation>未知：没有看到它续期</translation>
-    </message>
-    <message>
         <source>Alive?</source>
         <translation>存活？</translation>
-    </message>
-    <message>
-        <source>never by itself: it has no TTL</source>
-        <translation>不会自行结束：它没有 TTL</translation>
     </message>
     <message>
         <source>in %1, unless it is renewed</source>
@@ -4397,10 +3411,6 @@ leaves its entry here, before anything is sent to a server.</source>
         <translation>键</translation>
     </message>
     <message>
-        <source>Sort by (the same once more: the other way round)</source>
-        <translation>排序方式（再选一次则反向）</translation>
-    </message>
-    <message>
         <source>HOLDER</source>
         <translation>持有者</translation>
     </message>
@@ -4413,60 +3423,12 @@ leaves its entry here, before anything is sent to a server.</source>
         <translation>锁</translation>
     </message>
     <message>
-        <source>any key goes back</source>
-        <translation>按任意键返回</translation>
-    </message>
-    <message>
-        <source>Enter sorts   Esc back</source>
-        <translation>Enter 排序   Esc 返回</translation>
-    </message>
-    <message>
-        <source>Enter shows them   Tab by holder or name   Esc back</source>
-        <translation>Enter 显示   Tab 按持有者或名称   Esc 返回</translation>
-    </message>
-    <message>
         <source>end of the recording</source>
         <translation>录制结束</translation>
     </message>
     <message>
         <source>paused</source>
         <translation>已暂停</translation>
-    </message>
-    <message>
-        <source>as fast as it happened</source>
-        <translation>与发生时同速</translation>
-    </message>
-    <message>
-        <source>%1 times as fast</source>
-        <translation>%1 倍速</translation>
-    </message>
-    <message>
-        <source>PAUSED, %1 changes wait (Space goes on)</source>
-        <translation>已暂停，%1 个变化在等待（空格继续）</translation>
-    </message>
-    <message>
-        <source>%1 may be stuck (!)</source>
-        <translation>%1 个可能卡住 (!)</translation>
-    </message>
-    <message>
-        <source>THE PAST  %1</source>
-        <translation>过去  %1</translation>
-    </message>
-    <message>
-        <source>Nothing looks stuck.</source>
-        <translation>没有看起来卡住的锁。</translation>
-    </message>
-    <message>
-        <source>No lock is held now. Those that come appear here.</source>
-        <translation>现在没有锁被持有。新的锁会显示在这里。</translation>
-    </message>
-    <message>
-        <source>No lock here fits. Enter asks the server for the key &apos;%1&apos;</source>
-        <translation>这里没有符合的锁。按 Enter 向服务器询问键“%1”</translation>
-    </message>
-    <message>
-        <source>No lock fits so far: not all keys have been read yet</source>
-        <translation>目前没有符合的锁：尚未读完所有键</translation>
     </message>
     <message>
         <source>[%1] Esc all   </source>
@@ -4487,10 +3449,6 @@ leaves its entry here, before anything is sent to a server.</source>
     <message>
         <source>+ - speed</source>
         <translation>+ - 速度</translation>
-    </message>
-    <message>
-        <source>Enter look</source>
-        <translation>Enter 查看</translation>
     </message>
     <message>
         <source>/ filter</source>
@@ -4521,64 +3479,8 @@ leaves its entry here, before anything is sent to a server.</source>
         <translation>g 分组</translation>
     </message>
     <message>
-        <source>Somebody else holds it now: nothing was ended. This is the new holder.</source>
-        <translation>现在由他人持有：没有结束任何锁。这是新的持有者。</translation>
-    </message>
-    <message>
-        <source>It has ended by itself: nothing is left to do.</source>
-        <translation>它已自行结束：无需再做什么。</translation>
-    </message>
-    <message>
-        <source>Nothing was sent: it is no longer as it was when you said yes.</source>
-        <translation>没有发送任何命令：情况与您确认时不同了。</translation>
-    </message>
-    <message>
-        <source>This is the past: nothing can be ended in it.</source>
-        <translation>这是过去：不能结束任何锁。</translation>
-    </message>
-    <message>
-        <source>This connection is read-only: watch without --read-only to end locks.</source>
-        <translation>此连接是只读的：不带 --read-only 运行 watch 才能结束锁。</translation>
-    </message>
-    <message>
-        <source>That is done. Esc goes back.</source>
-        <translation>已完成。按 Esc 返回。</translation>
-    </message>
-    <message>
-        <source>Still reading: a moment.</source>
-        <translation>仍在读取：请稍候。</translation>
-    </message>
-    <message>
-        <source>Why is it ended? It goes into the audit log: </source>
-        <translation>为什么结束它？原因会写入审计日志： </translation>
-    </message>
-    <message>
-        <source>PRODUCTION is read-only. Open it for writes for one minute? Type yes: </source>
-        <translation>生产环境是只读的。开放写入一分钟？输入 yes： </translation>
-    </message>
-    <message>
-        <source>Put it back, with its old value and what was left of its lease? Type yes: </source>
-        <translation>恢复它，包括旧值和剩余的租约？输入 yes： </translation>
-    </message>
-    <message>
-        <source>Opening the writes…</source>
-        <translation>正在开放写入…</translation>
-    </message>
-    <message>
-        <source>Nothing was done: the answer was not %1.</source>
-        <translation>没有执行任何操作：回答不是 %1。</translation>
-    </message>
-    <message>
-        <source>Nothing was done.</source>
-        <translation>没有执行任何操作。</translation>
-    </message>
-    <message>
         <source>Ended</source>
         <translation>已结束</translation>
-    </message>
-    <message>
-        <source>nobody holds it at this moment of the past</source>
-        <translation>在过去的这一刻没有人持有它</translation>
     </message>
     <message>
         <source>Not read</source>
@@ -4589,76 +3491,12 @@ leaves its entry here, before anything is sent to a server.</source>
         <translation>正在读取…</translation>
     </message>
     <message>
-        <source>Looking once more before it is sent…</source>
-        <translation>发送之前再看一次…</translation>
-    </message>
-    <message>
-        <source>Sent: waiting for the server…</source>
-        <translation>已发送：正在等待服务器…</translation>
-    </message>
-    <message>
         <source>Esc back</source>
         <translation>Esc 返回</translation>
     </message>
     <message>
-        <source>u put it back</source>
-        <translation>u 恢复它</translation>
-    </message>
-    <message>
-        <source>What happened</source>
-        <translation>发生了什么</translation>
-    </message>
-    <message>
-        <source>who held a lock, when, and how it ended</source>
-        <translation>谁持有过锁、何时以及如何结束</translation>
-    </message>
-    <message>
-        <source>one lock, since three o&apos;clock</source>
-        <translation>一个锁，自三点起</translation>
-    </message>
-    <message>
-        <source>which names are held longest, and who expired under their holder</source>
-        <translation>哪些名称被持有最久，哪些在持有者手中过期</translation>
-    </message>
-    <message>
-        <source>the last hour as a file for the ticket</source>
-        <translation>最近一小时，作为工单的文件</translation>
-    </message>
-    <message>
-        <source>only this holder: a token, its #fingerprint, or a host</source>
-        <translation>只看此持有者：令牌、它的 #指纹 或主机</translation>
-    </message>
-    <message>
-        <source>from then on: 03:12, 2h, 7d, 2026-03-01T12:00:00Z</source>
-        <translation>从那时起：03:12、2h、7d、2026-03-01T12:00:00Z</translation>
-    </message>
-    <message>
-        <source>sums instead of single holds, what was held longest first</source>
-        <translation>以合计代替逐次持有，持有最久的在前</translation>
-    </message>
-    <message>
-        <source>what --stats sums up (lock)</source>
-        <translation>--stats 按什么合计 (lock)</translation>
-    </message>
-    <message>
-        <source>writes that part of the recording to a file of its own</source>
-        <translation>把录制的这一部分写入单独的文件</translation>
-    </message>
-    <message>
-        <source>with --out: puts other names in place of keys, holders and servers</source>
-        <translation>与 --out 一起：用其他名称代替键、持有者和服务器</translation>
-    </message>
-    <message>
-        <source>--hide-names is for --out</source>
-        <translation>--hide-names 用于 --out</translation>
-    </message>
-    <message>
         <source>written to %1</source>
         <translation>已写入 %1</translation>
-    </message>
-    <message>
-        <source>who ended locks by force is not known: %1</source>
-        <translation>无法得知谁强制结束了锁：%1</translation>
     </message>
     <message>
         <source>ENDED</source>
@@ -4689,76 +3527,8 @@ leaves its entry here, before anything is sent to a server.</source>
         <translation>那段时间没有录制</translation>
     </message>
     <message>
-        <source>nobody was seen to hold it from %1 to %2</source>
-        <translation>从 %1 到 %2 没有看到有人持有它</translation>
-    </message>
-    <message>
-        <source>the locks as they were then, from the recording: 03:12, 2h, 2026-03-01T12:00:00Z</source>
-        <translation>录制中那一刻的锁：03:12、2h、2026-03-01T12:00:00Z</translation>
-    </message>
-    <message>
-        <source>--in needs --at: a moment of that recording</source>
-        <translation>--in 需要 --at：录制中的一个时刻</translation>
-    </message>
-    <message>
-        <source>--at and --duration exclude each other</source>
-        <translation>--at 与 --duration 互斥</translation>
-    </message>
-    <message>
         <source>%1 locks at %2</source>
         <translation>%2 时有 %1 个锁</translation>
-    </message>
-    <message>
-        <source>a port is needed, like 9717 or 0.0.0.0:9717</source>
-        <translation>需要一个端口，如 9717 或 0.0.0.0:9717</translation>
-    </message>
-    <message>
-        <source>a time is needed: 03:12, &apos;yesterday 03:12&apos;, 2h, 7d, 2026-03-01 or 2026-03-01T12:00:00Z</source>
-        <translation>需要一个时间：03:12、&apos;yesterday 03:12&apos;、2h、7d、2026-03-01 或 2026-03-01T12:00:00Z</translation>
-    </message>
-    <message>
-        <source>this recording, instead of the connection&apos;s own</source>
-        <translation>使用此录制，而不是连接自己的录制</translation>
-    </message>
-    <message>
-        <source>nothing was recorded of this server yet: lockscope-cli record does it, and so does the window while it watches (%1)</source>
-        <translation>此服务器尚无录制：lockscope-cli record 会录制，窗口在观察时也会 (%1)</translation>
-    </message>
-    <message>
-        <source>until it is stopped; history and the window read it meanwhile</source>
-        <translation>直到被停止；history 和窗口可同时读取</translation>
-    </message>
-    <message>
-        <source>one night, in a file of its own</source>
-        <translation>一个夜晚，写入单独的文件</translation>
-    </message>
-    <message>
-        <source>with figures for Prometheus at http://127.0.0.1:9717/metrics</source>
-        <translation>并在 http://127.0.0.1:9717/metrics 为 Prometheus 提供指标</translation>
-    </message>
-    <message>
-        <source>writes to this file, instead of the connection&apos;s own recording</source>
-        <translation>写入此文件，而不是连接自己的录制</translation>
-    </message>
-    <message>
-        <source>keeps so many megabytes, the oldest go first (256)</source>
-        <translation>保留这么多兆字节，最旧的先删除 (256)</translation>
-    </message>
-    <message>
-        <source>keeps so much time (7d); a bare number counts seconds</source>
-        <translation>保留这么长时间 (7d)；纯数字以秒计</translation>
-    </message>
-    <message>
-        <source>serves figures for Prometheus there, at /metrics; on 127.0.0.1 without HOST</source>
-        <translation>在该处的 /metrics 为 Prometheus 提供指标；不写 HOST 则为 127.0.0.1</translation>
-    </message>
-    <message>
-        <source>the recording goes on</source>
-        <translation>录制继续进行</translation>
-    </message>
-    <message>
-        <source>%1 events in %2, kept in %3</source>
-        <translation>%2 内 %1 个事件，保存在 %3</translation>
     </message>
     <message>
         <source>metrics at %1</source>
@@ -4767,10 +3537,6 @@ leaves its entry here, before anything is sent to a server.</source>
     <message>
         <source>recording to %1</source>
         <translation>正在录制到 %1</translation>
-    </message>
-    <message>
-        <source>lockscope-cli restore %1 puts it back</source>
-        <translation>lockscope-cli restore %1 可恢复它</translation>
     </message>
     <message>
         <source> (lockscope-cli audit lists the entries)</source>
@@ -4789,104 +3555,8 @@ leaves its entry here, before anything is sent to a server.</source>
         <translation>存活？</translation>
     </message>
     <message>
-        <source>what a ticket should say: holder, evidence, what was done</source>
-        <translation>工单应写明的内容：持有者、依据、所做的操作</translation>
-    </message>
-    <message>
-        <source>Markdown for the ticket, with what the audit log knows of the lock</source>
-        <translation>用于工单的 Markdown，包含审计日志中关于此锁的内容</translation>
-    </message>
-    <message>
-        <source>--note and --json exclude each other</source>
-        <translation>--note 与 --json 互斥</translation>
-    </message>
-    <message>
-        <source>a board; ? names its keys, q ends it</source>
-        <translation>看板；? 列出按键，q 结束</translation>
-    </message>
-    <message>
-        <source>tells a recording again, instead of a server&apos;s present</source>
-        <translation>重放一个录制，而不是服务器的现状</translation>
-    </message>
-    <message>
-        <source>with --in: so many times as fast as it happened (1)</source>
-        <translation>与 --in 一起：以发生时的多少倍速度 (1)</translation>
-    </message>
-    <message>
-        <source>with --in: from then on</source>
-        <translation>与 --in 一起：从那时起</translation>
-    </message>
-    <message>
-        <source>what is wrong with the locks, since when, and why</source>
-        <translation>锁出了什么问题，从何时起，为什么</translation>
-    </message>
-    <message>
-        <source>what fires, what may, and what was resolved lately</source>
-        <translation>正在告警的、可能告警的，以及最近恢复的</translation>
-    </message>
-    <message>
-        <source>what is wrong in alerts.conf</source>
-        <translation>alerts.conf 有什么错误</translation>
-    </message>
-    <message>
-        <source>what would have fired last night, by the rules as they are now</source>
-        <translation>按现在的规则，昨夜会告警什么</translation>
-    </message>
-    <message>
-        <source>nobody is told of these locks for two hours</source>
-        <translation>两小时内不通知这些锁的任何情况</translation>
-    </message>
-    <message>
-        <source>says what is wrong in the rules</source>
-        <translation>说明规则中的错误</translation>
-    </message>
-    <message>
-        <source>judges a recording instead of the server</source>
-        <translation>用录制代替服务器来判断</translation>
-    </message>
-    <message>
-        <source>--rehearse: from then on</source>
-        <translation>--rehearse：从那时起</translation>
-    </message>
-    <message>
-        <source>--rehearse: before then</source>
-        <translation>--rehearse：到那时为止</translation>
-    </message>
-    <message>
-        <source>silence: how long; 0 ends one; a bare number counts seconds</source>
-        <translation>silence：静默多久；0 表示结束静默；纯数字以秒计</translation>
-    </message>
-    <message>
-        <source>write alerts silence MATCH: the name of a rule, or a filter like &apos;orders:*&apos;</source>
-        <translation>请写 alerts silence MATCH：规则名，或 &apos;orders:*&apos; 这样的过滤条件</translation>
-    </message>
-    <message>
-        <source>a silence has an end: --for 2h</source>
-        <translation>静默必须有期限：--for 2h</translation>
-    </message>
-    <message>
-        <source>a silence has a reason: --reason TEXT</source>
-        <translation>静默必须有理由：--reason TEXT</translation>
-    </message>
-    <message>
-        <source>%1: no faults; rules that are on: %2, hooks: %3</source>
-        <translation>%1：没有错误；启用的规则：%2，钩子：%3</translation>
-    </message>
-    <message>
         <source>silenced until %1: %2 (%3, %4)</source>
         <translation>静默至 %1：%2（%3，%4）</translation>
-    </message>
-    <message>
-        <source>all is well with the locks of %1</source>
-        <translation>%1 的锁一切正常</translation>
-    </message>
-    <message>
-        <source>until %1: %2 notices would have been told</source>
-        <translation>截至 %1：会发出 %2 条通知</translation>
-    </message>
-    <message>
-        <source>%1 is not silenced any more</source>
-        <translation>%1 不再静默</translation>
     </message>
     <message>
         <source>silenced until %1: %2</source>
@@ -4921,10 +3591,6 @@ leaves its entry here, before anything is sent to a server.</source>
         <translation>严重</translation>
     </message>
     <message>
-        <source>this file of alert rules, instead of alerts.conf in the settings</source>
-        <translation>使用这个告警规则文件，而不是设置目录中的 alerts.conf</translation>
-    </message>
-    <message>
         <source>look: </source>
         <translation>查看： </translation>
     </message>
@@ -4937,64 +3603,1890 @@ leaves its entry here, before anything is sent to a server.</source>
         <translation>静默至 %1： </translation>
     </message>
     <message>
-        <source>the hook %1, %2: %3</source>
+        <source>for another %1</source>
+        <translation>还剩 %1</translation>
+    </message>
+    <message>
+        <source>the lock was not acquired, because it cannot be renewed or released without scripts</source>
+        <translation>没有脚本就无法续期或归还锁，因此未取得该锁</translation>
+    </message>
+    <message>
+        <source>acquire a lock, or hold one while a command runs</source>
+        <translation>获取锁；带命令时，在命令运行期间持有</translation>
+    </message>
+    <message>
+        <source>run one backup at a time; the lock is renewed, then released when the command exits</source>
+        <translation>同一时间只跑一个备份；锁会自动续期，结束时归还</translation>
+    </message>
+    <message>
+        <source>keep a lock after the command exits; pass the file to the extend and release commands</source>
+        <translation>命令结束后仍然持有的锁：extend 和 release 使用这个文件</translation>
+    </message>
+    <message>
+        <source>TTL of the lock (default: 30s; Redlock: 8s)</source>
+        <translation>租约（30s；Redlock：8s）</translation>
+    </message>
+    <message>
+        <source>how long to wait if the lock is held (default: 0)</source>
+        <translation>别人持有时尝试多久（0）</translation>
+    </message>
+    <message>
+        <source>exit code if the lock is held (default: 1)</source>
+        <translation>他人持有锁时的退出状态 (1)</translation>
+    </message>
+    <message>
+        <source>also issue a fencing token from a counter next to the lock</source>
+        <translation>附带防护令牌，取自锁旁的计数器</translation>
+    </message>
+    <message>
+        <source>the command after -- is not valid UTF-8</source>
+        <translation>-- 之后的命令不是 UTF-8</translation>
+    </message>
+    <message>
+        <source>show current alerts, check rules, and manage silences</source>
+        <translation>锁出了什么问题，从何时起，为什么</translation>
+    </message>
+    <message>
+        <source>show firing, pending and recently resolved alerts</source>
+        <translation>正在告警的、可能告警的，以及最近恢复的</translation>
+    </message>
+    <message>
+        <source>check alerts.conf for errors</source>
+        <translation>alerts.conf 有什么错误</translation>
+    </message>
+    <message>
+        <source>show what would have fired last night under the current rules</source>
+        <translation>按现在的规则，昨夜会告警什么</translation>
+    </message>
+    <message>
+        <source>silence alerts for these locks for two hours</source>
+        <translation>两小时内不告警这些锁的任何情况</translation>
+    </message>
+    <message>
+        <source>check the rules for errors</source>
+        <translation>说明规则中的错误</translation>
+    </message>
+    <message>
+        <source>send a test alert through this hook, and resolve it</source>
+        <translation>通过此钩子发送测试告警，然后将其解除</translation>
+    </message>
+    <message>
+        <source>evaluate the rules against a recording instead of the server</source>
+        <translation>用录制代替服务器来判断</translation>
+    </message>
+    <message>
+        <source>with --rehearse: start time</source>
+        <translation>--rehearse：从那时起</translation>
+    </message>
+    <message>
+        <source>with --rehearse: end time</source>
+        <translation>--rehearse：到那时为止</translation>
+    </message>
+    <message>
+        <source>duration of the silence; 0 removes it; a number without a unit means seconds</source>
+        <translation>silence：静默多久；0 表示结束静默；纯数字以秒计</translation>
+    </message>
+    <message>
+        <source>silence: show what the silence matches without saving it</source>
+        <translation>silence：显示静默匹配的内容，但不保存</translation>
+    </message>
+    <message>
+        <source>--test-hook cannot be combined with --check, --rehearse or silence</source>
+        <translation>--test-hook 不能与 --check、--rehearse 或 silence 同时使用</translation>
+    </message>
+    <message>
+        <source>usage: alerts silence MATCH, where MATCH is a rule name or a filter such as &apos;orders:*&apos;</source>
+        <translation>请写 alerts silence MATCH：规则名，或 &apos;orders:*&apos; 这样的过滤条件</translation>
+    </message>
+    <message>
+        <source>a silence requires a duration: --for 2h</source>
+        <translation>静默必须有期限：--for 2h</translation>
+    </message>
+    <message>
+        <source>a silence requires a reason: --reason TEXT</source>
+        <translation>静默必须有理由：--reason TEXT</translation>
+    </message>
+    <message>
+        <source>%1: no such file</source>
+        <translation>%1：没有此文件</translation>
+    </message>
+    <message>
+        <source>%1: no errors; enabled rules: %2, hooks: %3</source>
+        <translation>%1：没有错误；启用的规则：%2，钩子：%3</translation>
+    </message>
+    <message>
+        <source>no recorder is running; an open Lockscope window evaluates the rules but does not run hooks</source>
+        <translation>没有记录器在运行；打开的 Lockscope 窗口会评估规则，但不运行钩子</translation>
+    </message>
+    <message>
+        <source>The rules were evaluated for only some locks on %1, and no alert is firing.</source>
+        <translation>仅对 %1 上的部分锁评估了规则，没有触发的告警。</translation>
+    </message>
+    <message>
+        <source>No alerts for %1 as of %2.</source>
+        <translation>截至 %2，%1 没有告警。</translation>
+    </message>
+    <message>
+        <source>alerts that would have fired up to %1: %2</source>
+        <translation>截至 %1：会发出 %2 条告警</translation>
+    </message>
+    <message>
+        <source>alert rules file (default: alerts.conf in the configuration folder)</source>
+        <translation>使用这个告警规则文件，而不是设置目录中的 alerts.conf</translation>
+    </message>
+    <message>
+        <source>joined: </source>
+        <translation>新加入：</translation>
+    </message>
+    <message>
+        <source>trace: </source>
+        <translation>追踪：</translation>
+    </message>
+    <message>
+        <source>hook %1, %2: %3</source>
         <translation>钩子 %1，%2：%3</translation>
     </message>
     <message>
-        <source>told</source>
+        <source>delivered</source>
         <translation>已通知</translation>
     </message>
     <message>
-        <source>only %1 of %2 masters say so: too few, so nobody holds it</source>
+        <source>ask the holder of a lock to release it</source>
+        <translation>请求锁的持有者释放它（如果它在监听）</translation>
+    </message>
+    <message>
+        <source>send the request and show the number of subscribers</source>
+        <translation>说明有多少个在监听</translation>
+    </message>
+    <message>
+        <source>exit with 1 if the same holder still has the lock</source>
+        <translation>如果同一持有者仍然持有，状态为 1</translation>
+    </message>
+    <message>
+        <source>how long to wait for the holder to release the lock</source>
+        <translation>等待它释放的最长时间</translation>
+    </message>
+    <message>
+        <source>The holder has released the lock.</source>
+        <translation>其持有者已释放它。</translation>
+    </message>
+    <message>
+        <source>The same holder still has the lock after %1.</source>
+        <translation>%1 之后同一持有者仍然持有它。</translation>
+    </message>
+    <message>
+        <source>(for entry %1)</source>
+        <translation>（条目 %1 的）</translation>
+    </message>
+    <message>
+        <source>(restored by entry %1)</source>
+        <translation>（由条目 %1 恢复）</translation>
+    </message>
+    <message>
+        <source>(not acquired again within %1)</source>
+        <translation>（%1 内无人获取）</translation>
+    </message>
+    <message>
+        <source>BROKEN: %1 (%2); the preceding %3 rows are intact</source>
+        <translation>断裂：%1（%2）；其前的 %3 行相符</translation>
+    </message>
+    <message>
+        <source>list, verify or export the audit log</source>
+        <translation>操作者做了什么：列出、校验、导出</translation>
+    </message>
+    <message>
+        <source>show who released which lock, and why</source>
+        <translation>谁释放了哪把锁，为什么</translation>
+    </message>
+    <message>
+        <source>check whether the log has been altered</source>
+        <translation>日志是否被人改过</translation>
+    </message>
+    <message>
+        <source>start time, such as 2h, 7d, 2026-03-01 or 2026-03-01T12:00:00Z</source>
+        <translation>从该时间起：2h、7d、2026-03-01、2026-03-01T12:00:00Z</translation>
+    </message>
+    <message>
+        <source>end time</source>
+        <translation>该时间之前</translation>
+    </message>
+    <message>
+        <source>only keys that match this pattern</source>
+        <translation>只列出键符合此模式的锁</translation>
+    </message>
+    <message>
+        <source>only actions by this account or Redis user</source>
+        <translation>只列出该账户或 Redis 用户的操作</translation>
+    </message>
+    <message>
+        <source>only these actions: force_release, restore, write_armed…</source>
+        <translation>只列出这类操作：force_release、restore、write_armed…</translation>
+    </message>
+    <message>
+        <source>only these outcomes: released, outcome_unknown…; unfinished means no outcome was recorded</source>
+        <translation>只列出结果如此的操作：released、outcome_unknown…；unfinished：没有结果</translation>
+    </message>
+    <message>
+        <source>only the newest N entries</source>
+        <translation>最新的 N 个</translation>
+    </message>
+    <message>
+        <source>verify the hash chain; exit with 1 if it is broken</source>
+        <translation>校验条目链；断裂时状态为 1</translation>
+    </message>
+    <message>
+        <source>export the entries to FILE.csv or FILE.json</source>
+        <translation>将其写入 FILE.csv 或 FILE.json</translation>
+    </message>
+    <message>
+        <source>expected FILE.csv or FILE.json</source>
+        <translation>需要 FILE.csv 或 FILE.json</translation>
+    </message>
+    <message>
+        <source>--verify and --export cannot be used together</source>
+        <translation>--verify 和 --export 互相排斥</translation>
+    </message>
+    <message>
+        <source>no entries match: %1 contains none</source>
+        <translation>没有符合的条目：%1 没有任何条目</translation>
+    </message>
+    <message>
+        <source>lost</source>
+        <translation>已丢失</translation>
+    </message>
+    <message>
+        <source>NO REPLY: the data is %1 old</source>
+        <translation>无响应：画面已是 %1 前的</translation>
+    </message>
+    <message>
+        <source>live (client tracking): release and expiry are inferred</source>
+        <translation>实时（客户端跟踪）：不会得知锁是怎样结束的</translation>
+    </message>
+    <message>
+        <source>select a lock (also PgUp, PgDn, Home, End and the mouse)</source>
+        <translation>选择；PgUp、PgDn、Home、End 和鼠标也可以</translation>
+    </message>
+    <message>
+        <source>show details: holder, age, signs of life, effect of a release</source>
+        <translation>一个锁：谁持有、从何时起、是否存活、释放它会怎样</translation>
+    </message>
+    <message>
+        <source>force-release this lock, after a preview and a reason</source>
+        <translation>释放此锁：会询问原因，并说明将发生什么</translation>
+    </message>
+    <message>
+        <source>filter as you type: orders, holder:web-3, held&gt;10m, state:no_ttl</source>
+        <translation>输入时即过滤：orders、holder:web-3、held&gt;10m、state:no_ttl</translation>
+    </message>
+    <message>
+        <source>show only possibly stuck locks</source>
+        <translation>只显示可能卡住的</translation>
+    </message>
+    <message>
+        <source>change the sort column or direction</source>
+        <translation>按另一列或反向排序</translation>
+    </message>
+    <message>
+        <source>group by holder or name; Enter opens a group</source>
+        <translation>按持有者或名称分组；Enter 显示其中一组</translation>
+    </message>
+    <message>
+        <source>freeze or unfreeze the rows</source>
+        <translation>各行静止，再按继续</translation>
+    </message>
+    <message>
+        <source>pause or resume</source>
+        <translation>暂停，再按继续</translation>
+    </message>
+    <message>
+        <source>skip to the next change</source>
+        <translation>到下一次变化</translation>
+    </message>
+    <message>
+        <source>back or forward ten seconds; &lt; and &gt; move one minute</source>
+        <translation>后退或前进十秒；&lt; 和 &gt; 为一分钟</translation>
+    </message>
+    <message>
+        <source>double or halve the speed</source>
+        <translation>两倍或一半速度</translation>
+    </message>
+    <message>
+        <source>go back, or clear the filter</source>
+        <translation>后退一步；清除过滤</translation>
+    </message>
+    <message>
+        <source>redraw the screen</source>
+        <translation>重绘屏幕</translation>
+    </message>
+    <message>
+        <source>quit</source>
+        <translation>结束</translation>
+    </message>
+    <message>
+        <source>already held when watching started</source>
+        <translation>持有时间长于观察时间</translation>
+    </message>
+    <message>
+        <source>possibly stuck; Enter shows the evidence</source>
+        <translation>有可疑之处：按 Enter 查看</translation>
+    </message>
+    <message>
+        <source>Release</source>
+        <translation>释放</translation>
+    </message>
+    <message>
+        <source>%1 of %2 holders (Tab next, Space select, a all or none)</source>
+        <translation>%2 个持有者中的 %1 个（Tab 下一个，空格选择，a 全选或全不选）</translation>
+    </message>
+    <message>
+        <source>the lock is no longer held</source>
+        <translation>不再有人持有它</translation>
+    </message>
+    <message>
+        <source>the lock is not held at this time</source>
+        <translation>此刻无人持有</translation>
+    </message>
+    <message>
+        <source>the holder cannot be read</source>
+        <translation>无法读取是谁</translation>
+    </message>
+    <message>
+        <source>only %1 of %2 masters agree: there is no quorum, so the lock is not held</source>
         <translation>只有 %2 个主节点中的 %1 个这样说：太少，因此没有人持有它</translation>
     </message>
     <message>
-        <source>keeps what happens to the locks, for later questions</source>
-        <translation>记录锁上发生的事情，供以后查询</translation>
+        <source>unknown: neither the key nor the token identifies the holder</source>
+        <translation>未知：键和令牌都没有说明</translation>
     </message>
     <message>
-        <source>and tells what is wrong with the locks, here and to the hooks of alerts.conf</source>
-        <translation>并说明锁出了什么问题，显示在这里并通知 alerts.conf 中的钩子</translation>
+        <source>more than %1: the lock was already held when watching started</source>
+        <translation>超过 %1：开始观察时它已被持有</translation>
     </message>
     <message>
-        <source>judges the alert rules while it records</source>
-        <translation>录制的同时判断告警规则</translation>
+        <source>at most %1, based on the timestamp in the token</source>
+        <translation>最多 %1，依据令牌中的时间戳</translation>
     </message>
     <message>
-        <source>--rules is for --alerts</source>
-        <translation>--rules 用于 --alerts</translation>
+        <source>unknown: no renewal was observed</source>
+        <translation>未知：没有看到它续期</translation>
     </message>
     <message>
-        <source>the rules were read again</source>
-        <translation>已重新读取规则</translation>
+        <source>never: the lock has no TTL</source>
+        <translation>不会自行结束：它没有 TTL</translation>
     </message>
     <message>
-        <source>NO ANSWER: the picture is %1 old</source>
-        <translation>无应答：画面已是 %1 前的</translation>
+        <source>Sort by (select the same column again to reverse)</source>
+        <translation>排序方式（再选一次则反向）</translation>
     </message>
     <message>
-        <source>held by several at once %1 times more</source>
+        <source>press any key to go back</source>
+        <translation>按任意键返回</translation>
+    </message>
+    <message>
+        <source>Enter sort   Esc back</source>
+        <translation>Enter 排序   Esc 返回</translation>
+    </message>
+    <message>
+        <source>Enter open   Tab by holder or name   Esc back</source>
+        <translation>Enter 显示   Tab 按持有者或名称   Esc 返回</translation>
+    </message>
+    <message>
+        <source>real time</source>
+        <translation>与发生时同速</translation>
+    </message>
+    <message>
+        <source>%1× speed</source>
+        <translation>%1 倍速</translation>
+    </message>
+    <message>
+        <source>PAUSED, %1 changes pending (Space resumes)</source>
+        <translation>已暂停，%1 个变化在等待（空格继续）</translation>
+    </message>
+    <message>
+        <source>%1 matching, of %2</source>
+        <translation>%1 把符合过滤器，共 %2</translation>
+    </message>
+    <message>
+        <source>%1 possibly stuck (!)</source>
+        <translation>%1 个可能卡住 (!)</translation>
+    </message>
+    <message>
+        <source>HISTORY  %1</source>
+        <translation>历史  %1</translation>
+    </message>
+    <message>
+        <source>No locks appear to be stuck.</source>
+        <translation>没有看起来卡住的锁。</translation>
+    </message>
+    <message>
+        <source>No locks are held. New locks appear here.</source>
+        <translation>现在没有锁被持有。新的锁会显示在这里。</translation>
+    </message>
+    <message>
+        <source>No locks match. Press Enter to look up the key &apos;%1&apos; on the server</source>
+        <translation>这里没有符合的锁。按 Enter 向服务器询问键“%1”</translation>
+    </message>
+    <message>
+        <source>No locks match so far: the scan is not complete</source>
+        <translation>目前没有符合的锁：尚未读完所有键</translation>
+    </message>
+    <message>
+        <source>Enter details</source>
+        <translation>Enter 查看</translation>
+    </message>
+    <message>
+        <source>The holder has changed, so nothing was released. The new holder is shown.</source>
+        <translation>现在由他人持有：没有释放任何锁。这是新的持有者。</translation>
+    </message>
+    <message>
+        <source>The lock is already gone. There is nothing to release.</source>
+        <translation>它已自行释放：无需再做什么。</translation>
+    </message>
+    <message>
+        <source>Nothing was sent: the lock changed after you confirmed.</source>
+        <translation>没有发送任何命令：情况与您确认时不同了。</translation>
+    </message>
+    <message>
+        <source>History is read-only: locks cannot be released here.</source>
+        <translation>这是过去：不能释放任何锁。</translation>
+    </message>
+    <message>
+        <source>This connection is read-only. To release locks, run watch without --read-only.</source>
+        <translation>此连接是只读的：不带 --read-only 运行 watch 才能释放锁。</translation>
+    </message>
+    <message>
+        <source>Done. Press Esc to go back.</source>
+        <translation>已完成。按 Esc 返回。</translation>
+    </message>
+    <message>
+        <source>Still reading the lock…</source>
+        <translation>仍在读取：请稍候。</translation>
+    </message>
+    <message>
+        <source>Reason for the release (recorded in the audit log): </source>
+        <translation>为什么释放它？原因会写入审计日志： </translation>
+    </message>
+    <message>
+        <source>Release it anyway? Type yes: </source>
+        <translation>仍要释放它吗？请输入 yes：</translation>
+    </message>
+    <message>
+        <source>PRODUCTION is read-only. Enable writes for one minute? Type yes: </source>
+        <translation>生产环境是只读的。开放写入一分钟？输入 yes： </translation>
+    </message>
+    <message>
+        <source>Restore the lock with its previous value and remaining TTL? Type yes: </source>
+        <translation>恢复它，包括旧值和剩余的租约？输入 yes： </translation>
+    </message>
+    <message>
+        <source>Enabling writes…</source>
+        <translation>正在开放写入…</translation>
+    </message>
+    <message>
+        <source>Canceled: you did not type %1.</source>
+        <translation>没有执行任何操作：回答不是 %1。</translation>
+    </message>
+    <message>
+        <source>Canceled. Nothing was changed.</source>
+        <translation>没有执行任何操作。</translation>
+    </message>
+    <message>
+        <source>the lock was not held at this time</source>
+        <translation>在过去的这一刻没有人持有它</translation>
+    </message>
+    <message>
+        <source>Checking the lock again before sending…</source>
+        <translation>发送之前再看一次…</translation>
+    </message>
+    <message>
+        <source>Sent. Waiting for the server…</source>
+        <translation>已发送：正在等待服务器…</translation>
+    </message>
+    <message>
+        <source>u restore</source>
+        <translation>u 恢复它</translation>
+    </message>
+    <message>
+        <source>the key was already specified as an argument</source>
+        <translation>已通过参数指定了键</translation>
+    </message>
+    <message>
+        <source>the exact key, with \xHH escapes; it may begin with a dash</source>
+        <translation>精确的键，可使用 \xHH 转义；可以以短横线开头</translation>
+    </message>
+    <message>
+        <source>pass the address with --uri, before or after the command</source>
+        <translation>地址写在 --uri 之后，放在命令之前或之后均可</translation>
+    </message>
+    <message>
+        <source>%1 requires a KEY</source>
+        <translation>%1 需要 KEY</translation>
+    </message>
+    <message>
+        <source>no command was given</source>
+        <translation>缺少命令</translation>
+    </message>
+    <message>
+        <source>mean of %1 interleaved runs each, with 95% confidence intervals (Student&apos;s t); seeds start at %2
+</source>
+        <translation>每种 %1 次运行的均值及 95% 置信区间（Student t），轮流进行；种子从 %2 起
+</translation>
+    </message>
+    <message>
+        <source>passwords were not imported, and you will be prompted for them; delete the export file when you are done</source>
+        <translation>导出文件中的密码未被采用：将会询问密码；完成后请删除该文件</translation>
+    </message>
+    <message>
+        <source>export from %1: %2 connections saved, %3 already present, %4 unusable</source>
+        <translation>%1 的导出文件：保存了 %2 个连接，%3 个已存在，%4 个无法使用</translation>
+    </message>
+    <message>
+        <source>list or import saved connections</source>
+        <translation>已保存的连接；也可加入其他工具的连接</translation>
+    </message>
+    <message>
+        <source>list the names that --connection accepts</source>
+        <translation>它们的名称，可直接用于 --connection</translation>
+    </message>
+    <message>
+        <source>export the connections for a colleague, without passwords</source>
+        <translation>给同事导入的文件；其中没有密码</translation>
+    </message>
+    <message>
+        <source>import connections, without passwords, from RedisInsight, RESP.app, Another Redis Desktop Manager, Tiny RDM or connections --json</source>
+        <translation>保存 RedisInsight、RESP.app、Another Redis Desktop Manager 或 Tiny RDM 的导出文件，或 connections --json 输出中的连接；不含密码</translation>
+    </message>
+    <message>
+        <source>there are no saved connections; you can save them in the window</source>
+        <translation>还没有保存的连接；可在窗口程序中保存</translation>
+    </message>
+    <message>
+        <source>This database has no keys. Try another database: redis://HOST/1</source>
+        <translation>该数据库中没有键。锁可能在另一个数据库中：redis://HOST/1</translation>
+    </message>
+    <message>
+        <source>No lock patterns were found. Try again while locks are held, try another database (redis://HOST/1), or specify the keys: lockscope-cli list --match GLOB</source>
+        <translation>没有发现像锁的键名。请在有锁被持有时重试，或换一个数据库（redis://HOST/1），或自行指定键：lockscope-cli list --match GLOB</translation>
+    </message>
+    <message>
+        <source>find the key patterns that hold locks</source>
+        <translation>这里哪些名称是锁，该用怎样的 --match</translation>
+    </message>
+    <message>
+        <source>explore an unfamiliar server</source>
+        <translation>用于还不熟悉的服务器</translation>
+    </message>
+    <message>
+        <source>search only these keys, in every database</source>
+        <translation>只看这些名称，查所有数据库</translation>
+    </message>
+    <message>
+        <source>check whether the deployment is safe for locks</source>
+        <translation>这套部署对锁是否安全，能否监视</translation>
+    </message>
+    <message>
+        <source>show every finding and its fix</source>
+        <translation>每一项发现，以及如何修复</translation>
+    </message>
+    <message>
+        <source>for cron: one line per finding; exit with 5 if a finding is serious</source>
+        <translation>用于 cron：每项发现一行；有严重问题时状态为 5</translation>
+    </message>
+    <message>
+        <source>completed %1 of %2 checks</source>
+        <translation>已检查 %1/%2 部分</translation>
+    </message>
+    <message>
+        <source>extend a lock using its token</source>
+        <translation>延长您持有其令牌的锁</translation>
+    </message>
+    <message>
+        <source>extend to five minutes from now, using the output of acquire</source>
+        <translation>从现在起五分钟，使用 acquire 输出的内容</translation>
+    </message>
+    <message>
+        <source>read the token from standard input</source>
+        <translation>从标准输入读取令牌</translation>
+    </message>
+    <message>
+        <source>new TTL, counted from now</source>
+        <translation>新的租约，从现在算起</translation>
+    </message>
+    <message>
+        <source>%1 requires --token T or --token-file FILE</source>
+        <translation>%1 需要 --token T 或 --token-file FILE</translation>
+    </message>
+    <message>
+        <source>extend requires --ttl TIME</source>
+        <translation>extend 需要 --ttl TIME</translation>
+    </message>
+    <message>
+        <source>no: %1 is a better match</source>
+        <translation>否：%1 更为确定</translation>
+    </message>
+    <message>
+        <source>No key matches a declared family.</source>
+        <translation>没有键的名称属于所声明的锁库。</translation>
+    </message>
+    <message>
+        <source>no key on this server matches %1</source>
+        <translation>此服务器上没有名称像 %1 的键</translation>
+    </message>
+    <message>
+        <source>list lock libraries, and check your own declarations</source>
+        <translation>各种锁库；检查并预览您自己的声明</translation>
+    </message>
+    <message>
+        <source>check your file for errors</source>
+        <translation>您的文件哪里有错</translation>
+    </message>
+    <message>
+        <source>always treat this key as a lock</source>
+        <translation>服务器上的这个键是锁，不论它看起来像什么</translation>
+    </message>
+    <message>
+        <source>check this families file for errors</source>
+        <translation>说明此锁库文件有什么错误</translation>
+    </message>
+    <message>
+        <source>show which keys on the server match the declared families</source>
+        <translation>显示服务器上哪些键与所声明的锁库匹配</translation>
+    </message>
+    <message>
+        <source>mark a key as lock or none, or forget the mark; --db selects the database</source>
+        <translation>后接 lock、none 或 forget：从现在起此服务器的这个键是什么；--db 指定其数据库</translation>
+    </message>
+    <message>
+        <source>usage: --mark KEY lock|none|forget</source>
+        <translation>请写 --mark KEY lock、none 或 forget</translation>
+    </message>
+    <message>
+        <source>%1 in db %2 of %3 is classified automatically again</source>
+        <translation>%3 的数据库 %2 中的 %1 重新按其内容判断</translation>
+    </message>
+    <message>
+        <source>%1 in db %2 of %3 is now listed as a lock</source>
+        <translation>%3 的数据库 %2 中的 %1 从现在起列为锁</translation>
+    </message>
+    <message>
+        <source>%1 in db %2 of %3 is no longer treated as a lock</source>
+        <translation>%3 的数据库 %2 中的 %1 从现在起不再视为锁</translation>
+    </message>
+    <message>
+        <source>%1: %2 families declared, no errors</source>
+        <translation>%1：声明了 %2 个锁库，没有错误</translation>
+    </message>
+    <message>
+        <source>%1: only %2 of %3 holders were read. Select any other holder with KEY --expect-token TOKEN</source>
+        <translation>%1：只读取了 %3 个持有者中的 %2 个。其他持有者请用 KEY --expect-token TOKEN 选择</translation>
+    </message>
+    <message>
+        <source>force-release another client&apos;s locks</source>
+        <translation>释放他人的锁，并记入审计日志</translation>
+    </message>
+    <message>
+        <source>preview the holder, its signs of life, and the effect of a release</source>
+        <translation>谁持有它、是否像是还活着、会发生什么</translation>
+    </message>
+    <message>
+        <source>release all locks of a failed host</source>
+        <translation>一台已宕机主机的所有锁</translation>
+    </message>
+    <message>
+        <source>include possible locks, and show why each may not be a lock</source>
+        <translation>也显示可能是锁的键，并各附反对的理由</translation>
+    </message>
+    <message>
+        <source>release only if this token still holds the lock</source>
+        <translation>仅当此令牌仍持有它时</translation>
+    </message>
+    <message>
+        <source>release regardless of the holder</source>
+        <translation>不论由谁持有</translation>
+    </message>
+    <message>
+        <source>incident ticket, recorded in the audit log</source>
+        <translation>事件单号；写入审计日志</translation>
+    </message>
+    <message>
+        <source>rate limit: at most N locks per second; Ctrl+C stops after the current lock</source>
+        <translation>每秒最多 N 把锁；Ctrl+C 在两把之间停止</translation>
+    </message>
+    <message>
+        <source>write each lock&apos;s result as CSV, or as JSON for FILE.json</source>
+        <translation>写出每个锁的结果：CSV；FILE.json 则为 JSON</translation>
+    </message>
+    <message>
+        <source>how long to watch for the next holder (default: 500ms)</source>
+        <translation>观察多久，看谁接着得到锁（500ms）</translation>
+    </message>
+    <message>
+        <source>release (default), shorten, add-ttl, take-over, hand-back or kill-connection; see --ttl</source>
+        <translation>release（默认）、shorten、add-ttl、take-over、hand-back 或 kill-connection；配合 --ttl</translation>
+    </message>
+    <message>
+        <source>TTL to set with the action</source>
+        <translation>操作之后的租约</translation>
+    </message>
+    <message>
+        <source>with hand-back: the token to restore</source>
+        <translation>hand-back：要恢复的令牌</translation>
+    </message>
+    <message>
+        <source>with kill-connection: the ID of the client to disconnect</source>
+        <translation>kill-connection：可能属于持有者的客户端中的哪一个</translation>
+    </message>
+    <message>
+        <source>in a cluster: skip related keys in other slots</source>
+        <translation>在集群中：不动其他槽中的键</translation>
+    </message>
+    <message>
+        <source>--act %1 requires --ttl TIME</source>
+        <translation>--act %1 需要 --ttl TIME</translation>
+    </message>
+    <message>
+        <source>--act %1 does not accept --ttl</source>
+        <translation>--act %1 不接受 --ttl</translation>
+    </message>
+    <message>
+        <source>--act hand-back requires --expect-token (the operator&apos;s token) and --new-token (the token to restore)</source>
+        <translation>--act hand-back 需要 --expect-token（操作者的令牌）和 --new-token（要恢复的令牌）</translation>
+    </message>
+    <message>
+        <source>--new-token requires --act hand-back</source>
+        <translation>--new-token 只用于 --act hand-back</translation>
+    </message>
+    <message>
+        <source>--client requires --act kill-connection</source>
+        <translation>--client 只用于 --act kill-connection</translation>
+    </message>
+    <message>
+        <source>--act %1 requires a single KEY</source>
+        <translation>--act %1 只针对一个 KEY</translation>
+    </message>
+    <message>
+        <source>force-release requires either a KEY, --match GLOB or --filter TEXT</source>
+        <translation>force-release 需要一个 KEY，或者 --match GLOB 或 --filter TEXT</translation>
+    </message>
+    <message>
+        <source>--expect-token and --any-token cannot be used together</source>
+        <translation>--expect-token 与 --any-token 不能同时使用</translation>
+    </message>
+    <message>
+        <source>--expect-token requires a single KEY; --match checks the tokens found by the scan</source>
+        <translation>--expect-token 只用于单个 KEY；--match 以它所看到的令牌为准</translation>
+    </message>
+    <message>
+        <source>force-release KEY requires --expect-token T or --any-token</source>
+        <translation>force-release KEY 需要 --expect-token T 或 --any-token</translation>
+    </message>
+    <message>
+        <source>--possible requires --match</source>
+        <translation>--possible 用于 --match</translation>
+    </message>
+    <message>
+        <source>force-release requires --reason TEXT</source>
+        <translation>force-release 需要 --reason TEXT</translation>
+    </message>
+    <message>
+        <source>the actions above were completed, but %1</source>
+        <translation>已如上所述对锁进行了操作，但 %1</translation>
+    </message>
+    <message>
+        <source>there is no terminal for confirmation: force-release requires --yes</source>
+        <translation>没有可供询问的终端：force-release 需要 --yes</translation>
+    </message>
+    <message>
+        <source>without --dry-run, this command would be refused: %1</source>
+        <translation>若没有 --dry-run，此命令将被拒绝：%1</translation>
+    </message>
+    <message>
+        <source>Inspect locks</source>
+        <translation>谁持有什么</translation>
+    </message>
+    <message>
+        <source>History and alerts</source>
+        <translation>发生了什么</translation>
+    </message>
+    <message>
+        <source>Your own locks</source>
+        <translation>您自己的锁</translation>
+    </message>
+    <message>
+        <source>Other clients&apos; locks</source>
+        <translation>别人的锁</translation>
+    </message>
+    <message>
+        <source>lockscope-cli shows who holds each distributed lock in Redis, and safely releases stuck locks.</source>
+        <translation>lockscope-cli 显示 Redis 中的分布式锁由谁持有，并能释放卡住的锁。</translation>
+    </message>
+    <message>
+        <source>Quick start</source>
+        <translation>试试</translation>
+    </message>
+    <message>
+        <source>list the locks on the local server</source>
+        <translation>本机服务器上的锁</translation>
+    </message>
+    <message>
+        <source>list the locks on another server</source>
+        <translation>另一台服务器上的锁</translation>
+    </message>
+    <message>
+        <source>watch a private server with demo locks</source>
+        <translation>带演示锁的私有服务器</translation>
+    </message>
+    <message>
+        <source>show all commands</source>
+        <translation>所有命令</translation>
+    </message>
+    <message>
+        <source>Global options</source>
+        <translation>所有命令共有的选项</translation>
+    </message>
+    <message>
+        <source>Run lockscope-cli help COMMAND for a command&apos;s options and examples.</source>
+        <translation>lockscope-cli help COMMAND：该命令自己的选项和示例。</translation>
+    </message>
+    <message>
+        <source>TIME is a duration such as 250ms, 90s, 5m or 2h.</source>
+        <translation>TIME 写作 250ms、90s、5m 或 2h。</translation>
+    </message>
+    <message>
+        <source>Exit status: 0 success; 1 lock not acquired, not held or lost; 2 usage error; 3 connection failed or request refused; 4 stress test found a violation; 5 serious finding; 130 interrupted.</source>
+        <translation>退出状态：0 完成；1 未取得、未持有或已失去锁；2 用法错误；3 无法连接或被拒绝；4 压力运行发现锁被破坏；5 doctor 发现严重问题；130 被中断。</translation>
+    </message>
+    <message>
+        <source>Run lockscope-cli help for global options and exit codes.</source>
+        <translation>lockscope-cli help：所有命令共有的选项和退出状态。</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>%1 more overlapping holds</source>
         <translation>另有 %1 次被多个持有者同时持有</translation>
     </message>
     <message>
-        <source>writes who was inside when, as a recording: lockscope FILE shows it</source>
-        <translation>将谁在何时处于锁内写成录制文件：可用 lockscope FILE 查看</translation>
+        <source>no holds were recorded from %1 to %2</source>
+        <translation>从 %1 到 %2 没有看到有人持有它</translation>
     </message>
     <message>
-        <source>the server has not answered since %1: what happens to locks meanwhile is not known</source>
-        <translation>服务器自 %1 起没有应答：其间锁的变化无从得知</translation>
+        <source>no matching holds in the recorded period</source>
+        <translation>记录的时间段内没有匹配的持有</translation>
     </message>
     <message>
-        <source>the server answers again</source>
-        <translation>服务器恢复应答</translation>
+        <source>--holder can match part of a token only in a recording made with record --token-prefix</source>
+        <translation>只有在使用 record --token-prefix 生成的记录中，--holder 才能匹配部分令牌</translation>
     </message>
     <message>
-        <source>a number a second is needed, above 0 and %1 at most</source>
+        <source>show who held a lock, when, and how each hold ended</source>
+        <translation>谁持有过锁、何时以及如何结束</translation>
+    </message>
+    <message>
+        <source>show one lock since 03:00</source>
+        <translation>一个锁，自三点起</translation>
+    </message>
+    <message>
+        <source>show which locks are held longest, and which expired while held</source>
+        <translation>哪些名称被持有最久，哪些在持有者手中过期</translation>
+    </message>
+    <message>
+        <source>export the last hour for a ticket</source>
+        <translation>最近一小时，作为工单的文件</translation>
+    </message>
+    <message>
+        <source>only this holder: a token, a recorded token prefix, a #fingerprint or a host</source>
+        <translation>仅此持有者：令牌、已记录的令牌前缀、#指纹或主机</translation>
+    </message>
+    <message>
+        <source>start time, such as 03:12, 2h, 7d or 2026-03-01T12:00:00Z</source>
+        <translation>从那时起：03:12、2h、7d、2026-03-01T12:00:00Z</translation>
+    </message>
+    <message>
+        <source>show totals instead of individual holds, longest first</source>
+        <translation>以合计代替逐次持有，持有最久的在前</translation>
+    </message>
+    <message>
+        <source>how --stats groups the holds (default: lock)</source>
+        <translation>--stats 按什么合计 (lock)</translation>
+    </message>
+    <message>
+        <source>export the selected part of the recording to a file</source>
+        <translation>把录制的这一部分写入单独的文件</translation>
+    </message>
+    <message>
+        <source>with --out: anonymize keys, holders and servers</source>
+        <translation>与 --out 一起：用其他名称代替键、持有者和服务器</translation>
+    </message>
+    <message>
+        <source>--hide-names requires --out</source>
+        <translation>--hide-names 用于 --out</translation>
+    </message>
+    <message>
+        <source>cannot determine who force-released locks: %1</source>
+        <translation>无法得知谁强制释放了锁：%1</translation>
+    </message>
+    <message>
+        <source>LOST</source>
+        <translation>丢失</translation>
+    </message>
+    <message>
+        <source>Test alert from Lockscope</source>
+        <translation>来自 Lockscope 的测试告警</translation>
+    </message>
+    <message>
+        <source>This message tests the hook %1. No lock is affected.</source>
+        <translation>此消息用于测试钩子 %1。不影响任何锁。</translation>
+    </message>
+    <message>
+        <source>hook %1: the %2 test alert was delivered</source>
+        <translation>钩子 %1：%2 测试告警已送达</translation>
+    </message>
+    <message>
+        <source>the rules file has no hooks</source>
+        <translation>规则文件中没有钩子</translation>
+    </message>
+    <message>
+        <source>there is no hook &apos;%1&apos;; the hooks are: %2</source>
+        <translation>没有名为 &apos;%1&apos; 的钩子；现有钩子：%2</translation>
+    </message>
+    <message>
+        <source>Possible locks:</source>
+        <translation>这些可能是锁：</translation>
+    </message>
+    <message>
+        <source>use --possible to show possible locks and why they may not be locks</source>
+        <translation>--possible 显示可能是锁的键，以及它可能不是锁的原因</translation>
+    </message>
+    <message>
+        <source>short-lived locks are easier to see with watch. If you know a lock&apos;s name, run show NAME to inspect the key, or families --mark NAME lock to always list it</source>
+        <translation>锁时有时无：watch 可跟踪它们。如果您知道某个锁的名称，show NAME 会说明它是什么，families --mark NAME lock 可将其从现在起列出</translation>
+    </message>
+    <message>
+        <source>there were no keys to scan</source>
+        <translation>没有可查看的键</translation>
+    </message>
+    <message>
+        <source>%1 of %2 possibly stuck</source>
+        <translation>%1 个可能卡住，共 %2</translation>
+    </message>
+    <message>
+        <source>a single snapshot cannot observe renewals; use --duration 30 to watch renewals, holds and connections first</source>
+        <translation>一次查看只能发现没有 TTL 的锁；--duration 30 会先观察续期、持有时长和连接</translation>
+    </message>
+    <message>
+        <source>list the current locks</source>
+        <translation>列出一次当前的锁</translation>
+    </message>
+    <message>
+        <source>list locks that expire within five minutes, oldest first</source>
+        <translation>五分钟内到期的锁，持有最久的在前</translation>
+    </message>
+    <message>
+        <source>list possibly stuck locks after watching for 30 seconds</source>
+        <translation>可能卡住的锁，附半分钟内看到的证据</translation>
+    </message>
+    <message>
+        <source>list only possibly stuck locks with their evidence, most suspicious first</source>
+        <translation>只列出可能卡住的锁，最可疑的在前，并附证据</translation>
+    </message>
+    <message>
+        <source>how long to watch before listing; a number without a unit means seconds</source>
+        <translation>列出之前先观察这么久；只写数字时以秒计</translation>
+    </message>
+    <message>
+        <source>list the locks at a past time from the recording, such as 03:12, 2h or 2026-03-01T12:00:00Z</source>
+        <translation>录制中那一刻的锁：03:12、2h、2026-03-01T12:00:00Z</translation>
+    </message>
+    <message>
+        <source>--in requires --at with a time in the recording</source>
+        <translation>--in 需要 --at：录制中的一个时刻</translation>
+    </message>
+    <message>
+        <source>--at and --duration cannot be used together</source>
+        <translation>--at 与 --duration 互斥</translation>
+    </message>
+    <message>
+        <source>--columns applies only to the table; --json always includes all fields</source>
+        <translation>--columns 只用于表格；--json 总是包含锁的全部内容</translation>
+    </message>
+    <message>
+        <source>%1 (--deep reads them)</source>
+        <translation>%1（--deep 可读取它们）</translation>
+    </message>
+    <message>
+        <source>locks may be missing: the recorder had not read all keys at that time</source>
+        <translation>可能缺少锁：当时记录器尚未读取所有键</translation>
+    </message>
+    <message>
+        <source>values with … are shortened: show KEY and list --json print them in full, and commands accept the shortened form</source>
+        <translation>带 … 的内容已缩短：show KEY 和 list --json 有完整内容，命令也接受此处显示的形式</translation>
+    </message>
+    <message>
+        <source>the lock was lost while the command was running; sending SIGTERM, then SIGKILL after five seconds</source>
+        <translation>命令运行期间锁已丢失；向命令发送 SIGTERM，五秒后发送 SIGKILL</translation>
+    </message>
+    <message>
+        <source>the last renewal failed: %1</source>
+        <translation>最后一次续期失败：%1</translation>
+    </message>
+    <message>
+        <source>the server did not reply to the last renewal in time</source>
+        <translation>服务器未及时响应最后一次续期</translation>
+    </message>
+    <message>
+        <source>the lock was not released and expires in %1</source>
+        <translation>该锁留待 TTL 到期，将在 %1 后自动过期</translation>
+    </message>
+    <message>
+        <source>PARTIAL: %1 here, and possibly more on other servers; %2 keys scanned in %3</source>
+        <translation>不完整：此处 %1，其他地方可能还有；%3 内查看了 %2 个键</translation>
+    </message>
+    <message>
+        <source>PARTIAL: %1 so far, %2 of about %3 keys scanned</source>
+        <translation>不完整：目前 %1，约 %3 个键中已查看 %2 个</translation>
+    </message>
+    <message>
+        <source>%1, complete: %2 keys scanned in %3</source>
+        <translation>%1，完整：在 %3 内查看了 %2 个键</translation>
+    </message>
+    <message>
+        <source>PARTIAL: %1, %2 keys scanned in %3, and some could not be read</source>
+        <translation>不完整：%1，%3 内查看了 %2 个键，且并非全部可读</translation>
+    </message>
+    <message>
+        <source>expected a port, such as 9717 or 0.0.0.0:9717</source>
+        <translation>需要一个端口，如 9717 或 0.0.0.0:9717</translation>
+    </message>
+    <message>
+        <source>expected a duration such as 250ms, 90s, 5m or 2h, up to %1</source>
+        <translation>需要一段时间，如 250ms、90s、5m 或 2h，最长 %1</translation>
+    </message>
+    <message>
+        <source>expected a whole number from %1 to %2</source>
+        <translation>需要一个整数，%1 到 %2</translation>
+    </message>
+    <message>
+        <source>expected a rate per second above 0 and up to %1</source>
         <translation>需要每秒的数量，大于 0，至多 %1</translation>
     </message>
     <message>
-        <source>a time is needed, or a range like 5ms..20ms, and %1 at most</source>
+        <source>&apos;%1&apos; is unknown. Valid values: %2</source>
+        <translation>“%1”未知。已知：%2</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is unknown; did you mean %2? Valid values: %3</source>
+        <translation>“%1”未知；是否想写 %2？已知：%3</translation>
+    </message>
+    <message>
+        <source>recording to read (default: the connection&apos;s recording)</source>
+        <translation>使用此录制，而不是连接自己的录制</translation>
+    </message>
+    <message>
+        <source>there is no recording for this server yet: run lockscope-cli record, or watch the server in the window (%1)</source>
+        <translation>此服务器尚无录制：lockscope-cli record 会录制，窗口在观察时也会 (%1)</translation>
+    </message>
+    <message>
+        <source>record lock events for later analysis</source>
+        <translation>记录锁上发生的事情，供以后查询</translation>
+    </message>
+    <message>
+        <source>record until stopped; history and the window can read the recording at the same time</source>
+        <translation>直到被停止；history 和窗口可同时读取</translation>
+    </message>
+    <message>
+        <source>record one night to a separate file</source>
+        <translation>一个夜晚，写入单独的文件</translation>
+    </message>
+    <message>
+        <source>also evaluate alert rules and run the hooks in alerts.conf</source>
+        <translation>并说明锁出了什么问题，显示在这里并告警 alerts.conf 中的钩子</translation>
+    </message>
+    <message>
+        <source>also serve Prometheus metrics at http://127.0.0.1:9717/metrics</source>
+        <translation>并在 http://127.0.0.1:9717/metrics 为 Prometheus 提供指标</translation>
+    </message>
+    <message>
+        <source>file to write (default: the connection&apos;s recording)</source>
+        <translation>写入此文件，而不是连接自己的录制</translation>
+    </message>
+    <message>
+        <source>retention size in MiB; the oldest data is deleted first (default: 256)</source>
+        <translation>保留这么多兆字节，最旧的先删除 (256)</translation>
+    </message>
+    <message>
+        <source>retention time (default: 7d); a number without a unit means seconds</source>
+        <translation>保留这么长时间 (7d)；纯数字以秒计</translation>
+    </message>
+    <message>
+        <source>record the first N bytes of each token (typically 8) for searching application logs</source>
+        <translation>记录每个令牌的前 N 个字节（通常为 8），用于搜索应用日志</translation>
+    </message>
+    <message>
+        <source>stop after this time; a number without a unit means seconds</source>
+        <translation>这段时间后结束；只写数字时以秒计</translation>
+    </message>
+    <message>
+        <source>serve Prometheus metrics at /metrics on this port (default host: 127.0.0.1)</source>
+        <translation>在该处的 /metrics 为 Prometheus 提供指标；不写 HOST 则为 127.0.0.1</translation>
+    </message>
+    <message>
+        <source>--metrics: if the port is in use, keep recording and retry instead of exiting</source>
+        <translation>--metrics：端口被占用时继续记录并重试，而不是退出</translation>
+    </message>
+    <message>
+        <source>evaluate alert rules while recording</source>
+        <translation>录制的同时判断告警规则</translation>
+    </message>
+    <message>
+        <source>--rules requires --alerts</source>
+        <translation>--rules 用于 --alerts</translation>
+    </message>
+    <message>
+        <source>--wait-for-port requires --metrics</source>
+        <translation>--wait-for-port 需要 --metrics</translation>
+    </message>
+    <message>
+        <source>the rules were reloaded</source>
+        <translation>已重新读取规则</translation>
+    </message>
+    <message>
+        <source>recording resumed</source>
+        <translation>录制继续进行</translation>
+    </message>
+    <message>
+        <source>%1 events in %2, saved in %3</source>
+        <translation>%2 内 %1 个事件，保存在 %3</translation>
+    </message>
+    <message>
+        <source>%1. Recording continues; metrics start when the port is free.</source>
+        <translation>%1。记录继续进行；端口空闲后开始提供指标。</translation>
+    </message>
+    <message>
+        <source>the shortened key matches several locks; history --json prints full keys</source>
+        <translation>缩写的键匹配多把锁；history --json 会输出完整的键</translation>
+    </message>
+    <message>
+        <source>release a lock using its token</source>
+        <translation>释放您持有其令牌的锁</translation>
+    </message>
+    <message>
+        <source>release using the output of acquire</source>
+        <translation>使用 acquire 输出的内容</translation>
+    </message>
+    <message>
+        <source>also record the release in the audit log</source>
+        <translation>并记入审计日志</translation>
+    </message>
+    <message>
+        <source>nothing to be done: the TTL already meets the request</source>
+        <translation>无需操作：租约已是如此</translation>
+    </message>
+    <message>
+        <source>not sent: the batch was stopped first</source>
+        <translation>未发送：轮到之前已停止</translation>
+    </message>
+    <message>
+        <source>outcome unknown, not retried</source>
+        <translation>结果未知，没有重发</translation>
+    </message>
+    <message>
+        <source>  other holders that keep the lock: %1</source>
+        <translation>  继续持有锁的其他持有者：%1</translation>
+    </message>
+    <message>
+        <source>the lock is now gone</source>
+        <translation>现在已不存在</translation>
+    </message>
+    <message>
+        <source>the lock is now held</source>
+        <translation>现在由它持有</translation>
+    </message>
+    <message>
+        <source>the lock is now held with token %1</source>
+        <translation>现在由 %1 持有</translation>
+    </message>
+    <message>
+        <source>restored; remaining %1</source>
+        <translation>已恢复；剩余 %1</translation>
+    </message>
+    <message>
+        <source>to be restored on %1, database %2; remaining %3</source>
+        <translation>将恢复 %1，数据库 %2；剩余 %3</translation>
+    </message>
+    <message>
+        <source>not restored: the lock has been acquired since the release</source>
+        <translation>未恢复：释放之后锁已被获取</translation>
+    </message>
+    <message>
+        <source>left alone: the key exists and has a holder</source>
+        <translation>未动：键已存在，有人持有</translation>
+    </message>
+    <message>
+        <source>left alone: its TTL would already have expired</source>
+        <translation>未动：其租约在此期间本来也会自动过期</translation>
+    </message>
+    <message>
+        <source>%1: 1 lock. The holder is not notified and keeps running.</source>
+        <translation>%1：1 个锁。其持有者不会得到通知，并会继续工作。</translation>
+    </message>
+    <message>
+        <source>%1: %2 locks. The holders are not notified and keep running.</source>
+        <translation>%1：%2 个锁。它们的持有者不会得到通知，并会继续工作。</translation>
+    </message>
+    <message>
+        <source>Selected holders: %1.</source>
+        <translation>已选择的持有者：%1。</translation>
+    </message>
+    <message>
+        <source>selected holder %1</source>
+        <translation>已选择的持有者 %1</translation>
+    </message>
+    <message>
+        <source>to undo: lockscope-cli restore %1</source>
+        <translation>lockscope-cli restore %1 可恢复它</translation>
+    </message>
+    <message>
+        <source>the lock cannot be restored: %1</source>
+        <translation>无法恢复：%1</translation>
+    </message>
+    <message>
+        <source>the key now exists</source>
+        <translation>键现在存在</translation>
+    </message>
+    <message>
+        <source>the key does not exist</source>
+        <translation>键不存在</translation>
+    </message>
+    <message numerus="yes">
+        <source>left out: %n matching keys that may not be locks (use --possible to include them)</source>
+        <translation>
+            <numerusform>略过了：%n 个匹配但可能不是锁的键（--possible 会包括它们）</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Restore the lock? Waiters will stay blocked, and the holder may no longer be running. Type yes: </source>
+        <translation>要恢复吗？等待者会继续等待；其持有者可能已经离开。输入 yes：</translation>
+    </message>
+    <message>
+        <source>restore a force-released lock from the audit log</source>
+        <translation>恢复审计日志中某条记录所释放的锁</translation>
+    </message>
+    <message>
+        <source>preview the restore</source>
+        <translation>会恢复什么</translation>
+    </message>
+    <message>
+        <source>restore the previous value and remaining TTL</source>
+        <translation>带着原来的值和剩余的租约</translation>
+    </message>
+    <message>
+        <source>allow restoring on a different server or database</source>
+        <translation>服务器或数据库与条目不同时也执行</translation>
+    </message>
+    <message>
+        <source>restore requires a numeric AUDIT_ID</source>
+        <translation>restore 需要条目的 AUDIT_ID：一个数</translation>
+    </message>
+    <message>
+        <source>there is no terminal for confirmation: restore requires --yes</source>
+        <translation>没有可询问的终端：restore 需要 --yes</translation>
+    </message>
+    <message>
+        <source>nothing was restored</source>
+        <translation>没有恢复任何内容</translation>
+    </message>
+    <message>
+        <source>the password for %1 is stored in the desktop keychain, which lockscope-cli does not read: configure a password command (secret-tool, pass), which also works in the window</source>
+        <translation>%1 的密码保存在桌面的密钥服务中，lockscope-cli 不读取该服务：请让此连接由命令（secret-tool、pass）获取密码，窗口程序也可使用</translation>
+    </message>
+    <message>
+        <source>insecure=true: the server&apos;s certificate is not verified, so traffic can be intercepted and modified</source>
+        <translation>insecure=true：没有检查服务器的证书，中间的任何人都能读取和更改一切</translation>
+    </message>
+    <message>
+        <source>several masters form a Redlock: --family plain requires a single --uri</source>
+        <translation>多台主节点构成 Redlock：--family plain 只能用一个 --uri</translation>
+    </message>
+    <message>
+        <source>--family redlock requires several independent masters: repeat --uri</source>
+        <translation>--family redlock 需要多台独立主节点：请多次给出 --uri</translation>
+    </message>
+    <message>
+        <source>--family must be plain or redlock for your own locks, not &apos;%1&apos;</source>
+        <translation>自己的锁只能是 plain 或 redlock，不能是“%1”类型</translation>
+    </message>
+    <message>
+        <source>--connection and --uri cannot be used together</source>
+        <translation>--connection 与 --uri 不能同时使用</translation>
+    </message>
+    <message>
+        <source>%1 works on one database: --db requires a single number</source>
+        <translation>%1 只在一个数据库中操作：--db 需要一个数字</translation>
+    </message>
+    <message>
+        <source>--enable-notifications and --listen %1 cannot be used together</source>
+        <translation>--enable-notifications 与 --listen %1 互相排斥</translation>
+    </message>
+    <message>
+        <source>--enable-notifications changes the server&apos;s configuration, which --read-only does not allow: remove one of the two options</source>
+        <translation>--enable-notifications 会更改服务器配置，而 --read-only 拒绝更改：请去掉其中一个</translation>
+    </message>
+    <message>
+        <source>--enable-notifications changes the server&apos;s configuration, which a production connection does not allow: remove the option, or set notify-keyspace-events on the server</source>
+        <translation>--enable-notifications 会更改服务器配置，而生产连接拒绝更改：请去掉该选项，或在服务器上设置 notify-keyspace-events</translation>
+    </message>
+    <message>
+        <source>server URI (default: $LOCKSCOPE_URI); repeat for a Redlock</source>
+        <translation>服务器（否则用 $LOCKSCOPE_URI）；多个组成 Redlock</translation>
+    </message>
+    <message>
+        <source>use a saved connection instead of --uri: NAME or GROUP/NAME</source>
+        <translation>用已保存的连接代替 --uri：名称，或 分组/名称</translation>
+    </message>
+    <message>
+        <source>read the password from the first line of a file</source>
+        <translation>从文件的第一行读取密码</translation>
+    </message>
+    <message>
+        <source>run this command to get the password; it runs again if the password is rejected</source>
+        <translation>运行此命令获取密码；密码被拒绝时会再次运行</translation>
+    </message>
+    <message>
+        <source>how often to rerun the password command, or off (default: 4m)</source>
+        <translation>重新运行密码命令的间隔，或 off（默认：4m）</translation>
+    </message>
+    <message>
+        <source>read the Sentinels&apos; password from this file</source>
+        <translation>从此文件读取 Sentinel 的密码</translation>
+    </message>
+    <message>
+        <source>treat only keys that match this pattern as locks; repeatable</source>
+        <translation>只有这样的键才算锁；可重复</translation>
+    </message>
+    <message>
+        <source>file with your own lock families (default: $LOCKSCOPE_FAMILIES_FILE)</source>
+        <translation>您自己的锁库；否则用 $LOCKSCOPE_FAMILIES_FILE</translation>
+    </message>
+    <message>
+        <source>how long to wait for the server (default: 5s)</source>
+        <translation>等待服务器多久（5s）</translation>
+    </message>
+    <message>
+        <source>print one JSON document, or one JSON object per line</source>
+        <translation>一个 JSON 文档，或每行一个 JSON 对象</translation>
+    </message>
+    <message>
+        <source>how much load a scan may put on the server (default: auto)</source>
+        <translation>列出时可给服务器多大负担 (auto)</translation>
+    </message>
+    <message>
+        <source>enable the keyspace notifications needed for watching</source>
+        <translation>打开观察所需的键空间事件</translation>
+    </message>
+    <message>
+        <source>refuse all writes before they are sent</source>
+        <translation>在发送之前拒绝一切写入</translation>
+    </message>
+    <message>
+        <source>print only results and errors</source>
+        <translation>没有附注，只有结果和错误</translation>
+    </message>
+    <message>
+        <source>write a diagnostic log to standard error</source>
+        <translation>把经过记录到标准错误</translation>
+    </message>
+    <message>
+        <source>show this help, or help for a command</source>
+        <translation>此说明；带命令时为该命令的说明</translation>
+    </message>
+    <message>
+        <source>show the version</source>
+        <translation>版本</translation>
+    </message>
+    <message>
+        <source>databases, such as 0,3-5 or all (default: from the URI)</source>
+        <translation>数据库，如 0,3-5 或 all；否则用 URI 中的</translation>
+    </message>
+    <message>
+        <source>database (default: from the URI)</source>
+        <translation>数据库；否则用 URI 中的</translation>
+    </message>
+    <message>
+        <source>maximum keys read per second for verification (default: adapts to server load)</source>
+        <translation>每秒最多读取多少个仅用于核对的键（以服务器所能承受为准）</translation>
+    </message>
+    <message>
+        <source>read every candidate key instead of sampling large groups of similar keys</source>
+        <translation>读取每个候选键，而不是对大量相似的键抽样</translation>
+    </message>
+    <message>
+        <source>allow this command to write to production; recorded in the audit log</source>
+        <translation>在生产环境中：允许这一条命令写入；会记入审计日志</translation>
+    </message>
+    <message>
+        <source>reason, recorded in the audit log</source>
+        <translation>原因；记入审计日志</translation>
+    </message>
+    <message>
+        <source>--ttl %1 means %1 milliseconds; for %1 seconds, use %1s</source>
+        <translation>--ttl %1 是 %1 毫秒；%1 秒写作 %1s</translation>
+    </message>
+    <message>
+        <source>--token and --token-file cannot be used together</source>
+        <translation>--token 与 --token-file 不能同时使用</translation>
+    </message>
+    <message>
+        <source>the token in %1 begins or ends with a space, which is treated as part of the token</source>
+        <translation>%1 中的令牌以空格开头或结尾，该空格属于令牌</translation>
+    </message>
+    <message>
+        <source>the token; visible in the process list, so prefer --token-file</source>
+        <translation>令牌；他人可在进程列表中看到：宜用 --token-file</translation>
+    </message>
+    <message>
+        <source>read the token from a file, or from standard input with -</source>
+        <translation>从文件读取令牌，用 - 则从标准输入读取</translation>
+    </message>
+    <message>
+        <source>show what would be done without doing it</source>
+        <translation>显示将会做什么</translation>
+    </message>
+    <message>
+        <source>do not ask for confirmation</source>
+        <translation>不询问</translation>
+    </message>
+    <message>
+        <source>unknown: %1</source>
+        <translation>未知：%1</translation>
+    </message>
+    <message>
+        <source>a lock: marked manually</source>
+        <translation>锁：有人已这样标记</translation>
+    </message>
+    <message>
+        <source>not a lock: marked manually</source>
+        <translation>不是锁：有人已这样标记</translation>
+    </message>
+    <message>
+        <source>not a lock: no evidence found</source>
+        <translation>不是锁：没有任何支持的理由</translation>
+    </message>
+    <message>
+        <source>possible lock: listed only with --possible</source>
+        <translation>可能不是锁：不加 --possible 不会列出</translation>
+    </message>
+    <message>
+        <source>no TTL: the lock will never expire</source>
+        <translation>无 TTL：永远不会自行过期</translation>
+    </message>
+    <message>
+        <source>show the details of one lock</source>
+        <translation>一把锁的全部已知信息</translation>
+    </message>
+    <message>
+        <source>show the holder and expiry time</source>
+        <translation>谁持有它，到什么时候</translation>
+    </message>
+    <message>
+        <source>extract holder details from the token, for a script</source>
+        <translation>令牌说明的持有者信息，供脚本使用</translation>
+    </message>
+    <message>
+        <source>write an incident note with the holder, evidence and actions</source>
+        <translation>工单应写明的内容：持有者、依据、所做的操作</translation>
+    </message>
+    <message>
+        <source>print a Markdown incident note, including the lock&apos;s audit log entries</source>
+        <translation>用于工单的 Markdown，包含审计日志中关于此锁的内容</translation>
+    </message>
+    <message>
+        <source>--note and --json cannot be used together</source>
+        <translation>--note 与 --json 互斥</translation>
+    </message>
+    <message>
+        <source>Cannot show which locks the silence matches: %1</source>
+        <translation>无法显示静默匹配的锁：%1</translation>
+    </message>
+    <message>
+        <source>the scan takes too long</source>
+        <translation>扫描耗时过长</translation>
+    </message>
+    <message>
+        <source>Dry run: nothing was saved.</source>
+        <translation>试运行：未保存任何内容。</translation>
+    </message>
+    <message>
+        <source>%1 is no longer silenced</source>
+        <translation>%1 不再静默</translation>
+    </message>
+    <message>
+        <source>%1 attempts, %2 refused, %3 timeouts, %4 lost, %5 errors, %6 with unknown outcome
+</source>
+        <translation>%1 次尝试，%2 次被拒，%3 次超时，%4 次失去，%5 个错误，%6 个结果未知
+</translation>
+    </message>
+    <message>
+        <source>fencing blocked %1 stale writes that would otherwise have succeeded
+</source>
+        <translation>防护令牌拦下了 %1 次本会落地的过期写入
+</translation>
+    </message>
+    <message>
+        <source>VIOLATED: %1 overlaps, %2 lost updates, %3 deletions of another client&apos;s lock, %4 orphans, %5 in total
+</source>
+        <translation>已被破坏：%1 次重叠，%2 次丢失更新，%3 次删除他人的锁，%4 个孤儿锁，共 %5 次
+</translation>
+    </message>
+    <message>
+        <source>expected a duration or a range such as 5ms..20ms, up to %1</source>
         <translation>需要一段时间，或 5ms..20ms 这样的范围，至多 %1</translation>
+    </message>
+    <message>
+        <source>test a locking strategy under load and faults</source>
+        <translation>一种加锁方式在负载和故障下是否可靠</translation>
+    </message>
+    <message>
+        <source>run on a temporary private server</source>
+        <translation>在随运行结束的私有服务器上</translation>
+    </message>
+    <message>
+        <source>compare two strategies under the same load</source>
+        <translation>同一负载下的两种策略</translation>
+    </message>
+    <message>
+        <source>number of virtual clients (default: 16)</source>
+        <translation>虚拟客户端数（16）</translation>
+    </message>
+    <message>
+        <source>number of shared locks (default: 4)</source>
+        <translation>它们共用的锁数（4）</translation>
+    </message>
+    <message>
+        <source>time spent holding the lock (default: 0)</source>
+        <translation>持锁工作的时长（0）</translation>
+    </message>
+    <message>
+        <source>stop after this time; a number without a unit means seconds (default: 10s)</source>
+        <translation>这段时间后结束；只写数字时以秒计（10s）</translation>
+    </message>
+    <message>
+        <source>stop after this many critical sections</source>
+        <translation>完成这么多临界区后结束</translation>
+    </message>
+    <message>
+        <source>schedule this many sections per second, regardless of latency</source>
+        <translation>每秒计划这么多临界区，不论响应多慢</translation>
+    </message>
+    <message>
+        <source>number of connections; set it to --clients for one connection per client</source>
+        <translation>承载客户端的套接字数；与客户端数相同则每个客户端各一个</translation>
+    </message>
+    <message>
+        <source>number of client threads</source>
+        <translation>承载客户端的线程数</translation>
+    </message>
+    <message>
+        <source>inject a fault, with at=5s, for=2s, every=10s and fault-specific parameters; repeatable</source>
+        <translation>制造故障：at=5s、for=2s、every=10s 及其自身参数；可重复</translation>
+    </message>
+    <message>
+        <source>stop at the first violation</source>
+        <translation>出现第一次违规即结束</translation>
+    </message>
+    <message>
+        <source>random seed; the same seed produces the same schedule</source>
+        <translation>相同的种子得到相同的计划</translation>
+    </message>
+    <message>
+        <source>expected a whole number of at least 1</source>
+        <translation>需要一个整数，1 或更大</translation>
+    </message>
+    <message>
+        <source>locking strategy (default: set-nx)</source>
+        <translation>客户端如何加锁（set-nx）</translation>
+    </message>
+    <message>
+        <source>run several strategies in turn under the same load and compare them</source>
+        <translation>在同样的负载下轮流运行几种策略并加以比较</translation>
+    </message>
+    <message>
+        <source>expected at least two strategies: A,B</source>
+        <translation>需要两种或更多策略：A,B</translation>
+    </message>
+    <message>
+        <source>with --compare: runs per strategy (default: 5)</source>
+        <translation>compare：每种策略的运行次数（5）</translation>
+    </message>
+    <message>
+        <source>TTL of each lock (default: 10s)</source>
+        <translation>租约（10s）</translation>
+    </message>
+    <message>
+        <source>how long a client waits for a lock (default: 10s)</source>
+        <translation>客户端为一把锁尝试多久（10s）</translation>
+    </message>
+    <message>
+        <source>renew the lock at intervals of one third of the TTL</source>
+        <translation>每过三分之一 TTL 续期一次</translation>
+    </message>
+    <message>
+        <source>delay between attempts of polling clients (default: 50ms..250ms)</source>
+        <translation>轮询的客户端两次尝试之间的停顿（50ms..250ms）</translation>
+    </message>
+    <message>
+        <source>with read-write: percentage of read-only sections (default: 80)</source>
+        <translation>read-write：只读临界区所占百分比（80）</translation>
+    </message>
+    <message>
+        <source>with semaphore: number of concurrent holders (default: 3)</source>
+        <translation>semaphore：同时持有者数（3）</translation>
+    </message>
+    <message>
+        <source>write the report to FILE.json or FILE.html</source>
+        <translation>写出报告：FILE.json 供程序使用，FILE.html 供人阅读</translation>
+    </message>
+    <message>
+        <source>expected FILE.json or FILE.html</source>
+        <translation>需要 FILE.json 或 FILE.html</translation>
+    </message>
+    <message>
+        <source>write every operation, one JSON object per line</source>
+        <translation>写出每个操作，每行一个 JSON 对象</translation>
+    </message>
+    <message>
+        <source>save the critical sections as a recording; open it with lockscope FILE</source>
+        <translation>将谁在何时处于锁内写成录制文件：可用 lockscope FILE 查看</translation>
+    </message>
+    <message>
+        <source>--repeats requires --compare</source>
+        <translation>--repeats 只用于 --compare</translation>
+    </message>
+    <message>
+        <source>--compare and --%1 cannot be used together</source>
+        <translation>--compare 与 --%1 互相排斥</translation>
+    </message>
+    <message>
+        <source>a comparison can be saved only as JSON: --out FILE.json</source>
+        <translation>比较结果以 JSON 写出：--out FILE.json</translation>
+    </message>
+    <message>
+        <source>expected a filter such as &apos;holder:web-3 ttl&lt;5m&apos;</source>
+        <translation>需要一个过滤器，如 &apos;holder:web-3 ttl&lt;5m&apos;</translation>
+    </message>
+    <message>
+        <source>only locks that match a filter, such as &apos;holder:web-3 held&gt;10m&apos;</source>
+        <translation>只要符合的锁，写法与窗口相同：&apos;holder:web-3 held&gt;10m&apos;</translation>
+    </message>
+    <message>
+        <source>sort by this column; prefix it with - for descending order</source>
+        <translation>按这一列排序；带 - 时最大的在前</translation>
+    </message>
+    <message>
+        <source>trace when the load is lower, or accept the risk with --force</source>
+        <translation>请在负载较低时追踪，或使用 --force 接受风险</translation>
+    </message>
+    <message>
+        <source>trace refused: %1 (%2)</source>
+        <translation>追踪被拒绝：%1（%2）</translation>
+    </message>
+    <message>
+        <source>Tracing: %1 of %2, locks: %3. Press Ctrl+C to stop.</source>
+        <translation>正在追踪：%1 / %2，锁：%3。按 Ctrl+C 停止。</translation>
+    </message>
+    <message>
+        <source>find holders, waiters and locking bugs with MONITOR</source>
+        <translation>使用 MONITOR 查找持有者、等待者和加锁缺陷</translation>
+    </message>
+    <message>
+        <source>show who holds this lock and who waits for it</source>
+        <translation>显示此锁的持有者和等待者</translation>
+    </message>
+    <message>
+        <source>check an application&apos;s locking during its integration tests</source>
+        <translation>在应用的集成测试期间检查其加锁行为</translation>
+    </message>
+    <message>
+        <source>how long to run MONITOR (default: 10s; at most 5m)</source>
+        <translation>MONITOR 的运行时长（默认：10s；最长 5m）</translation>
+    </message>
+    <message>
+        <source>stop after this much MONITOR output (default: 256)</source>
+        <translation>MONITOR 输出达到此大小后停止（默认：256）</translation>
+    </message>
+    <message>
+        <source>start without asking for confirmation</source>
+        <translation>不请求确认，直接开始</translation>
+    </message>
+    <message>
+        <source>start even if traffic, CPU or memory usage makes MONITOR risky</source>
+        <translation>即使流量、CPU 或内存使用使 MONITOR 存在风险也开始</translation>
+    </message>
+    <message>
+        <source>analyze saved redis-cli MONITOR output instead of a server (- for standard input)</source>
+        <translation>分析已保存的 redis-cli MONITOR 输出，而不是服务器（- 表示标准输入）</translation>
+    </message>
+    <message>
+        <source>show host or pod names from a file in hosts format</source>
+        <translation>从 hosts 格式的文件读取并显示主机名或 Pod 名</translation>
+    </message>
+    <message>
+        <source>also save the report: as HTML if the name ends in .html, otherwise as JSON</source>
+        <translation>同时保存报告：文件名以 .html 结尾时为 HTML，否则为 JSON</translation>
+    </message>
+    <message>
+        <source>exit with code 5 if there is a warning or a critical finding</source>
+        <translation>存在警告或严重发现时以退出码 5 退出</translation>
+    </message>
+    <message>
+        <source>--duration and --max-size apply to a live trace, not to --in</source>
+        <translation>--duration 和 --max-size 适用于实时追踪，不适用于 --in</translation>
+    </message>
+    <message>
+        <source>--names and --in cannot both read standard input</source>
+        <translation>--names 和 --in 不能同时读取标准输入</translation>
+    </message>
+    <message>
+        <source>MONITOR slows the server down, and there is no terminal to ask for confirmation; add --yes</source>
+        <translation>MONITOR 会拖慢服务器，且没有可用于确认的终端；请添加 --yes</translation>
+    </message>
+    <message>
+        <source>Start the trace? [y/N] </source>
+        <translation>开始追踪？[y/N] </translation>
+    </message>
+    <message>
+        <source>the trace was not started</source>
+        <translation>追踪未开始</translation>
+    </message>
+    <message>
+        <source>%1 is used as a lock, but scans do not recognize it. To list it, run: %2</source>
+        <translation>%1 被用作锁，但扫描无法识别。要列出它，请运行：%2</translation>
+    </message>
+    <message>
+        <source>the shortened key matches %1 locks: use list --json to see the full keys</source>
+        <translation>该键已缩短，有 %1 个锁这样显示：list --json 有它们完整的键</translation>
+    </message>
+    <message>
+        <source>wait until a lock is free, without acquiring it</source>
+        <translation>无人持有该锁时立即结束，自己不取锁</translation>
+    </message>
+    <message>
+        <source>continue when the migration has finished</source>
+        <translation>迁移完成后继续</translation>
+    </message>
+    <message>
+        <source>exit with 1 if the lock is still held after the timeout</source>
+        <translation>到时仍被持有则状态为 1</translation>
+    </message>
+    <message>
+        <source>maximum time to wait; a number without a unit means seconds</source>
+        <translation>最多等多久；只写数字时以秒计</translation>
+    </message>
+    <message>
+        <source>%1: free after %2</source>
+        <translation>%1：%2 后无人持有</translation>
+    </message>
+    <message>
+        <source>Waiters are unknown for %1 of %2 locks. Most libraries do not store waiters in Redis; the trace command finds them.</source>
+        <translation>%2 把锁中有 %1 把的等待者未知。大多数锁库不在 Redis 中保存等待者；trace 命令可以找到它们。</translation>
+    </message>
+    <message>
+        <source>using client tracking: release, expiry and eviction are inferred from each lock&apos;s expiry time</source>
+        <translation>用客户端跟踪收听：锁是被释放、到期还是被驱逐，由其期限推断</translation>
+    </message>
+    <message>
+        <source>polling; short holds can be missed</source>
+        <translation>轮询，可能错过短暂的持有</translation>
+    </message>
+    <message>
+        <source>client tracking was refused: %1</source>
+        <translation>客户端跟踪被拒绝：%1</translation>
+    </message>
+    <message>
+        <source>the server sends keyspace events, but this user is not permitted to subscribe to them: %1</source>
+        <translation>服务器会发送键空间事件，但此用户无权订阅：%1</translation>
+    </message>
+    <message>
+        <source>this user is not permitted to subscribe to keyspace events: %1</source>
+        <translation>此用户无权订阅键空间事件：%1</translation>
+    </message>
+    <message>
+        <source>CONFIG GET is not available, so it is unknown whether keyspace events are enabled; they are used if they arrive. Until then: %1</source>
+        <translation>CONFIG GET 不可用，因此不知道是否已启用键空间事件；收到事件后即会使用。在此之前：%1</translation>
+    </message>
+    <message>
+        <source>the server sends no keyspace events, and this user is not permitted to enable them: %1</source>
+        <translation>服务器不发送键空间事件，此用户也不能打开它们：%1</translation>
+    </message>
+    <message>
+        <source>the server sends no keyspace events, and --read-only prevents enabling them: %1</source>
+        <translation>服务器不发送键空间事件，而 --read-only 不改动其设置：%1</translation>
+    </message>
+    <message>
+        <source>the server sends no keyspace events: %1 (use --enable-notifications to enable them)</source>
+        <translation>服务器不发送键空间事件：%1（--enable-notifications 可打开它们）</translation>
+    </message>
+    <message>
+        <source>--sort and --columns apply only to the table on a terminal; events are printed in the order they occur</source>
+        <translation>--sort 和 --columns 用于终端上的表格：这里按发生顺序输出事件</translation>
+    </message>
+    <message>
+        <source>%1 was reloaded: %2 families declared</source>
+        <translation>已重新读取 %1：声明了 %2 个锁库</translation>
+    </message>
+    <message>
+        <source>%1 has errors: the previously loaded families remain in use</source>
+        <translation>%1 有错误：之前读取的锁库继续使用</translation>
+    </message>
+    <message>
+        <source>the server is responding again</source>
+        <translation>服务器恢复响应</translation>
+    </message>
+    <message>
+        <source>the server has not replied since %1: lock changes since then are unknown</source>
+        <translation>服务器自 %1 起没有响应：其间锁的变化无从得知</translation>
+    </message>
+    <message>
+        <source>%1 events were dropped because the buffer was full</source>
+        <translation>略过了 %1 个事件：到来的数量超出了可保存的数量</translation>
+    </message>
+    <message>
+        <source>--sort and --columns apply only to the table, but --json prints events</source>
+        <translation>--sort 和 --columns 用于表格，而 --json 输出事件</translation>
+    </message>
+    <message>
+        <source>watch locks live in a table, or as an event stream</source>
+        <translation>实时跟踪锁：终端中为表格，否则为事件</translation>
+    </message>
+    <message>
+        <source>open the terminal UI; ? shows the keys, q quits</source>
+        <translation>看板；? 列出按键，q 结束</translation>
+    </message>
+    <message>
+        <source>print events for one minute, then save the remaining locks</source>
+        <translation>一分钟的事件，最后是当时的锁</translation>
+    </message>
+    <message>
+        <source>on exit, write the current locks in the format of list --json</source>
+        <translation>结束时像 list --json 那样写出当前的锁</translation>
+    </message>
+    <message>
+        <source>replay a recording instead of watching a server</source>
+        <translation>重放一个录制，而不是服务器的现状</translation>
+    </message>
+    <message>
+        <source>with --in: replay speed (default: 1)</source>
+        <translation>与 --in 一起：以发生时的多少倍速度 (1)</translation>
+    </message>
+    <message>
+        <source>with --in: start time</source>
+        <translation>与 --in 一起：从那时起</translation>
+    </message>
+    <message>
+        <source>change detection method (default: auto)</source>
+        <translation>如何得知变化（auto）</translation>
     </message>
 </context>
 <context>
@@ -5019,20 +5511,10 @@ leaves its entry here, before anything is sent to a server.</source>
         <source>hold %1 to %2</source>
         <translation>持有 %1 至 %2</translation>
     </message>
-    <message>
-        <source>%1 sections/s planned</source>
-        <translation>计划 %1 个临界区/秒</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln faults</source>
         <translation>
             <numerusform>%Ln 个故障</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln runs in turn</source>
-        <translation>
-            <numerusform>轮流 %Ln 次运行</numerusform>
         </translation>
     </message>
     <message>
@@ -5048,20 +5530,8 @@ leaves its entry here, before anything is sent to a server.</source>
         <translation>守住</translation>
     </message>
     <message>
-        <source>violated, %1 times</source>
-        <translation>被破坏 %1 次</translation>
-    </message>
-    <message>
-        <source>violated, %1 of %2</source>
-        <translation>被破坏，%1/%2</translation>
-    </message>
-    <message>
         <source>Strategy</source>
         <translation>策略</translation>
-    </message>
-    <message>
-        <source>From</source>
-        <translation>来源</translation>
     </message>
     <message>
         <source>Sections/s</source>
@@ -5083,13 +5553,31 @@ leaves its entry here, before anything is sent to a server.</source>
         <source>Verdict</source>
         <translation>结论</translation>
     </message>
+    <message>
+        <source>%1 sections/s scheduled</source>
+        <translation>计划 %1 个临界区/秒</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln interleaved runs</source>
+        <translation>
+            <numerusform>轮流 %Ln 次运行</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 violations</source>
+        <translation>被破坏 %1 次</translation>
+    </message>
+    <message>
+        <source>violations in %1 of %2 runs</source>
+        <translation>被破坏，%1/%2</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>来源</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ComparePage</name>
-    <message>
-        <source>Runs of each</source>
-        <translation>每种的运行次数</translation>
-    </message>
     <message>
         <source>&amp;Compare</source>
         <translation>比较(&amp;C)</translation>
@@ -5115,36 +5603,12 @@ leaves its entry here, before anything is sent to a server.</source>
         <translation>策略</translation>
     </message>
     <message>
-        <source>Runs of each:</source>
-        <translation>每种次数：</translation>
-    </message>
-    <message>
-        <source>All with the load and the faults on the left; in turn, so that what changes on the machine meets all alike. A strategy for one server gets one master.</source>
-        <translation>全部使用左侧的负载和故障；轮流进行，使机器上的变化同样影响每一种。用于单个服务器的策略只得到一个主节点。</translation>
-    </message>
-    <message>
         <source>Strategies and runs</source>
         <translation>策略与运行</translation>
     </message>
     <message>
-        <source>Figure of the plot</source>
-        <translation>图中的指标</translation>
-    </message>
-    <message>
-        <source>Means with 95 % confidence intervals (Student&apos;s t); select rows to plot only them.</source>
-        <translation>均值及 95 % 置信区间（Student t）；选中若干行则只画这些行。</translation>
-    </message>
-    <message>
         <source>Comparison and runs of this session</source>
         <translation>比较结果与本次会话的运行</translation>
-    </message>
-    <message>
-        <source>Not while a run goes on, or with a load that cannot be run</source>
-        <translation>运行进行中，或负载无法运行时不可比较</translation>
-    </message>
-    <message>
-        <source>Choose two strategies or more</source>
-        <translation>请选择两种或更多策略</translation>
     </message>
     <message numerus="yes">
         <source>%Ln runs</source>
@@ -5157,18 +5621,6 @@ leaves its entry here, before anything is sent to a server.</source>
         <translation>第 %1 次运行（共 %2 次）：%3</translation>
     </message>
     <message>
-        <source>Stopped; the runs so far count.</source>
-        <translation>已停止；此前的运行仍然计入。</translation>
-    </message>
-    <message>
-        <source>Compared; violated: %1.</source>
-        <translation>比较完成；被破坏：%1。</translation>
-    </message>
-    <message>
-        <source>Compared; every strategy held.</source>
-        <translation>比较完成；每种策略都守住了。</translation>
-    </message>
-    <message>
         <source>Export the comparison</source>
         <translation>导出比较结果</translation>
     </message>
@@ -5177,7 +5629,47 @@ leaves its entry here, before anything is sent to a server.</source>
         <translation>JSON (*.json)</translation>
     </message>
     <message>
-        <source>The comparison was written.</source>
+        <source>Runs per strategy</source>
+        <translation>每种的运行次数</translation>
+    </message>
+    <message>
+        <source>Runs per strategy:</source>
+        <translation>每种次数：</translation>
+    </message>
+    <message>
+        <source>All strategies use the load and faults on the left. Runs are interleaved so that changes in machine load affect them equally. Single-server strategies use one master.</source>
+        <translation>全部使用左侧的负载和故障；轮流进行，使机器上的变化同样影响每一种。用于单个服务器的策略只得到一个主节点。</translation>
+    </message>
+    <message>
+        <source>Metric to plot</source>
+        <translation>图中的指标</translation>
+    </message>
+    <message>
+        <source>Means with 95% confidence intervals (Student&apos;s t). Select rows to plot only those.</source>
+        <translation>均值及 95 % 置信区间（Student t）；选中若干行则只画这些行。</translation>
+    </message>
+    <message>
+        <source>Not available during a run or with invalid settings</source>
+        <translation>运行进行中，或负载无法运行时不可比较</translation>
+    </message>
+    <message>
+        <source>Select at least two strategies</source>
+        <translation>请选择两种或更多策略</translation>
+    </message>
+    <message>
+        <source>Stopped. Completed runs are included.</source>
+        <translation>已停止；此前的运行仍然计入。</translation>
+    </message>
+    <message>
+        <source>Comparison finished. Strategies with violations: %1.</source>
+        <translation>比较完成；被破坏：%1。</translation>
+    </message>
+    <message>
+        <source>Comparison finished. No strategy had violations.</source>
+        <translation>比较完成；每种策略都守住了。</translation>
+    </message>
+    <message>
+        <source>The comparison was exported.</source>
         <translation>比较结果已写出。</translation>
     </message>
 </context>
@@ -5199,18 +5691,6 @@ leaves its entry here, before anything is sent to a server.</source>
         <translation>已扫描 %1 个键</translation>
     </message>
     <message>
-        <source>nothing has been read yet</source>
-        <translation>尚未读取任何内容</translation>
-    </message>
-    <message>
-        <source>pass %1</source>
-        <translation>第 %1 轮扫描</translation>
-    </message>
-    <message>
-        <source>last complete %1 ago</source>
-        <translation>上次完整是在 %1前</translation>
-    </message>
-    <message>
         <source>%1 ago</source>
         <translation>%1前</translation>
     </message>
@@ -5219,30 +5699,12 @@ leaves its entry here, before anything is sent to a server.</source>
         <translation>%1 以来的变化可能有遗漏</translation>
     </message>
     <message>
-        <source>Progress of the pass over the key space</source>
-        <translation>本轮键空间扫描的进度</translation>
-    </message>
-    <message>
         <source>Outdated</source>
         <translation>已过时</translation>
     </message>
     <message>
-        <source>Partial, reading</source>
-        <translation>不完整，正在读取</translation>
-    </message>
-    <message>
         <source>Partial</source>
         <translation>不完整</translation>
-    </message>
-    <message>
-        <source>The table holds still. Locks that changed meanwhile, each counted once; Space in the table shows them.</source>
-        <translation>表格保持不动。期间发生变化的锁，每个只计一次；在表格中按空格即可显示。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Paused · %Ln changes waiting</source>
-        <translation>
-            <numerusform>已暂停 · %Ln 项变化待显示</numerusform>
-        </translation>
     </message>
     <message>
         <source>on replicas</source>
@@ -5255,14 +5717,6 @@ leaves its entry here, before anything is sent to a server.</source>
     <message>
         <source>on the master, not on a replica</source>
         <translation>在主节点上扫描，而不是副本</translation>
-    </message>
-    <message>
-        <source>%1 of them not readable for this user</source>
-        <translation>其中 %1 个此用户无法读取</translation>
-    </message>
-    <message>
-        <source>%1 databases left out</source>
-        <translation>略过了 %1 个数据库</translation>
     </message>
     <message>
         <source>complete, live</source>
@@ -5281,24 +5735,58 @@ leaves its entry here, before anything is sent to a server.</source>
         <translation>轮询</translation>
     </message>
     <message>
-        <source>live since then; released or expired cannot be told apart</source>
+        <source>no keys scanned yet</source>
+        <translation>尚未读取任何内容</translation>
+    </message>
+    <message>
+        <source>scan %1</source>
+        <translation>第 %1 轮扫描</translation>
+    </message>
+    <message>
+        <source>last completed %1 ago</source>
+        <translation>上次完整是在 %1前</translation>
+    </message>
+    <message>
+        <source>%1 of them not readable by this user</source>
+        <translation>其中 %1 个此用户无法读取</translation>
+    </message>
+    <message>
+        <source>%1 databases skipped</source>
+        <translation>略过了 %1 个数据库</translation>
+    </message>
+    <message>
+        <source>live updates since the scan; release and expiry cannot be distinguished</source>
         <translation>此后为实时；无法区分释放与过期</translation>
     </message>
     <message>
-        <source>No answer for %1</source>
-        <translation>已 %1 没有应答</translation>
+        <source>Scan progress</source>
+        <translation>扫描进度</translation>
     </message>
     <message>
-        <source>The server does not answer: what is shown was true %1 ago.</source>
-        <translation>服务器没有应答：所示内容是 %1 前的情况。</translation>
+        <source>The table is paused. This is the number of locks that have changed since you paused it. Press Space in the table to resume.</source>
+        <translation>表格保持不动。期间发生变化的锁，每个只计一次；在表格中按空格即可显示。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Paused · %Ln changes pending</source>
+        <translation>
+            <numerusform>已暂停 · %Ln 项变化待显示</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No reply for %1</source>
+        <translation>已 %1 没有响应</translation>
+    </message>
+    <message>
+        <source>Partial, scanning</source>
+        <translation>不完整，正在读取</translation>
+    </message>
+    <message>
+        <source>The server is not responding. The data shown is %1 old.</source>
+        <translation>服务器没有响应：所示内容是 %1 前的情况。</translation>
     </message>
 </context>
 <context>
     <name>lockscope::ConnectDialog</name>
-    <message>
-        <source>&amp;Read-only: refuse every command that would write</source>
-        <translation>只读：拒绝一切写入命令（&amp;R）</translation>
-    </message>
     <message>
         <source>Connect</source>
         <translation>连接</translation>
@@ -5306,14 +5794,6 @@ leaves its entry here, before anything is sent to a server.</source>
     <message>
         <source>Connection URI</source>
         <translation>连接 URI</translation>
-    </message>
-    <message>
-        <source>if it is not in the URI; never stored</source>
-        <translation>URI 中没有时填写；绝不保存</translation>
-    </message>
-    <message>
-        <source>for example lock:* orders:lock:*; empty: whatever looks like a lock</source>
-        <translation>例如 lock:* orders:lock:*；留空：凡是像锁的都算</translation>
     </message>
     <message>
         <source>Co&amp;nnect</source>
@@ -5332,56 +5812,20 @@ leaves its entry here, before anything is sent to a server.</source>
         <translation>密码（&amp;P）：</translation>
     </message>
     <message>
-        <source>&amp;Keys that are locks:</source>
-        <translation>作为锁的键（&amp;K）：</translation>
-    </message>
-    <message>
-        <source>Best that the server allows</source>
-        <translation>服务器允许的最佳方式</translation>
-    </message>
-    <message>
-        <source>Keyspace notifications where the server publishes enough, else client tracking, else polling.</source>
-        <translation>服务器发布得足够时用键空间通知，否则用客户端跟踪，再否则轮询。</translation>
-    </message>
-    <message>
         <source>Keyspace notifications</source>
         <translation>键空间通知</translation>
-    </message>
-    <message>
-        <source>Tell how each lock ends. Polling where there are none.</source>
-        <translation>会说明每把锁是怎样结束的。没有通知时轮询。</translation>
     </message>
     <message>
         <source>Client tracking</source>
         <translation>客户端跟踪</translation>
     </message>
     <message>
-        <source>Lightest for the server and needs no CONFIG, but is not told how a lock ended.</source>
-        <translation>服务器负担最轻，也不需要 CONFIG，但不会得知锁是怎样结束的。</translation>
-    </message>
-    <message>
         <source>Polling</source>
         <translation>轮询</translation>
     </message>
     <message>
-        <source>Nothing is subscribed to: the key space is read again and again, and short holds can be missed.</source>
-        <translation>不订阅任何内容：反复读取键空间，可能错过短暂的持有。</translation>
-    </message>
-    <message>
-        <source>How changes are heard</source>
-        <translation>如何得知变化</translation>
-    </message>
-    <message>
-        <source>the one of the URI; or 0,3-5; or all</source>
-        <translation>URI 中的数据库；或 0,3-5；或 all</translation>
-    </message>
-    <message>
         <source>&amp;Databases:</source>
         <translation>数据库(&amp;D)：</translation>
-    </message>
-    <message>
-        <source>Changes &amp;heard by:</source>
-        <translation>得知变化的方式（&amp;H）：</translation>
     </message>
     <message>
         <source>&amp;Environment:</source>
@@ -5408,49 +5852,109 @@ leaves its entry here, before anything is sent to a server.</source>
         <translation>环境</translation>
     </message>
     <message>
-        <source>Remembered for this server. Production is read-only until you arm the writes.</source>
-        <translation>会为该服务器记住。生产环境在您解锁写入之前为只读。</translation>
+        <source>Interpreted as %1</source>
+        <translation>理解为 %1</translation>
+    </message>
+    <message>
+        <source>Automatic</source>
+        <translation>自动</translation>
+    </message>
+    <message>
+        <source>Uses keyspace notifications if they are enabled, then client tracking, then polling.</source>
+        <translation>服务器发布得足够时用键空间通知，否则用客户端跟踪，再否则轮询。</translation>
+    </message>
+    <message>
+        <source>Reports whether each lock was released or expired. Falls back to polling if notifications are off.</source>
+        <translation>会说明每把锁是怎样结束的。没有通知时轮询。</translation>
+    </message>
+    <message>
+        <source>Puts the least load on the server and needs no CONFIG. Release and expiry are inferred.</source>
+        <translation>服务器负担最轻，也不需要 CONFIG，但不会得知锁是怎样结束的。</translation>
+    </message>
+    <message>
+        <source>Scans the keyspace repeatedly without subscribing. Short holds can be missed.</source>
+        <translation>不订阅任何内容：反复读取键空间，可能错过短暂的持有。</translation>
+    </message>
+    <message>
+        <source>Change detection</source>
+        <translation>变更检测</translation>
+    </message>
+    <message>
+        <source>&amp;Read-only: refuse all writes</source>
+        <translation>只读：拒绝一切写入命令（&amp;R）</translation>
+    </message>
+    <message>
+        <source>for example 0,3-5 or all; default: from the URI</source>
+        <translation>URI 中的数据库；或 0,3-5；或 all</translation>
+    </message>
+    <message>
+        <source>needed only if not in the URI; never stored</source>
+        <translation>URI 中没有时填写；绝不保存</translation>
+    </message>
+    <message>
+        <source>for example lock:* orders:lock:*; default: detect automatically</source>
+        <translation>例如 lock:* orders:lock:*；留空：凡是像锁的都算</translation>
     </message>
     <message>
         <source>redis://[user[:password]@]host[:port][/db]   rediss://…
 redis-sentinel://host[,host…]/[db]?master=NAME   redis-cluster://host[,host…]
 unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]host
-Several, with blanks between them, are the independent masters of one quorum.</source>
+For a Redlock, separate the URIs of the independent masters with spaces.</source>
         <translation>redis://[user[:password]@]host[:port][/db]   rediss://…
 redis-sentinel://host[,host…]/[db]?master=NAME   redis-cluster://host[,host…]
 unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]host
 以空格分隔的多个 URI 是同一法定人数组的独立主节点。</translation>
     </message>
     <message>
-        <source>Understood as %1</source>
-        <translation>理解为 %1</translation>
+        <source>&amp;Key patterns:</source>
+        <translation>键模式(&amp;K)：</translation>
+    </message>
+    <message>
+        <source>C&amp;hange detection:</source>
+        <translation>变更检测(&amp;H)：</translation>
+    </message>
+    <message>
+        <source>default</source>
+        <translation>按惯例</translation>
+    </message>
+    <message>
+        <source>only if it differs from the master&apos;s; never stored</source>
+        <translation>仅在与主节点不同时填写；不会保存</translation>
+    </message>
+    <message>
+        <source>Sentinel user:</source>
+        <translation>Sentinel 用户：</translation>
+    </message>
+    <message>
+        <source>Sentinel password:</source>
+        <translation>Sentinel 密码：</translation>
+    </message>
+    <message>
+        <source>Remembered for this server. Production is read-only unless you enable writes.</source>
+        <translation>会为该服务器记住。生产环境在您启用写入之前为只读。</translation>
     </message>
 </context>
 <context>
     <name>lockscope::ConnectionControl</name>
     <message>
-        <source>What is lost…</source>
-        <translation>失去什么…</translation>
-    </message>
-    <message>
         <source>Lockscope</source>
         <translation>Lockscope</translation>
-    </message>
-    <message>
-        <source>past</source>
-        <translation>过去</translation>
     </message>
     <message>
         <source>read-only</source>
         <translation>只读</translation>
     </message>
+    <message>
+        <source>Show effects…</source>
+        <translation>查看影响…</translation>
+    </message>
+    <message>
+        <source>history</source>
+        <translation>历史</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ConnectionEditor</name>
-    <message>
-        <source>&amp;Read-only: refuse every command that would write</source>
-        <translation>只读：拒绝一切写入命令（&amp;R）</translation>
-    </message>
     <message>
         <source>New connection</source>
         <translation>新建连接</translation>
@@ -5458,10 +5962,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Edit connection</source>
         <translation>编辑连接</translation>
-    </message>
-    <message>
-        <source>none; Europe/Shops is a folder in a folder</source>
-        <translation>无；Europe/Shops 表示文件夹中的文件夹</translation>
     </message>
     <message>
         <source>Not specified</source>
@@ -5480,28 +5980,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>生产</translation>
     </message>
     <message>
-        <source>Kept in the desktop&apos;s secret service</source>
-        <translation>保存在桌面的密钥服务中</translation>
-    </message>
-    <message>
-        <source>Asked when the server wants it</source>
-        <translation>服务器需要时询问</translation>
-    </message>
-    <message>
-        <source>Printed by a command</source>
-        <translation>由命令输出</translation>
-    </message>
-    <message>
-        <source>There is none</source>
-        <translation>没有密码</translation>
-    </message>
-    <message>
         <source>for example: pass show redis/orders</source>
         <translation>例如：pass show redis/orders</translation>
-    </message>
-    <message>
-        <source>what you call it</source>
-        <translation>您给它起的名称</translation>
     </message>
     <message>
         <source>&amp;Group:</source>
@@ -5528,48 +6008,112 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>测试连接(&amp;T)</translation>
     </message>
     <message>
-        <source>give the connection a name</source>
+        <source>N&amp;ame:</source>
+        <translation>名称(&amp;A)：</translation>
+    </message>
+    <message>
+        <source>&amp;Read-only: refuse all writes</source>
+        <translation>只读：拒绝一切写入命令（&amp;R）</translation>
+    </message>
+    <message>
+        <source>optional; use Europe/Shops for nested groups</source>
+        <translation>无；Europe/Shops 表示文件夹中的文件夹</translation>
+    </message>
+    <message>
+        <source>Stored in the system keychain</source>
+        <translation>保存在系统密钥环中</translation>
+    </message>
+    <message>
+        <source>Ask when needed</source>
+        <translation>服务器需要时询问</translation>
+    </message>
+    <message>
+        <source>From a command</source>
+        <translation>由命令输出</translation>
+    </message>
+    <message>
+        <source>No password</source>
+        <translation>没有密码</translation>
+    </message>
+    <message>
+        <source>for example orders-production</source>
+        <translation>例如 orders-production</translation>
+    </message>
+    <message>
+        <source>for example: 10m, or off</source>
+        <translation>例如：10m 或 off</translation>
+    </message>
+    <message>
+        <source>How often the command runs again. Open connections authenticate with the new password.</source>
+        <translation>重新运行命令的间隔。已打开的连接会使用新密码认证。</translation>
+    </message>
+    <message>
+        <source>for example: 0,3-5 or all; default: the database above</source>
+        <translation>例如：0,3-5 或 all；默认：上面的数据库</translation>
+    </message>
+    <message>
+        <source>for example: lock:* jobs:*; default: detect locks automatically</source>
+        <translation>例如：lock:* jobs:*；默认：自动识别锁</translation>
+    </message>
+    <message>
+        <source>Refresh interval:</source>
+        <translation>刷新间隔：</translation>
+    </message>
+    <message>
+        <source>Databases to watch:</source>
+        <translation>要监视的数据库：</translation>
+    </message>
+    <message>
+        <source>Key patterns:</source>
+        <translation>键模式：</translation>
+    </message>
+    <message>
+        <source>enter a name for the connection</source>
         <translation>请给连接起一个名称</translation>
     </message>
     <message>
-        <source>name the command that prints the password</source>
+        <source>enter the command that prints the password</source>
         <translation>请填写输出密码的命令</translation>
     </message>
     <message>
-        <source>only for this test; not kept</source>
+        <source>used only for this test; not stored</source>
         <translation>仅用于本次测试；不会保存</translation>
     </message>
     <message>
-        <source>kept; type here to replace it</source>
+        <source>stored; type to replace it</source>
         <translation>已保存；在此输入可替换</translation>
     </message>
     <message>
-        <source>Nothing is kept. The window asks when the server wants a password.</source>
-        <translation>不保存任何内容。服务器需要密码时窗口会询问。</translation>
-    </message>
-    <message>
-        <source>Run without a shell; the first line that it prints is the password. The command itself is kept in the list: write no secret into it.</source>
-        <translation>不经过 shell 运行；它输出的第一行就是密码。命令本身保存在列表中：请勿在其中写入机密。</translation>
-    </message>
-    <message>
-        <source>The server lets everybody in who reaches it.</source>
-        <translation>任何能连到该服务器的人都可以进入。</translation>
-    </message>
-    <message>
-        <source>The password could not be kept: %1</source>
-        <translation>无法保存密码：%1</translation>
-    </message>
-    <message>
-        <source>Choose to be asked, or a command, and save again.</source>
-        <translation>请选择询问或命令，然后再次保存。</translation>
-    </message>
-    <message>
-        <source>The list of connections never holds it. lockscope-cli cannot read it there: for both, use a command.</source>
+        <source>The password is not stored in the connections file. lockscope-cli cannot read the keychain, so use a password command if you need both programs.</source>
         <translation>连接列表中绝不包含密码。lockscope-cli 无法从那里读取：若两个程序都要使用，请选择命令。</translation>
     </message>
     <message>
-        <source>N&amp;ame:</source>
-        <translation>名称(&amp;A)：</translation>
+        <source>The password is not stored. Lockscope asks for it when the server requires one.</source>
+        <translation>不保存任何内容。服务器需要密码时窗口会询问。</translation>
+    </message>
+    <message>
+        <source>The command runs without a shell, and its first line of output is the password. The command is stored in the connections file, so do not include secrets in it.</source>
+        <translation>不经过 shell 运行；它输出的第一行就是密码。命令本身保存在列表中：请勿在其中写入机密。</translation>
+    </message>
+    <message>
+        <source>The server accepts connections without a password.</source>
+        <translation>任何能连到该服务器的人都可以进入。</translation>
+    </message>
+    <message>
+        <source>The Sentinel password could not be saved: %1</source>
+        <translation>无法保存 Sentinel 密码：%1</translation>
+    </message>
+    <message>
+        <source>Clear the field and save again. Lockscope then asks for the password when it connects.</source>
+        <translation>请清空该字段后重新保存。Lockscope 会在连接时询问密码。</translation>
+    </message>
+    <message>
+        <source>The password could not be stored: %1</source>
+        <translation>无法保存密码：%1</translation>
+    </message>
+    <message>
+        <source>Select another password source and save again.</source>
+        <translation>请选择询问或命令，然后再次保存。</translation>
     </message>
 </context>
 <context>
@@ -5577,14 +6121,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Encrypt with T&amp;LS</source>
         <translation>用 TLS 加密(&amp;L)</translation>
-    </message>
-    <message>
-        <source>Accept an&amp;y certificate (insecure; a badge in the window says so)</source>
-        <translation>接受任何证书(&amp;Y)（不安全；窗口中有标记提示）</translation>
-    </message>
-    <message>
-        <source>One server</source>
-        <translation>单台服务器</translation>
     </message>
     <message>
         <source>Unix socket</source>
@@ -5603,10 +6139,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>独立主节点组成的法定多数组</translation>
     </message>
     <message>
-        <source>Sandbox of Lockscope</source>
-        <translation>Lockscope 沙箱</translation>
-    </message>
-    <message>
         <source>Port</source>
         <translation>端口</translation>
     </message>
@@ -5615,16 +6147,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>host:port, host:port</translation>
     </message>
     <message>
-        <source>as the Sentinels call it, for example mymaster</source>
-        <translation>Sentinel 使用的名称，例如 mymaster</translation>
-    </message>
-    <message>
         <source>default</source>
         <translation>默认</translation>
-    </message>
-    <message>
-        <source>empty: the host</source>
-        <translation>留空：使用主机名</translation>
     </message>
     <message>
         <source>Host</source>
@@ -5687,10 +6211,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>服务器名称（SNI）：</translation>
     </message>
     <message>
-        <source>empty: those of the system</source>
-        <translation>留空：使用系统的证书</translation>
-    </message>
-    <message>
         <source>Choose…</source>
         <translation>选择…</translation>
     </message>
@@ -5699,44 +6219,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>选择：%1</translation>
     </message>
     <message>
-        <source>name at least one node as host:port</source>
-        <translation>请至少以 host:port 的形式填写一个节点</translation>
-    </message>
-    <message>
-        <source>a quorum has several masters: host:port, host:port, host:port</source>
-        <translation>法定多数组需要多个主节点：host:port, host:port, host:port</translation>
-    </message>
-    <message>
-        <source>the path of a Unix socket begins with /</source>
-        <translation>Unix 套接字的路径以 / 开头</translation>
-    </message>
-    <message>
-        <source>user@host, or an alias of your ssh configuration; empty: a direct link</source>
-        <translation>user@host，或 ssh 配置中的别名；留空：直接连接</translation>
-    </message>
-    <message>
         <source>Uses this machine&apos;s ssh, your agent and ~/.ssh/config.</source>
         <translation>使用本机的 ssh、您的代理和 ~/.ssh/config。</translation>
-    </message>
-    <message>
-        <source>ssh carries every link and must get in without a question. Hosts and addresses are those that are known over there.</source>
-        <translation>每条链路都由 ssh 承载，且必须无需询问即可登录。主机和地址以远端所知的为准。</translation>
-    </message>
-    <message>
-        <source>Through SSH:</source>
-        <translation>经由 SSH：</translation>
-    </message>
-    <message>
-        <source>Scan the keys on a repl&amp;ica, to spare the master</source>
-        <translation>在副本上扫描键，以减轻主节点负担(&amp;I)</translation>
-    </message>
-    <message>
-        <source>What is found there is read on its master before it is shown. A replica that is away or lags is left alone, and the window says so.</source>
-        <translation>在那里找到的内容，会先在其主节点上读取再显示。不在线或落后的副本不会被使用，窗口中会说明。</translation>
-    </message>
-    <message>
-        <source>paste an address: redis://user:password@host:port/db, host:port, a redis-cli line</source>
-        <translation>粘贴地址：redis://user:password@host:port/db、host:port 或 redis-cli 命令行</translation>
     </message>
     <message>
         <source>&amp;Port:</source>
@@ -5745,6 +6229,86 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>CA certi&amp;ficate:</source>
         <translation>CA 证书(&amp;F)：</translation>
+    </message>
+    <message>
+        <source>The Sentinels have their own credentials</source>
+        <translation>Sentinel 使用单独的凭据</translation>
+    </message>
+    <message>
+        <source>Scan on a repl&amp;ica to reduce load on the master</source>
+        <translation>在副本上扫描键，以减轻主节点负担(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Accept an&amp;y certificate (insecure)</source>
+        <translation>接受任何证书(&amp;Y)（不安全；窗口中有标记提示）</translation>
+    </message>
+    <message>
+        <source>Standalone</source>
+        <translation>单机</translation>
+    </message>
+    <message>
+        <source>Lockscope sandbox</source>
+        <translation>Lockscope 沙箱</translation>
+    </message>
+    <message>
+        <source>paste an address: redis://user:password@host:port/db, host:port or a redis-cli command</source>
+        <translation>粘贴地址：redis://user:password@host:port/db、host:port 或 redis-cli 命令行</translation>
+    </message>
+    <message>
+        <source>the name known to Sentinel, for example mymaster</source>
+        <translation>Sentinel 使用的名称，例如 mymaster</translation>
+    </message>
+    <message>
+        <source>user@host or an alias from your SSH configuration; default: no SSH</source>
+        <translation>user@host，或 ssh 配置中的别名；留空：直接连接</translation>
+    </message>
+    <message>
+        <source>All connections go through SSH, which must connect without prompting. Host names and addresses are resolved on the SSH host.</source>
+        <translation>每条链路都由 ssh 承载，且必须无需询问即可登录。主机和地址以远端所知的为准。</translation>
+    </message>
+    <message>
+        <source>default: the host name</source>
+        <translation>留空：使用主机名</translation>
+    </message>
+    <message>
+        <source>SSH tunnel:</source>
+        <translation>SSH 隧道：</translation>
+    </message>
+    <message>
+        <source>Locks found on a replica are confirmed on the master before they are shown. If the replica is unreachable or lagging, Lockscope scans the master instead and reports the fallback.</source>
+        <translation>在那里找到的内容，会先在其主节点上读取再显示。不在线或落后的副本不会被使用，窗口中会说明。</translation>
+    </message>
+    <message>
+        <source>default: system certificates</source>
+        <translation>留空：使用系统的证书</translation>
+    </message>
+    <message>
+        <source>saved in the desktop keychain</source>
+        <translation>已保存在系统密钥环中</translation>
+    </message>
+    <message>
+        <source>Sentinel user:</source>
+        <translation>Sentinel 用户：</translation>
+    </message>
+    <message>
+        <source>Sentinel password:</source>
+        <translation>Sentinel 密码：</translation>
+    </message>
+    <message>
+        <source>stored; type here to replace it</source>
+        <translation>已保存；在此输入可替换</translation>
+    </message>
+    <message>
+        <source>enter at least one node as host:port</source>
+        <translation>请至少以 host:port 的形式填写一个节点</translation>
+    </message>
+    <message>
+        <source>a quorum requires several masters: host:port, host:port, host:port</source>
+        <translation>法定多数组需要多个主节点：host:port, host:port, host:port</translation>
+    </message>
+    <message>
+        <source>a Unix socket path must begin with /</source>
+        <translation>Unix 套接字的路径以 / 开头</translation>
     </message>
 </context>
 <context>
@@ -5774,32 +6338,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>只读</translation>
     </message>
     <message>
-        <source>Every command that would write is refused before anything is sent.</source>
-        <translation>一切写入命令在发送任何内容之前就被拒绝。</translation>
-    </message>
-    <message>
         <source>SANDBOX</source>
         <translation>沙箱</translation>
     </message>
     <message>
-        <source>A private server of Lockscope with demo locks. Nothing here is real; it ends with the window.</source>
-        <translation>Lockscope 的私有服务器，带演示用的锁。这里没有任何真实数据；它随窗口一起结束。</translation>
-    </message>
-    <message>
-        <source>Not reached</source>
-        <translation>未连上</translation>
-    </message>
-    <message>
-        <source>clock %1 ms off</source>
-        <translation>时钟偏差 %1 毫秒</translation>
-    </message>
-    <message>
         <source>connecting</source>
         <translation>正在连接</translation>
-    </message>
-    <message>
-        <source>not reached</source>
-        <translation>无法连接</translation>
     </message>
     <message>
         <source>%1 of %2 masters up</source>
@@ -5814,16 +6358,36 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>不安全的 TLS</translation>
     </message>
     <message>
-        <source>Any certificate is accepted: somebody between you and the server could read and change everything.</source>
-        <translation>接受任何证书：您与服务器之间的任何人都可能读取并更改一切内容。</translation>
-    </message>
-    <message>
         <source>RECORDING</source>
         <translation>录制</translation>
     </message>
     <message>
-        <source>does not answer</source>
-        <translation>没有应答</translation>
+        <source>Unreachable</source>
+        <translation>未连上</translation>
+    </message>
+    <message>
+        <source>clock offset %1 ms</source>
+        <translation>时钟偏差 %1 毫秒</translation>
+    </message>
+    <message>
+        <source>not responding</source>
+        <translation>没有响应</translation>
+    </message>
+    <message>
+        <source>unreachable</source>
+        <translation>无法连接</translation>
+    </message>
+    <message>
+        <source>All writes are refused before they are sent.</source>
+        <translation>一切写入命令在发送任何内容之前就被拒绝。</translation>
+    </message>
+    <message>
+        <source>A private server with demo locks. It stops when you close the window.</source>
+        <translation>Lockscope 的私有服务器，带演示用的锁。这里没有任何真实数据；它随窗口一起结束。</translation>
+    </message>
+    <message>
+        <source>The certificate is not verified, so traffic can be intercepted and modified.</source>
+        <translation>接受任何证书：您与服务器之间的任何人都可能读取并更改一切内容。</translation>
     </message>
 </context>
 <context>
@@ -5857,10 +6421,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>结果</translation>
     </message>
     <message>
-        <source>Time</source>
-        <translation>时间</translation>
-    </message>
-    <message>
         <source>Steps of the connection test</source>
         <translation>连接测试的步骤</translation>
     </message>
@@ -5869,16 +6429,20 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>此连接可用。</translation>
     </message>
     <message>
-        <source>This connection does not work yet.</source>
-        <translation>此连接目前还不可用。</translation>
-    </message>
-    <message>
         <source>Testing…</source>
         <translation>正在测试…</translation>
     </message>
     <message>
-        <source>This connection works, but not with every server.</source>
+        <source>Duration</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>The connection works, but some servers failed the test.</source>
         <translation>此连接可用，但并非每台服务器都可用。</translation>
+    </message>
+    <message>
+        <source>The connection test failed.</source>
+        <translation>此连接目前还不可用。</translation>
     </message>
 </context>
 <context>
@@ -5912,11 +6476,11 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>只读</translation>
     </message>
     <message>
-        <source>No connection matches</source>
+        <source>No connections match</source>
         <translation>没有匹配的连接</translation>
     </message>
     <message>
-        <source>Names, groups, servers and notes are searched.</source>
+        <source>The search covers names, groups, servers and notes.</source>
         <translation>在名称、分组、服务器和备注中搜索。</translation>
     </message>
 </context>
@@ -5937,10 +6501,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>No connections yet</source>
         <translation>还没有连接</translation>
-    </message>
-    <message>
-        <source>Set the file &amp;aside and begin anew</source>
-        <translation>将文件移到一旁并重新开始(&amp;A)</translation>
     </message>
     <message>
         <source>&amp;Undo</source>
@@ -5990,12 +6550,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <source>The saved connections cannot be read.</source>
         <translation>无法读取已保存的连接。</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln connections cannot be read; they stay in the file.</source>
-        <translation>
-            <numerusform>%Ln 个连接无法读取；它们保留在文件中。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The change was not saved.</source>
         <translation>更改未保存。</translation>
@@ -6005,20 +6559,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>%1（副本）</translation>
     </message>
     <message>
-        <source>%1 is deleted.</source>
-        <translation>已删除 %1。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln connections are deleted.</source>
-        <translation>
-            <numerusform>已删除 %Ln 个连接。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Its password is forgotten when this window closes.</source>
-        <translation>关闭此窗口时会忘记它的密码。</translation>
-    </message>
-    <message>
         <source>Import connections</source>
         <translation>导入连接</translation>
     </message>
@@ -6026,84 +6566,108 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <source>All files (*)</source>
         <translation>所有文件 (*)</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln connections are imported.</source>
-        <translation>
-            <numerusform>已导入 %Ln 个连接。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The file could not be set aside.</source>
-        <translation>无法将文件移到一旁。</translation>
-    </message>
-    <message>
-        <source>The damaged file is kept.</source>
-        <translation>已保留损坏的文件。</translation>
-    </message>
     <message>
         <source>The copy has no password.</source>
         <translation>副本没有密码。</translation>
     </message>
     <message>
-        <source>Add one, or import those of RedisInsight, RESP.app, Tiny RDM or Another Redis Desktop Manager. Passwords go to the desktop&apos;s secret service, never into the list.</source>
+        <source>Exports (*.json *.ano *.yaml *.yml *.zip)</source>
+        <translation>导出文件 (*.json *.ano *.yaml *.yml *.zip)</translation>
+    </message>
+    <message>
+        <source>Add a connection, or import connections from RedisInsight, RESP.app, Tiny RDM or Another Redis Desktop Manager. Passwords are stored only in the system keychain.</source>
         <translation>请添加一个，或导入 RedisInsight、RESP.app、Tiny RDM 或 Another Redis Desktop Manager 的连接。密码存入桌面的密钥服务，绝不写入列表。</translation>
     </message>
     <message>
-        <source>Not all of the saved connections was understood.</source>
-        <translation>保存的连接并未全部被理解。</translation>
+        <source>B&amp;ack up the file and start over</source>
+        <translation>将文件移到一旁并重新开始(&amp;A)</translation>
     </message>
     <message>
-        <source>Another program is changing the list; yours comes next.</source>
+        <source>Some saved connection settings were not recognized.</source>
+        <translation>保存的连接并未全部被理解。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln connections cannot be read and were left in the file.</source>
+        <translation>
+            <numerusform>%Ln 个连接无法读取；它们保留在文件中。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Another program is updating the connections. Waiting to save your change…</source>
         <translation>另一个程序正在修改列表，随后写入您的更改。</translation>
     </message>
     <message>
-        <source>Another program keeps the list locked.</source>
+        <source>The connections file is locked by another program.</source>
         <translation>另一个程序一直锁定着列表。</translation>
     </message>
     <message>
-        <source>Exports (*.json *.ano *.yaml *.yml *.zip)</source>
-        <translation>导出文件 (*.json *.ano *.yaml *.yml *.zip)</translation>
+        <source>%1 was deleted.</source>
+        <translation>已删除 %1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln connections were deleted.</source>
+        <translation>
+            <numerusform>已删除 %Ln 个连接。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Its password will be removed when this window closes.</source>
+        <translation>关闭此窗口时会忘记它的密码。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln connections were imported.</source>
+        <translation>
+            <numerusform>已导入 %Ln 个连接。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The file could not be backed up.</source>
+        <translation>无法将文件移到一旁。</translation>
+    </message>
+    <message>
+        <source>The damaged file was backed up.</source>
+        <translation>已保留损坏的文件。</translation>
     </message>
 </context>
 <context>
     <name>lockscope::Connector</name>
     <message>
-        <source>The marked keys cannot be read, and what was said of them does not count.</source>
+        <source>The marked keys could not be read, so your marks are not applied.</source>
         <translation>无法读取已标记的键，对它们的标记不生效。</translation>
     </message>
     <message>
-        <source>It could not be kept that this server is %1: the next start will not know it.</source>
+        <source>The %1 setting could not be saved for this server and will be lost on restart.</source>
         <translation>无法保存此服务器是 %1：下次启动时将不记得。</translation>
     </message>
     <message>
-        <source>The password of this connection could not be had.</source>
+        <source>The password for this connection could not be retrieved.</source>
         <translation>无法取得此连接的密码。</translation>
     </message>
 </context>
 <context>
     <name>lockscope::Counts</name>
     <message>
-        <source>no lock, but a number: how many permits of a semaphore are free. Without it nobody gets one any more</source>
+        <source>not a lock: this counter holds the free permits of a semaphore. Without it, no client can get a permit</source>
         <translation>不是锁，而是数字：信号量的空闲许可数量。没有它，谁也无法再取得许可</translation>
     </message>
     <message>
-        <source>no lock, but a semaphore&apos;s mark that it was made. Without it the next program makes it anew, with one holder too many</source>
+        <source>not a lock: this key marks a semaphore as initialized. Without it, the next client recreates the semaphore and allows an extra holder</source>
         <translation>不是锁，而是信号量已建立的标记。没有它，下一个程序会重新建立，多出一个持有者</translation>
     </message>
     <message>
-        <source>no lock, but a number: how many jobs of this kind run. Without it more of them run than may</source>
+        <source>not a lock: this counter holds the number of running jobs. Without it, the concurrency limit can be exceeded</source>
         <translation>不是锁，而是数字：正在运行的此类任务数量。没有它，运行的任务会超出允许的数量</translation>
     </message>
     <message>
-        <source>no lock, but a number: a limit, a size or a setting that programs read</source>
+        <source>not a lock: this number is a limit, size or setting that applications read</source>
         <translation>不是锁，而是程序读取的数字：上限、大小或设置</translation>
     </message>
     <message>
-        <source>no lock, but a number that has to go on: a version or a sequence begins again without it</source>
+        <source>not a lock: this number is a version or sequence, which restarts if it is deleted</source>
         <translation>不是锁，而是必须延续的数字：没有它，版本或序列会重新开始</translation>
     </message>
     <message>
-        <source>no lock, but a number: it counts how many there are</source>
+        <source>not a lock: this number is a counter</source>
         <translation>不是锁，而是数字：它在计数</translation>
     </message>
 </context>
@@ -6112,10 +6676,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>default</source>
         <translation>默认</translation>
-    </message>
-    <message>
-        <source>User name</source>
-        <translation>用户名</translation>
     </message>
     <message>
         <source>Password</source>
@@ -6134,18 +6694,22 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>连接（&amp;N）</translation>
     </message>
     <message>
-        <source>The server wants a user and password</source>
+        <source>Username</source>
+        <translation>用户名</translation>
+    </message>
+    <message>
+        <source>The server requires a username and password</source>
         <translation>服务器要求用户名和密码</translation>
     </message>
 </context>
 <context>
     <name>lockscope::Databases</name>
     <message>
-        <source>databases are written as numbers and ranges, like 0,3-5, or as the word all</source>
+        <source>expected database numbers and ranges such as 0,3-5, or all</source>
         <translation>数据库写作编号和范围，如 0,3-5，或写 all</translation>
     </message>
     <message>
-        <source>at most %1 databases can be named; write all</source>
+        <source>at most %1 databases can be listed; use all instead</source>
         <translation>最多可指定 %1 个数据库；请写 all</translation>
     </message>
 </context>
@@ -6159,10 +6723,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
 <context>
     <name>lockscope::Deployment</name>
     <message>
-        <source>the sandbox needs the program redis-server (Debian: apt install redis-server)</source>
-        <translation>沙箱需要 redis-server 程序（Debian：apt install redis-server）</translation>
-    </message>
-    <message>
         <source>Sandbox</source>
         <translation>沙箱</translation>
     </message>
@@ -6175,12 +6735,16 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>%1 台独立主节点：%2</translation>
     </message>
     <message>
-        <source>%1 locks at once are more than the limit of %2; take fewer, or set maximum-locks-per-act in the section [safety] of %3</source>
-        <translation>一次 %1 个锁超过了上限 %2；请减少数量，或在 %3 的 [safety] 节中设置 maximum-locks-per-act</translation>
+        <source>%1: %2; continuing with %3 (add follow=no to the URI to stay on the original server)</source>
+        <translation>%1：%2；改用 %3（在 URI 中写 follow=no 则只使用这一台服务器）</translation>
     </message>
     <message>
-        <source>%1: %2; going on with %3 (follow=no in the URI stays with that one server)</source>
-        <translation>%1：%2；改用 %3（在 URI 中写 follow=no 则只使用这一台服务器）</translation>
+        <source>the sandbox requires redis-server (Debian: apt install redis-server)</source>
+        <translation>沙箱需要 redis-server 程序（Debian：apt install redis-server）</translation>
+    </message>
+    <message>
+        <source>%1 locks exceed the limit of %2 per action; select fewer, or set maximum-locks-per-act in the [safety] section of %3</source>
+        <translation>一次 %1 个锁超过了上限 %2；请减少数量，或在 %3 的 [safety] 节中设置 maximum-locks-per-act</translation>
     </message>
 </context>
 <context>
@@ -6204,427 +6768,263 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
 <context>
     <name>lockscope::Diagnosis</name>
     <message>
-        <source>this is a Sentinel: it has no locks, and knows where they are</source>
-        <translation>这是 Sentinel：它没有锁，但知道锁在哪里</translation>
-    </message>
-    <message>
-        <source>connect through it: %2</source>
-        <translation>请通过它连接：%2</translation>
-    </message>
-    <message>
-        <source>this is one node of a cluster, and has only a part of its locks</source>
-        <translation>这是集群的一个节点，只有部分锁</translation>
-    </message>
-    <message>
-        <source>the locks of this node are shown</source>
-        <translation>显示此节点的锁</translation>
-    </message>
-    <message>
         <source>connect to the whole cluster: %2</source>
         <translation>请连接整个集群：%2</translation>
-    </message>
-    <message>
-        <source>this is one node of a cluster, and the key lives on another one</source>
-        <translation>这是集群的一个节点，而该键位于另一个节点</translation>
     </message>
     <message>
         <source>nothing was changed; connect to the whole cluster: %2</source>
         <translation>未做任何更改；请连接整个集群：%2</translation>
     </message>
     <message>
-        <source>this is a replica that has not got its data yet: what it does not show may be held all the same</source>
-        <translation>这是尚未取得数据的副本：它没有显示的锁仍可能被持有</translation>
-    </message>
-    <message>
-        <source>ask its master, %2</source>
-        <translation>请询问其主节点 %2</translation>
-    </message>
-    <message>
-        <source>this is a replica that has lost its master: it shows old locks, and lacks new ones</source>
-        <translation>这是失去主节点的副本：它显示旧的锁，缺少新的锁</translation>
-    </message>
-    <message>
-        <source>look whether its master runs, %2, and ask that one</source>
-        <translation>请查看其主节点 %2 是否在运行，并询问那一台</translation>
-    </message>
-    <message>
-        <source>connections to this address reach different servers: each shows only its own locks</source>
-        <translation>到此地址的连接会到达不同的服务器：每台只显示自己的锁</translation>
-    </message>
-    <message>
-        <source>connect to each server by its own address, past the balancer</source>
-        <translation>请绕过负载均衡器，用各自的地址连接每台服务器</translation>
-    </message>
-    <message>
-        <source>the server came back without locks that were held: they are free, while their holders may still work</source>
-        <translation>服务器恢复后丢失了曾被持有的锁：它们已空闲，而其持有者可能仍在工作</translation>
-    </message>
-    <message>
-        <source>look after the work of those holders before others begin the same; doctor tells what a restart forgets</source>
-        <translation>请先照管那些持有者的工作，再让别人开始同样的工作；doctor 会说明重新启动会遗忘什么</translation>
-    </message>
-    <message>
-        <source>this is a replica: locks are taken and released on its master</source>
-        <translation>这是副本：锁在其主节点上取得和释放</translation>
-    </message>
-    <message>
-        <source>locks can be looked at</source>
-        <translation>可以查看锁</translation>
-    </message>
-    <message>
         <source>connect to its master, %2</source>
         <translation>请连接其主节点 %2</translation>
-    </message>
-    <message>
-        <source>the server refuses writes because saving its data fails</source>
-        <translation>服务器拒绝写入，因为保存数据失败</translation>
-    </message>
-    <message>
-        <source>locks can be looked at, and end with their TTL</source>
-        <translation>可以查看锁，它们随 TTL 结束</translation>
-    </message>
-    <message>
-        <source>make room on its disk and save again; until then this lets writes through</source>
-        <translation>请在其磁盘上腾出空间并再次保存；在此之前，此命令可放行写入</translation>
     </message>
     <message>
         <source>the server refuses writes because it cannot write its append-only file</source>
         <translation>服务器拒绝写入，因为无法写入其仅追加文件</translation>
     </message>
     <message>
-        <source>make room on its disk: it goes on by itself as soon as it can write</source>
-        <translation>请在其磁盘上腾出空间：能够写入后它会自行继续</translation>
-    </message>
-    <message>
-        <source>the server refuses writes because it has too few good replicas</source>
-        <translation>服务器拒绝写入，因为状态良好的副本太少</translation>
-    </message>
-    <message>
-        <source>bring the replicas back; until then this lets writes through</source>
-        <translation>请恢复副本；在此之前，此命令可放行写入</translation>
-    </message>
-    <message>
-        <source>the server&apos;s memory is full: no lock can be taken</source>
-        <translation>服务器内存已满：无法取得任何锁</translation>
-    </message>
-    <message>
-        <source>locks can still be released, and end with their TTL</source>
-        <translation>仍可释放锁，它们也会随 TTL 结束</translation>
-    </message>
-    <message>
-        <source>free memory, or raise the limit as far as the machine allows; this tells what is in use</source>
-        <translation>请释放内存，或在机器允许的范围内提高上限；此命令说明已用多少</translation>
-    </message>
-    <message>
-        <source>writes are paused, as for a failover: no lock can be taken or released until that ends</source>
-        <translation>写入已暂停，与故障转移时相同：在暂停结束之前无法取得或释放锁</translation>
-    </message>
-    <message>
-        <source>wait, or end the pause</source>
-        <translation>请等待，或结束暂停</translation>
-    </message>
-    <message>
         <source>the server is loading its data</source>
         <translation>服务器正在加载数据</translation>
     </message>
     <message>
-        <source>wait until it has; acquire --wait does so by itself</source>
+        <source>this server is a Sentinel and stores no locks</source>
+        <translation>这是 Sentinel：它没有锁，但知道锁在哪里</translation>
+    </message>
+    <message>
+        <source>connect through the Sentinel: %2</source>
+        <translation>请通过它连接：%2</translation>
+    </message>
+    <message>
+        <source>this server is one node of a cluster and stores only some of the locks</source>
+        <translation>这是集群的一个节点，只有部分锁</translation>
+    </message>
+    <message>
+        <source>only this node&apos;s locks are shown</source>
+        <translation>显示此节点的锁</translation>
+    </message>
+    <message>
+        <source>this server is one node of a cluster, and the key is on another node</source>
+        <translation>这是集群的一个节点，而该键位于另一个节点</translation>
+    </message>
+    <message>
+        <source>this replica has not synchronized yet, so held locks may be missing</source>
+        <translation>这是尚未取得数据的副本：它没有显示的锁仍可能被持有</translation>
+    </message>
+    <message>
+        <source>this replica is disconnected from its master, so it shows outdated locks and misses new ones</source>
+        <translation>这是失去主节点的副本：它显示旧的锁，缺少新的锁</translation>
+    </message>
+    <message>
+        <source>check that its master, %2, is running, and connect to it</source>
+        <translation>请查看其主节点 %2 是否在运行，并询问那一台</translation>
+    </message>
+    <message>
+        <source>connections to this address reach different servers, each with its own locks</source>
+        <translation>到此地址的连接会到达不同的服务器：每台只显示自己的锁</translation>
+    </message>
+    <message>
+        <source>bypass the load balancer and connect to each server directly</source>
+        <translation>请绕过负载均衡器，用各自的地址连接每台服务器</translation>
+    </message>
+    <message>
+        <source>the server restarted and lost locks that were held: they are free, but their holders may still be running</source>
+        <translation>服务器恢复后丢失了曾被持有的锁：它们已空闲，而其持有者可能仍在工作</translation>
+    </message>
+    <message>
+        <source>check whether those holders are still running, because work may be duplicated; run doctor to see what is lost on restart</source>
+        <translation>请先照管那些持有者的工作，再让别人开始同样的工作；doctor 会说明重新启动会遗忘什么</translation>
+    </message>
+    <message>
+        <source>this server is a replica: locks are acquired and released on its master</source>
+        <translation>这是副本：锁在其主节点上取得和释放</translation>
+    </message>
+    <message>
+        <source>locks can still be read</source>
+        <translation>可以查看锁</translation>
+    </message>
+    <message>
+        <source>the server refuses writes because it cannot save its snapshot</source>
+        <translation>服务器拒绝写入，因为保存数据失败</translation>
+    </message>
+    <message>
+        <source>locks can still be read, and they still expire after their TTL</source>
+        <translation>可以查看锁，它们随 TTL 过期</translation>
+    </message>
+    <message>
+        <source>free disk space on the server and save again; to allow writes until then, run this command</source>
+        <translation>请在其磁盘上腾出空间并再次保存；在此之前，此命令可放行写入</translation>
+    </message>
+    <message>
+        <source>free disk space on the server; writes resume automatically</source>
+        <translation>请在其磁盘上腾出空间：能够写入后它会自行继续</translation>
+    </message>
+    <message>
+        <source>the server refuses writes because it has too few healthy replicas</source>
+        <translation>服务器拒绝写入，因为状态良好的副本太少</translation>
+    </message>
+    <message>
+        <source>restore the replicas; to allow writes until then, run this command</source>
+        <translation>请恢复副本；在此之前，此命令可放行写入</translation>
+    </message>
+    <message>
+        <source>the server&apos;s memory is full, so no lock can be acquired</source>
+        <translation>服务器内存已满：无法取得任何锁</translation>
+    </message>
+    <message>
+        <source>locks can still be released, and they still expire after their TTL</source>
+        <translation>仍可释放锁，它们也会随 TTL 结束</translation>
+    </message>
+    <message>
+        <source>free memory or raise the limit; this command shows memory usage</source>
+        <translation>请释放内存，或在机器允许的范围内提高上限；此命令说明已用多少</translation>
+    </message>
+    <message>
+        <source>writes are paused, for example for a failover: no lock can be acquired or released until the pause ends</source>
+        <translation>写入已暂停，与故障转移时相同：在暂停结束之前无法取得或释放锁</translation>
+    </message>
+    <message>
+        <source>wait, or cancel the pause</source>
+        <translation>请等待，或结束暂停</translation>
+    </message>
+    <message>
+        <source>wait until loading finishes; acquire --wait does this automatically</source>
         <translation>请等待其完成；acquire --wait 会自动等待</translation>
     </message>
     <message>
-        <source>this replica has lost its master, and shows no old data</source>
+        <source>this replica is disconnected from its master and does not serve stale data</source>
         <translation>此副本失去了主节点，且不显示旧数据</translation>
     </message>
     <message>
-        <source>the cluster does not serve this part of its keys</source>
+        <source>the cluster does not serve this key&apos;s slot</source>
         <translation>集群不提供其键的这一部分</translation>
     </message>
     <message>
-        <source>bring the failed nodes back; this tells which</source>
+        <source>restore the failed nodes; this command lists them</source>
         <translation>请恢复故障节点；此命令说明是哪些</translation>
     </message>
     <message>
-        <source>the server takes no more clients</source>
+        <source>the server has reached its client limit</source>
         <translation>服务器不再接受客户端</translation>
     </message>
     <message>
-        <source>trying again and again makes it worse: end clients that nobody needs, or raise the limit, on a connection that is open already</source>
+        <source>retrying adds load: use an existing connection to close unused clients or raise the limit</source>
         <translation>反复尝试只会更糟：请在已打开的连接上结束无用的客户端，或提高上限</translation>
     </message>
     <message>
-        <source>the server lets in only what comes from its own machine (protected mode)</source>
+        <source>the server accepts only local connections (protected mode)</source>
         <translation>服务器只接受来自本机的连接（保护模式）</translation>
     </message>
     <message>
-        <source>set a password there, or go through ssh: ssh=HOST in the URI</source>
+        <source>set a password on the server, or connect through SSH with ssh=HOST in the URI</source>
         <translation>请在那里设置密码，或通过 ssh 连接：URI 中的 ssh=HOST</translation>
     </message>
     <message>
-        <source>this port speaks TLS</source>
+        <source>this port requires TLS</source>
         <translation>此端口使用 TLS</translation>
     </message>
     <message>
-        <source>write rediss:// instead of redis://</source>
+        <source>use rediss:// instead of redis://</source>
         <translation>请写 rediss:// 而不是 redis://</translation>
     </message>
     <message>
-        <source>the connection was closed before the first answer</source>
-        <translation>连接在第一次应答之前就被关闭</translation>
+        <source>the connection was closed before the first reply</source>
+        <translation>连接在第一次响应之前就被关闭</translation>
     </message>
     <message>
-        <source>a port that wants TLS does so: try rediss://; or a balancer stands there, and no server behind it</source>
+        <source>the port may require TLS (try rediss://), or belong to a load balancer with no server behind it</source>
         <translation>要求 TLS 的端口会如此：请尝试 rediss://；或者那里是负载均衡器，后面没有服务器</translation>
     </message>
     <message>
-        <source>the servers named an address that cannot be reached from here</source>
+        <source>the servers announced an address that is unreachable from this machine</source>
         <translation>服务器给出的地址从此处无法到达</translation>
     </message>
     <message>
-        <source>%2 named it: reach it as they do, through ssh (ssh=HOST in the URI), or let them announce an address that is known here (cluster-announce-ip, replica-announce-ip)</source>
+        <source>%2 announced the address: connect through SSH (ssh=HOST in the URI), or configure a reachable address (cluster-announce-ip, replica-announce-ip)</source>
         <translation>该地址由 %2 给出：请像它们那样访问，通过 ssh（URI 中的 ssh=HOST），或让它们公布此处可达的地址（cluster-announce-ip、replica-announce-ip）</translation>
     </message>
     <message>
-        <source>%1 is not to be had here</source>
+        <source>the server rejected the password from the password command</source>
+        <translation>服务器拒绝了密码命令给出的密码</translation>
+    </message>
+    <message>
+        <source>check the user name, and that the command prints a valid password</source>
+        <translation>请检查用户名，并确认命令输出的是有效密码</translation>
+    </message>
+    <message>
+        <source>authentication with the Sentinel failed</source>
+        <translation>Sentinel 认证失败</translation>
+    </message>
+    <message>
+        <source>if the Sentinels have their own credentials, set sentinel_username and sentinel_password in the URI, or use --sentinel-password-file</source>
+        <translation>如果 Sentinel 使用单独的凭据，请在 URI 中设置 sentinel_username 和 sentinel_password，或使用 --sentinel-password-file</translation>
+    </message>
+    <message>
+        <source>%1 is not available on this server</source>
         <translation>此处无法使用 %1</translation>
     </message>
     <message>
-        <source>the connection is closed at %1, so that it is not to be had here</source>
+        <source>%1 is not available: the connection is closed when it is sent</source>
         <translation>连接在 %1 处被关闭，因此此处无法使用它</translation>
     </message>
     <message>
-        <source>a lock whose name is known can be looked at all the same: show KEY</source>
+        <source>you can still inspect a lock by name with show KEY</source>
         <translation>已知名称的锁仍然可以查看：show KEY</translation>
     </message>
     <message>
-        <source>locks cannot be searched without it: connect to the server itself, past what stands between</source>
+        <source>locks cannot be listed without this command: bypass the proxy and connect to the server directly</source>
         <translation>没有它就无法搜索锁：请绕过中间环节直接连接服务器</translation>
     </message>
     <message>
-        <source>locks can be neither renewed nor released without scripts: connect to the server itself, past what stands between</source>
-        <translation>没有脚本就无法续期或释放锁：请绕过中间环节直接连接服务器</translation>
+        <source>renewing a lock requires scripts, and so does releasing most locks: bypass the proxy and connect to the server directly</source>
+        <translation>为锁续期以及释放大多数锁都需要脚本：请绕过代理，直接连接服务器</translation>
     </message>
     <message>
-        <source>the keys are read again and again instead</source>
+        <source>Lockscope polls the keys instead</source>
         <translation>改为反复读取这些键</translation>
     </message>
     <message>
-        <source>to hear changes at once, connect to the server itself, past what stands between</source>
+        <source>for immediate updates, bypass the proxy and connect to the server directly</source>
         <translation>要立即得知更改，请绕过中间环节直接连接服务器</translation>
     </message>
     <message>
-        <source>a proxy refuses it, or it was renamed: connect to the server itself, or have it allowed</source>
+        <source>a proxy blocks the command, or it was renamed: connect to the server directly, or allow the command</source>
         <translation>代理拒绝了它，或者它已被重命名：请直接连接服务器，或让其允许该命令</translation>
     </message>
     <message>
-        <source>which INFO replication names</source>
+        <source>shown by INFO replication</source>
         <translation>由 INFO replication 给出</translation>
     </message>
 </context>
 <context>
     <name>lockscope::Doctor</name>
     <message>
-        <source>the server has no command of this name</source>
-        <translation>服务器没有这个名称的命令</translation>
-    </message>
-    <message>
-        <source>only trying would tell: ACL DRYRUN is not available (%1)</source>
-        <translation>只有尝试才能知道：ACL DRYRUN 不可用（%1）</translation>
-    </message>
-    <message>
-        <source>the server does not have this setting</source>
-        <translation>服务器没有此设置</translation>
-    </message>
-    <message>
         <source>notify-keyspace-events &quot;%1&quot; lacks %2</source>
         <translation>notify-keyspace-events &quot;%1&quot; 缺少 %2</translation>
-    </message>
-    <message>
-        <source>changes are heard by CLIENT TRACKING: how a lock ended is concluded, not told</source>
-        <translation>通过 CLIENT TRACKING 得知变化：锁如何结束只能推断，没有人告知</translation>
-    </message>
-    <message>
-        <source>where CLIENT TRACKING is refused, too, passes follow each other: short locks may not be seen</source>
-        <translation>若 CLIENT TRACKING 也被拒绝，则一遍接一遍地扫描：可能看不到短暂的锁</translation>
-    </message>
-    <message>
-        <source>whether notifications are on is not known before one comes, and the doctor can check less; %1</source>
-        <translation>收到通知之前不知道通知是否打开，诊断能检查的也较少；%1</translation>
-    </message>
-    <message>
-        <source>notifications cannot be switched on from here</source>
-        <translation>无法从这里打开通知</translation>
     </message>
     <message>
         <source>keyspace notifications</source>
         <translation>键空间通知</translation>
     </message>
     <message>
-        <source>where notifications are not to be had, passes follow each other: short locks may not be seen</source>
-        <translation>若无法获得通知，则一遍接一遍地扫描：可能看不到短暂的锁</translation>
-    </message>
-    <message>
-        <source>version, role, memory and replicas are not known</source>
-        <translation>不知道版本、角色、内存和副本</translation>
-    </message>
-    <message>
-        <source>locks cannot be found: only single keys can be looked at</source>
-        <translation>无法查找锁：只能查看单个键</translation>
-    </message>
-    <message>
-        <source>the server&apos;s clock is taken for ours: deadlines that are times of day may be shown wrong</source>
-        <translation>只能把我们的时钟当作服务器的时钟：以时刻表示的期限可能显示有误</translation>
-    </message>
-    <message>
-        <source>whether the connection of a holder is still there is not known</source>
-        <translation>不知道持有者的连接是否还在</translation>
-    </message>
-    <message>
-        <source>lock libraries are recognised by their keys alone</source>
-        <translation>只能凭键识别锁库</translation>
-    </message>
-    <message>
-        <source>slow scripts cannot be found</source>
-        <translation>无法找出慢脚本</translation>
-    </message>
-    <message>
-        <source>the state of the cluster is not known</source>
-        <translation>不知道集群的状态</translation>
-    </message>
-    <message>
-        <source>locks cannot be extended, released or force-released: that takes a script that compares the token</source>
-        <translation>无法延长、释放或强制释放锁：那需要比较令牌的脚本</translation>
-    </message>
-    <message>
-        <source>locks cannot be taken</source>
-        <translation>无法获取锁</translation>
-    </message>
-    <message>
-        <source>waiters that a message wakes are not woken: locks of those libraries cannot be force-released</source>
-        <translation>无法唤醒靠消息唤醒的等待者：那些库的锁无法强制释放</translation>
-    </message>
-    <message>
-        <source>the audit log cannot keep what a force-release deletes, so that it cannot be put back</source>
-        <translation>审计日志无法保留强制释放所删除的内容，因此无法放回</translation>
-    </message>
-    <message>
-        <source>what was force-released cannot be put back</source>
-        <translation>强制释放的内容无法放回</translation>
-    </message>
-    <message>
-        <source>the audit log names no user, and what is not permitted is only known when it is tried</source>
-        <translation>审计日志中没有用户名，且只有尝试时才知道不允许什么</translation>
-    </message>
-    <message>
-        <source>the user is not known</source>
-        <translation>不知道用户是谁</translation>
-    </message>
-    <message>
-        <source>what is not permitted is only known when it is tried: nothing is greyed beforehand</source>
-        <translation>只有尝试时才知道不允许什么：不会预先变灰</translation>
-    </message>
-    <message>
         <source>could not be checked: %1: %2</source>
         <translation>无法检查：%1：%2</translation>
-    </message>
-    <message>
-        <source>What cannot be read is not known to be good.</source>
-        <translation>读不到的内容不能当作正常。</translation>
-    </message>
-    <message>
-        <source>Allow this user the command, or look for yourself as an administrator.</source>
-        <translation>允许此用户使用该命令，或以管理员身份自行查看。</translation>
-    </message>
-    <message>
-        <source>Look for yourself on the server, or in the console of the service that runs it.</source>
-        <translation>请在服务器上，或在其所属服务的控制台中自行查看。</translation>
-    </message>
-    <message>
-        <source>Limits for subscribers</source>
-        <translation>订阅者的限制</translation>
     </message>
     <message>
         <source>pubsub: hard %1, soft %2 for %3 s</source>
         <translation>pubsub：硬限制 %1，软限制 %2 持续 %3 秒</translation>
     </message>
     <message>
-        <source>, %1 clients cut off since the start</source>
-        <translation>，启动以来断开了 %1 个客户端</translation>
-    </message>
-    <message>
         <source>none</source>
         <translation>无</translation>
-    </message>
-    <message>
-        <source>Subscribers may fall behind for a while</source>
-        <translation>订阅者可以暂时落后</translation>
-    </message>
-    <message>
-        <source>Subscribers are cut off early</source>
-        <translation>订阅者过早被断开</translation>
-    </message>
-    <message>
-        <source>Subscribers that stop reading are never cut off</source>
-        <translation>停止读取的订阅者永远不会被断开</translation>
-    </message>
-    <message>
-        <source>Clients were cut off because they read too slowly</source>
-        <translation>有客户端因读取过慢而被断开</translation>
-    </message>
-    <message>
-        <source>One that hangs fills the server&apos;s memory, and then locks are refused or evicted.</source>
-        <translation>挂起的订阅者会占满服务器内存，随后锁会被拒绝或驱逐。</translation>
-    </message>
-    <message>
-        <source>Who is cut off hears nothing of what happened meanwhile: waiters that a message should wake, and every watch, miss releases.</source>
-        <translation>被断开者听不到期间发生的事：本应由消息唤醒的等待者和所有监视都会错过释放。</translation>
-    </message>
-    <message>
-        <source>Set limits that bear a burst.</source>
-        <translation>设置能承受突发的限制。</translation>
-    </message>
-    <message>
-        <source>The server&apos;s clock</source>
-        <translation>服务器的时钟</translation>
     </message>
     <message>
         <source>The server&apos;s clock differs from this machine&apos;s</source>
         <translation>服务器的时钟与本机不一致</translation>
     </message>
     <message>
-        <source>The server&apos;s clock agrees with this machine&apos;s</source>
-        <translation>服务器的时钟与本机一致</translation>
-    </message>
-    <message>
-        <source>%1 ms ± %2 ms, by TIME</source>
-        <translation>%1 毫秒 ± %2 毫秒（TIME）</translation>
-    </message>
-    <message>
-        <source>Expiry uses the server&apos;s clock: when somebody corrects it, leases end early or late. Libraries that keep times in their locks compare different clocks.</source>
-        <translation>过期使用服务器的时钟：一旦有人校正它，租约就会提前或推迟结束。在锁中保存时间的库会比较不同的时钟。</translation>
-    </message>
-    <message>
-        <source>Let NTP slew the clocks of both machines, without steps.</source>
-        <translation>让 NTP 平缓地校正两台机器的时钟，不要跳变。</translation>
-    </message>
-    <message>
-        <source>The servers&apos; clocks agree with each other</source>
-        <translation>各服务器的时钟一致</translation>
-    </message>
-    <message>
-        <source>The servers&apos; clocks differ from each other</source>
-        <translation>各服务器的时钟不一致</translation>
-    </message>
-    <message>
         <source>%1 is %2 ms ± %3 ms ahead of %4</source>
         <translation>%1 比 %4 快 %2 毫秒 ± %3 毫秒</translation>
-    </message>
-    <message>
-        <source>Let NTP keep all servers at the same time, without steps.</source>
-        <translation>让 NTP 使所有服务器的时间一致，不要跳变。</translation>
-    </message>
-    <message>
-        <source>State of the cluster</source>
-        <translation>集群状态</translation>
     </message>
     <message>
         <source>cluster_state %1, %2 of %3 slots assigned, %4 on failing nodes</source>
@@ -6639,44 +7039,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>集群没有服务于所有槽</translation>
     </message>
     <message>
-        <source>Locks in those slots, and with full coverage required all locks, can be neither taken nor released.</source>
-        <translation>这些槽中的锁既不能获取也不能释放；若要求完整覆盖，则所有锁都如此。</translation>
-    </message>
-    <message>
-        <source>Bring the failed nodes back, or assign the slots.</source>
-        <translation>恢复故障节点，或分配这些槽。</translation>
-    </message>
-    <message>
         <source>The cluster has too few masters to fail over</source>
         <translation>集群的主节点太少，无法故障转移</translation>
     </message>
     <message>
         <source>cluster_size %1</source>
         <translation>cluster_size %1</translation>
-    </message>
-    <message>
-        <source>A failover needs the votes of more than half of the masters.</source>
-        <translation>故障转移需要过半数主节点的投票。</translation>
-    </message>
-    <message>
-        <source>Use three masters at least.</source>
-        <translation>至少使用三个主节点。</translation>
-    </message>
-    <message>
-        <source>One lost slot stops all locks</source>
-        <translation>丢失一个槽会使所有锁停止</translation>
-    </message>
-    <message>
-        <source>If one master and its replicas are away, the others refuse their locks, too.</source>
-        <translation>若一个主节点及其副本都不在，其他节点也会拒绝它们的锁。</translation>
-    </message>
-    <message>
-        <source>Let healthy slots go on, if partly working locks are better than none.</source>
-        <translation>若部分可用的锁好过完全不可用，请让正常的槽继续服务。</translation>
-    </message>
-    <message>
-        <source>not told</source>
-        <translation>未告知</translation>
     </message>
     <message>
         <source>maxmemory-policy %1, maxmemory %2</source>
@@ -6687,32 +7055,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>，已用 %1</translation>
     </message>
     <message>
-        <source>, %1 keys evicted since the start</source>
-        <translation>，启动以来驱逐了 %1 个键</translation>
-    </message>
-    <message>
-        <source>Eviction of locks</source>
-        <translation>锁的驱逐</translation>
-    </message>
-    <message>
         <source>Locks can be evicted</source>
         <translation>锁可能被驱逐</translation>
     </message>
     <message>
         <source>Locks would be evicted if memory were limited</source>
         <translation>若限制了内存，锁会被驱逐</translation>
-    </message>
-    <message>
-        <source>When memory is full this policy throws away keys that have a TTL: exactly what locks are. The holder goes on believing, and somebody else gets the lock.</source>
-        <translation>内存满时，此策略会丢弃带 TTL 的键：锁正是如此。持有者仍以为自己持有，而别人会取得锁。</translation>
-    </message>
-    <message>
-        <source>When memory is full this policy throws away any key, locks too. The holder goes on believing, and somebody else gets the lock.</source>
-        <translation>内存满时，此策略会丢弃任意键，包括锁。持有者仍以为自己持有，而别人会取得锁。</translation>
-    </message>
-    <message>
-        <source>Keep locks on a server that refuses writes when it is full, apart from caches.</source>
-        <translation>请将锁与缓存分开，放在内存满时拒绝写入的服务器上。</translation>
     </message>
     <message>
         <source>Memory is almost full</source>
@@ -6723,172 +7071,24 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>锁不会被驱逐</translation>
     </message>
     <message>
-        <source>When it is full, new locks are refused (OOM). Releasing goes on working.</source>
-        <translation>内存满时会拒绝新的锁（OOM）。释放仍可进行。</translation>
-    </message>
-    <message>
-        <source>Free memory, or raise the limit to what the machine has.</source>
-        <translation>释放内存，或将限制提高到机器所能提供的大小。</translation>
-    </message>
-    <message>
-        <source>Whether the default user needs a password</source>
-        <translation>默认用户是否需要密码</translation>
-    </message>
-    <message>
-        <source>The default user does not come in without a password</source>
-        <translation>默认用户没有密码不能进入</translation>
-    </message>
-    <message>
         <source>ACL GETUSER default</source>
         <translation>ACL GETUSER default</translation>
-    </message>
-    <message>
-        <source>this connection needed no password</source>
-        <translation>此连接不需要密码</translation>
     </message>
     <message>
         <source>ACL GETUSER default has the flag nopass</source>
         <translation>ACL GETUSER default 有 nopass 标志</translation>
     </message>
     <message>
-        <source>Everybody on the server&apos;s machine comes in without a password</source>
-        <translation>服务器本机上的任何人都可无密码进入</translation>
-    </message>
-    <message>
-        <source>Everybody who reaches the server comes in without a password</source>
-        <translation>能连到服务器的任何人都可无密码进入</translation>
-    </message>
-    <message>
-        <source>Who comes in can take and delete every lock, and change the configuration.</source>
-        <translation>进入者可以获取和删除任何锁，并更改配置。</translation>
-    </message>
-    <message>
-        <source>Give the default user a password or switch it off, and give each program a user of its own.</source>
-        <translation>为默认用户设置密码或停用它，并为每个程序设置各自的用户。</translation>
-    </message>
-    <message>
         <source>Slow scripts</source>
         <translation>慢脚本</translation>
-    </message>
-    <message>
-        <source>Stalls of the server</source>
-        <translation>服务器的停顿</translation>
-    </message>
-    <message>
-        <source>The server answers slowly</source>
-        <translation>服务器应答缓慢</translation>
-    </message>
-    <message>
-        <source>The server answers quickly</source>
-        <translation>服务器应答迅速</translation>
-    </message>
-    <message>
-        <source>%1 PINGs: %2 ms at best, %3 ms in the middle, %4 ms at worst</source>
-        <translation>%1 次 PING：最快 %2 毫秒，中位 %3 毫秒，最慢 %4 毫秒</translation>
-    </message>
-    <message>
-        <source>What an answer takes is lost from the lease: short TTLs run out before their holder knows that it has them.</source>
-        <translation>应答所花的时间会从租约中损失：短 TTL 在持有者得知之前就已到期。</translation>
-    </message>
-    <message>
-        <source>Look at the load of server and network, and keep TTLs far above this time.</source>
-        <translation>查看服务器和网络的负载，并使 TTL 远大于此时间。</translation>
-    </message>
-    <message>
-        <source>Slow scripts are not recorded</source>
-        <translation>没有记录慢脚本</translation>
-    </message>
-    <message>
-        <source>Scripts are in the slow log</source>
-        <translation>慢日志中有脚本</translation>
-    </message>
-    <message>
-        <source>No script is in the slow log</source>
-        <translation>慢日志中没有脚本</translation>
-    </message>
-    <message>
-        <source>%1 of the newest %2 entries, the slowest took %3 ms</source>
-        <translation>最新 %2 条中有 %1 条，最慢的用了 %3 毫秒</translation>
     </message>
     <message>
         <source>%1 entries</source>
         <translation>%1 条</translation>
     </message>
     <message>
-        <source>While a script runs nobody else is served: every lock operation waits for it.</source>
-        <translation>脚本运行时不服务其他人：所有锁操作都在等待它。</translation>
-    </message>
-    <message>
-        <source>Find the script and split its work.</source>
-        <translation>找出该脚本并拆分其工作。</translation>
-    </message>
-    <message>
-        <source>Stalls are not recorded</source>
-        <translation>没有记录停顿</translation>
-    </message>
-    <message>
-        <source>No stall was recorded</source>
-        <translation>没有记录到停顿</translation>
-    </message>
-    <message>
-        <source>The server has stood still</source>
-        <translation>服务器曾经停顿</translation>
-    </message>
-    <message>
         <source>LATENCY LATEST: up to %1 ms (%2)</source>
         <translation>LATENCY LATEST：最长 %1 毫秒（%2）</translation>
-    </message>
-    <message>
-        <source>Leases run on while the server stands still: renewals come late, and locks expire under their holders.</source>
-        <translation>服务器停顿时租约仍在流逝：续期来迟，锁在持有者手中过期。</translation>
-    </message>
-    <message>
-        <source>Ask the server what it was, and keep TTLs above the longest stall.</source>
-        <translation>询问服务器原因，并使 TTL 大于最长的停顿。</translation>
-    </message>
-    <message>
-        <source>releases by a plain DEL: a late holder deletes its successor&apos;s lock</source>
-        <translation>用单纯的 DEL 释放：迟到的持有者会删除后继者的锁</translation>
-    </message>
-    <message>
-        <source>releases by a plain DEL and renews without looking whose lock it is: a late holder ends, or prolongs, its successor&apos;s lock</source>
-        <translation>用单纯的 DEL 释放，续期时也不看锁属于谁：迟到的持有者会结束或延长后继者的锁</translation>
-    </message>
-    <message>
-        <source>decides by its own clock whether the lock is still its own, then deletes without comparing</source>
-        <translation>凭自己的时钟判断锁是否仍属于自己，然后不经比较就删除</translation>
-    </message>
-    <message>
-        <source>has no TTL and no token: whoever releases it releases anybody&apos;s, and a holder that dies leaves it for ever</source>
-        <translation>没有 TTL 也没有令牌：谁释放都会释放任何人的锁，持有者死亡后锁永远留下</translation>
-    </message>
-    <message>
-        <source>keeps the end of the lease in a second key without a TTL: what a dead holder leaves stays until the next one comes</source>
-        <translation>将租约的结束时间放在另一个没有 TTL 的键中：死亡的持有者留下的锁会一直留到下一个到来</translation>
-    </message>
-    <message>
-        <source>compares and deletes in two commands: what changes between them is deleted by mistake</source>
-        <translation>用两条命令比较和删除：其间的变化会被误删</translation>
-    </message>
-    <message>
-        <source>its renewal takes the lock anew where it is gone: a lock that was force-released comes back</source>
-        <translation>续期时若锁已不在就重新获取：强制释放的锁会回来</translation>
-    </message>
-    <message>
-        <source>its Redlock renewal sets the lock anew on masters that lost it: a force-released lock comes back while a quorum still has it</source>
-        <translation>Redlock 续期会在丢失锁的主节点上重新设置：只要法定人数仍有，强制释放的锁就会回来</translation>
-    </message>
-    <message>
-        <source>its locks are here, but none of the scripts of safeUpdate: it probably releases by a plain DEL, so that a late holder deletes its successor&apos;s lock</source>
-        <translation>这里有它的锁，但没有 safeUpdate 的脚本：它很可能用单纯的 DEL 释放，迟到的持有者会删除后继者的锁</translation>
-    </message>
-    <message>
-        <source>Lock libraries by their scripts</source>
-        <translation>凭脚本识别锁库</translation>
-    </message>
-    <message>
-        <source>No lock library with a known defect was seen</source>
-        <translation>没有看到有已知缺陷的锁库</translation>
     </message>
     <message>
         <source>%1 has a known defect</source>
@@ -6899,128 +7099,36 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>服务器的脚本缓存中有它的脚本</translation>
     </message>
     <message>
-        <source>locks that look like its own are here</source>
-        <translation>这里有看起来属于它的锁</translation>
-    </message>
-    <message>
         <source>%1 %2.</source>
         <translation>%1：%2。</translation>
-    </message>
-    <message>
-        <source>Keep the work well below the TTL, and change to a library, or a mode of it, that compares the token in a script.</source>
-        <translation>让工作时间远小于 TTL，并改用在脚本中比较令牌的库或模式。</translation>
     </message>
     <message>
         <source>Keyspace notifications</source>
         <translation>键空间通知</translation>
     </message>
     <message>
-        <source>Without them the watch cannot tell how a lock ended; it tracks or polls instead.</source>
-        <translation>没有通知，监视就不知道锁如何结束；只能改用跟踪或轮询。</translation>
-    </message>
-    <message>
-        <source>Set notify-keyspace-events in the configuration file, or in the console of the service that runs the server.</source>
-        <translation>请在配置文件中，或在服务器所属服务的控制台中设置 notify-keyspace-events。</translation>
-    </message>
-    <message>
         <source>notify-keyspace-events &quot;%1&quot;</source>
         <translation>notify-keyspace-events &quot;%1&quot;</translation>
-    </message>
-    <message>
-        <source>The server tells of every change of a lock</source>
-        <translation>服务器会告知锁的每个变化</translation>
-    </message>
-    <message>
-        <source>The server does not tell of changes of locks</source>
-        <translation>服务器不告知锁的变化</translation>
     </message>
     <message>
         <source>%1, missing %2</source>
         <translation>%1，缺少 %2</translation>
     </message>
     <message>
-        <source>Locks themselves do not need it. A watch then cannot tell released from expired, and where it has to poll, short locks are not seen.</source>
-        <translation>锁本身不需要它。但监视因此无法区分释放和过期；若只能轮询，则看不到短暂的锁。</translation>
-    </message>
-    <message>
-        <source>Switch on the classes that locks need. Each write then costs the server a little more; the setting is gone after a restart unless it is written to the file.</source>
-        <translation>打开锁所需的类别。每次写入的开销会略有增加；若不写入配置文件，重启后设置会消失。</translation>
-    </message>
-    <message>
         <source>appendonly yes, appendfsync %1</source>
         <translation>appendonly yes，appendfsync %1</translation>
-    </message>
-    <message>
-        <source>appendonly yes, appendfsync not told</source>
-        <translation>appendonly yes，appendfsync 未告知</translation>
-    </message>
-    <message>
-        <source>What a restart forgets</source>
-        <translation>重启会忘记什么</translation>
-    </message>
-    <message>
-        <source>A loss of power may forget the newest locks of a quorum</source>
-        <translation>断电可能使法定人数组忘记最新的锁</translation>
     </message>
     <message>
         <source>Locks survive a restart</source>
         <translation>重启后锁仍在</translation>
     </message>
     <message>
-        <source>A master that comes back without a lock that it had granted lets a second client reach a quorum while the first still holds it.</source>
-        <translation>主节点恢复后若丢失了已授予的锁，会让第二个客户端在第一个仍持有时达到法定人数。</translation>
-    </message>
-    <message>
-        <source>Write every lock to the disk before it is granted, or keep a crashed master away for longer than the longest TTL before it starts again.</source>
-        <translation>在授予每个锁之前先写入磁盘，或让崩溃的主节点停止的时间超过最长的 TTL 后再启动。</translation>
-    </message>
-    <message>
-        <source>A restart forgets locks</source>
-        <translation>重启会忘记锁</translation>
-    </message>
-    <message>
-        <source>appendonly no, save %1: only what the last snapshot has comes back</source>
-        <translation>appendonly no，save %1：只有最后一个快照中的内容会恢复</translation>
-    </message>
-    <message>
-        <source>appendonly no, no snapshots: the server comes back empty</source>
-        <translation>appendonly no，没有快照：服务器恢复后是空的</translation>
-    </message>
-    <message>
-        <source>appendonly no, snapshots not told</source>
-        <translation>appendonly no，快照未告知</translation>
-    </message>
-    <message>
-        <source>After a crash the lock is free at once, while its holder still works: two holders.</source>
-        <translation>崩溃后锁立即空闲，而持有者仍在工作：出现两个持有者。</translation>
-    </message>
-    <message>
-        <source>Switch the append-only file on, or keep a crashed server away for longer than the longest TTL before it starts again.</source>
-        <translation>打开追加日志文件，或让崩溃的服务器停止的时间超过最长的 TTL 后再启动。</translation>
-    </message>
-    <message>
-        <source>%1 of %2 masters answer, the quorum is %3</source>
-        <translation>%2 个主节点中 %1 个应答，法定人数为 %3</translation>
-    </message>
-    <message>
         <source>There is no quorum</source>
         <translation>没有达到法定人数</translation>
     </message>
     <message>
-        <source>No lock can be taken, and none can be told from a minority.</source>
-        <translation>无法获取任何锁，也无法将其与少数派区分。</translation>
-    </message>
-    <message>
-        <source>Bring masters back until more than half of them answer.</source>
-        <translation>恢复主节点，直到过半数应答。</translation>
-    </message>
-    <message>
         <source>The quorum has an even number of masters</source>
         <translation>法定人数组的主节点数为偶数</translation>
-    </message>
-    <message>
-        <source>%1 masters bear no more failures than %2, and votes can be split in halves.</source>
-        <translation>%1 个主节点所能承受的故障并不比 %2 个多，而且票数可能对半分。</translation>
     </message>
     <message>
         <source>Use an odd number of masters: three or five.</source>
@@ -7035,18 +7143,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>两个主节点是同一台服务器</translation>
     </message>
     <message>
-        <source>the same run_id at %1</source>
-        <translation>%1 的 run_id 相同</translation>
-    </message>
-    <message>
-        <source>One server votes twice, so that a majority is none.</source>
-        <translation>一台服务器投了两次票，多数就不成立。</translation>
-    </message>
-    <message>
-        <source>Name each independent server once.</source>
-        <translation>每台独立的服务器只写一次。</translation>
-    </message>
-    <message>
         <source>Most masters are on one machine</source>
         <translation>多数主节点在同一台机器上</translation>
     </message>
@@ -7055,64 +7151,16 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>%2 个中有 %1 个在 %3</translation>
     </message>
     <message>
-        <source>They fail together: when that machine restarts, a majority forgets at once.</source>
-        <translation>它们会一起失效：那台机器重启时，多数会同时忘记。</translation>
-    </message>
-    <message>
-        <source>Put the masters on machines that fail independently.</source>
-        <translation>请将主节点放在互不影响的机器上。</translation>
-    </message>
-    <message>
-        <source>The server does not tell of itself</source>
-        <translation>服务器不告知自身的情况</translation>
-    </message>
-    <message>
-        <source>A server cannot be reached</source>
-        <translation>有服务器无法连接</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>The quorum needs more than half of its masters; each one that is away brings it closer to refusing every lock.</source>
-        <translation>法定人数需要过半数主节点；每少一个，就更接近于拒绝所有锁。</translation>
-    </message>
-    <message>
-        <source>Locks on this server can neither be taken nor released.</source>
-        <translation>此服务器上的锁既不能获取也不能释放。</translation>
-    </message>
-    <message>
-        <source>Bring the server back, or take it out of the deployment.</source>
-        <translation>恢复该服务器，或将其移出部署。</translation>
     </message>
     <message>
         <source>The server is loading its data</source>
         <translation>服务器正在加载数据</translation>
     </message>
     <message>
-        <source>INFO says loading:1</source>
-        <translation>INFO 显示 loading:1</translation>
-    </message>
-    <message>
-        <source>Until it is through, no lock can be taken, extended or released.</source>
-        <translation>完成之前无法获取、延长或释放任何锁。</translation>
-    </message>
-    <message>
-        <source>Wait until it has loaded, then examine it again.</source>
-        <translation>等待加载完成，然后再次检查。</translation>
-    </message>
-    <message>
         <source>Replicas and failover</source>
         <translation>副本与故障转移</translation>
-    </message>
-    <message>
-        <source>role %1, master_link_status %2, last word of the master %3 s ago</source>
-        <translation>角色 %1，master_link_status %2，主节点上次的消息在 %3 秒前</translation>
-    </message>
-    <message>
-        <source>A replica takes no locks, shows them late, and never lets them expire by itself.</source>
-        <translation>副本不接受锁，显示有延迟，也从不自行使锁过期。</translation>
     </message>
     <message>
         <source>The master is independent</source>
@@ -7131,22 +7179,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>connected_slaves 0</translation>
     </message>
     <message>
-        <source>When this server is away, no lock can be taken or released, and nothing takes over.</source>
-        <translation>此服务器不在时，无法获取或释放任何锁，也没有接管者。</translation>
-    </message>
-    <message>
-        <source>Give this master a replica.</source>
-        <translation>为此主节点增加一个副本。</translation>
-    </message>
-    <message>
-        <source>Nothing, if a pause of all locks is acceptable when the server fails.</source>
-        <translation>若可接受服务器故障时所有锁暂停，则无需处理。</translation>
-    </message>
-    <message>
-        <source>A master of the quorum has replicas</source>
-        <translation>法定人数组的主节点有副本</translation>
-    </message>
-    <message>
         <source>A failover may lose the newest locks</source>
         <translation>故障转移可能丢失最新的锁</translation>
     </message>
@@ -7155,48 +7187,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>%1 个副本，复制是异步的</translation>
     </message>
     <message>
-        <source>If a replica takes over that lacks a lock, this vote is lost or given twice; Redlock counts on masters that fail alone.</source>
-        <translation>若接管的副本缺少某个锁，这一票就会丢失或投两次；Redlock 依赖于各自独立失效的主节点。</translation>
-    </message>
-    <message>
-        <source>A lock is granted before any replica has it. If the master dies then, the replica that takes over grants it again: two holders.</source>
-        <translation>锁在任何副本得到之前就已授予。若主节点此时失效，接管的副本会再次授予：出现两个持有者。</translation>
-    </message>
-    <message>
-        <source>Let the masters of a quorum have no automatic failover.</source>
-        <translation>不要让法定人数组的主节点自动故障转移。</translation>
-    </message>
-    <message>
-        <source>After taking a lock that matters, wait for a replica and give the lock back if none answers; or guard the resource with fencing tokens; or use a quorum of independent masters.</source>
-        <translation>获取重要的锁之后等待副本确认，无应答则归还锁；或用栅栏令牌保护资源；或使用由独立主节点组成的法定人数组。</translation>
-    </message>
-    <message>
-        <source>min-replicas-to-write %1, good replicas %2</source>
-        <translation>min-replicas-to-write %1，正常的副本 %2</translation>
-    </message>
-    <message>
-        <source>Locks can be neither taken nor released (NOREPLICAS); they only run out.</source>
-        <translation>锁既不能获取也不能释放（NOREPLICAS），只能等待到期。</translation>
-    </message>
-    <message>
-        <source>Whether an isolated master goes on granting locks</source>
-        <translation>被隔离的主节点是否继续授予锁</translation>
-    </message>
-    <message>
         <source>An isolated master stops granting locks</source>
         <translation>被隔离的主节点会停止授予锁</translation>
-    </message>
-    <message>
-        <source>An isolated master goes on granting locks</source>
-        <translation>被隔离的主节点会继续授予锁</translation>
-    </message>
-    <message>
-        <source>A master that is cut off grants locks while its successor grants the same ones, until it hears that it was replaced.</source>
-        <translation>被切断的主节点在得知自己被取代之前仍会授予锁，而其后继者也在授予同样的锁。</translation>
-    </message>
-    <message>
-        <source>Let it refuse writes without a replica. The price: without replicas locks can neither be taken nor released.</source>
-        <translation>让它在没有副本时拒绝写入。代价：没有副本时锁既不能获取也不能释放。</translation>
     </message>
     <message>
         <source>%1: %2, %3 s and %4 behind</source>
@@ -7211,116 +7203,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>不在线</translation>
     </message>
     <message>
-        <source>Replicas are behind</source>
-        <translation>副本落后</translation>
-    </message>
-    <message>
-        <source>What a replica has not heard is lost if it takes over: locks that were granted since, and releases, too.</source>
-        <translation>副本接管时，它没有收到的内容会丢失：其后授予的锁，以及释放。</translation>
-    </message>
-    <message>
-        <source>Look at the network and the load of the replicas.</source>
-        <translation>查看副本的网络和负载。</translation>
-    </message>
-    <message>
-        <source>What this user may do</source>
-        <translation>此用户可以做什么</translation>
-    </message>
-    <message>
-        <source>This user may watch locks</source>
-        <translation>此用户可以监视锁</translation>
-    </message>
-    <message>
-        <source>user %1, by ACL DRYRUN</source>
-        <translation>用户 %1（ACL DRYRUN）</translation>
-    </message>
-    <message>
-        <source>This user may not watch all of a lock</source>
-        <translation>此用户无法看到锁的全部</translation>
-    </message>
-    <message>
-        <source>user %1 has not %2</source>
-        <translation>用户 %1 没有 %2</translation>
-    </message>
-    <message>
-        <source>What is not permitted is not seen: locks, holders or their ends may be missing in the picture.</source>
-        <translation>不允许的就看不到：画面中可能缺少锁、持有者或其结束。</translation>
-    </message>
-    <message>
-        <source>Grant what is missing.</source>
-        <translation>授予所缺的权限。</translation>
-    </message>
-    <message>
-        <source>This user may take and release locks</source>
-        <translation>此用户可以获取和释放锁</translation>
-    </message>
-    <message>
-        <source>This user may not take or release locks</source>
-        <translation>此用户不能获取或释放锁</translation>
-    </message>
-    <message>
-        <source>As an observer it need not. In an incident it could not end a stuck lock.</source>
-        <translation>作为观察者不需要。但发生事故时它无法结束卡住的锁。</translation>
-    </message>
-    <message>
-        <source>Grant what is missing, to operators only.</source>
-        <translation>授予所缺的权限，仅限操作者。</translation>
-    </message>
-    <message>
-        <source>This user may do more than locks need</source>
-        <translation>此用户的权限超出锁的需要</translation>
-    </message>
-    <message>
-        <source>user %1 may FLUSHALL</source>
-        <translation>用户 %1 可以 FLUSHALL</translation>
-    </message>
-    <message>
-        <source>A slip of the hand, or a stolen password, can end every lock.</source>
-        <translation>一次失误或密码被盗就可能结束所有锁。</translation>
-    </message>
-    <message>
-        <source>The limit for slow scripts</source>
-        <translation>慢脚本的限制</translation>
-    </message>
-    <message>
-        <source>A script that hangs can be killed</source>
-        <translation>挂起的脚本可以终止</translation>
-    </message>
-    <message>
-        <source>A script that hangs cannot be killed</source>
-        <translation>挂起的脚本无法终止</translation>
-    </message>
-    <message>
-        <source>A script may hang for long before it can be killed</source>
-        <translation>脚本可能挂起很久才能终止</translation>
-    </message>
-    <message>
-        <source>Until the limit is over, the server answers nobody, and SCRIPT KILL is not heard: locks expire meanwhile.</source>
-        <translation>在限制时间之前，服务器不应答任何人，也听不到 SCRIPT KILL：其间锁会过期。</translation>
-    </message>
-    <message>
-        <source>Set the usual limit of five seconds, or less.</source>
-        <translation>设置通常的五秒或更短。</translation>
-    </message>
-    <message>
-        <source>%1 keys, all of them looked at</source>
-        <translation>%1 个键，全部看过</translation>
-    </message>
-    <message>
-        <source>a sample: %1 of about %2 keys, %3 of them read</source>
-        <translation>样本：约 %2 个键中的 %1 个，其中读取了 %3 个</translation>
-    </message>
-    <message>
         <source>Locks without a TTL</source>
         <translation>没有 TTL 的锁</translation>
-    </message>
-    <message>
-        <source>No locks were seen</source>
-        <translation>没有看到锁</translation>
-    </message>
-    <message>
-        <source>All locks that were seen have a TTL</source>
-        <translation>看到的锁都有 TTL</translation>
     </message>
     <message>
         <source>%1 locks in %2</source>
@@ -7331,56 +7215,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>%2 个锁中的 %1 个：%3；%4</translation>
     </message>
     <message>
-        <source>If its holder dies, such a lock stays for ever, and everybody waits for it.</source>
-        <translation>若持有者死亡，这样的锁会永远留下，所有人都在等待。</translation>
-    </message>
-    <message>
-        <source>Let the library set a TTL when it takes the lock. A lock that is stuck now can be given one in Lockscope: force-release, act add-ttl.</source>
-        <translation>让库在获取锁时设置 TTL。现在卡住的锁可以在 Lockscope 中补上：强制释放，操作 add-ttl。</translation>
-    </message>
-    <message>
-        <source>Known security faults</source>
-        <translation>已知安全漏洞</translation>
-    </message>
-    <message>
-        <source>%1: Lockscope has no list of faults for it</source>
-        <translation>%1：Lockscope 没有它的漏洞列表</translation>
-    </message>
-    <message>
-        <source>Look at the advisories of whoever makes it.</source>
-        <translation>请查看其制造者的公告。</translation>
-    </message>
-    <message>
-        <source>No known security fault concerns this version</source>
-        <translation>没有涉及此版本的已知安全漏洞</translation>
-    </message>
-    <message>
-        <source>This version has known security faults</source>
-        <translation>此版本有已知安全漏洞</translation>
-    </message>
-    <message>
-        <source>%1. Locks are released by scripts, so that EVAL cannot simply be forbidden.</source>
-        <translation>%1。锁靠脚本释放，因此不能简单地禁止 EVAL。</translation>
-    </message>
-    <message>
-        <source>Update to %1 or later of this branch. A distribution or a service may have mended them without changing the version: look into the change log of its package.</source>
-        <translation>请更新到该分支的 %1 或更高版本。发行版或服务商可能已修补而未改变版本号：请查看其软件包的变更日志。</translation>
-    </message>
-    <message>
-        <source>No release of this branch has the fixes: change to a newer one. A distribution or a service may have mended them without changing the version: look into the change log of its package.</source>
-        <translation>该分支没有包含修补的版本：请换用更新的分支。发行版或服务商可能已修补而未改变版本号：请查看其软件包的变更日志。</translation>
-    </message>
-    <message>
-        <source>an answer larger than %1 kB</source>
-        <translation>大于 %1 kB 的应答</translation>
-    </message>
-    <message>
         <source>The Sentinels can agree on a failover</source>
         <translation>各 Sentinel 能够就故障转移达成一致</translation>
-    </message>
-    <message>
-        <source>Whether the Sentinels can agree on a failover</source>
-        <translation>各 Sentinel 能否就故障转移达成一致</translation>
     </message>
     <message>
         <source>The Sentinels cannot agree on a failover</source>
@@ -7391,175 +7227,939 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>部分 Sentinel 联系不上其他 Sentinel</translation>
     </message>
     <message>
-        <source>If the master dies now, no replica takes over: no lock can be taken or released until somebody steps in.</source>
-        <translation>如果主节点此刻宕机，没有副本会接管：在有人介入之前，任何锁都无法获取或释放。</translation>
+        <source>the server does not support this command</source>
+        <translation>服务器没有这个名称的命令</translation>
     </message>
     <message>
-        <source>Bring the missing Sentinels back: more than half of all that were ever known must be reachable, and as many as the quorum says. Those that are gone for good have to be forgotten (on each Sentinel, one after the other).</source>
-        <translation>恢复缺失的 Sentinel：所有曾经已知的 Sentinel 中须有过半数可达，并且达到法定人数。永久离开的必须被遗忘（在每个 Sentinel 上逐一进行）。</translation>
+        <source>cannot be checked in advance: ACL DRYRUN is not available (%1)</source>
+        <translation>只有尝试才能知道：ACL DRYRUN 不可用（%1）</translation>
     </message>
     <message>
-        <source>A Sentinel of the URI cannot be reached</source>
-        <translation>URI 中有一个 Sentinel 无法到达</translation>
+        <source>the server does not support this setting</source>
+        <translation>服务器没有此设置</translation>
     </message>
     <message>
-        <source>Clients that are told the same addresses find the master through the others only, and a failover has one vote less.</source>
-        <translation>配置了相同地址的客户端只能通过其他 Sentinel 找到主节点，故障转移也少了一票。</translation>
+        <source>changes are detected by CLIENT TRACKING: release and expiry are inferred</source>
+        <translation>通过 CLIENT TRACKING 得知变化：锁如何结束只能推断，没有人告知</translation>
     </message>
     <message>
-        <source>Bring it back, or correct the address.</source>
-        <translation>将其恢复，或更正地址。</translation>
+        <source>if CLIENT TRACKING is also refused, Lockscope polls and may miss short-lived locks</source>
+        <translation>若 CLIENT TRACKING 也被拒绝，则一遍接一遍地扫描：可能看不到短暂的锁</translation>
     </message>
     <message>
-        <source>Replicas keep leases as times of day: where one takes over whose clock differs, they end early or late by the difference.</source>
-        <translation>副本以钟表时间保存租约：如果接管的副本时钟不同，租约会提前或推迟相应的差值结束。</translation>
+        <source>the notification setting is unknown until an event arrives, and doctor runs fewer checks; %1</source>
+        <translation>收到通知之前不知道通知是否打开，诊断能检查的也较少；%1</translation>
     </message>
     <message>
-        <source>The leases of a quorum do not depend on it, but libraries that keep times in their locks compare different clocks, and a clock that is set right moves the ends of its leases.</source>
-        <translation>法定人数组的租约不依赖于此，但在锁中保存时间的库会比较不同的时钟，而且校正时钟会移动其租约的结束时间。</translation>
+        <source>Lockscope cannot enable notifications</source>
+        <translation>无法从这里打开通知</translation>
     </message>
     <message>
-        <source>This connection does not check the server&apos;s certificate</source>
-        <translation>此连接不检查服务器的证书</translation>
+        <source>without notifications, Lockscope polls and may miss short-lived locks</source>
+        <translation>若无法获得通知，则一遍接一遍地扫描：可能看不到短暂的锁</translation>
     </message>
     <message>
-        <source>Whoever stands in between can read the password and every token, and answer in the server&apos;s place.</source>
-        <translation>中间的任何人都能读取密码和所有令牌，并代替服务器应答。</translation>
+        <source>version, role, memory and replicas are unknown</source>
+        <translation>不知道版本、角色、内存和副本</translation>
     </message>
     <message>
-        <source>Name the authority of the certificate (cacert=FILE) instead of insecure=true.</source>
-        <translation>请指定证书的颁发机构（cacert=FILE），而不是使用 insecure=true。</translation>
+        <source>locks cannot be listed; only individual keys can be inspected</source>
+        <translation>无法查找锁：只能查看单个键</translation>
     </message>
     <message>
-        <source>Record what takes longer than 10 ms.</source>
-        <translation>请记录耗时超过 10 毫秒的命令。</translation>
+        <source>the server&apos;s clock is assumed to match this machine&apos;s, so absolute deadlines may be wrong</source>
+        <translation>只能把我们的时钟当作服务器的时钟：以时刻表示的期限可能显示有误</translation>
     </message>
     <message>
-        <source>Record what takes longer than 100 ms.</source>
-        <translation>请记录耗时超过 100 毫秒的事件。</translation>
+        <source>Lockscope cannot check whether a holder is still connected</source>
+        <translation>不知道持有者的连接是否还在</translation>
     </message>
     <message>
-        <source>a holder that acquires once more takes the lock anew where it is gone: a lock that was force-released comes back</source>
-        <translation>持有者再次获取时，会重新取得已不存在的锁：被强制释放的锁会重新出现</translation>
+        <source>lock libraries are recognized by their keys only</source>
+        <translation>只能凭键识别锁库</translation>
     </message>
     <message>
-        <source>A loss of power may forget the newest locks</source>
-        <translation>断电可能丢失最新的锁</translation>
+        <source>slow scripts cannot be detected</source>
+        <translation>无法找出慢脚本</translation>
     </message>
     <message>
-        <source>The system writes them to the disk when it likes, usually within half a minute: a lock that is forgotten is free while its holder still works.</source>
-        <translation>系统自行决定何时写入磁盘，通常在半分钟之内：丢失的锁会空闲，而其持有者仍在工作。</translation>
+        <source>the cluster state is unknown</source>
+        <translation>不知道集群的状态</translation>
     </message>
     <message>
-        <source>Write them every second.</source>
-        <translation>请每秒写入一次。</translation>
+        <source>locks cannot be extended, and only string locks can be released (with WATCH and MULTI)</source>
+        <translation>无法为锁续期，且只能释放字符串锁（使用 WATCH 和 MULTI）</translation>
     </message>
     <message>
-        <source>the server has no %1</source>
-        <translation>服务器没有 %1</translation>
+        <source>locks cannot be acquired</source>
+        <translation>无法获取锁</translation>
     </message>
     <message>
-        <source>Give the commands their names back (rename-command in the configuration file), and forbid them to those who need none by ACL.</source>
-        <translation>请恢复这些命令的名称（配置文件中的 rename-command），并用 ACL 禁止不需要它们的用户使用。</translation>
+        <source>waiters cannot be notified, so locks of libraries that use Pub/Sub cannot be force-released</source>
+        <translation>无法唤醒靠消息唤醒的等待者：那些库的锁无法强制释放</translation>
     </message>
     <message>
-        <source>nothing tells whether this branch mends %1</source>
-        <translation>没有资料说明该分支是否修补了 %1</translation>
+        <source>the audit log cannot save the deleted value, so a force-release cannot be undone</source>
+        <translation>审计日志无法保留强制释放所删除的内容，因此无法恢复</translation>
     </message>
     <message>
-        <source>Look for these names in the release notes of this branch, or in the change log of the package.</source>
-        <translation>请在该分支的发行说明或软件包的变更日志中查找这些名称。</translation>
+        <source>force-released locks cannot be restored</source>
+        <translation>强制释放的内容无法恢复</translation>
     </message>
     <message>
-        <source>A Sentinel holds still (TILT mode)</source>
-        <translation>有一个 Sentinel 处于静止状态（TILT 模式）</translation>
+        <source>the audit log omits the Redis user, and missing permissions are detected only when a command fails</source>
+        <translation>审计日志中没有用户名，且只有尝试时才知道不允许什么</translation>
     </message>
     <message>
-        <source>It neither starts a failover nor confirms that the master is down. If that dies now, its replica may take over half a minute late, and until then no lock can be taken.</source>
-        <translation>它既不会发起故障转移，也不会确认主节点已下线。如果主节点现在宕机，副本可能晚半分钟才接管，在此之前无法获取任何锁。</translation>
+        <source>the user is unknown</source>
+        <translation>不知道用户是谁</translation>
     </message>
     <message>
-        <source>It goes on by itself after 30 calm seconds. The clock of its machine jumped, or it stood still for two seconds: where this comes back, look for the reason.</source>
-        <translation>平稳 30 秒后它会自行恢复。原因是其所在机器的时钟发生跳变，或进程停顿了两秒；如果反复出现，请查找原因。</translation>
+        <source>missing permissions are detected only when a command fails, so actions are not disabled in advance</source>
+        <translation>只有尝试时才知道不允许什么：不会预先变灰</translation>
     </message>
     <message>
-        <source>Locks of other nodes are not seen, and acts on them are refused (MOVED).</source>
+        <source>This setting could not be verified and may be unsafe.</source>
+        <translation>读不到的内容不能当作正常。</translation>
+    </message>
+    <message>
+        <source>Grant this user permission to run the command, or check manually as an administrator.</source>
+        <translation>允许此用户使用该命令，或以管理员身份自行查看。</translation>
+    </message>
+    <message>
+        <source>Check manually on the server, or in your provider&apos;s console.</source>
+        <translation>请在服务器上，或在其所属服务的控制台中自行查看。</translation>
+    </message>
+    <message>
+        <source>Subscriber buffer limits</source>
+        <translation>订阅者的限制</translation>
+    </message>
+    <message>
+        <source>, %1 clients disconnected since startup</source>
+        <translation>，启动以来断开了 %1 个客户端</translation>
+    </message>
+    <message>
+        <source>Subscriber buffers can absorb short bursts</source>
+        <translation>订阅者可以暂时落后</translation>
+    </message>
+    <message>
+        <source>Subscribers are disconnected too early</source>
+        <translation>订阅者过早被断开</translation>
+    </message>
+    <message>
+        <source>Stalled subscribers are never disconnected</source>
+        <translation>停止读取的订阅者永远不会被断开</translation>
+    </message>
+    <message>
+        <source>Clients were disconnected for reading too slowly</source>
+        <translation>有客户端因读取过慢而被断开</translation>
+    </message>
+    <message>
+        <source>A stalled subscriber can fill the server&apos;s memory, after which locks are refused or evicted.</source>
+        <translation>挂起的订阅者会占满服务器内存，随后锁会被拒绝或驱逐。</translation>
+    </message>
+    <message>
+        <source>A disconnected subscriber misses messages. Waiters and watchers then miss releases.</source>
+        <translation>被断开者听不到期间发生的事：本应由消息唤醒的等待者和所有监视都会错过释放。</translation>
+    </message>
+    <message>
+        <source>Set limits that can absorb a burst.</source>
+        <translation>设置能承受突发的限制。</translation>
+    </message>
+    <message>
+        <source>Server clock</source>
+        <translation>服务器的时钟</translation>
+    </message>
+    <message>
+        <source>The server&apos;s clock matches this machine&apos;s</source>
+        <translation>服务器的时钟与本机一致</translation>
+    </message>
+    <message>
+        <source>%1 ms ± %2 ms, measured with TIME</source>
+        <translation>%1 毫秒 ± %2 毫秒（TIME）</translation>
+    </message>
+    <message>
+        <source>Expiry uses the server&apos;s clock. If that clock is adjusted, locks expire early or late. Libraries that store timestamps in locks compare different clocks.</source>
+        <translation>过期使用服务器的时钟：一旦有人校正它，租约就会提前或推迟过期。在锁中保存时间的库会比较不同的时钟。</translation>
+    </message>
+    <message>
+        <source>Configure NTP to slew both clocks instead of stepping them.</source>
+        <translation>让 NTP 平缓地校正两台机器的时钟，不要跳变。</translation>
+    </message>
+    <message>
+        <source>The server clocks match</source>
+        <translation>各服务器的时钟一致</translation>
+    </message>
+    <message>
+        <source>The server clocks differ</source>
+        <translation>各服务器的时钟不一致</translation>
+    </message>
+    <message>
+        <source>Replicas store expiry times as absolute timestamps. After a failover to a replica with a different clock, locks expire early or late by that difference.</source>
+        <translation>副本以钟表时间保存租约：如果接管的副本时钟不同，租约会提前或推迟相应的差值过期。</translation>
+    </message>
+    <message>
+        <source>Quorum leases do not depend on synchronized clocks. However, libraries that store timestamps in locks compare different clocks, and adjusting a clock shifts expiry times.</source>
+        <translation>法定人数组的租约不依赖于此，但在锁中保存时间的库会比较不同的时钟，而且校正时钟会移动其租约的过期时间。</translation>
+    </message>
+    <message>
+        <source>Synchronize all servers with NTP, using slewing instead of steps.</source>
+        <translation>让 NTP 使所有服务器的时间一致，不要跳变。</translation>
+    </message>
+    <message>
+        <source>Cluster state</source>
+        <translation>集群状态</translation>
+    </message>
+    <message>
+        <source>Locks on other nodes are not visible, and actions on them are refused (MOVED).</source>
         <translation>看不到其他节点的锁，对它们的操作会被拒绝（MOVED）。</translation>
     </message>
     <message>
-        <source>No lock can be taken (OOM), so that every job stands still. Releasing goes on working.</source>
+        <source>Locks in those slots cannot be acquired or released. If full coverage is required, this applies to all locks.</source>
+        <translation>这些槽中的锁既不能获取也不能释放；若要求完整覆盖，则所有锁都如此。</translation>
+    </message>
+    <message>
+        <source>Restore the failed nodes, or assign the slots.</source>
+        <translation>恢复故障节点，或分配这些槽。</translation>
+    </message>
+    <message>
+        <source>A failover requires votes from a majority of the masters.</source>
+        <translation>故障转移需要过半数主节点的投票。</translation>
+    </message>
+    <message>
+        <source>Use at least three masters.</source>
+        <translation>至少使用三个主节点。</translation>
+    </message>
+    <message>
+        <source>One unavailable slot blocks all locks</source>
+        <translation>丢失一个槽会使所有锁停止</translation>
+    </message>
+    <message>
+        <source>If one master and its replicas are down, the other masters also refuse lock operations.</source>
+        <translation>若一个主节点及其副本都不在，其他节点也会拒绝它们的锁。</translation>
+    </message>
+    <message>
+        <source>If partial availability is acceptable, configure the cluster to keep serving healthy slots.</source>
+        <translation>若部分可用的锁好过完全不可用，请让正常的槽继续服务。</translation>
+    </message>
+    <message>
+        <source>not reported</source>
+        <translation>未告知</translation>
+    </message>
+    <message>
+        <source>, %1 keys evicted since startup</source>
+        <translation>，启动以来驱逐了 %1 个键</translation>
+    </message>
+    <message>
+        <source>Lock eviction</source>
+        <translation>锁的驱逐</translation>
+    </message>
+    <message>
+        <source>When memory is full, this policy evicts keys that have a TTL, which includes locks. The holder is not notified, and another client can acquire the lock.</source>
+        <translation>内存满时，此策略会丢弃带 TTL 的键：锁正是如此。持有者仍以为自己持有，而别人会取得锁。</translation>
+    </message>
+    <message>
+        <source>When memory is full, this policy can evict any key, including locks. The holder is not notified, and another client can acquire the lock.</source>
+        <translation>内存满时，此策略会丢弃任意键，包括锁。持有者仍以为自己持有，而别人会取得锁。</translation>
+    </message>
+    <message>
+        <source>Store locks separately from caches, on a server that refuses writes when memory is full.</source>
+        <translation>请将锁与缓存分开，放在内存满时拒绝写入的服务器上。</translation>
+    </message>
+    <message>
+        <source>No lock can be acquired (OOM), so all jobs are blocked. Locks can still be released.</source>
         <translation>无法取得任何锁（OOM），因此所有任务都停滞。释放仍然有效。</translation>
     </message>
     <message>
-        <source>No lock can be taken, extended or released until saving works again (MISCONF). The server&apos;s log has the reason: usually the disk is full or not writable.</source>
+        <source>When memory is full, new locks are refused (OOM). Locks can still be released.</source>
+        <translation>内存满时会拒绝新的锁（OOM）。释放仍可进行。</translation>
+    </message>
+    <message>
+        <source>Free memory, or raise the limit if the machine has more available.</source>
+        <translation>释放内存，或将限制提高到机器所能提供的大小。</translation>
+    </message>
+    <message>
+        <source>Authentication of the default user</source>
+        <translation>默认用户是否需要密码</translation>
+    </message>
+    <message>
+        <source>The default user cannot connect without a password</source>
+        <translation>默认用户没有密码不能进入</translation>
+    </message>
+    <message>
+        <source>this connection required no password</source>
+        <translation>此连接不需要密码</translation>
+    </message>
+    <message>
+        <source>This connection does not verify the server&apos;s certificate</source>
+        <translation>此连接不检查服务器的证书</translation>
+    </message>
+    <message>
+        <source>An attacker on the network can read the password and all tokens, and impersonate the server.</source>
+        <translation>中间的任何人都能读取密码和所有令牌，并代替服务器响应。</translation>
+    </message>
+    <message>
+        <source>Specify the CA certificate (cacert=FILE) instead of insecure=true.</source>
+        <translation>请指定证书的颁发机构（cacert=FILE），而不是使用 insecure=true。</translation>
+    </message>
+    <message>
+        <source>Local clients can connect without a password</source>
+        <translation>服务器本机上的任何人都可无密码进入</translation>
+    </message>
+    <message>
+        <source>Any client that can reach the server can connect without a password</source>
+        <translation>能连到服务器的任何人都可无密码进入</translation>
+    </message>
+    <message>
+        <source>These clients can acquire or delete any lock and change the configuration.</source>
+        <translation>进入者可以获取和删除任何锁，并更改配置。</translation>
+    </message>
+    <message>
+        <source>Set a password for the default user or disable it, and give each application its own user.</source>
+        <translation>为默认用户设置密码或停用它，并为每个程序设置各自的用户。</translation>
+    </message>
+    <message>
+        <source>%1 (count %2, max %3 ms)</source>
+        <translation>%1（%2 次，最长 %3 ms）</translation>
+    </message>
+    <message>
+        <source>Slow commands are in the slow log</source>
+        <translation>慢日志中有慢命令</translation>
+    </message>
+    <message>
+        <source>The server runs one command at a time, so a slow command delays every lock operation.</source>
+        <translation>服务器一次只执行一条命令，因此慢命令会延迟所有锁操作。</translation>
+    </message>
+    <message>
+        <source>Find the client in the slow log. Replace KEYS with SCAN, and read or delete large values in batches.</source>
+        <translation>请在慢日志中找到该客户端。用 SCAN 代替 KEYS，并分批读取或删除大值。</translation>
+    </message>
+    <message>
+        <source>Server stalls</source>
+        <translation>服务器的停顿</translation>
+    </message>
+    <message>
+        <source>Server latency is high</source>
+        <translation>服务器响应缓慢</translation>
+    </message>
+    <message>
+        <source>Server latency is low</source>
+        <translation>服务器响应迅速</translation>
+    </message>
+    <message>
+        <source>%1 PINGs: minimum %2 ms, median %3 ms, maximum %4 ms</source>
+        <translation>%1 次 PING：最快 %2 毫秒，中位 %3 毫秒，最慢 %4 毫秒</translation>
+    </message>
+    <message>
+        <source>Latency reduces the usable lease time. A short TTL can expire before the client learns that it acquired the lock.</source>
+        <translation>响应所花的时间会从租约中损失：短 TTL 在持有者得知之前就已到期。</translation>
+    </message>
+    <message>
+        <source>Check server and network load, and keep TTLs well above the latency.</source>
+        <translation>查看服务器和网络的负载，并使 TTL 远大于此时间。</translation>
+    </message>
+    <message>
+        <source>Slow scripts are not logged</source>
+        <translation>没有记录慢脚本</translation>
+    </message>
+    <message>
+        <source>A running script blocks all other commands, including lock operations.</source>
+        <translation>脚本运行时不服务其他人：所有锁操作都在等待它。</translation>
+    </message>
+    <message>
+        <source>Log commands that take longer than 10 ms.</source>
+        <translation>请记录耗时超过 10 毫秒的命令。</translation>
+    </message>
+    <message>
+        <source>The slow log contains scripts</source>
+        <translation>慢日志中有脚本</translation>
+    </message>
+    <message>
+        <source>The slow log contains no scripts</source>
+        <translation>慢日志中没有脚本</translation>
+    </message>
+    <message>
+        <source>%1 of the newest %2 entries; the slowest took %3 ms</source>
+        <translation>最新 %2 条中有 %1 条，最慢的用了 %3 毫秒</translation>
+    </message>
+    <message>
+        <source>Find the script and split it into smaller steps.</source>
+        <translation>找出该脚本并拆分其工作。</translation>
+    </message>
+    <message>
+        <source>No stalls were recorded</source>
+        <translation>没有记录到停顿</translation>
+    </message>
+    <message>
+        <source>Stall monitoring is disabled</source>
+        <translation>没有记录停顿</translation>
+    </message>
+    <message>
+        <source>TTLs keep running while the server is stalled. Renewals arrive late, and locks expire while still in use.</source>
+        <translation>服务器停顿时租约仍在流逝：续期来迟，锁在持有者手中过期。</translation>
+    </message>
+    <message>
+        <source>Monitor stalls longer than 100 ms.</source>
+        <translation>请记录耗时超过 100 毫秒的事件。</translation>
+    </message>
+    <message>
+        <source>The server has stalled</source>
+        <translation>服务器曾经停顿</translation>
+    </message>
+    <message>
+        <source>Find the cause on the server, and keep TTLs above the longest stall.</source>
+        <translation>询问服务器原因，并使 TTL 大于最长的停顿。</translation>
+    </message>
+    <message>
+        <source>recreates a missing lock on renewal, so a force-released lock can reappear</source>
+        <translation>续期时若锁已不在就重新获取：强制释放的锁会回来</translation>
+    </message>
+    <message>
+        <source>releases with a plain DEL, so a holder whose lock has expired can delete the next holder&apos;s lock</source>
+        <translation>用单纯的 DEL 释放：迟到的持有者会删除后继者的锁</translation>
+    </message>
+    <message>
+        <source>releases with a plain DEL and renews without checking the token, so a holder whose lock has expired can delete or extend the next holder&apos;s lock</source>
+        <translation>用单纯的 DEL 释放，续期时也不看锁属于谁：迟到的持有者会结束或延长后继者的锁</translation>
+    </message>
+    <message>
+        <source>uses its local clock to decide whether it still holds the lock, then deletes the key without checking the token</source>
+        <translation>凭自己的时钟判断锁是否仍属于自己，然后不经比较就删除</translation>
+    </message>
+    <message>
+        <source>uses no TTL and no token, so any client can release the lock, and a crashed holder leaves it locked forever</source>
+        <translation>没有 TTL 也没有令牌：谁释放都会释放任何人的锁，持有者死亡后锁永远留下</translation>
+    </message>
+    <message>
+        <source>stores the expiry time in a second key without a TTL, so a crashed holder&apos;s keys remain until the next client acquires the lock</source>
+        <translation>将租约的过期时间放在另一个没有 TTL 的键中：死亡的持有者留下的锁会一直留到下一个到来</translation>
+    </message>
+    <message>
+        <source>checks and deletes in two separate commands, so it can delete a lock that changed hands in between</source>
+        <translation>用两条命令比较和删除：其间的变化会被误删</translation>
+    </message>
+    <message>
+        <source>recreates a missing lock when the holder acquires it again, so a force-released lock can reappear</source>
+        <translation>持有者再次获取时，会重新取得已不存在的锁：被强制释放的锁会重新出现</translation>
+    </message>
+    <message>
+        <source>recreates a Redlock on masters that lost it, so a force-released lock can reappear while a quorum still has it</source>
+        <translation>Redlock 续期会在丢失锁的主节点上重新设置：只要法定人数仍有，强制释放的锁就会回来</translation>
+    </message>
+    <message>
+        <source>has locks here, but none of its safeUpdate scripts are cached; it probably releases with a plain DEL, so a holder whose lock has expired can delete the next holder&apos;s lock</source>
+        <translation>这里有它的锁，但没有 safeUpdate 的脚本：它很可能用单纯的 DEL 释放，迟到的持有者会删除后继者的锁</translation>
+    </message>
+    <message>
+        <source>Lock libraries identified by their scripts</source>
+        <translation>凭脚本识别锁库</translation>
+    </message>
+    <message>
+        <source>No lock library with a known defect was detected</source>
+        <translation>没有看到有已知缺陷的锁库</translation>
+    </message>
+    <message>
+        <source>locks in its format were found</source>
+        <translation>这里有看起来属于它的锁</translation>
+    </message>
+    <message>
+        <source>Keep the work well within the TTL, and switch to a library or mode that checks the token in a script.</source>
+        <translation>让工作时间远小于 TTL，并改用在脚本中比较令牌的库或模式。</translation>
+    </message>
+    <message>
+        <source>Without notifications, Lockscope uses tracking or polling and must infer whether a lock was released or expired.</source>
+        <translation>没有通知，监视就不知道锁如何结束；只能改用跟踪或轮询。</translation>
+    </message>
+    <message>
+        <source>Set notify-keyspace-events in the configuration file, or in your provider&apos;s console.</source>
+        <translation>请在配置文件中，或在服务器所属服务的控制台中设置 notify-keyspace-events。</translation>
+    </message>
+    <message>
+        <source>The server reports all lock changes</source>
+        <translation>服务器会告知锁的每个变化</translation>
+    </message>
+    <message>
+        <source>The server does not report lock changes</source>
+        <translation>服务器不告知锁的变化</translation>
+    </message>
+    <message>
+        <source>Locks work without notifications. However, Lockscope must then infer whether a lock was released or expired, and polling can miss short-lived locks.</source>
+        <translation>锁本身不需要它。但监视因此无法区分释放和过期；若只能轮询，则看不到短暂的锁。</translation>
+    </message>
+    <message>
+        <source>Enable the event classes needed for locks. This adds a small cost to each write. The setting is lost on restart unless it is saved in the configuration file.</source>
+        <translation>打开锁所需的类别。每次写入的开销会略有增加；若不写入配置文件，重启后设置会消失。</translation>
+    </message>
+    <message>
+        <source>appendonly yes, appendfsync not reported</source>
+        <translation>appendonly yes，appendfsync 未告知</translation>
+    </message>
+    <message>
+        <source>Persistence of locks</source>
+        <translation>重启会忘记什么</translation>
+    </message>
+    <message>
+        <source>A power failure may lose the newest quorum locks</source>
+        <translation>断电可能使法定人数组忘记最新的锁</translation>
+    </message>
+    <message>
+        <source>A power failure may lose the newest locks</source>
+        <translation>断电可能丢失最新的锁</translation>
+    </message>
+    <message>
+        <source>The operating system decides when to write to disk, usually within 30 seconds. A lost lock is free while its holder is still running.</source>
+        <translation>系统自行决定何时写入磁盘，通常在半分钟之内：丢失的锁会空闲，而其持有者仍在工作。</translation>
+    </message>
+    <message>
+        <source>Sync to disk every second.</source>
+        <translation>请每秒写入一次。</translation>
+    </message>
+    <message>
+        <source>If a master restarts without a lock that it granted, a second client can reach a quorum while the first still holds the lock.</source>
+        <translation>主节点恢复后若丢失了已授予的锁，会让第二个客户端在第一个仍持有时达到法定人数。</translation>
+    </message>
+    <message>
+        <source>Sync every lock to disk before granting it, or delay restarting a crashed master for longer than the longest TTL.</source>
+        <translation>在授予每个锁之前先写入磁盘，或让崩溃的主节点停止的时间超过最长的 TTL 后再启动。</translation>
+    </message>
+    <message>
+        <source>A restart loses locks</source>
+        <translation>重启会忘记锁</translation>
+    </message>
+    <message>
+        <source>appendonly no, save %1: only the last snapshot is restored</source>
+        <translation>appendonly no，save %1：只有最后一个快照中的内容会恢复</translation>
+    </message>
+    <message>
+        <source>appendonly no, no snapshots: the server restarts empty</source>
+        <translation>appendonly no，没有快照：服务器恢复后是空的</translation>
+    </message>
+    <message>
+        <source>appendonly no, snapshot setting not reported</source>
+        <translation>appendonly no，快照未告知</translation>
+    </message>
+    <message>
+        <source>After a crash, the lock is immediately free while its holder is still running, which allows two holders.</source>
+        <translation>崩溃后锁立即空闲，而持有者仍在工作：出现两个持有者。</translation>
+    </message>
+    <message>
+        <source>Enable the append-only file, or delay restarting a crashed server for longer than the longest TTL.</source>
+        <translation>打开追加日志文件，或让崩溃的服务器停止的时间超过最长的 TTL 后再启动。</translation>
+    </message>
+    <message>
+        <source>No lock can be acquired, extended or released until saving succeeds (MISCONF). See the server log for the cause; usually the disk is full or not writable.</source>
         <translation>在恢复保存之前，无法取得、延长或释放任何锁（MISCONF）。原因见服务器日志：通常是磁盘已满或不可写。</translation>
     </message>
     <message>
-        <source>It has no keys itself: nothing is found here.</source>
+        <source>%1 of %2 masters are reachable; the quorum is %3</source>
+        <translation>%2 个主节点中 %1 个响应，法定人数为 %3</translation>
+    </message>
+    <message>
+        <source>No lock can be acquired, and existing locks cannot be confirmed.</source>
+        <translation>无法获取任何锁，也无法将其与少数派区分。</translation>
+    </message>
+    <message>
+        <source>Restore masters until a majority is reachable.</source>
+        <translation>恢复主节点，直到过半数响应。</translation>
+    </message>
+    <message>
+        <source>%1 masters tolerate no more failures than %2, and votes can be tied.</source>
+        <translation>%1 个主节点所能承受的故障并不比 %2 个多，而且票数可能对半分。</translation>
+    </message>
+    <message>
+        <source>same run_id at %1</source>
+        <translation>%1 的 run_id 相同</translation>
+    </message>
+    <message>
+        <source>One server is counted twice, so a lock can be acquired without a true majority.</source>
+        <translation>一台服务器投了两次票，多数就不成立。</translation>
+    </message>
+    <message>
+        <source>Specify each independent server once.</source>
+        <translation>每台独立的服务器只写一次。</translation>
+    </message>
+    <message>
+        <source>These masters fail together. If that machine restarts, a majority loses its locks at once.</source>
+        <translation>它们会一起失效：那台机器重启时，多数会同时忘记。</translation>
+    </message>
+    <message>
+        <source>Run the masters on machines that fail independently.</source>
+        <translation>请将主节点放在互不影响的机器上。</translation>
+    </message>
+    <message>
+        <source>The server does not report its status</source>
+        <translation>服务器不告知自身的情况</translation>
+    </message>
+    <message>
+        <source>A server is unreachable</source>
+        <translation>有服务器无法连接</translation>
+    </message>
+    <message>
+        <source>The quorum requires a majority of the masters. Each unreachable master increases the risk that no lock can be acquired.</source>
+        <translation>法定人数需要过半数主节点；每少一个，就更接近于拒绝所有锁。</translation>
+    </message>
+    <message>
+        <source>Locks on this server cannot be acquired or released.</source>
+        <translation>此服务器上的锁既不能获取也不能释放。</translation>
+    </message>
+    <message>
+        <source>Wait until loading finishes, then run the checks again.</source>
+        <translation>等待加载完成，然后再次检查。</translation>
+    </message>
+    <message>
+        <source>Restore the server, or remove it from the deployment.</source>
+        <translation>恢复该服务器，或将其移出部署。</translation>
+    </message>
+    <message>
+        <source>A Sentinel stores no keys, so no locks are found here.</source>
         <translation>它本身没有键：此处找不到任何内容。</translation>
     </message>
     <message>
-        <source>reads are answered, and a script that does nothing is not</source>
-        <translation>读取有应答，而什么也不做的脚本没有应答</translation>
+        <source>reads succeed, but an empty script gets no reply</source>
+        <translation>读取有响应，而什么也不做的脚本没有响应</translation>
     </message>
     <message>
-        <source>Every lock operation hangs until the pause ends (CLIENT PAUSE, or a failover by hand).</source>
+        <source>All lock operations are blocked until the pause ends (CLIENT PAUSE or a manual failover).</source>
         <translation>在暂停结束之前，每个锁操作都会停住（CLIENT PAUSE，或手动故障转移）。</translation>
     </message>
     <message>
-        <source>Use a user of its own with the rights of an observer or an operator: docs/access-rights.md has both.</source>
+        <source>INFO reports loading:1</source>
+        <translation>INFO 显示 loading:1</translation>
+    </message>
+    <message>
+        <source>No lock can be acquired, extended or released until loading finishes.</source>
+        <translation>完成之前无法获取、延长或释放任何锁。</translation>
+    </message>
+    <message>
+        <source>role %1, master_link_status %2, last contact with the master %3 s ago</source>
+        <translation>角色 %1，master_link_status %2，主节点上次的消息在 %3 秒前</translation>
+    </message>
+    <message>
+        <source>A replica cannot grant locks, shows them with a delay, and relies on its master to expire them.</source>
+        <translation>副本不接受锁，显示有延迟，也从不自行使锁过期。</translation>
+    </message>
+    <message>
+        <source>If this server fails, no lock can be acquired or released, and there is no failover.</source>
+        <translation>此服务器不在时，无法获取或释放任何锁，也没有接管者。</translation>
+    </message>
+    <message>
+        <source>Add a replica to this master.</source>
+        <translation>为此主节点增加一个副本。</translation>
+    </message>
+    <message>
+        <source>No action is needed if it is acceptable for locks to be unavailable while the server is down.</source>
+        <translation>若可接受服务器故障时所有锁暂停，则无需处理。</translation>
+    </message>
+    <message>
+        <source>A master in the quorum has replicas</source>
+        <translation>法定人数组的主节点有副本</translation>
+    </message>
+    <message>
+        <source>If a replica that lacks a lock is promoted, its vote is lost or cast twice. Redlock assumes that masters fail independently.</source>
+        <translation>若接管的副本缺少某个锁，这一票就会丢失或投两次；Redlock 依赖于各自独立失效的主节点。</translation>
+    </message>
+    <message>
+        <source>A lock is granted before it is replicated. If the master fails at that moment, the promoted replica can grant the same lock to a second client.</source>
+        <translation>锁在任何副本得到之前就已授予。若主节点此时失效，接管的副本会再次授予：出现两个持有者。</translation>
+    </message>
+    <message>
+        <source>Disable automatic failover for the masters of a quorum.</source>
+        <translation>不要让法定人数组的主节点自动故障转移。</translation>
+    </message>
+    <message>
+        <source>After acquiring a critical lock, wait for a replica and release the lock if none acknowledges it. Alternatively, use fencing tokens or a quorum of independent masters.</source>
+        <translation>获取重要的锁之后等待副本确认，无响应则归还锁；或用栅栏令牌保护资源；或使用由独立主节点组成的法定人数组。</translation>
+    </message>
+    <message>
+        <source>min-replicas-to-write %1, healthy replicas %2</source>
+        <translation>min-replicas-to-write %1，正常的副本 %2</translation>
+    </message>
+    <message>
+        <source>Locks cannot be acquired or released (NOREPLICAS); they can only expire.</source>
+        <translation>锁既不能获取也不能释放（NOREPLICAS），只能等待到期。</translation>
+    </message>
+    <message>
+        <source>Writes on an isolated master</source>
+        <translation>被隔离的主节点是否继续授予锁</translation>
+    </message>
+    <message>
+        <source>An isolated master keeps granting locks</source>
+        <translation>被隔离的主节点会继续授予锁</translation>
+    </message>
+    <message>
+        <source>An isolated master and its replacement can both grant the same lock until the old master learns that it was replaced.</source>
+        <translation>被切断的主节点在得知自己被取代之前仍会授予锁，而其后继者也在授予同样的锁。</translation>
+    </message>
+    <message>
+        <source>Configure the master to refuse writes without a replica. Locks then cannot be acquired or released while no replica is connected.</source>
+        <translation>让它在没有副本时拒绝写入。代价：没有副本时锁既不能获取也不能释放。</translation>
+    </message>
+    <message>
+        <source>Replicas are lagging</source>
+        <translation>副本落后</translation>
+    </message>
+    <message>
+        <source>Changes that a replica has not received, including acquisitions and releases, are lost if it is promoted.</source>
+        <translation>副本接管时，它没有收到的内容会丢失：其后授予的锁，以及释放。</translation>
+    </message>
+    <message>
+        <source>Check the network and the load on the replicas.</source>
+        <translation>查看副本的网络和负载。</translation>
+    </message>
+    <message>
+        <source>Permissions of this user</source>
+        <translation>此用户可以做什么</translation>
+    </message>
+    <message>
+        <source>This user can watch locks</source>
+        <translation>此用户可以监视锁</translation>
+    </message>
+    <message>
+        <source>user %1, checked with ACL DRYRUN</source>
+        <translation>用户 %1（ACL DRYRUN）</translation>
+    </message>
+    <message>
+        <source>This user lacks permissions for watching</source>
+        <translation>此用户无法看到锁的全部</translation>
+    </message>
+    <message>
+        <source>user %1 lacks %2</source>
+        <translation>用户 %1 没有 %2</translation>
+    </message>
+    <message>
+        <source>Without these permissions, locks, holders or releases may be missing from the list.</source>
+        <translation>不允许的就看不到：画面中可能缺少锁、持有者或其释放。</translation>
+    </message>
+    <message>
+        <source>Grant the missing permissions.</source>
+        <translation>授予所缺的权限。</translation>
+    </message>
+    <message>
+        <source>This user lacks optional read permissions</source>
+        <translation>此用户缺少可选的读取权限</translation>
+    </message>
+    <message>
+        <source>Without client|no-touch, reading a key resets its idle time. Without object|refcount, Lockscope cannot determine the age of a lock whose value is a small integer.</source>
+        <translation>没有 client|no-touch 时，读取键会重置其空闲时间。没有 object|refcount 时，Lockscope 无法确定值为小整数的锁的持有时长。</translation>
+    </message>
+    <message>
+        <source>This user can acquire and release locks</source>
+        <translation>此用户可以获取和释放锁</translation>
+    </message>
+    <message>
+        <source>the server does not support %1</source>
+        <translation>服务器没有 %1</translation>
+    </message>
+    <message>
+        <source>This user cannot acquire or release locks</source>
+        <translation>此用户不能获取或释放锁</translation>
+    </message>
+    <message>
+        <source>An observer does not need these permissions, but cannot release a stuck lock during an incident.</source>
+        <translation>作为观察者不需要。但发生事故时它无法释放卡住的锁。</translation>
+    </message>
+    <message>
+        <source>Restore the original command names (rename-command in the configuration file), and restrict access with ACLs instead.</source>
+        <translation>请恢复这些命令的名称（配置文件中的 rename-command），并用 ACL 禁止不需要它们的用户使用。</translation>
+    </message>
+    <message>
+        <source>Grant the missing permissions to operators only.</source>
+        <translation>授予所缺的权限，仅限操作者。</translation>
+    </message>
+    <message>
+        <source>This user has more permissions than locks require</source>
+        <translation>此用户的权限超出锁的需要</translation>
+    </message>
+    <message>
+        <source>user %1 can run FLUSHALL</source>
+        <translation>用户 %1 可以 FLUSHALL</translation>
+    </message>
+    <message>
+        <source>A mistake or a stolen password can delete every lock.</source>
+        <translation>一次失误或密码被盗就可能结束所有锁。</translation>
+    </message>
+    <message>
+        <source>Use a dedicated user with observer or operator permissions. See docs/access-rights.md.</source>
         <translation>请使用单独的用户，并只授予观察者或操作员的权限：两者都在 docs/access-rights.md 中。</translation>
     </message>
     <message>
-        <source>%1 (list of %2)</source>
+        <source>Script time limit</source>
+        <translation>慢脚本的限制</translation>
+    </message>
+    <message>
+        <source>A hung script can be killed</source>
+        <translation>挂起的脚本可以终止</translation>
+    </message>
+    <message>
+        <source>A hung script cannot be killed</source>
+        <translation>挂起的脚本无法终止</translation>
+    </message>
+    <message>
+        <source>A script can hang for a long time before it can be killed</source>
+        <translation>脚本可能挂起很久才能终止</translation>
+    </message>
+    <message>
+        <source>Until the limit is reached, the server responds to no client and ignores SCRIPT KILL. Locks expire in the meantime.</source>
+        <translation>在限制时间之前，服务器不响应任何人，也听不到 SCRIPT KILL：其间锁会过期。</translation>
+    </message>
+    <message>
+        <source>Set the limit to the default of five seconds or less.</source>
+        <translation>设置通常的五秒或更短。</translation>
+    </message>
+    <message>
+        <source>Sentinel quorum</source>
+        <translation>各 Sentinel 能否就故障转移达成一致</translation>
+    </message>
+    <message>
+        <source>If the master fails now, no replica is promoted. No lock can be acquired or released until an operator intervenes.</source>
+        <translation>如果主节点此刻宕机，没有副本会接管：在有人介入之前，任何锁都无法获取或释放。</translation>
+    </message>
+    <message>
+        <source>Restore the missing Sentinels. The reachable Sentinels must form a majority of all known Sentinels and meet the configured quorum. Remove decommissioned Sentinels by resetting each remaining Sentinel in turn.</source>
+        <translation>恢复缺失的 Sentinel：所有曾经已知的 Sentinel 中须有过半数可达，并且达到法定人数。永久离开的必须被遗忘（在每个 Sentinel 上逐一进行）。</translation>
+    </message>
+    <message>
+        <source>A Sentinel is in TILT mode</source>
+        <translation>有一个 Sentinel 处于静止状态（TILT 模式）</translation>
+    </message>
+    <message>
+        <source>This Sentinel does not start failovers or confirm that the master is down. If the master fails now, failover can be delayed by 30 seconds, during which no lock can be acquired.</source>
+        <translation>它既不会发起故障转移，也不会确认主节点已下线。如果主节点现在宕机，副本可能晚半分钟才接管，在此之前无法获取任何锁。</translation>
+    </message>
+    <message>
+        <source>The Sentinel recovers automatically after 30 seconds. Its clock jumped, or it stalled for two seconds. Investigate if this happens again.</source>
+        <translation>平稳 30 秒后它会自行恢复。原因是其所在机器的时钟发生跳变，或进程停顿了两秒；如果反复出现，请查找原因。</translation>
+    </message>
+    <message>
+        <source>A Sentinel in the URI is unreachable</source>
+        <translation>URI 中有一个 Sentinel 无法到达</translation>
+    </message>
+    <message>
+        <source>Clients with the same addresses must rely on the other Sentinels, and a failover has one fewer vote.</source>
+        <translation>配置了相同地址的客户端只能通过其他 Sentinel 找到主节点，故障转移也少了一票。</translation>
+    </message>
+    <message>
+        <source>Restore the Sentinel, or correct the address.</source>
+        <translation>将其恢复，或更正地址。</translation>
+    </message>
+    <message>
+        <source>%1 keys, all scanned</source>
+        <translation>%1 个键，全部看过</translation>
+    </message>
+    <message>
+        <source>a sample of %1 out of about %2 keys, %3 of them read</source>
+        <translation>样本：约 %2 个键中的 %1 个，其中读取了 %3 个</translation>
+    </message>
+    <message>
+        <source>No locks were found</source>
+        <translation>没有看到锁</translation>
+    </message>
+    <message>
+        <source>All locks found have a TTL</source>
+        <translation>看到的锁都有 TTL</translation>
+    </message>
+    <message>
+        <source>If the holder crashes, such a lock is never released and blocks all waiters.</source>
+        <translation>若持有者死亡，这样的锁会永远留下，所有人都在等待。</translation>
+    </message>
+    <message>
+        <source>Configure the library to set a TTL when it acquires the lock. To add a TTL to a stuck lock, use force-release with the add-ttl action.</source>
+        <translation>让库在获取锁时设置 TTL。现在卡住的锁可以在 Lockscope 中补上：强制释放，操作 add-ttl。</translation>
+    </message>
+    <message>
+        <source>Known vulnerabilities</source>
+        <translation>已知安全漏洞</translation>
+    </message>
+    <message>
+        <source>%1: Lockscope has no vulnerability list for this server</source>
+        <translation>%1：Lockscope 没有它的漏洞列表</translation>
+    </message>
+    <message>
+        <source>Check the vendor&apos;s security advisories.</source>
+        <translation>请查看其制造者的公告。</translation>
+    </message>
+    <message>
+        <source>%1 (list dated %2)</source>
         <translation>%1（漏洞清单截至 %2）</translation>
     </message>
     <message>
-        <source>a Lua script may run code on the server</source>
+        <source>it is unknown whether this branch fixes %1</source>
+        <translation>没有资料说明该分支是否修补了 %1</translation>
+    </message>
+    <message>
+        <source>No known vulnerability affects this version</source>
+        <translation>没有涉及此版本的已知安全漏洞</translation>
+    </message>
+    <message>
+        <source>Search for these IDs in the release notes of this branch or the package changelog.</source>
+        <translation>请在该分支的发行说明或软件包的变更日志中查找这些名称。</translation>
+    </message>
+    <message>
+        <source>This version has known vulnerabilities</source>
+        <translation>此版本有已知安全漏洞</translation>
+    </message>
+    <message>
+        <source>%1. Lock libraries release locks with scripts, so disabling EVAL is not a workaround.</source>
+        <translation>%1。锁靠脚本释放，因此不能简单地禁止 EVAL。</translation>
+    </message>
+    <message>
+        <source>No release of this branch has the fixes. Upgrade to a newer branch. Your distribution or provider may have backported the fixes, so check the package changelog.</source>
+        <translation>该分支没有包含修补的版本：请换用更新的分支。发行版或服务商可能已修补而未改变版本号：请查看其软件包的变更日志。</translation>
+    </message>
+    <message>
+        <source>Upgrade to %1 or a later release of this branch. Your distribution or provider may have backported the fixes, so check the package changelog.</source>
+        <translation>请更新到该分支的 %1 或更高版本。发行版或服务商可能已修补而未改变版本号：请查看其软件包的变更日志。</translation>
+    </message>
+    <message>
+        <source>a reply larger than %1 kB</source>
+        <translation>大于 %1 kB 的响应</translation>
+    </message>
+    <message>
+        <source>a Lua script could execute arbitrary code on the server</source>
         <translation>Lua 脚本可能在服务器上运行代码</translation>
     </message>
     <message>
-        <source>anybody who reaches the server may exhaust its memory without a password</source>
+        <source>an unauthenticated client could exhaust the server&apos;s memory</source>
         <translation>能连到服务器的任何人无需密码就可能耗尽其内存</translation>
     </message>
     <message>
-        <source>a user may run code on the server</source>
+        <source>a user could execute arbitrary code on the server</source>
         <translation>用户可能在服务器上运行代码</translation>
     </message>
     <message>
-        <source>anybody who reaches the server may keep others from connecting</source>
+        <source>any client that can reach the server could prevent others from connecting</source>
         <translation>能连到服务器的任何人可能使他人无法连接</translation>
     </message>
     <message>
-        <source>a Lua script may act for another user</source>
+        <source>a Lua script could run as another user</source>
         <translation>Lua 脚本可能以其他用户的身份操作</translation>
     </message>
     <message>
-        <source>a Lua script may read foreign memory or crash the server</source>
+        <source>a Lua script could read out-of-bounds memory or crash the server</source>
         <translation>Lua 脚本可能读取他处内存或使服务器崩溃</translation>
     </message>
     <message>
-        <source>a Lua script may forge answers to others who share its connection</source>
-        <translation>Lua 脚本可能向共用同一连接的其他人伪造应答</translation>
+        <source>a Lua script could forge replies to other users of its connection</source>
+        <translation>Lua 脚本可能向共用同一连接的其他人伪造响应</translation>
     </message>
     <message>
-        <source>anybody who reaches the server may crash it without a password</source>
+        <source>an unauthenticated client could crash the server</source>
         <translation>任何能连到服务器的人无需密码就可能使其崩溃</translation>
     </message>
     <message>
-        <source>a user may read and change what is not their own</source>
+        <source>a user could read and modify other users&apos; data</source>
         <translation>用户可能读取和更改不属于自己的内容</translation>
     </message>
     <message>
-        <source>a crafted database file may run code on the server</source>
+        <source>a crafted database file could execute arbitrary code on the server</source>
         <translation>精心构造的数据库文件可能在服务器上执行代码</translation>
     </message>
     <message>
-        <source>a user may crash the server</source>
+        <source>a user could crash the server</source>
         <translation>用户可能使服务器崩溃</translation>
     </message>
     <message>
-        <source>with TLS, anybody who reaches the server may run code on it</source>
+        <source>with TLS, any client that can reach the server could execute arbitrary code on it</source>
         <translation>使用 TLS 时，能连到服务器的任何人可能在其上运行代码</translation>
     </message>
 </context>
@@ -7574,16 +8174,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>结果</translation>
     </message>
     <message>
-        <source>Progress of the examination</source>
-        <translation>检查的进度</translation>
-    </message>
-    <message>
         <source>Result</source>
         <translation>结论</translation>
-    </message>
-    <message>
-        <source>Examine &amp;again</source>
-        <translation>再次检查(&amp;A)</translation>
     </message>
     <message>
         <source>&amp;Copy as text</source>
@@ -7594,20 +8186,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>导出(&amp;E)…</translation>
     </message>
     <message>
-        <source>Examine the deployment again now (F5)</source>
-        <translation>立即再次检查部署（F5）</translation>
-    </message>
-    <message>
         <source>Show or hide: %1</source>
         <translation>显示或隐藏：%1</translation>
     </message>
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>What the server allows, and what is lost where it does not</source>
-        <translation>服务器允许什么，以及不允许时会失去什么</translation>
     </message>
     <message>
         <source>Not connected</source>
@@ -7618,26 +8202,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>停止(&amp;S)</translation>
     </message>
     <message>
-        <source>Ex&amp;amine</source>
-        <translation>检查(&amp;A)</translation>
-    </message>
-    <message>
-        <source>Asking the server, and looking at a sample of its keys…</source>
-        <translation>正在询问服务器并查看其键的样本…</translation>
-    </message>
-    <message>
-        <source>Not examined yet. The examination only reads, and takes a few seconds.</source>
-        <translation>尚未检查。检查只读取，需要几秒钟。</translation>
-    </message>
-    <message>
-        <source>There is no connection to examine.</source>
-        <translation>没有可检查的连接。</translation>
-    </message>
-    <message>
-        <source>%1. Examined at %2.</source>
-        <translation>%1。检查于 %2。</translation>
-    </message>
-    <message>
         <source>Save the findings</source>
         <translation>保存结果</translation>
     </message>
@@ -7646,8 +8210,44 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>文本 (*.txt);;JSON (*.json)</translation>
     </message>
     <message>
-        <source>The server does not answer at present. It is examined as soon as it does.</source>
-        <translation>服务器目前没有应答。一旦应答，就会进行检查。</translation>
+        <source>Progress of the checks</source>
+        <translation>检查的进度</translation>
+    </message>
+    <message>
+        <source>Check &amp;again</source>
+        <translation>再次检查(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Run the checks again (F5)</source>
+        <translation>立即再次检查部署（F5）</translation>
+    </message>
+    <message>
+        <source>Server permissions, and the effect of each missing one</source>
+        <translation>服务器允许什么，以及不允许时会失去什么</translation>
+    </message>
+    <message>
+        <source>Run chec&amp;ks</source>
+        <translation>检查(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Checking the server and sampling its keys…</source>
+        <translation>正在询问服务器并查看其键的样本…</translation>
+    </message>
+    <message>
+        <source>The checks have not run yet. They are read-only and take a few seconds.</source>
+        <translation>尚未检查。检查只读取，需要几秒钟。</translation>
+    </message>
+    <message>
+        <source>The server is not responding. The checks will run when it does.</source>
+        <translation>服务器目前没有响应。一旦响应，就会进行检查。</translation>
+    </message>
+    <message>
+        <source>Connect to a server to run the checks.</source>
+        <translation>没有可检查的连接。</translation>
+    </message>
+    <message>
+        <source>%1. Checked at %2.</source>
+        <translation>%1。检查于 %2。</translation>
     </message>
 </context>
 <context>
@@ -7729,62 +8329,74 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>正常：%1</translation>
     </message>
     <message>
-        <source>does not tell what it is</source>
-        <translation>不告知自己是什么</translation>
-    </message>
-    <message>
         <source>Is it safe for locks? %1</source>
         <translation>对锁是否安全？%1</translation>
-    </message>
-    <message>
-        <source>What is not allowed here, and what that costs</source>
-        <translation>这里不允许什么，以及代价</translation>
     </message>
     <message>
         <source>%1; in %2</source>
         <translation>%1；用时 %2</translation>
     </message>
+    <message>
+        <source>server type not reported</source>
+        <translation>不告知自己是什么</translation>
+    </message>
+    <message>
+        <source>Missing permissions and their effects</source>
+        <translation>这里不允许什么，以及代价</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Doubts</name>
     <message>
-        <source>its value is data (an object, a list, a text), where a lock has a token</source>
+        <source>its value is data (an object, a list or text) rather than a token</source>
         <translation>其值是数据（对象、列表、文本），而锁应有令牌</translation>
     </message>
     <message>
-        <source>its value is a number: it may count something, or be a setting</source>
+        <source>its value is a number, which may be a counter or a setting</source>
         <translation>其值是数字：可能是计数，也可能是设置</translation>
     </message>
     <message>
-        <source>its value tells how something is and not who has it, and it has no TTL</source>
+        <source>its value is a status rather than a holder, and it has no TTL</source>
         <translation>其值说明的是状态而不是持有者，而且没有 TTL</translation>
     </message>
     <message>
-        <source>its value says that nobody has it</source>
+        <source>its value indicates that it is not held</source>
         <translation>其值表示没有人持有</translation>
     </message>
     <message>
-        <source>its name speaks of a setting or a number about locks</source>
+        <source>its name suggests a lock setting or statistic</source>
         <translation>其名称说的是与锁有关的设置或数字</translation>
     </message>
     <message>
-        <source>its name speaks of something else that has such values: a session, a token, a checksum</source>
+        <source>its name suggests a session, token, checksum or other data that resembles a lock</source>
         <translation>其名称说的是其他带有此类值的东西：会话、令牌、校验和</translation>
     </message>
     <message>
-        <source>lock is only a part of a word in its name, and its value names no holder</source>
+        <source>&apos;lock&apos; is only part of a word in its name, and its value identifies no holder</source>
         <translation>lock 只是其名称中某个词的一部分，且其值没有指明持有者</translation>
     </message>
     <message>
-        <source>its name says nothing of a lock, and it lives for longer than locks usually do</source>
+        <source>its name does not suggest a lock, and its TTL is longer than is usual for locks</source>
         <translation>其名称与锁无关，且存活时间比锁通常更长</translation>
     </message>
     <message>
-        <source>others with such names live for longer than locks do: they seem to hold identifiers</source>
+        <source>the name does not indicate a lock</source>
+        <translation>名称未表明这是锁</translation>
+    </message>
+    <message>
+        <source>the elements may be locked resources rather than holders</source>
+        <translation>这些元素可能是被锁定的资源，而不是持有者</translation>
+    </message>
+    <message>
+        <source>the key is renewed regularly like a lock, but its name and value do not indicate one</source>
+        <translation>该键像锁一样定期续期，但其名称和值未表明这是锁</translation>
+    </message>
+    <message>
+        <source>similar keys live longer than locks usually do, so they probably store identifiers</source>
         <translation>其他同类名称的键比锁存活得更久：它们似乎保存的是标识符</translation>
     </message>
     <message>
-        <source>it has the form of such a lock, and other data has it, too</source>
+        <source>it matches this lock format, but other data can look the same</source>
         <translation>它具有这种锁的形式，但其他数据也有这种形式</translation>
     </message>
 </context>
@@ -7834,10 +8446,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>正在连接…</translation>
     </message>
     <message>
-        <source>The connection is lost; trying again by itself</source>
-        <translation>连接已断开；正在自动重试</translation>
-    </message>
-    <message>
         <source>Not connected</source>
         <translation>未连接</translation>
     </message>
@@ -7846,24 +8454,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>请用“连接”（Ctrl+O）选择服务器。</translation>
     </message>
     <message>
-        <source>No lock matches the filter</source>
-        <translation>没有锁符合筛选条件</translation>
-    </message>
-    <message>
-        <source>Reading the key space…</source>
-        <translation>正在读取键空间…</translation>
-    </message>
-    <message>
-        <source>No lock was found so far.</source>
-        <translation>目前尚未发现锁。</translation>
-    </message>
-    <message>
         <source>No locks at the moment</source>
         <translation>当前没有锁</translation>
-    </message>
-    <message>
-        <source>The sandbox is private to this window: take one yourself with Acquire (Ctrl+N).</source>
-        <translation>沙箱只属于此窗口：可用“获取”（Ctrl+N）自己取得一把锁。</translation>
     </message>
     <message>
         <source>No locks</source>
@@ -7874,30 +8466,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>正在排序…</translation>
     </message>
     <message>
-        <source>Changes are not heard, so that short holds can be missed between two passes.</source>
-        <translation>听不到变化，因此两次扫描之间可能错过短暂的持有。</translation>
-    </message>
-    <message>
-        <source>No lock among the keys that could be read</source>
-        <translation>可读取的键中没有锁</translation>
-    </message>
-    <message>
-        <source>Some keys may be locks: the switch beside the filter shows them.</source>
-        <translation>有些键可能是锁：筛选栏旁的开关可显示它们。</translation>
-    </message>
-    <message>
-        <source>Here is nothing, but %1.</source>
-        <translation>此处什么也没有，只有 %1。</translation>
-    </message>
-    <message>
-        <source>The whole key space was read. Find my locks looks for those with unusual names.</source>
-        <translation>已读取整个键空间。“查找我的锁”可找出名称特殊的锁。</translation>
-    </message>
-    <message>
-        <source>To see how it looks, open the sandbox: Connect (Ctrl+O) has a button for it.</source>
-        <translation>想看看效果，可打开沙箱：“连接”（Ctrl+O）中有相应按钮。</translation>
-    </message>
-    <message>
         <source>No locks to show yet</source>
         <translation>尚无可显示的锁</translation>
     </message>
@@ -7906,23 +8474,75 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>连接到另一台服务器，或试用沙箱。</translation>
     </message>
     <message>
-        <source>Not found yet: %1 % of the keys are unread</source>
+        <source>Connection lost. Reconnecting…</source>
+        <translation>连接已断开；正在自动重试</translation>
+    </message>
+    <message>
+        <source>Not found yet: %1% of the keys remain to be scanned</source>
         <translation>尚未找到：还有 %1 % 的键未读</translation>
     </message>
     <message>
-        <source>Ctrl+K asks the server for one key at once.</source>
+        <source>Press Ctrl+K to look up a key immediately.</source>
         <translation>按 Ctrl+K 可立即向服务器询问一个键。</translation>
     </message>
     <message>
-        <source>Esc in the filter box clears it. Ctrl+K asks the server for a key that is in no list.</source>
+        <source>No locks match the filter</source>
+        <translation>没有锁符合筛选条件</translation>
+    </message>
+    <message>
+        <source>Press Esc in the filter box to clear it, or Ctrl+K to look up a key on the server.</source>
         <translation>在过滤框中按 Esc 可清除过滤。按 Ctrl+K 可向服务器询问不在列表中的键。</translation>
     </message>
     <message>
-        <source>Not known</source>
+        <source>Scanning the keyspace…</source>
+        <translation>正在读取键空间…</translation>
+    </message>
+    <message>
+        <source>No locks found so far.</source>
+        <translation>目前尚未发现锁。</translation>
+    </message>
+    <message>
+        <source>No locks among the readable keys</source>
+        <translation>可读取的键中没有锁</translation>
+    </message>
+    <message>
+        <source>No locks among the keys that were read</source>
+        <translation>已读取的键中没有锁</translation>
+    </message>
+    <message>
+        <source>Deep scan (Shift+F5) also reads the keys that sampling skipped.</source>
+        <translation>深度扫描（Shift+F5）还会读取抽样时跳过的键。</translation>
+    </message>
+    <message>
+        <source>This sandbox is private to the window. Use Acquire (Ctrl+N) to create a lock.</source>
+        <translation>沙箱只属于此窗口：可用“获取”（Ctrl+N）自己取得一把锁。</translation>
+    </message>
+    <message>
+        <source>The scan is complete. Use Find my locks to search for locks with unusual names.</source>
+        <translation>已读取整个键空间。“查找我的锁”可找出名称特殊的锁。</translation>
+    </message>
+    <message>
+        <source>Some keys may be locks. Use the button next to the filter to show them.</source>
+        <translation>有些键可能是锁：筛选栏旁的开关可显示它们。</translation>
+    </message>
+    <message>
+        <source>This database has no locks, but %1.</source>
+        <translation>此处什么也没有，只有 %1。</translation>
+    </message>
+    <message>
+        <source>Lockscope is polling, so short holds between two scans can be missed.</source>
+        <translation>听不到变化，因此两次扫描之间可能错过短暂的持有。</translation>
+    </message>
+    <message>
+        <source>To try Lockscope with demo locks, open the sandbox from Connect (Ctrl+O).</source>
+        <translation>想看看效果，可打开沙箱：“连接”（Ctrl+O）中有相应按钮。</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
         <translation>未知</translation>
     </message>
     <message>
-        <source>There were no locks at that moment</source>
+        <source>No locks were held at that time</source>
         <translation>那一刻没有锁</translation>
     </message>
 </context>
@@ -7968,28 +8588,16 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>权限不足</translation>
     </message>
     <message>
-        <source>no answer in time</source>
-        <translation>未在时限内应答</translation>
-    </message>
-    <message>
         <source>connection lost</source>
         <translation>连接已断开</translation>
     </message>
     <message>
         <source>not a Redis reply</source>
-        <translation>不是 Redis 应答</translation>
-    </message>
-    <message>
-        <source>the server refused</source>
-        <translation>服务器拒绝执行</translation>
+        <translation>不是 Redis 响应</translation>
     </message>
     <message>
         <source>this connection is read-only</source>
         <translation>此连接为只读</translation>
-    </message>
-    <message>
-        <source>the server takes no writes</source>
-        <translation>服务器不接受写入</translation>
     </message>
     <message>
         <source>the server is not ready</source>
@@ -8012,10 +8620,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>该令牌并未持有此锁</translation>
     </message>
     <message>
-        <source>the lock is taken</source>
-        <translation>锁已被占用</translation>
-    </message>
-    <message>
         <source>outcome unknown</source>
         <translation>结果未知</translation>
     </message>
@@ -8028,172 +8632,196 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>无法写入文件</translation>
     </message>
     <message>
-        <source>internal fault</source>
-        <translation>内部错误</translation>
-    </message>
-    <message>
         <source>see --help</source>
         <translation>请参阅 --help</translation>
-    </message>
-    <message>
-        <source>check the host name in the URI and the name service</source>
-        <translation>请检查 URI 中的主机名和域名解析</translation>
-    </message>
-    <message>
-        <source>check that the server runs, listens on this address, and that no firewall is in between</source>
-        <translation>请检查服务器是否在运行、是否监听此地址，以及中间是否有防火墙</translation>
-    </message>
-    <message>
-        <source>check the certificate, cacert= and the host name; a plain port needs redis:// instead of rediss://</source>
-        <translation>请检查证书、cacert= 和主机名；未加密的端口应使用 redis:// 而不是 rediss://</translation>
-    </message>
-    <message>
-        <source>give user and password in the URI, in $REDISCLI_AUTH or with --password-file</source>
-        <translation>请在 URI 中、$REDISCLI_AUTH 中或用 --password-file 提供用户名和密码</translation>
     </message>
     <message>
         <source>the server may be blocked or stopped; try a longer --timeout</source>
         <translation>服务器可能被阻塞或已停止；可尝试更长的 --timeout</translation>
     </message>
     <message>
-        <source>nothing was changed; try again when the connection is back</source>
-        <translation>没有任何更改；请在连接恢复后重试</translation>
-    </message>
-    <message>
-        <source>check that host and port are those of a Redis server</source>
-        <translation>请检查主机和端口是否属于 Redis 服务器</translation>
-    </message>
-    <message>
-        <source>the text above is the server&apos;s own</source>
-        <translation>以上文字由服务器给出</translation>
-    </message>
-    <message>
-        <source>nothing was sent; start without --read-only to write</source>
-        <translation>没有发送任何命令；需要写入时请不带 --read-only 启动</translation>
-    </message>
-    <message>
         <source>connect to the master, or wait for its replicas</source>
         <translation>请连接主节点，或等待其副本</translation>
-    </message>
-    <message>
-        <source>wait until the server has loaded its data or found its master</source>
-        <translation>请等待服务器载入数据或找到其主节点</translation>
-    </message>
-    <message>
-        <source>a script blocks the server; SCRIPT KILL ends one that wrote nothing</source>
-        <translation>有脚本阻塞了服务器；SCRIPT KILL 可以结束尚未写入的脚本</translation>
-    </message>
-    <message>
-        <source>locks can still be released; acquiring needs free memory</source>
-        <translation>仍可释放锁；获取锁需要空闲内存</translation>
-    </message>
-    <message>
-        <source>look who holds it now before you act</source>
-        <translation>操作之前请先查看它现在由谁持有</translation>
-    </message>
-    <message>
-        <source>wait with --wait, or ask the holder</source>
-        <translation>请用 --wait 等待，或询问持有者</translation>
-    </message>
-    <message>
-        <source>the command may have run; look at the lock before you decide, it was not sent again</source>
-        <translation>命令可能已经执行；决定之前请先查看该锁，命令没有重发</translation>
-    </message>
-    <message>
-        <source>start it again if you still need it</source>
-        <translation>如果仍然需要，请重新开始</translation>
     </message>
     <message>
         <source>check free space and permissions</source>
         <translation>请检查可用空间和权限</translation>
     </message>
     <message>
-        <source>please report it with the log</source>
-        <translation>请附上日志报告此问题</translation>
-    </message>
-    <message>
-        <source>writes to production are not armed</source>
-        <translation>生产环境的写入未解锁</translation>
-    </message>
-    <message>
-        <source>the lease is over</source>
-        <translation>租约已结束</translation>
-    </message>
-    <message>
         <source>no quorum</source>
         <translation>未达法定数</translation>
-    </message>
-    <message>
-        <source>nothing was sent; arm the writes first: --arm, or Arm writes in the window</source>
-        <translation>没有发送任何内容；请先解锁写入：--arm，或窗口中的“解锁写入”</translation>
-    </message>
-    <message>
-        <source>somebody else may hold the lock by now; choose a longer TTL, or renew earlier</source>
-        <translation>锁可能已被他人持有；请选择更长的 TTL 或更早续期</translation>
-    </message>
-    <message>
-        <source>bring the masters back that failed; more than half of them must answer</source>
-        <translation>请恢复失效的主节点；必须有超过半数应答</translation>
-    </message>
-    <message>
-        <source>there is no such key</source>
-        <translation>没有这个键</translation>
     </message>
     <message>
         <source>cannot read the file</source>
         <translation>无法读取文件</translation>
     </message>
     <message>
-        <source>nobody holds it: it was released, has expired, or has another name or database</source>
-        <translation>无人持有：已释放、已过期，或名称或数据库不同</translation>
-    </message>
-    <message>
         <source>ssh failed</source>
         <translation>ssh 失败</translation>
-    </message>
-    <message>
-        <source>try ssh by hand to the same host: it must get in without a question (agent, key, known host)</source>
-        <translation>请手动用 ssh 连接同一主机：必须无需询问即可登录（代理、密钥、已知主机）</translation>
-    </message>
-    <message>
-        <source>check its name, its permissions and its text</source>
-        <translation>请检查其名称、权限和内容</translation>
-    </message>
-    <message>
-        <source>ask for the missing ACL rule; docs/access-rights.md lists what an observer and an operator need</source>
-        <translation>请申请缺少的 ACL 规则；docs/access-rights.md 列出了观察者和操作员所需的权限</translation>
-    </message>
-    <message>
-        <source>check what was typed</source>
-        <translation>检查输入的内容</translation>
-    </message>
-    <message>
-        <source>give user and password</source>
-        <translation>提供用户和密码</translation>
     </message>
     <message>
         <source>the server may be blocked or stopped</source>
         <translation>服务器可能被阻塞或已停止</translation>
     </message>
     <message>
-        <source>nothing was sent; connect again without the box Read-only to write</source>
+        <source>timed out</source>
+        <translation>未在时限内响应</translation>
+    </message>
+    <message>
+        <source>the server refused the command</source>
+        <translation>服务器拒绝执行</translation>
+    </message>
+    <message>
+        <source>writes to production are not enabled</source>
+        <translation>生产环境的写入未解锁</translation>
+    </message>
+    <message>
+        <source>the server does not accept writes</source>
+        <translation>服务器不接受写入</translation>
+    </message>
+    <message>
+        <source>no such key</source>
+        <translation>没有这个键</translation>
+    </message>
+    <message>
+        <source>the lock is already held</source>
+        <translation>锁已被占用</translation>
+    </message>
+    <message>
+        <source>the lease has expired</source>
+        <translation>租约已过期</translation>
+    </message>
+    <message>
+        <source>internal error</source>
+        <translation>内部错误</translation>
+    </message>
+    <message>
+        <source>check the input</source>
+        <translation>检查输入的内容</translation>
+    </message>
+    <message>
+        <source>enter a username and password</source>
+        <translation>提供用户和密码</translation>
+    </message>
+    <message>
+        <source>nothing was sent; to write, reconnect with Read-only turned off</source>
         <translation>没有发送任何命令；取消勾选“只读”后重新连接即可写入</translation>
     </message>
     <message>
-        <source>nothing was sent; arm the writes first (Ctrl+Shift+W)</source>
+        <source>nothing was sent; enable writes first (Ctrl+Shift+W)</source>
         <translation>没有发送任何命令；请先开放写入 (Ctrl+Shift+W)</translation>
     </message>
     <message>
-        <source>this version cannot do it</source>
+        <source>this version does not support it</source>
         <translation>此版本无法做到</translation>
     </message>
     <message>
-        <source>wait for it, or ask the holder</source>
+        <source>wait for the lock, or contact the holder</source>
         <translation>等待它，或请求持有者</translation>
     </message>
     <message>
-        <source>it takes another server, file, program or setting</source>
+        <source>check the host name in the URI, and DNS</source>
+        <translation>请检查 URI 中的主机名和域名解析</translation>
+    </message>
+    <message>
+        <source>check that the server is running, listens on this address, and is not blocked by a firewall</source>
+        <translation>请检查服务器是否在运行、是否监听此地址，以及中间是否有防火墙</translation>
+    </message>
+    <message>
+        <source>check the certificate, cacert= and the host name; for a port without TLS, use redis:// instead of rediss://</source>
+        <translation>请检查证书、cacert= 和主机名；未加密的端口应使用 redis:// 而不是 rediss://</translation>
+    </message>
+    <message>
+        <source>run ssh to the same host manually: it must connect without prompting (check the agent, key and known hosts)</source>
+        <translation>请手动用 ssh 连接同一主机：必须无需询问即可登录（代理、密钥、已知主机）</translation>
+    </message>
+    <message>
+        <source>provide the username and password in the URI, in $REDISCLI_AUTH or with --password-file</source>
+        <translation>请在 URI 中、$REDISCLI_AUTH 中或用 --password-file 提供用户名和密码</translation>
+    </message>
+    <message>
+        <source>ask an administrator for the missing ACL permission; docs/access-rights.md lists the permissions for observers and operators</source>
+        <translation>请申请缺少的 ACL 规则；docs/access-rights.md 列出了观察者和操作员所需的权限</translation>
+    </message>
+    <message>
+        <source>nothing was changed; try again when the connection is restored</source>
+        <translation>没有任何更改；请在连接恢复后重试</translation>
+    </message>
+    <message>
+        <source>check that the host and port belong to a Redis server</source>
+        <translation>请检查主机和端口是否属于 Redis 服务器</translation>
+    </message>
+    <message>
+        <source>check the key and the server&apos;s state</source>
+        <translation>请检查该键和服务器的状态</translation>
+    </message>
+    <message>
+        <source>nothing was sent; to write, run without --read-only</source>
+        <translation>没有发送任何命令；需要写入时请不带 --read-only 启动</translation>
+    </message>
+    <message>
+        <source>nothing was sent; enable writes first with --arm, or with Enable writes in the window</source>
+        <translation>没有发送任何内容；请先启用写入：--arm，或窗口中的“启用写入”</translation>
+    </message>
+    <message>
+        <source>wait until the server has loaded its data or reconnected to its master</source>
+        <translation>请等待服务器载入数据或找到其主节点</translation>
+    </message>
+    <message>
+        <source>a script is blocking the server; SCRIPT KILL stops a script that has not written anything</source>
+        <translation>有脚本阻塞了服务器；SCRIPT KILL 可以结束尚未写入的脚本</translation>
+    </message>
+    <message>
+        <source>locks can still be released; acquiring requires free memory</source>
+        <translation>仍可释放锁；获取锁需要空闲内存</translation>
+    </message>
+    <message>
+        <source>this requires a different server, file, program or setting</source>
         <translation>需要另换服务器、文件、程序或设置</translation>
+    </message>
+    <message>
+        <source>check the current holder before you continue</source>
+        <translation>操作之前请先查看它现在由谁持有</translation>
+    </message>
+    <message>
+        <source>the lock was released, has expired, or has a different name or database</source>
+        <translation>无人持有：已释放、已过期，或名称或数据库不同</translation>
+    </message>
+    <message>
+        <source>use --wait, or contact the holder</source>
+        <translation>请用 --wait 等待，或询问持有者</translation>
+    </message>
+    <message>
+        <source>another client may now hold the lock; use a longer TTL, or renew earlier</source>
+        <translation>锁可能已被他人持有；请选择更长的 TTL 或更早续期</translation>
+    </message>
+    <message>
+        <source>restore the failed masters; a majority must be reachable</source>
+        <translation>请恢复失效的主节点；必须有超过半数响应</translation>
+    </message>
+    <message>
+        <source>the command may have run and was not retried; check the lock before you continue</source>
+        <translation>命令可能已经执行；决定之前请先查看该锁，命令没有重发</translation>
+    </message>
+    <message>
+        <source>run the command again if needed</source>
+        <translation>如果仍然需要，请重新开始</translation>
+    </message>
+    <message>
+        <source>check the file&apos;s name, permissions and contents</source>
+        <translation>请检查其名称、权限和内容</translation>
+    </message>
+    <message>
+        <source>please report this error and include the log</source>
+        <translation>请附上日志报告此问题</translation>
+    </message>
+    <message>
+        <source>a function is blocking the server; FUNCTION KILL stops it unless it has already written data</source>
+        <translation>有函数正在阻塞服务器；若其尚未写入数据，可用 FUNCTION KILL 停止</translation>
+    </message>
+    <message>
+        <source>a long-running command is blocking the server; wait until it finishes</source>
+        <translation>有长时间运行的命令正在阻塞服务器；请等待其完成</translation>
     </message>
 </context>
 <context>
@@ -8211,40 +8839,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>关闭（&amp;C）</translation>
     </message>
     <message>
-        <source>Lock families</source>
-        <translation>锁家族</translation>
-    </message>
-    <message>
-        <source>&amp;All families</source>
-        <translation>所有家族（&amp;A）</translation>
-    </message>
-    <message>
         <source>&amp;Your declarations</source>
         <translation>您的声明（&amp;Y）</translation>
     </message>
     <message>
-        <source>Find a library, a family or a key</source>
-        <translation>查找库、家族或键</translation>
-    </message>
-    <message>
-        <source>All families</source>
-        <translation>所有家族</translation>
-    </message>
-    <message>
-        <source>Family</source>
-        <translation>家族</translation>
-    </message>
-    <message>
-        <source>From</source>
-        <translation>来源</translation>
-    </message>
-    <message>
         <source>Libraries</source>
         <translation>库</translation>
-    </message>
-    <message>
-        <source>Faults</source>
-        <translation>错误</translation>
     </message>
     <message>
         <source>built in</source>
@@ -8260,60 +8860,88 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     </message>
     <message>
         <source>Lease and renewal</source>
-        <translation>租约与续约</translation>
+        <translation>租约与续期</translation>
     </message>
     <message>
         <source>Force-release</source>
         <translation>强制释放</translation>
     </message>
     <message>
-        <source>The holder afterwards</source>
-        <translation>之后的持有者</translation>
-    </message>
-    <message>
-        <source>This file is no UTF-8 text: it cannot be edited here.</source>
-        <translation>此文件不是 UTF-8 文本：无法在此编辑。</translation>
-    </message>
-    <message>
         <source>There is no families file yet.</source>
-        <translation>还没有家族文件。</translation>
-    </message>
-    <message>
-        <source>Saving makes one. The examples do nothing while they are comments.</source>
-        <translation>保存即可创建。示例在注释状态下不起作用。</translation>
+        <translation>还没有锁库文件。</translation>
     </message>
     <message>
         <source>Line %1: %2</source>
         <translation>第 %1 行：%2</translation>
     </message>
+    <message>
+        <source>Lock libraries</source>
+        <translation>锁库</translation>
+    </message>
+    <message>
+        <source>&amp;All libraries</source>
+        <translation>所有锁库（&amp;A）</translation>
+    </message>
+    <message>
+        <source>Search by library, family name or key</source>
+        <translation>查找库、锁库或键</translation>
+    </message>
+    <message>
+        <source>All libraries</source>
+        <translation>所有锁库</translation>
+    </message>
+    <message>
+        <source>Library</source>
+        <translation>锁库</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>来源</translation>
+    </message>
+    <message>
+        <source>Errors</source>
+        <translation>错误</translation>
+    </message>
+    <message>
+        <source>Effect on the holder</source>
+        <translation>之后的持有者</translation>
+    </message>
+    <message>
+        <source>This file is not valid UTF-8 and cannot be edited here.</source>
+        <translation>此文件不是 UTF-8 文本：无法在此编辑。</translation>
+    </message>
+    <message>
+        <source>Saving creates the file. The examples have no effect until you uncomment them.</source>
+        <translation>保存即可创建。示例在注释状态下不起作用。</translation>
+    </message>
     <message numerus="yes">
-        <source>Saved; %Ln families of yours are in use.</source>
+        <source>Saved. %Ln of your families are active.</source>
         <translation>
-            <numerusform>已保存；您的 %Ln 个家族已投入使用。</numerusform>
+            <numerusform>已保存；您的 %Ln 个锁库已投入使用。</numerusform>
         </translation>
     </message>
     <message>
-        <source>The file has been changed by somebody else meanwhile.</source>
+        <source>The file was changed by another program.</source>
         <translation>文件已被他人更改。</translation>
     </message>
     <message>
-        <source>Save replaces it with what stands here; Revert shows it.</source>
+        <source>Save overwrites those changes. Revert loads them.</source>
         <translation>“保存”会以此处内容替换文件；“还原”会显示文件内容。</translation>
     </message>
     <message>
-        <source>Mend the faults first: a file with faults would not be used</source>
+        <source>Fix the errors first: a file with errors cannot be loaded</source>
         <translation>请先改正错误：有错误的文件不会被使用</translation>
     </message>
     <message>
-        <source>Writes the file and puts it to use (%1)</source>
+        <source>Save and apply the file (%1)</source>
         <translation>写入文件并投入使用（%1）</translation>
     </message>
     <message>
-        <source>Your changes are not saved.</source>
+        <source>You have unsaved changes.</source>
         <translation>您的更改尚未保存。</translation>
     </message>
     <message>
-        <source>Save keeps them; closing once more throws them away.</source>
+        <source>Click Save to keep them, or close again to discard them.</source>
         <translation>“保存”会保留更改；再次关闭则会丢弃更改。</translation>
     </message>
 </context>
@@ -8326,32 +8954,20 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         </translation>
     </message>
     <message>
-        <source>Your families file is in use; does it say what you mean?</source>
-        <translation>您的家族文件已生效；它表达的是您的意思吗？</translation>
+        <source>Your families file is active, but has warnings.</source>
+        <translation>您的锁库文件已生效；它表达的是您的意思吗？</translation>
     </message>
     <message>
-        <source>Your families file has faults; what it declared before stays in use.</source>
-        <translation>您的家族文件有错误；之前声明的内容继续使用。</translation>
+        <source>Your families file has errors. The previous declarations remain active.</source>
+        <translation>您的锁库文件有错误；之前声明的内容继续使用。</translation>
     </message>
     <message>
-        <source>Your families file has faults and is not in use.</source>
-        <translation>您的家族文件有错误，未被使用。</translation>
+        <source>Your families file has errors and was not loaded.</source>
+        <translation>您的锁库文件有错误，未被使用。</translation>
     </message>
 </context>
 <context>
     <name>lockscope::FamilyFile</name>
-    <message>
-        <source>the key has another type</source>
-        <translation>键是另一种类型</translation>
-    </message>
-    <message>
-        <source>the token does not look as it was declared</source>
-        <translation>令牌与所声明的形式不符</translation>
-    </message>
-    <message>
-        <source>no holder where it was declared</source>
-        <translation>声明的位置没有持有者</translation>
-    </message>
     <message>
         <source>the key has no TTL</source>
         <translation>键没有 TTL</translation>
@@ -8370,39 +8986,15 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     </message>
     <message>
         <source>&apos;%1&apos; is a built-in family: choose another name</source>
-        <translation>“%1”是内置家族：请另选名称</translation>
-    </message>
-    <message>
-        <source>there is no family &apos;%1&apos;</source>
-        <translation>没有家族“%1”</translation>
+        <translation>“%1”是内置锁库：请另选名称</translation>
     </message>
     <message>
         <source>the line is longer than 8192 bytes</source>
         <translation>此行超过 8192 字节</translation>
     </message>
     <message>
-        <source>a section is [family NAME] or [owner NAME]; a name has up to 40 letters, digits, -, _ and .</source>
-        <translation>小节应为 [family NAME] 或 [owner NAME]；名称最多 40 个字母、数字、-、_ 和 .</translation>
-    </message>
-    <message>
-        <source>the family &apos;%1&apos; is declared in line %2 already</source>
-        <translation>家族“%1”已在第 %2 行声明</translation>
-    </message>
-    <message>
         <source>more than %1 families</source>
-        <translation>家族多于 %1 个</translation>
-    </message>
-    <message>
-        <source>a line is KEY = VALUE, [SECTION] or # a comment</source>
-        <translation>一行应为 KEY = VALUE、[SECTION] 或 # 注释</translation>
-    </message>
-    <message>
-        <source>this belongs into a section: begin with [family NAME]</source>
-        <translation>这属于某个小节：请以 [family NAME] 开始</translation>
-    </message>
-    <message>
-        <source>so many names of families were declared since the start that none is left: start anew</source>
-        <translation>自启动以来声明过的家族名称太多，已无可用编号：请重新启动</translation>
+        <translation>锁库多于 %1 个</translation>
     </message>
     <message>
         <source>declared in %1, line %2</source>
@@ -8417,40 +9009,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>未知的键“%1”</translation>
     </message>
     <message>
-        <source>&apos;%1&apos; is in line %2 already</source>
-        <translation>“%1”已在第 %2 行出现</translation>
-    </message>
-    <message>
         <source>&apos;%1&apos; has no value</source>
         <translation>“%1”没有值</translation>
-    </message>
-    <message>
-        <source>&apos;%1&apos; is one of: %2</source>
-        <translation>“%1”只能是：%2</translation>
-    </message>
-    <message>
-        <source>this has to be UTF-8 of at most 500 bytes</source>
-        <translation>这必须是最多 500 字节的 UTF-8</translation>
-    </message>
-    <message>
-        <source>the regular expression: %1, at character %2</source>
-        <translation>正则表达式：%1，位于第 %2 个字符</translation>
-    </message>
-    <message>
-        <source>this matches any key: at least one character has to be literal</source>
-        <translation>这会匹配任何键：至少要有一个固定字符</translation>
-    </message>
-    <message>
-        <source>&apos;token&apos; is one of: %1, or /a regular expression/</source>
-        <translation>“token”只能是：%1，或 /正则表达式/</translation>
-    </message>
-    <message>
-        <source>&apos;confidence&apos; is a number from 0.5 to 1</source>
-        <translation>“confidence”是 0.5 到 1 之间的数</translation>
-    </message>
-    <message>
-        <source>&apos;wake-ttl&apos; is a number of milliseconds, 1 to 86400000</source>
-        <translation>“wake-ttl”是毫秒数，1 到 86400000</translation>
     </message>
     <message>
         <source>the regular expression has no named group; for example: ^(?&lt;host&gt;[^:]+):(?&lt;pid&gt;\d+)$</source>
@@ -8461,72 +9021,140 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>%1 第 %2 行的所有者模式</translation>
     </message>
     <message>
-        <source>this is the lock itself</source>
-        <translation>这就是锁本身</translation>
-    </message>
-    <message>
         <source>this section has no &apos;pattern&apos;</source>
         <translation>此小节没有“pattern”</translation>
     </message>
     <message>
         <source>this family has no &apos;key&apos;</source>
-        <translation>此家族没有“key”</translation>
-    </message>
-    <message>
-        <source>&apos;%1&apos; goes only with %2</source>
-        <translation>“%1”只能与 %2 一起使用</translation>
-    </message>
-    <message>
-        <source>a \ at the end</source>
-        <translation>末尾有一个 \</translation>
-    </message>
-    <message>
-        <source>\x needs two hexadecimal digits</source>
-        <translation>\x 需要两位十六进制数字</translation>
-    </message>
-    <message>
-        <source>&apos;&lt;&apos; begins a placeholder like &lt;name&gt;: letters, digits, - and _; write \&lt; for the sign itself</source>
-        <translation>“&lt;”开始一个占位符，如 &lt;name&gt;：字母、数字、- 和 _；要写此符号本身请用 \&lt;</translation>
-    </message>
-    <message>
-        <source>&lt;key&gt; is the whole key: choose another name</source>
-        <translation>&lt;key&gt; 是整个键：请另选名称</translation>
-    </message>
-    <message>
-        <source>the placeholder &lt;%1&gt; stands there twice</source>
-        <translation>占位符 &lt;%1&gt; 出现了两次</translation>
-    </message>
-    <message>
-        <source>&apos;[&apos; without &apos;]&apos;; write \[ for the sign</source>
-        <translation>“[”没有对应的“]”；要写此符号本身请用 \[</translation>
-    </message>
-    <message>
-        <source>a pattern has 1 to 1024 characters</source>
-        <translation>模式有 1 到 1024 个字符</translation>
-    </message>
-    <message>
-        <source>the placeholder &lt;%1&gt; is not in every key pattern of this family; there is always &lt;key&gt;</source>
-        <translation>占位符 &lt;%1&gt; 并非出现在此家族的每个键模式中；&lt;key&gt; 总是可用</translation>
+        <translation>此锁库没有“key”</translation>
     </message>
     <message>
         <source>a name is missing</source>
         <translation>缺少名称</translation>
     </message>
     <message>
-        <source>there is something that nobody sees: %1. Take it away; where it belongs to the name, write its bytes as \xHH</source>
+        <source>the key has a different type</source>
+        <translation>键是另一种类型</translation>
+    </message>
+    <message>
+        <source>the token does not match the declared format</source>
+        <translation>令牌与所声明的形式不符</translation>
+    </message>
+    <message>
+        <source>no holder was found at the declared location</source>
+        <translation>声明的位置没有持有者</translation>
+    </message>
+    <message>
+        <source>unknown family &apos;%1&apos;</source>
+        <translation>没有锁库“%1”</translation>
+    </message>
+    <message>
+        <source>a section must be [family NAME] or [owner NAME]; a name can have up to 40 letters, digits, -, _ and .</source>
+        <translation>小节应为 [family NAME] 或 [owner NAME]；名称最多 40 个字母、数字、-、_ 和 .</translation>
+    </message>
+    <message>
+        <source>the family &apos;%1&apos; is already declared on line %2</source>
+        <translation>锁库“%1”已在第 %2 行声明</translation>
+    </message>
+    <message>
+        <source>expected KEY = VALUE, [SECTION] or a # comment</source>
+        <translation>一行应为 KEY = VALUE、[SECTION] 或 # 注释</translation>
+    </message>
+    <message>
+        <source>this line must be inside a section: start with [family NAME]</source>
+        <translation>这属于某个小节：请以 [family NAME] 开始</translation>
+    </message>
+    <message>
+        <source>too many family names have been declared since startup: restart Lockscope</source>
+        <translation>自启动以来声明过的锁库名称太多，已无可用编号：请重新启动</translation>
+    </message>
+    <message>
+        <source>the line contains an invisible character: %1. Remove it, or write its bytes as \xHH if it is part of the name</source>
         <translation>存在看不见的内容：%1。请去掉它；若它属于名称，请将其字节写作 \xHH</translation>
     </message>
     <message>
-        <source>there is %1: save the file as UTF-8; where it belongs to the name, write it as \xHH</source>
+        <source>the line contains %1: save the file as UTF-8, or write the byte as \xHH if it is part of the name</source>
         <translation>存在 %1：请将文件保存为 UTF-8；若它属于名称，请写作 \xHH</translation>
     </message>
     <message>
-        <source>&apos;length&apos; is a number of bytes, 0 to 1024, or two with a - between them</source>
+        <source>&apos;%1&apos; is already set on line %2</source>
+        <translation>“%1”已在第 %2 行出现</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; must be one of: %2</source>
+        <translation>“%1”只能是：%2</translation>
+    </message>
+    <message>
+        <source>the value must be valid UTF-8 of at most 500 bytes</source>
+        <translation>这必须是最多 500 字节的 UTF-8</translation>
+    </message>
+    <message>
+        <source>invalid regular expression: %1, at character %2</source>
+        <translation>正则表达式：%1，位于第 %2 个字符</translation>
+    </message>
+    <message>
+        <source>&apos;token&apos; must be one of: %1, or /a regular expression/</source>
+        <translation>“token”只能是：%1，或 /正则表达式/</translation>
+    </message>
+    <message>
+        <source>&apos;length&apos; must be a number of bytes from 0 to 1024, or a range such as 16-32</source>
         <translation>“length”是字节数，0 到 1024，或用 - 连接的两个数</translation>
     </message>
     <message>
-        <source>&apos;script&apos; is its SHA1, what it does, a comma and the version</source>
+        <source>&apos;confidence&apos; must be a number from 0.5 to 1</source>
+        <translation>“confidence”是 0.5 到 1 之间的数</translation>
+    </message>
+    <message>
+        <source>&apos;script&apos; must be a SHA1, a description, a comma and a version</source>
         <translation>“script”的写法是：SHA1、用途、逗号、版本</translation>
+    </message>
+    <message>
+        <source>&apos;wake-ttl&apos; must be from 1 to 86400000 milliseconds</source>
+        <translation>“wake-ttl”是毫秒数，1 到 86400000</translation>
+    </message>
+    <message>
+        <source>this name refers to the lock itself</source>
+        <translation>这就是锁本身</translation>
+    </message>
+    <message>
+        <source>this pattern matches every key: at least one character must be literal</source>
+        <translation>这会匹配任何键：至少要有一个固定字符</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; can be used only with %2</source>
+        <translation>“%1”只能与 %2 一起使用</translation>
+    </message>
+    <message>
+        <source>the pattern ends with a \</source>
+        <translation>末尾有一个 \</translation>
+    </message>
+    <message>
+        <source>\x must be followed by two hexadecimal digits</source>
+        <translation>\x 需要两位十六进制数字</translation>
+    </message>
+    <message>
+        <source>&apos;&lt;&apos; starts a placeholder such as &lt;name&gt;, made of letters, digits, - and _; write \&lt; for a literal &apos;&lt;&apos;</source>
+        <translation>“&lt;”开始一个占位符，如 &lt;name&gt;：字母、数字、- 和 _；要写此符号本身请用 \&lt;</translation>
+    </message>
+    <message>
+        <source>&lt;key&gt; is reserved for the whole key: choose another name</source>
+        <translation>&lt;key&gt; 是整个键：请另选名称</translation>
+    </message>
+    <message>
+        <source>the placeholder &lt;%1&gt; appears twice</source>
+        <translation>占位符 &lt;%1&gt; 出现了两次</translation>
+    </message>
+    <message>
+        <source>&apos;[&apos; has no closing &apos;]&apos;; write \[ for a literal bracket</source>
+        <translation>“[”没有对应的“]”；要写此符号本身请用 \[</translation>
+    </message>
+    <message>
+        <source>a pattern must have 1 to 1024 characters</source>
+        <translation>模式有 1 到 1024 个字符</translation>
+    </message>
+    <message>
+        <source>the placeholder &lt;%1&gt; does not appear in every key pattern of this family; &lt;key&gt; is always available</source>
+        <translation>占位符 &lt;%1&gt; 并非出现在此锁库的每个键模式中；&lt;key&gt; 总是可用</translation>
     </message>
 </context>
 <context>
@@ -8536,32 +9164,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>匹配</translation>
     </message>
     <message>
-        <source>belongs to a lock of another family</source>
-        <translation>属于另一家族的锁</translation>
-    </message>
-    <message>
-        <source>%1 is surer of it</source>
-        <translation>%1 更为确定</translation>
-    </message>
-    <message>
-        <source>&amp;Look again</source>
-        <translation>再次查看（&amp;L）</translation>
-    </message>
-    <message>
-        <source>Looking for matches</source>
-        <translation>正在查找匹配的键</translation>
-    </message>
-    <message>
         <source>Keys that the declarations match</source>
         <translation>与声明匹配的键</translation>
     </message>
     <message>
         <source>Key</source>
         <translation>键</translation>
-    </message>
-    <message>
-        <source>Family</source>
-        <translation>家族</translation>
     </message>
     <message>
         <source>Verdict</source>
@@ -8580,28 +9188,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>TTL</translation>
     </message>
     <message>
-        <source>Of the declarations before the faults:</source>
-        <translation>出现错误之前的声明的结果：</translation>
-    </message>
-    <message>
-        <source>Matches are shown when the faults are mended.</source>
-        <translation>改正错误后会显示匹配的键。</translation>
-    </message>
-    <message>
-        <source>No family is declared yet. An example: take away the # at the beginning of its lines.</source>
-        <translation>尚未声明任何家族。试试示例：去掉各行开头的 #。</translation>
-    </message>
-    <message>
         <source>Connect to a server to see which of its keys match.</source>
         <translation>连接服务器即可查看哪些键匹配。</translation>
-    </message>
-    <message>
-        <source>Looking at a sample of the keys…</source>
-        <translation>正在查看部分键…</translation>
-    </message>
-    <message>
-        <source>Another look has ended this one.</source>
-        <translation>另一次查看结束了这一次。</translation>
     </message>
     <message>
         <source>%L1 of %L2 keys scanned</source>
@@ -8615,10 +9203,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <source>Complete: %1, %2</source>
         <translation>完整：%1，%2</translation>
     </message>
-    <message>
-        <source>Only a sample: %1, %2</source>
-        <translation>只是抽样：%1，%2</translation>
-    </message>
     <message numerus="yes">
         <source>%1 and %Ln more</source>
         <translation>
@@ -8630,90 +9214,98 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>无</translation>
     </message>
     <message>
-        <source>No key has a name of these families: %1</source>
-        <translation>没有键的名称属于这些家族：%1</translation>
+        <source>belongs to a lock of another library</source>
+        <translation>属于另一锁库的锁</translation>
+    </message>
+    <message>
+        <source>%1 is a better match</source>
+        <translation>%1 更为确定</translation>
+    </message>
+    <message>
+        <source>Search a&amp;gain</source>
+        <translation>再次查看（&amp;L）</translation>
+    </message>
+    <message>
+        <source>Searching for matches</source>
+        <translation>正在查找匹配的键</translation>
+    </message>
+    <message>
+        <source>Library</source>
+        <translation>锁库</translation>
+    </message>
+    <message>
+        <source>Matches for the last valid declarations:</source>
+        <translation>出现错误之前的声明的结果：</translation>
+    </message>
+    <message>
+        <source>Fix the errors to see matches.</source>
+        <translation>改正错误后会显示匹配的键。</translation>
+    </message>
+    <message>
+        <source>No families are declared yet. To try the example, remove the # at the start of its lines.</source>
+        <translation>尚未声明任何锁库。试试示例：去掉各行开头的 #。</translation>
+    </message>
+    <message>
+        <source>Sampling keys…</source>
+        <translation>正在查看部分键…</translation>
+    </message>
+    <message>
+        <source>This search was replaced by a newer one.</source>
+        <translation>另一次查看结束了这一次。</translation>
+    </message>
+    <message>
+        <source>Sample only: %1, %2</source>
+        <translation>只是抽样：%1，%2</translation>
+    </message>
+    <message>
+        <source>No key matches these families: %1</source>
+        <translation>没有键的名称属于这些锁库：%1</translation>
     </message>
 </context>
 <context>
     <name>lockscope::FaultButtons</name>
     <message>
-        <source>Faults by hand</source>
+        <source>Manual faults</source>
         <translation>手动故障</translation>
     </message>
     <message>
-        <source>Do harm now:</source>
-        <translation>立即制造故障：</translation>
+        <source>Inject fault:</source>
+        <translation>注入故障：</translation>
     </message>
     <message>
-        <source>While a run goes on</source>
+        <source>Available during a run</source>
         <translation>仅在运行进行时</translation>
     </message>
     <message>
-        <source>It touches the server: only for a sandbox</source>
+        <source>This fault disrupts the server and is available only in a sandbox</source>
         <translation>会触及服务器：仅限沙箱</translation>
     </message>
     <message>
-        <source>Tick “Be ready for network faults by button” before the start</source>
-        <translation>请在开始前勾选“准备好用按钮制造网络故障”</translation>
+        <source>Select “Allow manual network faults” before you start the run</source>
+        <translation>请在开始运行前选中“允许手动注入网络故障”</translation>
     </message>
 </context>
 <context>
     <name>lockscope::FaultEditor</name>
     <message>
-        <source>Begins at</source>
-        <translation>开始于</translation>
-    </message>
-    <message>
         <source>at 1s</source>
         <translation>1s 时</translation>
-    </message>
-    <message>
-        <source>Lasts for</source>
-        <translation>持续</translation>
-    </message>
-    <message>
-        <source>as usual</source>
-        <translation>按惯例</translation>
-    </message>
-    <message>
-        <source>Again every</source>
-        <translation>重复间隔</translation>
     </message>
     <message>
         <source>once</source>
         <translation>一次</translation>
     </message>
     <message>
-        <source>None: the run is left in peace.</source>
-        <translation>无：运行不受干扰。</translation>
-    </message>
-    <message>
-        <source>Faults of the run</source>
-        <translation>本次运行的故障</translation>
-    </message>
-    <message>
         <source>Fault</source>
         <translation>故障</translation>
-    </message>
-    <message>
-        <source>Further parameters</source>
-        <translation>其他参数</translation>
     </message>
     <message>
         <source>Add</source>
         <translation>添加</translation>
     </message>
     <message>
-        <source>Put this fault on the list (Enter)</source>
-        <translation>把此故障加入列表（Enter）</translation>
-    </message>
-    <message>
         <source>Remove</source>
         <translation>移除</translation>
-    </message>
-    <message>
-        <source>Take the chosen fault off the list (Del)</source>
-        <translation>把选中的故障移出列表（Del）</translation>
     </message>
     <message>
         <source>at</source>
@@ -8728,11 +9320,47 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>每隔</translation>
     </message>
     <message>
-        <source>no further parameters</source>
+        <source>Start time</source>
+        <translation>开始于</translation>
+    </message>
+    <message>
+        <source>Fault duration</source>
+        <translation>持续</translation>
+    </message>
+    <message>
+        <source>default</source>
+        <translation>按惯例</translation>
+    </message>
+    <message>
+        <source>Repeat interval</source>
+        <translation>重复间隔</translation>
+    </message>
+    <message>
+        <source>No faults are scheduled.</source>
+        <translation>无：运行不受干扰。</translation>
+    </message>
+    <message>
+        <source>Scheduled faults</source>
+        <translation>本次运行的故障</translation>
+    </message>
+    <message>
+        <source>Additional parameters</source>
+        <translation>其他参数</translation>
+    </message>
+    <message>
+        <source>Add this fault to the list (Enter)</source>
+        <translation>把此故障加入列表（Enter）</translation>
+    </message>
+    <message>
+        <source>Remove the selected fault (Del)</source>
+        <translation>把选中的故障移出列表（Del）</translation>
+    </message>
+    <message>
+        <source>no additional parameters</source>
         <translation>没有其他参数</translation>
     </message>
     <message>
-        <source>It touches the server: only for a sandbox</source>
+        <source>This fault disrupts the server and is available only in a sandbox</source>
         <translation>会触及服务器：仅限沙箱</translation>
     </message>
 </context>
@@ -8776,25 +9404,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <source>Saved views</source>
         <translation>已保存的视图</translation>
     </message>
-    <message>
-        <source>Saved views: filter, order and columns under a name (Ctrl+Shift+V)</source>
-        <translation>已保存的视图：以名称保存的筛选、排序和列 (Ctrl+Shift+V)</translation>
-    </message>
-    <message>
-        <source>&lt;p&gt;All words must hold. Plain words are sought in key, token and owner; &lt;b&gt;*&lt;/b&gt; and &lt;b&gt;?&lt;/b&gt; match the whole key.&lt;/p&gt;&lt;p&gt;state:held, no_ttl, due, stale, quorum, minority · family:plain · mode:read · type:hash · key:orders · holder:worker-7 · holder:=worker-7 (the whole of it) · ttl&amp;lt;5s · ttl&amp;gt;1m · held&amp;gt;1m · renewals&amp;gt;10 · waiters&amp;gt;0 · missed&amp;gt;0 · stuck: (whatever may be stuck) · stuck:no_ttl&lt;/p&gt;</source>
-        <translation>&lt;p&gt;所有词都必须满足。普通词在键、令牌和所有者中查找；&lt;b&gt;*&lt;/b&gt; 和 &lt;b&gt;?&lt;/b&gt; 匹配整个键。&lt;/p&gt;&lt;p&gt;state:held, no_ttl, due, stale, quorum, minority · family:plain · mode:read · type:hash · key:orders · holder:worker-7 · holder:=worker-7（完整匹配） · ttl&amp;lt;5s · ttl&amp;gt;1m · held&amp;gt;1m · renewals&amp;gt;10 · waiters&amp;gt;0 · missed&amp;gt;0 · stuck:（可能卡住的） · stuck:no_ttl&lt;/p&gt;</translation>
-    </message>
-    <message>
-        <source>Keys that may be locks: something speaks for it, and something against. Press to see them in the table; hold the pointer over one to read why.</source>
-        <translation>可能是锁的键：有支持的理由，也有反对的理由。按下可在表中查看；将指针停在某个键上可阅读原因。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln may be locks</source>
-        <comment>keys</comment>
-        <translation>
-            <numerusform>%Ln 个可能是锁</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>%1 of %Ln rows</source>
         <translation>
@@ -8802,19 +9411,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         </translation>
     </message>
     <message>
-        <source>Locks that something speaks against: no TTL, a holder that is gone, missing renewals. Press to see them alone.</source>
-        <translation>有疑点的锁：无 TTL、持有者已不在、续期缺失。按下则只显示它们。</translation>
-    </message>
-    <message>
         <source>Filter: a word, orders:*, holder:worker-7, held&gt;1m</source>
         <translation>筛选：单词、orders:*、holder:worker-7、held&gt;1m</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln probably stuck</source>
-        <comment>locks</comment>
-        <translation>
-            <numerusform>%Ln 把可能卡住</numerusform>
-        </translation>
     </message>
     <message>
         <source>%1 so far</source>
@@ -8822,35 +9420,112 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>目前 %1</translation>
     </message>
     <message>
-        <source>How the filter was understood</source>
+        <source>Locks that may be stuck: no TTL, a disconnected holder, or missed renewals. Click to show only these.</source>
+        <translation>有疑点的锁：无 TTL、持有者已不在、续期缺失。按下则只显示它们。</translation>
+    </message>
+    <message>
+        <source>Keys that may or may not be locks. Click to show them in the table, and hover over one to see the evidence.</source>
+        <translation>可能是锁的键：有支持的理由，也有反对的理由。按下可在表中查看；将指针停在某个键上可阅读原因。</translation>
+    </message>
+    <message>
+        <source>&lt;p&gt;All terms must match. Plain words are searched in the key, token and holder; &lt;b&gt;*&lt;/b&gt; and &lt;b&gt;?&lt;/b&gt; match against the whole key.&lt;/p&gt;&lt;p&gt;state:held, no_ttl, due, stale, quorum, minority · family:plain · mode:read · type:hash · key:orders · holder:worker-7 · holder:=worker-7 (exact match) · ttl&amp;lt;5s · ttl&amp;gt;1m · held&amp;gt;1m · renewals&amp;gt;10 · waiters&amp;gt;0 · missed&amp;gt;0 · stuck: (all possibly stuck locks) · stuck:no_ttl&lt;/p&gt;</source>
+        <translation>&lt;p&gt;所有词都必须满足。普通词在键、令牌和所有者中查找；&lt;b&gt;*&lt;/b&gt; 和 &lt;b&gt;?&lt;/b&gt; 匹配整个键。&lt;/p&gt;&lt;p&gt;state:held, no_ttl, due, stale, quorum, minority · family:plain · mode:read · type:hash · key:orders · holder:worker-7 · holder:=worker-7（完整匹配） · ttl&amp;lt;5s · ttl&amp;gt;1m · held&amp;gt;1m · renewals&amp;gt;10 · waiters&amp;gt;0 · missed&amp;gt;0 · stuck:（可能卡住的） · stuck:no_ttl&lt;/p&gt;</translation>
+    </message>
+    <message>
+        <source>How the filter was interpreted</source>
         <translation>过滤条件的理解方式</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln possibly stuck</source>
+        <comment>locks</comment>
+        <translation>
+            <numerusform>%Ln 把可能卡住</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln possible locks</source>
+        <comment>keys</comment>
+        <translation>
+            <numerusform>%Ln 把疑似锁</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Saved views: named combinations of filter, sort order and columns (Ctrl+Shift+V)</source>
+        <translation>已保存的视图：以名称保存的筛选、排序和列 (Ctrl+Shift+V)</translation>
+    </message>
+    <message>
+        <source>Invalid filter: %1</source>
+        <translation>无效的筛选条件：%1</translation>
     </message>
 </context>
 <context>
     <name>lockscope::FilterRemarks</name>
     <message>
-        <source>Nothing is called %1:%2.</source>
-        <translation>没有叫做 %1:%2 的。</translation>
-    </message>
-    <message>
-        <source>Nothing is called %1:%2. There is: %3.</source>
-        <translation>没有叫做 %1:%2 的。可用的有：%3。</translation>
-    </message>
-    <message>
-        <source>%1 is no time, so it is sought as text. Times are written 250ms, 5s, 10m, 2h, 3d.</source>
-        <translation>%1 不是时间，因此按文本查找。时间写作 250ms、5s、10m、2h、3d。</translation>
-    </message>
-    <message>
-        <source>%1 counts seconds; minutes are written %1m.</source>
+        <source>%1 means seconds. For minutes, use %1m.</source>
         <translation>%1 以秒计；分钟写作 %1m。</translation>
     </message>
     <message>
-        <source>%1 is sought in keys and holders. Whatever may be stuck: stuck:</source>
+        <source>%1 is matched as text against keys and holders. For possibly stuck locks, use stuck:</source>
         <translation>在键和持有者中查找 %1。所有可能卡住的锁：stuck:</translation>
     </message>
     <message>
-        <source>%1 is sought in keys and holders. The state is written state:%1</source>
+        <source>%1 is matched as text against keys and holders. To filter by state, use state:%1</source>
         <translation>在键和持有者中查找 %1。状态写作 state:%1</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::FilterSyntax</name>
+    <message>
+        <source>the closing quote is missing</source>
+        <translation>缺少右引号</translation>
+    </message>
+    <message>
+        <source>expected a duration such as 500ms, 30s, 5m, 2h or 1d</source>
+        <translation>应为时长，例如 500ms、30s、5m、2h 或 1d</translation>
+    </message>
+    <message>
+        <source>expected a whole number</source>
+        <translation>应为整数</translation>
+    </message>
+    <message>
+        <source>%1 supports the operators %2</source>
+        <translation>%1 支持的运算符：%2</translation>
+    </message>
+    <message>
+        <source>write %1:NAME</source>
+        <translation>请写成 %1:NAME</translation>
+    </message>
+    <message>
+        <source>the value is missing</source>
+        <translation>缺少值</translation>
+    </message>
+    <message>
+        <source>unknown family; lockscope-cli families lists the names</source>
+        <translation>未知的锁库；lockscope-cli families 可列出名称</translation>
+    </message>
+    <message>
+        <source>expected one of %1</source>
+        <translation>应为以下之一：%1</translation>
+    </message>
+    <message>
+        <source>unknown field; comparisons support ttl, held, renewals, waiters, missed or db. Put text in double quotes to search for it</source>
+        <translation>未知字段；比较支持 ttl、held、renewals、waiters、missed 或 db。要搜索文本，请加双引号</translation>
+    </message>
+    <message>
+        <source>&apos;or&apos; is not supported: all terms of a filter must match</source>
+        <translation>不支持 &apos;or&apos;：筛选条件的所有项都必须匹配</translation>
+    </message>
+    <message>
+        <source>write ! directly before a term to negate it</source>
+        <translation>要对某项取反，请将 ! 紧接在该项之前</translation>
+    </message>
+    <message>
+        <source>not a valid term. Separate terms with spaces, or put text in double quotes to search for it</source>
+        <translation>不是有效的项。请用空格分隔各项，或加双引号以搜索文本</translation>
+    </message>
+    <message>
+        <source>separate terms with spaces only</source>
+        <translation>只能用空格分隔各项</translation>
     </message>
 </context>
 <context>
@@ -8858,10 +9533,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>&amp;Watch these</source>
         <translation>监视这些（&amp;W）</translation>
-    </message>
-    <message>
-        <source>&amp;Look again</source>
-        <translation>再次查看（&amp;L）</translation>
     </message>
     <message>
         <source>&amp;Close</source>
@@ -8872,24 +9543,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>查找我的锁</translation>
     </message>
     <message>
-        <source>Reads a sample of the keys and proposes the patterns whose keys look like locks. Nothing is changed on the server.</source>
-        <translation>读取一部分键作为样本，提出其键看起来像锁的模式。不会更改服务器上的任何内容。</translation>
-    </message>
-    <message>
-        <source>Looking for locks</source>
-        <translation>正在查找锁</translation>
-    </message>
-    <message>
         <source>Patterns found</source>
         <translation>找到的模式</translation>
     </message>
     <message>
         <source>Pattern</source>
         <translation>模式</translation>
-    </message>
-    <message>
-        <source>Family</source>
-        <translation>锁类</translation>
     </message>
     <message>
         <source>Locks seen</source>
@@ -8904,28 +9563,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>无 TTL</translation>
     </message>
     <message>
-        <source>Looking at a sample of the keys…</source>
-        <translation>正在查看部分键…</translation>
-    </message>
-    <message>
-        <source>No names that hold locks were found.</source>
-        <translation>没有发现像锁的键名。</translation>
-    </message>
-    <message>
-        <source>Look again while locks are held, or connect to another database of this server.</source>
-        <translation>请在有锁被持有时重新查找，或连接到该服务器的另一个数据库。</translation>
-    </message>
-    <message>
         <source>%L1 of %L2 keys scanned, %L3 read</source>
         <translation>已扫描 %L1 / %L2 个键，读取 %L3 个</translation>
     </message>
     <message>
         <source>Complete: %1</source>
         <translation>完整：%1</translation>
-    </message>
-    <message>
-        <source>Only a sample: %1</source>
-        <translation>仅为样本：%1</translation>
     </message>
     <message>
         <source>%L1 %</source>
@@ -8941,6 +9584,38 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <source>%1, %2, %3 locks seen, confidence %4</source>
         <translation>%1，%2，发现 %3 把锁，置信度 %4</translation>
     </message>
+    <message>
+        <source>Search a&amp;gain</source>
+        <translation>再次查看（&amp;L）</translation>
+    </message>
+    <message>
+        <source>Samples the keyspace and suggests key patterns that look like locks. Nothing is changed on the server.</source>
+        <translation>读取一部分键作为样本，提出其键看起来像锁的模式。不会更改服务器上的任何内容。</translation>
+    </message>
+    <message>
+        <source>Searching for locks</source>
+        <translation>正在查找锁</translation>
+    </message>
+    <message>
+        <source>Library</source>
+        <translation>锁库</translation>
+    </message>
+    <message>
+        <source>Sampling keys…</source>
+        <translation>正在查看部分键…</translation>
+    </message>
+    <message>
+        <source>No lock patterns were found.</source>
+        <translation>没有发现像锁的键名。</translation>
+    </message>
+    <message>
+        <source>Search again while locks are held, or connect to another database on this server.</source>
+        <translation>请在有锁被持有时重新查找，或连接到该服务器的另一个数据库。</translation>
+    </message>
+    <message>
+        <source>Sample only: %1</source>
+        <translation>仅为样本：%1</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::FindingCard</name>
@@ -8949,28 +9624,28 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>为何重要</translation>
     </message>
     <message>
-        <source>How to mend it</source>
-        <translation>如何修正</translation>
-    </message>
-    <message>
-        <source>Read on</source>
-        <translation>进一步阅读</translation>
-    </message>
-    <message>
-        <source>Commands that mend it</source>
-        <translation>修正所用的命令</translation>
-    </message>
-    <message>
         <source>Copy</source>
         <translation>复制</translation>
     </message>
     <message>
-        <source>Copy the commands, to be pasted into redis-cli</source>
-        <translation>复制命令，以便粘贴到 redis-cli</translation>
-    </message>
-    <message>
         <source>Copy the commands: %1</source>
         <translation>复制命令：%1</translation>
+    </message>
+    <message>
+        <source>How to fix it</source>
+        <translation>如何修正</translation>
+    </message>
+    <message>
+        <source>Learn more</source>
+        <translation>进一步阅读</translation>
+    </message>
+    <message>
+        <source>Commands to fix it</source>
+        <translation>修正所用的命令</translation>
+    </message>
+    <message>
+        <source>Copy the commands for use in redis-cli</source>
+        <translation>复制命令，以便粘贴到 redis-cli</translation>
     </message>
 </context>
 <context>
@@ -8980,24 +9655,24 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>未连接</translation>
     </message>
     <message>
-        <source>This connection is read-only: nothing that writes is sent</source>
-        <translation>此连接为只读：不发送任何写入命令</translation>
-    </message>
-    <message>
-        <source>No connection to the server at the moment</source>
-        <translation>目前没有与服务器的连接</translation>
-    </message>
-    <message>
-        <source>Production: arm the writes first</source>
-        <translation>生产环境：请先解锁写入</translation>
-    </message>
-    <message>
-        <source>The past is shown, and cannot be changed: Esc leads back to the present</source>
+        <source>History is read-only. Press Esc to return to the live view.</source>
         <translation>显示的是过去，无法更改：按 Esc 回到现在</translation>
     </message>
     <message>
-        <source>Presentation mode hides who holds it: leave it first (F8)</source>
+        <source>Presentation mode hides the holder. Press F8 to leave presentation mode first.</source>
         <translation>演示模式隐藏了持有者：请先退出 (F8)</translation>
+    </message>
+    <message>
+        <source>Production is read-only. Enable writes first.</source>
+        <translation>生产环境：请先启用写入</translation>
+    </message>
+    <message>
+        <source>This connection is read-only</source>
+        <translation>此连接为只读：不发送任何写入命令</translation>
+    </message>
+    <message>
+        <source>Not connected to the server</source>
+        <translation>目前没有与服务器的连接</translation>
     </message>
 </context>
 <context>
@@ -9017,18 +9692,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Force-release %1 locks</source>
         <translation>强制释放 %1 把锁</translation>
-    </message>
-    <message>
-        <source>This ends a lock that somebody else may still be using.</source>
-        <translation>这将结束一把他人可能仍在使用的锁。</translation>
-    </message>
-    <message>
-        <source>At most %1 locks at a time: the first %1 of the %2 selected are listed here.</source>
-        <translation>每次最多 %1 把锁：此处列出所选 %2 把中的前 %1 把。</translation>
-    </message>
-    <message>
-        <source>Its holder is not told, and goes on as if it held the lock.</source>
-        <translation>其持有者不会得到通知，会像仍持有此锁一样继续工作。</translation>
     </message>
     <message>
         <source>Reason</source>
@@ -9053,14 +9716,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Result: %1</source>
         <translation>结果：%1</translation>
-    </message>
-    <message>
-        <source>The token is not compared: a holder who takes the lock in the next moment loses it, too.</source>
-        <translation>不比较令牌：在下一刻取得此锁的持有者也会失去它。</translation>
-    </message>
-    <message>
-        <source>Waiting for the server&apos;s answer</source>
-        <translation>正在等待服务器的应答</translation>
     </message>
     <message>
         <source>Nothing to release</source>
@@ -9095,20 +9750,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>归还：%1</translation>
     </message>
     <message>
-        <source>Looking who comes next…</source>
-        <translation>正在观察谁接着取得…</translation>
-    </message>
-    <message>
         <source>the last four characters of the fingerprint %1</source>
         <translation>指纹 %1 的最后四个字符</translation>
-    </message>
-    <message>
-        <source>the last four characters of %1, the fingerprint of all these locks and tokens</source>
-        <translation>%1 的最后四个字符，即所有这些锁和令牌的指纹</translation>
-    </message>
-    <message>
-        <source>The four characters are missing</source>
-        <translation>缺少那四个字符</translation>
     </message>
     <message>
         <source>PRODUCTION – %1</source>
@@ -9123,24 +9766,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>要释放的锁</translation>
     </message>
     <message>
-        <source>why, for the audit log</source>
-        <translation>原因，写入审计日志</translation>
-    </message>
-    <message>
-        <source>of the incident, if there is one</source>
-        <translation>事件单号（如有）</translation>
-    </message>
-    <message>
         <source>Ticket</source>
         <translation>单号</translation>
     </message>
     <message>
         <source>Last four characters of the fingerprint</source>
         <translation>指纹的最后四个字符</translation>
-    </message>
-    <message>
-        <source>Locks a second</source>
-        <translation>每秒锁数</translation>
     </message>
     <message>
         <source>no limit</source>
@@ -9155,72 +9786,120 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>单号(&amp;K)：</translation>
     </message>
     <message>
-        <source>At &amp;most:</source>
-        <translation>最多(&amp;M)：</translation>
-    </message>
-    <message>
         <source>Co&amp;nfirm:</source>
         <translation>确认(&amp;N)：</translation>
-    </message>
-    <message>
-        <source>Puts the old token back, if yours is still there</source>
-        <translation>若您的令牌仍在，则放回旧令牌</translation>
-    </message>
-    <message>
-        <source>Choose the connection that is to be closed</source>
-        <translation>请选择要关闭的连接</translation>
-    </message>
-    <message>
-        <source>Release it &amp;even if someone else holds it by then</source>
-        <translation>即使届时由别人持有也释放（&amp;E）</translation>
-    </message>
-    <message>
-        <source>It has changed since you looked. Nothing was sent.</source>
-        <translation>自您查看以来它已改变。未发送任何内容。</translation>
-    </message>
-    <message>
-        <source>Look at the difference, and confirm again.</source>
-        <translation>请查看差异，然后再次确认。</translation>
-    </message>
-    <message>
-        <source>It needs a yes of its own, above</source>
-        <translation>它需要单独确认，见上方</translation>
     </message>
     <message>
         <source>&amp;Force-release %1 locks</source>
         <translation>强制释放 %1 个锁（&amp;F）</translation>
     </message>
     <message>
-        <source>This ends %1 locks that others may still be using.</source>
-        <translation>这会结束 %1 个可能仍被他人使用的锁。</translation>
-    </message>
-    <message>
-        <source>Their holders are not told, and go on as if they held them.</source>
-        <translation>它们的持有者不会得知，并会像仍然持有一样继续。</translation>
-    </message>
-    <message>
         <source>Try aga&amp;in</source>
         <translation>重试(&amp;I)</translation>
-    </message>
-    <message>
-        <source>Somebody else has it now: release the new holder instead, or cancel</source>
-        <translation>现在由他人持有：请改为释放新的持有者，或取消</translation>
-    </message>
-    <message>
-        <source>It could not be read</source>
-        <translation>无法读取</translation>
     </message>
     <message>
         <source>Copy</source>
         <translation>复制</translation>
     </message>
     <message>
-        <source>Copy it as it stands, for a shell</source>
+        <source>Release &amp;even if the holder changes</source>
+        <translation>即使届时由别人持有也释放（&amp;E）</translation>
+    </message>
+    <message>
+        <source>The token is not checked. A client that acquires the lock just before the release also loses it.</source>
+        <translation>不比较令牌：在下一刻取得此锁的持有者也会失去它。</translation>
+    </message>
+    <message>
+        <source>The lock has changed since you selected it. Nothing was sent.</source>
+        <translation>自您查看以来它已改变。未发送任何内容。</translation>
+    </message>
+    <message>
+        <source>Review the change and confirm again.</source>
+        <translation>请查看差异，然后再次确认。</translation>
+    </message>
+    <message>
+        <source>the last four characters of %1, the combined fingerprint of these locks and tokens</source>
+        <translation>%1 的最后四个字符，即所有这些锁和令牌的指纹</translation>
+    </message>
+    <message>
+        <source>Waiting for the server&apos;s reply</source>
+        <translation>正在等待服务器的响应</translation>
+    </message>
+    <message>
+        <source>Select the connection to close</source>
+        <translation>请选择要关闭的连接</translation>
+    </message>
+    <message>
+        <source>The holder has changed. Release the new holder instead, or cancel.</source>
+        <translation>现在由他人持有：请改为释放新的持有者，或取消</translation>
+    </message>
+    <message>
+        <source>The lock could not be read</source>
+        <translation>无法读取</translation>
+    </message>
+    <message>
+        <source>Confirm the warning above first</source>
+        <translation>它需要单独确认，见上方</translation>
+    </message>
+    <message>
+        <source>Type the four confirmation characters</source>
+        <translation>缺少那四个字符</translation>
+    </message>
+    <message>
+        <source>&amp;Force-release %1 holders</source>
+        <translation>强制释放 %1 个持有者(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Checking for the next holder…</source>
+        <translation>正在观察谁接着取得…</translation>
+    </message>
+    <message>
+        <source>Another client may still be using this lock.</source>
+        <translation>其他客户端可能仍在使用此锁。</translation>
+    </message>
+    <message>
+        <source>Other clients may still be using these %1 locks.</source>
+        <translation>其他客户端可能仍在使用这 %1 把锁。</translation>
+    </message>
+    <message>
+        <source>The limit is %1 locks per action. Only the first %1 of the %2 selected locks are listed.</source>
+        <translation>每次最多 %1 把锁：此处列出所选 %2 把中的前 %1 把。</translation>
+    </message>
+    <message>
+        <source>The holder is not notified and keeps running as if it still held the lock.</source>
+        <translation>其持有者不会得到通知，会像仍持有此锁一样继续工作。</translation>
+    </message>
+    <message>
+        <source>The holders are not notified and keep running as if they still held the locks.</source>
+        <translation>它们的持有者不会得知，并会像仍然持有一样继续。</translation>
+    </message>
+    <message>
+        <source>Copy the command for use in a shell</source>
         <translation>原样复制，可直接在 shell 中运行</translation>
     </message>
     <message>
-        <source>Looks at the lock anew, and asks before anything is sent</source>
+        <source>for example worker-3 crashed</source>
+        <translation>例如 worker-3 已崩溃</translation>
+    </message>
+    <message>
+        <source>optional, for example INC-118</source>
+        <translation>可选，例如 INC-118</translation>
+    </message>
+    <message>
+        <source>Rate limit in locks per second</source>
+        <translation>每秒锁数</translation>
+    </message>
+    <message>
+        <source>Rate li&amp;mit:</source>
+        <translation>速率限制(&amp;M)：</translation>
+    </message>
+    <message>
+        <source>Reads the lock again and asks for confirmation before sending anything</source>
         <translation>重新查看该锁，并在发送任何命令前询问</translation>
+    </message>
+    <message>
+        <source>Restores the previous token if the lock still has your token</source>
+        <translation>若您的令牌仍在，则恢复旧令牌</translation>
     </message>
 </context>
 <context>
@@ -9236,10 +9915,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Token</source>
         <translation>令牌</translation>
-    </message>
-    <message>
-        <source>Validity left</source>
-        <translation>剩余有效期</translation>
     </message>
     <message>
         <source>State:</source>
@@ -9266,30 +9941,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>已释放</translation>
     </message>
     <message>
-        <source>Released; others can take it now.</source>
-        <translation>已释放；现在他人可以取得。</translation>
-    </message>
-    <message>
-        <source>ended</source>
-        <translation>已结束</translation>
-    </message>
-    <message>
-        <source>holds it</source>
-        <translation>持有此锁</translation>
-    </message>
-    <message>
-        <source>somebody else&apos;s</source>
-        <translation>属于他人</translation>
-    </message>
-    <message>
-        <source>has lost it</source>
-        <translation>已丢失</translation>
-    </message>
-    <message>
-        <source>no answer</source>
-        <translation>无应答</translation>
-    </message>
-    <message>
         <source>Fencing token:</source>
         <translation>防护令牌：</translation>
     </message>
@@ -9310,20 +9961,48 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>已丢失</translation>
     </message>
     <message>
-        <source>Renew b&amp;y itself, every %1</source>
-        <translation>自动续期，每 %1 一次(&amp;Y)</translation>
-    </message>
-    <message>
         <source>%1, %2 left</source>
         <translation>%1，剩余 %2</translation>
     </message>
     <message>
-        <source>Renew by itself</source>
+        <source>Database:</source>
+        <translation>数据库：</translation>
+    </message>
+    <message>
+        <source>held</source>
+        <translation>持有此锁</translation>
+    </message>
+    <message>
+        <source>held by another client</source>
+        <translation>已被他人占用</translation>
+    </message>
+    <message>
+        <source>lost the lock</source>
+        <translation>已丢失</translation>
+    </message>
+    <message>
+        <source>no reply</source>
+        <translation>无响应</translation>
+    </message>
+    <message>
+        <source>Renew automatically</source>
         <translation>自动续期</translation>
     </message>
     <message>
-        <source>Database:</source>
-        <translation>数据库：</translation>
+        <source>Remaining validity</source>
+        <translation>剩余有效期</translation>
+    </message>
+    <message>
+        <source>Renew automaticall&amp;y every %1</source>
+        <translation>自动续期，每 %1 一次(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>Released. Other clients can now acquire the lock.</source>
+        <translation>已释放；现在他人可以取得。</translation>
+    </message>
+    <message>
+        <source>expired or released</source>
+        <translation>已结束</translation>
     </message>
 </context>
 <context>
@@ -9339,10 +10018,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Group by</source>
         <translation>分组方式</translation>
-    </message>
-    <message>
-        <source>Everything that one holder has, or the parts of the keys before each colon</source>
-        <translation>同一持有者的全部锁，或键中每个冒号之前的部分</translation>
     </message>
     <message>
         <source>Groups of locks</source>
@@ -9368,18 +10043,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <source>Holders</source>
         <translation>持有者</translation>
     </message>
-    <message>
-        <source>Locks that end within five seconds</source>
-        <translation>五秒内结束的锁</translation>
-    </message>
-    <message>
-        <source>How many different holders there are</source>
-        <translation>不同持有者的数量</translation>
-    </message>
-    <message>
-        <source>Click or Enter filters the table: %1</source>
-        <translation>单击或按回车筛选表格：%1</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln other groups</source>
         <translation>
@@ -9404,32 +10067,28 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
             <numerusform>%Ln 个没有前缀</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Group locks by holder, or by colon-separated key prefix</source>
+        <translation>同一持有者的全部锁，或键中每个冒号之前的部分</translation>
+    </message>
+    <message>
+        <source>Locks that expire within five seconds</source>
+        <translation>五秒内过期的锁</translation>
+    </message>
+    <message>
+        <source>Number of distinct holders</source>
+        <translation>不同持有者的数量</translation>
+    </message>
+    <message>
+        <source>Click or press Enter to filter the table: %1</source>
+        <translation>单击或按回车筛选表格：%1</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::GuiOptions</name>
     <message>
         <source>Open a private server with demo locks.</source>
         <translation>打开带演示用锁的私有服务器。</translation>
-    </message>
-    <message>
-        <source>Refuse every command that would write, before anything is sent.</source>
-        <translation>在发送任何内容之前拒绝一切写入命令。</translation>
-    </message>
-    <message>
-        <source>Which keys count as locks; may be given more than once.</source>
-        <translation>哪些键算作锁；可多次给出。</translation>
-    </message>
-    <message>
-        <source>How hard a listing may press the server: auto, gentle or full.</source>
-        <translation>列出时可给服务器多大负担：auto、gentle 或 full。</translation>
-    </message>
-    <message>
-        <source>Deadline of one command in milliseconds.</source>
-        <translation>单条命令的截止时间，以毫秒为单位。</translation>
-    </message>
-    <message>
-        <source>Consent to switch on the smallest set of keyspace event classes.</source>
-        <translation>同意打开最小的一组键空间事件类别。</translation>
     </message>
     <message>
         <source>Read the password from the first line of this file.</source>
@@ -9440,100 +10099,132 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>light、dark 或 system。</translation>
     </message>
     <message>
-        <source>Write the window as PNG after the first complete pass, and exit.</source>
-        <translation>在第一轮完整扫描之后把窗口写成 PNG，然后退出。</translation>
-    </message>
-    <message>
-        <source>--pace is auto, gentle or full</source>
-        <translation>--pace 只能是 auto、gentle 或 full</translation>
-    </message>
-    <message>
-        <source>--theme is light, dark or system</source>
-        <translation>--theme 只能是 light、dark 或 system</translation>
-    </message>
-    <message>
-        <source>--timeout is a number of milliseconds, 1 or more</source>
-        <translation>--timeout 是毫秒数，不小于 1</translation>
-    </message>
-    <message>
         <source>See, understand and safely release distributed locks in Redis.</source>
         <translation>查看、了解并安全地释放 Redis 中的分布式锁。</translation>
     </message>
     <message>
-        <source>Your own lock families; without it $LOCKSCOPE_FAMILIES_FILE, else lockscope/families.conf.</source>
-        <translation>您自己的锁家族；未给出时用 $LOCKSCOPE_FAMILIES_FILE，再否则用 lockscope/families.conf。</translation>
-    </message>
-    <message>
-        <source>What to watch; without it $LOCKSCOPE_URI, else redis://127.0.0.1:6379/0. Several are independent masters of one quorum.</source>
+        <source>Server to watch (default: $LOCKSCOPE_URI, then redis://127.0.0.1:6379/0). Repeat for the independent masters of a Redlock.</source>
         <translation>要监视的对象；未给出时为 $LOCKSCOPE_URI，否则为 redis://127.0.0.1:6379/0。给出多个时，它们是同一法定人数组的独立主节点。</translation>
     </message>
     <message>
-        <source>The databases, like 0,3-5, or all; else the URI&apos;s own.</source>
-        <translation>数据库，如 0,3-5，或 all；否则为 URI 中的数据库。</translation>
-    </message>
-    <message>
-        <source>production, staging or development; else $LOCKSCOPE_ENVIRONMENT, else as remembered. Production is read-only until writes are armed.</source>
-        <translation>production、staging 或 development；否则取 $LOCKSCOPE_ENVIRONMENT，再否则按记住的。生产环境在解锁写入之前为只读。</translation>
-    </message>
-    <message>
-        <source>How changes are heard: auto, notifications, tracking or poll; without it as chosen last.</source>
-        <translation>如何得知变化：auto、notifications、tracking 或 poll；不给出时沿用上次的选择。</translation>
-    </message>
-    <message>
-        <source>--sandbox and --uri exclude each other</source>
-        <translation>--sandbox 与 --uri 不能同时使用</translation>
-    </message>
-    <message>
-        <source>--listen is auto, notifications, tracking or poll</source>
-        <translation>--listen 只能是 auto、notifications、tracking 或 poll</translation>
-    </message>
-    <message>
-        <source>--enable-notifications goes with --listen auto or notifications</source>
-        <translation>--enable-notifications 只能与 --listen auto 或 notifications 一起使用</translation>
-    </message>
-    <message>
-        <source>--budget is a number of keys a second, 1 to %1</source>
-        <translation>--budget 是每秒的键数，1 到 %1</translation>
-    </message>
-    <message>
-        <source>--environment (or $LOCKSCOPE_ENVIRONMENT) is production, staging or development</source>
-        <translation>--environment（或 $LOCKSCOPE_ENVIRONMENT）为 production、staging 或 development</translation>
-    </message>
-    <message>
-        <source>--enable-notifications changes the server&apos;s configuration, which --read-only refuses: leave one of them out</source>
-        <translation>--enable-notifications 会更改服务器配置，而 --read-only 拒绝更改：请去掉其中一个</translation>
-    </message>
-    <message>
-        <source>A saved connection instead of --uri: NAME or GROUP/NAME.</source>
+        <source>Use a saved connection instead of --uri: NAME or GROUP/NAME.</source>
         <translation>用已保存的连接代替 --uri：名称，或 分组/名称。</translation>
     </message>
     <message>
-        <source>--connection excludes --uri and --sandbox</source>
-        <translation>--connection 不能与 --uri 或 --sandbox 同时使用</translation>
+        <source>Databases, such as 0,3-5 or all (default: from the URI).</source>
+        <translation>数据库，如 0,3-5，或 all；否则为 URI 中的数据库。</translation>
     </message>
     <message>
-        <source>Most keys a second that are read only to verify; without it as chosen last, at first as the server bears it.</source>
+        <source>Refuse all writes before they are sent.</source>
+        <translation>在发送任何内容之前拒绝一切写入命令。</translation>
+    </message>
+    <message>
+        <source>production, staging or development (default: $LOCKSCOPE_ENVIRONMENT, then the last setting). Production is read-only unless you enable writes.</source>
+        <translation>production、staging 或 development；否则取 $LOCKSCOPE_ENVIRONMENT，再否则按记住的。生产环境在启用写入之前为只读。</translation>
+    </message>
+    <message>
+        <source>Treat only keys that match this pattern as locks; repeatable.</source>
+        <translation>哪些键算作锁；可多次给出。</translation>
+    </message>
+    <message>
+        <source>How much load a scan may put on the server: auto, gentle or full.</source>
+        <translation>列出时可给服务器多大负担：auto、gentle 或 full。</translation>
+    </message>
+    <message>
+        <source>Change detection method: auto, notifications, tracking or poll (default: the last setting).</source>
+        <translation>如何得知变化：auto、notifications、tracking 或 poll；不给出时沿用上次的选择。</translation>
+    </message>
+    <message>
+        <source>Maximum keys read per second for verification (default: the last setting; if there is none, adapts to server load).</source>
         <translation>每秒最多读取多少个仅用于核对的键；不指定时沿用上次的选择，最初以服务器所能承受为准。</translation>
     </message>
     <message>
-        <source>A recording to open, instead of a server.</source>
+        <source>Command timeout in milliseconds.</source>
+        <translation>单条命令的截止时间，以毫秒为单位。</translation>
+    </message>
+    <message>
+        <source>Enable the minimum set of keyspace notifications on the server.</source>
+        <translation>同意打开最小的一组键空间事件类别。</translation>
+    </message>
+    <message>
+        <source>Run this command to get the password. It runs again if the server rejects the password.</source>
+        <translation>运行此命令获取密码。服务器拒绝密码时会再次运行。</translation>
+    </message>
+    <message>
+        <source>How often to rerun the password command, or off. Default: 4m.</source>
+        <translation>重新运行密码命令的间隔，或 off。默认：4m。</translation>
+    </message>
+    <message>
+        <source>Read the Sentinels&apos; password from the first line of this file.</source>
+        <translation>从此文件的第一行读取 Sentinel 的密码。</translation>
+    </message>
+    <message>
+        <source>File with your own lock families (default: $LOCKSCOPE_FAMILIES_FILE, then lockscope/families.conf).</source>
+        <translation>您自己的锁库；未给出时用 $LOCKSCOPE_FAMILIES_FILE，再否则用 lockscope/families.conf。</translation>
+    </message>
+    <message>
+        <source>Save the window as a PNG after the first complete scan, then exit.</source>
+        <translation>在第一轮完整扫描之后把窗口写成 PNG，然后退出。</translation>
+    </message>
+    <message>
+        <source>A server, in the same format as --uri.</source>
+        <translation>一个服务器，写法同 --uri。</translation>
+    </message>
+    <message>
+        <source>A recording to open instead of a server.</source>
         <translation>要打开的录制，而不是服务器。</translation>
     </message>
     <message>
-        <source>Or a link to a lock, as the window copies it.</source>
+        <source>A link to a lock, as copied from the window.</source>
         <translation>或指向某个锁的链接，由窗口复制得到。</translation>
     </message>
     <message>
-        <source>a link excludes --%1: it names its server</source>
+        <source>--connection cannot be used with --uri or --sandbox</source>
+        <translation>--connection 不能与 --uri 或 --sandbox 同时使用</translation>
+    </message>
+    <message>
+        <source>--%1 cannot be used with a link, which already specifies a server</source>
         <translation>链接不能与 --%1 同用：它已指明服务器</translation>
     </message>
     <message>
-        <source>one recording, or a server: not both</source>
+        <source>specify either one recording or a server, not both</source>
         <translation>一个录制或一台服务器：不能两者都有</translation>
     </message>
     <message>
-        <source>A server, as --uri takes it.</source>
-        <translation>一个服务器，写法同 --uri。</translation>
+        <source>--sandbox and --uri cannot be used together</source>
+        <translation>--sandbox 与 --uri 不能同时使用</translation>
+    </message>
+    <message>
+        <source>--listen must be auto, notifications, tracking or poll</source>
+        <translation>--listen 只能是 auto、notifications、tracking 或 poll</translation>
+    </message>
+    <message>
+        <source>--enable-notifications requires --listen auto or notifications</source>
+        <translation>--enable-notifications 只能与 --listen auto 或 notifications 一起使用</translation>
+    </message>
+    <message>
+        <source>--budget must be from 1 to %1 keys per second</source>
+        <translation>--budget 是每秒的键数，1 到 %1</translation>
+    </message>
+    <message>
+        <source>--environment (or $LOCKSCOPE_ENVIRONMENT) must be production, staging or development</source>
+        <translation>--environment（或 $LOCKSCOPE_ENVIRONMENT）为 production、staging 或 development</translation>
+    </message>
+    <message>
+        <source>--enable-notifications changes the server&apos;s configuration, which --read-only does not allow: remove one of the two options</source>
+        <translation>--enable-notifications 会更改服务器配置，而 --read-only 拒绝更改：请去掉其中一个</translation>
+    </message>
+    <message>
+        <source>--theme must be light, dark or system</source>
+        <translation>--theme 只能是 light、dark 或 system</translation>
+    </message>
+    <message>
+        <source>--timeout must be at least 1 millisecond</source>
+        <translation>--timeout 是毫秒数，不小于 1</translation>
+    </message>
+    <message>
+        <source>--pace must be auto, gentle or full</source>
+        <translation>--pace 只能是 auto、gentle 或 full</translation>
     </message>
 </context>
 <context>
@@ -9547,51 +10238,35 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>已保存的连接 %1</translation>
     </message>
     <message>
-        <source>Nobody holds %1.</source>
-        <translation>没有人持有 %1。</translation>
-    </message>
-    <message>
-        <source>The server has no such key.</source>
-        <translation>服务器上没有这个键。</translation>
-    </message>
-    <message>
-        <source>A link wants to connect to %1.</source>
-        <translation>一个链接想要连接到 %1。</translation>
-    </message>
-    <message>
-        <source>It is none of your saved connections. Connect only if you know who made the link.</source>
-        <translation>它不是您保存的连接。只有知道链接来自谁时才应连接。</translation>
-    </message>
-    <message>
-        <source>C&amp;onnect to it</source>
+        <source>C&amp;onnect</source>
         <translation>连接到它(&amp;O)</translation>
     </message>
     <message>
-        <source>%1 is looked up as soon as the server answers.</source>
-        <translation>服务器一应答，就会查找 %1。</translation>
+        <source>%1 will be looked up when the server responds.</source>
+        <translation>服务器一响应，就会查找 %1。</translation>
+    </message>
+    <message>
+        <source>%1 is not held.</source>
+        <translation>没有人持有 %1。</translation>
+    </message>
+    <message>
+        <source>The key does not exist on the server.</source>
+        <translation>服务器上没有这个键。</translation>
+    </message>
+    <message>
+        <source>This link connects to %1.</source>
+        <translation>一个链接想要连接到 %1。</translation>
+    </message>
+    <message>
+        <source>The server is not one of your saved connections. Connect only if you trust the source of the link.</source>
+        <translation>它不是您保存的连接。只有知道链接来自谁时才应连接。</translation>
     </message>
 </context>
 <context>
     <name>lockscope::HeldLocksQuestion</name>
     <message>
-        <source>&amp;Release and go on</source>
-        <translation>释放并继续(&amp;R)</translation>
-    </message>
-    <message>
-        <source>&amp;Keep until the TTL ends</source>
-        <translation>保留到 TTL 结束(&amp;K)</translation>
-    </message>
-    <message>
         <source>&amp;Cancel</source>
         <translation>取消(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Not all of them could be released.</source>
-        <translation>未能全部释放。</translation>
-    </message>
-    <message>
-        <source>Try again, or keep them: they end with their TTL.</source>
-        <translation>请重试，或予以保留：它们会随 TTL 结束。</translation>
     </message>
     <message>
         <source>You still hold locks</source>
@@ -9610,32 +10285,28 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         </translation>
     </message>
     <message>
-        <source>Released, others can take them at once. Kept, nobody renews them any more: they end within %1.</source>
+        <source>&amp;Release and continue</source>
+        <translation>释放并继续(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Keep until the TTL expires</source>
+        <translation>保留到 TTL 过期(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Some locks could not be released.</source>
+        <translation>未能全部释放。</translation>
+    </message>
+    <message>
+        <source>Try again, or keep the locks until their TTL expires.</source>
+        <translation>请重试，或予以保留：它们会随 TTL 过期。</translation>
+    </message>
+    <message>
+        <source>If you release the locks, other clients can acquire them immediately. If you keep them, they are no longer renewed and expire within %1.</source>
         <translation>释放后，他人可立即获取。保留则不再续期：它们将在 %1 内结束。</translation>
     </message>
 </context>
 <context>
     <name>lockscope::HelpDialogs</name>
-    <message>
-        <source>Inside the table and the filter</source>
-        <translation>在表格和筛选框中</translation>
-    </message>
-    <message>
-        <source>Pause and go on, in the table</source>
-        <translation>暂停和继续（在表格中）</translation>
-    </message>
-    <message>
-        <source>Details of the lock, in the table</source>
-        <translation>锁的详细信息（在表格中）</translation>
-    </message>
-    <message>
-        <source>Menu of the lock</source>
-        <translation>锁的菜单</translation>
-    </message>
-    <message>
-        <source>Clear the filter, in its box</source>
-        <translation>清除筛选（在筛选框中）</translation>
-    </message>
     <message>
         <source>Keyboard shortcuts</source>
         <translation>键盘快捷键</translation>
@@ -9657,16 +10328,36 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>查看、了解并安全地释放 Redis 中的分布式锁。</translation>
     </message>
     <message>
-        <source>Free software under the GNU General Public License, version 3 or later. It comes without any warranty.</source>
-        <translation>自由软件，遵循 GNU 通用公共许可证第 3 版或更高版本。不提供任何担保。</translation>
-    </message>
-    <message>
         <source>Built with Qt %1.</source>
         <translation>使用 Qt %1 构建。</translation>
     </message>
     <message>
         <source>The first nine saved views</source>
         <translation>前九个已保存的视图</translation>
+    </message>
+    <message>
+        <source>In the table and filter</source>
+        <translation>在表格和筛选框中</translation>
+    </message>
+    <message>
+        <source>Pause or resume the table</source>
+        <translation>暂停和继续（在表格中）</translation>
+    </message>
+    <message>
+        <source>Show details of the selected lock</source>
+        <translation>锁的详细信息（在表格中）</translation>
+    </message>
+    <message>
+        <source>Open the lock&apos;s menu</source>
+        <translation>锁的菜单</translation>
+    </message>
+    <message>
+        <source>Clear the filter</source>
+        <translation>清除筛选（在筛选框中）</translation>
+    </message>
+    <message>
+        <source>Free software under the GNU General Public License, version 3 or later, without any warranty.</source>
+        <translation>自由软件，遵循 GNU 通用公共许可证第 3 版或更高版本。不提供任何担保。</translation>
     </message>
 </context>
 <context>
@@ -9684,48 +10375,44 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>条目 %1 缺失</translation>
     </message>
     <message>
-        <source>entry %1 does not follow the one before it</source>
-        <translation>条目 %1 与前一条不相接</translation>
-    </message>
-    <message>
         <source>entry %1 was altered</source>
         <translation>条目 %1 被更改</translation>
-    </message>
-    <message>
-        <source>entry %1 and what came after it was cut off</source>
-        <translation>条目 %1 及其后的内容被截断</translation>
     </message>
     <message>
         <source>the audit log has no entry %1</source>
         <translation>审计日志没有条目 %1</translation>
     </message>
     <message>
-        <source>the file is gone; it had %1 rows</source>
-        <translation>文件不见了；它曾有 %1 行</translation>
-    </message>
-    <message>
-        <source>the rows after %1 were cut off; there were %2</source>
-        <translation>第 %1 行之后被截断；原有 %2 行</translation>
-    </message>
-    <message>
-        <source>the log is not the one that was written here: entry %1 is another one</source>
-        <translation>这不是在此写入的日志：条目 %1 不同</translation>
-    </message>
-    <message>
-        <source>%1 keeps it locked</source>
+        <source>locked by %1</source>
         <translation>%1 将其锁定</translation>
     </message>
     <message>
-        <source>%1, which notes how far the log has come, is damaged: whether entries were cut off at the end cannot be told. The next entry writes it anew</source>
+        <source>entry %1 does not follow the previous entry</source>
+        <translation>条目 %1 与前一条不相接</translation>
+    </message>
+    <message>
+        <source>entry %1 and all later entries were removed</source>
+        <translation>条目 %1 及其后的内容被截断</translation>
+    </message>
+    <message>
+        <source>the file is missing; it had %1 rows</source>
+        <translation>文件不见了；它曾有 %1 行</translation>
+    </message>
+    <message>
+        <source>%1, which records the end of the log, is damaged, so truncation cannot be detected. The next entry recreates the file</source>
         <translation>%1 记录日志进行到哪里，它已损坏：无法判断末尾是否有条目被截掉。下一个条目会重新写入它</translation>
+    </message>
+    <message>
+        <source>the rows after %1 were removed; there were %2</source>
+        <translation>第 %1 行之后被截断；原有 %2 行</translation>
+    </message>
+    <message>
+        <source>the log has been replaced: entry %1 differs from the one written here</source>
+        <translation>这不是在此写入的日志：条目 %1 不同</translation>
     </message>
 </context>
 <context>
     <name>lockscope::HistoryModel</name>
-    <message>
-        <source>From</source>
-        <translation>来源</translation>
-    </message>
     <message>
         <source>Held for</source>
         <translation>已持有</translation>
@@ -9759,10 +10446,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>次数</translation>
     </message>
     <message>
-        <source>In all</source>
-        <translation>合计</translation>
-    </message>
-    <message>
         <source>Longest</source>
         <translation>最长</translation>
     </message>
@@ -9771,43 +10454,35 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>已过期</translation>
     </message>
     <message>
-        <source>By force</source>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>来源</translation>
+    </message>
+    <message>
+        <source>Total</source>
+        <translation>合计</translation>
+    </message>
+    <message>
+        <source>Forced</source>
         <translation>强制</translation>
     </message>
 </context>
 <context>
     <name>lockscope::HistoryPage</name>
     <message>
-        <source>&amp;Hide names</source>
-        <translation>隐藏名称(&amp;H)</translation>
-    </message>
-    <message>
-        <source>&amp;Save this part…</source>
-        <translation>保存这一部分(&amp;S)…</translation>
-    </message>
-    <message>
         <source>History</source>
         <translation>历史</translation>
-    </message>
-    <message>
-        <source>Key: a part of it, or orders:*</source>
-        <translation>键：其中一部分，或 orders:*</translation>
     </message>
     <message>
         <source>Key</source>
         <translation>键</translation>
     </message>
     <message>
-        <source>Holder: a host, a name, #fingerprint</source>
-        <translation>持有者：主机、名称、#指纹</translation>
-    </message>
-    <message>
         <source>Holder</source>
         <translation>持有者</translation>
-    </message>
-    <message>
-        <source>Time</source>
-        <translation>时间</translation>
     </message>
     <message>
         <source>Last hour</source>
@@ -9822,40 +10497,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>最近 7 天</translation>
     </message>
     <message>
-        <source>All that is recorded</source>
-        <translation>全部录制内容</translation>
-    </message>
-    <message>
-        <source>Form</source>
-        <translation>形式</translation>
-    </message>
-    <message>
-        <source>Hold by hold</source>
-        <translation>逐次持有</translation>
-    </message>
-    <message>
-        <source>Sums by lock</source>
-        <translation>按锁合计</translation>
-    </message>
-    <message>
-        <source>Sums by prefix</source>
-        <translation>按前缀合计</translation>
-    </message>
-    <message>
-        <source>Sums by holder</source>
-        <translation>按持有者合计</translation>
-    </message>
-    <message>
         <source>Re&amp;load</source>
         <translation>重新读取(&amp;L)</translation>
     </message>
     <message>
         <source>&amp;Close</source>
         <translation>关闭（&amp;C）</translation>
-    </message>
-    <message>
-        <source>Puts other names in place of keys, holders and servers, the same for the same</source>
-        <translation>用其他名称代替键、持有者和服务器，相同者保持相同</translation>
     </message>
     <message>
         <source>Holds</source>
@@ -9870,24 +10517,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>只看所选的锁</translation>
     </message>
     <message>
-        <source>Connect to a server, or open a recording: its history is here then.</source>
-        <translation>连接到服务器或打开录制：其历史会显示在这里。</translation>
-    </message>
-    <message>
         <source>Reading…</source>
         <translation>正在读取…</translation>
-    </message>
-    <message>
-        <source>Nothing was recorded at that time. The window records while it watches; lockscope-cli record does so day and night.</source>
-        <translation>那段时间没有录制。窗口在观察时录制；lockscope-cli record 可日夜录制。</translation>
-    </message>
-    <message>
-        <source>Nobody was seen to hold such a lock. Choose a longer time, or another filter.</source>
-        <translation>没有看到有人持有这样的锁。请选择更长的时间或其他过滤条件。</translation>
-    </message>
-    <message>
-        <source>Nobody was seen to hold a lock at that time.</source>
-        <translation>那段时间没有看到有人持有锁。</translation>
     </message>
     <message numerus="yes">
         <source>%Ln rows</source>
@@ -9896,20 +10527,130 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         </translation>
     </message>
     <message>
-        <source>Save this part of the recording</source>
+        <source>&amp;Anonymize</source>
+        <translation>匿名化(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;Export…</source>
+        <translation>导出(&amp;E)…</translation>
+    </message>
+    <message>
+        <source>Key: text, or a pattern such as orders:*</source>
+        <translation>键：其中一部分，或 orders:*</translation>
+    </message>
+    <message>
+        <source>Holder: a token, a host, #fingerprint</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Entire recording</source>
+        <translation>全部录制内容</translation>
+    </message>
+    <message>
+        <source>Layout</source>
+        <translation>形式</translation>
+    </message>
+    <message>
+        <source>Individual holds</source>
+        <translation>逐次持有</translation>
+    </message>
+    <message>
+        <source>Totals by lock</source>
+        <translation>按锁合计</translation>
+    </message>
+    <message>
+        <source>Totals by prefix</source>
+        <translation>按前缀合计</translation>
+    </message>
+    <message>
+        <source>Totals by holder</source>
+        <translation>按持有者合计</translation>
+    </message>
+    <message>
+        <source>Exports these locks for the selected period, with all their holders and with fingerprints instead of tokens</source>
+        <translation>把这些锁在这段时间的记录写入文件供他人查看：包含所有持有者，令牌以指纹表示</translation>
+    </message>
+    <message>
+        <source>Replaces keys, holders and servers with consistent pseudonyms</source>
+        <translation>用其他名称代替键、持有者和服务器，相同者保持相同</translation>
+    </message>
+    <message>
+        <source>Connect to a server or open a recording to see its history.</source>
+        <translation>连接到服务器或打开录制：其历史会显示在这里。</translation>
+    </message>
+    <message>
+        <source>Nothing was recorded at that time. The window records only while it is open; use lockscope-cli record for continuous recording.</source>
+        <translation>那段时间没有录制。窗口在观察时录制；lockscope-cli record 可日夜录制。</translation>
+    </message>
+    <message>
+        <source>No matching hold was recorded, but the recording is incomplete. See below.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No matching holds were recorded. Try a longer period or a different filter.</source>
+        <translation>没有看到有人持有这样的锁。请选择更长的时间或其他过滤条件。</translation>
+    </message>
+    <message>
+        <source>No holds were recorded at that time.</source>
+        <translation>那段时间没有看到有人持有锁。</translation>
+    </message>
+    <message>
+        <source>Export part of the recording</source>
         <translation>保存录制的这一部分</translation>
     </message>
     <message>
-        <source>Recordings of Lockscope (*.lockrec)</source>
+        <source>Lockscope recordings (*.lockrec)</source>
         <translation>Lockscope 录制 (*.lockrec)</translation>
     </message>
     <message>
-        <source>This part is saved. Lockscope opens it anywhere.</source>
+        <source>Exported. You can open the file in Lockscope on any machine.</source>
         <translation>这一部分已保存。Lockscope 可在任何地方打开它。</translation>
     </message>
+</context>
+<context>
+    <name>lockscope::HoldEnd</name>
     <message>
-        <source>Writes this time of these locks to a file for others: all their holders, tokens as fingerprints</source>
-        <translation>把这些锁在这段时间的记录写入文件供他人查看：包含所有持有者，令牌以指纹表示</translation>
+        <source>evicted</source>
+        <translation>已逐出</translation>
+    </message>
+    <message>
+        <source>lost in a restart</source>
+        <translation>在重启中丢失</translation>
+    </message>
+    <message>
+        <source>lost in a failover</source>
+        <translation>在故障转移中丢失</translation>
+    </message>
+    <message>
+        <source>lost in a flush</source>
+        <translation>因清空而丢失</translation>
+    </message>
+    <message>
+        <source>lost by the server</source>
+        <translation>被服务器丢失</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::HolderPicker</name>
+    <message>
+        <source>Select all holders</source>
+        <translation>选择所有持有者</translation>
+    </message>
+    <message>
+        <source>Holders</source>
+        <translation>持有者</translation>
+    </message>
+    <message>
+        <source>fingerprint %1</source>
+        <translation>指纹 %1</translation>
+    </message>
+    <message>
+        <source>%1 of %2 selected</source>
+        <translation>已选择 %1 / %2</translation>
     </message>
 </context>
 <context>
@@ -9950,16 +10691,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>%1，自动续期</translation>
     </message>
     <message>
-        <source>You hold no lock. Acquire takes one.</source>
-        <translation>您未持有任何锁。可用“获取”来取得。</translation>
-    </message>
-    <message>
         <source>Release &amp;all</source>
         <translation>全部释放(&amp;A)</translation>
-    </message>
-    <message>
-        <source>Clear en&amp;ded</source>
-        <translation>清除已结束的(&amp;D)</translation>
     </message>
     <message>
         <source>Key</source>
@@ -9977,6 +10710,14 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <source>Locks held by you</source>
         <translation>您持有的锁</translation>
     </message>
+    <message>
+        <source>You hold no locks. Use Acquire to take one.</source>
+        <translation>您未持有任何锁。可用“获取”来取得。</translation>
+    </message>
+    <message>
+        <source>Clear inac&amp;tive</source>
+        <translation>清除已结束的(&amp;D)</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Impact</name>
@@ -9985,32 +10726,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>存活？</translation>
     </message>
     <message>
-        <source>%1 %2 (%3), silent for %4</source>
-        <translation>%1 %2（%3），静默 %4</translation>
-    </message>
-    <message>
-        <source>Probably connected now: %1.</source>
-        <translation>现在很可能已连接：%1。</translation>
-    </message>
-    <message>
-        <source>Not known: this user may not see who is connected (+client|list).</source>
-        <translation>未知：该用户无权查看谁已连接（+client|list）。</translation>
-    </message>
-    <message>
-        <source>Not known: nobody was asked.</source>
-        <translation>未知：没有询问。</translation>
-    </message>
-    <message>
         <source>Waiting</source>
         <translation>等待</translation>
-    </message>
-    <message>
-        <source>Not known: %1</source>
-        <translation>未知：%1</translation>
-    </message>
-    <message>
-        <source>Nobody is seen to wait.</source>
-        <translation>没有看到等待者。</translation>
     </message>
     <message>
         <source>%1 waiting</source>
@@ -10021,16 +10738,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>防护</translation>
     </message>
     <message>
-        <source>Shorten the lease</source>
-        <translation>缩短租约</translation>
-    </message>
-    <message>
         <source>Add the missing TTL</source>
         <translation>补上缺失的 TTL</translation>
-    </message>
-    <message>
-        <source>Take over for a time</source>
-        <translation>暂时接管</translation>
     </message>
     <message>
         <source>Hand back</source>
@@ -10053,28 +10762,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>集群</translation>
     </message>
     <message>
-        <source>These keys of the lock lie in other slots, so no single script reaches all: %1. They are left alone, and who waits there is not woken.</source>
-        <translation>锁的这些键位于其他槽，没有单个脚本能全部触及：%1。它们不会被动，在那里等待者不会被唤醒。</translation>
-    </message>
-    <message>
         <source>Next holder after %1: %2</source>
         <translation>%1 后的下一个持有者：%2</translation>
-    </message>
-    <message>
-        <source>The old holder took it again after %1: it is still running.</source>
-        <translation>旧持有者在 %1 后又取得了它：它仍在运行。</translation>
-    </message>
-    <message>
-        <source>Nobody took it within %1.</source>
-        <translation>%1 内无人取得。</translation>
-    </message>
-    <message>
-        <source>It is not known who came next: the lock could not be read.</source>
-        <translation>不知道谁接着取得：无法读取该锁。</translation>
-    </message>
-    <message>
-        <source>Not known: no lock library is recognised here, so nothing tells how others wait.</source>
-        <translation>未知：此处没有识别出锁库，因此无从得知他人如何等待。</translation>
     </message>
     <message>
         <source>released</source>
@@ -10093,10 +10782,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>已不存在</translation>
     </message>
     <message>
-        <source>another holder, left alone</source>
-        <translation>持有者不同，未处理</translation>
-    </message>
-    <message>
         <source>refused</source>
         <translation>被拒绝</translation>
     </message>
@@ -10113,10 +10798,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>无</translation>
     </message>
     <message>
-        <source>a value that is no token</source>
-        <translation>不是令牌的值</translation>
-    </message>
-    <message>
         <source>no TTL</source>
         <translation>无 TTL</translation>
     </message>
@@ -10125,56 +10806,112 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>%1（将释放）</translation>
     </message>
     <message>
-        <source>%1 (to be done)</source>
-        <translation>%1（将执行）</translation>
-    </message>
-    <message>
-        <source>%1 (cannot be asked)</source>
-        <translation>%1（无法询问）</translation>
-    </message>
-    <message>
         <source>Together</source>
         <translation>同属一锁</translation>
-    </message>
-    <message>
-        <source>The same token holds these keys, too, as one lock: %1. A release ends them all.</source>
-        <translation>同一令牌还持有以下键，它们同属一个锁：%1。释放会将它们全部结束。</translation>
-    </message>
-    <message>
-        <source>This user lacks the right: %1 (granted by: ACL SETUSER %2 %3)</source>
-        <translation>此用户缺少权限：%1（授予方式：ACL SETUSER %2 %3）</translation>
     </message>
     <message>
         <source>Danger</source>
         <translation>危险</translation>
     </message>
     <message>
-        <source>%1. Gentler: %2</source>
-        <translation>%1。更温和的做法：%2</translation>
+        <source>%1 %2 (%3), idle for %4</source>
+        <translation>%1 %2（%3），静默 %4</translation>
     </message>
     <message>
-        <source>None of %1 open connections looks like this holder&apos;s (a hint only).</source>
+        <source>Probably still connected: %1.</source>
+        <translation>现在很可能已连接：%1。</translation>
+    </message>
+    <message>
+        <source>None of the %1 open connections appears to belong to this holder. This does not prove that the holder is gone.</source>
         <translation>%1 个打开的连接中没有一个像是此持有者的（仅为提示）。</translation>
     </message>
     <message>
-        <source>Not known: its token names no program.</source>
+        <source>Unknown: the token does not identify a client.</source>
         <translation>未知：其令牌没有指明程序。</translation>
     </message>
     <message>
-        <source>Counter at %1: whoever checks it refuses the old holder.</source>
+        <source>Unknown: this user lacks permission to list clients (+client|list).</source>
+        <translation>未知：该用户无权查看谁已连接（+client|list）。</translation>
+    </message>
+    <message>
+        <source>Unknown: the client list was not read.</source>
+        <translation>未知：没有询问。</translation>
+    </message>
+    <message>
+        <source>Unknown: the lock library was not recognized, so waiters cannot be detected.</source>
+        <translation>未知：此处没有识别出锁库，因此无从得知他人如何等待。</translation>
+    </message>
+    <message>
+        <source>Unknown: %1</source>
+        <translation>未知：%1</translation>
+    </message>
+    <message>
+        <source>No waiters detected.</source>
+        <translation>没有看到等待者。</translation>
+    </message>
+    <message>
+        <source>The counter is at %1. Resources that check it reject the old holder.</source>
         <translation>计数器位于 %1：检查它的一方会拒绝原持有者。</translation>
     </message>
     <message>
-        <source>No protection if the old holder still runs: both could write.</source>
+        <source>No protection: if the old holder is still running, two clients could write at once.</source>
         <translation>如果原持有者仍在运行则没有保护：双方都可能写入。</translation>
+    </message>
+    <message>
+        <source>Shorten the TTL</source>
+        <translation>缩短 TTL</translation>
+    </message>
+    <message>
+        <source>Take over temporarily</source>
+        <translation>暂时接管</translation>
+    </message>
+    <message>
+        <source>%1. Safer alternative: %2</source>
+        <translation>%1。更温和的做法：%2</translation>
+    </message>
+    <message>
+        <source>The same token also holds these keys as part of one lock: %1. Releasing the lock removes all of them.</source>
+        <translation>同一令牌还持有以下键，它们同属一个锁：%1。释放会将它们全部释放。</translation>
+    </message>
+    <message>
+        <source>These related keys are in other slots, which one script cannot reach: %1. They are left unchanged, and their waiters are not notified.</source>
+        <translation>锁的这些键位于其他槽，没有单个脚本能全部触及：%1。它们不会被动，在那里等待者不会被唤醒。</translation>
+    </message>
+    <message>
+        <source>another holder, skipped</source>
+        <translation>持有者不同，未处理</translation>
+    </message>
+    <message>
+        <source>a value that is not a token</source>
+        <translation>不是令牌的值</translation>
+    </message>
+    <message>
+        <source>%1 (to be changed)</source>
+        <translation>%1（将执行）</translation>
+    </message>
+    <message>
+        <source>%1 (unreachable)</source>
+        <translation>%1（无法询问）</translation>
+    </message>
+    <message>
+        <source>This user lacks a permission: %1 (to grant it: ACL SETUSER %2 %3)</source>
+        <translation>此用户缺少权限：%1（授予方式：ACL SETUSER %2 %3）</translation>
+    </message>
+    <message>
+        <source>The old holder reacquired the lock after %1, so it is still running.</source>
+        <translation>旧持有者在 %1 后又取得了它：它仍在运行。</translation>
+    </message>
+    <message>
+        <source>No client acquired the lock within %1.</source>
+        <translation>%1 内无人取得。</translation>
+    </message>
+    <message>
+        <source>The next holder is unknown because the lock could not be read.</source>
+        <translation>不知道谁接着取得：无法读取该锁。</translation>
     </message>
 </context>
 <context>
     <name>lockscope::ImportDialog</name>
-    <message>
-        <source>Keep their &amp;passwords in the desktop&apos;s secret service; else they are dropped</source>
-        <translation>将它们的密码保存在桌面的密钥服务中(&amp;P)；否则丢弃</translation>
-    </message>
     <message>
         <source>Import connections</source>
         <translation>导入连接</translation>
@@ -10184,20 +10921,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>名称</translation>
     </message>
     <message>
-        <source>Here</source>
-        <translation>本地</translation>
-    </message>
-    <message>
         <source>Server</source>
         <translation>服务器</translation>
-    </message>
-    <message>
-        <source>Remarks</source>
-        <translation>备注</translation>
-    </message>
-    <message>
-        <source>Connections of the export</source>
-        <translation>导出文件中的连接</translation>
     </message>
     <message>
         <source>&amp;Import</source>
@@ -10210,16 +10935,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Nothing to import.</source>
         <translation>没有可导入的内容。</translation>
-    </message>
-    <message numerus="yes">
-        <source>An export of %1 with %Ln connections.</source>
-        <translation>
-            <numerusform>%1 的导出文件，含 %Ln 个连接。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>It holds passwords in plain text: delete the file when you are done.</source>
-        <translation>其中含有明文密码：完成后请删除该文件。</translation>
     </message>
     <message>
         <source>not usable</source>
@@ -10240,16 +10955,42 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         </translation>
     </message>
     <message>
-        <source>The passwords were dropped; the windows ask for them.</source>
+        <source>Environment</source>
+        <translation>环境</translation>
+    </message>
+    <message>
+        <source>Store their &amp;passwords in the system keychain (otherwise they are discarded)</source>
+        <translation>将它们的密码保存在桌面的密钥服务中(&amp;P)；否则丢弃</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Notes</source>
+        <translation>备注</translation>
+    </message>
+    <message>
+        <source>Connections in the export</source>
+        <translation>导出文件中的连接</translation>
+    </message>
+    <message numerus="yes">
+        <source>An export from %1 with %Ln connections.</source>
+        <translation>
+            <numerusform>%1 的导出文件，含 %Ln 个连接。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The file contains passwords in plain text. Delete it when you are done.</source>
+        <translation>其中含有明文密码：完成后请删除该文件。</translation>
+    </message>
+    <message>
+        <source>The passwords were discarded. Lockscope asks for them when you connect.</source>
         <translation>密码已丢弃；窗口会询问。</translation>
     </message>
     <message>
-        <source>Passwords were dropped; the windows ask for them (%1).</source>
+        <source>The passwords were discarded, so Lockscope asks for them when you connect (%1).</source>
         <translation>密码已丢弃；窗口会询问（%1）。</translation>
-    </message>
-    <message>
-        <source>Environment</source>
-        <translation>环境</translation>
     </message>
 </context>
 <context>
@@ -10263,14 +11004,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>%1，令牌 %2</translation>
     </message>
     <message>
-        <source>nobody at this moment</source>
-        <translation>此刻没有人</translation>
-    </message>
-    <message>
-        <source>it cannot be read who</source>
-        <translation>无法读取是谁</translation>
-    </message>
-    <message>
         <source>%1 more</source>
         <translation>另有 %1 个</translation>
     </message>
@@ -10279,28 +11012,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>%1，已 %2</translation>
     </message>
     <message>
-        <source>%1 or earlier, for %2 at least</source>
-        <translation>%1 或更早，至少已 %2</translation>
-    </message>
-    <message>
         <source>not known</source>
         <translation>未知</translation>
     </message>
     <message>
-        <source>Nobody took it within %1.</source>
-        <translation>%1 内无人取得。</translation>
-    </message>
-    <message>
-        <source>The next holder came after %1: token %2.</source>
-        <translation>下一个持有者在 %1 后出现：令牌 %2。</translation>
-    </message>
-    <message>
         <source>%1, %2: %3 (%4).</source>
         <translation>%1，%2：%3 (%4)。</translation>
-    </message>
-    <message>
-        <source>Holder then: token %1.</source>
-        <translation>当时的持有者：令牌 %1。</translation>
     </message>
     <message>
         <source>Reason: %1.</source>
@@ -10339,20 +11056,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>自行结束：</translation>
     </message>
     <message>
-        <source>never, it has no TTL</source>
-        <translation>不会，它没有 TTL</translation>
-    </message>
-    <message>
         <source>in %1 unless it is renewed</source>
         <translation>%1 后，除非被续期</translation>
     </message>
     <message>
         <source>Master:</source>
         <translation>主节点：</translation>
-    </message>
-    <message>
-        <source>no answer</source>
-        <translation>无应答</translation>
     </message>
     <message>
         <source>nothing</source>
@@ -10367,10 +11076,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>所做的操作</translation>
     </message>
     <message>
-        <source>Nothing that the audit log of this machine knows of.</source>
-        <translation>本机的审计日志中没有记录。</translation>
-    </message>
-    <message>
         <source>%1, for %2: %3 (%4)</source>
         <translation>%1，持有 %2：%3 (%4)</translation>
     </message>
@@ -10380,11 +11085,51 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     </message>
     <message>
         <source>No answer:</source>
-        <translation>无应答：</translation>
+        <translation>无响应：</translation>
     </message>
     <message>
-        <source>at %1 the server was asked and said nothing; all this was known before</source>
-        <translation>%1 时询问过服务器，但没有应答；以上内容均为此前所知</translation>
+        <source>no current holder</source>
+        <translation>此刻没有人</translation>
+    </message>
+    <message>
+        <source>the holder cannot be read</source>
+        <translation>无法读取是谁</translation>
+    </message>
+    <message>
+        <source>%1 or later, for at most %2</source>
+        <translation>%1 或之后，最多 %2</translation>
+    </message>
+    <message>
+        <source>%1 or earlier, for at least %2</source>
+        <translation>%1 或更早，至少已 %2</translation>
+    </message>
+    <message>
+        <source>No client acquired the lock within %1.</source>
+        <translation>%1 内无人取得。</translation>
+    </message>
+    <message>
+        <source>The next holder acquired the lock after %1: token %2.</source>
+        <translation>下一个持有者在 %1 后出现：令牌 %2。</translation>
+    </message>
+    <message>
+        <source>Holder at the time: token %1.</source>
+        <translation>当时的持有者：令牌 %1。</translation>
+    </message>
+    <message>
+        <source>the server did not reply at %1; this note shows the last known state</source>
+        <translation>%1 时询问过服务器，但没有响应；以上内容均为此前所知</translation>
+    </message>
+    <message>
+        <source>never, the lock has no TTL</source>
+        <translation>不会，它没有 TTL</translation>
+    </message>
+    <message>
+        <source>no reply</source>
+        <translation>无响应</translation>
+    </message>
+    <message>
+        <source>This machine&apos;s audit log has no entries for this lock.</source>
+        <translation>本机的审计日志中没有记录。</translation>
     </message>
 </context>
 <context>
@@ -10394,46 +11139,46 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>转到</translation>
     </message>
     <message>
-        <source>A key, a holder, a host, a command, a saved connection, a view, a link</source>
-        <translation>键、持有者、主机、命令、已保存的连接、视图、链接</translation>
-    </message>
-    <message>
-        <source>What fits</source>
-        <translation>符合的内容</translation>
-    </message>
-    <message>
-        <source>the server does not answer</source>
-        <translation>服务器没有应答</translation>
-    </message>
-    <message>
-        <source>nobody holds it</source>
-        <translation>没有人持有它</translation>
-    </message>
-    <message>
         <source>Open this link</source>
         <translation>打开此链接</translation>
     </message>
+    <message>
+        <source>Search keys, holders, hosts, commands, connections, views and links</source>
+        <translation>键、持有者、主机、命令、已保存的连接、视图、链接</translation>
+    </message>
+    <message>
+        <source>Results</source>
+        <translation>符合的内容</translation>
+    </message>
+    <message>
+        <source>the server is not responding</source>
+        <translation>服务器没有响应</translation>
+    </message>
+    <message>
+        <source>not held</source>
+        <translation>没有人持有它</translation>
+    </message>
     <message numerus="yes">
-        <source>%Ln locks of this holder</source>
+        <source>%Ln locks held by this holder</source>
         <translation>
             <numerusform>此持有者的 %Ln 个锁</numerusform>
         </translation>
     </message>
     <message>
-        <source>all locks whose holder has it in its name</source>
+        <source>all locks whose holder contains this text</source>
         <translation>持有者名称中含有它的所有锁</translation>
     </message>
     <message>
-        <source>look up this very key on the server</source>
-        <translation>在服务器上查找这个键</translation>
-    </message>
-    <message>
-        <source>this very key: %1</source>
+        <source>exact key: %1</source>
         <translation>就是这个键：%1</translation>
     </message>
     <message>
-        <source>look up this very key, once the server answers</source>
-        <translation>待服务器应答后，查找这个确切的键</translation>
+        <source>look up this exact key on the server</source>
+        <translation>在服务器上查找这个键</translation>
+    </message>
+    <message>
+        <source>look up this exact key when the server responds</source>
+        <translation>待服务器响应后，查找这个确切的键</translation>
     </message>
 </context>
 <context>
@@ -10447,44 +11192,40 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>例如 lock:maintenance</translation>
     </message>
     <message>
-        <source>How the key was understood</source>
+        <source>How the key was interpreted</source>
         <translation>键的理解方式</translation>
     </message>
     <message>
-        <source>No such key is there: it is taken letter by letter.</source>
+        <source>No matching key exists. The text is used exactly as typed.</source>
         <translation>没有这样的键：按字面采用。</translation>
     </message>
     <message>
-        <source>It could not be looked up: it is taken letter by letter.</source>
+        <source>The key could not be looked up. The text is used exactly as typed.</source>
         <translation>无法查询：按字面采用。</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln locks are shown so: type the whole key.</source>
+        <source>%Ln locks match this shortened name. Type the full key.</source>
         <translation>
             <numerusform>有 %Ln 个锁显示为这样：请输入完整的键。</numerusform>
         </translation>
     </message>
     <message>
-        <source>No lock is shown so: it is taken letter by letter.</source>
+        <source>No lock matches this shortened name. The text is used exactly as typed.</source>
         <translation>没有锁显示为这样：按字面采用。</translation>
     </message>
     <message numerus="yes">
-        <source>Understood as the key that is shown so, %Ln bytes.</source>
+        <source>Interpreted as the existing key with this display name (%Ln bytes).</source>
         <translation>
             <numerusform>理解为显示成这样的键，共 %Ln 字节。</numerusform>
         </translation>
     </message>
     <message>
-        <source>Understood as %1</source>
+        <source>Interpreted as %1</source>
         <translation>理解为 %1</translation>
     </message>
 </context>
 <context>
     <name>lockscope::LabFigures</name>
-    <message>
-        <source>Figures of the run</source>
-        <translation>本次运行的数据</translation>
-    </message>
     <message>
         <source>Sections</source>
         <translation>临界区</translation>
@@ -10526,44 +11267,44 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>进入的临界区</translation>
     </message>
     <message>
-        <source>Over the last second; at the end over the whole run</source>
+        <source>Run metrics</source>
+        <translation>本次运行的数据</translation>
+    </message>
+    <message>
+        <source>Measured over the last second, or over the whole run when it ends</source>
         <translation>最近一秒；结束时为整次运行</translation>
     </message>
     <message>
-        <source>The attempt that was granted: half of them, and 99 of 100, were faster</source>
-        <translation>获准的那次尝试：一半、以及百分之九十九比这更快</translation>
+        <source>Median and p99 latency of the successful attempt</source>
+        <translation>获准的那次尝试用时：一半比这快，以及百分之九十九比这快</translation>
     </message>
     <message>
-        <source>From wanting a lock to having it</source>
+        <source>Total time spent waiting for a lock</source>
         <translation>从想要锁到拿到锁</translation>
     </message>
     <message>
-        <source>How often a client asked for each section: 1 is the least</source>
+        <source>Acquisition attempts per section; the minimum is 1</source>
         <translation>每个临界区请求的次数：最少为 1</translation>
     </message>
     <message>
-        <source>Leases that ended before their release</source>
-        <translation>在释放之前就已结束的租约</translation>
+        <source>Leases that were lost before their release</source>
+        <translation>在释放之前就已释放的租约</translation>
     </message>
     <message>
-        <source>Jain&apos;s index over the clients&apos; sections: 1 where all got the same</source>
+        <source>Jain&apos;s index of sections per client; 1 means that all clients got an equal share</source>
         <translation>各客户端临界区数的 Jain 指数：完全相同时为 1</translation>
     </message>
     <message>
-        <source>Locks left behind by clients that died or lost an answer</source>
-        <translation>客户端死亡或丢失应答后遗留的锁</translation>
+        <source>Locks left behind by clients that crashed or lost a reply</source>
+        <translation>客户端死亡或丢失响应后遗留的锁</translation>
     </message>
     <message>
-        <source>Commands that failed / writes whose answer was lost: they may or may not have happened</source>
-        <translation>失败的命令 / 应答丢失的写操作：可能发生了，也可能没有</translation>
+        <source>Failed commands / writes with a lost reply, which may or may not have run</source>
+        <translation>失败的命令 / 响应丢失的写操作：可能发生了，也可能没有</translation>
     </message>
 </context>
 <context>
     <name>lockscope::LabSetup</name>
-    <message>
-        <source>Show its &amp;point</source>
-        <translation>演示要点(&amp;P)</translation>
-    </message>
     <message>
         <source>Clients</source>
         <translation>客户端</translation>
@@ -10575,30 +11316,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>TTL</source>
         <translation>TTL</translation>
-    </message>
-    <message>
-        <source>Hold, at least</source>
-        <translation>持有，至少</translation>
-    </message>
-    <message>
-        <source>Hold, at most</source>
-        <translation>持有，至多</translation>
-    </message>
-    <message>
-        <source>Ends after</source>
-        <translation>结束于</translation>
-    </message>
-    <message>
-        <source>Wait for a lock</source>
-        <translation>等待锁</translation>
-    </message>
-    <message>
-        <source>Try again, at least after</source>
-        <translation>重试间隔，至少</translation>
-    </message>
-    <message>
-        <source>Try again, at most after</source>
-        <translation>重试间隔，至多</translation>
     </message>
     <message>
         <source>Connections</source>
@@ -10613,24 +11330,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>许可数</translation>
     </message>
     <message>
-        <source>Rene&amp;w leases at a third of the TTL</source>
-        <translation>在 TTL 的三分之一处续租(&amp;W)</translation>
-    </message>
-    <message>
         <source>Stop at the first &amp;violation</source>
         <translation>遇到第一个破坏即停止(&amp;V)</translation>
     </message>
     <message>
-        <source>Be ready for &amp;network faults by button</source>
-        <translation>准备好用按钮制造网络故障(&amp;N)</translation>
-    </message>
-    <message>
         <source>Strategy</source>
         <translation>策略</translation>
-    </message>
-    <message>
-        <source>Fill in a load and faults that show what this strategy is worth</source>
-        <translation>填入能显示此策略价值的负载和故障</translation>
     </message>
     <message>
         <source>Server</source>
@@ -10649,10 +11354,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>The current connection</source>
         <translation>当前连接</translation>
-    </message>
-    <message>
-        <source>Unit of the end</source>
-        <translation>结束条件的单位</translation>
     </message>
     <message>
         <source>seconds</source>
@@ -10675,28 +11376,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>闭环</translation>
     </message>
     <message>
-        <source>Planned starts a second, whatever the answers take; closed loop: each client begins its next section when the last one is over</source>
-        <translation>每秒计划开始的次数，不管应答多慢；闭环：每个客户端在上一个临界区结束后开始下一个</translation>
-    </message>
-    <message>
         <source>automatic</source>
         <translation>自动</translation>
     </message>
     <message>
         <source>Seed</source>
         <translation>种子</translation>
-    </message>
-    <message>
-        <source>a fresh one</source>
-        <translation>新的种子</translation>
-    </message>
-    <message>
-        <source>The same seed makes the same schedule</source>
-        <translation>同样的种子产生同样的日程</translation>
-    </message>
-    <message>
-        <source>Puts a proxy between clients and server, and gives a sandbox a replica: slower, but delays, cuts and failovers can be fired while it runs</source>
-        <translation>在客户端与服务器之间放一个代理，并给沙箱一个副本：较慢，但运行中可以触发延迟、断线和故障转移</translation>
     </message>
     <message>
         <source>Load</source>
@@ -10719,16 +11404,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>持有：</translation>
     </message>
     <message>
-        <source>Ends after:</source>
-        <translation>结束于：</translation>
-    </message>
-    <message>
         <source>Wait up to:</source>
         <translation>最长等待：</translation>
-    </message>
-    <message>
-        <source>Try again after:</source>
-        <translation>重试间隔：</translation>
     </message>
     <message>
         <source>Rate:</source>
@@ -10751,18 +11428,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>种子：</translation>
     </message>
     <message>
-        <source>Faults</source>
-        <translation>故障</translation>
-    </message>
-    <message>
-        <source>sound within its promise</source>
-        <translation>在承诺范围内可靠</translation>
-    </message>
-    <message>
-        <source>broken on purpose</source>
-        <translation>故意有缺陷</translation>
-    </message>
-    <message>
         <source>Guarantees: %1.</source>
         <translation>保证：%1。</translation>
     </message>
@@ -10779,26 +11444,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>当前连接：%1</translation>
     </message>
     <message>
-        <source>Started for the run on this machine, and ended with it.</source>
-        <translation>为本次运行在本机启动，并随之结束。</translation>
-    </message>
-    <message>
-        <source>Writes only keys that begin with lockscope-lab:, and removes them at the end. Faults that touch the server are for sandboxes.</source>
-        <translation>只写以 lockscope-lab: 开头的键，并在结束时删除。触及服务器的故障仅限沙箱。</translation>
-    </message>
-    <message>
-        <source>seed: a whole number, 1 or more; empty for a fresh one</source>
-        <translation>种子：1 或更大的整数；留空则取新的</translation>
-    </message>
-    <message>
-        <source>the main window is not connected: choose a sandbox, or connect first</source>
-        <translation>主窗口尚未连接：请选择沙箱，或先连接</translation>
-    </message>
-    <message>
-        <source>the current connection is a sandbox itself: choose one of the lab&apos;s own</source>
-        <translation>当前连接本身就是沙箱：请选择实验室自己的沙箱</translation>
-    </message>
-    <message>
         <source> ms</source>
         <translation> 毫秒</translation>
     </message>
@@ -10811,16 +11456,112 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>服务器、租约、故障</translation>
     </message>
     <message>
-        <source>Leases and pace</source>
+        <source>Load exam&amp;ple</source>
+        <translation>加载示例(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Minimum hold time</source>
+        <translation>持有，至少</translation>
+    </message>
+    <message>
+        <source>Maximum hold time</source>
+        <translation>持有，至多</translation>
+    </message>
+    <message>
+        <source>Stop after</source>
+        <translation>结束于</translation>
+    </message>
+    <message>
+        <source>Maximum wait for a lock</source>
+        <translation>等待锁</translation>
+    </message>
+    <message>
+        <source>Minimum retry delay</source>
+        <translation>重试间隔，至少</translation>
+    </message>
+    <message>
+        <source>Maximum retry delay</source>
+        <translation>重试间隔，至多</translation>
+    </message>
+    <message>
+        <source>Rene&amp;w leases after one third of the TTL</source>
+        <translation>在 TTL 的三分之一处续期(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Allow manual &amp;network faults</source>
+        <translation>允许手动注入网络故障(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Load an example scenario that demonstrates this strategy</source>
+        <translation>填入能显示此策略价值的负载和故障</translation>
+    </message>
+    <message>
+        <source>Unit of the run length</source>
+        <translation>结束条件的单位</translation>
+    </message>
+    <message>
+        <source>Stop after:</source>
+        <translation>结束于：</translation>
+    </message>
+    <message>
+        <source>Scheduled starts per second, regardless of latency. In a closed loop, each client starts a section when its previous one ends.</source>
+        <translation>每秒计划开始的次数，不管响应多慢；闭环：每个客户端在上一个临界区结束后开始下一个</translation>
+    </message>
+    <message>
+        <source>random</source>
+        <translation>随机</translation>
+    </message>
+    <message>
+        <source>The same seed produces the same schedule</source>
+        <translation>同样的种子产生同样的日程</translation>
+    </message>
+    <message>
+        <source>Adds a proxy between clients and server, and a replica in a sandbox. The run is slower, but you can inject delays, disconnections and failovers during it.</source>
+        <translation>在客户端与服务器之间放一个代理，并给沙箱一个副本：较慢，但运行中可以触发延迟、断线和故障转移</translation>
+    </message>
+    <message>
+        <source>Leases and rate</source>
         <translation>租约和节奏</translation>
+    </message>
+    <message>
+        <source>Retry after:</source>
+        <translation>重试间隔：</translation>
+    </message>
+    <message>
+        <source>Errors</source>
+        <translation>故障</translation>
+    </message>
+    <message>
+        <source>safe within its guarantees</source>
+        <translation>在承诺范围内可靠</translation>
+    </message>
+    <message>
+        <source>deliberately unsafe</source>
+        <translation>故意有缺陷</translation>
+    </message>
+    <message>
+        <source>Runs on this machine for the duration of the test.</source>
+        <translation>为本次运行在本机启动，并随之结束。</translation>
+    </message>
+    <message>
+        <source>Writes only keys that begin with lockscope-lab:, and removes them afterwards. Faults that disrupt the server require a sandbox.</source>
+        <translation>只写以 lockscope-lab: 开头的键，并在结束时删除。触及服务器的故障仅限沙箱。</translation>
+    </message>
+    <message>
+        <source>seed: enter a whole number of at least 1, or leave it empty for a random seed</source>
+        <translation>种子：1 或更大的整数；留空则取新的</translation>
+    </message>
+    <message>
+        <source>the main window is not connected: select a sandbox, or connect first</source>
+        <translation>主窗口尚未连接：请选择沙箱，或先连接</translation>
+    </message>
+    <message>
+        <source>the current connection is a sandbox: select one of the lab&apos;s own sandboxes instead</source>
+        <translation>当前连接本身就是沙箱：请选择实验室自己的沙箱</translation>
     </message>
 </context>
 <context>
     <name>lockscope::LanesView</name>
-    <message>
-        <source>Clients as lanes</source>
-        <translation>客户端泳道</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln clients, %1 to %2</source>
         <translation>
@@ -10840,10 +11581,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>持有锁</translation>
     </message>
     <message>
-        <source>stood still</source>
-        <translation>停顿</translation>
-    </message>
-    <message>
         <source>was dead</source>
         <translation>已死亡</translation>
     </message>
@@ -10860,10 +11597,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>%1 秒</translation>
     </message>
     <message>
-        <source>Once a run has begun, each client has a lane here: when it waits, and when it holds its lock.</source>
-        <translation>运行开始后，每个客户端在此有一条泳道：何时等待，何时持有锁。</translation>
-    </message>
-    <message>
         <source>Client %1</source>
         <translation>客户端 %1</translation>
     </message>
@@ -10876,10 +11609,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>持有</translation>
     </message>
     <message>
-        <source>standing still</source>
-        <translation>停顿</translation>
-    </message>
-    <message>
         <source>dead</source>
         <translation>死亡</translation>
     </message>
@@ -10888,74 +11617,66 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>破坏</translation>
     </message>
     <message>
-        <source>end of the lease</source>
-        <translation>租约结束</translation>
-    </message>
-    <message>
         <source>%1 of %2 clients</source>
         <translation>%2 个客户端中的 %1 个</translation>
+    </message>
+    <message>
+        <source>Client lanes</source>
+        <translation>客户端泳道</translation>
+    </message>
+    <message>
+        <source>was paused</source>
+        <translation>停顿</translation>
+    </message>
+    <message>
+        <source>During a run, each client has a lane here that shows when it waits and when it holds a lock.</source>
+        <translation>运行开始后，每个客户端在此有一条泳道：何时等待，何时持有锁。</translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>停顿</translation>
+    </message>
+    <message>
+        <source>lease expiry</source>
+        <translation>租约过期</translation>
     </message>
 </context>
 <context>
     <name>lockscope::LeaseBar</name>
     <message>
-        <source>Lease left</source>
+        <source>Remaining TTL</source>
         <translation>租约剩余</translation>
     </message>
 </context>
 <context>
     <name>lockscope::LinkMessage</name>
     <message>
-        <source>The server cannot be reached. Trying again by itself.</source>
+        <source>The server is unreachable. Retrying…</source>
         <translation>无法连上服务器。正在自动重试。</translation>
     </message>
     <message>
-        <source>The connection is lost. Trying again by itself.</source>
-        <translation>连接已断开。正在自动重试。</translation>
+        <source>Connection lost. Reconnecting…</source>
+        <translation>连接已断开；正在自动重试</translation>
     </message>
     <message>
-        <source>The connection is lost since %1. Rows show what was known then. Trying again by itself.</source>
+        <source>Connection lost at %1. The table shows the last known state. Reconnecting…</source>
         <translation>连接自 %1 起断开。各行显示的是当时所知的情况。正在自动重试。</translation>
     </message>
     <message>
-        <source>%1 of %2 masters up; not reached: %3. Trying again by itself.</source>
+        <source>%1 of %2 masters up; unreachable: %3. Reconnecting…</source>
         <translation>%2 个主节点中 %1 个在线；无法连接：%3。正在自动重试。</translation>
     </message>
     <message>
-        <source>Only %1 of %2 masters up, %3 make a quorum; not reached: %4. Trying again by itself.</source>
+        <source>Only %1 of %2 masters up, but the quorum is %3; unreachable: %4. Reconnecting…</source>
         <translation>%2 个主节点中仅 %1 个在线，法定人数为 %3；无法连接：%4。正在自动重试。</translation>
     </message>
     <message>
-        <source>Changes since %1 may be missing; everything is being read anew.</source>
+        <source>Changes since %1 may be missing. Rescanning…</source>
         <translation>%1 以来的变化可能有遗漏；正在重新读取全部内容。</translation>
     </message>
 </context>
 <context>
     <name>lockscope::Listening</name>
-    <message>
-        <source>FLUSHDB and FLUSHALL are not announced: the next pass finds them.</source>
-        <translation>FLUSHDB 和 FLUSHALL 不会被通告：由下一次扫描发现。</translation>
-    </message>
-    <message>
-        <source>SWAPDB is not announced: the next pass finds it.</source>
-        <translation>SWAPDB 不会被通告：由下一次扫描发现。</translation>
-    </message>
-    <message>
-        <source>Nobody tells how a lock ended: whether it was released, has expired or was evicted is concluded from its deadline.</source>
-        <translation>没有人说明锁是怎样结束的：它是被释放、到期还是被驱逐，由其期限推断。</translation>
-    </message>
-    <message>
-        <source>A holder that comes and goes between two reads of a key is not seen.</source>
-        <translation>在两次读取同一个键之间来去的持有者不会被看到。</translation>
-    </message>
-    <message>
-        <source>A lock held for less than %1 may never appear.</source>
-        <translation>持有不到 %1 的锁可能永远不会出现。</translation>
-    </message>
-    <message>
-        <source>A lock held for less than the time between two passes may never appear.</source>
-        <translation>持有时间短于两次扫描间隔的锁可能永远不会出现。</translation>
-    </message>
     <message>
         <source>Polling every %1</source>
         <translation>每 %1 轮询一次</translation>
@@ -10969,14 +11690,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>可能错过短暂的持有</translation>
     </message>
     <message>
-        <source>The server publishes no keyspace notifications that this user may hear, or does not say whether it does.</source>
-        <translation>服务器没有发布此用户可以收听的键空间通知，或者没有说明是否发布。</translation>
-    </message>
-    <message>
-        <source>Keyspace notifications are off, or lack what locks need.</source>
-        <translation>键空间通知已关闭，或缺少锁所需的类别。</translation>
-    </message>
-    <message>
         <source>Notifications on</source>
         <translation>通知已打开</translation>
     </message>
@@ -10985,35 +11698,59 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>客户端跟踪</translation>
     </message>
     <message>
-        <source>not told how a lock ended</source>
+        <source>FLUSHDB and FLUSHALL send no notifications. The next scan detects them.</source>
+        <translation>FLUSHDB 和 FLUSHALL 不会被通告：由下一次扫描发现。</translation>
+    </message>
+    <message>
+        <source>SWAPDB sends no notifications. The next scan detects it.</source>
+        <translation>SWAPDB 不会被通告：由下一次扫描发现。</translation>
+    </message>
+    <message>
+        <source>The server does not report why a lock disappeared. Release, expiry and eviction are inferred from the lock&apos;s expiry time.</source>
+        <translation>没有人说明锁是怎样结束的：它是被释放、到期还是被驱逐，由其期限推断。</translation>
+    </message>
+    <message>
+        <source>A hold that starts and ends between two reads can be missed.</source>
+        <translation>在两次读取同一个键之间来去的持有者不会被看到。</translation>
+    </message>
+    <message>
+        <source>Keys are changing faster than the read budget allows. Short-lived locks without a lock-like name may be missed. Specify them with --match, or declare their family.</source>
+        <translation>变化的键多于可立即读取的数量：名称看不出是锁的键，若只被短暂持有，可能永远不会出现。请用 --match 指明它们，或声明其锁库。</translation>
+    </message>
+    <message>
+        <source>Locks held for less than %1 may be missed.</source>
+        <translation>持有不到 %1 的锁可能永远不会出现。</translation>
+    </message>
+    <message>
+        <source>Locks held for less than the scan interval may be missed.</source>
+        <translation>持有时间短于两次扫描间隔的锁可能永远不会出现。</translation>
+    </message>
+    <message>
+        <source>This user receives no keyspace notifications from the server, or the notification setting cannot be read.</source>
+        <translation>服务器没有发布此用户可以收听的键空间通知，或者没有说明是否发布。</translation>
+    </message>
+    <message>
+        <source>Keyspace notifications are off, or do not include the required event classes.</source>
+        <translation>键空间通知已关闭，或缺少锁所需的类别。</translation>
+    </message>
+    <message>
+        <source>release and expiry are inferred</source>
         <translation>不会得知锁是怎样结束的</translation>
     </message>
     <message>
-        <source>Chosen so.</source>
+        <source>Selected manually.</source>
         <translation>这是所选的方式。</translation>
     </message>
     <message>
-        <source>Client tracking is refused by the server, or not permitted to this user.</source>
+        <source>Client tracking is not supported by the server, or not permitted for this user.</source>
         <translation>客户端跟踪被服务器拒绝，或此用户未获许可。</translation>
-    </message>
-    <message>
-        <source>More keys change than may be read at once: of those whose names do not say lock, one that is held for a short time may never appear. Name them with --match, or declare their family.</source>
-        <translation>变化的键多于可立即读取的数量：名称看不出是锁的键，若只被短暂持有，可能永远不会出现。请用 --match 指明它们，或声明其家族。</translation>
     </message>
 </context>
 <context>
     <name>lockscope::LoadMeter</name>
     <message>
-        <source>Our load: %1 commands/s, %2/s</source>
-        <translation>自身负担：%1 条命令/秒，%2/秒</translation>
-    </message>
-    <message>
         <source>keys/s</source>
         <translation>键/秒</translation>
-    </message>
-    <message>
-        <source>So many keys a second may be read only to verify what is known, and by passes. Changes and deadlines are read at once and take from it. While the server answers slowly it is less.</source>
-        <translation>每秒至多读取这么多键来核实已知内容和进行扫描。变化和到期的锁会立即读取，并计入其中。服务器应答缓慢时会更少。</translation>
     </message>
     <message>
         <source>&amp;Default</source>
@@ -11024,10 +11761,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>预算（&amp;B）：</translation>
     </message>
     <message>
-        <source>At present:</source>
-        <translation>目前：</translation>
-    </message>
-    <message>
         <source>%1 keys/s</source>
         <translation>%1 键/秒</translation>
     </message>
@@ -11036,24 +11769,32 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>不设限</translation>
     </message>
     <message>
-        <source>What Lockscope itself costs the server: commands, and bytes both ways</source>
+        <source>Lockscope load: %1 commands/s, %2/s</source>
+        <translation>Lockscope 负载：%1 条命令/秒，%2/秒</translation>
+    </message>
+    <message>
+        <source>adapts to server load</source>
+        <translation>以服务器所能承受为准</translation>
+    </message>
+    <message>
+        <source>The maximum number of keys read per second for scans and verification. Changes and deadlines are read immediately and count against this budget. The rate drops while the server is slow.</source>
+        <translation>每秒至多读取这么多键来核实已知内容和进行扫描。变化和到期的锁会立即读取，并计入其中。服务器响应缓慢时会更少。</translation>
+    </message>
+    <message>
+        <source>Current:</source>
+        <translation>当前：</translation>
+    </message>
+    <message>
+        <source>Commands and traffic that Lockscope generates on the server</source>
         <translation>Lockscope 自身给服务器造成的负担：命令数，以及双向字节数</translation>
     </message>
     <message>
-        <source>Budget at present: %1. Click to change it.</source>
+        <source>Current budget: %1. Click to change it.</source>
         <translation>目前的预算：%1。点击可更改。</translation>
-    </message>
-    <message>
-        <source>as the server bears it</source>
-        <translation>以服务器所能承受为准</translation>
     </message>
 </context>
 <context>
     <name>lockscope::LockColumns</name>
-    <message>
-        <source>will never expire by itself</source>
-        <translation>永远不会自行过期</translation>
-    </message>
     <message>
         <source>%1 left</source>
         <translation>剩余 %1</translation>
@@ -11061,10 +11802,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>held</source>
         <translation>持有中</translation>
-    </message>
-    <message>
-        <source>stale</source>
-        <translation>过时</translation>
     </message>
     <message>
         <source>holder %1</source>
@@ -11079,10 +11816,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>锁 %1，%2，%3，%4</translation>
     </message>
     <message>
-        <source>ended</source>
-        <translation>已结束</translation>
-    </message>
-    <message>
         <source>State</source>
         <translation>状态</translation>
     </message>
@@ -11091,64 +11824,28 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>键</translation>
     </message>
     <message>
-        <source>The lock&apos;s key in Redis. Sorts by its bytes.</source>
-        <translation>锁在 Redis 中的键。按其字节排序。</translation>
-    </message>
-    <message>
-        <source>Family</source>
-        <translation>锁类</translation>
-    </message>
-    <message>
-        <source>The lock library that was recognised.</source>
-        <translation>识别出的锁的库。</translation>
-    </message>
-    <message>
         <source>Holder token</source>
         <translation>持有者令牌</translation>
-    </message>
-    <message>
-        <source>The value by which the holder proves that the lock is its own.</source>
-        <translation>持有者用来证明此锁归其所有的值。</translation>
     </message>
     <message>
         <source>Remaining</source>
         <translation>剩余时间</translation>
     </message>
     <message>
-        <source>What is left of the lease. Sorts by deadline; locks without TTL come last.</source>
-        <translation>租约的剩余时间。按截止时间排序；无 TTL 的锁排在最后。</translation>
-    </message>
-    <message>
         <source>Held for</source>
         <translation>已持有</translation>
-    </message>
-    <message>
-        <source>Since it was acquired; ≥ where it was held already when watching began.</source>
-        <translation>自取得以来的时间；开始观察时已被持有的，以 ≥ 标示。</translation>
     </message>
     <message>
         <source>Renewals</source>
         <translation>续期次数</translation>
     </message>
     <message>
-        <source>Extensions seen by the same holder.</source>
-        <translation>看到的同一持有者的续期次数。</translation>
-    </message>
-    <message>
         <source>DB</source>
         <translation>库</translation>
     </message>
     <message>
-        <source>The number of the Redis database.</source>
-        <translation>Redis 数据库的编号。</translation>
-    </message>
-    <message>
         <source>Node</source>
         <translation>节点</translation>
-    </message>
-    <message>
-        <source>The server it lives on.</source>
-        <translation>锁所在的服务器。</translation>
     </message>
     <message>
         <source>released</source>
@@ -11175,24 +11872,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>续期节奏</translation>
     </message>
     <message>
-        <source>How often its holder renews it, and how many renewals did not come. Sorts by those that are overdue.</source>
-        <translation>持有者多久续期一次，以及有多少次续期没有到来。按逾期次数排序。</translation>
-    </message>
-    <message>
         <source>Waiters</source>
         <translation>等待者</translation>
     </message>
     <message>
-        <source>How many wait for it, where its family tells; counted for the locks on screen.</source>
-        <translation>有多少在等待（若其锁族能说明）；只统计屏幕上的锁。</translation>
-    </message>
-    <message>
         <source>Suspicion</source>
         <translation>疑点</translation>
-    </message>
-    <message>
-        <source>Whether it may be stuck, and why: hints to be weighed, 100 is the strongest. Sorts by strength.</source>
-        <translation>是否可能卡住及原因：仅为需要权衡的线索，100 为最强。按强度排序。</translation>
     </message>
     <message>
         <source>every %1</source>
@@ -11207,24 +11892,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>分裂</translation>
     </message>
     <message>
-        <source>may be one</source>
-        <translation>可能是锁</translation>
-    </message>
-    <message>
         <source>no quorum</source>
         <translation>未达法定数</translation>
     </message>
     <message>
-        <source>Held, or what is wrong. Sorts by how bad that is, and then by how long it is held.</source>
-        <translation>持有中，或问题所在。先按严重程度、再按持有时长排序。</translation>
-    </message>
-    <message>
         <source>Holder</source>
         <translation>持有者</translation>
-    </message>
-    <message>
-        <source>Host, process or name, where the token tells them; else the token itself.</source>
-        <translation>令牌中可读出的主机、进程或名称；否则为令牌本身。</translation>
     </message>
     <message>
         <source>token %1</source>
@@ -11239,16 +11912,92 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>短暂</translation>
     </message>
     <message>
-        <source>%1 held, %2 a second</source>
+        <source>possible lock</source>
+        <translation>疑似锁</translation>
+    </message>
+    <message>
+        <source>unconfirmed</source>
+        <translation>未确认</translation>
+    </message>
+    <message>
+        <source>The lock&apos;s state. Sorts by severity, then by age.</source>
+        <translation>持有中，或问题所在。先按严重程度、再按持有时长排序。</translation>
+    </message>
+    <message>
+        <source>The lock&apos;s key in Redis. Sorts in byte order.</source>
+        <translation>锁在 Redis 中的键。按其字节排序。</translation>
+    </message>
+    <message>
+        <source>Library</source>
+        <translation>锁库</translation>
+    </message>
+    <message>
+        <source>The recognized lock library.</source>
+        <translation>识别出的锁的库。</translation>
+    </message>
+    <message>
+        <source>The value that identifies the lock&apos;s holder.</source>
+        <translation>持有者用来证明此锁归其所有的值。</translation>
+    </message>
+    <message>
+        <source>The host, process or name in the token, or else the token itself.</source>
+        <translation>令牌中可读出的主机、进程或名称；否则为令牌本身。</translation>
+    </message>
+    <message>
+        <source>The remaining TTL. Sorts by deadline, with locks that have no TTL last.</source>
+        <translation>租约的剩余时间。按截止时间排序；无 TTL 的锁排在最后。</translation>
+    </message>
+    <message>
+        <source>Time since the lock was acquired. ≥ means that it was already held when watching started.</source>
+        <translation>自取得以来的时间；开始观察时已被持有的，以 ≥ 标示。</translation>
+    </message>
+    <message>
+        <source>Renewals observed for the current holder.</source>
+        <translation>看到的同一持有者的续期次数。</translation>
+    </message>
+    <message>
+        <source>The Redis database number.</source>
+        <translation>Redis 数据库的编号。</translation>
+    </message>
+    <message>
+        <source>The server that stores the lock.</source>
+        <translation>锁所在的服务器。</translation>
+    </message>
+    <message>
+        <source>The renewal interval and the number of missed renewals. Sorts overdue locks first.</source>
+        <translation>持有者多久续期一次，以及有多少次续期没有到来。按逾期次数排序。</translation>
+    </message>
+    <message>
+        <source>The number of waiters, if the library exposes it.</source>
+        <translation>有多少在等待（若其锁库能说明）；只统计屏幕上的锁。</translation>
+    </message>
+    <message>
+        <source>The strength of the evidence that the lock is stuck, from 0 to 100. Sorts by score.</source>
+        <translation>是否可能卡住及原因：仅为需要权衡的线索，100 为最强。按强度排序。</translation>
+    </message>
+    <message>
+        <source>will never expire</source>
+        <translation>永远不会自行过期</translation>
+    </message>
+    <message>
+        <source>may have expired</source>
+        <translation>可能已经过期</translation>
+    </message>
+    <message>
+        <source>lost</source>
+        <translation>已丢失</translation>
+    </message>
+    <message>
+        <source>expired or released</source>
+        <translation>已结束</translation>
+    </message>
+    <message>
+        <source>%1 held, %2 per second</source>
         <translation>持有 %1，每秒 %2</translation>
     </message>
     <message>
-        <source>Locks like %1 come and go within seconds: %2. Enter or a double click shows them one by one.</source>
+        <source>Locks like %1 are held for only a few seconds: %2. Press Enter or double-click to show them individually.</source>
         <translation>类似 %1 的锁几秒内来去：%2。按 Enter 或双击可逐个查看。</translation>
-    </message>
-    <message>
-        <source>may be over</source>
-        <translation>可能已经结束</translation>
     </message>
 </context>
 <context>
@@ -11260,10 +12009,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Holder token</source>
         <translation>持有者令牌</translation>
-    </message>
-    <message>
-        <source>Select a lock to see who holds it, since when, and what happened to it.</source>
-        <translation>选择一把锁，查看由谁持有、从何时起，以及发生过什么。</translation>
     </message>
     <message>
         <source>Copy as</source>
@@ -11286,10 +12031,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>持有者</translation>
     </message>
     <message>
-        <source>None since it is being watched.</source>
-        <translation>观察以来没有事件。</translation>
-    </message>
-    <message>
         <source>Gone</source>
         <translation>已消失</translation>
     </message>
@@ -11300,10 +12041,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>The value is too long for a token and was not read.</source>
         <translation>值太长，不可能是令牌，因此没有读取。</translation>
-    </message>
-    <message>
-        <source>The token tells nothing of its owner.</source>
-        <translation>从令牌看不出所有者。</translation>
     </message>
     <message>
         <source>The lock is gone. Last event: %1 at %2.</source>
@@ -11318,44 +12055,60 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>所有持有者</translation>
     </message>
     <message>
-        <source>This semaphore counts its holders and does not name them.</source>
-        <translation>这个信号量只统计持有者数量，不记录其名称。</translation>
-    </message>
-    <message>
-        <source>Why it is in this state</source>
+        <source>State explanation</source>
         <translation>为何处于此状态</translation>
     </message>
     <message>
-        <source>Renewal rhythm</source>
-        <translation>续期节奏</translation>
+        <source>Select a lock to see its holder, age and recent events.</source>
+        <translation>选择一把锁，查看由谁持有、从何时起，以及发生过什么。</translation>
     </message>
     <message>
-        <source>Renewal rhythm in words</source>
-        <translation>续期节奏（文字）</translation>
-    </message>
-    <message>
-        <source>Why it may be stuck</source>
-        <translation>为何可能卡住</translation>
-    </message>
-    <message>
-        <source>Probably stuck?</source>
-        <translation>可能卡住？</translation>
-    </message>
-    <message>
-        <source>How changes are heard: %1.</source>
-        <translation>如何得知变化：%1。</translation>
-    </message>
-    <message>
-        <source>This hold is over, and the lock was taken again (%1). Select its new row to see by whom.</source>
-        <translation>此次持有已结束，锁又被重新获取（%1）。选择它的新行即可查看持有者。</translation>
-    </message>
-    <message>
-        <source>All that is known</source>
+        <source>More details</source>
         <translation>全部已知信息</translation>
     </message>
     <message>
-        <source>A fingerprint: recordings hold no tokens.</source>
+        <source>Renewal interval</source>
+        <translation>续期节奏</translation>
+    </message>
+    <message>
+        <source>Renewal summary</source>
+        <translation>续期节奏（文字）</translation>
+    </message>
+    <message>
+        <source>Evidence that it may be stuck</source>
+        <translation>可能卡住的证据</translation>
+    </message>
+    <message>
+        <source>Possibly stuck</source>
+        <translation>可能卡住？</translation>
+    </message>
+    <message>
+        <source>None since watching started.</source>
+        <translation>观察以来没有事件。</translation>
+    </message>
+    <message>
+        <source>This is a fingerprint. Recordings do not store full tokens.</source>
         <translation>指纹：录制中不含令牌。</translation>
+    </message>
+    <message>
+        <source>This semaphore counts its holders but does not identify them.</source>
+        <translation>这个信号量只统计持有者数量，不记录其名称。</translation>
+    </message>
+    <message>
+        <source>The token does not identify its holder.</source>
+        <translation>从令牌看不出所有者。</translation>
+    </message>
+    <message>
+        <source>Change detection: %1.</source>
+        <translation>如何得知变化：%1。</translation>
+    </message>
+    <message>
+        <source>The lock was force-released by %1 at %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This hold has ended, and the lock was acquired again (%1). Select the new row to see the holder.</source>
+        <translation>此次持有已结束，锁又被重新获取（%1）。选择它的新行即可查看持有者。</translation>
     </message>
 </context>
 <context>
@@ -11393,24 +12146,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>最近确认：</translation>
     </message>
     <message>
-        <source>Family:</source>
-        <translation>锁类：</translation>
-    </message>
-    <message>
-        <source>Where:</source>
-        <translation>位置：</translation>
-    </message>
-    <message>
         <source>Value:</source>
         <translation>值：</translation>
     </message>
     <message>
         <source>Idle:</source>
         <translation>空闲时间：</translation>
-    </message>
-    <message>
-        <source>From a look at the key itself</source>
-        <translation>来自对该键本身的查看</translation>
     </message>
     <message>
         <source>gone</source>
@@ -11421,24 +12162,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>无</translation>
     </message>
     <message>
-        <source>before Lockscope looked</source>
-        <translation>在 Lockscope 查看之前</translation>
-    </message>
-    <message>
-        <source>none seen</source>
-        <translation>尚未看到</translation>
-    </message>
-    <message>
         <source>%1 ago</source>
         <translation>%1前</translation>
-    </message>
-    <message>
-        <source>not recognised</source>
-        <translation>无法识别</translation>
-    </message>
-    <message>
-        <source>%1 % sure</source>
-        <translation>把握 %1 %</translation>
     </message>
     <message>
         <source>db %1 on %2</source>
@@ -11469,32 +12194,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>栅栏令牌：</translation>
     </message>
     <message>
-        <source>Beside it:</source>
-        <translation>旁边的键：</translation>
-    </message>
-    <message>
         <source>%1, elements: %2</source>
         <translation>%1，元素：%2</translation>
     </message>
     <message>
         <source>%1 is connected from %2</source>
         <translation>%1 已从 %2 连接</translation>
-    </message>
-    <message>
-        <source>%1 is not connected any more, last seen %2 ago</source>
-        <translation>%1 已不再连接，最后见于 %2前</translation>
-    </message>
-    <message>
-        <source>not known: the server does not permit CLIENT LIST</source>
-        <translation>未知：服务器不允许 CLIENT LIST</translation>
-    </message>
-    <message>
-        <source>not known: too many clients to list them without holding them up</source>
-        <translation>未知：客户端太多，列出会拖慢它们</translation>
-    </message>
-    <message>
-        <source>not known: the token names no connection of the server</source>
-        <translation>未知：令牌没有指明服务器的任何连接</translation>
     </message>
     <message>
         <source>not known</source>
@@ -11517,14 +12222,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>剩余 %1</translation>
     </message>
     <message>
-        <source>not reached</source>
-        <translation>无法连接</translation>
-    </message>
-    <message>
-        <source>when last reached: %1</source>
-        <translation>最后一次连接时：%1</translation>
-    </message>
-    <message>
         <source>Votes:</source>
         <translation>票数：</translation>
     </message>
@@ -11536,134 +12233,194 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <source>db %1 on %2 masters</source>
         <translation>%2 个主节点上的数据库 %1</translation>
     </message>
+    <message>
+        <source>%1 is no longer connected; last seen %2 ago</source>
+        <translation>%1 已不再连接，最后见于 %2前</translation>
+    </message>
+    <message>
+        <source>unknown: the server does not permit CLIENT LIST</source>
+        <translation>未知：服务器不允许 CLIENT LIST</translation>
+    </message>
+    <message>
+        <source>unknown: there are too many clients to list without blocking the server</source>
+        <translation>未知：客户端太多，列出会拖慢它们</translation>
+    </message>
+    <message>
+        <source>unknown: the token does not identify a connection</source>
+        <translation>未知：令牌没有指明服务器的任何连接</translation>
+    </message>
+    <message>
+        <source>unreachable</source>
+        <translation>无法连接</translation>
+    </message>
+    <message>
+        <source>last known: %1</source>
+        <translation>最后一次连接时：%1</translation>
+    </message>
+    <message>
+        <source>Library:</source>
+        <translation>锁库：</translation>
+    </message>
+    <message>
+        <source>Location:</source>
+        <translation>位置：</translation>
+    </message>
+    <message>
+        <source>Related keys:</source>
+        <translation>旁边的键：</translation>
+    </message>
+    <message>
+        <source>Read directly from the key</source>
+        <translation>来自对该键本身的查看</translation>
+    </message>
+    <message>
+        <source>before watching started</source>
+        <translation>在 Lockscope 查看之前</translation>
+    </message>
+    <message>
+        <source>%1 or later</source>
+        <translation>%1 或之后</translation>
+    </message>
+    <message>
+        <source>none observed</source>
+        <translation>尚未看到</translation>
+    </message>
+    <message>
+        <source>not recognized</source>
+        <translation>无法识别</translation>
+    </message>
+    <message>
+        <source>%1% confidence</source>
+        <translation>把握 %1 %</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::LockLink</name>
     <message>
-        <source>the database of the link is no number</source>
+        <source>the link is damaged: copy it again</source>
+        <translation>链接已损坏：请重新复制</translation>
+    </message>
+    <message>
+        <source>the database in the link is not a number</source>
         <translation>链接中的数据库不是数字</translation>
     </message>
     <message>
-        <source>the link names no server that can be reached</source>
+        <source>the link contains no usable server address</source>
         <translation>链接没有指明可到达的服务器</translation>
     </message>
     <message>
-        <source>this is no link of Lockscope&apos;s: lockscope://open?uri=…&amp;key=…</source>
+        <source>this is not a Lockscope link (expected lockscope://open?uri=…&amp;key=…)</source>
         <translation>这不是 Lockscope 的链接：lockscope://open?uri=…&amp;key=…</translation>
-    </message>
-    <message>
-        <source>the link is damaged: copy it again</source>
-        <translation>链接已损坏：请重新复制</translation>
     </message>
 </context>
 <context>
     <name>lockscope::LockShare</name>
     <message>
-        <source>No link leads to a sandbox: it ends with this window.</source>
+        <source>You cannot link to a sandbox, because it stops when this window closes.</source>
         <translation>没有指向沙箱的链接：它随此窗口结束。</translation>
     </message>
     <message>
-        <source>The link is copied.</source>
+        <source>Link copied.</source>
         <translation>链接已复制。</translation>
     </message>
     <message>
-        <source>The note on %1 is copied: paste it into the ticket.</source>
+        <source>Preparing the incident note for %1…</source>
+        <translation>正在读取 %1 的说明所需内容…</translation>
+    </message>
+    <message>
+        <source>The incident note for %1 was copied to the clipboard.</source>
         <translation>关于 %1 的记录已复制：可粘贴到工单中。</translation>
     </message>
     <message>
-        <source>The server did not answer: it says what was known last.</source>
-        <translation>服务器没有应答：其中是最后已知的情况。</translation>
+        <source>The server did not reply, so the note shows the last known state.</source>
+        <translation>服务器没有响应：其中是最后已知的情况。</translation>
     </message>
     <message>
-        <source>The audit log could not be read: what was done is missing.</source>
+        <source>The audit log could not be read, so the note does not include operator actions.</source>
         <translation>无法读取审计日志：缺少所做的操作。</translation>
-    </message>
-    <message>
-        <source>Reading what the note on %1 should say…</source>
-        <translation>正在读取 %1 的说明所需内容…</translation>
     </message>
 </context>
 <context>
     <name>lockscope::LockSummary</name>
     <message>
-        <source>Its holder cannot be read</source>
-        <translation>无法读出持有者</translation>
-    </message>
-    <message>
-        <source>Perhaps dead: it renewed the lock every %1, and stopped %2 ago.</source>
-        <translation>可能已死：原本每 %1 续期一次，%2 前停止。</translation>
-    </message>
-    <message>
-        <source>Perhaps dead: its connection is gone, last seen %1 ago.</source>
-        <translation>可能已死：其连接已不在，上次见到是 %1 前。</translation>
-    </message>
-    <message>
-        <source>Alive: it renewed the lock %1 ago.</source>
-        <translation>存活：%1 前续期过。</translation>
-    </message>
-    <message>
-        <source>Probably alive: %1 is connected.</source>
-        <translation>可能存活：%1 已连接。</translation>
-    </message>
-    <message>
-        <source>Alive? Not known: it has not renewed the lock.</source>
-        <translation>是否存活？未知：它没有续期过。</translation>
-    </message>
-    <message>
-        <source>This may be no lock at all.</source>
-        <translation>这可能根本不是锁。</translation>
-    </message>
-    <message>
-        <source>Wait for the connection: this is what was known last.</source>
-        <translation>请等待连接恢复：这是最后所知的情况。</translation>
-    </message>
-    <message>
-        <source>Nothing speaks against it.</source>
-        <translation>没有疑点。</translation>
-    </message>
-    <message>
-        <source>Leave it alone: if its holder dies, it ends by itself within %1.</source>
-        <translation>不必处理：若持有者死亡，它会在 %1 内自行结束。</translation>
-    </message>
-    <message>
-        <source>It never ends by itself. Ask whoever runs its holder; if that is dead, force-release the lock.</source>
-        <translation>它不会自行结束。请询问持有者的负责人；若已死亡，再强制释放。</translation>
-    </message>
-    <message>
-        <source>It ends by itself in %1 unless it is renewed. Ask whoever runs its holder before you end it.</source>
-        <translation>若不续期，它将在 %1 后自行结束。结束它之前请询问持有者的负责人。</translation>
-    </message>
-    <message>
         <source>Held for</source>
         <translation>已持有</translation>
     </message>
     <message>
-        <source>Whether the holder is alive</source>
-        <translation>持有者是否存活</translation>
+        <source>The holder cannot be read</source>
+        <translation>无法读出持有者</translation>
     </message>
     <message>
-        <source>What to do</source>
-        <translation>要做什么</translation>
+        <source>The holder may be dead: it renewed the lock every %1, but stopped %2 ago.</source>
+        <translation>可能已死：原本每 %1 续期一次，%2 前停止。</translation>
     </message>
     <message>
-        <source>holds it for %1</source>
-        <translation>已持有 %1</translation>
+        <source>The holder may be dead: its connection was last seen %1 ago.</source>
+        <translation>可能已死：其连接已不在，上次见到是 %1 前。</translation>
     </message>
     <message>
-        <source>Nobody holds it any more</source>
-        <translation>已无人持有</translation>
+        <source>The holder is alive: it renewed the lock %1 ago.</source>
+        <translation>存活：%1 前续期过。</translation>
     </message>
     <message>
-        <source>If you end it: %1.</source>
-        <translation>如果您结束它：%1。</translation>
+        <source>The holder is probably alive: %1 is connected.</source>
+        <translation>可能存活：%1 已连接。</translation>
     </message>
     <message>
-        <source>%1 wait for it.</source>
+        <source>Holder status unknown: no renewal observed.</source>
+        <translation>持有者状态未知：未观察到续期。</translation>
+    </message>
+    <message>
+        <source>After a force-release: %1.</source>
+        <translation>强制释放后：%1。</translation>
+    </message>
+    <message>
+        <source>Waiters: %1.</source>
         <translation>%1 个在等待它。</translation>
     </message>
     <message>
-        <source>What happens if you end it</source>
-        <translation>结束它会怎样</translation>
+        <source>This key may not be a lock.</source>
+        <translation>这可能根本不是锁。</translation>
+    </message>
+    <message>
+        <source>This is the last known state. Wait until the connection is restored.</source>
+        <translation>请等待连接恢复：这是最后所知的情况。</translation>
+    </message>
+    <message>
+        <source>No signs of a problem.</source>
+        <translation>没有异常迹象。</translation>
+    </message>
+    <message>
+        <source>No action is needed. If the holder crashes, the lock expires within %1.</source>
+        <translation>不必处理：若持有者死亡，它会在 %1 内自动过期。</translation>
+    </message>
+    <message>
+        <source>This lock never expires. Check whether the holder is still running, and force-release the lock if it is not.</source>
+        <translation>它不会自动过期。请询问持有者的负责人；若已死亡，再强制释放。</translation>
+    </message>
+    <message>
+        <source>The lock expires in %1 unless it is renewed. Check whether the holder is still running before you release it.</source>
+        <translation>若不续期，它将在 %1 后自动过期。结束它之前请询问持有者的负责人。</translation>
+    </message>
+    <message>
+        <source>Holder status</source>
+        <translation>持有者状态</translation>
+    </message>
+    <message>
+        <source>Action</source>
+        <translation>操作</translation>
+    </message>
+    <message>
+        <source>Effect of a force-release</source>
+        <translation>强制释放的影响</translation>
+    </message>
+    <message>
+        <source>Held for %1</source>
+        <translation>已持有 %1</translation>
+    </message>
+    <message>
+        <source>No longer held</source>
+        <translation>已无人持有</translation>
     </message>
 </context>
 <context>
@@ -11693,26 +12450,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
 </context>
 <context>
     <name>lockscope::LockText</name>
-    <message>
-        <source>The key exists and its lease has %1 left of %2.</source>
-        <translation>键存在，其 %2 的租约还剩 %1。</translation>
-    </message>
-    <message>
-        <source>Renewals seen by the same holder: %1, so something is alive there.</source>
-        <translation>看到同一持有者续期的次数：%1，可见那里仍有活动。</translation>
-    </message>
-    <message>
-        <source>No renewal was seen: if the holder is dead, it ends by itself.</source>
-        <translation>没有看到续期：如果持有者已死，锁会自行结束。</translation>
-    </message>
-    <message>
-        <source>The key has no TTL: it never expires by itself. If its holder is dead, it stays until somebody deletes it.</source>
-        <translation>此键没有 TTL：永远不会自行过期。如果持有者已死，它会一直存在，直到有人删除。</translation>
-    </message>
-    <message>
-        <source>The connection is lost; the server confirmed it last %1 ago. It may be gone or have another holder.</source>
-        <translation>连接已断开；服务器最近一次确认是在 %1前。它可能已消失，或已换了持有者。</translation>
-    </message>
     <message>
         <source>never expires</source>
         <translation>永不过期</translation>
@@ -11758,42 +12495,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>缺口</translation>
     </message>
     <message>
-        <source>Its deadline has passed %1 ago by the local clock; the server was asked and has not answered yet.</source>
-        <translation>按本地时钟，其期限已过去 %1；已询问服务器，尚未收到答复。</translation>
-    </message>
-    <message>
-        <source>No lock library was recognised: it is listed because its name was asked for.</source>
-        <translation>未识别出任何锁库：列出它是因为其名称符合要求。</translation>
-    </message>
-    <message>
-        <source>The server confirmed token and TTL %1 ago.</source>
-        <translation>服务器在 %1 前确认了令牌和 TTL。</translation>
-    </message>
-    <message>
-        <source>Held for %1; renewals seen by the same holder: %2.</source>
-        <translation>已持有 %1；看到同一持有者续期 %2 次。</translation>
-    </message>
-    <message>
-        <source>Held for %1; no renewal was seen.</source>
-        <translation>已持有 %1；未看到续期。</translation>
-    </message>
-    <message>
-        <source>Renewals seen by the same holder: %1, and then they stopped.</source>
-        <translation>看到同一持有者续期 %1 次，随后停止。</translation>
-    </message>
-    <message>
-        <source>%1 of %2 masters name this holder; %3 are needed.</source>
-        <translation>%2 个主节点中有 %1 个认定此持有者；需要 %3 个。</translation>
-    </message>
-    <message>
-        <source>Only %1 of %2 masters name this holder, and %3 are needed: nobody holds the lock, whatever a client believes.</source>
-        <translation>%2 个主节点中只有 %1 个认定此持有者，而需要 %3 个：无论客户端如何认为，没有人持有此锁。</translation>
-    </message>
-    <message>
-        <source>Other masters name another holder: the vote is split, and nobody gets in until a part of it has expired or is released.</source>
-        <translation>其他主节点认定了另一个持有者：票数分裂，在其中一部分过期或释放之前，没有人能获得此锁。</translation>
-    </message>
-    <message>
         <source>no TTL</source>
         <translation>无 TTL</translation>
     </message>
@@ -11814,14 +12515,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>缺少续期</translation>
     </message>
     <message>
-        <source>Nothing that was seen says that it is stuck.</source>
-        <translation>没有迹象表明它卡住了。</translation>
-    </message>
-    <message>
-        <source>That is no proof: ask whoever runs the holder before you end it.</source>
-        <translation>这不是证明：结束它之前请先询问持有者的负责人。</translation>
-    </message>
-    <message>
         <source>Probably released</source>
         <translation>可能已释放</translation>
     </message>
@@ -11830,28 +12523,104 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>可能已到期</translation>
     </message>
     <message>
-        <source>%1 of %2 masters named this holder when they were last heard, and %3 are needed. Not all masters can be heard: whether the lock is held is not known.</source>
+        <source>The key exists, with %1 of its %2 TTL remaining.</source>
+        <translation>键存在，其 %2 的租约还剩 %1。</translation>
+    </message>
+    <message>
+        <source>Renewals by this holder: %1. Renewals have since stopped.</source>
+        <translation>看到同一持有者续期 %1 次，随后停止。</translation>
+    </message>
+    <message>
+        <source>Renewals by this holder: %1, so the holder or its watchdog is alive.</source>
+        <translation>此持有者的续期次数：%1，说明持有者或其看门狗仍在运行。</translation>
+    </message>
+    <message>
+        <source>No renewal was observed. If the holder is dead, the lock will expire.</source>
+        <translation>没有看到续期：如果持有者已死，锁会自动过期。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 masters report this holder; %3 are required.</source>
+        <translation>%2 个主节点中有 %1 个认定此持有者；需要 %3 个。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 masters last reported this holder, and %3 are required. Some masters are unreachable, so it is unknown whether the lock is held.</source>
         <translation>%2 个主节点中有 %1 个在最近一次联系时认定此持有者，而需要 %3 个。并非所有主节点都能联系到：无法得知此锁是否被持有。</translation>
     </message>
     <message>
-        <source>The connection was lost since, or the server cannot tell at present; it confirmed the lock last %1 ago and is being asked again.</source>
+        <source>Only %1 of %2 masters report this holder, but %3 are required. The lock is not held, even if a client assumes that it is.</source>
+        <translation>%2 个主节点中只有 %1 个认定此持有者，而需要 %3 个：无论客户端如何认为，没有人持有此锁。</translation>
+    </message>
+    <message>
+        <source>Other masters report a different holder. The vote is split, and no client can acquire the lock until some of the keys expire or are released.</source>
+        <translation>其他主节点认定了另一个持有者：票数分裂，在其中一部分过期或释放之前，没有人能获得此锁。</translation>
+    </message>
+    <message>
+        <source>The key has no TTL and never expires. If the holder is dead, the lock remains until it is deleted.</source>
+        <translation>此键没有 TTL：永远不会自行过期。如果持有者已死，它会一直存在，直到有人删除。</translation>
+    </message>
+    <message>
+        <source>The expiry time passed %1 ago according to the local clock. Waiting for the server to confirm.</source>
+        <translation>按本地时钟，其期限已过去 %1；已询问服务器，尚未收到答复。</translation>
+    </message>
+    <message>
+        <source>The server last confirmed this lock %1 ago, before the connection was interrupted or the server became unavailable. Checking again.</source>
         <translation>其间连接曾断开，或服务器目前无法回答；服务器最近一次确认是在 %1前，正在重新询问。</translation>
     </message>
     <message>
-        <source>What speaks against it: %1.</source>
-        <translation>不像锁的理由：%1。</translation>
+        <source>The connection is lost. The server last confirmed this lock %1 ago, so it may be gone or have a new holder.</source>
+        <translation>连接已断开；服务器最近一次确认是在 %1前。它可能已消失，或已换了持有者。</translation>
     </message>
     <message>
-        <source>Forgotten by the server</source>
-        <translation>已被服务器遗忘</translation>
+        <source>No lock library was recognized. The key is listed because it matches your pattern.</source>
+        <translation>未识别出任何锁库：列出它是因为其名称符合要求。</translation>
     </message>
     <message>
-        <source>Probably a lock of %1 (%2 %).</source>
+        <source>Probably a %1 lock (%2% confidence).</source>
         <translation>可能是 %1 的锁 (%2 %)。</translation>
     </message>
     <message>
-        <source>That is a guess from name and value. Mark as › A lock, in its menu, settles it.</source>
+        <source>Why this may not be a lock: %1.</source>
+        <translation>不像锁的理由：%1。</translation>
+    </message>
+    <message>
+        <source>This is inferred from the name and value. To confirm it, choose Mark as › A lock in the row&apos;s menu.</source>
         <translation>这是根据名称和值的猜测。其菜单中的“标记为 › 锁”可以确定。</translation>
+    </message>
+    <message>
+        <source>There is no evidence that this lock is stuck.</source>
+        <translation>没有迹象表明它卡住了。</translation>
+    </message>
+    <message>
+        <source>This is not proof. Contact the team that runs the holder before you release the lock.</source>
+        <translation>这不是证明：释放它之前请先询问持有者的负责人。</translation>
+    </message>
+    <message>
+        <source>The server confirmed the token and TTL %1 ago.</source>
+        <translation>服务器在 %1 前确认了令牌和 TTL。</translation>
+    </message>
+    <message>
+        <source>Held for %1; renewals by this holder: %2.</source>
+        <translation>已持有 %1；看到同一持有者续期 %2 次。</translation>
+    </message>
+    <message>
+        <source>Held for %1; no renewal observed.</source>
+        <translation>已持有 %1；未看到续期。</translation>
+    </message>
+    <message>
+        <source>at most %1</source>
+        <translation>最多 %1</translation>
+    </message>
+    <message>
+        <source>Force-released</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Released, or %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Lost by the server</source>
+        <translation>已被服务器遗忘</translation>
     </message>
 </context>
 <context>
@@ -11896,30 +12665,30 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
 <context>
     <name>lockscope::Marks</name>
     <message>
-        <source>it is no list of marked keys</source>
+        <source>the file is not a list of marked keys</source>
         <translation>它不是已标记键的列表</translation>
     </message>
     <message>
-        <source>a later version has written it</source>
+        <source>the file was written by a newer version</source>
         <translation>它由更新的版本写入</translation>
     </message>
     <message>
-        <source>entry %1 is not understood: it needs server, db, key, and as mark lock or none</source>
+        <source>entry %1 is invalid: it requires server, db, key, and a mark of lock or none</source>
         <translation>无法理解第 %1 项：需要 server、db、key,且 mark 为 lock 或 none</translation>
     </message>
 </context>
 <context>
     <name>lockscope::MasterPasswords</name>
     <message>
-        <source>Each master has a password of its own</source>
+        <source>Each master has its own password</source>
         <translation>每个主节点有各自的密码</translation>
     </message>
     <message>
-        <source>A user of its own stands in the master&apos;s URI.</source>
+        <source>To use a different username for a master, put it in that master&apos;s URI.</source>
         <translation>各自的用户写在该主节点的 URI 中。</translation>
     </message>
     <message>
-        <source>Password of %1</source>
+        <source>Password for %1</source>
         <translation>%1 的密码</translation>
     </message>
 </context>
@@ -11931,21 +12700,48 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     </message>
 </context>
 <context>
-    <name>lockscope::NotificationQuestion</name>
+    <name>lockscope::NodeTracer</name>
     <message>
-        <source>&amp;Switch on for the whole server</source>
-        <translation>为整个服务器打开（&amp;S）</translation>
+        <source>Lockscope was suspended for %1, during which the server buffered the MONITOR output.</source>
+        <translation>Lockscope 被挂起了 %1，其间服务器缓冲了 MONITOR 输出。</translation>
     </message>
+    <message>
+        <source>MONITOR output from %1 is delayed by more than %2, so the server is buffering it.</source>
+        <translation>来自 %1 的 MONITOR 输出延迟超过 %2，说明服务器正在缓冲输出。</translation>
+    </message>
+    <message>
+        <source>%1 did not reply for %2.</source>
+        <translation>%1 已有 %2 未响应。</translation>
+    </message>
+    <message>
+        <source>The latency of %1 rose to %2.</source>
+        <translation>%1 的延迟升至 %2。</translation>
+    </message>
+    <message>
+        <source>%1 had buffered %2 of MONITOR output, because the connection is too slow for this traffic.</source>
+        <translation>%1 已缓冲 %2 的 MONITOR 输出，因为连接速度跟不上当前流量。</translation>
+    </message>
+    <message>
+        <source>Free memory on %1 dropped to %2.</source>
+        <translation>%1 的可用内存降至 %2。</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::NotificationQuestion</name>
     <message>
         <source>&amp;Not now</source>
         <translation>暂不（&amp;N）</translation>
     </message>
     <message>
-        <source>Switch on keyspace notifications?</source>
+        <source>&amp;Enable for the whole server</source>
+        <translation>为整个服务器打开（&amp;S）</translation>
+    </message>
+    <message>
+        <source>Enable keyspace notifications?</source>
         <translation>要打开键空间通知吗？</translation>
     </message>
     <message>
-        <source>notify-keyspace-events changes from “%1” to “%2”. This is a setting of the whole server: it then publishes these changes of every key to whoever subscribes, which costs it a little time for each write. It stays on after Lockscope has gone, until somebody sets it back or the server restarts.</source>
+        <source>notify-keyspace-events will change from “%1” to “%2”. This setting affects the whole server: changes to all keys are published to subscribers, which adds a small cost to each write. The setting remains after Lockscope exits, until it is changed or the server restarts.</source>
         <translation>notify-keyspace-events 将从“%1”改为“%2”。这是整个服务器的设置：此后服务器会把每个键的这些变化发布给订阅者，每次写入因此要多花一点时间。Lockscope 退出后它仍然有效，直到有人改回或服务器重启。</translation>
     </message>
 </context>
@@ -11958,18 +12754,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n keys could not be read, and locks may be among them: %1. This user lacks the right; ACL SETUSER %2 &apos;%3&apos; grants it</source>
-        <translation>
-            <numerusform>有 %n 个键无法读取，其中可能有锁：%1。此用户缺少权限；ACL SETUSER %2 &apos;%3&apos; 可授予</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n databases with keys were not looked at: %1. Name them with --db</source>
-        <translation>
-            <numerusform>有 %n 个含键的数据库未查看：%1。用 --db 指定它们</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 (%n keys)</source>
         <translation>
             <numerusform>%1（%n 个键）</numerusform>
@@ -11978,6 +12762,24 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>other databases have keys: %1</source>
         <translation>其他数据库中有键：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n keys could not be read and may include locks: %1. This user lacks a permission; to grant it, run ACL SETUSER %2 &apos;%3&apos;</source>
+        <translation>
+            <numerusform>有 %n 个键无法读取，其中可能有锁：%1。此用户缺少权限；ACL SETUSER %2 &apos;%3&apos; 可授予</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n databases with keys were not scanned: %1. Select them with --db</source>
+        <translation>
+            <numerusform>有 %n 个含键的数据库未查看：%1。用 --db 指定它们</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n keys were skipped because a sample of similar keys contained no locks</source>
+        <translation>
+            <numerusform>已跳过 %n 个键，因为相似键的样本中没有锁</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -11991,60 +12793,28 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>强制释放 %1：%2</translation>
     </message>
     <message>
-        <source>End the selected locks, after a look at who holds them (%1)</source>
-        <translation>先查看由谁持有，再结束所选的锁（%1）</translation>
-    </message>
-    <message>
         <source>Select a lock first</source>
         <translation>请先选择一把锁</translation>
-    </message>
-    <message>
-        <source>Take a lock yourself (%1)</source>
-        <translation>自己取得一把锁（%1）</translation>
     </message>
     <message>
         <source>You have lost the lock %1: %2</source>
         <translation>您已丢失锁 %1：%2</translation>
     </message>
     <message>
-        <source>Somebody else may hold it by now. Stop what you were doing under it.</source>
+        <source>Review and force-release the selected locks (%1)</source>
+        <translation>先查看由谁持有，再释放所选的锁（%1）</translation>
+    </message>
+    <message>
+        <source>Acquire a lock manually (%1)</source>
+        <translation>自己取得一把锁（%1）</translation>
+    </message>
+    <message>
+        <source>Another client may now hold the lock. Stop any work that depends on it.</source>
         <translation>现在可能已被他人持有。请停止您在该锁保护下所做的操作。</translation>
     </message>
 </context>
 <context>
     <name>lockscope::Operations</name>
-    <message>
-        <source>a force-release needs at least one lock and a reason</source>
-        <translation>强制释放至少需要一把锁和一个原因</translation>
-    </message>
-    <message>
-        <source>SET was answered with something unknown</source>
-        <translation>SET 得到了无法识别的应答</translation>
-    </message>
-    <message>
-        <source>the lease was over before the answer came</source>
-        <translation>应答到达之前租约已结束</translation>
-    </message>
-    <message>
-        <source>; it had been taken and was released again</source>
-        <translation>；锁曾被取得，随后已释放</translation>
-    </message>
-    <message>
-        <source>; it is not held with this request&apos;s token</source>
-        <translation>；此请求的令牌并未持有它</translation>
-    </message>
-    <message>
-        <source>it is held with another token</source>
-        <translation>它由另一个令牌持有</translation>
-    </message>
-    <message>
-        <source>the key is a %1, which this lock family never leaves</source>
-        <translation>此键的类型为 %1，这类锁从不留下这种键</translation>
-    </message>
-    <message>
-        <source>the script was answered with something unknown</source>
-        <translation>脚本得到了无法识别的应答</translation>
-    </message>
     <message>
         <source>a lock needs a key and a TTL of at least 1 ms</source>
         <translation>锁需要一个键和至少 1 毫秒的 TTL</translation>
@@ -12058,146 +12828,221 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>没有主节点负责此键的槽</translation>
     </message>
     <message>
-        <source>no connection leads to this server</source>
-        <translation>没有通往此服务器的连接</translation>
+        <source>unexpected reply to SET</source>
+        <translation>SET 得到了无法识别的响应</translation>
     </message>
     <message>
-        <source>arming the writes needs a reason</source>
-        <translation>解锁写入需要填写原因</translation>
-    </message>
-    <message>
-        <source>%1 of %2 masters did not answer</source>
-        <translation>%2 台主节点中有 %1 台未应答</translation>
-    </message>
-    <message>
-        <source>a connection is one server&apos;s: connect to that master by itself to close it</source>
-        <translation>连接只属于一台服务器：请单独连接该主节点再关闭它</translation>
-    </message>
-    <message>
-        <source>%1 holders share the lease of this key: setting it would end the others, too</source>
-        <translation>%1 个持有者共用该键的租约：设置它也会结束其他持有者</translation>
-    </message>
-    <message>
-        <source>this holder is a reader: in its place you would keep out writers only, and other readers would get in</source>
-        <translation>该持有者是读者：取代它只能挡住写者，其他读者仍会进入</translation>
-    </message>
-    <message>
-        <source>the key that says when the lock ends lies in another slot of the cluster</source>
-        <translation>记录锁何时结束的键位于集群的另一个槽</translation>
-    </message>
-    <message>
-        <source>this act needs the token that holds the lock</source>
-        <translation>此操作需要持有该锁的令牌</translation>
-    </message>
-    <message>
-        <source>closing a connection needs its id and address</source>
-        <translation>关闭连接需要其编号和地址</translation>
-    </message>
-    <message>
-        <source>taking over needs another token than the holder&apos;s</source>
-        <translation>接管需要与持有者不同的令牌</translation>
-    </message>
-    <message>
-        <source>in this cluster these keys of the lock lie in other slots, so one script cannot do it all: %1. It can be done for the lock&apos;s own key alone; what these keep then stays, and who waits there is not woken</source>
-        <translation>在此集群中锁的这些键位于其他槽，一个脚本无法全部完成：%1。可以只对锁自身的键操作；这些键的内容会保留，在那里等待者不会被唤醒</translation>
-    </message>
-    <message>
-        <source>its name contains the holder&apos;s token or id</source>
-        <translation>其名称包含持有者的令牌或标识</translation>
-    </message>
-    <message>
-        <source>its name contains the holder&apos;s host and process</source>
-        <translation>其名称包含持有者的主机和进程</translation>
-    </message>
-    <message>
-        <source>its name contains the holder&apos;s host; there may be several programs on it</source>
-        <translation>其名称包含持有者的主机；该主机上可能有多个程序</translation>
-    </message>
-    <message>
-        <source>it comes from the holder&apos;s address; there may be several programs on it</source>
-        <translation>它来自持有者的地址；该地址上可能有多个程序</translation>
-    </message>
-    <message>
-        <source>there is no connection with this id and address any more</source>
-        <translation>已没有具有此编号和地址的连接</translation>
-    </message>
-    <message>
-        <source>%1 of %2 masters agreed, %3 are needed; these failed: %4</source>
-        <translation>%2 台主节点中有 %1 台同意，需要 %3 台；以下失败：%4</translation>
-    </message>
-    <message>
-        <source>somebody else holds it on %1 of %2 masters</source>
-        <translation>在 %2 台主节点中的 %1 台上由他人持有</translation>
-    </message>
-    <message>
-        <source>it is gone from %1 of %2 masters</source>
-        <translation>在 %2 台主节点中的 %1 台上已不存在</translation>
-    </message>
-    <message>
-        <source>another token holds it on %1 of %2 masters</source>
-        <translation>在 %2 台主节点中的 %1 台上由另一令牌持有</translation>
-    </message>
-    <message>
-        <source>the fencing counter is no number</source>
+        <source>the fencing counter is not a number</source>
         <translation>防护计数器不是数字</translation>
     </message>
     <message>
-        <source>nobody holds it: there is no such key any more</source>
-        <translation>无人持有：该键已不存在</translation>
+        <source>the request was canceled before the server replied</source>
+        <translation>在服务器响应之前就已放弃等待</translation>
     </message>
     <message>
-        <source>only %1 of %2 masters took the new token, so nobody holds the lock with it</source>
-        <translation>%2 个主节点中只有 %1 个接受了新令牌，因此没有人以它持有该锁</translation>
+        <source>; the lock was acquired and has been released again</source>
+        <translation>；锁曾被取得，随后已释放</translation>
     </message>
     <message>
-        <source>; if the lock was taken all the same, its token is %1</source>
+        <source>; the lock is not held with this request&apos;s token</source>
+        <translation>；此请求的令牌并未持有它</translation>
+    </message>
+    <message>
+        <source>; if the lock was acquired anyway, its token is %1</source>
         <translation>；如果锁仍已取得，其令牌为 %1</translation>
     </message>
     <message>
-        <source>it had taken the new token, and got the old one back: too few of the others did</source>
-        <translation>它接受过新令牌，现已恢复旧令牌：接受新令牌的其他主节点太少</translation>
+        <source>%1 holders share the TTL of this key, so changing it would affect all of them</source>
+        <translation>%1 个持有者共用该键的租约：设置它也会结束其他持有者</translation>
     </message>
     <message>
-        <source>it was given up before the server had answered</source>
-        <translation>在服务器应答之前就已放弃等待</translation>
+        <source>this holder is a reader: taking its place would block writers, but not other readers</source>
+        <translation>该持有者是读者：取代它只能挡住写者，其他读者仍会进入</translation>
     </message>
     <message>
-        <source>nothing in it tells who holds it, so there is no token to compare: force-release can end it</source>
-        <translation>其中没有任何内容说明由谁持有，因此没有可比较的令牌：可用 force-release 结束它</translation>
+        <source>the key that stores the lock&apos;s expiry time is in another cluster slot</source>
+        <translation>记录锁何时过期的键位于集群的另一个槽</translation>
     </message>
     <message>
-        <source>no lock, but a key that a library keeps beside one: end the lock itself, and it goes or stays as that library wants it</source>
-        <translation>不是锁，而是库放在锁旁边的键：请结束锁本身，它会按该库的意愿消失或保留</translation>
+        <source>the key is a %1, a type that this library never uses</source>
+        <translation>此键的类型为 %1，这类锁从不留下这种键</translation>
     </message>
     <message>
-        <source>this is no lock: the number %1 in it counts something, as its name or the keys beside it say. Whoever deletes or changes it takes away what others wait for</source>
+        <source>this action requires a Lua script, but the server does not allow EVAL. Without scripts, Lockscope can release only locks that store a token in a string key. Enable EVAL (+eval for an ACL user), or release the lock from its application</source>
+        <translation>此操作需要 Lua 脚本，但服务器不允许 EVAL。没有脚本时，Lockscope 只能释放将令牌保存在字符串键中的锁。请启用 EVAL（ACL 用户为 +eval），或从应用中释放锁</translation>
+    </message>
+    <message>
+        <source>this is an auxiliary key of a lock, not the lock itself: release the lock, and its auxiliary keys are handled as the library would</source>
+        <translation>不是锁，而是库放在锁旁边的键：请释放锁本身，它会按该库的意愿消失或保留</translation>
+    </message>
+    <message>
+        <source>this is not a lock: its name or related keys show that the number %1 is a counter. Deleting or changing it would affect clients that depend on it</source>
         <translation>这不是锁：如其名称或旁边的键所示，其中的数字 %1 在计数。删除或更改它会夺走别人等待的东西</translation>
     </message>
     <message>
-        <source>Nobody has subscribed to %1: its holder will hardly hear you.</source>
+        <source>unexpected reply from the script</source>
+        <translation>脚本得到了无法识别的响应</translation>
+    </message>
+    <message>
+        <source>this action requires the holder&apos;s token</source>
+        <translation>此操作需要持有该锁的令牌</translation>
+    </message>
+    <message>
+        <source>closing a connection requires its ID and address</source>
+        <translation>关闭连接需要其编号和地址</translation>
+    </message>
+    <message>
+        <source>a take-over requires a token that differs from the holder&apos;s</source>
+        <translation>接管需要与持有者不同的令牌</translation>
+    </message>
+    <message>
+        <source>these related keys are in other cluster slots, so one script cannot update them all: %1. The action can be limited to the lock&apos;s own key, but then the related keys are left unchanged and waiters are not notified</source>
+        <translation>在此集群中锁的这些键位于其他槽，一个脚本无法全部完成：%1。可以只对锁自身的键操作；这些键的内容会保留，在那里等待者不会被唤醒</translation>
+    </message>
+    <message>
+        <source>the connection with this ID and address no longer exists</source>
+        <translation>已没有具有此编号和地址的连接</translation>
+    </message>
+    <message>
+        <source>No client is subscribed to %1, so the holder is unlikely to receive the request.</source>
         <translation>没有人订阅 %1：其持有者很可能听不到您。</translation>
     </message>
     <message>
-        <source>%1 listening on %2. Whether the holder is among them, nobody can tell.</source>
+        <source>Subscribers on %2: %1. The holder may or may not be among them.</source>
         <translation>%2 上有 %1 个在监听。持有者是否在其中，无从得知。</translation>
     </message>
     <message>
-        <source>Only %1 of %2 masters could be counted.</source>
+        <source>Subscribers could be counted on only %1 of %2 masters.</source>
         <translation>%2 个主节点中只统计了 %1 个。</translation>
     </message>
     <message>
-        <source>Who listens on a replica hears it too, and is not counted.</source>
+        <source>Subscribers on replicas also receive the request, but are not counted.</source>
         <translation>在副本上监听的也会听到，但未计入。</translation>
+    </message>
+    <message>
+        <source>the client name contains the holder&apos;s token or ID</source>
+        <translation>其名称包含持有者的令牌或标识</translation>
+    </message>
+    <message>
+        <source>the client name contains the holder&apos;s host and process ID</source>
+        <translation>其名称包含持有者的主机和进程</translation>
+    </message>
+    <message>
+        <source>the client name contains the holder&apos;s host, which may run several programs</source>
+        <translation>其名称包含持有者的主机；该主机上可能有多个程序</translation>
+    </message>
+    <message>
+        <source>the client connects from the holder&apos;s address, which several programs may share</source>
+        <translation>它来自持有者的地址；该地址上可能有多个程序</translation>
+    </message>
+    <message>
+        <source>there is no connection to this server</source>
+        <translation>没有通往此服务器的连接</translation>
+    </message>
+    <message>
+        <source>the lock contains no token to compare: use force-release</source>
+        <translation>其中没有任何内容说明由谁持有，因此没有可比较的令牌：可用 force-release 释放它</translation>
+    </message>
+    <message>
+        <source>a connection belongs to one server: connect to that master directly to close it</source>
+        <translation>连接只属于一台服务器：请单独连接该主节点再关闭它</translation>
+    </message>
+    <message>
+        <source>this master accepted the new token, but the change was rolled back because too few other masters accepted it</source>
+        <translation>它接受过新令牌，现已恢复旧令牌：接受新令牌的其他主节点太少</translation>
+    </message>
+    <message>
+        <source>a force-release requires at least one lock and a reason</source>
+        <translation>强制释放至少需要一把锁和一个原因</translation>
+    </message>
+    <message>
+        <source>enabling writes requires a reason</source>
+        <translation>启用写入需要填写原因</translation>
+    </message>
+    <message>
+        <source>the server allows neither EVAL nor WATCH, MULTI and EXEC, so the token cannot be checked atomically. Enable one of them, or release the lock from its application</source>
+        <translation>服务器既不允许 EVAL，也不允许 WATCH、MULTI 和 EXEC，因此无法原子地检查令牌。请启用其中之一，或从应用中释放锁</translation>
+    </message>
+    <message>
+        <source>%1 of %2 masters agreed, but %3 are required; these failed: %4</source>
+        <translation>%2 台主节点中有 %1 台同意，需要 %3 台；以下失败：%4</translation>
+    </message>
+    <message>
+        <source>the lock is held with another token</source>
+        <translation>它由另一个令牌持有</translation>
+    </message>
+    <message>
+        <source>the key no longer exists</source>
+        <translation>无人持有：该键已不存在</translation>
+    </message>
+    <message>
+        <source>the lease expired before the reply arrived</source>
+        <translation>响应到达之前租约已过期</translation>
+    </message>
+    <message>
+        <source>another client holds the lock on %1 of %2 masters</source>
+        <translation>在 %2 台主节点中的 %1 台上由他人持有</translation>
+    </message>
+    <message>
+        <source>the lock is missing on %1 of %2 masters</source>
+        <translation>在 %2 台主节点中的 %1 台上已不存在</translation>
+    </message>
+    <message>
+        <source>the lock is held with another token on %1 of %2 masters</source>
+        <translation>在 %2 台主节点中的 %1 台上由另一令牌持有</translation>
+    </message>
+    <message>
+        <source>%1 of %2 masters did not reply</source>
+        <translation>%2 台主节点中有 %1 台未响应</translation>
+    </message>
+    <message>
+        <source>only %1 of %2 masters accepted the new token, so the lock is not held with that token</source>
+        <translation>%2 个主节点中只有 %1 个接受了新令牌，因此没有人以它持有该锁</translation>
+    </message>
+    <message>
+        <source>the lock was modified during each attempt to release it, so its holder is still running. Nothing was deleted</source>
+        <translation>每次尝试释放时锁都被修改，说明其持有者仍在运行。未删除任何内容</translation>
+    </message>
+    <message>
+        <source>%1 (continue only if the value is %2)</source>
+        <translation>%1（仅当值为 %2 时继续）</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::OutputGuard</name>
+    <message>
+        <source>%1 belongs to an audit log or another database. Choose another file</source>
+        <translation>%1 属于审计日志或其他数据库。请选择其他文件</translation>
+    </message>
+    <message>
+        <source>%1 is a Lockscope configuration file. Choose another file</source>
+        <translation>%1 是 Lockscope 的配置文件。请选择其他文件</translation>
+    </message>
+    <message>
+        <source>%1 stores alerts or silences. Choose another file</source>
+        <translation>%1 保存着告警或静默。请选择其他文件</translation>
+    </message>
+    <message>
+        <source>%1 is being recorded. Choose another file</source>
+        <translation>%1 正在被记录。请选择其他文件</translation>
+    </message>
+    <message>
+        <source>%1 is a connection&apos;s recording file. Choose another file</source>
+        <translation>%1 是某个连接的记录文件。请选择其他文件</translation>
+    </message>
+    <message>
+        <source>%1 is also an input of this operation. Choose another file</source>
+        <translation>%1 同时是此操作的输入。请选择其他文件</translation>
     </message>
 </context>
 <context>
     <name>lockscope::PageServer</name>
     <message>
-        <source>%1 is no address of this machine</source>
+        <source>%1 is not an address of this machine</source>
         <translation>%1 不是本机的地址</translation>
     </message>
     <message>
-        <source>port %1 of %2 is not to be had: %3</source>
+        <source>port %1 on %2 is not available: %3</source>
         <translation>无法使用 %2 的端口 %1：%3</translation>
     </message>
 </context>
@@ -12208,11 +13053,11 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>正在等待密码…</translation>
     </message>
     <message>
-        <source>Its command is running.</source>
+        <source>The password command is running.</source>
         <translation>它的命令正在运行。</translation>
     </message>
     <message>
-        <source>The desktop&apos;s secret service may be asking to be unlocked.</source>
+        <source>The system keychain may be waiting to be unlocked.</source>
         <translation>桌面的密钥服务可能正在请求解锁。</translation>
     </message>
 </context>
@@ -12227,36 +13072,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>正在读取…</translation>
     </message>
     <message>
-        <source>Nothing was recorded yet.</source>
-        <translation>尚未录制任何内容。</translation>
-    </message>
-    <message>
-        <source>Nobody was seen to hold a lock in this recording.</source>
-        <translation>此录制中没有看到有人持有锁。</translation>
-    </message>
-    <message>
-        <source>This connection is not recorded. The sign in the status line changes that.</source>
-        <translation>此连接未被录制。可用状态栏中的标志更改。</translation>
-    </message>
-    <message>
-        <source>Nothing can be done to these locks; watching goes on.</source>
-        <translation>不能对这些锁做任何操作；观察仍在继续。</translation>
-    </message>
-    <message>
-        <source>This is a recording: nothing can be done to these locks.</source>
-        <translation>这是录制：不能对这些锁做任何操作。</translation>
-    </message>
-    <message>
-        <source>The past: %1, %2 ago.</source>
-        <translation>过去：%1，%2 前。</translation>
-    </message>
-    <message>
         <source>Next &amp;violation</source>
         <translation>下一处违例(&amp;V)</translation>
-    </message>
-    <message>
-        <source>Show where a lock for one had several holders at once</source>
-        <translation>显示只允许一个持有者的锁在何处同时有多个持有者</translation>
     </message>
     <message>
         <source>Violated: %1</source>
@@ -12266,12 +13083,51 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <source>Previous vi&amp;olation</source>
         <translation>上一处违例(&amp;O)</translation>
     </message>
+    <message>
+        <source>Show where an exclusive lock had several holders at once</source>
+        <translation>显示只允许一个持有者的锁在何处同时有多个持有者</translation>
+    </message>
+    <message>
+        <source>Nothing has been recorded yet.</source>
+        <translation>尚未录制任何内容。</translation>
+    </message>
+    <message>
+        <source>This recording contains no holds.</source>
+        <translation>此录制中没有看到有人持有锁。</translation>
+    </message>
+    <message>
+        <source>This connection is not being recorded. Click the recording indicator in the status bar to start.</source>
+        <translation>此连接未被录制。可用状态栏中的标志更改。</translation>
+    </message>
+    <message>
+        <source>History is read-only. Watching continues in the background.</source>
+        <translation>不能对这些锁做任何操作；观察仍在继续。</translation>
+    </message>
+    <message>
+        <source>This is a recording, so locks cannot be changed.</source>
+        <translation>这是录制：不能对这些锁做任何操作。</translation>
+    </message>
+    <message>
+        <source>History: %1, %2 ago.</source>
+        <translation>历史：%1，%2 前。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::PastText</name>
     <message>
         <source>%1 ms</source>
         <translation>%1 毫秒</translation>
+    </message>
+    <message>
+        <source>earlier gaps: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::PlainThread</name>
+    <message>
+        <source>cannot start a thread. Raise the limit on processes (ulimit -u, TasksMax) or on memory (ulimit -v)</source>
+        <translation>无法启动线程。请提高进程数限制（ulimit -u、TasksMax）或内存限制（ulimit -v）</translation>
     </message>
 </context>
 <context>
@@ -12306,216 +13162,240 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
 <context>
     <name>lockscope::Recipes</name>
     <message>
-        <source>Deletes the key if it still holds this token. The holder is not told: it may go on believing that it has the lock.</source>
-        <translation>如果键中仍是此令牌，则删除该键。持有者不会得到通知：它可能仍以为自己持有此锁。</translation>
-    </message>
-    <message>
-        <source>Removes this one reader; the others stay. A waiting writer finds out when it asks again. The reader is told at its next renewal.</source>
-        <translation>只移除这一个读取者，其他读取者保留。等待中的写入者在下次询问时得知。该读取者在下次续期时得知。</translation>
-    </message>
-    <message>
-        <source>Removes this one holder; the others stay. Waiters find out when they ask again. The holder is told at its next renewal.</source>
-        <translation>只移除这一个持有者，其他持有者保留。等待者在下次询问时得知。该持有者在下次续期时得知。</translation>
-    </message>
-    <message>
-        <source>Empties the queue and deletes the lock if it still has this holder, as the library&apos;s own release of a lock by name does. The waiters line up again by themselves, perhaps in another order.</source>
-        <translation>如果锁仍由此持有者持有，则清空队列并删除锁，与该库按名称释放锁的做法相同。等待者会自行重新排队，顺序可能不同。</translation>
-    </message>
-    <message>
-        <source>Deletes the lock if it still has this holder, however often it has entered, drops dead waiters from a fair lock&apos;s queue, and wakes the next waiter as Redisson does. The fencing counter stays. The holder goes on running; its unlock() will fail.</source>
-        <translation>如果锁仍由此持有者持有，则无论其重入多少次都删除锁，清除公平锁队列中已失效的等待者，并像 Redisson 那样唤醒下一个等待者。防护令牌计数器保留。持有者继续运行，其 unlock() 将失败。</translation>
-    </message>
-    <message>
         <source>Removes one value&apos;s lock from the group, if it still has this holder, and wakes the waiters as Redisson does. Other values of the group stay locked.</source>
         <translation>如果该值的锁仍由此持有者持有，则将其从组中移除，并像 Redisson 那样唤醒等待者。组中其他值仍被锁定。</translation>
     </message>
     <message>
-        <source>Takes this one permit back, adds it to the free ones, and tells the waiters the new number as Redisson does. The other permits stay.</source>
-        <translation>只收回这一个许可，将其加入空闲许可，并像 Redisson 那样把新的数目告知等待者。其他许可保留。</translation>
+        <source>Deletes the job&apos;s lock if it still has this token. The queue&apos;s stalled-job check then requeues the job within two intervals (30 s each). If the worker is still running, the job runs twice.</source>
+        <translation>如果作业的锁仍持有此令牌，则删除该锁。这并不会释放作业：队列的停滞检查最多在两个间隔（每个 30 秒）之后将其恢复。如果工作进程仍在运行，该作业会运行两次。</translation>
     </message>
     <message>
-        <source>Removes this one reader with its holds, or the writer with everything its thread has read. When nobody is left, the lock is deleted and the waiters are woken as Redisson does. The holder goes on running; its unlock() will fail.</source>
-        <translation>移除这一个读取者及其持有记录，或移除写入者及其线程的全部读锁。当不再有任何持有者时，删除锁并像 Redisson 那样唤醒等待者。持有者继续运行，其 unlock() 将失败。</translation>
+        <source>A lock of a declared family can be modified only if it is a string that holds the token. Other locks can only be released.</source>
+        <translation>在自行声明的锁库中，只有键为字符串且其值为令牌的锁可以更改；其他的只能释放。</translation>
     </message>
     <message>
-        <source>Adds one permit, if the number of free permits is still the one that was shown, and tells the waiters the new number as Redisson does. Whose permit it was is not known: if its holder gives it back later, there is one too many.</source>
-        <translation>如果空闲许可数仍与所显示的相同，则增加一个许可，并像 Redisson 那样把新的数目告知等待者。无从得知是谁的许可：如果其持有者之后再归还，就会多出一个。</translation>
+        <source>Deletes the lock and its auxiliary keys if it still has this token, and wakes waiters as declared in the families file. The holder is not notified.</source>
+        <translation>如果锁仍是此令牌，则删除它及其辅助键，并按锁库文件的声明唤醒等待者。持有者不会得到通知。</translation>
     </message>
     <message>
-        <source>Removes this job from the lock. If no other job holds it, its digest and description and their entries in the index go too. A job of version 8 that waits is let in. The job itself goes on running.</source>
-        <translation>将此任务从锁中移除。如果没有其他任务持有该锁，其摘要、描述以及索引中的条目也一并删除。等待中的版本 8 任务将获准进入。任务本身继续运行。</translation>
+        <source>Deletes the lock&apos;s field if it still contains this token, and wakes waiters as declared in the families file. The other fields of the hash are kept. The holder is not notified.</source>
+        <translation>若锁的字段仍包含此令牌，则删除该字段，并按锁库文件中的声明唤醒等待者。哈希的其他字段保持不变。不会通知持有者。</translation>
     </message>
     <message>
-        <source>Deletes the lock of the job if it still holds this token. That does not free the job: the stalled check of the queue puts it back after up to two intervals (30 s each). If the worker still runs, the job then runs twice.</source>
-        <translation>如果作业的锁仍持有此令牌，则删除该锁。这并不会释放作业：队列的停滞检查最多在两个间隔（每个 30 秒）之后将其放回。如果工作进程仍在运行，该作业会运行两次。</translation>
+        <source>Removes this holder if it is still present, and wakes waiters as declared in the families file. When no holder remains, the lock and its auxiliary keys are deleted. The holder is not notified.</source>
+        <translation>如果此持有者仍在，则移除这一个，并按锁库文件的声明唤醒等待者。无人持有时，锁及其辅助键即消失。持有者不会得到通知。</translation>
     </message>
     <message>
-        <source>Deletes the key if it still holds this token. The holder learns it at its next renewal.</source>
-        <translation>如果键仍持有此令牌，则删除它。持有者会在下一次续约时得知。</translation>
+        <source>Deletes the key if it still holds this token. The holder detects the loss at its next renewal.</source>
+        <translation>如果键仍持有此令牌，则删除它。持有者会在下一次续期时得知。</translation>
     </message>
     <message>
-        <source>Deletes the key if it still holds this token, and the key with the time when it expires. In a cluster that one only where both lie in one slot. The holder is not told.</source>
-        <translation>如果键仍持有此令牌，则删除它以及存有到期时间的键；在集群中，后者仅在两个键位于同一槽时才删除。持有者不会得到通知。</translation>
-    </message>
-    <message>
-        <source>Deletes the key if it still holds this token, and puts one element into the signal list, so that a waiter wakes. In a cluster the waiter is only woken where both keys lie in one slot. The holder is not told.</source>
-        <translation>如果键仍持有此令牌，则删除它，并向信号列表放入一个元素，使一个等待者醒来；在集群中，仅当两个键位于同一槽时才会唤醒等待者。持有者不会得到通知。</translation>
-    </message>
-    <message>
-        <source>Deletes the key if it still holds this token, and the sibling keys that hold it too: with the majority gone the context of the holder is cancelled at once. In a cluster the siblings lie in other slots, and each has to be released by itself.</source>
-        <translation>如果键仍持有此令牌，则删除它以及同样持有该令牌的兄弟键：多数键消失后，持有者的上下文会立即取消。在集群中，兄弟键位于其他槽，需要逐个释放。</translation>
-    </message>
-    <message>
-        <source>Removes this token and the mark of exclusive use; other readers stay, with the lease of the longest. Waiters find out when they ask again.</source>
-        <translation>移除此令牌和独占标记；其他读取者保留，租约取其中最长者。等待者在下次询问时得知。</translation>
-    </message>
-    <message>
-        <source>Deletes the lock if it still has this token, and its auxiliary keys with it, and wakes the waiters as the families file declares it. The holder is not told.</source>
-        <translation>如果锁仍是此令牌，则删除它及其辅助键，并按家族文件的声明唤醒等待者。持有者不会得到通知。</translation>
-    </message>
-    <message>
-        <source>Removes this one holder if it is still there, and wakes the waiters as the families file declares it. When nobody is left, the lock and its auxiliary keys are gone. The holder is not told.</source>
-        <translation>如果此持有者仍在，则移除这一个，并按家族文件的声明唤醒等待者。无人持有时，锁及其辅助键即消失。持有者不会得到通知。</translation>
-    </message>
-    <message>
-        <source>Removes the field of this one lock; the results of tasks stay. Tasks that found it locked have failed already and are not woken.</source>
-        <translation>移除这一把锁的字段；任务的结果保留。发现它被锁定的任务已经失败，不会被唤醒。</translation>
-    </message>
-    <message>
-        <source>Opens the latch if its count is still the one that was shown: deletes it and tells everybody who waits, as the last countDown() does. What they waited for has not happened.</source>
-        <translation>如果计数仍是所显示的值，则打开此闭锁：像最后一次 countDown() 那样删除它并通知所有等待者。他们所等待的事并未发生。</translation>
-    </message>
-    <message>
-        <source>The value is the time when the lock expires: an operator&apos;s token in its place would be read as a time, and let others in.</source>
-        <translation>该值是锁的过期时间：换成操作者的令牌会被当作时间读取，从而让他人进入。</translation>
-    </message>
-    <message>
-        <source>A reader&apos;s place keeps out writers only: other readers would still get in. Take the writer&apos;s place instead.</source>
+        <source>Taking over a reader blocks only writers, so other readers could still enter. Take over the writer instead.</source>
         <translation>读者的位置只能挡住写者：其他读者仍会进入。请改为占据写者的位置。</translation>
     </message>
     <message>
-        <source>The lease ends earlier, if this token still holds the lock; it never ends later than now. A holder that renews sets it back to its full length at its next renewal.</source>
-        <translation>若该令牌仍持有锁，则租约提前结束；绝不会比现在更晚。会续期的持有者在下次续期时会恢复其完整长度。</translation>
+        <source>Removes this reader and keeps the others. A waiting writer notices at its next attempt. The reader detects the loss at its next renewal.</source>
+        <translation>只移除这一个读取者，其他读取者保留。等待中的写入者在下次询问时得知。该读取者在下次续期时得知。</translation>
     </message>
     <message>
-        <source>The lock gets a TTL, if this token still holds it and it has none. From then on it ends by itself.</source>
-        <translation>若该令牌仍持有锁且锁没有 TTL，则加上 TTL。此后它会自行结束。</translation>
+        <source>Removes this holder and keeps the others. Waiters notice at their next attempt. The holder detects the loss at its next renewal.</source>
+        <translation>只移除这一个持有者，其他持有者保留。等待者在下次询问时得知。该持有者在下次续期时得知。</translation>
     </message>
     <message>
-        <source>A token of yours takes the place of the holder&apos;s, so that nobody else gets in while you study the case. It ends by itself at the time you give, and can be handed back before. The old holder goes on running, and learns of it only when it renews or releases.</source>
-        <translation>您的令牌取代持有者的令牌，使您调查期间无人能进入。它在您给定的时间自行结束，也可提前归还。旧持有者继续运行，只有在续期或释放时才会得知。</translation>
+        <source>The library is unknown, so Lockscope cannot change the TTL or the holder of this lock. It can only release it.</source>
+        <translation>锁库未知，因此 Lockscope 无法更改此锁的 TTL 或持有者，只能将其释放。</translation>
     </message>
     <message>
-        <source>The old token comes back with what was left of its lease, if yours is still there. A holder that has noticed the loss meanwhile does not renew any more: then the lock ends with that lease.</source>
-        <translation>若您的令牌仍在，则旧令牌带着剩余的租约回来。期间察觉丢失的持有者不再续期：锁将随该租约结束。</translation>
-    </message>
-    <message>
-        <source>Closes one client&apos;s connection by its id and address. The lock is not touched: it stays until its lease ends. The program may connect again at once and still believe that it holds the lock.</source>
-        <translation>按编号和地址关闭一个客户端的连接。锁不会被动：它一直保留到租约结束。程序可能立即重新连接，并仍以为自己持有锁。</translation>
-    </message>
-    <message>
-        <source>The lock has no TTL by design: a second key says when it ends. Shorten the lease instead.</source>
-        <translation>该锁按设计没有 TTL：由另一个键说明何时结束。请改为缩短租约。</translation>
-    </message>
-    <message>
-        <source>The key holds the times at which holders came or renewed; how long a lease is, the programs alone know. So no end can be set.</source>
-        <translation>该键保存持有者到来或续期的时间；租约多长只有程序知道。因此无法设置结束时间。</translation>
-    </message>
-    <message>
-        <source>Each holder has an end of its own in the key, so none is without one.</source>
-        <translation>每个持有者在该键中都有自己的结束时间，因此没有缺失的。</translation>
-    </message>
-    <message>
-        <source>The key holds a number of free permits and nothing of who has the others: there is no lease and no token.</source>
-        <translation>该键只保存空闲许可数，不记录其余许可归谁：既无租约也无令牌。</translation>
-    </message>
-    <message>
-        <source>The gem collects locks whose job it does not find, every 600 s: an operator&apos;s token would be taken for one.</source>
-        <translation>该 gem 每 600 秒回收找不到作业的锁：操作者的令牌会被当成这样的锁。</translation>
-    </message>
-    <message>
-        <source>Of declared families only locks whose key is a string with the token as its value can be changed; others can only be released.</source>
-        <translation>在自行声明的锁族中，只有键为字符串且其值为令牌的锁可以更改；其他的只能释放。</translation>
-    </message>
-    <message>
-        <source>The lock is one field of a hash that also holds results: it has no lease, and nobody compares its value.</source>
+        <source>The lock is one field of a hash that also stores results. It has no TTL, and its value is never compared.</source>
         <translation>该锁是一个同时存放结果的哈希中的一个字段：它没有租约，也没有谁比较其值。</translation>
     </message>
     <message>
-        <source>A latch is a count that others wait for: nobody holds it, and there is no lease and no token.</source>
-        <translation>闩锁是他人等待的计数：没有持有者，也没有租约和令牌。</translation>
+        <source>Removes this lock&apos;s field and keeps the task results. Tasks that found the lock held have already failed and are not woken.</source>
+        <translation>移除这一把锁的字段；任务的结果保留。发现它被锁定的任务已经失败，不会被唤醒。</translation>
     </message>
     <message>
-        <source>Who waits for this lock sleeps until a release wakes it, by default for ever: a lease that ends wakes nobody.</source>
-        <translation>等待此锁者会一直休眠，直到被一次释放唤醒，默认永远等待：租约到期不会唤醒任何人。</translation>
+        <source>Shortens the TTL if this token still holds the lock. The TTL is never extended. If the holder renews the lock, the full TTL is set again.</source>
+        <translation>若该令牌仍持有锁，则租约提前结束；绝不会比现在更晚。会续期的持有者在下次续期时会恢复其完整长度。</translation>
     </message>
     <message>
-        <source>The value says how many read the file, or that somebody writes it: a token in its place would be no such thing.</source>
+        <source>Sets a TTL if this token still holds the lock and the lock has none. The lock then expires automatically.</source>
+        <translation>若该令牌仍持有锁且锁没有 TTL，则加上 TTL。此后它会自动过期。</translation>
+    </message>
+    <message>
+        <source>Replaces the holder&apos;s token with yours, so that no other client acquires the lock while you investigate. The lock expires after the time you set, and you can hand it back earlier. The old holder keeps running and notices only when it renews or releases.</source>
+        <translation>您的令牌取代持有者的令牌，使您调查期间无人能进入。它在您给定的时间自动过期，也可提前归还。旧持有者继续运行，只有在续期或释放时才会得知。</translation>
+    </message>
+    <message>
+        <source>Restores the previous token and its remaining TTL if the lock still has your token. A holder that has already noticed the loss stops renewing, so the lock then expires.</source>
+        <translation>若您的令牌仍在，则旧令牌带着剩余的租约回来。期间察觉丢失的持有者不再续期：锁将随该租约结束。</translation>
+    </message>
+    <message>
+        <source>Closes one client connection by ID and address. The lock remains until it expires. The client may reconnect immediately and continue as the holder.</source>
+        <translation>按编号和地址关闭一个客户端的连接。锁不会被动：它一直保留到租约过期。程序可能立即重新连接，并仍以为自己持有锁。</translation>
+    </message>
+    <message>
+        <source>Deletes the key if it still holds this token. The holder is not notified and may continue as if it held the lock.</source>
+        <translation>如果键中仍是此令牌，则删除该键。持有者不会得到通知：它可能仍以为自己持有此锁。</translation>
+    </message>
+    <message>
+        <source>Deletes the key if it still holds this token, along with its expiry key. In a cluster, the expiry key is deleted only if both keys are in the same slot. The holder is not notified.</source>
+        <translation>如果键仍持有此令牌，则删除它以及存有到期时间的键；在集群中，后者仅在两个键位于同一槽时才删除。持有者不会得到通知。</translation>
+    </message>
+    <message>
+        <source>This lock has no TTL by design: a second key stores its expiry time. Use Shorten the TTL instead.</source>
+        <translation>该锁按设计没有 TTL：由另一个键说明何时过期。请改为缩短租约。</translation>
+    </message>
+    <message>
+        <source>The value is a reader count or an exclusive marker, so it cannot be replaced with a token.</source>
         <translation>该值表示有多少人在读取文件，或有人在写入：换成令牌就不再有此含义。</translation>
     </message>
     <message>
-        <source>Takes one reader of the file away, or the one who writes it, if the value is still the one that was shown. Other readers stay. Whose lock it was is not known.</source>
+        <source>Removes one reader, or the writer, if the value is unchanged. Other readers remain. The removed holder cannot be identified.</source>
         <translation>如果值仍与所示相同，则减去文件的一个读者或唯一的写者。其他读者保留。无法得知该锁属于谁。</translation>
     </message>
     <message>
-        <source>Removes this one holder with all permits that it has; the others stay. Waiters find out when they ask again. The holder is told at its next renewal.</source>
-        <translation>移除此持有者及其拥有的全部许可；其他持有者保留。等待者在下次询问时得知。持有者在下一次续期时得知。</translation>
-    </message>
-    <message>
-        <source>Nobody holds this lock: there is a queue, and who stands first in it has no lease, but a place.</source>
-        <translation>没有人持有此锁：只有一个队列，排在最前者没有租约，只有一个位置。</translation>
-    </message>
-    <message>
-        <source>Takes the first waiter out of the queue, or with any token all of them, and tells each: who is alive lines up again, and the dead no longer keep the others out. Nothing happens if somebody has the lock by then.</source>
-        <translation>将第一个等待者移出队列，若为任意令牌则移出全部，并逐一通知：仍存活的会重新排队，已死的不再阻挡别人。如果届时有人持有该锁，则什么也不做。</translation>
-    </message>
-    <message>
-        <source>The key holds the tokens that are taken and when: there is no lease, and a semaphore whose keys ended would be made anew while its tokens are in use.</source>
-        <translation>该键保存已取出的令牌及取出时间：没有租约；若信号量的键到期，它会在令牌仍被使用时重新建立。</translation>
-    </message>
-    <message>
-        <source>Takes this one token back and puts it among the free ones, where a waiter gets it, as the gem itself does. The other holders and the semaphore stay.</source>
-        <translation>收回这一个令牌并放回空闲令牌中，由等待者取得，与该 gem 自身的做法相同。其他持有者和信号量保留。</translation>
-    </message>
-    <message>
-        <source>Deletes the key if it still holds this token, and publishes its name on the channel of the registry, so that waiters wake: where the name has several colons, on each that the registry may have. The holder is not told before its next renewal.</source>
-        <translation>如果键仍持有此令牌则将其删除，并在注册表的通道上发布其名称以唤醒等待者：名称中有多个冒号时，在注册表可能使用的每个通道上发布。持有者在下一次续期之前不会得知。</translation>
-    </message>
-    <message>
-        <source>Deletes the key if it still holds this token, and with it the other keys of the same lock, which hold the same token. The holder is not told: it may go on believing that it has the lock.</source>
-        <translation>如果键仍持有此令牌则将其删除，并一同删除同一个锁的其他键，它们持有相同的令牌。持有者不会得知：它可能仍以为自己持有该锁。</translation>
-    </message>
-    <message>
-        <source>Deletes the key if it still holds this token, and wakes waiters as Spring Integration and python-redis-lock do, whose locks can look the same. The holder is not told: it may go on believing that it has the lock.</source>
+        <source>Deletes the key if it still holds this token, and wakes any Spring Integration or python-redis-lock waiters, because their locks can look the same. The holder is not notified and may continue as if it held the lock.</source>
         <translation>如果该键仍持有此令牌，则将其删除，并像 Spring Integration 和 python-redis-lock 那样唤醒等待者，因为它们的锁看起来可能相同。持有者不会收到通知：它可能仍以为自己持有该锁。</translation>
     </message>
     <message>
-        <source>Deletes the key if it still holds this token: the same task can then be queued again. The task itself is not touched.</source>
+        <source>Removes this holder if it is still there. All other elements are kept. The holder is not notified.</source>
+        <translation>若此持有者仍存在，则将其移除。其他元素保持不变。不会通知持有者。</translation>
+    </message>
+    <message>
+        <source>Deletes the hash if it still names this holder and contains only lock details. If it contains other data, only the holder&apos;s field is deleted. The holder is not notified.</source>
+        <translation>若哈希仍指向此持有者且只包含锁信息，则删除该哈希。若包含其他数据，则只删除持有者字段。不会通知持有者。</translation>
+    </message>
+    <message>
+        <source>Deletes the key if it still holds this token, and pushes to the signal list to wake a waiter. In a cluster, the waiter is woken only if both keys are in the same slot. The holder is not notified.</source>
+        <translation>如果键仍持有此令牌，则删除它，并向信号列表放入一个元素，使一个等待者醒来；在集群中，仅当两个键位于同一槽时才会唤醒等待者。持有者不会得到通知。</translation>
+    </message>
+    <message>
+        <source>Waiters sleep until a release wakes them, with no timeout by default. Expiry does not wake them.</source>
+        <translation>等待此锁者会一直休眠，直到被一次释放唤醒，默认永远等待：租约到期不会唤醒任何人。</translation>
+    </message>
+    <message>
+        <source>Empties the queue and deletes the lock if it still has this holder, as the library does when it releases a lock by name. Waiters rejoin the queue automatically, possibly in a different order.</source>
+        <translation>如果锁仍由此持有者持有，则清空队列并删除锁，与该库按名称释放锁的做法相同。等待者会自行重新排队，顺序可能不同。</translation>
+    </message>
+    <message>
+        <source>The key stores when each holder acquired or renewed. Only the application knows the lease length, so an expiry cannot be set.</source>
+        <translation>该键保存持有者到来或续期的时间；租约多长只有程序知道。因此无法设置过期时间。</translation>
+    </message>
+    <message>
+        <source>Removes this holder and all its permits, and keeps the other holders. Waiters notice at their next attempt. The holder detects the loss at its next renewal.</source>
+        <translation>移除此持有者及其拥有的全部许可；其他持有者保留。等待者在下次询问时得知。持有者在下一次续期时得知。</translation>
+    </message>
+    <message>
+        <source>Deletes the lock if it still has this holder, regardless of the reentrancy count. Removes dead waiters from a fair lock&apos;s queue and wakes the next waiter, as Redisson does. The fencing counter is kept. The holder keeps running, and its unlock() will fail.</source>
+        <translation>如果锁仍由此持有者持有，则无论其重入多少次都删除锁，清除公平锁队列中已失效的等待者，并像 Redisson 那样唤醒下一个等待者。防护令牌计数器保留。持有者继续运行，其 unlock() 将失败。</translation>
+    </message>
+    <message>
+        <source>A latch is a counter that clients wait on. It has no holder, TTL or token.</source>
+        <translation>闩锁是他人等待的计数：没有持有者，也没有租约和令牌。</translation>
+    </message>
+    <message>
+        <source>Opens the latch if its count is unchanged: deletes the key and notifies all waiters, like the final countDown(). The waiters continue even though the work they waited for is unfinished.</source>
+        <translation>如果计数仍是所显示的值，则打开此闭锁：像最后一次 countDown() 那样删除它并通知所有等待者。他们所等待的事并未发生。</translation>
+    </message>
+    <message>
+        <source>Every holder already has its own expiry time in the key.</source>
+        <translation>每个持有者在该键中都有自己的过期时间，因此没有缺失的。</translation>
+    </message>
+    <message>
+        <source>Returns this permit to the free pool and notifies waiters of the new count, as Redisson does. Other permits are kept.</source>
+        <translation>只收回这一个许可，将其加入空闲许可，并像 Redisson 那样把新的数目告知等待者。其他许可保留。</translation>
+    </message>
+    <message>
+        <source>This lock has no holder. The first waiter has a queue position, but no TTL.</source>
+        <translation>没有人持有此锁：只有一个队列，排在最前者没有租约，只有一个位置。</translation>
+    </message>
+    <message>
+        <source>Removes the first waiter from the queue (all waiters if the token is not checked) and notifies the removed waiters. Live waiters rejoin the queue, and dead ones stop blocking it. Nothing happens if the lock has been acquired in the meantime.</source>
+        <translation>将第一个等待者移出队列，若为任意令牌则移出全部，并逐一通知：仍存活的会重新排队，已死的不再阻挡别人。如果届时有人持有该锁，则什么也不做。</translation>
+    </message>
+    <message>
+        <source>Removes this reader and its holds, or the writer and its thread&apos;s read locks. When no holder remains, the lock is deleted and waiters are woken, as Redisson does. The holder keeps running, and its unlock() will fail.</source>
+        <translation>移除这一个读取者及其持有记录，或移除写入者及其线程的全部读锁。当不再有任何持有者时，删除锁并像 Redisson 那样唤醒等待者。持有者继续运行，其 unlock() 将失败。</translation>
+    </message>
+    <message>
+        <source>The key stores only the number of free permits. It has no holders, TTL or token.</source>
+        <translation>该键只保存空闲许可数，不记录其余许可归谁：既无租约也无令牌。</translation>
+    </message>
+    <message>
+        <source>Adds one permit if the number of free permits is unchanged, and notifies waiters of the new count, as Redisson does. The permit&apos;s holder cannot be identified. If that holder returns the permit later, there will be one too many.</source>
+        <translation>如果空闲许可数仍与所显示的相同，则增加一个许可，并像 Redisson 那样把新的数目告知等待者。无从得知是谁的许可：如果其持有者之后再归还，就会多出一个。</translation>
+    </message>
+    <message>
+        <source>The key stores acquired tokens and their times, without a TTL. If the keys expired, the semaphore would be recreated while its tokens are in use.</source>
+        <translation>该键保存已取出的令牌及取出时间：没有租约；若信号量的键到期，它会在令牌仍被使用时重新建立。</translation>
+    </message>
+    <message>
+        <source>Returns this token to the free list, where a waiter can take it, as the gem does. The other holders and the semaphore are kept.</source>
+        <translation>收回这一个令牌并恢复空闲令牌中，由等待者取得，与该 gem 自身的做法相同。其他持有者和信号量保留。</translation>
+    </message>
+    <message>
+        <source>Deletes the key and its sibling keys if they still hold this token. Once the majority is gone, the holder&apos;s context is canceled immediately. In a cluster, the siblings are in other slots and must be released individually.</source>
+        <translation>如果键仍持有此令牌，则删除它以及同样持有该令牌的兄弟键：多数键消失后，持有者的上下文会立即取消。在集群中，兄弟键位于其他槽，需要逐个释放。</translation>
+    </message>
+    <message>
+        <source>Every 600 s, the gem reaps locks without a matching job, which would include a lock with an operator&apos;s token.</source>
+        <translation>该 gem 每 600 秒回收找不到作业的锁：操作者的令牌会被当成这样的锁。</translation>
+    </message>
+    <message>
+        <source>Removes this job from the lock. If no other job holds the lock, its digest, description and index entries are deleted too. A waiting version 8 job is woken. The job itself keeps running.</source>
+        <translation>将此任务从锁中移除。如果没有其他任务持有该锁，其摘要、描述以及索引中的条目也一并删除。等待中的版本 8 任务将获准进入。任务本身继续运行。</translation>
+    </message>
+    <message>
+        <source>Deletes the key if it still holds this token, and publishes its name on the registry&apos;s channel to wake waiters. If the name has several colons, every possible registry channel is used. The holder detects the loss at its next renewal.</source>
+        <translation>如果键仍持有此令牌则将其删除，并在注册表的通道上发布其名称以唤醒等待者：名称中有多个冒号时，在注册表可能使用的每个通道上发布。持有者在下一次续期之前不会得知。</translation>
+    </message>
+    <message>
+        <source>Deletes the key if it still holds this token, along with the lock&apos;s other keys that hold the same token. The holder is not notified and may continue as if it held the lock.</source>
+        <translation>如果键仍持有此令牌则将其删除，并一同删除同一个锁的其他键，它们持有相同的令牌。持有者不会得知：它可能仍以为自己持有该锁。</translation>
+    </message>
+    <message>
+        <source>The value is the lock&apos;s expiry time. An operator&apos;s token would be interpreted as a timestamp, which would let other clients acquire the lock.</source>
+        <translation>该值是锁的过期时间：换成操作者的令牌会被当作时间读取，从而让他人进入。</translation>
+    </message>
+    <message>
+        <source>Removes this token and the exclusive marker. Other readers are kept, and the key gets the longest remaining TTL. Waiters notice at their next attempt.</source>
+        <translation>移除此令牌和独占标记；其他读取者保留，租约取其中最长者。等待者在下次询问时得知。</translation>
+    </message>
+    <message>
+        <source>Deletes the key if it still holds this token, so that the same task can be queued again. The task itself is not affected.</source>
         <translation>如果键仍持有此令牌，则删除它：之后相同的任务可以再次入队。任务本身不受影响。</translation>
     </message>
     <message>
-        <source>Deletes the key if it is still empty: the library writes no token, so another holder cannot be told apart. The holder is not told.</source>
+        <source>Deletes the key if it is still empty. The library writes no token, so a change of holder cannot be detected. The holder is not notified.</source>
         <translation>如果键仍为空，则删除它：该库不写入令牌，因此无法区分其他持有者。持有者不会得到通知。</translation>
     </message>
     <message>
-        <source>Deletes the key if it still holds this token. The job may have ended already: the lock then only stood for lockAtLeastFor. A job that still runs is not told, and the same job may start again.</source>
+        <source>Deletes the key if it still holds this token. The job may already have finished, with the lock kept only for lockAtLeastFor. A running job is not notified, and the same job may start again.</source>
         <translation>如果键仍持有此令牌，则删除它。作业可能已经结束：此时锁只是为 lockAtLeastFor 而保留。仍在运行的作业不会得到通知，同一作业可能再次启动。</translation>
     </message>
     <message>
-        <source>Deletes the key if it still holds this token. The holder is not told and may come back: its timer creates a missing key again when half of the lease has passed.</source>
+        <source>Deletes the key if it still holds this token. The holder is not notified, and the lock may reappear: the holder&apos;s timer recreates a missing key after half of the TTL.</source>
         <translation>如果键仍持有此令牌，则删除它。持有者不会得到通知，而且可能重新出现：租约过半时，它的定时器会再次创建缺失的键。</translation>
     </message>
     <message>
-        <source>Deletes the key if it still holds this token. The holder is not told and may come back: its renewal creates a missing key again within 6 s.</source>
-        <translation>如果键仍持有此令牌，则删除它。持有者不会得到通知，而且可能重新出现：它的续约会在 6 秒内再次创建缺失的键。</translation>
+        <source>Deletes the key if it still holds this token. The holder is not notified, and the lock may reappear: the holder&apos;s renewal recreates a missing key within 6 s.</source>
+        <translation>如果键仍持有此令牌，则删除它。持有者不会得到通知，而且可能重新出现：它的续期会在 6 秒内再次创建缺失的键。</translation>
+    </message>
+    <message>
+        <source>Deletes the fields `lock` and `pid` if this process still holds the session. The session data is kept, and the next request acquires the lock.</source>
+        <translation>若此进程仍持有会话，则删除字段 `lock` 和 `pid`。会话数据保持不变，下一个请求将获取锁。</translation>
+    </message>
+    <message>
+        <source>Deletes the key if it still contains this record. Unlike `atlantis unlock`, this does not discard the saved plan.</source>
+        <translation>若键仍包含此记录，则将其删除。与 `atlantis unlock` 不同，这不会丢弃已保存的计划。</translation>
+    </message>
+    <message>
+        <source>Deletes the fields `lockOwner` and `lockUntil` if this token still holds the lock. The cached value is kept.</source>
+        <translation>若此令牌仍持有锁，则删除字段 `lockOwner` 和 `lockUntil`。缓存的值保持不变。</translation>
     </message>
 </context>
 <context>
     <name>lockscope::Recording</name>
-    <message>
-        <source>the recording cannot go on: its limit is too small for so many locks: allow it more room</source>
-        <translation>录制无法继续：其上限对这么多锁来说太小：请允许更大的空间</translation>
-    </message>
     <message>
         <source>server %1</source>
         <translation>服务器 %1</translation>
@@ -12525,28 +13405,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>那段时间没有录制</translation>
     </message>
     <message>
-        <source>%1 is no recording</source>
-        <translation>%1 不是录制</translation>
-    </message>
-    <message>
-        <source>%1 was written by a later version of Lockscope</source>
-        <translation>%1 由更新版本的 Lockscope 写入</translation>
-    </message>
-    <message>
         <source>the recording %1: %2</source>
         <translation>录制 %1：%2</translation>
     </message>
     <message>
         <source>another program</source>
         <translation>另一个程序</translation>
-    </message>
-    <message>
-        <source>%1 writes this recording already: %2</source>
-        <translation>%1 已在写入此录制：%2</translation>
-    </message>
-    <message>
-        <source>somebody has deleted it</source>
-        <translation>有人删除了它</translation>
     </message>
     <message>
         <source>the recording %1 cannot be opened: %2</source>
@@ -12577,16 +13441,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>已到期</translation>
     </message>
     <message>
-        <source>ended by force</source>
-        <translation>被强制结束</translation>
-    </message>
-    <message>
         <source>evicted</source>
         <translation>已逐出</translation>
-    </message>
-    <message>
-        <source>went to another holder</source>
-        <translation>转给了另一个持有者</translation>
     </message>
     <message>
         <source>still held</source>
@@ -12597,40 +13453,120 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>未知</translation>
     </message>
     <message>
-        <source>by force: %1, &quot;%2&quot;</source>
-        <translation>被强制结束：%1，“%2”</translation>
-    </message>
-    <message>
-        <source>held by several at once %1: %2, then %3</source>
-        <translation>%1被多个持有者同时持有：先是 %2，然后是 %3</translation>
-    </message>
-    <message>
         <source>%1 took over from %2 at %3</source>
         <translation>%1 于 %3 接替了 %2</translation>
     </message>
     <message>
-        <source>not known: nobody was recording %1</source>
+        <source>there is no file %1 in %2</source>
+        <translation>%2 中没有文件 %1</translation>
+    </message>
+    <message>
+        <source>recording stopped: the size limit is too small for this many locks; increase the limit</source>
+        <translation>录制无法继续：其上限对这么多锁来说太小：请允许更大的空间</translation>
+    </message>
+    <message>
+        <source>force-released</source>
+        <translation>被强制释放</translation>
+    </message>
+    <message>
+        <source>lost by the server</source>
+        <translation>被服务器丢失</translation>
+    </message>
+    <message>
+        <source>passed to another holder</source>
+        <translation>转给了另一个持有者</translation>
+    </message>
+    <message>
+        <source>force-released by %1, &quot;%2&quot;</source>
+        <translation>被强制释放：%1，“%2”</translation>
+    </message>
+    <message>
+        <source>released, or %1</source>
+        <translation>已释放，或%1</translation>
+    </message>
+    <message>
+        <source>overlapping holders %1: %2, then %3</source>
+        <translation>%1被多个持有者同时持有：先是 %2，然后是 %3</translation>
+    </message>
+    <message>
+        <source>the key %1</source>
+        <translation>键 %1</translation>
+    </message>
+    <message>
+        <source>keys that match %1</source>
+        <translation>匹配 %1 的键</translation>
+    </message>
+    <message>
+        <source>locks of %1</source>
+        <translation>%1 的锁</translation>
+    </message>
+    <message>
+        <source>database %1</source>
+        <translation>数据库 %1</translation>
+    </message>
+    <message>
+        <source>selected locks</source>
+        <translation>所选的锁</translation>
+    </message>
+    <message>
+        <source>other locks are unknown: this export contains only %1</source>
+        <translation>其他锁未知：此导出只包含%1</translation>
+    </message>
+    <message>
+        <source>other locks are unknown: the recorder watched only %1</source>
+        <translation>其他锁未知：记录器只监视了%1</translation>
+    </message>
+    <message>
+        <source>short holds may be missing: the server sent no change notifications, so the recorder used polling</source>
+        <translation>可能缺少短暂的持有：服务器未发送变更通知，因此记录器使用了轮询</translation>
+    </message>
+    <message>
+        <source>locks may be missing: the recorder lacked permission to read some keys: %1</source>
+        <translation>可能缺少锁：记录器无权读取部分键：%1</translation>
+    </message>
+    <message>
+        <source>holds that ended before their holder could be read: at least %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the results cover the period %1</source>
+        <translation>结果涵盖的时间段：%1</translation>
+    </message>
+    <message>
+        <source>unknown: no recorder was running %1</source>
         <translation>未知：%1无人录制</translation>
     </message>
     <message>
-        <source>not known: the server&apos;s changes could not be heard %1</source>
+        <source>unknown: changes could not be received from the server %1</source>
         <translation>未知：%1无法听到服务器的变化</translation>
     </message>
     <message>
-        <source>not known: the recording could not be written %1</source>
+        <source>unknown: the recording could not be written %1</source>
         <translation>未知：%1无法写入录制文件</translation>
     </message>
     <message>
-        <source>short holds may be missing: more changed than could be kept %1</source>
+        <source>short holds may be missing: the event buffer overflowed %1</source>
         <translation>可能缺少短暂的持有：%1的变化多于可保存的数量</translation>
     </message>
     <message>
-        <source>not known: the file is damaged %1</source>
+        <source>unknown: the file is damaged %1</source>
         <translation>未知：%1的文件内容已损坏</translation>
     </message>
     <message>
-        <source>there is no file %1 in %2</source>
-        <translation>%2 中没有文件 %1</translation>
+        <source>%1 is not a recording</source>
+        <translation>%1 不是录制</translation>
+    </message>
+    <message>
+        <source>%1 was written by a newer version of Lockscope</source>
+        <translation>%1 由更新版本的 Lockscope 写入</translation>
+    </message>
+    <message>
+        <source>%1 is already writing this recording: %2</source>
+        <translation>%1 已在写入此录制：%2</translation>
+    </message>
+    <message>
+        <source>the file was deleted</source>
+        <translation>有人删除了它</translation>
     </message>
 </context>
 <context>
@@ -12640,52 +13576,20 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>未录制</translation>
     </message>
     <message>
-        <source>What happens here is not kept. A click changes that.</source>
-        <translation>此处发生的事情不会保留。单击可更改。</translation>
-    </message>
-    <message>
         <source>Recording: %1</source>
         <translation>正在录制：%1</translation>
-    </message>
-    <message>
-        <source>What happens to the locks is kept, for questions about the past; since %1 by this window.</source>
-        <translation>锁上发生的事情会保留，供查询过去；自 %1 起由此窗口录制。</translation>
     </message>
     <message>
         <source>Recorded elsewhere</source>
         <translation>由别处录制</translation>
     </message>
     <message>
-        <source>Another window or program records this connection. This window reads what it writes.</source>
-        <translation>另一个窗口或程序在录制此连接。此窗口读取它写入的内容。</translation>
-    </message>
-    <message>
-        <source>Recording fails</source>
-        <translation>录制失败</translation>
-    </message>
-    <message>
-        <source>Nothing is kept of what happens now; it is tried again by itself.</source>
-        <translation>现在发生的事情没有保留；会自动重试。</translation>
-    </message>
-    <message>
         <source>&amp;Record this connection</source>
         <translation>录制此连接(&amp;R)</translation>
     </message>
     <message>
-        <source>Record &amp;whatever is watched</source>
-        <translation>录制所有观察的连接(&amp;W)</translation>
-    </message>
-    <message>
-        <source>Keep at &amp;most</source>
-        <translation>最多保留(&amp;M)</translation>
-    </message>
-    <message>
         <source>%1 MB</source>
         <translation>%1 MB</translation>
-    </message>
-    <message>
-        <source>Keep &amp;for</source>
-        <translation>保留(&amp;F)</translation>
     </message>
     <message numerus="yes">
         <source>%Ln days</source>
@@ -12694,251 +13598,283 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         </translation>
     </message>
     <message>
-        <source>&amp;Copy the file&apos;s name</source>
+        <source>Lock events are not being recorded. Click to change this.</source>
+        <translation>此处发生的事情不会保留。单击可更改。</translation>
+    </message>
+    <message>
+        <source>Lock events are being recorded for history. This window has been recording since %1.</source>
+        <translation>锁上发生的事情会保留，供查询过去；自 %1 起由此窗口录制。</translation>
+    </message>
+    <message>
+        <source>Another window or program is recording this connection. This window reads that recording.</source>
+        <translation>另一个窗口或程序在录制此连接。此窗口读取它写入的内容。</translation>
+    </message>
+    <message>
+        <source>Recording failed</source>
+        <translation>录制失败</translation>
+    </message>
+    <message>
+        <source>Lock events are not being saved. Retrying automatically.</source>
+        <translation>现在发生的事情没有保留；会自动重试。</translation>
+    </message>
+    <message>
+        <source>Record &amp;all connections</source>
+        <translation>录制所有观察的连接(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Record the first %1 characters of &amp;tokens</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Maximum size</source>
+        <translation>最多保留(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Re&amp;tention</source>
+        <translation>保留(&amp;F)</translation>
+    </message>
+    <message>
+        <source>&amp;Copy file path</source>
         <translation>复制文件名(&amp;C)</translation>
     </message>
 </context>
 <context>
     <name>lockscope::Redis</name>
     <message>
-        <source>the URI has no scheme; write redis://HOST:PORT</source>
-        <translation>URI 没有方案；请写成 redis://HOST:PORT</translation>
-    </message>
-    <message>
-        <source>after the scheme of the URI comes ://</source>
-        <translation>URI 的方案之后应为 ://</translation>
-    </message>
-    <message>
-        <source>the URI&apos;s scheme is none of redis, rediss, unix, redis-sentinel, redis-cluster, sandbox</source>
-        <translation>URI 的方案不是 redis、rediss、unix、redis-sentinel、redis-cluster、sandbox 之一</translation>
-    </message>
-    <message>
-        <source>after sandbox: only ?NAME=VALUE may follow</source>
-        <translation>sandbox: 之后只能是 ?NAME=VALUE</translation>
-    </message>
-    <message>
-        <source>the path of a Unix socket is absolute: unix:///run/redis.sock</source>
-        <translation>Unix 套接字的路径必须是绝对路径：unix:///run/redis.sock</translation>
-    </message>
-    <message>
-        <source>what stands in brackets must be an IPv6 address</source>
-        <translation>方括号中必须是 IPv6 地址</translation>
-    </message>
-    <message>
-        <source>more than one colon in the address; an IPv6 address stands in brackets</source>
-        <translation>地址中有多个冒号；IPv6 地址应写在方括号中</translation>
-    </message>
-    <message>
         <source>the URI has no host</source>
         <translation>URI 中没有主机</translation>
-    </message>
-    <message>
-        <source>the host has a character that no host name has</source>
-        <translation>主机名中含有不允许的字符</translation>
-    </message>
-    <message>
-        <source>the port must be a number from 1 to 65535; / and ? in a password are written %2F and %3F</source>
-        <translation>端口必须是 1 到 65535 的数字；密码中的 / 和 ? 请写成 %2F 和 %3F</translation>
-    </message>
-    <message>
-        <source>the URI has no path of a Unix socket</source>
-        <translation>URI 中没有 Unix 套接字的路径</translation>
-    </message>
-    <message>
-        <source>the database must be a number from 0 on</source>
-        <translation>数据库必须是不小于 0 的数字</translation>
-    </message>
-    <message>
-        <source>an option of the URI is written NAME=VALUE</source>
-        <translation>URI 的选项写作 NAME=VALUE</translation>
-    </message>
-    <message>
-        <source>the option %1 stands twice in the URI</source>
-        <translation>选项 %1 在 URI 中出现了两次</translation>
-    </message>
-    <message>
-        <source>the URI has an option that its scheme does not know</source>
-        <translation>URI 中有其方案不认识的选项</translation>
     </message>
     <message>
         <source>the option %1 has no value</source>
         <translation>选项 %1 没有值</translation>
     </message>
     <message>
-        <source>masters is a number from 1 to %1</source>
-        <translation>masters 是 1 到 %1 的数字</translation>
-    </message>
-    <message>
-        <source>workload is demo or none</source>
-        <translation>workload 只能是 demo 或 none</translation>
-    </message>
-    <message>
-        <source>the sandbox knows the options masters and workload</source>
-        <translation>沙箱的选项为 masters 和 workload</translation>
-    </message>
-    <message>
-        <source>a Sentinel URI names its master: ?master=NAME</source>
-        <translation>Sentinel URI 需要指明主节点：?master=NAME</translation>
-    </message>
-    <message>
-        <source>cert and key go together</source>
-        <translation>cert 和 key 必须同时给出</translation>
-    </message>
-    <message>
-        <source>the cluster serves no slots yet</source>
-        <translation>集群尚未提供任何槽</translation>
-    </message>
-    <message>
-        <source>only a production connection has its writes armed</source>
-        <translation>只有生产连接才需要解锁写入</translation>
-    </message>
-    <message>
-        <source>Sentinel knows no master of the name %1</source>
-        <translation>Sentinel 不知道名为 %1 的主节点</translation>
-    </message>
-    <message>
-        <source>several URIs are independent masters: each must be a single server, not Sentinel, a cluster or the sandbox</source>
-        <translation>多个 URI 是独立主节点：每个都必须是单台服务器，不能是 Sentinel、集群或沙箱</translation>
-    </message>
-    <message>
-        <source>%1 is given twice: each master of a quorum counts once</source>
-        <translation>%1 给出了两次：法定数中的每台主节点只计一次</translation>
-    </message>
-    <message>
-        <source>a server to connect to is missing</source>
-        <translation>缺少要连接的服务器</translation>
-    </message>
-    <message>
-        <source>ssh is [USER@]HOST[:PORT], the host a name, an address, or an alias of your ssh configuration</source>
-        <translation>ssh 的写法是 [USER@]HOST[:PORT]，HOST 是名称、地址或您的 ssh 配置中的别名</translation>
-    </message>
-    <message>
-        <source>ssh is not on this machine (Debian package: openssh-client)</source>
-        <translation>本机没有 ssh（Debian 软件包：openssh-client）</translation>
-    </message>
-    <message>
-        <source>ssh was ended by a signal</source>
-        <translation>ssh 被信号终止</translation>
-    </message>
-    <message>
-        <source>ssh has ended</source>
-        <translation>ssh 已结束</translation>
-    </message>
-    <message>
-        <source>the far end cannot reach the server, or does not allow it (AllowTcpForwarding, PermitOpen)</source>
-        <translation>远端无法连到服务器，或不允许转发（AllowTcpForwarding、PermitOpen）</translation>
-    </message>
-    <message>
-        <source>nobody that is trusted here has signed the certificate</source>
-        <translation>证书并非由此处信任的机构签发</translation>
-    </message>
-    <message>
-        <source>the certificate is for another host</source>
-        <translation>证书属于另一台主机</translation>
-    </message>
-    <message>
-        <source>the certificate has expired, or is not valid yet</source>
-        <translation>证书已过期，或尚未生效</translation>
-    </message>
-    <message>
-        <source>the certificate is not accepted</source>
-        <translation>证书未被接受</translation>
-    </message>
-    <message>
-        <source>it is for %1</source>
-        <translation>它属于 %1</translation>
-    </message>
-    <message>
-        <source>scan is master or replica</source>
-        <translation>scan 为 master 或 replica</translation>
-    </message>
-    <message>
-        <source>several hosts: write redis-cluster://HOST,HOST for a cluster, and redis-sentinel://HOST,HOST?master=NAME for Sentinels</source>
-        <translation>多个主机：集群请写 redis-cluster://HOST,HOST，Sentinel 请写 redis-sentinel://HOST,HOST?master=NAME</translation>
-    </message>
-    <message>
-        <source>ssl is true or false</source>
-        <translation>ssl 为 true 或 false</translation>
-    </message>
-    <message>
-        <source>%1 is true or false</source>
-        <translation>%1 为 true 或 false</translation>
-    </message>
-    <message>
-        <source>%1 is required or none; here none is written insecure=true</source>
-        <translation>%1 为 required 或 none；此处 none 写作 insecure=true</translation>
-    </message>
-    <message>
-        <source>a cluster has no Sentinels: write redis-sentinel://HOST?master=NAME for those</source>
-        <translation>集群没有 Sentinel：若使用 Sentinel，请写 redis-sentinel://HOST?master=NAME</translation>
-    </message>
-    <message>
-        <source>an option of the URI belongs to TLS: write rediss:// for it</source>
-        <translation>URI 中的某个选项属于 TLS：请写 rediss://</translation>
-    </message>
-    <message>
-        <source>the last option of the redis-cli line has no value</source>
-        <translation>redis-cli 命令行的最后一个选项没有值</translation>
-    </message>
-    <message>
-        <source>no server stands in it; write redis://HOST:PORT</source>
-        <translation>其中没有服务器；请写 redis://HOST:PORT</translation>
-    </message>
-    <message>
-        <source>several servers stand in it: write redis-cluster://HOST:PORT,HOST:PORT for a cluster, and the master alone for one that has replicas</source>
-        <translation>其中有多台服务器：集群请写 redis-cluster://HOST:PORT,HOST:PORT，有副本时只写主节点</translation>
-    </message>
-    <message>
-        <source>it watches over %1</source>
-        <translation>它监视着 %1</translation>
-    </message>
-    <message>
         <source>master_link_status:down for %1 s</source>
         <translation>master_link_status:down 已持续 %1 秒</translation>
     </message>
     <message>
-        <source>this redis-cli runs in a container or on another machine, and its address counts there: write redis://HOST:PORT as seen from here, with ?ssh=USER@MACHINE where ssh leads there</source>
+        <source>this redis-cli command runs in a container or on another machine, so its address is valid only there: use redis://HOST:PORT with an address that is reachable from this machine, and add ?ssh=USER@MACHINE if you need SSH</source>
         <translation>此 redis-cli 在容器或另一台机器上运行，其地址只在那里有效：请写从本机看到的 redis://HOST:PORT,若经 ssh 到达则加 ?ssh=USER@MACHINE</translation>
     </message>
     <message>
-        <source>the redis-cli line has an option that redis-cli does not know</source>
+        <source>the redis-cli command has an unknown option</source>
         <translation>这行 redis-cli 命令含有 redis-cli 不认识的选项</translation>
     </message>
     <message>
-        <source>the redis-cli line has a variable of a shell, which is not known here: write its value, or leave a password out to be asked for it</source>
+        <source>the last option of the redis-cli command has no value</source>
+        <translation>redis-cli 命令行的最后一个选项没有值</translation>
+    </message>
+    <message>
+        <source>the redis-cli command contains a shell variable: replace it with its value, or omit the password to be prompted for it</source>
         <translation>这行 redis-cli 命令含有此处未知的 shell 变量：请写出它的值；密码可以省略，届时会询问</translation>
     </message>
     <message>
-        <source>follow is yes or no</source>
+        <source>enabling writes applies only to production connections</source>
+        <translation>只有生产连接才需要启用写入</translation>
+    </message>
+    <message>
+        <source>the URI has no scheme; use redis://HOST:PORT</source>
+        <translation>URI 没有方案；请写成 redis://HOST:PORT</translation>
+    </message>
+    <message>
+        <source>the URI scheme must be followed by ://</source>
+        <translation>URI 的方案之后应为 ://</translation>
+    </message>
+    <message>
+        <source>the user name or password seems to contain / or ?; write them as %2F and %3F, or use --password-file</source>
+        <translation>用户名或密码似乎包含 / 或 ?；请写成 %2F 和 %3F，或使用 --password-file</translation>
+    </message>
+    <message>
+        <source>the URI scheme must be redis, rediss, unix, redis-sentinel, redis-cluster or sandbox</source>
+        <translation>URI 的方案不是 redis、rediss、unix、redis-sentinel、redis-cluster、sandbox 之一</translation>
+    </message>
+    <message>
+        <source>sandbox: can be followed only by ?NAME=VALUE</source>
+        <translation>sandbox: 之后只能是 ?NAME=VALUE</translation>
+    </message>
+    <message>
+        <source>a Unix socket path must be absolute: unix:///run/redis.sock</source>
+        <translation>Unix 套接字的路径必须是绝对路径：unix:///run/redis.sock</translation>
+    </message>
+    <message>
+        <source>the URI has several hosts: use redis-cluster://HOST,HOST for a cluster, or redis-sentinel://HOST,HOST?master=NAME for Sentinel</source>
+        <translation>多个主机：集群请写 redis-cluster://HOST,HOST，Sentinel 请写 redis-sentinel://HOST,HOST?master=NAME</translation>
+    </message>
+    <message>
+        <source>the text in brackets must be an IPv6 address</source>
+        <translation>方括号中必须是 IPv6 地址</translation>
+    </message>
+    <message>
+        <source>the address has more than one colon; enclose an IPv6 address in brackets</source>
+        <translation>地址中有多个冒号；IPv6 地址应写在方括号中</translation>
+    </message>
+    <message>
+        <source>the host name contains an invalid character</source>
+        <translation>主机名中含有不允许的字符</translation>
+    </message>
+    <message>
+        <source>the port must be a number from 1 to 65535; in a password, write / as %2F and ? as %3F</source>
+        <translation>端口必须是 1 到 65535 的数字；密码中的 / 和 ? 请写成 %2F 和 %3F</translation>
+    </message>
+    <message>
+        <source>the URI has no Unix socket path</source>
+        <translation>URI 中没有 Unix 套接字的路径</translation>
+    </message>
+    <message>
+        <source>the database must be a number of 0 or more</source>
+        <translation>数据库必须是不小于 0 的数字</translation>
+    </message>
+    <message>
+        <source>URI options must have the form NAME=VALUE</source>
+        <translation>URI 的选项写作 NAME=VALUE</translation>
+    </message>
+    <message>
+        <source>the URI has an option that its scheme does not support</source>
+        <translation>URI 中有其方案不认识的选项</translation>
+    </message>
+    <message>
+        <source>the option %1 appears twice in the URI</source>
+        <translation>选项 %1 在 URI 中出现了两次</translation>
+    </message>
+    <message>
+        <source>scan must be master or replica</source>
+        <translation>scan 为 master 或 replica</translation>
+    </message>
+    <message>
+        <source>follow must be yes or no</source>
         <translation>follow 只能是 yes 或 no</translation>
     </message>
     <message>
-        <source>several servers stand in these settings: paste the lines of one</source>
+        <source>ssl must be true or false</source>
+        <translation>ssl 为 true 或 false</translation>
+    </message>
+    <message>
+        <source>%1 must be true or false</source>
+        <translation>%1 为 true 或 false</translation>
+    </message>
+    <message>
+        <source>%1 must be required or none; instead of none, use insecure=true</source>
+        <translation>%1 为 required 或 none；此处 none 写作 insecure=true</translation>
+    </message>
+    <message>
+        <source>masters must be a number from 1 to %1</source>
+        <translation>masters 是 1 到 %1 的数字</translation>
+    </message>
+    <message>
+        <source>workload must be demo or none</source>
+        <translation>workload 只能是 demo 或 none</translation>
+    </message>
+    <message>
+        <source>the sandbox supports only the options masters and workload</source>
+        <translation>沙箱的选项为 masters 和 workload</translation>
+    </message>
+    <message>
+        <source>Sentinel credentials require a Sentinel URI: redis-sentinel://HOST?master=NAME</source>
+        <translation>Sentinel 凭据需要 Sentinel URI：redis-sentinel://HOST?master=NAME</translation>
+    </message>
+    <message>
+        <source>a Sentinel URI requires the master name: ?master=NAME</source>
+        <translation>Sentinel URI 需要指明主节点：?master=NAME</translation>
+    </message>
+    <message>
+        <source>a cluster does not use Sentinels: for Sentinel, use redis-sentinel://HOST?master=NAME</source>
+        <translation>集群没有 Sentinel：若使用 Sentinel，请写 redis-sentinel://HOST?master=NAME</translation>
+    </message>
+    <message>
+        <source>the URI has a TLS option: use rediss://</source>
+        <translation>URI 中的某个选项属于 TLS：请写 rediss://</translation>
+    </message>
+    <message>
+        <source>cert and key must be used together</source>
+        <translation>cert 和 key 必须同时给出</translation>
+    </message>
+    <message>
+        <source>the certificate is not signed by a trusted authority</source>
+        <translation>证书并非由此处信任的机构签发</translation>
+    </message>
+    <message>
+        <source>the certificate was issued for a different host</source>
+        <translation>证书属于另一台主机</translation>
+    </message>
+    <message>
+        <source>the certificate has expired or is not yet valid</source>
+        <translation>证书已过期，或尚未生效</translation>
+    </message>
+    <message>
+        <source>the certificate was rejected</source>
+        <translation>证书未被接受</translation>
+    </message>
+    <message>
+        <source>valid for %1</source>
+        <translation>它属于 %1</translation>
+    </message>
+    <message>
+        <source>ssh must be [USER@]HOST[:PORT], where HOST is a name, an address, or an alias from your SSH configuration</source>
+        <translation>ssh 的写法是 [USER@]HOST[:PORT]，HOST 是名称、地址或您的 ssh 配置中的别名</translation>
+    </message>
+    <message>
+        <source>ssh is not installed (Debian package: openssh-client)</source>
+        <translation>本机没有 ssh（Debian 软件包：openssh-client）</translation>
+    </message>
+    <message>
+        <source>ssh was terminated by a signal</source>
+        <translation>ssh 被信号终止</translation>
+    </message>
+    <message>
+        <source>ssh exited</source>
+        <translation>ssh 已结束</translation>
+    </message>
+    <message>
+        <source>the SSH host cannot reach the server or does not allow forwarding (AllowTcpForwarding, PermitOpen)</source>
+        <translation>远端无法连到服务器，或不允许转发（AllowTcpForwarding、PermitOpen）</translation>
+    </message>
+    <message>
+        <source>the text contains no server address; use redis://HOST:PORT</source>
+        <translation>其中没有服务器；请写 redis://HOST:PORT</translation>
+    </message>
+    <message>
+        <source>the text contains several servers: use redis-cluster://HOST:PORT,HOST:PORT for a cluster, or only the master&apos;s address for a server with replicas</source>
+        <translation>其中有多台服务器：集群请写 redis-cluster://HOST:PORT,HOST:PORT，有副本时只写主节点</translation>
+    </message>
+    <message>
+        <source>these settings contain several servers: paste the lines for one server only</source>
         <translation>这些设置中有多个服务器：请只粘贴其中一个的行</translation>
     </message>
     <message>
-        <source>a variable stands in the place of an address: write its value, like redis://HOST:PORT</source>
+        <source>the address is a variable: replace it with its value, such as redis://HOST:PORT</source>
         <translation>地址的位置上是一个变量：请写出它的值，例如 redis://HOST:PORT</translation>
     </message>
     <message>
-        <source>INFO, which would tell more, is refused</source>
+        <source>it monitors %1</source>
+        <translation>它监视着 %1</translation>
+    </message>
+    <message>
+        <source>details are unavailable because INFO is not permitted</source>
         <translation>INFO 被拒绝，无法得知更多信息</translation>
+    </message>
+    <message>
+        <source>the cluster has no slots assigned yet</source>
+        <translation>集群尚未提供任何槽</translation>
+    </message>
+    <message>
+        <source>Sentinel has no master named %1</source>
+        <translation>Sentinel 不知道名为 %1 的主节点</translation>
+    </message>
+    <message>
+        <source>multiple URIs form a Redlock quorum: each must be a standalone server, not Sentinel, a cluster or the sandbox</source>
+        <translation>多个 URI 是独立主节点：每个都必须是单台服务器，不能是 Sentinel、集群或沙箱</translation>
+    </message>
+    <message>
+        <source>%1 is specified twice: each master in a quorum counts only once</source>
+        <translation>%1 给出了两次：法定数中的每台主节点只计一次</translation>
+    </message>
+    <message>
+        <source>no server was specified</source>
+        <translation>缺少服务器</translation>
     </message>
 </context>
 <context>
     <name>lockscope::ReleaseList</name>
-    <message>
-        <source>looking…</source>
-        <translation>查看中…</translation>
-    </message>
-    <message>
-        <source>as you saw it</source>
-        <translation>与您所见一致</translation>
-    </message>
-    <message>
-        <source>new holder chosen</source>
-        <translation>已选择新持有者</translation>
-    </message>
     <message>
         <source>holder changed</source>
         <translation>持有者已变</translation>
@@ -12952,20 +13888,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>未读到</translation>
     </message>
     <message>
-        <source>left out</source>
-        <translation>已排除</translation>
-    </message>
-    <message>
-        <source>, next after %1</source>
-        <translation>，%1 后有下一个</translation>
-    </message>
-    <message>
         <source>no TTL</source>
         <translation>无 TTL</translation>
-    </message>
-    <message>
-        <source>Locks, each with a box to leave it out</source>
-        <translation>锁，每个带有可排除的复选框</translation>
     </message>
     <message>
         <source>Key</source>
@@ -13000,8 +13924,36 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>仍被持有</translation>
     </message>
     <message>
-        <source>now another holder</source>
+        <source>checking…</source>
+        <translation>查看中…</translation>
+    </message>
+    <message>
+        <source>new holder selected</source>
+        <translation>已选择新持有者</translation>
+    </message>
+    <message>
+        <source>unchanged</source>
+        <translation>未变化</translation>
+    </message>
+    <message>
+        <source>skipped</source>
+        <translation>已排除</translation>
+    </message>
+    <message>
+        <source>has a new holder</source>
         <translation>现由他人持有</translation>
+    </message>
+    <message>
+        <source>, next holder after %1</source>
+        <translation>，%1 后有下一个</translation>
+    </message>
+    <message>
+        <source>%1 of %2 holders</source>
+        <translation>%2 个持有者中的 %1 个</translation>
+    </message>
+    <message>
+        <source>Locks to release. Clear a check box to skip a lock.</source>
+        <translation>锁，每个带有可排除的复选框</translation>
     </message>
 </context>
 <context>
@@ -13009,26 +13961,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Refused; nothing was deleted.</source>
         <translation>已被拒绝；没有删除任何内容。</translation>
-    </message>
-    <message>
-        <source>Outcome unknown: the answer was lost after the command was sent. It is not sent again.</source>
-        <translation>结果未知：命令发出后应答丢失。没有重发。</translation>
-    </message>
-    <message>
-        <source>No later look was possible: look at the key before you decide.</source>
-        <translation>之后无法再次查看：决定之前请先查看该键。</translation>
-    </message>
-    <message>
-        <source>A later look found the key gone.</source>
-        <translation>之后查看发现键已消失。</translation>
-    </message>
-    <message>
-        <source>A later look found it still held with the same token.</source>
-        <translation>之后查看发现它仍由同一令牌持有。</translation>
-    </message>
-    <message>
-        <source>A later look found another holder: %1.</source>
-        <translation>之后查看发现另一持有者：%1。</translation>
     </message>
     <message>
         <source>released</source>
@@ -13051,36 +13983,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>结果未知</translation>
     </message>
     <message>
-        <source>Released. The row goes as soon as the server reports it.</source>
-        <translation>已释放。服务器报告后该行就会消失。</translation>
-    </message>
-    <message>
         <source>Already gone; nothing was deleted.</source>
         <translation>已不存在；没有删除任何内容。</translation>
-    </message>
-    <message>
-        <source>Not released: now held with another token, %1.</source>
-        <translation>未释放：现由另一令牌 %1 持有。</translation>
-    </message>
-    <message>
-        <source>The lease was shortened to %1.</source>
-        <translation>租约已缩短为 %1。</translation>
-    </message>
-    <message>
-        <source>The lock has a TTL of %1 now.</source>
-        <translation>锁现在的 TTL 为 %1。</translation>
-    </message>
-    <message>
-        <source>You hold it for %1, with the token %2. It ends by itself, and can be handed back before.</source>
-        <translation>您持有它 %1，令牌为 %2。它会自行结束，也可提前归还。</translation>
-    </message>
-    <message>
-        <source>Handed back to the old token.</source>
-        <translation>已归还给旧令牌。</translation>
-    </message>
-    <message>
-        <source>The connection %1 was closed. The lock is as it was; the program may connect again.</source>
-        <translation>连接 %1 已关闭。锁保持原样；程序可能重新连接。</translation>
     </message>
     <message>
         <source>done</source>
@@ -13095,60 +13999,116 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>未发送</translation>
     </message>
     <message>
-        <source>It has a TTL already.</source>
-        <translation>它已有 TTL。</translation>
-    </message>
-    <message>
-        <source>You have not taken it over in this window.</source>
-        <translation>您没有在此窗口中接管它。</translation>
-    </message>
-    <message>
-        <source>Nothing tells which connection is the holder&apos;s.</source>
-        <translation>无法判断哪个连接属于持有者。</translation>
-    </message>
-    <message>
-        <source>One lock at a time.</source>
-        <translation>一次一个锁。</translation>
-    </message>
-    <message>
-        <source>Nothing had to be done: its lease is as short, or it has a TTL.</source>
-        <translation>无需操作：租约已足够短，或已有 TTL。</translation>
-    </message>
-    <message>
-        <source>Not sent: stopped before its turn.</source>
-        <translation>未发送：轮到之前已停止。</translation>
-    </message>
-    <message>
         <source>Released. %1</source>
         <translation>已释放。%1</translation>
     </message>
     <message>
-        <source>several connections may be the holder&apos;s, and none is chosen: %1</source>
+        <source>several connections may belong to the holder, and none is selected: %1</source>
         <translation>有多个连接可能属于该持有者，未选择任何一个：%1</translation>
     </message>
     <message>
-        <source>neither its name nor its value says so; it is taken for one because you named it</source>
+        <source>it is marked as not a lock</source>
+        <translation>有人已将其标记为“非锁”</translation>
+    </message>
+    <message>
+        <source>neither its name nor its value suggests a lock; it is treated as one because you specified it</source>
         <translation>其名称和值都没有表明；因为您指定了它，才视为锁</translation>
     </message>
     <message>
-        <source>no token tells who holds it: it can only be released whoever that is</source>
+        <source>This action applies to one holder. Select only one.</source>
+        <translation>此操作只适用于一个持有者。请只选择一个。</translation>
+    </message>
+    <message>
+        <source>You have not taken over this lock in this window.</source>
+        <translation>您没有在此窗口中接管它。</translation>
+    </message>
+    <message>
+        <source>The holder&apos;s connection cannot be identified.</source>
+        <translation>无法判断哪个连接属于持有者。</translation>
+    </message>
+    <message>
+        <source>Select a single lock.</source>
+        <translation>一次一个锁。</translation>
+    </message>
+    <message>
+        <source>The lock already has a TTL.</source>
+        <translation>它已有 TTL。</translation>
+    </message>
+    <message>
+        <source>No holder is selected.</source>
+        <translation>未选择持有者。</translation>
+    </message>
+    <message>
+        <source>the lock has no token, so it can only be released without a token check</source>
         <translation>没有令牌说明由谁持有：只能不论持有者是谁都释放</translation>
     </message>
     <message>
-        <source>This may be no lock: %1.</source>
+        <source>This key may not be a lock: %1.</source>
         <translation>这可能不是锁：%1。</translation>
     </message>
     <message>
-        <source>Nothing can put it back afterwards: %1.</source>
+        <source>This release cannot be undone: %1.</source>
         <translation>之后无法恢复：%1。</translation>
     </message>
     <message>
-        <source>Not sent: the server cannot be reached.</source>
+        <source>The TTL was shortened to %1.</source>
+        <translation>租约已缩短为 %1。</translation>
+    </message>
+    <message>
+        <source>The lock now has a TTL of %1.</source>
+        <translation>锁现在的 TTL 为 %1。</translation>
+    </message>
+    <message>
+        <source>You hold the lock for %1 with the token %2. You can hand it back before it expires.</source>
+        <translation>您持有它 %1，令牌为 %2。它会自动过期，也可提前归还。</translation>
+    </message>
+    <message>
+        <source>The lock was handed back to the previous token.</source>
+        <translation>已归还给旧令牌。</translation>
+    </message>
+    <message>
+        <source>The connection %1 was closed. The lock is unchanged, and the client may reconnect.</source>
+        <translation>连接 %1 已关闭。锁保持原样；程序可能重新连接。</translation>
+    </message>
+    <message>
+        <source>Not sent: the server is unreachable.</source>
         <translation>未发送：无法连接到服务器。</translation>
     </message>
     <message>
-        <source>somebody has marked it as none</source>
-        <translation>有人已将其标记为“非锁”</translation>
+        <source>Outcome unknown: the command was sent, but the reply was lost. The command is not retried.</source>
+        <translation>结果未知：命令发出后响应丢失。没有重发。</translation>
+    </message>
+    <message>
+        <source>The key could not be read afterwards. Check it before you continue.</source>
+        <translation>之后无法再次查看：决定之前请先查看该键。</translation>
+    </message>
+    <message>
+        <source>A later check found that the key is gone.</source>
+        <translation>之后查看发现键已消失。</translation>
+    </message>
+    <message>
+        <source>A later check found the lock still held with the same token.</source>
+        <translation>之后查看发现它仍由同一令牌持有。</translation>
+    </message>
+    <message>
+        <source>A later check found another holder: %1.</source>
+        <translation>之后查看发现另一持有者：%1。</translation>
+    </message>
+    <message>
+        <source>No change was needed: the lock already has a TTL, or a shorter one.</source>
+        <translation>无需操作：租约已足够短，或已有 TTL。</translation>
+    </message>
+    <message>
+        <source>Not sent: the batch was stopped first.</source>
+        <translation>未发送：轮到之前已停止。</translation>
+    </message>
+    <message>
+        <source>Released. The row disappears when the server confirms the change.</source>
+        <translation>已释放。服务器报告后该行就会消失。</translation>
+    </message>
+    <message>
+        <source>Not released: the lock is now held with another token, %1.</source>
+        <translation>未释放：现由另一令牌 %1 持有。</translation>
     </message>
 </context>
 <context>
@@ -13162,10 +14122,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>保存报告(&amp;S)…</translation>
     </message>
     <message>
-        <source>As CSV, with fingerprints in the place of tokens</source>
-        <translation>CSV 格式，以指纹代替令牌</translation>
-    </message>
-    <message>
         <source>Save report</source>
         <translation>保存报告</translation>
     </message>
@@ -13173,76 +14129,84 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <source>CSV (*.csv);;JSON (*.json)</source>
         <translation>CSV (*.csv);;JSON (*.json)</translation>
     </message>
+    <message>
+        <source>Copies the report as CSV, with fingerprints instead of tokens</source>
+        <translation>CSV 格式，以指纹代替令牌</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Restore</name>
     <message>
-        <source>its value was too large to keep</source>
-        <translation>其值太大，没有保留</translation>
+        <source>the lock&apos;s expiry time is in a second key, which was not saved</source>
+        <translation>此锁何时过期由第二个键说明，而该键未被保存</translation>
     </message>
     <message>
-        <source>its value could not be read before the act (DUMP was not permitted, say)</source>
-        <translation>操作前未能读取其值（例如没有 DUMP 权限）</translation>
+        <source>the hash also contains other data, which a restore would overwrite</source>
+        <translation>哈希还包含其他数据，恢复操作会将其覆盖</translation>
     </message>
     <message>
-        <source>it has no value that could come back</source>
-        <translation>它没有可以放回的值</translation>
+        <source>its permit was returned to the free pool, so restoring it would create an extra permit</source>
+        <translation>它的许可已重新计入空闲许可：若恢复旧的，就会多出一个</translation>
     </message>
     <message>
-        <source>entry %1 changed nothing (%2): there is nothing to put back</source>
-        <translation>条目 %1 没有更改任何内容（%2）：没有可放回的</translation>
-    </message>
-    <message>
-        <source>entry %1 cannot be put back: %2</source>
-        <translation>条目 %1 无法放回：%2</translation>
-    </message>
-    <message>
-        <source>entry %1 is of %2, database %3, and this is %4, database %5: connect there, or choose to put it back on another server (--on-other-server)</source>
-        <translation>条目 %1 属于 %2 的数据库 %3，而此处是 %4 的数据库 %5：请连接到那里，或选择放回到另一台服务器（--on-other-server）</translation>
-    </message>
-    <message>
-        <source>it left the lock to its holder, who may have released it since: put back, it would be held by nobody</source>
-        <translation>它把锁留给了持有者，持有者此后可能已自行释放：放回后将无人持有它</translation>
-    </message>
-    <message>
-        <source>a second key says when this lock ends, and it was not kept</source>
-        <translation>此锁何时结束由第二个键说明，而该键未被保存</translation>
-    </message>
-    <message>
-        <source>its permit counts among the free ones again: with the old one back there would be one too many</source>
-        <translation>它的许可已重新计入空闲许可：若放回旧的，就会多出一个</translation>
-    </message>
-    <message>
-        <source>several keys make this lock, and the value of only one was kept: that is no majority</source>
-        <translation>此锁由多个键构成，而只保存了其中一个的值：不足多数</translation>
-    </message>
-    <message>
-        <source>the lock&apos;s digest and its entry in the index were not kept: the gem would never collect it</source>
-        <translation>锁的摘要及其在索引中的条目未被保存：该 gem 永远不会清理它</translation>
-    </message>
-    <message>
-        <source>the holds of its readers are keys of their own, and they were not kept</source>
-        <translation>其读者的持有记录是单独的键，未被保存</translation>
-    </message>
-    <message>
-        <source>nothing could put it back afterwards: %1. Release it by itself, and confirm that</source>
-        <translation>之后无法恢复：%1。请单独释放它，并确认这一点</translation>
-    </message>
-    <message>
-        <source>another server answers at %1 than when entry %2 was made (run_id and replication id are others), or it was started anew: the lock may never have been there. Choose to put it back on another server (--on-other-server) if it belongs there</source>
-        <translation>%1 处应答的服务器与条目 %2 生成时不同（run_id 和复制标识不同），或者它已重新启动：该锁可能从未存在于此。如果它属于那里，请选择恢复到另一台服务器（--on-other-server）</translation>
-    </message>
-    <message>
-        <source>who waits has lined up again meanwhile</source>
+        <source>the waiters have rejoined the queue since then</source>
         <translation>等待者已在此期间重新排队</translation>
     </message>
     <message>
-        <source>its token is among the free ones again: with the old one back there would be one too many</source>
+        <source>its readers&apos; holds are stored in separate keys, which were not saved</source>
+        <translation>其读者的持有记录是单独的键，未被保存</translation>
+    </message>
+    <message>
+        <source>its token was returned to the free list, so restoring it would create an extra token</source>
         <translation>其令牌已回到空闲令牌中：若恢复旧令牌就会多出一个</translation>
     </message>
     <message>
-        <source>it stands in several keys at once, and the value of one alone could be kept</source>
+        <source>this lock consists of several keys, and the single saved key is not a majority</source>
+        <translation>此锁由多个键构成，而只保存了其中一个的值：不足多数</translation>
+    </message>
+    <message>
+        <source>the lock&apos;s digest and index entry were not saved, so the gem would never reap it</source>
+        <translation>锁的摘要及其在索引中的条目未被保存：该 gem 永远不会清理它</translation>
+    </message>
+    <message>
+        <source>this release could not be undone later: %1. Release the lock individually and confirm the warning</source>
+        <translation>之后无法恢复：%1。请单独释放它，并确认这一点</translation>
+    </message>
+    <message>
+        <source>its value was too large to save</source>
+        <translation>其值太大，没有保留</translation>
+    </message>
+    <message>
+        <source>its value could not be read before the action (for example, DUMP was not permitted)</source>
+        <translation>操作前未能读取其值（例如没有 DUMP 权限）</translation>
+    </message>
+    <message>
+        <source>it has no value to restore</source>
+        <translation>它没有可以恢复的值</translation>
+    </message>
+    <message>
+        <source>it spans several keys, and only one key&apos;s value can be saved</source>
         <translation>它同时存在于多个键中，而只能保留其中一个键的值</translation>
+    </message>
+    <message>
+        <source>entry %1 changed nothing (%2), so there is nothing to restore</source>
+        <translation>条目 %1 没有更改任何内容（%2）：没有可恢复的</translation>
+    </message>
+    <message>
+        <source>the holder kept the lock and may have released it since; a restored lock would have no holder</source>
+        <translation>它把锁留给了持有者，持有者此后可能已自行释放：恢复后将无人持有它</translation>
+    </message>
+    <message>
+        <source>entry %1 cannot be restored: %2</source>
+        <translation>条目 %1 无法恢复：%2</translation>
+    </message>
+    <message>
+        <source>the server at %1 has been replaced or restarted since entry %2 was written (run_id and replication ID differ), so the lock may never have existed there. To restore it anyway, allow restoring on another server (--on-other-server)</source>
+        <translation>%1 处响应的服务器与条目 %2 生成时不同（run_id 和复制标识不同），或者它已重新启动：该锁可能从未存在于此。如果它属于那里，请选择恢复到另一台服务器（--on-other-server）</translation>
+    </message>
+    <message>
+        <source>entry %1 is for %2, database %3, but this is %4, database %5: connect to the original server, or allow restoring on another server (--on-other-server)</source>
+        <translation>条目 %1 属于 %2 的数据库 %3，而此处是 %4 的数据库 %5：请连接到那里，或选择恢复到另一台服务器（--on-other-server）</translation>
     </message>
 </context>
 <context>
@@ -13260,16 +14224,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>恢复一把锁</translation>
     </message>
     <message>
-        <source>Puts the key back with its old value and what is left of its TTL, only while nobody has the key. Its holder is not told; it may have given up meanwhile.</source>
-        <translation>以旧值和剩余的 TTL 放回该键，且仅当键空闲时。不会通知其持有者；它可能已经放弃。</translation>
-    </message>
-    <message>
         <source>Reason</source>
         <translation>原因</translation>
-    </message>
-    <message>
-        <source>why it comes back, for the audit log</source>
-        <translation>为何放回，供审计日志</translation>
     </message>
     <message>
         <source>Key:</source>
@@ -13278,10 +14234,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Token:</source>
         <translation>令牌：</translation>
-    </message>
-    <message>
-        <source>Ended:</source>
-        <translation>结束于：</translation>
     </message>
     <message>
         <source>%1 by %2: %3</source>
@@ -13296,14 +14248,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>原因（必填）(&amp;R)：</translation>
     </message>
     <message>
-        <source>Waiting for the server&apos;s answer</source>
-        <translation>正在等待服务器的应答</translation>
-    </message>
-    <message>
-        <source>Production: arm the writes first</source>
-        <translation>生产环境：请先解锁写入</translation>
-    </message>
-    <message>
         <source>This connection is read-only</source>
         <translation>此连接为只读</translation>
     </message>
@@ -13316,28 +14260,36 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>关闭(&amp;C)</translation>
     </message>
     <message>
-        <source>Put it back on &amp;this server all the same: %1, db %2</source>
-        <translation>仍要放回到本服务器(&amp;T)：%1，db %2</translation>
+        <source>Restores the key with its previous value and remaining TTL, provided that the key is free. The holder is not notified and may have stopped in the meantime.</source>
+        <translation>以旧值和剩余的 TTL 恢复该键，且仅当键空闲时。不会通知其持有者；它可能已经放弃。</translation>
     </message>
     <message>
-        <source>The server does not answer. It is asked again until it does.</source>
-        <translation>服务器没有应答。会一直询问，直到它应答。</translation>
+        <source>for example the worker was still running</source>
+        <translation>例如 worker 仍在运行</translation>
+    </message>
+    <message>
+        <source>Released:</source>
+        <translation>释放于：</translation>
+    </message>
+    <message>
+        <source>The server is not responding. Retrying…</source>
+        <translation>服务器没有响应。会一直询问，直到它响应。</translation>
+    </message>
+    <message>
+        <source>Restore on &amp;this server anyway: %1, db %2</source>
+        <translation>仍要恢复到本服务器(&amp;T)：%1，db %2</translation>
+    </message>
+    <message>
+        <source>Waiting for the server&apos;s reply</source>
+        <translation>正在等待服务器的响应</translation>
+    </message>
+    <message>
+        <source>Production is read-only. Enable writes first.</source>
+        <translation>生产环境：请先启用写入</translation>
     </message>
 </context>
 <context>
     <name>lockscope::RhythmStrip</name>
-    <message>
-        <source>Renewal rhythm</source>
-        <translation>续期节奏</translation>
-    </message>
-    <message>
-        <source>nothing was seen yet</source>
-        <translation>尚未看到任何情况</translation>
-    </message>
-    <message>
-        <source>no TTL: there is nothing to renew</source>
-        <translation>无 TTL：没有可续期的</translation>
-    </message>
     <message>
         <source>%1 ago</source>
         <comment>left end of the strip</comment>
@@ -13349,27 +14301,39 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>%1后</translation>
     </message>
     <message>
-        <source>A renewal was due at %1 and did not come.</source>
-        <translation>应在 %1 续期，但没有到来。</translation>
-    </message>
-    <message>
         <source>Renewed at %1.</source>
         <translation>于 %1 续期。</translation>
     </message>
     <message>
-        <source>%1 after the one before.</source>
+        <source>Renewal interval</source>
+        <translation>续期节奏</translation>
+    </message>
+    <message>
+        <source>no data yet</source>
+        <translation>尚未看到任何情况</translation>
+    </message>
+    <message>
+        <source>no TTL, so there is nothing to renew</source>
+        <translation>无 TTL：没有可续期的</translation>
+    </message>
+    <message>
+        <source>The renewal expected at %1 was missed.</source>
+        <translation>应在 %1 续期，但没有到来。</translation>
+    </message>
+    <message>
+        <source>%1 after the previous renewal.</source>
         <translation>距上一次 %1。</translation>
     </message>
     <message>
-        <source>From %1 to %2 nobody was watching: what happened then is not known.</source>
+        <source>The lock was not watched from %1 to %2, so its state then is unknown.</source>
         <translation>从 %1 到 %2 无人观察：期间发生了什么未知。</translation>
     </message>
     <message>
-        <source>Unless it is renewed, the lease ends at %1.</source>
-        <translation>若不续期，租约将于 %1 结束。</translation>
+        <source>The lock expires at %1 unless it is renewed.</source>
+        <translation>若不续期，租约将于 %1 过期。</translation>
     </message>
     <message>
-        <source>The lease ran down from %1 to %2.</source>
+        <source>The TTL decreased from %1 to %2.</source>
         <translation>租约从 %1 减少到 %2。</translation>
     </message>
 </context>
@@ -13380,16 +14344,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>此服务器不允许 %1。</translation>
     </message>
     <message>
-        <source>The doctor says what that costs.</source>
+        <source>Open Doctor to see the effects.</source>
         <translation>诊断会说明代价。</translation>
     </message>
 </context>
 <context>
     <name>lockscope::Roles</name>
-    <message>
-        <source>writer, or the mark of a writer that waits</source>
-        <translation>写入者，或等待中的写入者留下的标记</translation>
-    </message>
     <message>
         <source>waiter queue</source>
         <translation>等待队列</translation>
@@ -13415,14 +14375,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>任务的摘要</translation>
     </message>
     <message>
-        <source>jobs that may take the lock next</source>
-        <translation>接下来可以获取锁的任务</translation>
-    </message>
-    <message>
-        <source>jobs that are taking the lock</source>
-        <translation>正在获取锁的任务</translation>
-    </message>
-    <message>
         <source>description of the lock</source>
         <translation>锁的描述</translation>
     </message>
@@ -13439,16 +14391,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>读者</translation>
     </message>
     <message>
-        <source>time when it expires</source>
-        <translation>到期时间</translation>
-    </message>
-    <message>
         <source>signal list</source>
         <translation>信号列表</translation>
-    </message>
-    <message>
-        <source>the same lock once more: a majority holds it</source>
-        <translation>同一把锁的另一份：多数键即持有</translation>
     </message>
     <message>
         <source>index of all digests</source>
@@ -13463,32 +14407,48 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>辅助键，保留</translation>
     </message>
     <message>
-        <source>list that wakes a waiter</source>
-        <translation>唤醒等待者的列表</translation>
-    </message>
-    <message>
-        <source>until when each waiter keeps its place</source>
-        <translation>每个等待者保留位置的期限</translation>
-    </message>
-    <message>
         <source>free tokens</source>
         <translation>空闲令牌</translation>
     </message>
     <message>
-        <source>mark that the semaphore was made</source>
+        <source>list used to wake a waiter</source>
+        <translation>唤醒等待者的列表</translation>
+    </message>
+    <message>
+        <source>the writer, or the marker of a waiting writer</source>
+        <translation>写入者，或等待中的写入者留下的标记</translation>
+    </message>
+    <message>
+        <source>expiry time</source>
+        <translation>到期时间</translation>
+    </message>
+    <message>
+        <source>deadlines of the queued waiters</source>
+        <translation>每个等待者保留位置的期限</translation>
+    </message>
+    <message>
+        <source>initialization marker of the semaphore</source>
         <translation>信号量已建立的标记</translation>
     </message>
     <message>
-        <source>tells what this key is</source>
+        <source>another copy of the same lock; holding the lock requires a majority of the copies</source>
+        <translation>同一把锁的另一份：多数键即持有</translation>
+    </message>
+    <message>
+        <source>jobs queued for the lock</source>
+        <translation>接下来可以获取锁的任务</translation>
+    </message>
+    <message>
+        <source>jobs that are acquiring the lock</source>
+        <translation>正在获取锁的任务</translation>
+    </message>
+    <message>
+        <source>explains what this key is</source>
         <translation>说明此键是什么</translation>
     </message>
 </context>
 <context>
     <name>lockscope::Rules</name>
-    <message>
-        <source>UUID version 1: its time and network node</source>
-        <translation>UUID 版本 1：其中的时间和网络节点</translation>
-    </message>
     <message>
         <source>host and process in the token</source>
         <translation>令牌中的主机和进程</translation>
@@ -13496,42 +14456,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>fields of the JSON token</source>
         <translation>JSON 令牌中的字段</translation>
-    </message>
-    <message>
-        <source>time and host as ShedLock writes them</source>
-        <translation>ShedLock 写入的时间和主机</translation>
-    </message>
-    <message>
-        <source>named by the operator</source>
-        <translation>由操作者指定</translation>
-    </message>
-    <message>
-        <source>named by the operator, and it has a TTL</source>
-        <translation>由操作者指定，并且有 TTL</translation>
-    </message>
-    <message>
-        <source>named by the operator, with a TTL and a value shaped like a token</source>
-        <translation>由操作者指定，有 TTL，且值的形式像令牌</translation>
-    </message>
-    <message>
-        <source>the name says lock</source>
-        <translation>名称表明是锁</translation>
-    </message>
-    <message>
-        <source>the name says lock, and it has a TTL</source>
-        <translation>名称表明是锁，并且有 TTL</translation>
-    </message>
-    <message>
-        <source>the name says lock, with a TTL and a value shaped like a token</source>
-        <translation>名称表明是锁，有 TTL，且值的形式像令牌</translation>
-    </message>
-    <message>
-        <source>a value shaped like a token, and a TTL</source>
-        <translation>值的形式像令牌，并且有 TTL</translation>
-    </message>
-    <message>
-        <source>milliseconds since 1970 in the token</source>
-        <translation>令牌中自 1970 年以来的毫秒数</translation>
     </message>
     <message>
         <source>a set named NAME.readers of MACHINE_PID_GUID, and a TTL</source>
@@ -13550,48 +14474,16 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>有序集合，成员为 MACHINE_PID_GUID，分数为截止时间，但没有 TTL</translation>
     </message>
     <message>
-        <source>machine and process as DistributedLock writes them</source>
-        <translation>DistributedLock 写入的机器名和进程号</translation>
-    </message>
-    <message>
         <source>a hash named rql:lock:NAME with acq_id, hst_id, ts and ini_ttl</source>
         <translation>名为 rql:lock:NAME 的哈希，含 acq_id、hst_id、ts 和 ini_ttl</translation>
-    </message>
-    <message>
-        <source>process, thread and fiber in the acquirer&apos;s id</source>
-        <translation>获取者标识中的进程、线程和纤程</translation>
-    </message>
-    <message>
-        <source>a sorted set named semaphore:NAME of UUIDs with the times they came, and a TTL</source>
-        <translation>名为 semaphore:NAME 的有序集合，成员为 UUID，分数为到达时间，并且有 TTL</translation>
-    </message>
-    <message>
-        <source>a sorted set with semaphore: in its name, of UUIDs with the times they came, and a TTL</source>
-        <translation>名称中含 semaphore: 的有序集合，成员为 UUID，分数为到达时间，并且有 TTL</translation>
     </message>
     <message>
         <source>a hash with one field CLIENT_UUID:THREAD and its count, and a TTL</source>
         <translation>哈希，只有一个字段 CLIENT_UUID:THREAD 及其计数，并且有 TTL</translation>
     </message>
     <message>
-        <source>a hash with one field CLIENT_UUID:THREAD and its count; Redisson would have set a TTL</source>
-        <translation>哈希，只有一个字段 CLIENT_UUID:THREAD 及其计数；Redisson 本应设置 TTL</translation>
-    </message>
-    <message>
         <source>a hash with a holder, an expire_time and a lock_count for each locked value, and a TTL</source>
         <translation>哈希，每个被锁的值都有持有者、expire_time 和 lock_count，并且有 TTL</translation>
-    </message>
-    <message>
-        <source>a hash with a holder, an expire_time and a lock_count for each locked value; Redisson would have set a TTL</source>
-        <translation>哈希，每个被锁的值都有持有者、expire_time 和 lock_count；Redisson 本应设置 TTL</translation>
-    </message>
-    <message>
-        <source>Redisson&apos;s client id: the same in all locks of one process</source>
-        <translation>Redisson 的客户端标识：同一进程的所有锁都相同</translation>
-    </message>
-    <message>
-        <source>Java thread id behind Redisson&apos;s client id</source>
-        <translation>Redisson 客户端标识之后的 Java 线程号</translation>
     </message>
     <message>
         <source>a sorted set named {NAME}:timeout of 16-byte permits with their deadlines</source>
@@ -13602,80 +14494,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>哈希，含字段 mode（read 或 write）和字段 CLIENT_UUID:THREAD，并且有 TTL</translation>
     </message>
     <message>
-        <source>a hash with the field mode (read or write) and fields CLIENT_UUID:THREAD; Redisson would have set a TTL</source>
-        <translation>哈希，含字段 mode（read 或 write）和字段 CLIENT_UUID:THREAD；Redisson 本应设置 TTL</translation>
-    </message>
-    <message>
-        <source>a number in a key named HASH:semaphore, as Redisson names them for maps</source>
-        <translation>名为 HASH:semaphore 的键中的数字，Redisson 为映射如此命名</translation>
-    </message>
-    <message>
-        <source>named by the operator, and a number without TTL as a semaphore leaves it</source>
-        <translation>由操作者指定，并且是没有 TTL 的数字，与信号量留下的相同</translation>
-    </message>
-    <message>
-        <source>a hash named uniquejobs:DIGEST:LOCKED of job ids</source>
-        <translation>名为 uniquejobs:DIGEST:LOCKED 的哈希，字段为任务号</translation>
-    </message>
-    <message>
-        <source>Sidekiq&apos;s job id</source>
-        <translation>Sidekiq 的任务号</translation>
-    </message>
-    <message>
         <source>a sorted set of base64 tokens of 32 bytes (and __write__) with deadlines, and a TTL</source>
         <translation>有序集合，成员为 32 字节的 base64 令牌（以及 __write__），分数为截止时间，并且有 TTL</translation>
     </message>
     <message>
-        <source>a random UUID under the name of a job of Bull</source>
-        <translation>Bull 作业名称下的随机 UUID</translation>
-    </message>
-    <message>
-        <source>a random UUID under a name that ends like a job of Bull</source>
-        <translation>名称结尾像 Bull 作业，值为随机 UUID</translation>
-    </message>
-    <message>
-        <source>worker and counter as BullMQ writes them, under the name of a job</source>
-        <translation>作业名称下，BullMQ 写入的工作进程和计数器</translation>
-    </message>
-    <message>
-        <source>the id of the worker in the token</source>
-        <translation>令牌中的工作进程标识</translation>
-    </message>
-    <message>
-        <source>the value is the time at which the key expires, in seconds</source>
-        <translation>值是该键的到期时间（秒）</translation>
-    </message>
-    <message>
-        <source>machine, process and GUID as DistributedLock writes them, and a TTL</source>
-        <translation>DistributedLock 写入的机器、进程和 GUID，有 TTL</translation>
-    </message>
-    <message>
-        <source>machine, process and GUID as DistributedLock writes them</source>
-        <translation>DistributedLock 写入的机器、进程和 GUID</translation>
-    </message>
-    <message>
-        <source>16 letters, a TTL, and the name says lock</source>
-        <translation>16 个字母，有 TTL，且名称表明是锁</translation>
-    </message>
-    <message>
-        <source>16 letters, a TTL of whole seconds and a half, and the name says lock</source>
-        <translation>16 个字母，TTL 为整秒加半秒，且名称表明是锁</translation>
-    </message>
-    <message>
         <source>16 letters and a TTL</source>
         <translation>16 个字母，有 TTL</translation>
-    </message>
-    <message>
-        <source>16 letters and digits under a name that Laravel gives</source>
-        <translation>Laravel 所用名称下的 16 个字母和数字</translation>
-    </message>
-    <message>
-        <source>16 letters and digits under a prefix of Laravel</source>
-        <translation>Laravel 前缀下的 16 个字母和数字</translation>
-    </message>
-    <message>
-        <source>16 letters and digits, a TTL, and the name says lock</source>
-        <translation>16 个字母和数字，有 TTL，且名称表明是锁</translation>
     </message>
     <message>
         <source>16 letters and digits and a TTL</source>
@@ -13694,32 +14518,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>lock. 之下的 13 位数字，有 TTL</translation>
     </message>
     <message>
-        <source>13 digits under lock. that are the time when the key expires</source>
-        <translation>lock. 之下的 13 位数字，即该键的到期时间</translation>
-    </message>
-    <message>
         <source>18 random bytes in base64 under lock:</source>
         <translation>lock: 之下 base64 编码的 18 个随机字节</translation>
     </message>
     <message>
-        <source>16 random bytes in base64url, a TTL, and the name says lock</source>
-        <translation>base64url 编码的 16 个随机字节，有 TTL，且名称表明是锁</translation>
-    </message>
-    <message>
-        <source>16 random bytes in base64url and text behind, a TTL, and the name says lock</source>
-        <translation>base64url 编码的 16 个随机字节，后面有文本，有 TTL，且名称表明是锁</translation>
-    </message>
-    <message>
         <source>16 random bytes in base64url and a TTL</source>
         <translation>base64url 编码的 16 个随机字节，有 TTL</translation>
-    </message>
-    <message>
-        <source>what the program wrote behind the token</source>
-        <translation>程序写在令牌之后的内容</translation>
-    </message>
-    <message>
-        <source>20 random bytes, a TTL, and the name says lock</source>
-        <translation>20 个随机字节，有 TTL，且名称表明是锁</translation>
     </message>
     <message>
         <source>20 random bytes and a TTL</source>
@@ -13730,14 +14534,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>rueidislock: 之下的 24 个字节，有 TTL</translation>
     </message>
     <message>
-        <source>a random UUID under REGISTRY:PATH, the name says lock, at most 60 s</source>
-        <translation>REGISTRY:PATH 之下的随机 UUID，名称表明是锁，不超过 60 秒</translation>
-    </message>
-    <message>
-        <source>a random UUID under REGISTRY:PATH, and the name says lock</source>
-        <translation>REGISTRY:PATH 之下的随机 UUID，且名称表明是锁</translation>
-    </message>
-    <message>
         <source>a random UUID under REGISTRY:PATH</source>
         <translation>REGISTRY:PATH 之下的随机 UUID</translation>
     </message>
@@ -13746,88 +14542,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>有序集合，成员为 32 字节的 base64 令牌（以及 __write__），分数为截止时间，但没有 TTL</translation>
     </message>
     <message>
-        <source>the name of Huey&apos;s lock in its field</source>
-        <translation>字段中 Huey 锁的名称</translation>
-    </message>
-    <message>
-        <source>a number without TTL under a name that says latch, as Redisson counts down</source>
-        <translation>名称表明是闭锁且没有 TTL 的数字，如 Redisson 倒计数所写</translation>
-    </message>
-    <message>
-        <source>what the program&apos;s serializer has wrapped</source>
-        <translation>由程序的序列化器包装的内容</translation>
-    </message>
-    <message>
-        <source>name, type and value as this library leaves them</source>
-        <translation>名称、类型和值与此库留下的一致</translation>
-    </message>
-    <message>
-        <source>fields NAME.lock.LOCK among the results of Huey</source>
-        <translation>Huey 结果中的字段 NAME.lock.LOCK</translation>
-    </message>
-    <message>
-        <source>20 letters and digits under a prefix of Laravel, and a TTL: Redis::funnel</source>
-        <translation>Laravel 前缀下的 20 个字母和数字，并有 TTL：Redis::funnel</translation>
-    </message>
-    <message>
-        <source>a number of readers, or exclusive, under PREFIX/lockfiles/HASH as Nextcloud has them</source>
-        <translation>PREFIX/lockfiles/HASH 下的读者数量或独占标记，与 Nextcloud 的做法相同</translation>
-    </message>
-    <message>
-        <source>the name says that somebody is at it, and the value says who</source>
-        <translation>名称表明有人正在处理，值说明是谁</translation>
-    </message>
-    <message>
-        <source>a text under lock:, on a server that knows the scripts of python-redis-lock</source>
-        <translation>lock: 下的文本，且服务器认识 python-redis-lock 的脚本</translation>
-    </message>
-    <message>
         <source>a hash named rql:lock:NAME with acq_id, ts and ini_ttl</source>
         <translation>名为 rql:lock:NAME 的哈希，含 acq_id、ts 和 ini_ttl</translation>
-    </message>
-    <message>
-        <source>the id of Redisson&apos;s transaction behind the thread</source>
-        <translation>线程之后是 Redisson 事务的标识</translation>
-    </message>
-    <message>
-        <source>the waiter queue of a fair lock that nobody holds: its first waiter keeps all others out</source>
-        <translation>无人持有的公平锁的等待队列：第一个等待者阻挡了所有其他等待者</translation>
-    </message>
-    <message>
-        <source>a number, and the name says semaphore</source>
-        <translation>一个数字，且名称表明是信号量</translation>
-    </message>
-    <message>
-        <source>a hash named NAME:GRABBED of tokens with the times at which they were taken</source>
-        <translation>名为 NAME:GRABBED 的哈希，保存令牌及其取出时间</translation>
-    </message>
-    <message>
-        <source>a hash named PREFIX:DIGEST:LOCKED of Sidekiq&apos;s job ids, with a time or a description of each</source>
-        <translation>名为 PREFIX:DIGEST:LOCKED 的哈希，保存 Sidekiq 的任务标识，各带时间或说明</translation>
-    </message>
-    <message>
-        <source>the name says that somebody is at it</source>
-        <translation>名称表明有人正在处理</translation>
-    </message>
-    <message>
-        <source>the key of Kombu, and a UUID</source>
-        <translation>Kombu 的键，值为 UUID</translation>
-    </message>
-    <message>
-        <source>the key of RedBeat, and a UUID version 1</source>
-        <translation>RedBeat 的键，值为 UUID 版本 1</translation>
-    </message>
-    <message>
-        <source>the key of celery-once, and a UUID version 1</source>
-        <translation>celery-once 的键，值为 UUID 版本 1</translation>
-    </message>
-    <message>
-        <source>the key of dogpile.cache, and a UUID version 1</source>
-        <translation>dogpile.cache 的键，值为 UUID 版本 1</translation>
-    </message>
-    <message>
-        <source>a process id under rq:scheduler-lock:</source>
-        <translation>rq:scheduler-lock: 之下的进程号</translation>
     </message>
     <message>
         <source>a UUID version 4 as 32 hexadecimal digits under l:, and a TTL</source>
@@ -13846,18 +14562,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>mutex: 之下的随机 UUID，有 TTL</translation>
     </message>
     <message>
-        <source>a random UUID under a name with quartz that ends in lock</source>
-        <translation>名称含 quartz 且以 lock 结尾，值为随机 UUID</translation>
-    </message>
-    <message>
-        <source>a UUID under the prefix of Hangfire, and a TTL</source>
-        <translation>Hangfire 前缀下的 UUID，并有 TTL</translation>
-    </message>
-    <message>
-        <source>the key of a unique task of asynq, and a TTL</source>
-        <translation>asynq 唯一任务的键，有 TTL</translation>
-    </message>
-    <message>
         <source>an empty value, and a name that ends in _lock</source>
         <translation>值为空，名称以 _lock 结尾</translation>
     </message>
@@ -13868,10 +14572,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>a UUID version 1 as 32 hexadecimal digits</source>
         <translation>32 位十六进制的 UUID 版本 1</translation>
-    </message>
-    <message>
-        <source>process and time as php-redis-lock writes them</source>
-        <translation>php-redis-lock 写入的进程和时间</translation>
     </message>
     <message>
         <source>a random UUID under redlock: RedLock.net or pottery</source>
@@ -13886,16 +14586,376 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>32 位十六进制数，有 TTL</translation>
     </message>
     <message>
-        <source>16 letters and digits under lock:, for 20 min as Foundatio takes them</source>
-        <translation>lock: 下的 16 个字母和数字，保留 20 分钟，与 Foundatio 的做法相同</translation>
-    </message>
-    <message>
         <source>a random UUID and a TTL</source>
         <translation>随机 UUID，有 TTL</translation>
     </message>
     <message>
         <source>20 letters and digits and a TTL</source>
         <translation>20 个字母和数字，有 TTL</translation>
+    </message>
+    <message>
+        <source>a random UUID in a Bull job key</source>
+        <translation>Bull 作业名称下的随机 UUID</translation>
+    </message>
+    <message>
+        <source>a random UUID in a key with a Bull job key suffix</source>
+        <translation>名称结尾像 Bull 作业，值为随机 UUID</translation>
+    </message>
+    <message>
+        <source>a worker ID and counter in BullMQ&apos;s format, in a job key</source>
+        <translation>作业名称下，BullMQ 写入的工作进程和计数器</translation>
+    </message>
+    <message>
+        <source>the worker ID in the token</source>
+        <translation>令牌中的工作进程标识</translation>
+    </message>
+    <message>
+        <source>the value is the key&apos;s expiry time in seconds</source>
+        <translation>值是该键的到期时间（秒）</translation>
+    </message>
+    <message>
+        <source>a machine, process and GUID in DistributedLock&apos;s format, and a TTL</source>
+        <translation>DistributedLock 写入的机器、进程和 GUID，有 TTL</translation>
+    </message>
+    <message>
+        <source>a machine, process and GUID in DistributedLock&apos;s format</source>
+        <translation>DistributedLock 写入的机器、进程和 GUID</translation>
+    </message>
+    <message>
+        <source>a machine and process in DistributedLock&apos;s format</source>
+        <translation>DistributedLock 写入的机器名和进程号</translation>
+    </message>
+    <message>
+        <source>the content of a serialized value</source>
+        <translation>由程序的序列化器包装的内容</translation>
+    </message>
+    <message>
+        <source>the name, type and value match this library</source>
+        <translation>名称、类型和值与此库留下的一致</translation>
+    </message>
+    <message>
+        <source>16 letters, a TTL, and a lock-like name</source>
+        <translation>16 个字母，有 TTL，且名称表明是锁</translation>
+    </message>
+    <message>
+        <source>16 letters, a TTL with an extra 500 ms, and a lock-like name</source>
+        <translation>16 个字母，TTL 为整秒加半秒，且名称表明是锁</translation>
+    </message>
+    <message>
+        <source>NAME.lock.LOCK fields in Huey&apos;s results hash</source>
+        <translation>Huey 结果中的字段 NAME.lock.LOCK</translation>
+    </message>
+    <message>
+        <source>the Huey lock name in the field</source>
+        <translation>字段中 Huey 锁的名称</translation>
+    </message>
+    <message>
+        <source>16 letters and digits in a key that follows Laravel&apos;s lock naming</source>
+        <translation>Laravel 所用名称下的 16 个字母和数字</translation>
+    </message>
+    <message>
+        <source>16 letters and digits under a Laravel prefix</source>
+        <translation>Laravel 前缀下的 16 个字母和数字</translation>
+    </message>
+    <message>
+        <source>20 letters and digits under a Laravel prefix, and a TTL: Redis::funnel</source>
+        <translation>Laravel 前缀下的 20 个字母和数字，并有 TTL：Redis::funnel</translation>
+    </message>
+    <message>
+        <source>16 letters and digits, a TTL, and a lock-like name</source>
+        <translation>16 个字母和数字，有 TTL，且名称表明是锁</translation>
+    </message>
+    <message>
+        <source>a reader count or &apos;exclusive&apos; under PREFIX/lockfiles/HASH, in Nextcloud&apos;s format</source>
+        <translation>PREFIX/lockfiles/HASH 下的读者数量或独占标记，与 Nextcloud 的做法相同</translation>
+    </message>
+    <message>
+        <source>13 digits under lock. that match the key&apos;s expiry time</source>
+        <translation>lock. 之下的 13 位数字，即该键的到期时间</translation>
+    </message>
+    <message>
+        <source>the time and node of a version 1 UUID</source>
+        <translation>UUID 版本 1：其中的时间和网络节点</translation>
+    </message>
+    <message>
+        <source>a Unix time in milliseconds in the token</source>
+        <translation>令牌中自 1970 年以来的毫秒数</translation>
+    </message>
+    <message>
+        <source>a time and host in ShedLock&apos;s format</source>
+        <translation>ShedLock 写入的时间和主机</translation>
+    </message>
+    <message>
+        <source>specified by the operator</source>
+        <translation>由操作者指定</translation>
+    </message>
+    <message>
+        <source>specified by the operator, and has a TTL</source>
+        <translation>由操作者指定，并且有 TTL</translation>
+    </message>
+    <message>
+        <source>specified by the operator, with a TTL and a token-like value</source>
+        <translation>由操作者指定，有 TTL，且值的形式像令牌</translation>
+    </message>
+    <message>
+        <source>a lock-like name</source>
+        <translation>名称表明是锁</translation>
+    </message>
+    <message>
+        <source>a lock-like name and a TTL</source>
+        <translation>名称表明是锁，并且有 TTL</translation>
+    </message>
+    <message>
+        <source>a lock-like name, a TTL and a token-like value</source>
+        <translation>名称表明是锁，有 TTL，且值的形式像令牌</translation>
+    </message>
+    <message>
+        <source>a token-like value and a TTL</source>
+        <translation>值的形式像令牌，并且有 TTL</translation>
+    </message>
+    <message>
+        <source>the name suggests work in progress, and the value identifies a holder</source>
+        <translation>名称表明有人正在处理，值说明是谁</translation>
+    </message>
+    <message>
+        <source>the name suggests work in progress</source>
+        <translation>名称表明有人正在处理</translation>
+    </message>
+    <message>
+        <source>the name indicates a lock, and the value describes its holder or purpose</source>
+        <translation>名称表明这是锁，且值描述了其持有者或用途</translation>
+    </message>
+    <message>
+        <source>the value says that the key is locked, and the key has a TTL</source>
+        <translation>值表明该键已锁定，且键有 TTL</translation>
+    </message>
+    <message>
+        <source>the value names a host and a process</source>
+        <translation>值包含主机和进程</translation>
+    </message>
+    <message>
+        <source>the name indicates a job or an exclusive role, and the key has a TTL</source>
+        <translation>名称表明这是作业或独占角色，且键有 TTL</translation>
+    </message>
+    <message>
+        <source>the name indicates a lock, and each element looks like a holder</source>
+        <translation>名称表明这是锁，且每个元素都像持有者</translation>
+    </message>
+    <message>
+        <source>the name indicates locks, and each field contains a token</source>
+        <translation>名称表明这是锁，且每个字段都包含令牌</translation>
+    </message>
+    <message>
+        <source>a single token with a hold count, and a short TTL</source>
+        <translation>单个带持有计数的令牌，且 TTL 较短</translation>
+    </message>
+    <message>
+        <source>the name indicates a lock, and a field of the hash names its holder</source>
+        <translation>名称表明这是锁，且哈希的某个字段指明了持有者</translation>
+    </message>
+    <message>
+        <source>a string under lock:, on a server that has cached the python-redis-lock scripts</source>
+        <translation>lock: 下的文本，且服务器认识 python-redis-lock 的脚本</translation>
+    </message>
+    <message>
+        <source>16 random bytes in base64url, a TTL, and a lock-like name</source>
+        <translation>base64url 编码的 16 个随机字节，有 TTL，且名称表明是锁</translation>
+    </message>
+    <message>
+        <source>16 random bytes in base64url followed by text, a TTL, and a lock-like name</source>
+        <translation>base64url 编码的 16 个随机字节，后面有文本，有 TTL，且名称表明是锁</translation>
+    </message>
+    <message>
+        <source>metadata appended to the token</source>
+        <translation>程序写在令牌之后的内容</translation>
+    </message>
+    <message>
+        <source>process, thread and fiber in the acquirer ID</source>
+        <translation>获取者标识中的进程、线程和纤程</translation>
+    </message>
+    <message>
+        <source>a sorted set named semaphore:NAME of UUIDs with their acquisition times, and a TTL</source>
+        <translation>名为 semaphore:NAME 的有序集合，成员为 UUID，分数为到达时间，并且有 TTL</translation>
+    </message>
+    <message>
+        <source>a sorted set of UUIDs and their acquisition times, with semaphore: in its name and a TTL</source>
+        <translation>名称中含 semaphore: 的有序集合，成员为 UUID，分数为到达时间，并且有 TTL</translation>
+    </message>
+    <message>
+        <source>a hash with one field CLIENT_UUID:THREAD and its count, but without the TTL that Redisson sets</source>
+        <translation>哈希，只有一个字段 CLIENT_UUID:THREAD 及其计数；Redisson 本应设置 TTL</translation>
+    </message>
+    <message>
+        <source>a number without a TTL under a latch-like name, in Redisson&apos;s format</source>
+        <translation>名称表明是闭锁且没有 TTL 的数字，如 Redisson 倒计数所写</translation>
+    </message>
+    <message>
+        <source>a hash with a holder, an expire_time and a lock_count for each locked value, but without the TTL that Redisson sets</source>
+        <translation>哈希，每个被锁的值都有持有者、expire_time 和 lock_count；Redisson 本应设置 TTL</translation>
+    </message>
+    <message>
+        <source>Redisson&apos;s client ID, shared by all locks of one process</source>
+        <translation>Redisson 的客户端标识：同一进程的所有锁都相同</translation>
+    </message>
+    <message>
+        <source>the Java thread ID after Redisson&apos;s client ID</source>
+        <translation>Redisson 客户端标识之后的 Java 线程号</translation>
+    </message>
+    <message>
+        <source>the Redisson transaction ID after the thread ID</source>
+        <translation>线程之后是 Redisson 事务的标识</translation>
+    </message>
+    <message>
+        <source>the waiter queue of a fair lock with no holder: the first waiter blocks all others</source>
+        <translation>无人持有的公平锁的等待队列：第一个等待者阻挡了所有其他等待者</translation>
+    </message>
+    <message>
+        <source>a hash with the field mode (read or write) and fields CLIENT_UUID:THREAD, but without the TTL that Redisson sets</source>
+        <translation>哈希，含字段 mode（read 或 write）和字段 CLIENT_UUID:THREAD；Redisson 本应设置 TTL</translation>
+    </message>
+    <message>
+        <source>a number in a key named HASH:semaphore, Redisson&apos;s format for map semaphores</source>
+        <translation>名为 HASH:semaphore 的键中的数字，Redisson 为映射如此命名</translation>
+    </message>
+    <message>
+        <source>a number under a semaphore-like name</source>
+        <translation>一个数字，且名称表明是信号量</translation>
+    </message>
+    <message>
+        <source>specified by the operator, and a number without a TTL, like a semaphore</source>
+        <translation>由操作者指定，并且是没有 TTL 的数字，与信号量留下的相同</translation>
+    </message>
+    <message>
+        <source>20 random bytes, a TTL, and a lock-like name</source>
+        <translation>20 个随机字节，有 TTL，且名称表明是锁</translation>
+    </message>
+    <message>
+        <source>a hash named NAME:GRABBED of tokens with their acquisition times</source>
+        <translation>名为 NAME:GRABBED 的哈希，保存令牌及其取出时间</translation>
+    </message>
+    <message>
+        <source>a hash named uniquejobs:DIGEST:LOCKED of job IDs</source>
+        <translation>名为 uniquejobs:DIGEST:LOCKED 的哈希，字段为任务号</translation>
+    </message>
+    <message>
+        <source>a hash named PREFIX:DIGEST:LOCKED of Sidekiq job IDs, each with a time or description</source>
+        <translation>名为 PREFIX:DIGEST:LOCKED 的哈希，保存 Sidekiq 的任务标识，各带时间或说明</translation>
+    </message>
+    <message>
+        <source>Sidekiq job ID</source>
+        <translation>Sidekiq 的任务号</translation>
+    </message>
+    <message>
+        <source>a random UUID under REGISTRY:PATH, a lock-like name, and a TTL of at most 60 s</source>
+        <translation>REGISTRY:PATH 之下的随机 UUID，名称表明是锁，不超过 60 秒</translation>
+    </message>
+    <message>
+        <source>a random UUID under REGISTRY:PATH, and a lock-like name</source>
+        <translation>REGISTRY:PATH 之下的随机 UUID，且名称表明是锁</translation>
+    </message>
+    <message>
+        <source>Kombu&apos;s key and a UUID</source>
+        <translation>Kombu 的键，值为 UUID</translation>
+    </message>
+    <message>
+        <source>RedBeat&apos;s key and a version 1 UUID</source>
+        <translation>RedBeat 的键，值为 UUID 版本 1</translation>
+    </message>
+    <message>
+        <source>a celery-once key and a version 1 UUID</source>
+        <translation>celery-once 的键，值为 UUID 版本 1</translation>
+    </message>
+    <message>
+        <source>a dogpile.cache key and a version 1 UUID</source>
+        <translation>dogpile.cache 的键，值为 UUID 版本 1</translation>
+    </message>
+    <message>
+        <source>a process ID under rq:scheduler-lock:</source>
+        <translation>rq:scheduler-lock: 之下的进程号</translation>
+    </message>
+    <message>
+        <source>a random UUID in a key whose name contains quartz and ends in lock</source>
+        <translation>名称含 quartz 且以 lock 结尾，值为随机 UUID</translation>
+    </message>
+    <message>
+        <source>a UUID under Hangfire&apos;s prefix, and a TTL</source>
+        <translation>Hangfire 前缀下的 UUID，并有 TTL</translation>
+    </message>
+    <message>
+        <source>an asynq unique-task key and a TTL</source>
+        <translation>asynq 唯一任务的键，有 TTL</translation>
+    </message>
+    <message>
+        <source>a process and time in php-redis-lock&apos;s format</source>
+        <translation>php-redis-lock 写入的进程和时间</translation>
+    </message>
+    <message>
+        <source>16 letters and digits under lock:, with Foundatio&apos;s default TTL of 20 min</source>
+        <translation>lock: 下的 16 个字母和数字，保留 20 分钟，与 Foundatio 的做法相同</translation>
+    </message>
+    <message>
+        <source>a session hash whose field `lock` is positive, with host and process in `pid`</source>
+        <translation>会话哈希，其字段 `lock` 为正数，`pid` 中包含主机和进程</translation>
+    </message>
+    <message>
+        <source>a cache record named `LOCKED_RECORD_INFO_`</source>
+        <translation>名为 `LOCKED_RECORD_INFO_` 的缓存记录</translation>
+    </message>
+    <message>
+        <source>the name of a Pulp worker under a task or resource key, without a TTL</source>
+        <translation>任务键或资源键下的 Pulp worker 名称，没有 TTL</translation>
+    </message>
+    <message>
+        <source>a set of workers under `pulp:resource_lock:`</source>
+        <translation>`pulp:resource_lock:` 下的 worker 集合</translation>
+    </message>
+    <message>
+        <source>a job ID under `query_hash_job:`</source>
+        <translation>`query_hash_job:` 下的作业 ID</translation>
+    </message>
+    <message>
+        <source>a record of project, pull request and user under `pr/`</source>
+        <translation>`pr/` 下包含项目、拉取请求和用户的记录</translation>
+    </message>
+    <message>
+        <source>a global transaction ID in the field `xid` under `SEATA_ROW_LOCK_`</source>
+        <translation>`SEATA_ROW_LOCK_` 下字段 `xid` 中的全局事务 ID</translation>
+    </message>
+    <message>
+        <source>the address of a Seata server under the name of a coordinator task</source>
+        <translation>协调器任务名称下的 Seata 服务器地址</translation>
+    </message>
+    <message>
+        <source>session and lock owner as fields under `lockf` or `lockp` and an inode</source>
+        <translation>`lockf` 或 `lockp` 加 inode 之下，以会话和锁持有者作为字段</translation>
+    </message>
+    <message>
+        <source>fields `EX:SESSION` or `SH:SESSION`, and a TTL</source>
+        <translation>字段 `EX:SESSION` 或 `SH:SESSION`，且有 TTL</translation>
+    </message>
+    <message>
+        <source>only fields `SH:SESSION`, and a TTL</source>
+        <translation>只有字段 `SH:SESSION`，且有 TTL</translation>
+    </message>
+    <message>
+        <source>a name that ends in `_#RL#`, and a TTL</source>
+        <translation>名称以 `_#RL#` 结尾，且有 TTL</translation>
+    </message>
+    <message>
+        <source>the name of a task under `framework/crontab-`, and a TTL</source>
+        <translation>`framework/crontab-` 下的任务名称，且有 TTL</translation>
+    </message>
+    <message>
+        <source>process IDs in a list under `limit_fetch:probed:`, one for each permit</source>
+        <translation>`limit_fetch:probed:` 下列表中的进程 ID，每个许可一个</translation>
+    </message>
+    <message>
+        <source>the fields `lockOwner` and `lockUntil` in a cache entry</source>
+        <translation>缓存项中的字段 `lockOwner` 和 `lockUntil`</translation>
+    </message>
+    <message>
+        <source>an expiry time under `lonely_job:`</source>
+        <translation>`lonely_job:` 下的过期时间</translation>
     </message>
 </context>
 <context>
@@ -13905,20 +14965,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>吞吐量</translation>
     </message>
     <message>
-        <source>Critical sections entered a second</source>
-        <translation>每秒进入的临界区</translation>
-    </message>
-    <message>
         <source>sections/s</source>
         <translation>临界区/秒</translation>
     </message>
     <message>
         <source>Acquire, ms</source>
         <translation>加锁（毫秒）</translation>
-    </message>
-    <message>
-        <source>How long the attempt took that was granted: half of them were faster, and 99 of 100</source>
-        <translation>获准的那次尝试用时：一半比这快，以及百分之九十九比这快</translation>
     </message>
     <message>
         <source>p50</source>
@@ -13933,10 +14985,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>争用</translation>
     </message>
     <message>
-        <source>Clients that wait for a lock, and how many attempts a second were refused because it was taken</source>
-        <translation>等待锁的客户端数，以及每秒因锁被占用而遭拒的尝试数</translation>
-    </message>
-    <message>
         <source>waiting</source>
         <translation>等待</translation>
     </message>
@@ -13949,32 +14997,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>实时</translation>
     </message>
     <message>
-        <source>Go with the end of the run (Home)</source>
-        <translation>跟随运行的末端（Home）</translation>
-    </message>
-    <message>
-        <source>Show a shorter time (+)</source>
-        <translation>显示更短的时间（+）</translation>
-    </message>
-    <message>
-        <source>Show a longer time (−)</source>
-        <translation>显示更长的时间（−）</translation>
-    </message>
-    <message>
         <source>Previous violation (P)</source>
         <translation>上一个破坏（P）</translation>
     </message>
     <message>
         <source>Next violation (N)</source>
         <translation>下一个破坏（N）</translation>
-    </message>
-    <message>
-        <source>Choose a strategy and a load, and start.
-
-The lab puts virtual clients on the lock, does the harm that you ask for, and watches every critical section: did the lock hold, and how fast was it?</source>
-        <translation>选择策略和负载，然后开始。
-
-实验室让虚拟客户端争用锁，制造你要的故障，并监视每个临界区：锁守住了吗？有多快？</translation>
     </message>
     <message>
         <source>Clients</source>
@@ -13985,10 +15013,6 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>破坏</translation>
     </message>
     <message>
-        <source>Getting ready: servers, connections, clients…</source>
-        <translation>正在准备：服务器、连接、客户端…</translation>
-    </message>
-    <message>
         <source>%1/s</source>
         <translation>%1/秒</translation>
     </message>
@@ -13997,48 +15021,20 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>%1 个在等待</translation>
     </message>
     <message>
-        <source>None was seen.</source>
-        <translation>没有发现。</translation>
-    </message>
-    <message>
         <source>None so far.</source>
         <translation>目前没有。</translation>
-    </message>
-    <message>
-        <source>Stopped before the load began.</source>
-        <translation>在负载开始前已停止。</translation>
     </message>
     <message>
         <source>%1 sections</source>
         <translation>%1 个临界区</translation>
     </message>
     <message>
-        <source>Checking the order of the operations…</source>
-        <translation>正在检查操作的顺序…</translation>
-    </message>
-    <message>
-        <source>%1 of %2 clients wait, %3 hold a lock.</source>
-        <translation>%2 个客户端中 %1 个在等待，%3 个持有锁。</translation>
-    </message>
-    <message>
-        <source>Holds so far: no violation in %1.</source>
-        <translation>目前守住：%1中没有破坏。</translation>
-    </message>
-    <message>
         <source>Violated: %1 in %2.</source>
         <translation>被破坏：%1，共 %2。</translation>
     </message>
     <message>
-        <source>No order of the operations explains the answers of the lock service: %1.</source>
-        <translation>没有任何操作顺序能解释锁服务的应答：%1。</translation>
-    </message>
-    <message>
         <source>Fencing blocked %1 stale writes.</source>
         <translation>防护令牌挡住了 %1 次过期写入。</translation>
-    </message>
-    <message>
-        <source>The run was stopped before its time.</source>
-        <translation>运行被提前停止。</translation>
     </message>
     <message>
         <source>No keys were left behind.</source>
@@ -14049,102 +15045,180 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>种子 %1。</translation>
     </message>
     <message>
-        <source>That is no proof: this load, with these faults and this seed, did not break it.</source>
-        <translation>这不是证明：只是这个负载、这些故障和这个种子没有破坏它。</translation>
-    </message>
-    <message>
         <source>%1 held: no violation in %2.</source>
         <translation>%1 守住了：%2中没有破坏。</translation>
-    </message>
-    <message>
-        <source>the order of the operations</source>
-        <translation>操作的顺序</translation>
     </message>
     <message>
         <source>%1 was violated: %2 in %3.</source>
         <translation>%1 被破坏：%2，共 %3。</translation>
     </message>
+    <message>
+        <source>Critical sections entered per second</source>
+        <translation>每秒进入的临界区</translation>
+    </message>
+    <message>
+        <source>Median and p99 latency of the successful attempt</source>
+        <translation>获准的那次尝试用时：一半比这快，以及百分之九十九比这快</translation>
+    </message>
+    <message>
+        <source>Waiting clients, and attempts per second that were refused because the lock was held</source>
+        <translation>等待锁的客户端数，以及每秒因锁被占用而遭拒的尝试数</translation>
+    </message>
+    <message>
+        <source>Follow the latest data (Home)</source>
+        <translation>跟随运行的末端（Home）</translation>
+    </message>
+    <message>
+        <source>Zoom in (+)</source>
+        <translation>放大 (+)</translation>
+    </message>
+    <message>
+        <source>Zoom out (−)</source>
+        <translation>缩小 (−)</translation>
+    </message>
+    <message>
+        <source>Select a strategy and a load, then click Start.
+
+The lab runs virtual clients against the lock, injects the faults that you select, and checks every critical section for safety and speed.</source>
+        <translation>选择策略和负载，然后开始。
+
+实验室让虚拟客户端争用锁，制造你要的故障，并监视每个临界区：锁守住了吗？有多快？</translation>
+    </message>
+    <message>
+        <source>Preparing servers, connections and clients…</source>
+        <translation>正在准备：服务器、连接、客户端…</translation>
+    </message>
+    <message>
+        <source>None detected.</source>
+        <translation>没有发现。</translation>
+    </message>
+    <message>
+        <source>Stopped before the load started.</source>
+        <translation>在负载开始前已停止。</translation>
+    </message>
+    <message>
+        <source>Checking linearizability…</source>
+        <translation>正在检查操作的顺序…</translation>
+    </message>
+    <message>
+        <source>%1 of %2 clients are waiting, and %3 hold a lock.</source>
+        <translation>%2 个客户端中 %1 个在等待，%3 个持有锁。</translation>
+    </message>
+    <message>
+        <source>No violation so far in %1.</source>
+        <translation>目前守住：%1中没有破坏。</translation>
+    </message>
+    <message>
+        <source>No valid order of operations explains the replies of the lock service: %1.</source>
+        <translation>没有任何操作顺序能解释锁服务的响应：%1。</translation>
+    </message>
+    <message>
+        <source>The run was stopped early.</source>
+        <translation>运行被提前停止。</translation>
+    </message>
+    <message>
+        <source>This is not proof of safety. The result applies only to this load, these faults and this seed.</source>
+        <translation>这不是证明：只是这个负载、这些故障和这个种子没有破坏它。</translation>
+    </message>
+    <message>
+        <source>linearizability</source>
+        <translation>线性一致性</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::SafetySettings</name>
     <message>
-        <source>%1:%2: maximum-locks-per-act needs a number, 1 or more</source>
+        <source>%1:%2: maximum-locks-per-act must be a number of at least 1</source>
         <translation>%1:%2：maximum-locks-per-act 需要一个不小于 1 的数字</translation>
     </message>
     <message>
-        <source>%1:%2: unknown limit &apos;%3&apos; (there is maximum-locks-per-act)</source>
+        <source>%1:%2: unknown limit &apos;%3&apos; (expected maximum-locks-per-act)</source>
         <translation>%1:%2：未知的限制“%3”（可用的是 maximum-locks-per-act）</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::SamplingStrip</name>
+    <message>
+        <source>Deep scan</source>
+        <translation>深度扫描</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::SaveDialog</name>
+    <message>
+        <source>Nothing was saved. %1.</source>
+        <translation>未保存任何内容。%1。</translation>
     </message>
 </context>
 <context>
     <name>lockscope::SaveFile</name>
     <message>
-        <source>it belongs to %1, and you may not change it</source>
+        <source>%1 (process %2)</source>
+        <translation>%1（进程 %2）</translation>
+    </message>
+    <message>
+        <source>the file belongs to %1, and you do not have permission to change it</source>
         <translation>它属于 %1，您不能更改</translation>
     </message>
     <message>
-        <source>it is write-protected</source>
+        <source>the file is write-protected</source>
         <translation>它有写保护</translation>
     </message>
     <message>
-        <source>its folder belongs to %1, and you may not write there</source>
+        <source>the folder belongs to %1, and you do not have permission to write there</source>
         <translation>其文件夹属于 %1，您不能在其中写入</translation>
     </message>
     <message>
-        <source>its folder is read-only</source>
+        <source>the folder is read-only</source>
         <translation>其文件夹为只读</translation>
     </message>
     <message>
-        <source>the system does not let you replace it</source>
+        <source>the system does not allow replacing the file</source>
         <translation>系统不允许您替换它</translation>
     </message>
     <message>
-        <source>no space is left on its disk</source>
+        <source>no space is left on the disk</source>
         <translation>其磁盘上没有剩余空间</translation>
     </message>
     <message>
-        <source>your share of the disk space is used up</source>
+        <source>your disk quota is exceeded</source>
         <translation>您的磁盘空间配额已用完</translation>
     </message>
     <message>
-        <source>no space is left for it: files may not be larger here (ulimit -f)</source>
+        <source>no space is left: the file size limit was reached (ulimit -f)</source>
         <translation>没有空间可供写入：此处的文件不能更大（ulimit -f）</translation>
     </message>
     <message>
-        <source>its disk is read-only</source>
+        <source>the file system is read-only</source>
         <translation>其磁盘为只读</translation>
     </message>
     <message>
-        <source>there is no folder %1</source>
+        <source>the folder %1 does not exist</source>
         <translation>没有文件夹 %1</translation>
     </message>
     <message>
-        <source>it is a folder</source>
+        <source>the path is a folder</source>
         <translation>它是文件夹</translation>
     </message>
     <message>
-        <source>it is mounted by itself and cannot be replaced; mount its folder instead</source>
+        <source>the file is a mount point and cannot be replaced; mount its folder instead</source>
         <translation>它是单独挂载的，无法替换；请改为挂载其所在文件夹</translation>
     </message>
     <message>
-        <source>it is a link that leads to itself</source>
+        <source>the path is a symbolic link that points to itself</source>
         <translation>它是指向自身的链接</translation>
     </message>
     <message>
-        <source>another program keeps it locked</source>
+        <source>the file is locked by another program</source>
         <translation>另一个程序将其锁定</translation>
     </message>
     <message>
-        <source>%1 (process %2 on %3) keeps it locked</source>
+        <source>the file is locked by %1 (process %2 on %3)</source>
         <translation>%1（进程 %2，位于 %3）将其锁定</translation>
     </message>
     <message>
-        <source>it cannot be locked against other programs</source>
+        <source>the file cannot be locked</source>
         <translation>无法针对其他程序将其锁定</translation>
-    </message>
-    <message>
-        <source>%1 (process %2)</source>
-        <translation>%1（进程 %2）</translation>
     </message>
 </context>
 <context>
@@ -14154,16 +15228,16 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>无 TTL</translation>
     </message>
     <message>
-        <source>Ends within 5 s</source>
-        <translation>5 秒内结束</translation>
-    </message>
-    <message>
         <source>Held over 10 minutes</source>
         <translation>持有超过 10 分钟</translation>
     </message>
     <message>
-        <source>Probably stuck</source>
-        <translation>可能卡住</translation>
+        <source>Expires within 5 s</source>
+        <translation>5 秒内过期</translation>
+    </message>
+    <message>
+        <source>Possibly stuck</source>
+        <translation>可能卡住？</translation>
     </message>
 </context>
 <context>
@@ -14171,10 +15245,6 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
     <message>
         <source>%1 behind</source>
         <translation>落后 %1</translation>
-    </message>
-    <message>
-        <source>%1 behind, last sign of life %2 s ago</source>
-        <translation>落后 %1，%2 秒前最后一次有响应</translation>
     </message>
     <message>
         <source>scanned on the replica %1 (%2)</source>
@@ -14193,70 +15263,54 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>%2 个中有 %1 个在主节点上扫描：%3</translation>
     </message>
     <message>
-        <source>scanned on %1 replicas (at worst %2)</source>
+        <source>%1 behind, last contact %2 s ago</source>
+        <translation>落后 %1，%2 秒前最后一次有响应</translation>
+    </message>
+    <message>
+        <source>scanned on %1 replicas (worst lag: %2)</source>
         <translation>在 %1 个副本上扫描（最差：%2）</translation>
     </message>
     <message>
-        <source>Each lock found there is read on its master before it is shown. What a replica has not got yet is known by what the master announces, or found by a later pass.</source>
-        <translation>在那里找到的每个锁，都会先在其主节点上读取再显示。副本尚未得到的内容，由主节点的通知得知，或由之后的遍历找到。</translation>
+        <source>Each lock found on a replica is confirmed on its master before it is shown. Locks not yet replicated are detected through the master&apos;s notifications or a later scan.</source>
+        <translation>在那里找到的每个锁，都会先在其主节点上读取再显示。副本尚未得到的内容，由主节点的通知得知，或由之后的扫描找到。</translation>
     </message>
 </context>
 <context>
     <name>lockscope::ScanReplica</name>
     <message>
-        <source>the server does not tell how its replicas fare</source>
+        <source>the server does not report the status of its replicas</source>
         <translation>服务器不提供其副本的状况</translation>
     </message>
     <message>
-        <source>the master names no replica that is online</source>
+        <source>the master has no online replica</source>
         <translation>主节点没有列出任何在线的副本</translation>
     </message>
     <message>
-        <source>%1 has not answered its master for %2 s</source>
+        <source>%1 has not responded to its master for %2 s</source>
         <translation>%1 已有 %2 秒没有回应其主节点</translation>
     </message>
     <message>
-        <source>%1 is no replica of this master</source>
+        <source>%1 is not a replica of this master</source>
         <translation>%1 不是该主节点的副本</translation>
     </message>
     <message>
-        <source>%1 does not hear its master, or is being filled anew</source>
+        <source>%1 is disconnected from its master or resynchronizing</source>
         <translation>%1 收不到其主节点的数据，或正在重新同步</translation>
     </message>
     <message>
-        <source>%1 is behind: in %2 it has not got what the master had</source>
+        <source>%1 is lagging: it did not catch up with the master within %2</source>
         <translation>%1 落后：在 %2 内没有得到主节点当时已有的内容</translation>
     </message>
 </context>
 <context>
     <name>lockscope::Screenshot</name>
     <message>
-        <source>no complete pass</source>
+        <source>the scan did not complete</source>
         <translation>没有完整的扫描</translation>
     </message>
 </context>
 <context>
     <name>lockscope::SecretFile</name>
-    <message>
-        <source>its first line is empty, and only that one counts</source>
-        <translation>其第一行为空，而只有第一行有效</translation>
-    </message>
-    <message>
-        <source>%1 is no UTF-8, which most passwords are: save it as UTF-8</source>
-        <translation>%1 不是 UTF-8，而大多数密码是：请将其保存为 UTF-8</translation>
-    </message>
-    <message>
-        <source>%1 begins or ends with a blank</source>
-        <translation>%1 以空格开头或结尾</translation>
-    </message>
-    <message>
-        <source>%1 has a character that nobody sees</source>
-        <translation>%1 含有看不见的字符</translation>
-    </message>
-    <message>
-        <source>%1 stands in quotes, which were sent with it</source>
-        <translation>%1 带有引号，引号也一同发送了</translation>
-    </message>
     <message>
         <source>the password</source>
         <translation>密码</translation>
@@ -14269,69 +15323,85 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <source>%1 is empty</source>
         <translation>%1 是空的</translation>
     </message>
+    <message>
+        <source>the first line is empty, and only the first line is used</source>
+        <translation>其第一行为空，而只有第一行有效</translation>
+    </message>
+    <message>
+        <source>%1 is not valid UTF-8: save it as UTF-8</source>
+        <translation>%1 不是 UTF-8，而大多数密码是：请将其保存为 UTF-8</translation>
+    </message>
+    <message>
+        <source>%1 begins or ends with a space</source>
+        <translation>%1 以空格开头或结尾</translation>
+    </message>
+    <message>
+        <source>%1 contains an invisible character</source>
+        <translation>%1 含有看不见的字符</translation>
+    </message>
+    <message>
+        <source>%1 is enclosed in quotes, which were sent as part of it</source>
+        <translation>%1 带有引号，引号也一同发送了</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::SecretStore</name>
     <message>
-        <source>no secret service is running here</source>
-        <translation>此处没有运行密钥服务</translation>
-    </message>
-    <message>
-        <source>the secret service has no password of this connection</source>
-        <translation>密钥服务中没有此连接的密码</translation>
-    </message>
-    <message>
-        <source>the secret service: %1</source>
-        <translation>密钥服务：%1</translation>
-    </message>
-    <message>
-        <source>the secret service is locked; unlock it and try again</source>
+        <source>the keychain is locked; unlock it and try again</source>
         <translation>密钥服务已锁定；请将其解锁后重试</translation>
     </message>
     <message>
-        <source>the secret service did not answer in time; is it asking to be unlocked?</source>
-        <translation>密钥服务未及时应答；它是否正在请求解锁？</translation>
+        <source>no keychain (Secret Service) is running</source>
+        <translation>此处没有运行密钥服务</translation>
     </message>
     <message>
-        <source>the secret service cannot be reached: the library libsecret is not installed</source>
+        <source>the keychain has no password for this connection</source>
+        <translation>密钥服务中没有此连接的密码</translation>
+    </message>
+    <message>
+        <source>the keychain timed out; it may be waiting to be unlocked</source>
+        <translation>密钥服务未及时响应；它是否正在请求解锁？</translation>
+    </message>
+    <message>
+        <source>the keychain is unavailable because libsecret is not installed</source>
         <translation>无法连接密钥服务：未安装 libsecret 库</translation>
     </message>
     <message>
-        <source>the secret service does not answer</source>
-        <translation>密钥服务没有应答</translation>
+        <source>keychain error: %1</source>
+        <translation>密钥服务：%1</translation>
+    </message>
+    <message>
+        <source>the keychain is not responding</source>
+        <translation>密钥服务没有响应</translation>
     </message>
 </context>
 <context>
     <name>lockscope::SentActsQuestion</name>
     <message>
-        <source>Not answered yet</source>
+        <source>Waiting for replies</source>
         <translation>尚未收到答复</translation>
     </message>
     <message numerus="yes">
-        <source>What you have sent for %Ln locks has no outcome yet:</source>
+        <source>Actions on %Ln locks are still in progress:</source>
         <translation>
             <numerusform>您对 %Ln 个锁发出的操作尚无结果：</numerusform>
         </translation>
     </message>
     <message>
-        <source>If you go on now, you will not see how it ends.</source>
+        <source>If you continue now, you will not see the results.</source>
         <translation>如果现在继续，您将看不到其结果。</translation>
     </message>
     <message>
-        <source>&amp;Go on anyway</source>
+        <source>C&amp;ontinue anyway</source>
         <translation>仍然继续(&amp;G)</translation>
     </message>
     <message>
-        <source>&amp;Wait for the answer</source>
+        <source>&amp;Wait for the reply</source>
         <translation>等待答复(&amp;W)</translation>
     </message>
 </context>
 <context>
     <name>lockscope::ServerPage</name>
-    <message>
-        <source>running for %1</source>
-        <translation>已运行 %1</translation>
-    </message>
     <message>
         <source>replicas: %1</source>
         <translation>副本：%1</translation>
@@ -14339,14 +15409,6 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
     <message>
         <source>locks are not evicted</source>
         <translation>锁不会被淘汰</translation>
-    </message>
-    <message>
-        <source>without a limit nothing is evicted</source>
-        <translation>没有上限，不会淘汰</translation>
-    </message>
-    <message>
-        <source>locks can be evicted before their time when memory is short</source>
-        <translation>内存不足时锁可能提前被淘汰</translation>
     </message>
     <message>
         <source>%1 of %2</source>
@@ -14365,10 +15427,6 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>阻塞：%1</translation>
     </message>
     <message>
-        <source>together %1 commands/s</source>
-        <translation>合计 %1 条命令/秒</translation>
-    </message>
-    <message>
         <source> (flags %1)</source>
         <translation>（标志 %1）</translation>
     </message>
@@ -14381,28 +15439,8 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>客户端跟踪</translation>
     </message>
     <message>
-        <source>passes only: holds shorter than %1 can be missed</source>
-        <translation>仅靠遍历：短于 %1 的持有可能被漏掉</translation>
-    </message>
-    <message>
-        <source>listed every few seconds, to find holders</source>
-        <translation>每隔几秒列出一次以寻找持有者</translation>
-    </message>
-    <message>
         <source>the server does not permit CLIENT LIST</source>
         <translation>服务器不允许 CLIENT LIST</translation>
-    </message>
-    <message>
-        <source>too many to list them without holding them up</source>
-        <translation>太多，列出会拖慢它们</translation>
-    </message>
-    <message>
-        <source>not looked at yet</source>
-        <translation>尚未查看</translation>
-    </message>
-    <message>
-        <source>whole: %1 locks, the last pass ended %2 ago</source>
-        <translation>完整：%1 个锁，上次遍历结束于 %2前</translation>
     </message>
     <message>
         <source>partial: %1 locks so far</source>
@@ -14413,14 +15451,6 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>%1 / %2 个键</translation>
     </message>
     <message>
-        <source>pass %1 is running: %2</source>
-        <translation>第 %1 次遍历进行中：%2</translation>
-    </message>
-    <message>
-        <source>pass %1: %2 in %3</source>
-        <translation>第 %1 次遍历：%2，用时 %3</translation>
-    </message>
-    <message>
         <source>none open</source>
         <translation>无</translation>
     </message>
@@ -14429,24 +15459,8 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>自 %1 起</translation>
     </message>
     <message>
-        <source>no limit at present</source>
-        <translation>目前没有限制</translation>
-    </message>
-    <message>
-        <source>%1 keys/s and %2/s for reading again</source>
-        <translation>重新读取每秒 %1 个键、%2/秒</translation>
-    </message>
-    <message>
         <source>Server</source>
         <translation>服务器</translation>
-    </message>
-    <message>
-        <source>Facts about the server</source>
-        <translation>服务器信息</translation>
-    </message>
-    <message>
-        <source>Time that the plots show</source>
-        <translation>图表显示的时间</translation>
     </message>
     <message numerus="yes">
         <source>Last %n minutes</source>
@@ -14459,20 +15473,8 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>暂停</translation>
     </message>
     <message>
-        <source>Hold the plots still; the rates are collected on (Space)</source>
-        <translation>让图表静止；速率继续收集（空格）</translation>
-    </message>
-    <message>
         <source>Completeness</source>
         <translation>完整性</translation>
-    </message>
-    <message>
-        <source>Progress of the pass</source>
-        <translation>遍历进度</translation>
-    </message>
-    <message>
-        <source>Our load</source>
-        <translation>我们的负载</translation>
     </message>
     <message>
         <source>Address:</source>
@@ -14503,32 +15505,12 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>往返时间：</translation>
     </message>
     <message>
-        <source>Picture:</source>
-        <translation>画面：</translation>
-    </message>
-    <message>
-        <source>Pass:</source>
-        <translation>遍历：</translation>
-    </message>
-    <message>
         <source>Gap:</source>
         <translation>缺口：</translation>
     </message>
     <message>
-        <source>Changes by:</source>
-        <translation>变更来源：</translation>
-    </message>
-    <message>
         <source>Connections:</source>
         <translation>连接：</translation>
-    </message>
-    <message>
-        <source>Causing:</source>
-        <translation>造成：</translation>
-    </message>
-    <message>
-        <source>Allowed:</source>
-        <translation>允许：</translation>
     </message>
     <message>
         <source>To verify:</source>
@@ -14539,28 +15521,12 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>事件：</translation>
     </message>
     <message>
-        <source>Lock libraries that this server has served</source>
-        <translation>此服务器服务过的锁库</translation>
-    </message>
-    <message>
         <source>Lock libraries seen</source>
         <translation>见过的锁库</translation>
     </message>
     <message>
-        <source>By the scripts that the server remembers since its start (SCRIPT EXISTS)</source>
-        <translation>依据服务器启动以来记住的脚本（SCRIPT EXISTS）</translation>
-    </message>
-    <message>
         <source>Lock events</source>
         <translation>锁事件</translation>
-    </message>
-    <message>
-        <source>Our commands</source>
-        <translation>我们的命令</translation>
-    </message>
-    <message>
-        <source>Our bytes, both ways</source>
-        <translation>我们的字节（双向）</translation>
     </message>
     <message>
         <source>Keys to verify</source>
@@ -14571,32 +15537,12 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>往返时间</translation>
     </message>
     <message>
-        <source>Notifications that concerned watched keys, per second</source>
-        <translation>每秒涉及所观察键的通知</translation>
-    </message>
-    <message>
         <source>Commands that Lockscope sends, per second</source>
         <translation>Lockscope 每秒发送的命令</translation>
     </message>
     <message>
         <source>Bytes that Lockscope sends and receives, per second</source>
         <translation>Lockscope 每秒收发的字节</translation>
-    </message>
-    <message>
-        <source>Keys that have changed and were not read again yet</source>
-        <translation>已变更但尚未重新读取的键</translation>
-    </message>
-    <message>
-        <source>Of a PING every two seconds, while this window is open</source>
-        <translation>此窗口打开时每两秒一次 PING</translation>
-    </message>
-    <message>
-        <source>No figures yet: they come a second after the connection stands.</source>
-        <translation>尚无数据：连接建立后一秒出现。</translation>
-    </message>
-    <message>
-        <source>Go on</source>
-        <translation>继续</translation>
     </message>
     <message>
         <source>paused at %1</source>
@@ -14619,16 +15565,8 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>%1 条命令/秒，%2/秒</translation>
     </message>
     <message>
-        <source>%1 since the start</source>
-        <translation>启动以来 %1</translation>
-    </message>
-    <message>
         <source>The server does not permit SCRIPT EXISTS.</source>
         <translation>服务器不允许 SCRIPT EXISTS。</translation>
-    </message>
-    <message>
-        <source>None that leaves scripts which Lockscope knows.</source>
-        <translation>没有留下 Lockscope 所知脚本的锁库。</translation>
     </message>
     <message>
         <source>on the master</source>
@@ -14638,6 +15576,142 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <source>Scan:</source>
         <translation>扫描：</translation>
     </message>
+    <message>
+        <source>uptime %1</source>
+        <translation>已运行 %1</translation>
+    </message>
+    <message>
+        <source>nothing is evicted without a memory limit</source>
+        <translation>没有上限，不会淘汰</translation>
+    </message>
+    <message>
+        <source>locks can be evicted when memory is full</source>
+        <translation>内存不足时锁可能提前被淘汰</translation>
+    </message>
+    <message>
+        <source>%1 commands/s in total</source>
+        <translation>合计 %1 条命令/秒</translation>
+    </message>
+    <message>
+        <source>polling only: holds shorter than %1 can be missed</source>
+        <translation>仅靠扫描：短于 %1 的持有可能被漏掉</translation>
+    </message>
+    <message>
+        <source>listed every few seconds to find holders</source>
+        <translation>每隔几秒列出一次以寻找持有者</translation>
+    </message>
+    <message>
+        <source>too many to list without blocking the server</source>
+        <translation>太多，列出会拖慢它们</translation>
+    </message>
+    <message>
+        <source>not checked yet</source>
+        <translation>尚未查看</translation>
+    </message>
+    <message>
+        <source>complete: %1 locks, last scan finished %2 ago</source>
+        <translation>完整：%1 个锁，上次扫描结束于 %2前</translation>
+    </message>
+    <message>
+        <source>scan %1 is running: %2</source>
+        <translation>第 %1 次扫描进行中：%2</translation>
+    </message>
+    <message>
+        <source>scan %1: %2 in %3</source>
+        <translation>第 %1 次扫描：%2，用时 %3</translation>
+    </message>
+    <message>
+        <source>currently unlimited</source>
+        <translation>目前没有限制</translation>
+    </message>
+    <message>
+        <source>%1 keys/s and %2/s for verification</source>
+        <translation>重新读取每秒 %1 个键、%2/秒</translation>
+    </message>
+    <message>
+        <source>Server details</source>
+        <translation>服务器信息</translation>
+    </message>
+    <message>
+        <source>Time range of the plots</source>
+        <translation>图表显示的时间</translation>
+    </message>
+    <message>
+        <source>Pause the plots while data collection continues (Space)</source>
+        <translation>让图表静止；速率继续收集（空格）</translation>
+    </message>
+    <message>
+        <source>Scan progress</source>
+        <translation>扫描进度</translation>
+    </message>
+    <message>
+        <source>Lockscope load</source>
+        <translation>Lockscope 负载</translation>
+    </message>
+    <message>
+        <source>Lock list:</source>
+        <translation>锁列表：</translation>
+    </message>
+    <message>
+        <source>Progress:</source>
+        <translation>扫描：</translation>
+    </message>
+    <message>
+        <source>Change detection:</source>
+        <translation>变更来源：</translation>
+    </message>
+    <message>
+        <source>Current:</source>
+        <translation>当前：</translation>
+    </message>
+    <message>
+        <source>Budget:</source>
+        <translation>预算：</translation>
+    </message>
+    <message>
+        <source>Lock libraries that have used this server</source>
+        <translation>此服务器服务过的锁库</translation>
+    </message>
+    <message>
+        <source>Based on the scripts cached since the server started (SCRIPT EXISTS)</source>
+        <translation>依据服务器启动以来记住的脚本（SCRIPT EXISTS）</translation>
+    </message>
+    <message>
+        <source>Commands sent</source>
+        <translation>我们的命令</translation>
+    </message>
+    <message>
+        <source>Bytes sent and received</source>
+        <translation>我们的字节（双向）</translation>
+    </message>
+    <message>
+        <source>Notifications for watched keys, per second</source>
+        <translation>每秒涉及所观察键的通知</translation>
+    </message>
+    <message>
+        <source>Changed keys that have not been read yet</source>
+        <translation>已变更但尚未重新读取的键</translation>
+    </message>
+    <message>
+        <source>Measured with a PING every two seconds while this window is open</source>
+        <translation>此窗口打开时每两秒一次 PING</translation>
+    </message>
+    <message>
+        <source>No metrics yet. They appear one second after connecting.</source>
+        <translation>尚无数据：连接建立后一秒出现。</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>继续</translation>
+    </message>
+    <message>
+        <source>%1 since startup</source>
+        <translation>启动以来 %1</translation>
+    </message>
+    <message>
+        <source>No known lock scripts were found.</source>
+        <translation>没有留下 Lockscope 所知脚本的锁库。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::SilencesDialog</name>
@@ -14646,20 +15720,12 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>静默(&amp;S)</translation>
     </message>
     <message>
-        <source>&amp;End it now</source>
-        <translation>立即结束(&amp;E)</translation>
-    </message>
-    <message>
         <source>&amp;Close</source>
         <translation>关闭（&amp;C）</translation>
     </message>
     <message>
         <source>Silences</source>
         <translation>静默</translation>
-    </message>
-    <message>
-        <source>a rule&apos;s name, or a filter as above the table</source>
-        <translation>规则名，或与表格上方相同的过滤条件</translation>
     </message>
     <message numerus="yes">
         <source>%Ln hours</source>
@@ -14674,18 +15740,6 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         </translation>
     </message>
     <message>
-        <source>why: a ticket, maintenance, a name</source>
-        <translation>原因：工单、维护、名称</translation>
-    </message>
-    <message>
-        <source>What is silenced</source>
-        <translation>已静默的内容</translation>
-    </message>
-    <message>
-        <source>What</source>
-        <translation>内容</translation>
-    </message>
-    <message>
         <source>Until</source>
         <translation>到</translation>
     </message>
@@ -14698,10 +15752,6 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>由谁</translation>
     </message>
     <message>
-        <source>&amp;What:</source>
-        <translation>内容(&amp;W)：</translation>
-    </message>
-    <message>
         <source>&amp;For:</source>
         <translation>时长(&amp;F)：</translation>
     </message>
@@ -14710,12 +15760,36 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>原因（必填）(&amp;R)：</translation>
     </message>
     <message>
-        <source>Silenced now:</source>
-        <translation>现在已静默：</translation>
+        <source>&amp;Expire now</source>
+        <translation>立即过期(&amp;E)</translation>
     </message>
     <message>
-        <source>Nothing is silenced now.</source>
+        <source>a rule name or a lock filter</source>
+        <translation>规则名，或与表格上方相同的过滤条件</translation>
+    </message>
+    <message>
+        <source>for example INC-118, planned maintenance</source>
+        <translation>例如 INC-118，计划内维护</translation>
+    </message>
+    <message>
+        <source>Matches</source>
+        <translation>已静默的内容</translation>
+    </message>
+    <message>
+        <source>Alert</source>
+        <translation>内容</translation>
+    </message>
+    <message>
+        <source>&amp;Match:</source>
+        <translation>内容(&amp;W)：</translation>
+    </message>
+    <message>
+        <source>There are no active silences.</source>
         <translation>目前没有静默任何内容。</translation>
+    </message>
+    <message>
+        <source>Active silences:</source>
+        <translation>现在已静默：</translation>
     </message>
 </context>
 <context>
@@ -14725,24 +15799,12 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>事件：%1/秒</translation>
     </message>
     <message>
-        <source>Notifications that concerned watched keys</source>
-        <translation>与所观察的键有关的通知</translation>
-    </message>
-    <message>
         <source>To verify: %1</source>
         <translation>待核实：%1</translation>
     </message>
     <message>
-        <source>Keys that have changed and were not read again yet</source>
-        <translation>已变化而尚未重新读取的键</translation>
-    </message>
-    <message>
         <source>Data age: %1</source>
         <translation>数据时效：%1</translation>
-    </message>
-    <message>
-        <source>How long ago the shown state was last brought up to date</source>
-        <translation>显示的状态最近一次更新距今多久</translation>
     </message>
     <message>
         <source>live</source>
@@ -14753,20 +15815,32 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>已暂停，%1</translation>
     </message>
     <message>
-        <source>Watched keys that client tracking has named as changed</source>
+        <source>Changes to watched keys reported by client tracking</source>
         <translation>客户端跟踪报出有变化的被观察键</translation>
     </message>
     <message>
-        <source>In all: %1</source>
+        <source>Notifications for watched keys</source>
+        <translation>与所观察的键有关的通知</translation>
+    </message>
+    <message>
+        <source>Total: %1</source>
         <translation>总计：%1</translation>
     </message>
     <message>
-        <source>Merged, for the key was waiting to be read already: %1</source>
+        <source>Merged with a pending read: %1</source>
         <translation>已合并（该键已在等待读取）：%1</translation>
     </message>
     <message>
-        <source>Left to the next pass, for too many keys change: %1</source>
+        <source>Deferred to the next scan because of high traffic: %1</source>
         <translation>留给下一次扫描（变化的键太多）：%1</translation>
+    </message>
+    <message>
+        <source>Changed keys that have not been read yet</source>
+        <translation>已变化而尚未重新读取的键</translation>
+    </message>
+    <message>
+        <source>Time since the displayed data was last updated</source>
+        <translation>显示的状态最近一次更新距今多久</translation>
     </message>
 </context>
 <context>
@@ -14776,92 +15850,40 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>%1 个临界区中没有违规。</translation>
     </message>
     <message>
-        <source>Violated: %1 times in %2 critical sections.</source>
-        <translation>已被破坏：%2 个临界区中有 %1 次。</translation>
-    </message>
-    <message>
         <source>Sections</source>
         <translation>临界区</translation>
-    </message>
-    <message>
-        <source>%1, %2 a second</source>
-        <translation>%1，每秒 %2</translation>
     </message>
     <message>
         <source>Attempts</source>
         <translation>尝试</translation>
     </message>
     <message>
-        <source>%1, refused %2, given up %3</source>
-        <translation>%1，被拒 %2，放弃 %3</translation>
-    </message>
-    <message>
         <source>Leases</source>
         <translation>租约</translation>
-    </message>
-    <message>
-        <source>%1 lost before their release, %2 overrun (worst %3 ms), %4 renewals</source>
-        <translation>%1 个在释放前失去，%2 个超期（最长 %3 毫秒），%4 次续约</translation>
     </message>
     <message>
         <source>Outcomes</source>
         <translation>结果</translation>
     </message>
     <message>
-        <source>%1 errors, %2 writes of unknown outcome</source>
-        <translation>%1 个错误，%2 次写入结果未知</translation>
-    </message>
-    <message>
         <source>Stale writes</source>
         <translation>过期写入</translation>
-    </message>
-    <message>
-        <source>%1 landed, %2 blocked by fencing, %3 updates lost</source>
-        <translation>%1 次落地，%2 次被防护令牌拦下，%3 次更新丢失</translation>
     </message>
     <message>
         <source>Orphans</source>
         <translation>孤儿锁</translation>
     </message>
     <message>
-        <source>%1, of which %2 outlived their lease; free again after %3 ms at the worst</source>
-        <translation>%1 个，其中 %2 个超过了租约；最久 %3 毫秒后重新可用</translation>
-    </message>
-    <message>
         <source>Fairness</source>
         <translation>公平性</translation>
-    </message>
-    <message>
-        <source>Jain&apos;s index %1, longest wait %2 ms, %3 clients never got a lock</source>
-        <translation>Jain 指数 %1，最长等待 %2 毫秒，%3 个客户端从未取得锁</translation>
-    </message>
-    <message>
-        <source>from wanting a lock to having it</source>
-        <translation>从想要锁到取得锁</translation>
-    </message>
-    <message>
-        <source>the granting attempt</source>
-        <translation>取得锁的那次尝试</translation>
     </message>
     <message>
         <source>release</source>
         <translation>释放</translation>
     </message>
     <message>
-        <source>hand-over to a waiter</source>
-        <translation>交接给等待者</translation>
-    </message>
-    <message>
         <source>Violations</source>
         <translation>违规</translation>
-    </message>
-    <message>
-        <source>what</source>
-        <translation>类型</translation>
-    </message>
-    <message>
-        <source>why</source>
-        <translation>原因</translation>
     </message>
     <message>
         <source>key</source>
@@ -14880,24 +15902,8 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>毫秒</translation>
     </message>
     <message>
-        <source>Order of the operations</source>
-        <translation>操作的次序</translation>
-    </message>
-    <message>
         <source>Not checked.</source>
         <translation>未检查。</translation>
-    </message>
-    <message>
-        <source>%1 operations are linearizable: the lock service kept its word.</source>
-        <translation>%1 个操作可线性化：锁服务信守了承诺。</translation>
-    </message>
-    <message>
-        <source>No order of these operations explains their answers:</source>
-        <translation>这些操作的应答无法用任何次序解释：</translation>
-    </message>
-    <message>
-        <source>The check came to no verdict.</source>
-        <translation>检查没有得出结论。</translation>
     </message>
     <message>
         <source>Scenario</source>
@@ -14910,14 +15916,6 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
     <message>
         <source>%1 clients, %2 keys, TTL %3 ms, hold %4 to %5 ms</source>
         <translation>%1 个客户端，%2 个键，TTL %3 毫秒，持锁 %4 到 %5 毫秒</translation>
-    </message>
-    <message>
-        <source>Planned</source>
-        <translation>计划</translation>
-    </message>
-    <message>
-        <source>%1 sections a second (latencies count from the planned start)</source>
-        <translation>每秒 %1 个临界区（延迟从计划的开始时刻算起）</translation>
     </message>
     <message>
         <source>Fault</source>
@@ -14956,24 +15954,8 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>秒</translation>
     </message>
     <message>
-        <source>sections a second</source>
-        <translation>每秒临界区数</translation>
-    </message>
-    <message>
-        <source>Throughput over time; faults as bands</source>
-        <translation>吞吐量随时间变化；色带为故障</translation>
-    </message>
-    <message>
-        <source>Time from wanting a lock to having it: median, and p99 (dashed)</source>
-        <translation>从想要锁到取得锁的时间：中位数，以及 p99（虚线）</translation>
-    </message>
-    <message>
         <source>percentile</source>
         <translation>百分位</translation>
-    </message>
-    <message>
-        <source>Latency by percentile: waiting (solid), the granting attempt (dashed), release (dotted)</source>
-        <translation>各百分位的延迟：等待（实线）、取得锁的那次尝试（虚线）、释放（点线）</translation>
     </message>
     <message>
         <source>client</source>
@@ -14992,272 +15974,52 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>第一次违规前后的客户端：等待（浅色）、持有（深色）、暂停（黄色）、重叠（红框）</translation>
     </message>
     <message>
-        <source>stops a client within its section, as a garbage collection does (for: twice the TTL)</source>
-        <translation>让一个客户端在临界区内停住，如同垃圾回收（for：TTL 的两倍）</translation>
-    </message>
-    <message>
-        <source>lets a client die at the moment when it gets a lock (for: 1s)</source>
-        <translation>让一个客户端在取得锁的那一刻死掉（for：1s）</translation>
-    </message>
-    <message>
-        <source>sets the clocks of all clients (simulated) by this much (by: back by twice the TTL; for: the rest of the run)</source>
-        <translation>把所有客户端的时钟（模拟）拨动这么多（by：倒拨 TTL 的两倍；for：直到运行结束）</translation>
-    </message>
-    <message>
-        <source>ends a connection with commands under way</source>
-        <translation>断开一条还有命令在途的连接</translation>
-    </message>
-    <message>
-        <source>delays what passes, each way (add: 20ms, jitter: 0; for: the rest of the run)</source>
-        <translation>让双向的数据延迟（add：20ms，jitter：0；for：直到运行结束）</translation>
-    </message>
-    <message>
-        <source>lets nothing pass for a while, then everything (for: 1s)</source>
-        <translation>暂时什么都不放行，随后全部放行（for：1s）</translation>
-    </message>
-    <message>
-        <source>lets commands reach the server and loses its answers, then ends the connections (for: 100ms)</source>
-        <translation>命令到达服务器但丢掉其应答，然后断开连接（for：100ms）</translation>
-    </message>
-    <message>
-        <source>ends all connections and refuses new ones (for: 1s)</source>
-        <translation>断开所有连接并拒绝新连接（for：1s）</translation>
-    </message>
-    <message>
-        <source>stops a server: how=stop (SIGSTOP), sleep (DEBUG SLEEP) or client (CLIENT PAUSE for writes) (for: 1s)</source>
-        <translation>停住一台服务器：how=stop（SIGSTOP）、sleep（DEBUG SLEEP）或 client（针对写入的 CLIENT PAUSE）（for：1s）</translation>
-    </message>
-    <message>
-        <source>kills a server by SIGKILL; it comes back without its data (for: 1s)</source>
-        <translation>用 SIGKILL 杀死一台服务器；它回来时没有数据（for：1s）</translation>
-    </message>
-    <message>
-        <source>restarts a server at once, without its data</source>
-        <translation>立即重启一台服务器，不保留数据</translation>
-    </message>
-    <message>
         <source>The history was not written: %1</source>
         <translation>历史未能写出：%1</translation>
-    </message>
-    <message>
-        <source>The order was checked for the first %1 operations only.</source>
-        <translation>只检查了前 %1 个操作的次序。</translation>
-    </message>
-    <message>
-        <source>The check of the order came to no verdict: too much was open at once.</source>
-        <translation>次序检查没有得出结论：同时未决的操作太多。</translation>
-    </message>
-    <message>
-        <source>%1 of %2 planned sections had not got their lock at the end: the rate was too high, or the clients too few.</source>
-        <translation>计划的 %2 个临界区中有 %1 个到结束时仍未取得锁：速率太高，或客户端太少。</translation>
     </message>
     <message>
         <source>%1 keys with the prefix %2 could not be removed.</source>
         <translation>带前缀 %2 的 %1 个键未能删除。</translation>
     </message>
     <message>
-        <source>a queue in the server: first come, first served</source>
-        <translation>服务器中的队列：先到先得</translation>
-    </message>
-    <message>
-        <source>the same as set-nx, and the order of the waiters</source>
-        <translation>与 set-nx 相同，并保持等待者的次序</translation>
-    </message>
-    <message>
-        <source>go fast: a waiter that died holds up the queue until it counts as gone</source>
-        <translation>求快：死掉的等待者会拖住队列，直到被视为离开</translation>
-    </message>
-    <message>
-        <source>each grant carries a fencing token that grows</source>
-        <translation>每次授予都带一个递增的防护令牌</translation>
-    </message>
-    <message>
-        <source>that a holder of the past cannot write, as long as what it writes to refuses smaller tokens</source>
-        <translation>过去的持有者无法写入，只要被写入的一方拒绝较小的令牌</translation>
-    </message>
-    <message>
-        <source>keep two clients from working at the same time, nor survive a server that forgets its counter</source>
-        <translation>阻止两个客户端同时工作，也经不起服务器忘掉计数器</translation>
-    </message>
-    <message>
-        <source>taken by a script that tells the holder&apos;s TTL</source>
-        <translation>由脚本加锁，脚本会告知持有者的 TTL</translation>
-    </message>
-    <message>
-        <source>the same as set-nx; a waiter knows how long the lease goes on</source>
-        <translation>与 set-nx 相同；等待者知道租约还有多久</translation>
-    </message>
-    <message>
-        <source>more than set-nx: a script makes steps atomic, it does not make leases safe</source>
-        <translation>超出 set-nx：脚本让步骤成为原子操作，但不会让租约变得安全</translation>
-    </message>
-    <message>
-        <source>many readers or one writer; every reader has a lease of its own</source>
-        <translation>多个读者或一个写者；每个读者有自己的租约</translation>
-    </message>
-    <message>
-        <source>that no writer works beside a reader or another writer, within their leases</source>
-        <translation>在各自租约内，写者不会与读者或另一写者同时工作</translation>
-    </message>
-    <message>
-        <source>save writers from waiting long: readers come in while others read</source>
-        <translation>让写者免于久等：有人在读时还会有读者进来</translation>
-    </message>
-    <message>
-        <source>a hash as Redisson keeps it; a release wakes one waiter by a message</source>
-        <translation>Redisson 式的哈希；释放时用一条消息唤醒一个等待者</translation>
-    </message>
-    <message>
-        <source>the same as set-nx; a waiter gets the lock within two round trips instead of a poll</source>
-        <translation>与 set-nx 相同；等待者在两次往返内取得锁，而不必轮询</translation>
-    </message>
-    <message>
-        <source>keep the order of the waiters; after a lost message they sleep until the lease of the holder ends</source>
-        <translation>保持等待者的次序；消息丢失后它们会睡到持有者的租约结束</translation>
-    </message>
-    <message>
         <source>a majority of independent masters, one --uri each</source>
         <translation>多数独立主节点，各用一个 --uri</translation>
-    </message>
-    <message>
-        <source>one holder at a time although a minority of the masters fails, while clocks and pauses stay within bounds</source>
-        <translation>少数主节点失效时仍只有一个持有者，前提是时钟和停顿不越界</translation>
-    </message>
-    <message>
-        <source>stop a client that was paused past its validity, nor hold when masters come back empty; it has no fencing token</source>
-        <translation>拦住停顿超过有效期的客户端，主节点空着回来时也守不住；它没有防护令牌</translation>
-    </message>
-    <message>
-        <source>a number of permits, each with a lease of its own</source>
-        <translation>若干许可，各有自己的租约</translation>
     </message>
     <message>
         <source>never more holders than permits, within their leases</source>
         <translation>在各自租约内，持有者不会多于许可数</translation>
     </message>
     <message>
-        <source>hold when the server&apos;s clock jumps: leases are kept in its wall time</source>
-        <translation>在服务器时钟跳变时守住：租约按它的墙上时间计算</translation>
-    </message>
-    <message>
         <source>SET NX PX, released by compare-and-delete</source>
         <translation>SET NX PX，以比较并删除来释放</translation>
-    </message>
-    <message>
-        <source>one holder at a time while the server keeps its data and every section ends within its lease</source>
-        <translation>服务器保有数据且每个临界区在租约内结束时，只有一个持有者</translation>
-    </message>
-    <message>
-        <source>stop a holder that was paused past its lease, nor survive a server that forgets the key</source>
-        <translation>拦住停顿超过租约的持有者，也经不起服务器忘掉这个键</translation>
-    </message>
-    <message>
-        <source>renews by PEXPIRE without a look at the token, and once after the release</source>
-        <translation>用 PEXPIRE 续约而不看令牌，并在释放后又续一次</translation>
-    </message>
-    <message>
-        <source>one holder at a time as long as no renewal comes late</source>
-        <translation>没有迟到的续约时，只有一个持有者</translation>
-    </message>
-    <message>
-        <source>notice that the lock has another holder by now: it prolongs that one&apos;s lease and goes on working</source>
-        <translation>发觉锁已另有持有者：它会延长对方的租约并继续工作</translation>
     </message>
     <message>
         <source>GET, compare in the client, DEL</source>
         <translation>GET，在客户端比较，DEL</translation>
     </message>
     <message>
-        <source>one holder at a time as long as nobody is slow</source>
-        <translation>没有人变慢时，只有一个持有者</translation>
-    </message>
-    <message>
-        <source>notice when the lease ends between GET and DEL: then it deletes the lock of the next holder</source>
-        <translation>发觉租约在 GET 与 DEL 之间结束：那时它会删掉下一个持有者的锁</translation>
-    </message>
-    <message>
-        <source>takes SETNX&apos;s lack of an error for success</source>
-        <translation>把 SETNX 没有报错当作成功</translation>
-    </message>
-    <message>
         <source>nothing</source>
         <translation>没有任何保证</translation>
-    </message>
-    <message>
-        <source>lock at all: everybody walks in</source>
-        <translation>起到锁的作用：谁都能进来</translation>
     </message>
     <message>
         <source>SET NX without a TTL</source>
         <translation>不带 TTL 的 SET NX</translation>
     </message>
     <message>
-        <source>one holder at a time while the server keeps its data</source>
-        <translation>服务器保有数据时，只有一个持有者</translation>
-    </message>
-    <message>
-        <source>ever end when its holder dies: the lock stays for good</source>
-        <translation>在持有者死后结束：锁永远留在那里</translation>
-    </message>
-    <message>
         <source>SETNX, then EXPIRE as a second command</source>
         <translation>先 SETNX，再用第二条命令 EXPIRE</translation>
     </message>
     <message>
-        <source>the same as set-nx as long as no client dies between the two</source>
-        <translation>只要没有客户端死在两条命令之间，就与 set-nx 相同</translation>
-    </message>
-    <message>
-        <source>ever end when its holder dies before the second command: the lock stays for good</source>
-        <translation>在持有者死于第二条命令之前时结束：锁永远留在那里</translation>
-    </message>
-    <message>
         <source>set-nx with a TTL shorter than the work, without renewal</source>
-        <translation>TTL 短于工作且不续约的 set-nx</translation>
+        <translation>TTL 短于工作且不续期的 set-nx</translation>
     </message>
     <message>
         <source>nothing beyond the lease</source>
         <translation>租约之外没有任何保证</translation>
     </message>
     <message>
-        <source>protect the end of the work: the next holder is in by then</source>
-        <translation>保护工作的末尾：那时下一个持有者已经进来</translation>
-    </message>
-    <message>
-        <source>%1: &apos;%2&apos; is no time (250ms, 2s, 1m)</source>
-        <translation>%1：“%2”不是时间（250ms、2s、1m）</translation>
-    </message>
-    <message>
-        <source>%1: &apos;%2&apos; may not be 0</source>
-        <translation>%1：“%2”不能为 0</translation>
-    </message>
-    <message>
-        <source>%1 has no parameter &apos;%2&apos;; it has %3</source>
-        <translation>%1 没有参数“%2”；可用的有 %3</translation>
-    </message>
-    <message>
-        <source>%1: &apos;%2&apos; is no value for &apos;%3&apos;</source>
-        <translation>%1：“%2”不是“%3”的有效值</translation>
-    </message>
-    <message>
         <source>unknown fault &apos;%1&apos;</source>
         <translation>未知的故障“%1”</translation>
-    </message>
-    <message>
-        <source>%1 touches the server: only a sandbox is let in for it (--uri sandbox:)</source>
-        <translation>%1 会触及服务器：只允许用于沙箱（--uri sandbox:）</translation>
-    </message>
-    <message>
-        <source>%1: there are %2 servers, the first is node=0</source>
-        <translation>%1：共有 %2 台服务器，第一台是 node=0</translation>
-    </message>
-    <message>
-        <source>a server is missing</source>
-        <translation>缺少服务器</translation>
-    </message>
-    <message>
-        <source>%1 locks on one server; several are for redlock</source>
-        <translation>%1 在一台服务器上加锁；多台服务器用于 redlock</translation>
     </message>
     <message>
         <source>clients: 1 to 100000</source>
@@ -15272,28 +16034,12 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>TTL：1 毫秒到一天</translation>
     </message>
     <message>
-        <source>hold: from least to most, 0 to one day</source>
-        <translation>hold：从最小到最大，0 到一天</translation>
-    </message>
-    <message>
-        <source>retry: from least to most, 1 ms to one minute</source>
-        <translation>retry：从最小到最大，1 毫秒到一分钟</translation>
-    </message>
-    <message>
-        <source>rate: up to 1000000 sections a second</source>
-        <translation>rate：每秒最多 1000000 个临界区</translation>
-    </message>
-    <message>
         <source>connections: up to 10000</source>
         <translation>connections：最多 10000</translation>
     </message>
     <message>
         <source>readers: 0 to 100 percent; permits: 1 to 1000</source>
         <translation>readers：百分之 0 到 100；permits：1 到 1000</translation>
-    </message>
-    <message>
-        <source>&apos;%1&apos; is no time (250ms, 2s, 1m)</source>
-        <translation>“%1”不是时间（250ms、2s、1m）</translation>
     </message>
     <message>
         <source>unknown fault &apos;%1&apos;; known: %2</source>
@@ -15308,52 +16054,8 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>未知的策略“%1”；已知的有：%2</translation>
     </message>
     <message>
-        <source>this connection is marked as production: the lab puts no load on it</source>
-        <translation>此连接被标记为生产环境：实验室不对它施加负载</translation>
-    </message>
-    <message>
-        <source>Whether keys were left behind could not be checked: %1</source>
-        <translation>无法检查是否留下了键：%1</translation>
-    </message>
-    <message>
-        <source>%1 needs a proxy that has stood from the start</source>
-        <translation>%1 需要从一开始就有代理</translation>
-    </message>
-    <message>
-        <source>a comparison needs two strategies or more</source>
-        <translation>比较需要两种或更多策略</translation>
-    </message>
-    <message>
-        <source>a comparison needs each strategy once</source>
-        <translation>比较中每种策略只能出现一次</translation>
-    </message>
-    <message>
         <source>repeats: 1 to 100</source>
         <translation>重复次数：1 到 100</translation>
-    </message>
-    <message>
-        <source>lets a master&apos;s replica fall behind, kills the master, and promotes the replica (for: 50ms, how far it is behind)</source>
-        <translation>让主节点的副本落后，杀死主节点，再提升副本（for：50ms，落后多少）</translation>
-    </message>
-    <message>
-        <source>the replica did not get in step with its master</source>
-        <translation>副本没有与主节点同步</translation>
-    </message>
-    <message>
-        <source>Faults were fired by hand: the seed alone does not make this run again.</source>
-        <translation>有手动触发的故障：仅凭种子不能重现这次运行。</translation>
-    </message>
-    <message>
-        <source>this fault disturbs a link of its own, and none goes through ssh</source>
-        <translation>此故障作用于它自己的连接，而这样的连接不经过 ssh</translation>
-    </message>
-    <message>
-        <source>%1 needs independent masters, one URI each: behind Sentinel and in a cluster a lock has one master</source>
-        <translation>%1 需要多台独立主节点，各用一个 URI：在 Sentinel 之后和集群中，每把锁只有一个主节点</translation>
-    </message>
-    <message>
-        <source>a Sentinel or cluster URI stands alone: several are independent masters</source>
-        <translation>Sentinel 或集群的 URI 只能单独使用：多个 URI 表示多台独立主节点</translation>
     </message>
     <message>
         <source>The recording was not written: %1</source>
@@ -15371,6 +16073,378 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <source>threads: up to 64</source>
         <translation>threads：最多 64</translation>
     </message>
+    <message>
+        <source>a comparison requires at least two strategies</source>
+        <translation>比较需要两种或更多策略</translation>
+    </message>
+    <message>
+        <source>each strategy can appear only once in a comparison</source>
+        <translation>比较中每种策略只能出现一次</translation>
+    </message>
+    <message>
+        <source>pauses a client inside its critical section, like a GC pause (for: twice the TTL)</source>
+        <translation>让一个客户端在临界区内停住，如同垃圾回收（for：TTL 的两倍）</translation>
+    </message>
+    <message>
+        <source>crashes a client just as it acquires a lock (for: 1s)</source>
+        <translation>让一个客户端在取得锁的那一刻死掉（for：1s）</translation>
+    </message>
+    <message>
+        <source>shifts the simulated clocks of all clients (by: back by twice the TTL; for: the rest of the run)</source>
+        <translation>把所有客户端的时钟（模拟）拨动这么多（by：倒拨 TTL 的两倍；for：直到运行结束）</translation>
+    </message>
+    <message>
+        <source>closes a connection while commands are in flight</source>
+        <translation>断开一条还有命令在途的连接</translation>
+    </message>
+    <message>
+        <source>delays replication, kills the master and promotes the replica (for: replication lag, 50ms)</source>
+        <translation>让主节点的副本落后，杀死主节点，再提升副本（for：50ms，落后多少）</translation>
+    </message>
+    <message>
+        <source>adds latency in each direction (add: 20ms, jitter: 0; for: the rest of the run)</source>
+        <translation>让双向的数据延迟（add：20ms，jitter：0；for：直到运行结束）</translation>
+    </message>
+    <message>
+        <source>holds back all traffic, then delivers it (for: 1s)</source>
+        <translation>暂时什么都不放行，随后全部放行（for：1s）</translation>
+    </message>
+    <message>
+        <source>delivers commands but drops the replies, then closes the connections (for: 100ms)</source>
+        <translation>命令到达服务器但丢掉其响应，然后断开连接（for：100ms）</translation>
+    </message>
+    <message>
+        <source>closes all connections and refuses new ones (for: 1s)</source>
+        <translation>断开所有连接并拒绝新连接（for：1s）</translation>
+    </message>
+    <message>
+        <source>pauses a server: how=stop (SIGSTOP), sleep (DEBUG SLEEP) or client (CLIENT PAUSE for writes) (for: 1s)</source>
+        <translation>停住一台服务器：how=stop（SIGSTOP）、sleep（DEBUG SLEEP）或 client（针对写入的 CLIENT PAUSE）（for：1s）</translation>
+    </message>
+    <message>
+        <source>kills a server with SIGKILL; it restarts without its data (for: 1s)</source>
+        <translation>用 SIGKILL 杀死一台服务器；它回来时没有数据（for：1s）</translation>
+    </message>
+    <message>
+        <source>restarts a server immediately, without its data</source>
+        <translation>立即重启一台服务器，不保留数据</translation>
+    </message>
+    <message>
+        <source>the replica did not synchronize with its master</source>
+        <translation>副本没有与主节点同步</translation>
+    </message>
+    <message>
+        <source>this fault requires a direct connection and does not work over SSH</source>
+        <translation>此故障作用于它自己的连接，而这样的连接不经过 ssh</translation>
+    </message>
+    <message>
+        <source>Linearizability was checked for the first %1 operations only.</source>
+        <translation>只检查了前 %1 个操作的次序。</translation>
+    </message>
+    <message>
+        <source>The linearizability check was inconclusive: too many operations were concurrent.</source>
+        <translation>次序检查没有得出结论：同时未决的操作太多。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 scheduled sections never acquired their lock. The rate was too high, or there were too few clients.</source>
+        <translation>计划的 %2 个临界区中有 %1 个到结束时仍未取得锁：速率太高，或客户端太少。</translation>
+    </message>
+    <message>
+        <source>a server-side queue: first come, first served</source>
+        <translation>服务器中的队列：先到先得</translation>
+    </message>
+    <message>
+        <source>the same as set-nx, and waiters acquire the lock in order</source>
+        <translation>与 set-nx 相同，并保持等待者的次序</translation>
+    </message>
+    <message>
+        <source>recover quickly: a crashed waiter blocks the queue until it times out</source>
+        <translation>求快：死掉的等待者会拖住队列，直到被视为离开</translation>
+    </message>
+    <message>
+        <source>each acquisition issues an increasing fencing token</source>
+        <translation>每次授予都带一个递增的防护令牌</translation>
+    </message>
+    <message>
+        <source>that a stale holder cannot write, provided that the resource rejects lower tokens</source>
+        <translation>过去的持有者无法写入，只要被写入的一方拒绝较小的令牌</translation>
+    </message>
+    <message>
+        <source>prevent two clients from running at the same time, or survive the loss of the counter</source>
+        <translation>阻止两个客户端同时工作，也经不起服务器忘掉计数器</translation>
+    </message>
+    <message>
+        <source>acquired by a script that returns the holder&apos;s TTL</source>
+        <translation>由脚本加锁，脚本会告知持有者的 TTL</translation>
+    </message>
+    <message>
+        <source>the same as set-nx; waiters also learn the remaining TTL</source>
+        <translation>与 set-nx 相同；等待者知道租约还有多久</translation>
+    </message>
+    <message>
+        <source>guarantee more than set-nx: a script makes steps atomic, but does not make leases safe</source>
+        <translation>超出 set-nx：脚本让步骤成为原子操作，但不会让租约变得安全</translation>
+    </message>
+    <message>
+        <source>many readers or one writer; each reader has its own lease</source>
+        <translation>多个读者或一个写者；每个读者有自己的租约</translation>
+    </message>
+    <message>
+        <source>that a writer never runs alongside a reader or another writer, within their leases</source>
+        <translation>在各自租约内，写者不会与读者或另一写者同时工作</translation>
+    </message>
+    <message>
+        <source>prevent writer starvation: new readers can enter while others read</source>
+        <translation>让写者免于久等：有人在读时还会有读者进来</translation>
+    </message>
+    <message>
+        <source>a hash in Redisson&apos;s format; a release wakes one waiter with a message</source>
+        <translation>Redisson 式的哈希；释放时用一条消息唤醒一个等待者</translation>
+    </message>
+    <message>
+        <source>the same as set-nx; a waiter gets the lock within two round trips instead of a polling interval</source>
+        <translation>与 set-nx 相同；等待者在两次往返内取得锁，而不必轮询</translation>
+    </message>
+    <message>
+        <source>preserve the order of waiters; after a lost message, they sleep until the holder&apos;s lease expires</source>
+        <translation>保持等待者的次序；消息丢失后它们会睡到持有者的租约过期</translation>
+    </message>
+    <message>
+        <source>one holder at a time even if a minority of masters fails, as long as clock drift and pauses stay within bounds</source>
+        <translation>少数主节点失效时仍只有一个持有者，前提是时钟和停顿不越界</translation>
+    </message>
+    <message>
+        <source>stop a client that was paused past the lock&apos;s validity time, or survive masters that restart empty; it has no fencing token</source>
+        <translation>拦住停顿超过有效期的客户端，主节点空着回来时也守不住；它没有防护令牌</translation>
+    </message>
+    <message>
+        <source>a fixed number of permits, each with its own lease</source>
+        <translation>若干许可，各有自己的租约</translation>
+    </message>
+    <message>
+        <source>survive a server clock jump: leases use the server&apos;s wall clock</source>
+        <translation>在服务器时钟跳变时守住：租约按它的墙上时间计算</translation>
+    </message>
+    <message>
+        <source>one holder at a time, as long as the server keeps its data and every section finishes within its lease</source>
+        <translation>服务器保有数据且每个临界区在租约内结束时，只有一个持有者</translation>
+    </message>
+    <message>
+        <source>stop a holder that was paused past its lease, or survive the loss of the key</source>
+        <translation>拦住停顿超过租约的持有者，也经不起服务器忘掉这个键</translation>
+    </message>
+    <message>
+        <source>renews with PEXPIRE without checking the token, and once more after the release</source>
+        <translation>用 PEXPIRE 续期而不看令牌，并在释放后又续一次</translation>
+    </message>
+    <message>
+        <source>one holder at a time as long as no renewal is late</source>
+        <translation>没有迟到的续期时，只有一个持有者</translation>
+    </message>
+    <message>
+        <source>detect that the lock has a new holder: the old holder extends the new holder&apos;s lease and keeps working</source>
+        <translation>发觉锁已另有持有者：它会延长对方的租约并继续工作</translation>
+    </message>
+    <message>
+        <source>one holder at a time as long as no client is slow</source>
+        <translation>没有人变慢时，只有一个持有者</translation>
+    </message>
+    <message>
+        <source>detect that the lease expired between GET and DEL, so the client deletes the next holder&apos;s lock</source>
+        <translation>发觉租约在 GET 与 DEL 之间过期：那时它会删掉下一个持有者的锁</translation>
+    </message>
+    <message>
+        <source>ignores the reply of SETNX and assumes success</source>
+        <translation>把 SETNX 没有报错当作成功</translation>
+    </message>
+    <message>
+        <source>provide mutual exclusion: every client enters</source>
+        <translation>起到锁的作用：谁都能进来</translation>
+    </message>
+    <message>
+        <source>one holder at a time as long as the server keeps its data</source>
+        <translation>服务器保有数据时，只有一个持有者</translation>
+    </message>
+    <message>
+        <source>expire when its holder crashes: the lock remains forever</source>
+        <translation>在持有者死后过期：锁永远留在那里</translation>
+    </message>
+    <message>
+        <source>the same as set-nx as long as no client crashes between the two commands</source>
+        <translation>只要没有客户端死在两条命令之间，就与 set-nx 相同</translation>
+    </message>
+    <message>
+        <source>expire if its holder crashes before the second command: the lock remains forever</source>
+        <translation>在持有者死于第二条命令之前时过期：锁永远留在那里</translation>
+    </message>
+    <message>
+        <source>protect the work after the lease expires: the next holder has entered the critical section by then</source>
+        <translation>保护工作的末尾：那时下一个持有者已经进来</translation>
+    </message>
+    <message>
+        <source>%1: &apos;%2&apos; is not a duration (250ms, 2s, 1m)</source>
+        <translation>%1：“%2”不是时间（250ms、2s、1m）</translation>
+    </message>
+    <message>
+        <source>%1: &apos;%2&apos; must not be 0</source>
+        <translation>%1：“%2”不能为 0</translation>
+    </message>
+    <message>
+        <source>%1 has no parameter &apos;%2&apos;; valid parameters: %3</source>
+        <translation>%1 没有参数“%2”；可用的有 %3</translation>
+    </message>
+    <message>
+        <source>%1: &apos;%2&apos; is not a valid value for &apos;%3&apos;</source>
+        <translation>%1：“%2”不是“%3”的有效值</translation>
+    </message>
+    <message>
+        <source>no server was specified</source>
+        <translation>缺少服务器</translation>
+    </message>
+    <message>
+        <source>%1 requires independent masters, one URI each: with Sentinel or Cluster, a lock has only one master</source>
+        <translation>%1 需要多台独立主节点，各用一个 URI：在 Sentinel 之后和集群中，每把锁只有一个主节点</translation>
+    </message>
+    <message>
+        <source>a Sentinel or cluster URI cannot be combined with others: multiple URIs mean independent masters</source>
+        <translation>Sentinel 或集群的 URI 只能单独使用：多个 URI 表示多台独立主节点</translation>
+    </message>
+    <message>
+        <source>%1 uses one server; multiple servers require redlock</source>
+        <translation>%1 在一台服务器上加锁；多台服务器用于 redlock</translation>
+    </message>
+    <message>
+        <source>hold: MIN..MAX, from 0 to one day</source>
+        <translation>hold：从最小到最大，0 到一天</translation>
+    </message>
+    <message>
+        <source>retry: MIN..MAX, from 1 ms to one minute</source>
+        <translation>retry：从最小到最大，1 毫秒到一分钟</translation>
+    </message>
+    <message>
+        <source>rate: up to 1000000 sections per second</source>
+        <translation>rate：每秒最多 1000000 个临界区</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not a duration (250ms, 2s, 1m)</source>
+        <translation>“%1”不是时间（250ms、2s、1m）</translation>
+    </message>
+    <message>
+        <source>%1 disrupts the server and is allowed only in a sandbox (--uri sandbox:)</source>
+        <translation>%1 会触及服务器：只允许用于沙箱（--uri sandbox:）</translation>
+    </message>
+    <message>
+        <source>%1: there are %2 servers, numbered from node=0</source>
+        <translation>%1：共有 %2 台服务器，第一台是 node=0</translation>
+    </message>
+    <message>
+        <source>this connection is marked as production, so stress tests are not allowed</source>
+        <translation>此连接被标记为生产环境：实验室不对它施加负载</translation>
+    </message>
+    <message>
+        <source>Could not check for leftover keys: %1</source>
+        <translation>无法检查是否留下了键：%1</translation>
+    </message>
+    <message>
+        <source>Faults were injected manually, so the seed alone does not reproduce this run.</source>
+        <translation>有手动触发的故障：仅凭种子不能重现这次运行。</translation>
+    </message>
+    <message>
+        <source>%1 violations in %2 critical sections.</source>
+        <translation>已被破坏：%2 个临界区中有 %1 次。</translation>
+    </message>
+    <message>
+        <source>%1, %2 per second</source>
+        <translation>%1，每秒 %2</translation>
+    </message>
+    <message>
+        <source>%1, %2 refused, %3 timed out</source>
+        <translation>%1，被拒 %2，放弃 %3</translation>
+    </message>
+    <message>
+        <source>%1 lost before release, %2 overrun (worst: %3 ms), %4 renewals</source>
+        <translation>%1 个在释放前失去，%2 个超期（最长 %3 毫秒），%4 次续期</translation>
+    </message>
+    <message>
+        <source>%1 errors, %2 writes with unknown outcome</source>
+        <translation>%1 个错误，%2 次写入结果未知</translation>
+    </message>
+    <message>
+        <source>%1 succeeded, %2 blocked by fencing, %3 updates lost</source>
+        <translation>%1 次落地，%2 次被防护令牌拦下，%3 次更新丢失</translation>
+    </message>
+    <message>
+        <source>%1, of which %2 outlived their lease; longest time until free: %3 ms</source>
+        <translation>%1 个，其中 %2 个超过了租约；最久 %3 毫秒后重新可用</translation>
+    </message>
+    <message>
+        <source>Jain&apos;s index %1, longest wait %2 ms, %3 clients never acquired a lock</source>
+        <translation>Jain 指数 %1，最长等待 %2 毫秒，%3 个客户端从未取得锁</translation>
+    </message>
+    <message>
+        <source>total wait for a lock</source>
+        <translation>从想要锁到取得锁</translation>
+    </message>
+    <message>
+        <source>successful attempt</source>
+        <translation>取得锁的那次尝试</translation>
+    </message>
+    <message>
+        <source>handover to a waiter</source>
+        <translation>交接给等待者</translation>
+    </message>
+    <message>
+        <source>violation</source>
+        <translation>类型</translation>
+    </message>
+    <message>
+        <source>cause</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>Linearizability</source>
+        <translation>线性一致性</translation>
+    </message>
+    <message>
+        <source>All %1 operations are linearizable.</source>
+        <translation>%1 个操作可线性化：锁服务信守了承诺。</translation>
+    </message>
+    <message>
+        <source>No valid order of these operations explains the replies:</source>
+        <translation>这些操作的响应无法用任何次序解释：</translation>
+    </message>
+    <message>
+        <source>The check was inconclusive.</source>
+        <translation>检查没有得出结论。</translation>
+    </message>
+    <message>
+        <source>Scheduled</source>
+        <translation>计划</translation>
+    </message>
+    <message>
+        <source>%1 sections per second (latency is measured from the scheduled start)</source>
+        <translation>每秒 %1 个临界区（延迟从计划的开始时刻算起）</translation>
+    </message>
+    <message>
+        <source>sections per second</source>
+        <translation>每秒临界区数</translation>
+    </message>
+    <message>
+        <source>Throughput over time, with faults shown as bands</source>
+        <translation>吞吐量随时间变化；色带为故障</translation>
+    </message>
+    <message>
+        <source>Total wait for a lock: median (solid) and p99 (dashed)</source>
+        <translation>从想要锁到取得锁的时间：中位数，以及 p99（虚线）</translation>
+    </message>
+    <message>
+        <source>Latency by percentile: total wait (solid), successful attempt (dashed), release (dotted)</source>
+        <translation>各百分位的延迟：等待（实线）、取得锁的那次尝试（虚线）、释放（点线）</translation>
+    </message>
+    <message>
+        <source>%1 requires the proxy to be enabled before the run starts</source>
+        <translation>%1 需要从一开始就有代理</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::StressLab</name>
@@ -15383,44 +16457,8 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>更新丢失</translation>
     </message>
     <message>
-        <source>Another&apos;s lock deleted</source>
-        <translation>删除了他人的锁</translation>
-    </message>
-    <message>
-        <source>Another&apos;s lock renewed</source>
-        <translation>续了他人的锁</translation>
-    </message>
-    <message>
-        <source>Fencing token went back</source>
-        <translation>防护令牌倒退</translation>
-    </message>
-    <message>
         <source>Orphan</source>
         <translation>孤儿锁</translation>
-    </message>
-    <message>
-        <source>Both clients were inside critical sections that exclude each other.</source>
-        <translation>两个客户端同时处于互斥的临界区内。</translation>
-    </message>
-    <message>
-        <source>The second client&apos;s write undid one that it had not read.</source>
-        <translation>第二个客户端的写入覆盖了它没有读到的写入。</translation>
-    </message>
-    <message>
-        <source>The second client deleted the lock that the first one held.</source>
-        <translation>第二个客户端删除了第一个客户端持有的锁。</translation>
-    </message>
-    <message>
-        <source>The second client prolonged a lock that was not its own any more.</source>
-        <translation>第二个客户端延长了已不属于它的锁。</translation>
-    </message>
-    <message>
-        <source>A fencing token came that is not larger than one given before.</source>
-        <translation>出现了不大于此前的防护令牌。</translation>
-    </message>
-    <message>
-        <source>A lock without a holder did not end with its lease.</source>
-        <translation>没有持有者的锁没有随租约结束。</translation>
     </message>
     <message>
         <source>Unknown</source>
@@ -15443,14 +16481,6 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>时钟跳变</translation>
     </message>
     <message>
-        <source>Deleted by another</source>
-        <translation>被他人删除</translation>
-    </message>
-    <message>
-        <source>Renewed for another</source>
-        <translation>为他人续租</translation>
-    </message>
-    <message>
         <source>Server lost data</source>
         <translation>服务器丢失数据</translation>
     </message>
@@ -15463,44 +16493,8 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>授予了两次</translation>
     </message>
     <message>
-        <source>The run does not know why.</source>
-        <translation>本次运行不知道原因。</translation>
-    </message>
-    <message>
-        <source>The server had said no, and the client went on.</source>
-        <translation>服务器拒绝了，客户端仍然继续。</translation>
-    </message>
-    <message>
         <source>The work took longer than the lease.</source>
         <translation>工作时间超过了租约。</translation>
-    </message>
-    <message>
-        <source>The client stood still past the end of its lease.</source>
-        <translation>客户端停顿，超过了租约的结束。</translation>
-    </message>
-    <message>
-        <source>The client trusted a clock that had jumped.</source>
-        <translation>客户端相信了跳变的时钟。</translation>
-    </message>
-    <message>
-        <source>A deletion that compared no token had ended the lock before.</source>
-        <translation>此前一次没有比较令牌的删除结束了锁。</translation>
-    </message>
-    <message>
-        <source>A renewal that compared no token kept the wrong lock alive.</source>
-        <translation>没有比较令牌的续租维持了错误的锁。</translation>
-    </message>
-    <message>
-        <source>The server restarted empty, or a replica without the lock took over from it.</source>
-        <translation>服务器重启后为空，或由没有该锁的副本接替。</translation>
-    </message>
-    <message>
-        <source>The lock was taken without a TTL: nothing ends it.</source>
-        <translation>加锁时没有 TTL：没有什么能结束它。</translation>
-    </message>
-    <message>
-        <source>The lock service gave the lock to both.</source>
-        <translation>锁服务把锁给了双方。</translation>
     </message>
     <message>
         <source>%1 s</source>
@@ -15541,27 +16535,107 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln deletions of another&apos;s lock</source>
+        <source>%Ln orphans</source>
+        <translation>
+            <numerusform>%Ln 个孤儿锁</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Foreign release</source>
+        <translation>删除了他人的锁</translation>
+    </message>
+    <message>
+        <source>Foreign renewal</source>
+        <translation>续了他人的锁</translation>
+    </message>
+    <message>
+        <source>Fencing token decreased</source>
+        <translation>防护令牌倒退</translation>
+    </message>
+    <message>
+        <source>Both clients were in mutually exclusive critical sections at the same time.</source>
+        <translation>两个客户端同时处于互斥的临界区内。</translation>
+    </message>
+    <message>
+        <source>The second client overwrote an update that it had not read.</source>
+        <translation>第二个客户端的写入覆盖了它没有读到的写入。</translation>
+    </message>
+    <message>
+        <source>The second client deleted a lock held by the first client.</source>
+        <translation>第二个客户端删除了第一个客户端持有的锁。</translation>
+    </message>
+    <message>
+        <source>The second client extended a lock that it no longer held.</source>
+        <translation>第二个客户端延长了已不属于它的锁。</translation>
+    </message>
+    <message>
+        <source>A fencing token was not greater than one issued earlier.</source>
+        <translation>出现了不大于此前的防护令牌。</translation>
+    </message>
+    <message>
+        <source>A lock without a holder did not expire with its lease.</source>
+        <translation>没有持有者的锁没有随租约过期。</translation>
+    </message>
+    <message>
+        <source>Deleted by another client</source>
+        <translation>被他人删除</translation>
+    </message>
+    <message>
+        <source>Renewed by another client</source>
+        <translation>为他人续期</translation>
+    </message>
+    <message>
+        <source>The cause could not be determined.</source>
+        <translation>本次运行不知道原因。</translation>
+    </message>
+    <message>
+        <source>The server refused the lock, but the client continued.</source>
+        <translation>服务器拒绝了，客户端仍然继续。</translation>
+    </message>
+    <message>
+        <source>The client was paused until after its lease expired.</source>
+        <translation>客户端停顿，超过了租约的过期。</translation>
+    </message>
+    <message>
+        <source>The client relied on a clock that had jumped.</source>
+        <translation>客户端相信了跳变的时钟。</translation>
+    </message>
+    <message>
+        <source>An earlier deletion removed the lock without checking the token.</source>
+        <translation>此前一次没有比较令牌的删除结束了锁。</translation>
+    </message>
+    <message>
+        <source>A renewal extended the wrong lock because it did not check the token.</source>
+        <translation>没有比较令牌的续期维持了错误的锁。</translation>
+    </message>
+    <message>
+        <source>The server restarted empty, or a replica without the lock was promoted.</source>
+        <translation>服务器重启后为空，或由没有该锁的副本接替。</translation>
+    </message>
+    <message>
+        <source>The lock was acquired without a TTL, so it never expires.</source>
+        <translation>加锁时没有 TTL：没有什么能过期它。</translation>
+    </message>
+    <message>
+        <source>The lock service granted the lock to both clients.</source>
+        <translation>锁服务把锁给了双方。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln deletions of another client&apos;s lock</source>
         <translation>
             <numerusform>%Ln 次删除他人的锁</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln renewals of another&apos;s lock</source>
+        <source>%Ln renewals of another client&apos;s lock</source>
         <translation>
             <numerusform>%Ln 次续他人的锁</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln fencing tokens that went back</source>
+        <source>%Ln fencing token regressions</source>
         <translation>
             <numerusform>%Ln 个倒退的防护令牌</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln orphans</source>
-        <translation>
-            <numerusform>%Ln 个孤儿锁</numerusform>
         </translation>
     </message>
 </context>
@@ -15592,28 +16666,12 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>比较(&amp;M)</translation>
     </message>
     <message>
-        <source>What the run is told</source>
-        <translation>运行的设置</translation>
-    </message>
-    <message>
         <source>Progress of the run</source>
         <translation>运行的进度</translation>
     </message>
     <message>
         <source>Start the run (Ctrl+Enter)</source>
         <translation>开始运行（Ctrl+Enter）</translation>
-    </message>
-    <message>
-        <source>End the load at once, undo every fault, and remove the keys (Ctrl+.)</source>
-        <translation>立即结束负载，撤销所有故障，删除键（Ctrl+.）</translation>
-    </message>
-    <message>
-        <source>Report for people (&amp;HTML)…</source>
-        <translation>给人看的报告（&amp;HTML）…</translation>
-    </message>
-    <message>
-        <source>Everything for programs (&amp;JSON)…</source>
-        <translation>给程序的全部数据（&amp;JSON）…</translation>
     </message>
     <message>
         <source>Export the report</source>
@@ -15628,59 +16686,83 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>JSON (*.json)</translation>
     </message>
     <message>
-        <source>The report was written.</source>
-        <translation>报告已写出。</translation>
+        <source>Open in the time&amp;line</source>
+        <translation>在时间线中查看(&amp;L)</translation>
     </message>
     <message>
-        <source>Look at it in the time &amp;line</source>
-        <translation>在时间线中查看(&amp;L)</translation>
+        <source>Run settings</source>
+        <translation>运行的设置</translation>
+    </message>
+    <message>
+        <source>Stop the load, undo all faults, and remove the keys (Ctrl+.)</source>
+        <translation>立即结束负载，撤销所有故障，删除键（Ctrl+.）</translation>
+    </message>
+    <message>
+        <source>Readable report (&amp;HTML)…</source>
+        <translation>给人看的报告（&amp;HTML）…</translation>
+    </message>
+    <message>
+        <source>Full data (&amp;JSON)…</source>
+        <translation>给程序的全部数据（&amp;JSON）…</translation>
+    </message>
+    <message>
+        <source>The report was exported.</source>
+        <translation>报告已写出。</translation>
     </message>
 </context>
 <context>
     <name>lockscope::Suspicions</name>
     <message>
-        <source>It was renewed every %1 and has stopped: the last renewal came %2 ago, renewals missing: %3. It ends by itself unless it is renewed again.</source>
-        <translation>它原本每 %1 续期一次，现已停止：上次续期在 %2前，缺少 %3 次。若不再续期，它会自行结束。</translation>
-    </message>
-    <message>
-        <source>Held for %1. Of %2 holds seen of %3, 99 in 100 were over within %4.</source>
-        <translation>已持有 %1。在见过的 %2 次 %3 持有中，百分之九十九在 %4 内结束。</translation>
-    </message>
-    <message>
-        <source>Its token names the connection %1 (%2), which the server listed last %3 ago and does not list any more.</source>
-        <translation>其令牌指明连接 %1（%2），服务器最后在 %3前列出过它，现已不再列出。</translation>
-    </message>
-    <message>
-        <source>Yet it was renewed %1 ago: something renews it, perhaps on another connection.</source>
-        <translation>但它在 %1前被续期：有什么在续期它，也许在另一个连接上。</translation>
-    </message>
-    <message>
-        <source>A program that reconnects under another name would look the same.</source>
-        <translation>以其他名称重新连接的程序看起来也是如此。</translation>
-    </message>
-    <message>
-        <source>It has no TTL: if its holder is dead, it stays for ever. Held for at least %1.</source>
-        <translation>没有 TTL：若持有者已死，它会永远存在。至少已持有 %1。</translation>
-    </message>
-    <message>
-        <source>It has no TTL: if its holder is dead, it stays for ever. Held for %1.</source>
-        <translation>没有 TTL：若持有者已死，它会永远存在。已持有 %1。</translation>
-    </message>
-    <message>
-        <source>no renewal was seen</source>
-        <translation>未见续期</translation>
-    </message>
-    <message>
         <source>, %1 missed</source>
         <translation>，缺 %1 次</translation>
     </message>
     <message>
-        <source>renewed %1 ago; too few times for a rhythm</source>
-        <translation>%1 前续期；次数太少，看不出节奏</translation>
-    </message>
-    <message>
         <source>renews every %1, last %2 ago</source>
         <translation>每 %1 续期一次，最近一次在 %2 前</translation>
+    </message>
+    <message>
+        <source>The lock has no TTL and never expires if its holder dies. Held for at least %1.</source>
+        <translation>此锁没有 TTL，持有者崩溃后永不过期。已持有至少 %1。</translation>
+    </message>
+    <message>
+        <source>The lock has no TTL and never expires if its holder dies. Held for at most %1.</source>
+        <translation>此锁没有 TTL，持有者崩溃后永不过期。已持有最多 %1。</translation>
+    </message>
+    <message>
+        <source>The lock has no TTL and never expires if its holder dies. Held for %1.</source>
+        <translation>此锁没有 TTL，持有者崩溃后永不过期。已持有 %1。</translation>
+    </message>
+    <message>
+        <source>The lock was renewed every %1, but renewals have stopped. Last renewal: %2 ago. Missed renewals: %3. The lock will expire unless it is renewed again.</source>
+        <translation>它原本每 %1 续期一次，现已停止：上次续期在 %2前，缺少 %3 次。若不再续期，它会自行结束。</translation>
+    </message>
+    <message>
+        <source>Held for %1 without a renewal. The lock expires in %2.</source>
+        <translation>已持有 %1，没有续期。锁将在 %2 后过期。</translation>
+    </message>
+    <message>
+        <source>Held for %1. Across %2 observed holds of %3, the p99 duration is %4.</source>
+        <translation>已持有 %1。在见过的 %2 次 %3 持有中，百分之九十九在 %4 内结束。</translation>
+    </message>
+    <message>
+        <source>The token refers to the connection %1 (%2), which was last seen %3 ago and is now gone.</source>
+        <translation>其令牌指明连接 %1（%2），服务器最后在 %3前列出过它，现已不再列出。</translation>
+    </message>
+    <message>
+        <source>However, the lock was renewed %1 ago, possibly from another connection.</source>
+        <translation>但它在 %1前被续期：有什么在续期它，也许在另一个连接上。</translation>
+    </message>
+    <message>
+        <source>A client that reconnects under a different name would look the same.</source>
+        <translation>以其他名称重新连接的程序看起来也是如此。</translation>
+    </message>
+    <message>
+        <source>no renewal observed</source>
+        <translation>未见续期</translation>
+    </message>
+    <message>
+        <source>renewed %1 ago; too few renewals to determine an interval</source>
+        <translation>%1 前续期；次数太少，看不出节奏</translation>
     </message>
 </context>
 <context>
@@ -15712,23 +16794,23 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>%1 不在表中。</translation>
     </message>
     <message>
-        <source>It has ended, or the filter hides it.</source>
-        <translation>它已结束，或被筛选隐藏。</translation>
-    </message>
-    <message>
         <source>A &amp;lock</source>
         <translation>锁（&amp;L）</translation>
     </message>
     <message>
-        <source>&amp;No lock</source>
+        <source>The lock was released, has expired, or is hidden by the filter.</source>
+        <translation>它已结束，或被筛选隐藏。</translation>
+    </message>
+    <message>
+        <source>&amp;Not a lock</source>
         <translation>不是锁（&amp;N）</translation>
     </message>
     <message>
-        <source>&amp;Forget what was said</source>
+        <source>&amp;Remove mark</source>
         <translation>忘记所作标记（&amp;F）</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln keys are taken for no locks from now on. Mark as › Forget what was said takes that back.</source>
+        <source>%Ln keys are no longer treated as locks. To undo this, choose Mark as › Remove mark.</source>
         <translation>
             <numerusform>从现在起 %Ln 个键不再视为锁。“标记为 › 忘记所说的”可撤销。</numerusform>
         </translation>
@@ -15773,16 +16855,8 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>指纹 %1</translation>
     </message>
     <message>
-        <source>The value is no token; it can only be released whatever holds it.</source>
-        <translation>该值不是令牌；只能不论由谁持有都释放。</translation>
-    </message>
-    <message>
         <source>Key:</source>
         <translation>键：</translation>
-    </message>
-    <message>
-        <source>Holder, as seen:</source>
-        <translation>看到的持有者：</translation>
     </message>
     <message>
         <source>Owner:</source>
@@ -15801,44 +16875,16 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>%1；看到的续期次数：%2</translation>
     </message>
     <message>
-        <source>Looking</source>
-        <translation>正在查看</translation>
-    </message>
-    <message>
-        <source>Asking the server who holds it now…</source>
-        <translation>正在询问服务器现在由谁持有…</translation>
-    </message>
-    <message>
-        <source>As you saw it</source>
-        <translation>与您所见一致</translation>
-    </message>
-    <message>
         <source>Still held with this token.</source>
         <translation>仍由此令牌持有。</translation>
-    </message>
-    <message>
-        <source>Held by %1 now; it will be released whatever holds it.</source>
-        <translation>现由 %1 持有；不论由谁持有都将释放。</translation>
-    </message>
-    <message>
-        <source>The holder changed since you looked: %1. It is not released unless you choose so.</source>
-        <translation>您查看之后持有者已变更：%1。除非您选择释放，否则不会释放它。</translation>
     </message>
     <message>
         <source>Gone</source>
         <translation>已消失</translation>
     </message>
     <message>
-        <source>The key is gone since you looked; there is nothing to release.</source>
-        <translation>您查看之后键已消失；没有可释放的锁。</translation>
-    </message>
-    <message>
         <source>Not read</source>
         <translation>未读取</translation>
-    </message>
-    <message>
-        <source>It could not be read, so it is not released: %1</source>
-        <translation>无法读取，因此不释放：%1</translation>
     </message>
     <message>
         <source>Done</source>
@@ -15851,30 +16897,6 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
     <message>
         <source>Not sent</source>
         <translation>未发送</translation>
-    </message>
-    <message>
-        <source>Only this holder:</source>
-        <translation>仅此持有者：</translation>
-    </message>
-    <message>
-        <source>Which of the holders</source>
-        <translation>哪一个持有者</translation>
-    </message>
-    <message>
-        <source>What has changed</source>
-        <translation>变化内容</translation>
-    </message>
-    <message>
-        <source>It has lost its TTL since you looked: it will never end by itself.</source>
-        <translation>自您查看后它失去了 TTL：它不会自行结束。</translation>
-    </message>
-    <message>
-        <source>It has got a TTL since you looked: it ends by itself.</source>
-        <translation>自您查看后它有了 TTL：它会自行结束。</translation>
-    </message>
-    <message>
-        <source>It was renewed since you looked: its holder, or something that renews for it, is alive.</source>
-        <translation>自您查看后它被续期：其持有者或代为续期者仍存活。</translation>
     </message>
     <message>
         <source>%1:</source>
@@ -15893,107 +16915,163 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>未确认</translation>
     </message>
     <message>
-        <source>The server has not answered for %1. Who holds it now is not known.</source>
-        <translation>服务器已有 %1 没有应答。无法得知现在由谁持有。</translation>
-    </message>
-    <message>
         <source>New holder</source>
         <translation>新持有者</translation>
     </message>
     <message>
-        <source>This holder came while you looked. It is the one that will be released.</source>
-        <translation>此持有者是在您查看期间出现的。将被释放的是它。</translation>
-    </message>
-    <message>
-        <source>over</source>
-        <translation>已结束</translation>
-    </message>
-    <message>
-        <source>Alive: it has renewed the lock since you looked.</source>
+        <source>The holder is alive: it renewed the lock after you selected it.</source>
         <translation>存活：自您查看以来它续期过。</translation>
     </message>
     <message>
-        <source>Look now</source>
+        <source>Check now</source>
         <translation>立即查看</translation>
     </message>
     <message>
-        <source>The answer was lost after the command was sent. It is not sent again. The lock is looked at as soon as the server answers.</source>
-        <translation>命令发出后，回答丢失了。不会再次发送。服务器一应答，就会查看该锁。</translation>
+        <source>Holders:</source>
+        <translation>持有者：</translation>
+    </message>
+    <message>
+        <source>Expected holder:</source>
+        <translation>看到的持有者：</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>变化内容</translation>
+    </message>
+    <message>
+        <source>The value is not a token. The lock can only be released without a token check.</source>
+        <translation>该值不是令牌；只能不论由谁持有都释放。</translation>
+    </message>
+    <message>
+        <source>The lock lost its TTL after you selected it. It will never expire.</source>
+        <translation>自您查看后它失去了 TTL：它不会自动过期。</translation>
+    </message>
+    <message>
+        <source>The lock was given a TTL after you selected it. It will expire automatically.</source>
+        <translation>自您查看后它有了 TTL：它会自动过期。</translation>
+    </message>
+    <message>
+        <source>The lock was renewed after you selected it. The holder or its watchdog is alive.</source>
+        <translation>选择之后此锁已续期：持有者或其看门狗仍在运行。</translation>
+    </message>
+    <message>
+        <source>expired</source>
+        <translation>已过期</translation>
+    </message>
+    <message>
+        <source>Checking</source>
+        <translation>正在查看</translation>
+    </message>
+    <message>
+        <source>Reading the current holder…</source>
+        <translation>正在询问服务器现在由谁持有…</translation>
+    </message>
+    <message>
+        <source>The server has not replied for %1. The current holder is unknown.</source>
+        <translation>服务器已有 %1 没有响应。无法得知现在由谁持有。</translation>
+    </message>
+    <message>
+        <source>Unchanged</source>
+        <translation>未变化</translation>
+    </message>
+    <message>
+        <source>This holder acquired the lock after you selected it. The release will apply to this holder.</source>
+        <translation>此持有者是在您查看期间出现的。将被释放的是它。</translation>
+    </message>
+    <message>
+        <source>The lock is still held.</source>
+        <translation>锁仍被持有。</translation>
+    </message>
+    <message>
+        <source>The key no longer exists. There is nothing to release.</source>
+        <translation>您查看之后键已消失；没有可释放的锁。</translation>
+    </message>
+    <message>
+        <source>The lock could not be read and will not be released: %1</source>
+        <translation>无法读取，因此不释放：%1</translation>
+    </message>
+    <message>
+        <source>The lock is now held by %1. It will be released regardless of the holder.</source>
+        <translation>现由 %1 持有；不论由谁持有都将释放。</translation>
+    </message>
+    <message>
+        <source>The holder changed after you selected the lock: %1. The lock is released only if you select the new holder.</source>
+        <translation>您查看之后持有者已变更：%1。除非您选择释放，否则不会释放它。</translation>
+    </message>
+    <message>
+        <source>The command was sent, but the reply was lost. The command is not retried. Lockscope checks the lock as soon as the server responds.</source>
+        <translation>命令发出后，回答丢失了。不会再次发送。服务器一响应，就会查看该锁。</translation>
     </message>
 </context>
 <context>
     <name>lockscope::TextFile</name>
     <message>
-        <source>a text ends in the line in which it begins</source>
-        <translation>文本必须在开始的那一行内结束</translation>
-    </message>
-    <message>
-        <source>JSON has no comments</source>
-        <translation>JSON 中不能有注释</translation>
-    </message>
-    <message>
-        <source>there is a comma too many</source>
-        <translation>多了一个逗号</translation>
-    </message>
-    <message>
-        <source>texts stand in straight double quotes</source>
-        <translation>文本应放在直双引号中</translation>
-    </message>
-    <message>
-        <source>it is a folder</source>
-        <translation>它是文件夹</translation>
-    </message>
-    <message>
-        <source>it is larger than %1 KiB</source>
-        <translation>它大于 %1 KiB</translation>
-    </message>
-    <message>
-        <source>the byte 0x%1, which is no UTF-8</source>
-        <translation>字节 0x%1，它不是 UTF-8</translation>
-    </message>
-    <message>
-        <source>there is something that nobody sees: %1</source>
-        <translation>存在看不见的内容：%1</translation>
-    </message>
-    <message>
-        <source>the curly quote %1 is taken for a part of the name: take it away</source>
-        <translation>弯引号 %1 会被当作名称的一部分：请去掉它</translation>
-    </message>
-    <message>
-        <source>the sign %1 at its end is taken for a part of the name: take it away, or write \%1 where it belongs there</source>
-        <translation>末尾的字符 %1 会被当作名称的一部分：请去掉它，若它属于名称则写作 \%1</translation>
-    </message>
-    <message>
-        <source>the blank at its end is taken for a part of the name</source>
-        <translation>末尾的空格会被当作名称的一部分</translation>
-    </message>
-    <message>
         <source>line %1, column %2: %3</source>
         <translation>第 %1 行，第 %2 列：%3</translation>
     </message>
     <message>
-        <source>there is nothing in it</source>
+        <source>the full-width character %1 (%2) does not match the ASCII character %3</source>
+        <translation>全角字符 %1（%2）不匹配 ASCII 字符 %3</translation>
+    </message>
+    <message>
+        <source>%1 is written with a decomposed accent (%2) and does not match the usual form (%3)</source>
+        <translation>%1 使用了分解形式的重音符（%2），不匹配常用形式（%3）</translation>
+    </message>
+    <message>
+        <source>the file is empty</source>
         <translation>里面没有内容</translation>
     </message>
     <message>
-        <source>the ` of a chat or a page does not belong to it</source>
+        <source>a string must end on the line where it begins</source>
+        <translation>文本必须在开始的那一行内结束</translation>
+    </message>
+    <message>
+        <source>JSON does not allow comments</source>
+        <translation>JSON 中不能有注释</translation>
+    </message>
+    <message>
+        <source>there is an extra comma</source>
+        <translation>多了一个逗号</translation>
+    </message>
+    <message>
+        <source>remove the backtick (`), which may have been copied from a chat or web page</source>
         <translation>来自聊天或网页的 ` 不属于这里</translation>
+    </message>
+    <message>
+        <source>strings must be enclosed in straight double quotes</source>
+        <translation>文本应放在直双引号中</translation>
+    </message>
+    <message>
+        <source>the path is a folder</source>
+        <translation>它是文件夹</translation>
+    </message>
+    <message>
+        <source>the file is larger than %1 KiB</source>
+        <translation>它大于 %1 KiB</translation>
+    </message>
+    <message>
+        <source>the byte 0x%1, which is not valid UTF-8</source>
+        <translation>字节 0x%1，它不是 UTF-8</translation>
+    </message>
+    <message>
+        <source>it contains an invisible character: %1</source>
+        <translation>存在看不见的内容：%1</translation>
+    </message>
+    <message>
+        <source>the curly quote %1 is treated as part of the name: remove it</source>
+        <translation>弯引号 %1 会被当作名称的一部分：请去掉它</translation>
+    </message>
+    <message>
+        <source>the trailing %1 is treated as part of the name: remove it, or write \%1 if it is intended</source>
+        <translation>末尾的字符 %1 会被当作名称的一部分：请去掉它，若它属于名称则写作 \%1</translation>
+    </message>
+    <message>
+        <source>the trailing space is treated as part of the name</source>
+        <translation>末尾的空格会被当作名称的一部分</translation>
     </message>
 </context>
 <context>
     <name>lockscope::Timeline</name>
-    <message>
-        <source>Time line</source>
-        <translation>时间线</translation>
-    </message>
-    <message>
-        <source>Show who held what, lock by lock</source>
-        <translation>显示谁持有过什么，逐个锁</translation>
-    </message>
-    <message>
-        <source>Fold the lanes away</source>
-        <translation>收起各条泳道</translation>
-    </message>
     <message>
         <source>by lock</source>
         <translation>按锁</translation>
@@ -16001,26 +17079,6 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
     <message>
         <source>by holder</source>
         <translation>按持有者</translation>
-    </message>
-    <message>
-        <source>A lane for each holder instead</source>
-        <translation>改为每个持有者一条泳道</translation>
-    </message>
-    <message>
-        <source>A lane for each lock instead</source>
-        <translation>改为每个锁一条泳道</translation>
-    </message>
-    <message>
-        <source>nobody named</source>
-        <translation>未指名</translation>
-    </message>
-    <message>
-        <source>The past is shown: %1</source>
-        <translation>显示的是过去：%1</translation>
-    </message>
-    <message>
-        <source>The present is shown</source>
-        <translation>显示的是现在</translation>
     </message>
     <message>
         <source>visible: %1 to %2</source>
@@ -16031,18 +17089,547 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>%1，自 %3 起持有 %2：%4</translation>
     </message>
     <message>
-        <source>Possibly held: nothing is known of a part of that time.</source>
+        <source>master: %1</source>
+        <translation>主节点：%1</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>时间线</translation>
+    </message>
+    <message>
+        <source>Show the holders of each lock over time</source>
+        <translation>显示谁持有过什么，逐个锁</translation>
+    </message>
+    <message>
+        <source>Collapse the lanes</source>
+        <translation>收起各条泳道</translation>
+    </message>
+    <message>
+        <source>Switch to one lane per holder</source>
+        <translation>改为每个持有者一条泳道</translation>
+    </message>
+    <message>
+        <source>Switch to one lane per lock</source>
+        <translation>改为每个锁一条泳道</translation>
+    </message>
+    <message>
+        <source>unknown holder</source>
+        <translation>未指名</translation>
+    </message>
+    <message>
+        <source>Showing history: %1</source>
+        <translation>显示的是过去：%1</translation>
+    </message>
+    <message>
+        <source>Showing the live view</source>
+        <translation>显示的是现在</translation>
+    </message>
+    <message>
+        <source>Possibly held: part of this period was not recorded.</source>
         <translation>可能被持有：那段时间有一部分未知。</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln waited at most</source>
+        <source>up to %Ln waiting</source>
         <translation>
             <numerusform>最多 %Ln 个在等待</numerusform>
         </translation>
     </message>
+</context>
+<context>
+    <name>lockscope::Trace</name>
     <message>
-        <source>master: %1</source>
-        <translation>主节点：%1</translation>
+        <source>the capture contains no commands</source>
+        <translation>捕获内容中没有命令</translation>
+    </message>
+    <message>
+        <source>the file is compressed; decompress it and pipe the text to --in -</source>
+        <translation>文件已压缩；请解压后通过管道传给 --in -</translation>
+    </message>
+    <message>
+        <source>the file is UTF-16; convert it with: iconv -f UTF-16 -t UTF-8</source>
+        <translation>文件为 UTF-16；请这样转换：iconv -f UTF-16 -t UTF-8</translation>
+    </message>
+    <message>
+        <source>the file contains a Redis error, so the server refused MONITOR</source>
+        <translation>文件包含 Redis 错误，说明服务器拒绝了 MONITOR</translation>
+    </message>
+    <message>
+        <source>the capture is truncated before the end of its first command</source>
+        <translation>捕获内容在第一条命令结束之前被截断</translation>
+    </message>
+    <message>
+        <source>the file is not MONITOR output; create a capture with: redis-cli MONITOR &gt; FILE</source>
+        <translation>文件不是 MONITOR 输出；请这样创建捕获：redis-cli MONITOR &gt; FILE</translation>
+    </message>
+    <message>
+        <source>standard input</source>
+        <translation>标准输入</translation>
+    </message>
+    <message>
+        <source>The analysis was canceled before the end of the capture.</source>
+        <translation>分析在到达捕获末尾之前被取消。</translation>
+    </message>
+    <message>
+        <source>The capture is truncated: its last line is incomplete and was ignored.</source>
+        <translation>捕获内容被截断：最后一行不完整，已忽略。</translation>
+    </message>
+    <message>
+        <source>Lines skipped because they are not MONITOR output: %1.</source>
+        <translation>因不是 MONITOR 输出而跳过的行：%1。</translation>
+    </message>
+    <message>
+        <source>Locks that no client used during the trace may be missing from the report.</source>
+        <translation>追踪期间没有客户端使用的锁可能不在报告中。</translation>
+    </message>
+    <message>
+        <source>a trace requires the operator&apos;s consent</source>
+        <translation>追踪需要操作者同意</translation>
+    </message>
+    <message>
+        <source>a trace can last at most 5 minutes</source>
+        <translation>追踪最长 5 分钟</translation>
+    </message>
+    <message>
+        <source>another trace is running</source>
+        <translation>已有追踪正在运行</translation>
+    </message>
+    <message>
+        <source>Deadlock</source>
+        <translation>死锁</translation>
+    </message>
+    <message>
+        <source>Release of another client&apos;s lock</source>
+        <translation>释放了其他客户端的锁</translation>
+    </message>
+    <message>
+        <source>Work outlasts the TTL</source>
+        <translation>工作时长超过 TTL</translation>
+    </message>
+    <message>
+        <source>Non-atomic release</source>
+        <translation>非原子释放</translation>
+    </message>
+    <message>
+        <source>Non-atomic acquire</source>
+        <translation>非原子获取</translation>
+    </message>
+    <message>
+        <source>Busy retry</source>
+        <translation>忙等重试</translation>
+    </message>
+    <message>
+        <source>Silent holder</source>
+        <translation>静默的持有者</translation>
+    </message>
+    <message>
+        <source>Contention</source>
+        <translation>争用</translation>
+    </message>
+    <message>
+        <source>thread %1</source>
+        <translation>线程 %1</translation>
+    </message>
+    <message>
+        <source>Unix socket client</source>
+        <translation>Unix 套接字客户端</translation>
+    </message>
+    <message>
+        <source>line %1 is not an IP address followed by a name, such as: 10.0.3.7 billing-1</source>
+        <translation>第 %1 行不是“IP 地址 名称”的格式，例如：10.0.3.7 billing-1</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Lockscope trace</source>
+        <translation>Lockscope 追踪</translation>
+    </message>
+    <message>
+        <source>The report is incomplete. %1</source>
+        <translation>报告不完整。%1</translation>
+    </message>
+    <message>
+        <source>Findings</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>Blocking tree</source>
+        <translation>阻塞树</translation>
+    </message>
+    <message>
+        <source>%1: the load is unknown (%2)</source>
+        <translation>%1：负载未知（%2）</translation>
+    </message>
+    <message>
+        <source>INFO does not report it</source>
+        <translation>INFO 未报告</translation>
+    </message>
+    <message>
+        <source>%1 commands/s</source>
+        <translation>%1 条命令/秒</translation>
+    </message>
+    <message>
+        <source>%1/s incoming</source>
+        <translation>入站 %1/秒</translation>
+    </message>
+    <message>
+        <source>CPU %1%</source>
+        <translation>CPU %1%</translation>
+    </message>
+    <message>
+        <source>free memory unknown</source>
+        <translation>可用内存未知</translation>
+    </message>
+    <message>
+        <source>%1 of memory free below maxmemory (%2)</source>
+        <translation>距 maxmemory（%2）还有 %1 可用内存</translation>
+    </message>
+    <message>
+        <source>at most %1 of memory free (no maxmemory)</source>
+        <translation>可用内存最多 %1（未设置 maxmemory）</translation>
+    </message>
+    <message>
+        <source>db %1</source>
+        <translation>库 %1</translation>
+    </message>
+    <message>
+        <source>held for %1</source>
+        <translation>已持有 %1</translation>
+    </message>
+    <message>
+        <source>held for at least %1</source>
+        <translation>已持有至少 %1</translation>
+    </message>
+    <message>
+        <source>TTL %1</source>
+        <translation>TTL %1</translation>
+    </message>
+    <message>
+        <source>no TTL</source>
+        <translation>无 TTL</translation>
+    </message>
+    <message>
+        <source>state unknown</source>
+        <translation>状态未知</translation>
+    </message>
+    <message>
+        <source>free</source>
+        <translation>空闲</translation>
+    </message>
+    <message>
+        <source>held</source>
+        <translation>持有此锁</translation>
+    </message>
+    <message>
+        <source>idle for %1 before the trace</source>
+        <translation>追踪前已空闲 %1</translation>
+    </message>
+    <message>
+        <source>acquisitions: %1</source>
+        <translation>获取次数：%1</translation>
+    </message>
+    <message>
+        <source>renewals: %1</source>
+        <translation>续期次数：%1</translation>
+    </message>
+    <message>
+        <source>subscribed or queued: %1</source>
+        <translation>已订阅或排队：%1</translation>
+    </message>
+    <message>
+        <source>holder %1</source>
+        <translation>持有者 %1</translation>
+    </message>
+    <message>
+        <source>probable holder %1</source>
+        <translation>可能的持有者 %1</translation>
+    </message>
+    <message>
+        <source>renewed %1 ago</source>
+        <translation>%1 前续期</translation>
+    </message>
+    <message>
+        <source>last active %1 ago</source>
+        <translation>%1 前最后活动</translation>
+    </message>
+    <message>
+        <source>connection closed</source>
+        <translation>连接已关闭</translation>
+    </message>
+    <message>
+        <source>attempts: %1</source>
+        <translation>尝试次数：%1</translation>
+    </message>
+    <message>
+        <source>blocked</source>
+        <translation>阻塞中</translation>
+    </message>
+    <message>
+        <source>subscribed</source>
+        <translation>已订阅</translation>
+    </message>
+    <message>
+        <source>waiter %1, waiting for at least %2, %3</source>
+        <translation>等待者 %1，已等待至少 %2，%3</translation>
+    </message>
+    <message>
+        <source>waiters in total: %1</source>
+        <translation>等待者总数：%1</translation>
+    </message>
+    <message>
+        <source>Additional locks: %1. The JSON output lists all of them.</source>
+        <translation>其他锁：%1。JSON 输出会列出全部。</translation>
+    </message>
+    <message>
+        <source>The trace runs MONITOR for %1. MONITOR slows the server down and sends every command to this machine. Lockscope keeps lock keys and client addresses, and discards all values.</source>
+        <translation>追踪将运行 MONITOR %1。MONITOR 会拖慢服务器，并将每条命令发送到本机。Lockscope 只保留锁的键和客户端地址，丢弃所有值。</translation>
+    </message>
+    <message>
+        <source>If this machine freezes or loses its network connection, the server may keep buffering the output.</source>
+        <translation>如果本机卡死或网络中断，服务器可能会持续缓冲输出。</translation>
+    </message>
+    <message>
+        <source>MONITOR did not run. Locks: %1.</source>
+        <translation>MONITOR 未运行。锁：%1。</translation>
+    </message>
+    <message>
+        <source>Traced for %1. Commands: %2. Locks: %3. Problems: %4.</source>
+        <translation>已追踪 %1。命令：%2。锁：%3。问题：%4。</translation>
+    </message>
+    <message>
+        <source>info</source>
+        <translation>提示</translation>
+    </message>
+    <message>
+        <source>warning</source>
+        <translation>警告</translation>
+    </message>
+    <message>
+        <source>critical</source>
+        <translation>严重</translation>
+    </message>
+    <message>
+        <source>observed</source>
+        <translation>已观察到</translation>
+    </message>
+    <message>
+        <source>probable</source>
+        <translation>可能</translation>
+    </message>
+    <message>
+        <source>Occurrences</source>
+        <translation>次数</translation>
+    </message>
+    <message>
+        <source>Keys</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>Clients</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Victims</source>
+        <translation>受影响者</translation>
+    </message>
+    <message>
+        <source>Fix</source>
+        <translation>修复</translation>
+    </message>
+    <message>
+        <source>%1  closes the cycle</source>
+        <translation>%1  形成环路</translation>
+    </message>
+    <message>
+        <source>holder unknown</source>
+        <translation>持有者未知</translation>
+    </message>
+    <message>
+        <source>No locks were observed.</source>
+        <translation>未观察到锁。</translation>
+    </message>
+    <message>
+        <source>Clients blocked since before the trace: %1. Redis does not report which key they wait for.</source>
+        <translation>追踪开始前就已阻塞的客户端：%1。Redis 不报告它们在等待哪个键。</translation>
+    </message>
+    <message>
+        <source>All clients on a Unix socket share one address, so they can be distinguished only by their tokens.</source>
+        <translation>Unix 套接字上的所有客户端共用一个地址，因此只能通过令牌区分。</translation>
+    </message>
+    <message>
+        <source>Locks omitted to limit memory use: %1. Contended locks and locks with findings were kept first.</source>
+        <translation>为限制内存使用而省略的锁：%1。优先保留有竞争和有发现的锁。</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 毫秒</translation>
+    </message>
+    <message>
+        <source>Restart one of these clients or force-release one of the locks. To prevent the deadlock, acquire locks in one fixed order and limit the wait time.</source>
+        <translation>请重启其中一个客户端，或强制释放其中一把锁。为避免死锁，请按固定顺序获取锁，并限制等待时间。</translation>
+    </message>
+    <message>
+        <source>Give each acquisition a unique token, and release the lock only after acquiring it, with a script that compares the token before it deletes the key.</source>
+        <translation>请为每次获取使用唯一令牌，只在获取成功后释放，并使用先比较令牌再删除键的脚本。</translation>
+    </message>
+    <message>
+        <source>Set a TTL longer than the slowest run, or renew the lock during the work. Use a fencing token if overlapping work can corrupt data.</source>
+        <translation>请将 TTL 设得比最慢的一次运行更长，或在工作期间续期（看门狗）。若重叠的工作会破坏数据，请使用防护令牌。</translation>
+    </message>
+    <message>
+        <source>Compare and delete in one step: use a Lua script, DELEX IFEQ (Redis 8.4) or DELIFEQ (Valkey 9).</source>
+        <translation>请在一步之内比较并删除：使用 Lua 脚本、DELEX IFEQ（Redis 8.4）或 DELIFEQ（Valkey 9）。</translation>
+    </message>
+    <message>
+        <source>Acquire the lock with one command: SET key token NX PX milliseconds.</source>
+        <translation>请用一条命令获取锁：SET key token NX PX milliseconds。</translation>
+    </message>
+    <message>
+        <source>Wait at least 10 ms between attempts, with exponential backoff and jitter.</source>
+        <translation>两次尝试之间至少等待 10 ms，并使用指数退避和抖动。</translation>
+    </message>
+    <message>
+        <source>Check whether the holder is still running before you force-release the lock. A longer trace can catch a holder that renews rarely.</source>
+        <translation>强制释放锁之前，请检查持有者是否仍在运行。更长的追踪可以发现很少续期的持有者。</translation>
+    </message>
+    <message>
+        <source>If the waits are too long, shorten the critical section or use finer-grained locks.</source>
+        <translation>如果等待过久，请缩短临界区或使用粒度更细的锁。</translation>
+    </message>
+    <message>
+        <source>%1 deleted %2, which %3 had acquired. The application may hand this lock over on purpose, as job queues do.</source>
+        <translation>%1 删除了 %3 获取的 %2。应用可能是有意移交此锁，例如作业队列。</translation>
+    </message>
+    <message>
+        <source>%1 deleted %2 without an atomic token check while %3 held it.</source>
+        <translation>在 %3 持有期间，%1 未经原子的令牌检查就删除了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 tried to renew or release %2 up to %3 after its TTL had expired.</source>
+        <translation>%1 在 %2 的 TTL 过期后最长 %3 才尝试续期或释放。</translation>
+    </message>
+    <message>
+        <source>%1 acquired the lock in the meantime.</source>
+        <translation>其间 %1 获取了锁。</translation>
+    </message>
+    <message>
+        <source>%1 sent GET and then DEL for %2, up to %3 apart. If the lock expires in between, the DEL removes the next holder&apos;s lock.</source>
+        <translation>%1 对 %2 先发送 GET 再发送 DEL，间隔最长 %3。如果锁在其间过期，DEL 会删除下一个持有者的锁。</translation>
+    </message>
+    <message>
+        <source>%1 acquired %2 without a TTL and set the TTL with a second command. If the client crashes in between, the lock never expires.</source>
+        <translation>%1 获取 %2 时未设置 TTL，而是用第二条命令设置。如果客户端在其间崩溃，锁将永不过期。</translation>
+    </message>
+    <message>
+        <source>%1 retried %2 about %3 times per second.</source>
+        <translation>%1 每秒重试 %2 约 %3 次。</translation>
+    </message>
+    <message>
+        <source>%1 holds %2 and waits for %3.</source>
+        <translation>%1 持有 %2，并等待 %3。</translation>
+    </message>
+    <message>
+        <source>The cycle has lasted for at least %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These addresses may be shared by several threads, so the cycle does not prove a deadlock. Take thread dumps of the clients to confirm it.</source>
+        <translation>这些地址可能由多个线程共用，因此环路不能证明存在死锁。请获取客户端的线程转储来确认。</translation>
+    </message>
+    <message>
+        <source>Clients wait for %1, and its holder has not used the lock for at least %2. The holder may be dead, stopped, or working without renewing.</source>
+        <translation>有客户端在等待 %1，而其持有者至少 %2 没有使用该锁。持有者可能已崩溃、已暂停，或在不续期的情况下工作。</translation>
+    </message>
+    <message>
+        <source>If the holder uses the same TTL as the waiters, it last set the TTL %1 ago.</source>
+        <translation>如果持有者使用与等待者相同的 TTL，则其最后一次设置 TTL 是在 %1 前。</translation>
+    </message>
+    <message>
+        <source>Clients competed for %1. Failed attempts: %2. Acquisitions: %3. Still waiting: %4.</source>
+        <translation>客户端竞争 %1。失败的尝试：%2。获取次数：%3。仍在等待：%4。</translation>
+    </message>
+    <message>
+        <source>%1 already uses %2% of a CPU core, and MONITOR adds to that.</source>
+        <translation>%1 已占用一个 CPU 核心的 %2%，MONITOR 会进一步增加负载。</translation>
+    </message>
+    <message>
+        <source>%1 receives %2 commands per second (%3 per second). MONITOR could saturate its CPU.</source>
+        <translation>%1 每秒收到 %2 条命令（每秒 %3）。MONITOR 可能使其 CPU 饱和。</translation>
+    </message>
+    <message>
+        <source>%1 has %2 of free memory, but a stalled trace could make it buffer %3. The server would then evict keys, including locks, or reject writes.</source>
+        <translation>%1 有 %2 可用内存，但停滞的追踪可能使其缓冲 %3。届时服务器会淘汰键（包括锁）或拒绝写入。</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::TraceRun</name>
+    <message>
+        <source>The server did not reply to MONITOR.</source>
+        <translation>服务器未响应 MONITOR。</translation>
+    </message>
+    <message>
+        <source>%1 was not traced: %2</source>
+        <translation>未追踪 %1：%2</translation>
+    </message>
+    <message>
+        <source>MONITOR was not started because the server&apos;s load could not be read with INFO. A trace requires the ACL permissions +monitor, +info and +client|list. To skip the load check, force the trace.</source>
+        <translation>未启动 MONITOR，因为无法通过 INFO 读取服务器负载。追踪需要 ACL 权限 +monitor、+info 和 +client|list。要跳过负载检查，请强制追踪。</translation>
+    </message>
+    <message>
+        <source>The trace reached its size limit of %1.</source>
+        <translation>追踪达到了 %1 的大小上限。</translation>
+    </message>
+    <message>
+        <source>The Redis user lacks the ACL permission +monitor. An administrator can grant it with: ACL SETUSER %1 +monitor +info +client|list</source>
+        <translation>该 Redis 用户缺少 ACL 权限 +monitor。管理员可以这样授予：ACL SETUSER %1 +monitor +info +client|list</translation>
+    </message>
+    <message>
+        <source>The server does not accept MONITOR (%1). Managed services and proxies may disable it.</source>
+        <translation>服务器不接受 MONITOR（%1）。托管服务和代理可能会禁用它。</translation>
+    </message>
+    <message>
+        <source>Without MONITOR, the report is based only on idle times and CLIENT LIST. Polling waiters and locking bugs cannot be detected.</source>
+        <translation>没有 MONITOR 时，报告仅基于空闲时间和 CLIENT LIST。无法检测轮询的等待者和加锁缺陷。</translation>
+    </message>
+    <message>
+        <source>Lockscope disconnected before being suspended, so that the server does not buffer MONITOR output.</source>
+        <translation>Lockscope 在挂起前已断开连接，以免服务器缓冲 MONITOR 输出。</translation>
+    </message>
+    <message>
+        <source>The trace was canceled.</source>
+        <translation>追踪已取消。</translation>
+    </message>
+    <message>
+        <source>Missing ACL permissions that limit this report: %1</source>
+        <translation>使此报告受限的缺失 ACL 权限：%1</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::TypedMoment</name>
+    <message>
+        <source>expected a time such as 03:12, &apos;yesterday 03:12&apos;, 2h, 7d, 2026-03-01 or 2026-03-01T12:00:00Z</source>
+        <translation>需要一个时间：03:12、&apos;yesterday 03:12&apos;、2h、7d、2026-03-01 或 2026-03-01T12:00:00Z</translation>
+    </message>
+    <message>
+        <source>unknown time zone %1</source>
+        <translation>未知的时区 %1</translation>
+    </message>
+    <message>
+        <source>the date is ambiguous. Write %1 or %2</source>
+        <translation>日期有歧义。请写成 %1 或 %2</translation>
+    </message>
+    <message>
+        <source>the time zone %1 is ambiguous or unknown. Write its offset, such as +0800</source>
+        <translation>时区 %1 有歧义或未知。请写出其偏移量，例如 +0800</translation>
+    </message>
+    <message>
+        <source>this time does not exist, because the clocks were set forward</source>
+        <translation>此时间不存在，因为时钟曾向前调整</translation>
+    </message>
+    <message>
+        <source>this time is ambiguous, because the clocks were set back. Write %1 or %2</source>
+        <translation>此时间有歧义，因为时钟曾向后调整。请写成 %1 或 %2</translation>
     </message>
 </context>
 <context>
@@ -16062,12 +17649,21 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>已强制释放：%1。</translation>
     </message>
     <message>
-        <source>It can be put back from the audit log while its key is free and its lease would still run.</source>
-        <translation>只要键空闲且租约尚未到期，就可以从审计日志中放回。</translation>
+        <source>You can undo this from the audit log, unless the lock has been acquired again or its TTL has elapsed.</source>
+        <translation>可以从审计日志撤销此操作，除非锁已被再次获取或其 TTL 已过。</translation>
     </message>
     <message>
-        <source>They can be put back one by one from the audit log, each while its key is free and its lease would still run.</source>
-        <translation>可以从审计日志中逐个放回：各自仅当键空闲且原租约仍未到期时。</translation>
+        <source>You can restore each lock from the audit log, unless it has been acquired again or its TTL has elapsed.</source>
+        <translation>可以从审计日志逐一恢复这些锁，除非锁已被再次获取或其 TTL 已过。</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::UnknownAge</name>
+    <message numerus="yes">
+        <source>%n more locks have an unknown age and may also match.</source>
+        <translation>
+            <numerusform>另有 %n 把锁的持有时长未知，也可能匹配。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -16089,10 +17685,6 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>文本形式的值</translation>
     </message>
     <message>
-        <source>Value in hexadecimal digits</source>
-        <translation>十六进制的值</translation>
-    </message>
-    <message>
         <source>&amp;Text</source>
         <translation>文本(&amp;T)</translation>
     </message>
@@ -16103,10 +17695,6 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
     <message>
         <source>Elements</source>
         <translation>元素</translation>
-    </message>
-    <message>
-        <source>Shown part</source>
-        <translation>显示的部分</translation>
     </message>
     <message>
         <source>&amp;Fetch the first part</source>
@@ -16133,36 +17721,8 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>关闭</translation>
     </message>
     <message>
-        <source>The part before this one</source>
-        <translation>前一部分</translation>
-    </message>
-    <message>
-        <source>The part after this one</source>
-        <translation>后一部分</translation>
-    </message>
-    <message>
-        <source>Copy the shown part, or the selected elements</source>
-        <translation>复制显示的部分或所选元素</translation>
-    </message>
-    <message>
-        <source>Asking for its size…</source>
-        <translation>正在询问大小…</translation>
-    </message>
-    <message>
         <source>Values of this type cannot be shown here.</source>
         <translation>此类型的值无法在此显示。</translation>
-    </message>
-    <message>
-        <source>There is no such key.</source>
-        <translation>没有这个键。</translation>
-    </message>
-    <message>
-        <source>The server does not tell how large it is. Nothing was fetched.</source>
-        <translation>服务器没有说明它有多大。未获取任何内容。</translation>
-    </message>
-    <message>
-        <source>This is large: %1. Nothing was fetched.</source>
-        <translation>此值很大：%1。未获取任何内容。</translation>
     </message>
     <message>
         <source>Index</source>
@@ -16189,20 +17749,12 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>分值</translation>
     </message>
     <message>
-        <source>Longer parts of elements than %1 are left out.</source>
-        <translation>元素中超过 %1 的部分已省略。</translation>
-    </message>
-    <message>
         <source>%1, %2 bytes</source>
         <translation>%1，%2 字节</translation>
     </message>
     <message>
         <source>%1, elements: %2</source>
         <translation>%1，元素：%2</translation>
-    </message>
-    <message>
-        <source>%1 of the server&apos;s memory</source>
-        <translation>占服务器内存 %1</translation>
     </message>
     <message>
         <source>no TTL</source>
@@ -16219,6 +17771,50 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
     <message>
         <source>%1 of %2 elements</source>
         <translation>%1 / %2 个元素</translation>
+    </message>
+    <message>
+        <source>Value in hexadecimal</source>
+        <translation>十六进制的值</translation>
+    </message>
+    <message>
+        <source>Displayed range</source>
+        <translation>显示的部分</translation>
+    </message>
+    <message>
+        <source>Previous part</source>
+        <translation>前一部分</translation>
+    </message>
+    <message>
+        <source>Next part</source>
+        <translation>后一部分</translation>
+    </message>
+    <message>
+        <source>Copy the displayed part or the selected elements</source>
+        <translation>复制显示的部分或所选元素</translation>
+    </message>
+    <message>
+        <source>Checking the size…</source>
+        <translation>正在询问大小…</translation>
+    </message>
+    <message>
+        <source>The key does not exist.</source>
+        <translation>没有这个键。</translation>
+    </message>
+    <message>
+        <source>The server did not report the size, so the value was not fetched.</source>
+        <translation>服务器没有说明它有多大。未获取任何内容。</translation>
+    </message>
+    <message>
+        <source>The value is large (%1) and was not fetched.</source>
+        <translation>此值很大：%1。未获取任何内容。</translation>
+    </message>
+    <message>
+        <source>Elements longer than %1 are truncated.</source>
+        <translation>元素中超过 %1 的部分已省略。</translation>
+    </message>
+    <message>
+        <source>%1 of server memory</source>
+        <translation>占服务器内存 %1</translation>
     </message>
 </context>
 <context>
@@ -16244,14 +17840,6 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>保存视图</translation>
     </message>
     <message>
-        <source>&amp;Name for this filter, order and choice of columns:</source>
-        <translation>此筛选、排序和列选择的名称(&amp;N)：</translation>
-    </message>
-    <message>
-        <source>Replaces the view of this name.</source>
-        <translation>将替换同名视图。</translation>
-    </message>
-    <message>
         <source>There are too many saved views; delete one first.</source>
         <translation>已保存的视图过多，请先删除一个。</translation>
     </message>
@@ -16272,20 +17860,24 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>删除(&amp;D)</translation>
     </message>
     <message>
-        <source>Give the selected view another name (F2)</source>
+        <source>&amp;Name for this filter, sort order and set of columns:</source>
+        <translation>此筛选、排序和列选择的名称(&amp;N)：</translation>
+    </message>
+    <message>
+        <source>Replaces the existing view with this name.</source>
+        <translation>将替换同名视图。</translation>
+    </message>
+    <message>
+        <source>Rename the selected view (F2)</source>
         <translation>为所选视图改名 (F2)</translation>
     </message>
     <message>
-        <source>Forget the selected view</source>
+        <source>Delete the selected view</source>
         <translation>删除所选视图</translation>
     </message>
 </context>
 <context>
     <name>lockscope::ViolationDetails</name>
-    <message>
-        <source>The chosen violation</source>
-        <translation>选中的破坏</translation>
-    </message>
     <message>
         <source>Client</source>
         <translation>客户端</translation>
@@ -16295,16 +17887,8 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>令牌</translation>
     </message>
     <message>
-        <source>Asked</source>
-        <translation>请求</translation>
-    </message>
-    <message>
         <source>Entered</source>
         <translation>进入</translation>
-    </message>
-    <message>
-        <source>Lease ended</source>
-        <translation>租约结束</translation>
     </message>
     <message>
         <source>Left</source>
@@ -16323,28 +17907,36 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>永不</translation>
     </message>
     <message>
-        <source>Choose a violation to see it on the lanes.</source>
-        <translation>选择一个破坏，在泳道上查看。</translation>
-    </message>
-    <message>
         <source>Cause: %1</source>
         <translation>原因：%1</translation>
     </message>
     <message>
-        <source>Client %1 had deleted it.</source>
+        <source>Selected violation</source>
+        <translation>选中的破坏</translation>
+    </message>
+    <message>
+        <source>Requested</source>
+        <translation>请求</translation>
+    </message>
+    <message>
+        <source>Lease expired</source>
+        <translation>租约过期</translation>
+    </message>
+    <message>
+        <source>Select a violation to show it on the lanes.</source>
+        <translation>选择一个破坏，在泳道上查看。</translation>
+    </message>
+    <message>
+        <source>Client %1 had deleted the lock.</source>
         <translation>客户端 %1 删除了它。</translation>
     </message>
     <message>
-        <source>It lasted %1.</source>
+        <source>The violation lasted %1.</source>
         <translation>持续了 %1。</translation>
     </message>
 </context>
 <context>
     <name>lockscope::ViolationModel</name>
-    <message>
-        <source>Time</source>
-        <translation>时间</translation>
-    </message>
     <message>
         <source>Violation</source>
         <translation>破坏</translation>
@@ -16361,52 +17953,72 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <source>Key</source>
         <translation>键</translation>
     </message>
+    <message>
+        <source>Duration</source>
+        <translation>时间</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Waiters</name>
-    <message>
-        <source>Waiters ask again and again; only one waiting writer leaves its mark in the key NAME.writer.</source>
-        <translation>等待者反复询问；只有一个等待中的写入者会在键 NAME.writer 中留下标记。</translation>
-    </message>
     <message>
         <source>Jobs wait in their queue, not for this lock.</source>
         <translation>作业在队列中等待，而不是等待这把锁。</translation>
     </message>
     <message>
-        <source>Waiters block on the signal list: the server does not tell on which list a client blocks.</source>
+        <source>This family&apos;s declaration specifies no queue or channel.</source>
+        <translation>此锁库的声明没有写明队列和频道。</translation>
+    </message>
+    <message>
+        <source>Waiters poll. Only one waiting writer leaves a marker, in the key NAME.writer.</source>
+        <translation>等待者反复询问；只有一个等待中的写入者会在键 NAME.writer 中留下标记。</translation>
+    </message>
+    <message>
+        <source>this type of lock has no waiter queue</source>
+        <translation>这种锁不保存队列</translation>
+    </message>
+    <message>
+        <source>Waiters block on the signal list, and Redis does not report which list a client is blocked on.</source>
         <translation>等待者阻塞在信号列表上：服务器不会说明客户端阻塞在哪个列表上。</translation>
     </message>
     <message>
-        <source>Waiters are told by client-side caching: the server does not tell of which key.</source>
-        <translation>等待者通过客户端缓存得到通知：服务器不会说明是哪个键。</translation>
-    </message>
-    <message>
-        <source>Waiting programs subscribe to all channels of a registry by one pattern, or ask again and again: they cannot be counted for one lock.</source>
-        <translation>等待的程序用一个模式订阅注册表的所有频道，或者反复询问：无法按单个锁计数。</translation>
-    </message>
-    <message>
-        <source>Jobs of version 8 wait in BLMOVE: CLIENT LIST shows such clients, but not for which key; version 9 stores nothing of them.</source>
-        <translation>版本 8 的任务在 BLMOVE 中等待：CLIENT LIST 会显示这些客户端，但不显示键；版本 9 不存储它们的任何信息。</translation>
-    </message>
-    <message>
-        <source>The declaration of this family names no queue and no channel.</source>
-        <translation>此家族的声明没有写明队列和频道。</translation>
-    </message>
-    <message>
-        <source>Waiters block on the list of free tokens: the server does not tell on which list a client blocks.</source>
+        <source>Waiters block on the list of free tokens, and Redis does not report which list a client is blocked on.</source>
         <translation>等待者阻塞在空闲令牌列表上：服务器不会说明客户端阻塞在哪个列表上。</translation>
     </message>
     <message>
-        <source>Nobody waits: the same task is refused while the key is there.</source>
+        <source>Waiters are notified through client-side caching, and Redis does not report which key they track.</source>
+        <translation>等待者通过客户端缓存得到通知：服务器不会说明是哪个键。</translation>
+    </message>
+    <message>
+        <source>In version 8, jobs block in BLMOVE, and CLIENT LIST does not show which key they wait for. Version 9 does not store waiters.</source>
+        <translation>版本 8 的任务在 BLMOVE 中等待：CLIENT LIST 会显示这些客户端，但不显示键；版本 9 不存储它们的任何信息。</translation>
+    </message>
+    <message>
+        <source>Waiters poll or subscribe to a whole registry, so they cannot be counted per lock.</source>
+        <translation>等待的程序用一个模式订阅注册表的所有频道，或者反复询问：无法按单个锁计数。</translation>
+    </message>
+    <message>
+        <source>There are no waiters: duplicate tasks are rejected while the key exists.</source>
         <translation>无人等待：键存在期间，相同的任务会被拒绝。</translation>
     </message>
     <message>
-        <source>Nobody waits: a job whose lock is taken is not run this time.</source>
+        <source>There are no waiters: a job is skipped if its lock is held.</source>
         <translation>无人等待：锁被占用的作业本次不运行。</translation>
     </message>
     <message>
-        <source>this kind of lock keeps no queue</source>
-        <translation>这种锁不保存队列</translation>
+        <source>Waiting requests poll the field `lock` and count themselves in the field `wait`.</source>
+        <translation>等待的请求轮询字段 `lock`，并在字段 `wait` 中计数。</translation>
+    </message>
+    <message>
+        <source>There are no waiters: a request for the same query receives the running job.</source>
+        <translation>没有等待者：对同一查询的请求会得到锁所指的作业。</translation>
+    </message>
+    <message>
+        <source>There are no waiters: Atlantis refuses to plan the project for another pull request.</source>
+        <translation>没有等待者：Atlantis 会拒绝为其他拉取请求规划该项目。</translation>
+    </message>
+    <message>
+        <source>There are no waiters: a task is skipped if its lock is held.</source>
+        <translation>没有等待者：锁被持有时任务会被跳过。</translation>
     </message>
 </context>
 <context>
@@ -16414,10 +18026,6 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
     <message>
         <source>Locks held</source>
         <translation>持有的锁</translation>
-    </message>
-    <message>
-        <source>Probably stuck</source>
-        <translation>可能卡住</translation>
     </message>
     <message>
         <source>Waiting</source>
@@ -16440,14 +18048,6 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>到目前为止</translation>
     </message>
     <message>
-        <source>as far as it can be counted</source>
-        <translation>就所能统计的而言</translation>
-    </message>
-    <message>
-        <source>these locks do not tell</source>
-        <translation>这些锁不会说明</translation>
-    </message>
-    <message>
         <source>No connection</source>
         <translation>无连接</translation>
     </message>
@@ -16456,44 +18056,56 @@ The lab puts virtual clients on the lock, does the harm that you ask for, and wa
         <translation>自 %1 起</translation>
     </message>
     <message>
-        <source>Reading anew</source>
-        <translation>正在重新读取</translation>
-    </message>
-    <message>
         <source>changes since %1 may be missing</source>
         <translation>%1 以来的变化可能有遗漏</translation>
-    </message>
-    <message>
-        <source>Reading</source>
-        <translation>正在读取</translation>
-    </message>
-    <message>
-        <source>the first look at all keys is not over</source>
-        <translation>尚未看完所有键</translation>
     </message>
     <message>
         <source>Incomplete</source>
         <translation>不完整</translation>
     </message>
     <message>
-        <source>not everything may be read</source>
-        <translation>并非一切都可读取</translation>
-    </message>
-    <message>
         <source>None</source>
         <translation>没有</translation>
     </message>
     <message>
-        <source>the list is whole</source>
-        <translation>列表是完整的</translation>
+        <source>Possibly stuck</source>
+        <translation>可能卡住？</translation>
     </message>
     <message>
-        <source>No answer</source>
-        <translation>无应答</translation>
+        <source>where waiters can be counted</source>
+        <translation>就所能统计的而言</translation>
     </message>
     <message>
-        <source>the figures are %1 old</source>
+        <source>not available for these locks</source>
+        <translation>这些锁不会说明</translation>
+    </message>
+    <message>
+        <source>No reply</source>
+        <translation>无响应</translation>
+    </message>
+    <message>
+        <source>the data is %1 old</source>
         <translation>这些数字是 %1 前的</translation>
+    </message>
+    <message>
+        <source>Rescanning</source>
+        <translation>正在重新读取</translation>
+    </message>
+    <message>
+        <source>Scanning</source>
+        <translation>正在读取</translation>
+    </message>
+    <message>
+        <source>the first scan is not complete</source>
+        <translation>尚未看完所有键</translation>
+    </message>
+    <message>
+        <source>some keys cannot be read</source>
+        <translation>并非一切都可读取</translation>
+    </message>
+    <message>
+        <source>the list is complete</source>
+        <translation>列表是完整的</translation>
     </message>
 </context>
 <context>

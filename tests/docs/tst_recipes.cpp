@@ -46,7 +46,7 @@ const QHash<QString, QList<QByteArray>>& expectedTexts()
         { QStringLiteral("Release the locks of a failed host"),
             { "lock:orders:42", "lock:orders:42: to be released", "lock:orders:42: released",
                 "lock:orders:43: released" } },
-        { QStringLiteral("Undo a force-release"), { "lock:orders:42", "to be put back", "lock:orders:42: put back" } },
+        { QStringLiteral("Undo a force-release"), { "lock:orders:42", "to be restored", "lock:orders:42: restored" } },
         { QStringLiteral("Add a missing TTL"), { "lock:forever", "lock:orders:42: done", "remaining    " } },
         { QStringLiteral("Run one backup at a time"), { "backed up\n", "backed up\n", "backed up\n" } },
         { QStringLiteral("Report long-held locks from cron"),

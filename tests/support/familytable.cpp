@@ -9,8 +9,8 @@ namespace {
 
 constexpr const char* head = R"(# Lock families
 
-What Lockscope recognises, what a family's locks look like in Redis, and what comes after a force-release. The target
-`update_families` writes this file out of the families themselves.
+This table lists the supported lock libraries, how they store locks in Redis, and how holders react to a force-release.
+The build target `update_families` generates this file.
 
 | Family | Libraries | Keys | Token | Lease and renewal | After a force-release |
 |---|---|---|---|---|---|

@@ -66,7 +66,7 @@ SentinelFixture::SentinelFixture(const TestAuthority* tls)
         process->setChildProcessModifier([] { ::prctl(PR_SET_PDEATHSIG, SIGKILL); });
         process->start(QStringLiteral("redis-server"), { name, QStringLiteral("--sentinel") });
         if (!process->waitForStarted())
-            qFatal("no Sentinel");
+            qFatal("not a Sentinel");
         m_sentinels.push_back(std::move(process));
     }
 }

@@ -106,7 +106,7 @@ inline void ReleaseFixture::confirm()
 inline QComboBox* ReleaseFixture::acts() const
 {
     for (QComboBox* box : m_dialog->findChildren<QComboBox*>()) {
-        if (box->accessibleName() == QStringLiteral("What to do"))
+        if (box->accessibleName() == QStringLiteral("Action"))
             return box;
     }
     return nullptr;

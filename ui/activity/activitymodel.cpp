@@ -52,15 +52,15 @@ QString sourceText(LockEventSource source)
 {
     switch (source) {
     case LockEventSource::Notification:
-        return ActivityModel::tr("Told by the server's notification");
+        return ActivityModel::tr("Reported by a keyspace notification");
     case LockEventSource::Verify:
-        return ActivityModel::tr("Found by reading the key");
+        return ActivityModel::tr("Detected by reading the key");
     case LockEventSource::Tracking:
-        return ActivityModel::tr("Client tracking named the key; it was read then");
+        return ActivityModel::tr("Reported by client tracking, then confirmed by reading the key");
     case LockEventSource::Pass:
         break;
     }
-    return ActivityModel::tr("Found by a pass over the key space; it happened some time before");
+    return ActivityModel::tr("Detected by a scan; the change happened earlier");
 }
 
 QString doubtText(const LockEvent& event)
@@ -70,10 +70,10 @@ QString doubtText(const LockEvent& event)
     if (isLoss(event))
         return ActivityModel::tr("Inferred from the server's state: the lock disappeared before its TTL expired");
     if (event.kind == LockEventKind::HolderChanged)
-        return ActivityModel::tr("Nobody said whether it was released, or expired, in between");
+        return ActivityModel::tr("The server did not report whether the previous hold was released or expired");
     return event.kind == LockEventKind::Expired
-        ? ActivityModel::tr("Nobody said how it ended: it is gone, and its time was over")
-        : ActivityModel::tr("Nobody said how it ended: it is gone before its time, released or evicted");
+        ? ActivityModel::tr("Inferred: the lock was gone after its expiry time")
+        : ActivityModel::tr("Inferred: the lock disappeared before its expiry time, so it was released or evicted");
 }
 
 } // namespace
@@ -217,7 +217,7 @@ QVariant ActivityModel::headerData(int section, Qt::Orientation orientation, int
         return {};
     switch (ActivityColumn(section)) {
     case ActivityColumn::Time:
-        return tr("Time");
+        return tr("Duration");
     case ActivityColumn::Event:
         return tr("Event");
     case ActivityColumn::Key:
@@ -292,7 +292,7 @@ QString ActivityModel::textOf(const LockEvent& event, ActivityColumn column) con
         return lockEventTitle(event);
     case ActivityColumn::Key:
         if (event.kind == LockEventKind::Gap)
-            return tr("events since %1 may be missing; the state was read anew").arg(wallTimeText(event.sinceMs));
+            return tr("events since %1 may be missing; all locks were rescanned").arg(wallTimeText(event.sinceMs));
         return displayText(event.key, maximumKeyCharacters);
     case ActivityColumn::Token:
         return event.unread ? tr("unknown") : tokenText(event.token, maximumTokenCharacters);
@@ -313,7 +313,7 @@ QString ActivityModel::tipOf(const LockEvent& event, ActivityColumn column) cons
             + tipOf(event, ActivityColumn::Token);
     case ActivityColumn::Token:
         if (event.kind == LockEventKind::HolderChanged)
-            return tr("%1, before it %2")
+            return tr("%1, previously %2")
                 .arg(
                     tokenText(event.token, maximumKeyCharacters), tokenText(event.previousToken, maximumKeyCharacters));
         return tokenText(event.token, maximumKeyCharacters);

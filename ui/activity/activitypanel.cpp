@@ -122,13 +122,13 @@ void ActivityPanel::updateHint()
 {
     QString hint;
     if (m_model->isPaused())
-        hint = tr("Paused; newer events are kept back");
+        hint = tr("Paused; new events are buffered");
     else if (m_selectedOnlyAction->isChecked() && m_selected)
         hint = tr("Only %1").arg(displayText(m_selected->key, maximumHintKey));
     else if (m_selectedOnlyAction->isChecked())
         hint = tr("Select a lock to see only its events");
     else if (m_model->rowCount() == 0)
-        hint = tr("Earlier events: on the time line");
+        hint = tr("Earlier events are on the timeline");
     else
         hint = tr("Newest first: %1").arg(m_model->rowCount());
     setFigureAmongWords(m_hint, hint);

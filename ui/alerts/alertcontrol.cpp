@@ -53,7 +53,7 @@ void AlertControl::showBadge()
             m_badge->iconSize().width(), m_badge->devicePixelRatioF()));
     // The bar is full: the word is in the tip.
     m_badge->setText(QLocale().toString(firing));
-    m_badge->setToolTip(tr("%Ln alerts: what is wrong with the locks, and what would help", nullptr, int(firing)));
+    m_badge->setToolTip(tr("%Ln alerts. Click for details and suggested actions.", nullptr, int(firing)));
     m_badge->setAccessibleName(m_badge->toolTip());
     m_badge->setVisible(firing > 0);
     Q_EMIT noticesChanged();

@@ -92,11 +92,11 @@ void AlertRulesDialog::build()
     m_editor->setObjectName(QStringLiteral("ruleEditor"));
     m_editor->setAccessibleName(tr("Your rules"));
     m_faults->setObjectName(QStringLiteral("ruleFaults"));
-    m_faults->setAccessibleName(tr("Faults"));
+    m_faults->setAccessibleName(tr("Errors"));
     m_faults->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     m_preview->setObjectName(QStringLiteral("rulePreview"));
-    m_preview->setAccessibleName(tr("What would fire now"));
-    m_preview->setHeaderLabels({ tr("Rule"), tr("What"), tr("Locks") });
+    m_preview->setAccessibleName(tr("Preview"));
+    m_preview->setHeaderLabels({ tr("Rule"), tr("Alert"), tr("Locks") });
     m_preview->setRootIsDecorated(false);
     m_preview->header()->setStretchLastSection(false);
     m_preview->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
@@ -140,10 +140,10 @@ void AlertRulesDialog::readFile()
         return m_message->showError(text.error());
     m_isTemplate = !text->has_value();
     if (m_editor->isReadOnly()) // what cannot be shown as it is must not be saved as something else
-        m_message->showMessage(Tone::Warning, tr("This file is no UTF-8 text: it cannot be edited here."));
+        m_message->showMessage(Tone::Warning, tr("This file is not valid UTF-8 and cannot be edited here."));
     else if (m_isTemplate)
-        m_message->showMessage(Tone::Info, tr("There is no rules file yet: the shipped rules are in use."),
-            tr("Saving makes one. The examples do nothing while they are comments."));
+        m_message->showMessage(Tone::Info, tr("There is no rules file yet. The default rules are in use."),
+            tr("Saving creates the file. The examples have no effect until you uncomment them."));
     else
         m_message->clear();
     m_editor->setPlainText(QString::fromUtf8(text->value_or(alertFileTemplate())));
@@ -178,7 +178,7 @@ void AlertRulesDialog::check()
     if (marks.isEmpty())
         m_alerts.preview(contents.rules);
     else
-        m_previewTitle->setText(tr("Mend the faults to see what would fire now."));
+        m_previewTitle->setText(tr("Fix the errors to see the preview."));
     updateButtons();
 }
 
@@ -199,9 +199,10 @@ void AlertRulesDialog::showPreview(const QList<Notice>& notices)
         item->setToolTip(1, plainTip(notice.cause));
         item->setTextAlignment(2, Qt::AlignRight | Qt::AlignVCenter);
     }
-    m_previewTitle->setText(m_isBlind ? tr("The locks are not seen at present: what would fire is not known.")
-            : notices.isEmpty()       ? tr("Nothing would fire now.")
-                                      : tr("%Ln alerts would fire now, if it stays so:", nullptr, int(notices.size())));
+    m_previewTitle->setText(m_isBlind ? tr("The preview is unavailable because the locks cannot be read.")
+            : notices.isEmpty()
+            ? tr("No alerts would fire now.")
+            : tr("%Ln alerts would fire if these conditions persist:", nullptr, int(notices.size())));
 }
 
 void AlertRulesDialog::save()
@@ -216,7 +217,7 @@ void AlertRulesDialog::save()
         return m_message->showError(saved.error());
     m_editor->document()->setModified(false);
     m_isTemplate = false;
-    m_message->showMessage(Tone::Positive, tr("Saved; the rules are in use."));
+    m_message->showMessage(Tone::Positive, tr("Saved. The rules are now active."));
     updateButtons();
 }
 
@@ -231,8 +232,8 @@ void AlertRulesDialog::reject()
 {
     if (m_editor->document()->isModified() && !m_askedToClose) {
         m_askedToClose = true;
-        return m_message->showMessage(Tone::Warning, tr("Your changes are not saved."),
-            tr("Save keeps them; closing once more throws them away."));
+        return m_message->showMessage(Tone::Warning, tr("You have unsaved changes."),
+            tr("Click Save to keep them, or close again to discard them."));
     }
     QDialog::reject();
 }

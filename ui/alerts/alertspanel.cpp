@@ -44,7 +44,7 @@ struct NoticeLook {
 NoticeLook lookOf(const Notice& notice)
 {
     if (notice.state == NoticeState::CannotTell)
-        return { AlertsPanel::tr("cannot tell"), QStringLiteral("help"), Tone::Warning };
+        return { AlertsPanel::tr("unknown"), QStringLiteral("help"), Tone::Warning };
     if (notice.state == NoticeState::Resolved)
         return { AlertsPanel::tr("resolved"), QStringLiteral("check"), Tone::Neutral };
     if (notice.silenced)
@@ -119,7 +119,7 @@ AlertsPanel::AlertsPanel(AlertWatch& alerts, QWidget* parent)
 {
     m_list->setObjectName(QStringLiteral("notices"));
     m_list->setAccessibleName(tr("Alerts"));
-    m_list->setHeaderLabels({ tr("State"), tr("What"), tr("Locks"), tr("Since") });
+    m_list->setHeaderLabels({ tr("State"), tr("Alert"), tr("Locks"), tr("Since") });
     m_list->setRootIsDecorated(false);
     m_list->setUniformRowHeights(true);
     m_list->header()->setStretchLastSection(false);
@@ -220,9 +220,9 @@ QWidget* AlertsPanel::buildDetails()
     layout->addLayout(top);
     layout->addWidget(m_evidence);
     layout->addWidget(m_locks);
-    layout->addWidget(commandRow(tr("Look:"), tr("Copy the command that shows more"), m_look));
+    layout->addWidget(commandRow(tr("Inspect:"), tr("Copy the command that shows details"), m_look));
     layout->addWidget(commandRow(tr("Trace:"), tr("Copy the command that finds the holder and the waiters"), m_trace));
-    layout->addWidget(commandRow(tr("Mend:"), tr("Copy the command that would end it"), m_mend));
+    layout->addWidget(commandRow(tr("Fix:"), tr("Copy the suggested command"), m_mend));
     layout->addStretch();
     // The panel is low, and evidence is worth reading to its end.
     m_details = new QScrollArea(this);

@@ -65,7 +65,7 @@ SilencesDialog::SilencesDialog(AlertWatch& alerts, const Notice* about, QWidget*
     , m_listTitle(new QLabel(this))
     , m_list(new QTreeWidget(this))
     , m_add(new QPushButton(tr("&Silence"), this))
-    , m_end(new QPushButton(tr("&End it now"), this))
+    , m_end(new QPushButton(tr("&Expire now"), this))
     , m_close(new QPushButton(tr("&Close"), this))
 {
     build();
@@ -110,16 +110,16 @@ void SilencesDialog::build()
     resize(fitToScreen(*this, silencesSize));
     m_match->setEditable(true);
     m_match->setObjectName(QStringLiteral("silenceMatch"));
-    m_match->lineEdit()->setPlaceholderText(tr("a rule's name, or a filter as above the table"));
+    m_match->lineEdit()->setPlaceholderText(tr("a rule name or a lock filter"));
     for (const int hours : { 1, 2, 8, 24, 7 * 24 })
         m_time->addItem(
             hours < 48 ? tr("%Ln hours", nullptr, hours) : tr("%Ln days", nullptr, hours / 24), hours * silentHourMs);
     m_time->setCurrentIndex(1);
     m_reason->setObjectName(QStringLiteral("silenceReason"));
-    m_reason->setPlaceholderText(tr("why: a ticket, maintenance, a name"));
+    m_reason->setPlaceholderText(tr("for example INC-118, planned maintenance"));
     m_list->setObjectName(QStringLiteral("silenceList"));
-    m_list->setAccessibleName(tr("What is silenced"));
-    m_list->setHeaderLabels({ tr("What"), tr("Until"), tr("Reason"), tr("By") });
+    m_list->setAccessibleName(tr("Matches"));
+    m_list->setHeaderLabels({ tr("Alert"), tr("Until"), tr("Reason"), tr("By") });
     m_list->setRootIsDecorated(false);
     m_list->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
     m_list->header()->setSectionResizeMode(ReasonColumn, QHeaderView::Stretch);
@@ -130,7 +130,7 @@ void SilencesDialog::build()
     for (QPushButton* button : { m_add, m_end, m_close })
         button->setAutoDefault(false);
     auto* form = new QFormLayout;
-    form->addRow(tr("&What:"), m_match);
+    form->addRow(tr("&Match:"), m_match);
     m_preview->setObjectName(QStringLiteral("silencePreview"));
     m_preview->setAlignment(Qt::AlignTop);
     m_preview->setFixedHeight(3 * m_preview->fontMetrics().lineSpacing());
@@ -183,7 +183,7 @@ void SilencesDialog::end()
 void SilencesDialog::fill()
 {
     m_list->clear();
-    m_listTitle->setText(m_alerts.silences().isEmpty() ? tr("Nothing is silenced now.") : tr("Silenced now:"));
+    m_listTitle->setText(m_alerts.silences().isEmpty() ? tr("There are no active silences.") : tr("Active silences:"));
     for (const Silence& silence : m_alerts.silences()) {
         auto* item = new QTreeWidgetItem(m_list);
         item->setText(MatchColumn, silence.match);

@@ -29,16 +29,17 @@ QString fingerprints(const AuditEntry& entry)
 
 QString oldValueText(const AuditEntry& entry)
 {
-    const QString ttl = entry.ttlMs >= 0 ? AuditDetails::tr("%1 left then").arg(durationText(Milliseconds(entry.ttlMs)))
-        : entry.ttlMs == -1              ? AuditDetails::tr("no TTL")
-                                         : QString();
+    const QString ttl = entry.ttlMs >= 0
+        ? AuditDetails::tr("%1 remaining at the time").arg(durationText(Milliseconds(entry.ttlMs)))
+        : entry.ttlMs == -1 ? AuditDetails::tr("no TTL")
+                            : QString();
     QStringList parts;
     if (!entry.type.isEmpty())
         parts += entry.type;
     if (!ttl.isEmpty())
         parts += ttl;
     if (entry.oldValueState == OldValueState::Kept)
-        parts += AuditDetails::tr("kept for restore");
+        parts += AuditDetails::tr("saved for restore");
     else if (entry.oldValueState != OldValueState::None)
         parts += whyNoRestore(entry);
     return parts.join(QStringLiteral(" \u00b7 "));
@@ -61,7 +62,7 @@ QString aftermathText(const AuditEntry& entry)
     if (!entry.aftermath)
         return {};
     if (entry.aftermath->afterMs < 0)
-        return AuditDetails::tr("nobody within %1").arg(durationText(Milliseconds(entry.aftermath->watchedMs)));
+        return AuditDetails::tr("none within %1").arg(durationText(Milliseconds(entry.aftermath->watchedMs)));
     // Hand-overs take milliseconds, which a countdown's text would round away.
     const qint64 after = entry.aftermath->afterMs;
     const QString delay = after < 1000 ? QStringLiteral("%1 ms").arg(after) : durationText(Milliseconds(after));
@@ -74,7 +75,7 @@ QString relatedText(const AuditEntry& entry)
     if (entry.relatedId > 0)
         parts += AuditDetails::tr("undoes entry %1").arg(entry.relatedId);
     if (entry.restoredBy > 0)
-        parts += AuditDetails::tr("put back by entry %1").arg(entry.restoredBy);
+        parts += AuditDetails::tr("restored by entry %1").arg(entry.restoredBy);
     return parts.join(QStringLiteral(", "));
 }
 
@@ -82,7 +83,7 @@ QString relatedText(const AuditEntry& entry)
 
 AuditDetails::AuditDetails(QWidget* parent)
     : QScrollArea(parent)
-    , m_nothing(new QLabel(tr("Select an entry to see all of it."), this))
+    , m_nothing(new QLabel(tr("Select an entry to see its details."), this))
     , m_facts(new QWidget(this))
 {
     setWidgetResizable(true);
@@ -96,7 +97,7 @@ AuditDetails::AuditDetails(QWidget* parent)
     grid->setContentsMargins(4, 4, 4, 4);
     grid->setHorizontalSpacing(10);
     grid->setColumnStretch(1, 1);
-    for (const QString& title : { tr("Entry:"), tr("Time:"), tr("Act:"), tr("Key:"), tr("Family:"), tr("Token:"),
+    for (const QString& title : { tr("Entry:"), tr("Time:"), tr("Action:"), tr("Key:"), tr("Library:"), tr("Token:"),
              tr("Outcome:"), tr("Error:"), tr("Per node:"), tr("Next holder:"), tr("Reason:"), tr("Ticket:"),
              tr("Who:"), tr("Redis user:"), tr("Server:"), tr("Environment:"), tr("Before:"), tr("Related:") }) {
         auto* value = new QLabel(m_facts);

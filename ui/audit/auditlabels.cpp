@@ -25,56 +25,57 @@ QString restoreOutcomeText(const RestoreResult& result)
 {
     switch (result.outcome) {
     case RestoreOutcome::Restored:
-        return result.ttlMs < 0 ? QCoreApplication::translate("lockscope::Audit", "Put back, without a TTL as before.")
-                                : QCoreApplication::translate("lockscope::Audit", "Put back; it ends by itself in %1.")
+        return result.ttlMs < 0 ? QCoreApplication::translate("lockscope::Audit", "Restored without a TTL, as before.")
+                                : QCoreApplication::translate("lockscope::Audit", "Restored. The lock expires in %1.")
                                       .arg(durationText(Milliseconds(result.ttlMs)));
     case RestoreOutcome::Possible:
         if (result.isOneHolder)
             return QCoreApplication::translate(
                 "lockscope::Audit", "This holder can be restored. The rest of the key is not changed.");
-        return result.ttlMs < 0
-            ? QCoreApplication::translate("lockscope::Audit", "The key is free. It would come back without a TTL.")
-            : QCoreApplication::translate("lockscope::Audit", "The key is free. It would come back with %1 left.")
-                  .arg(durationText(Milliseconds(result.ttlMs)));
+        return result.ttlMs < 0 ? QCoreApplication::translate(
+                   "lockscope::Audit", "The key is free. The lock will be restored without a TTL.")
+                                : QCoreApplication::translate(
+                                    "lockscope::Audit", "The key is free. The lock will be restored with %1 remaining.")
+                                      .arg(durationText(Milliseconds(result.ttlMs)));
     case RestoreOutcome::KeyExists:
         if (result.isOneHolder)
             return QCoreApplication::translate(
                 "lockscope::Audit", "This holder cannot be restored: the lock has been acquired since the release.");
         return QCoreApplication::translate(
-            "lockscope::Audit", "The key is there: somebody holds it by now, and is left alone.");
+            "lockscope::Audit", "The key exists and has a new holder, so it is left unchanged.");
     case RestoreOutcome::Expired:
         return QCoreApplication::translate(
-            "lockscope::Audit", "Its lease would have ended by itself meanwhile: there is nothing to put back.");
+            "lockscope::Audit", "The lock would already have expired, so there is nothing to restore.");
     case RestoreOutcome::Refused:
         return QCoreApplication::translate("lockscope::Audit", "Refused; nothing was changed.");
     case RestoreOutcome::OutcomeUnknown:
         break;
     }
-    return QCoreApplication::translate("lockscope::Audit",
-        "Outcome unknown: the answer was lost, and the command is not sent again. Look at the lock.");
+    return QCoreApplication::translate(
+        "lockscope::Audit", "Outcome unknown: the reply was lost, and the command is not retried. Check the lock.");
 }
 
 QString whyNoRestore(const AuditEntry& entry)
 {
     if (entry.action == QLatin1StringView(auditaction::writeArmed))
-        return QCoreApplication::translate("lockscope::Audit", "Nothing was deleted here");
+        return QCoreApplication::translate("lockscope::Audit", "This action deleted nothing");
     if (entry.restoredBy > 0)
-        return QCoreApplication::translate("lockscope::Audit", "Entry %1 has put it back already")
-            .arg(entry.restoredBy);
+        return QCoreApplication::translate("lockscope::Audit", "Already restored by entry %1").arg(entry.restoredBy);
     switch (entry.oldValueState) {
     case OldValueState::None:
-        return QCoreApplication::translate("lockscope::Audit", "The entry has no old value");
+        return QCoreApplication::translate("lockscope::Audit", "The entry has no saved value");
     case OldValueState::TooLarge:
-        return QCoreApplication::translate("lockscope::Audit", "The old value was too large to keep");
+        return QCoreApplication::translate("lockscope::Audit", "The previous value was too large to save");
     case OldValueState::Unreadable:
-        return QCoreApplication::translate("lockscope::Audit", "The old value could not be read before the act");
+        return QCoreApplication::translate(
+            "lockscope::Audit", "The previous value could not be read before the action");
     case OldValueState::Kept:
         break;
     }
     const bool mayHaveEnded = entry.outcome.isEmpty() || entry.outcome == QLatin1StringView("outcome_unknown");
     if (mayHaveEnded || auditOutcomeTone(entry.outcome) == Tone::Positive)
         return {};
-    return QCoreApplication::translate("lockscope::Audit", "The act changed nothing");
+    return QCoreApplication::translate("lockscope::Audit", "The action changed nothing");
 }
 
 } // namespace lockscope

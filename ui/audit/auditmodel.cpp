@@ -113,11 +113,11 @@ QVariant AuditModel::headerData(int section, Qt::Orientation orientation, int ro
         return {};
     switch (AuditColumn(section)) {
     case AuditColumn::Time:
-        return tr("Time");
+        return tr("Duration");
     case AuditColumn::Who:
         return tr("Who");
     case AuditColumn::Action:
-        return tr("Act");
+        return tr("Action");
     case AuditColumn::Key:
         return tr("Key");
     case AuditColumn::Token:

@@ -94,10 +94,10 @@ QWidget* AuditWindow::buildFilters()
     m_text->setPlaceholderText(tr("Key, reason, ticket, user, host or server"));
     m_text->setClearButtonEnabled(true);
     m_text->setAccessibleName(tr("Filter"));
-    m_action->addItem(tr("All acts"));
+    m_action->addItem(tr("All actions"));
     for (const QString& name : auditActionNames())
         m_action->addItem(auditActionTitle(name), name);
-    m_action->setAccessibleName(tr("Act"));
+    m_action->setAccessibleName(tr("Action"));
     m_outcome->addItem(tr("All outcomes"));
     for (const QString& name : auditOutcomeNames())
         m_outcome->addItem(auditOutcomeTitle(name), name);
@@ -107,7 +107,7 @@ QWidget* AuditWindow::buildFilters()
     m_since->addItem(tr("Last 24 hours"), 24 * hourMs);
     m_since->addItem(tr("Last 7 days"), 7 * 24 * hourMs);
     m_since->addItem(tr("Last 30 days"), 30 * 24 * hourMs);
-    m_since->setAccessibleName(tr("Time"));
+    m_since->setAccessibleName(tr("Duration"));
     auto* box = new QWidget(this);
     auto* layout = new QHBoxLayout(box);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -122,7 +122,7 @@ QWidget* AuditWindow::buildButtons()
     auto* box = new QWidget(this);
     auto* layout = new QHBoxLayout(box);
     layout->setContentsMargins(0, 0, 0, 0);
-    m_verify->setToolTip(tr("Checks that no entry was changed, removed, moved or put in"));
+    m_verify->setToolTip(tr("Checks that no entry was changed, removed, moved or inserted"));
     m_count->setForegroundRole(QPalette::PlaceholderText);
     for (QPushButton* button : { m_verify, m_export, m_restore, m_reload }) {
         button->setAutoDefault(false);
@@ -270,10 +270,10 @@ void AuditWindow::updateState()
     if (m_model->isLoading())
         m_empty->setText(tr("Reading…"));
     else if (isFiltered)
-        m_empty->setText(tr("No entry passes the filters."));
+        m_empty->setText(tr("No entries match the filters."));
     else
-        m_empty->setText(tr("Nothing was done yet. Every force-release, every restore and every arming of writes\n"
-                            "leaves its entry here, before anything is sent to a server."));
+        m_empty->setText(tr("The audit log is empty. Force-releases, restores and requests to enable writes\nare "
+                            "recorded here before anything is sent to a server."));
     m_count->setText(m_model->total() < 0 ? QString() : tr("%Ln entries", nullptr, int(m_model->total())));
     m_export->setEnabled(!isEmpty);
 }
@@ -286,7 +286,7 @@ void AuditWindow::updateSelection()
     if (refusal.isEmpty() && !m_session.deployment())
         refusal = tr("Not connected");
     m_restore->setEnabled(refusal.isEmpty());
-    m_restore->setToolTip(refusal.isEmpty() ? tr("Put the lock back, if its key is free") : refusal);
+    m_restore->setToolTip(refusal.isEmpty() ? tr("Restore the lock if its key is free") : refusal);
 }
 
 void AuditWindow::verify()
@@ -303,15 +303,15 @@ void AuditWindow::showVerdict(const Result<AuditVerdict>& verdict)
         return m_message->showError(verdict.error());
     if (verdict->whole)
         return m_message->showMessage(Tone::Positive,
-            tr("The chain is whole: %Ln entries.", nullptr, int(verdict->entries)),
-            verdict->rows == 0 ? QString()
-                               : tr("%1 rows; note the last hash elsewhere to prove later that nothing was cut off: %2")
-                                     .arg(verdict->rows)
-                                     .arg(QString::fromLatin1(verdict->head)));
+            tr("The chain is intact: %Ln entries.", nullptr, int(verdict->entries)),
+            verdict->rows == 0
+                ? QString()
+                : tr("%1 rows. Store the last hash elsewhere so that you can detect truncation later: %2")
+                      .arg(verdict->rows)
+                      .arg(QString::fromLatin1(verdict->head)));
     m_message->showMessage(Tone::Danger,
         verdict->badRow > 0 ? tr("The chain is broken at row %1.").arg(verdict->badRow) : tr("The chain is broken."),
-        tr("Found: %1. The %2 rows before it are as they were written. Keep the file as it is, and ask who had access "
-           "to it.")
+        tr("Problem: %1. The preceding %2 rows are intact. Preserve the file and find out who had access to it.")
             .arg(verdict->fault)
             .arg(verdict->rows));
 }

@@ -67,12 +67,12 @@ void RestoreDialog::build(const AuditEntry& entry)
     setWindowTitle(tr("Restore a lock"));
     setMinimumWidth(dialogWidth);
     m_strip->setEnvironment(m_deployment->writeAccess().environment, m_deployment->title());
-    auto* explanation = new QLabel(tr("Puts the key back with its old value and what is left of its TTL, only while "
-                                      "nobody has the key. Its holder is not told; it may have given up meanwhile."),
+    auto* explanation = new QLabel(tr("Restores the key with its previous value and remaining TTL, provided that the "
+                                      "key is free. The holder is not notified and may have stopped in the meantime."),
         this);
     explanation->setWordWrap(true);
     m_reason->setAccessibleName(tr("Reason"));
-    m_reason->setPlaceholderText(tr("why it comes back, for the audit log"));
+    m_reason->setPlaceholderText(tr("for example the worker was still running"));
     m_elsewhere->hide();
     m_restore->setAutoDefault(false);
     m_close->setDefault(true);
@@ -80,7 +80,7 @@ void RestoreDialog::build(const AuditEntry& entry)
     form->addRow(tr("Key:"), textLabel(displayText(entry.key), this));
     form->addRow(tr("Token:"),
         textLabel(entry.outcomeFingerprint.isEmpty() ? entry.tokenFingerprint : entry.outcomeFingerprint, this));
-    form->addRow(tr("Ended:"),
+    form->addRow(tr("Released:"),
         textLabel(
             tr("%1 by %2: %3")
                 .arg(wallTimeText(entry.atMs), displayText(entry.osUser.toUtf8()), displayText(entry.reason.toUtf8())),
@@ -123,8 +123,8 @@ void RestoreDialog::showPlan(const Result<RestoreResult>& plan)
     m_busy = false;
     m_possible = plan && plan->outcome == RestoreOutcome::Possible;
     if (!plan && isNoAnswer(plan.error())) {
-        m_message->showMessage(Tone::Warning, tr("The server does not answer. It is asked again until it does."),
-            errorMessage(plan.error()));
+        m_message->showMessage(
+            Tone::Warning, tr("The server is not responding. Retrying…"), errorMessage(plan.error()));
         QTimer::singleShot(nextLook, this, &RestoreDialog::look);
         return updateButtons();
     }
@@ -147,7 +147,7 @@ void RestoreDialog::offerElsewhere()
     onFinished(m_deployment->restore(here), this, [this](const Result<RestoreResult>& plan) {
         if (!plan || plan->outcome != RestoreOutcome::Possible)
             return;
-        m_elsewhere->setText(tr("Put it back on &this server all the same: %1, db %2")
+        m_elsewhere->setText(tr("Restore on &this server anyway: %1, db %2")
                                  .arg(displayText(plan->server.toUtf8()))
                                  .arg(plan->database));
         m_elsewhere->show();
@@ -194,9 +194,9 @@ void RestoreDialog::updateButtons()
     m_restore->setEnabled(!m_busy && !m_finished && m_possible && !refused && reasoned);
     QString missing;
     if (m_busy)
-        missing = tr("Waiting for the server's answer");
+        missing = tr("Waiting for the server's reply");
     else if (refused && m_deployment && m_deployment->writeAccess().needsArming())
-        missing = tr("Production: arm the writes first");
+        missing = tr("Production is read-only. Enable writes first.");
     else if (refused)
         missing = tr("This connection is read-only");
     else if (m_possible && !reasoned)

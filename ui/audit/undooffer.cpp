@@ -40,9 +40,10 @@ void UndoOffer::offer(const QList<ForceReleaseResult>& results)
     const bool isOne = count == 1;
     const QString what = isOne ? displayText(last->target.key, maximumUndoKey) : tr("%Ln locks", nullptr, count);
     m_strip.showMessage(Tone::Info, tr("Force-released: %1.").arg(what),
-        isOne ? tr("It can be put back from the audit log while its key is free and its lease would still run.")
-              : tr("They can be put back one by one from the audit log, each while its key is free and its lease would "
-                   "still run."));
+        isOne ? tr(
+            "You can undo this from the audit log, unless the lock has been acquired again or its TTL has elapsed.")
+              : tr("You can restore each lock from the audit log, unless it has been acquired again or its TTL has "
+                   "elapsed."));
 }
 
 } // namespace lockscope

@@ -37,7 +37,7 @@ WallBoard::WallBoard(const Session& session, const LockTableModel& model, QWidge
     , m_title(new QLabel(this))
     , m_clock(new QLabel(this))
     , m_held(new BoardFigure(tr("Locks held"), this))
-    , m_stuck(new BoardFigure(tr("Probably stuck"), this))
+    , m_stuck(new BoardFigure(tr("Possibly stuck"), this))
     , m_waiting(new BoardFigure(tr("Waiting"), this))
     , m_oldest(new BoardFigure(tr("Held longest"), this))
     , m_picture(new BoardFigure(tr("Gaps"), this))
@@ -113,7 +113,7 @@ void WallBoard::showFigures(const LockFigures& figures)
     m_held->show(number(figures.locks), Tone::Neutral, status.tellsAll() ? QString() : tr("so far"));
     m_stuck->show(number(figures.stuck), figures.stuck > 0 ? Tone::Danger : Tone::Neutral);
     m_waiting->show(figures.isWaitingKnown ? number(figures.waiting) : QStringLiteral("–"), Tone::Neutral,
-        figures.isWaitingKnown ? tr("as far as it can be counted") : tr("these locks do not tell"));
+        figures.isWaitingKnown ? tr("where waiters can be counted") : tr("not available for these locks"));
     if (figures.oldestLock)
         m_oldest->show(lockCellText(*figures.oldestLock, LockColumn::Held, m_model.now()), Tone::Neutral,
             displayText(figures.oldestLock->key, longestBoardKey));
@@ -130,18 +130,18 @@ void WallBoard::showPicture()
     if (!deployment || status.link != LinkState::Ready)
         m_picture->show(tr("No connection"), Tone::Danger, since.isEmpty() ? QString() : tr("since %1").arg(since));
     else if (status.silentSince)
-        m_picture->show(tr("No answer"), Tone::Danger,
-            tr("the figures are %1 old")
+        m_picture->show(tr("No reply"), Tone::Danger,
+            tr("the data is %1 old")
                 .arg(durationText(
                     std::chrono::duration_cast<Milliseconds>(SystemClock::instance().now() - *status.silentSince))));
     else if (status.gapOpen)
-        m_picture->show(tr("Reading anew"), Tone::Warning, tr("changes since %1 may be missing").arg(since));
+        m_picture->show(tr("Rescanning"), Tone::Warning, tr("changes since %1 may be missing").arg(since));
     else if (!status.completeness.complete)
-        m_picture->show(tr("Reading"), Tone::Warning, tr("the first look at all keys is not over"));
+        m_picture->show(tr("Scanning"), Tone::Warning, tr("the first scan is not complete"));
     else if (!status.tellsAll())
-        m_picture->show(tr("Incomplete"), Tone::Warning, tr("not everything may be read"));
+        m_picture->show(tr("Incomplete"), Tone::Warning, tr("some keys cannot be read"));
     else
-        m_picture->show(tr("None"), Tone::Neutral, tr("the list is whole"));
+        m_picture->show(tr("None"), Tone::Neutral, tr("the list is complete"));
 }
 
 } // namespace lockscope

@@ -26,22 +26,22 @@ QString heldWord() { return QCoreApplication::translate("lockscope::LockColumns"
 QString heldReason(const LockRecord& record, SteadyTime now)
 {
     QString reason
-        = QCoreApplication::translate("lockscope::LockText", "The key exists and its lease has %1 left of %2.")
+        = QCoreApplication::translate("lockscope::LockText", "The key exists, with %1 of its %2 TTL remaining.")
               .arg(durationText(record.remaining(now)), durationText(record.lease));
     if (record.extras->rhythm && record.extras->rhythm->overdue > 0) {
         reason += QLatin1Char(' ')
             + QCoreApplication::translate(
-                "lockscope::LockText", "Renewals seen by the same holder: %1, and then they stopped.")
+                "lockscope::LockText", "Renewals by this holder: %1. Renewals have since stopped.")
                   .arg(record.renewals);
     } else if (record.renewals > 0) {
         reason += QLatin1Char(' ')
             + QCoreApplication::translate(
-                "lockscope::LockText", "Renewals seen by the same holder: %1, so something is alive there.")
+                "lockscope::LockText", "Renewals by this holder: %1, so the holder or its watchdog is alive.")
                   .arg(record.renewals);
     } else {
         reason += QLatin1Char(' ')
             + QCoreApplication::translate(
-                "lockscope::LockText", "No renewal was seen: if the holder is dead, it ends by itself.");
+                "lockscope::LockText", "No renewal was observed. If the holder is dead, the lock will expire.");
     }
     return reason;
 }
@@ -53,19 +53,21 @@ QString votesReason(const LockRecord& record)
     const LockVotes& votes = *record.extras->votes;
     const auto masters = qsizetype(votes.byNode.size());
     if (record.state == LockState::Quorum)
-        return QCoreApplication::translate("lockscope::LockText", "%1 of %2 masters name this holder; %3 are needed.")
+        return QCoreApplication::translate(
+            "lockscope::LockText", "%1 of %2 masters report this holder; %3 are required.")
             .arg(votes.winning)
             .arg(masters)
             .arg(votes.quorum);
     if (record.state == LockState::Stale)
         return QCoreApplication::translate("lockscope::LockText",
-            "%1 of %2 masters named this holder when they were last heard, and %3 are needed. Not all masters can be "
-            "heard: whether the lock is held is not known.")
+            "%1 of %2 masters last reported this holder, and %3 are required. Some masters are unreachable, so it is "
+            "unknown whether the lock is held.")
             .arg(votes.winning)
             .arg(masters)
             .arg(votes.quorum);
     const QString tooFew = QCoreApplication::translate("lockscope::LockText",
-        "Only %1 of %2 masters name this holder, and %3 are needed: nobody holds the lock, whatever a client believes.")
+        "Only %1 of %2 masters report this holder, but %3 are required. The lock is not held, even if a client assumes "
+        "that it is.")
                                .arg(votes.winning)
                                .arg(masters)
                                .arg(votes.quorum);
@@ -73,8 +75,8 @@ QString votesReason(const LockRecord& record)
         return tooFew;
     return tooFew + QLatin1Char(' ')
         + QCoreApplication::translate("lockscope::LockText",
-            "Other masters name another holder: the vote is split, and nobody gets in until a part of it has expired "
-            "or is released.");
+            "Other masters report a different holder. The vote is split, and no client can acquire the lock until some "
+            "of the keys expire or are released.");
 }
 
 } // namespace
@@ -90,10 +92,10 @@ LockStanding lockStanding(const LockRecord& record)
 {
     LockStanding standing { heldWord(), QStringLiteral("state-held"), lockTone(record) };
     if (isPossible(record)) {
-        standing.word = QCoreApplication::translate("lockscope::LockColumns", "may be one");
+        standing.word = QCoreApplication::translate("lockscope::LockColumns", "possible lock");
         standing.icon = QStringLiteral("help");
     } else if (record.state == LockState::Stale) {
-        standing.word = QCoreApplication::translate("lockscope::LockColumns", "stale");
+        standing.word = QCoreApplication::translate("lockscope::LockColumns", "unconfirmed");
         standing.icon = QStringLiteral("state-stale");
     } else if (record.state == LockState::Minority) {
         standing.word = record.extras->votes && record.extras->votes->isSplit
@@ -121,11 +123,10 @@ QString lockStateReason(const LockRecord& record, LinkState link, SteadyTime now
         return votesReason(record);
     case LockState::NoTtl:
         return QCoreApplication::translate("lockscope::LockText",
-            "The key has no TTL: it never expires by itself. If its holder is dead, it stays until somebody deletes "
-            "it.");
+            "The key has no TTL and never expires. If the holder is dead, the lock remains until it is deleted.");
     case LockState::Due:
         return QCoreApplication::translate("lockscope::LockText",
-            "Its deadline has passed %1 ago by the local clock; the server was asked and has not answered yet.")
+            "The expiry time passed %1 ago according to the local clock. Waiting for the server to confirm.")
             .arg(ageText(record.deadline, now));
     case LockState::Stale:
         break;
@@ -135,12 +136,11 @@ QString lockStateReason(const LockRecord& record, LinkState link, SteadyTime now
     const QString since = ageText(record.verifiedAt, now);
     if (link == LinkState::Ready)
         return QCoreApplication::translate("lockscope::LockText",
-            "The connection was lost since, or the server cannot tell at present; it confirmed the lock last %1 ago "
-            "and "
-            "is being asked again.")
+            "The server last confirmed this lock %1 ago, before the connection was interrupted or the server became "
+            "unavailable. Checking again.")
             .arg(since);
     return QCoreApplication::translate("lockscope::LockText",
-        "The connection is lost; the server confirmed it last %1 ago. It may be gone or have another holder.")
+        "The connection is lost. The server last confirmed this lock %1 ago, so it may be gone or have a new holder.")
         .arg(since);
 }
 
@@ -153,19 +153,19 @@ bool isLockDoubtful(const LockRecord& record)
 QString lockConfidenceText(const LockRecord& record)
 {
     if (record.family == FamilyId::None)
-        return QCoreApplication::translate(
-            "lockscope::LockText", "No lock library was recognised: it is listed because its name was asked for.");
-    const QString sure = QCoreApplication::translate("lockscope::LockText", "Probably a lock of %1 (%2 %).")
+        return QCoreApplication::translate("lockscope::LockText",
+            "No lock library was recognized. The key is listed because it matches your pattern.");
+    const QString sure = QCoreApplication::translate("lockscope::LockText", "Probably a %1 lock (%2% confidence).")
                              .arg(FamilyRegistry::instance().name(record.family))
                              .arg(qRound(record.confidence * 100));
     if (const QString doubt = doubtText(record); !doubt.isEmpty())
         return sure + QLatin1Char(' ')
-            + QCoreApplication::translate("lockscope::LockText", "What speaks against it: %1.").arg(doubt);
+            + QCoreApplication::translate("lockscope::LockText", "Why this may not be a lock: %1.").arg(doubt);
     if (!isLockDoubtful(record))
         return sure;
     return sure + QLatin1Char(' ')
         + QCoreApplication::translate("lockscope::LockText",
-            "That is a guess from name and value. Mark as \u203a A lock, in its menu, settles it.");
+            "This is inferred from the name and value. To confirm it, choose Mark as › A lock in the row's menu.");
 }
 
 QString suspicionTitle(SuspicionKind kind)
@@ -191,23 +191,23 @@ QString suspicionText(const LockRecord& record, SteadyTime now)
     for (const Suspicion& suspicion : suspicionsOf(record))
         lines += suspicionEvidence(record, suspicion.kind, now);
     if (lines.isEmpty())
-        return QCoreApplication::translate("lockscope::LockText", "Nothing that was seen says that it is stuck.");
+        return QCoreApplication::translate("lockscope::LockText", "There is no evidence that this lock is stuck.");
     lines += QCoreApplication::translate(
-        "lockscope::LockText", "That is no proof: ask whoever runs the holder before you end it.");
+        "lockscope::LockText", "This is not proof. Contact the team that runs the holder before you release the lock.");
     return lines.join(QLatin1Char('\n'));
 }
 
 QString lockWhyText(const LockRecord& record, LinkState link, SteadyTime now)
 {
     QStringList lines { lockStateReason(record, link, now) };
-    lines += QCoreApplication::translate("lockscope::LockText", "The server confirmed token and TTL %1 ago.")
+    lines += QCoreApplication::translate("lockscope::LockText", "The server confirmed the token and TTL %1 ago.")
                  .arg(ageText(record.verifiedAt, now));
     if (record.state != LockState::Held && record.state != LockState::Quorum)
         lines += record.renewals > 0
-            ? QCoreApplication::translate("lockscope::LockText", "Held for %1; renewals seen by the same holder: %2.")
+            ? QCoreApplication::translate("lockscope::LockText", "Held for %1; renewals by this holder: %2.")
                   .arg(heldText(record, now))
                   .arg(record.renewals)
-            : QCoreApplication::translate("lockscope::LockText", "Held for %1; no renewal was seen.")
+            : QCoreApplication::translate("lockscope::LockText", "Held for %1; no renewal observed.")
                   .arg(heldText(record, now));
     lines += lockConfidenceText(record);
     return lines.join(QLatin1Char('\n'));
@@ -276,7 +276,7 @@ QString lockEventTitle(const LockEvent& event)
     case LockEventKind::LostTtl:
         return QCoreApplication::translate("lockscope::LockText", "Lost its TTL");
     case LockEventKind::Forgotten:
-        return QCoreApplication::translate("lockscope::LockText", "Forgotten by the server");
+        return QCoreApplication::translate("lockscope::LockText", "Lost by the server");
     case LockEventKind::Gap:
         break;
     }

@@ -27,11 +27,11 @@ ArmStrip::ArmStrip(QAction* armAction, const Clock& clock, QWidget* parent)
     , m_clock(clock)
     , m_timer(new QTimer(this))
     , m_arm(new QToolButton(this))
-    , m_disarm(new QPushButton(tr("&Disarm now"), this))
+    , m_disarm(new QPushButton(tr("&Disable writes"), this))
 {
     m_arm->setDefaultAction(armAction);
     m_arm->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    m_disarm->setToolTip(tr("Refuse writes again at once"));
+    m_disarm->setToolTip(tr("Return to read-only mode now"));
     row()->addWidget(m_arm);
     row()->addWidget(m_disarm);
     m_timer->setInterval(tickTime);
@@ -76,9 +76,9 @@ void ArmStrip::refresh()
     if (m_access.readOnly)
         setDetail(tr("Read-only"));
     else if (armed)
-        setDetail(tr("Writes are armed: %1 left").arg(m_countdown));
+        setDetail(tr("Writes enabled: %1 left").arg(m_countdown));
     else if (m_access.needsArming())
-        setDetail(tr("Read-only until you arm the writes, for ten minutes at most"));
+        setDetail(tr("Read-only. You can enable writes for up to 10 minutes."));
     else
         setDetail({});
 }

@@ -60,27 +60,27 @@ QString completenessText(const WatchStatus& status, SteadyTime now)
 {
     const Completeness& completeness = status.completeness;
     if (completeness.pass == 0)
-        return CompletenessStrip::tr("nothing has been read yet");
+        return CompletenessStrip::tr("no keys scanned yet");
     QStringList parts;
     if (const Error* hiding = status.hidingTrouble())
         parts += diagnose(*hiding).what;
-    parts += QStringList { scannedText(completeness), CompletenessStrip::tr("pass %1").arg(completeness.pass) };
+    parts += QStringList { scannedText(completeness), CompletenessStrip::tr("scan %1").arg(completeness.pass) };
     if (completeness.completedAt) {
         const auto age = std::chrono::duration_cast<Milliseconds>(now - *completeness.completedAt);
-        parts += completeness.passRunning ? CompletenessStrip::tr("last complete %1 ago").arg(durationText(age))
+        parts += completeness.passRunning ? CompletenessStrip::tr("last completed %1 ago").arg(durationText(age))
                                           : CompletenessStrip::tr("%1 ago").arg(durationText(age));
     }
     if (status.unreadable > 0)
-        parts += CompletenessStrip::tr("%1 of them not readable for this user").arg(countText(status.unreadable));
+        parts += CompletenessStrip::tr("%1 of them not readable by this user").arg(countText(status.unreadable));
     if (!status.databasesLeftOut.isEmpty())
-        parts += CompletenessStrip::tr("%1 databases left out").arg(status.databasesLeftOut.size());
+        parts += CompletenessStrip::tr("%1 databases skipped").arg(status.databasesLeftOut.size());
     if (!status.scan.replica.isEmpty())
         parts += status.memberCount() > 1 ? CompletenessStrip::tr("on replicas")
                                           : CompletenessStrip::tr("on replica %1").arg(status.scan.replica);
     else if (!status.scan.whyMaster.isEmpty())
         parts += CompletenessStrip::tr("on the master, not on a replica");
     if (status.listening == ListenMode::Tracking && !status.gapOpen)
-        parts += CompletenessStrip::tr("live since then; released or expired cannot be told apart");
+        parts += CompletenessStrip::tr("live updates since the scan; release and expiry cannot be distinguished");
     if (status.gapOpen)
         parts += CompletenessStrip::tr("changes since %1 may be missing").arg(wallTimeText(status.gapSinceMs));
     return parts.join(QStringLiteral(", "));
@@ -101,9 +101,9 @@ CompletenessStrip::CompletenessStrip(const Session& session, QAction* enableActi
     m_progress->setRange(0, progressSteps);
     m_progress->setTextVisible(false);
     m_progress->setFixedSize(progressWidth, 8);
-    m_progress->setAccessibleName(tr("Progress of the pass over the key space"));
-    m_paused->setToolTip(
-        tr("The table holds still. Locks that changed meanwhile, each counted once; Space in the table shows them."));
+    m_progress->setAccessibleName(tr("Scan progress"));
+    m_paused->setToolTip(tr("The table is paused. This is the number of locks that have changed since you paused it. "
+                            "Press Space in the table to resume."));
     m_paused->hide();
     m_enable->setDefaultAction(enableAction);
     m_enable->setToolButtonStyle(Qt::ToolButtonIconOnly);
@@ -125,7 +125,7 @@ void CompletenessStrip::setPaused(std::optional<qsizetype> waiting)
     m_paused->setVisible(waiting.has_value());
     if (waiting)
         m_paused->setState(
-            Tone::Warning, QStringLiteral("pause"), tr("Paused · %Ln changes waiting", nullptr, int(*waiting)));
+            Tone::Warning, QStringLiteral("pause"), tr("Paused · %Ln changes pending", nullptr, int(*waiting)));
 }
 
 void CompletenessStrip::refresh()
@@ -137,11 +137,11 @@ void CompletenessStrip::refresh()
     const std::optional<Milliseconds> silentFor = silence(status, SystemClock::instance().now());
     if (silentFor)
         m_badge->setState(
-            Tone::Warning, QStringLiteral("state-stale"), tr("No answer for %1").arg(durationText(*silentFor)));
+            Tone::Warning, QStringLiteral("state-stale"), tr("No reply for %1").arg(durationText(*silentFor)));
     else if (completeness.complete && !isLinked)
         m_badge->setState(Tone::Warning, QStringLiteral("state-stale"), tr("Outdated"));
     else if (isReading)
-        m_badge->setState(Tone::Warning, QStringLiteral("state-due"), tr("Partial, reading"));
+        m_badge->setState(Tone::Warning, QStringLiteral("state-due"), tr("Partial, scanning"));
     else
         m_badge->setState(Tone::Warning, QStringLiteral("warning"), tr("Partial"));
     const bool isWell = isLinked && !silentFor && status.tellsAll();
@@ -151,7 +151,7 @@ void CompletenessStrip::refresh()
     showListening(status);
     QStringList lines;
     if (silentFor)
-        lines += tr("The server does not answer: what is shown was true %1 ago.").arg(durationText(*silentFor));
+        lines += tr("The server is not responding. The data shown is %1 old.").arg(durationText(*silentFor));
     lines += completenessText(status, SystemClock::instance().now());
     lines += omissionTexts(status, m_user);
     lines += sampledOutText(status);

@@ -33,7 +33,7 @@ QString matchesNote(const QString& text)
         if (const QString doubt = typedDoubt(match); !doubt.isEmpty() && isUtf8(match))
             notes += displayText(match) + QStringLiteral(": ") + doubt;
         else if (!text.toUtf8().contains(match))
-            notes += ConnectDialog::tr("Understood as %1").arg(displayText(match));
+            notes += ConnectDialog::tr("Interpreted as %1").arg(displayText(match));
     }
     return notes.join(QLatin1Char('\n'));
 }
@@ -47,7 +47,7 @@ QString addressNote(const QString& text, const QList<ConnectionSpec>& masters)
     QStringList uris;
     for (const ConnectionSpec& master : masters)
         uris += master.redactedUri();
-    return ConnectDialog::tr("Understood as %1").arg(uris.join(QLatin1Char(' ')));
+    return ConnectDialog::tr("Interpreted as %1").arg(uris.join(QLatin1Char(' ')));
 }
 
 QString urisText(const QList<ConnectionSpec>& masters)
@@ -70,18 +70,17 @@ void addListenChoices(QComboBox* box, ListenChoice current)
         box->addItem(text, int(choice));
         box->setItemData(box->count() - 1, tip, Qt::ToolTipRole);
     };
-    add(ListenChoice::Auto, ConnectDialog::tr("Best that the server allows"),
-        ConnectDialog::tr(
-            "Keyspace notifications where the server publishes enough, else client tracking, else polling."));
+    add(ListenChoice::Auto, ConnectDialog::tr("Automatic"),
+        ConnectDialog::tr("Uses keyspace notifications if they are enabled, then client tracking, then polling."));
     add(ListenChoice::Notifications, ConnectDialog::tr("Keyspace notifications"),
-        ConnectDialog::tr("Tell how each lock ends. Polling where there are none."));
-    add(ListenChoice::Tracking, ConnectDialog::tr("Client tracking"),
-        ConnectDialog::tr("Lightest for the server and needs no CONFIG, but is not told how a lock ended."));
-    add(ListenChoice::Poll, ConnectDialog::tr("Polling"),
         ConnectDialog::tr(
-            "Nothing is subscribed to: the key space is read again and again, and short holds can be missed."));
+            "Reports whether each lock was released or expired. Falls back to polling if notifications are off."));
+    add(ListenChoice::Tracking, ConnectDialog::tr("Client tracking"),
+        ConnectDialog::tr("Puts the least load on the server and needs no CONFIG. Release and expiry are inferred."));
+    add(ListenChoice::Poll, ConnectDialog::tr("Polling"),
+        ConnectDialog::tr("Scans the keyspace repeatedly without subscribing. Short holds can be missed."));
     box->setCurrentIndex(box->findData(int(current)));
-    box->setAccessibleName(ConnectDialog::tr("How changes are heard"));
+    box->setAccessibleName(ConnectDialog::tr("Change detection"));
 }
 
 } // namespace
@@ -98,7 +97,7 @@ ConnectDialog::ConnectDialog(
     , m_uriNote(new QLabel(this))
     , m_matchesNote(new QLabel(this))
     , m_listen(new QComboBox(this))
-    , m_readOnly(new QCheckBox(tr("&Read-only: refuse every command that would write"), this))
+    , m_readOnly(new QCheckBox(tr("&Read-only: refuse all writes"), this))
     , m_environment(new QComboBox(this))
     , m_environmentNote(new QLabel(this))
     , m_message(new MessageStrip(this))
@@ -111,20 +110,19 @@ ConnectDialog::ConnectDialog(
     m_environmentUris = urisText(current.masters());
     m_uri->setEditText(parseConnectionUri(m_environmentUris.section(QLatin1Char(' '), 0, 0)) ? m_environmentUris
                                                                                              : firstUri(recentUris));
-    m_databases->setPlaceholderText(tr("the one of the URI; or 0,3-5; or all"));
+    m_databases->setPlaceholderText(tr("for example 0,3-5 or all; default: from the URI"));
     m_password->setEchoMode(QLineEdit::Password);
-    m_password->setPlaceholderText(tr("if it is not in the URI; never stored"));
-    m_matches->setPlaceholderText(tr("for example lock:* orders:lock:*; empty: whatever looks like a lock"));
+    m_password->setPlaceholderText(tr("needed only if not in the URI; never stored"));
+    m_matches->setPlaceholderText(tr("for example lock:* orders:lock:*; default: detect automatically"));
     addListenChoices(m_listen, current.listen);
     m_readOnly->setChecked(current.readOnly || alwaysReadOnly);
     m_readOnly->setEnabled(!alwaysReadOnly);
     buildEnvironment(current.environment);
-    auto* forms
-        = new QLabel(tr("redis://[user[:password]@]host[:port][/db]   rediss://\u2026\n"
-                        "redis-sentinel://host[,host\u2026]/[db]?master=NAME   redis-cluster://host[,host\u2026]\n"
-                        "unix:///path/redis.sock   sandbox:?masters=3&workload=demo   \u2026?ssh=[user@]host\n"
-                        "Several, with blanks between them, are the independent masters of one quorum."),
-            this);
+    auto* forms = new QLabel(
+        tr("redis://[user[:password]@]host[:port][/db]   rediss://…\nredis-sentinel://host[,host…]/[db]?master=NAME   "
+           "redis-cluster://host[,host…]\nunix:///path/redis.sock   sandbox:?masters=3&workload=demo   "
+           "…?ssh=[user@]host\nFor a Redlock, separate the URIs of the independent masters with spaces."),
+        this);
     forms->setForegroundRole(QPalette::PlaceholderText);
 
     auto* buttons = new QDialogButtonBox(this);
@@ -144,9 +142,9 @@ ConnectDialog::ConnectDialog(
     form->addRow(tr("&Password:"), m_password);
     addSentinelRows();
     form->addRow(tr("&Databases:"), m_databases);
-    form->addRow(tr("&Keys that are locks:"), m_matches);
+    form->addRow(tr("&Key patterns:"), m_matches);
     addBareRow(form, m_matchesNote);
-    form->addRow(tr("Changes &heard by:"), m_listen);
+    form->addRow(tr("C&hange detection:"), m_listen);
     form->addRow(tr("&Environment:"), m_environment);
     addBareRow(form, m_environmentNote);
     form->addRow(QString(), m_readOnly);
@@ -217,7 +215,7 @@ void ConnectDialog::buildEnvironment(Environment environment)
     for (const auto& [text, value] : choices)
         m_environment->addItem(text, int(value));
     m_environment->setAccessibleName(tr("Environment"));
-    m_environmentNote->setText(tr("Remembered for this server. Production is read-only until you arm the writes."));
+    m_environmentNote->setText(tr("Remembered for this server. Production is read-only unless you enable writes."));
     m_environmentNote->setWordWrap(true);
     m_environmentNote->setForegroundRole(QPalette::PlaceholderText);
     m_environment->setCurrentIndex(m_environment->findData(int(environment)));

@@ -75,7 +75,7 @@ ConnectionEditor::ConnectionEditor(
     , m_name(new QLineEdit(connection.name, this))
     , m_group(new QComboBox(this))
     , m_environment(new QComboBox(this))
-    , m_readOnly(new QCheckBox(tr("&Read-only: refuse every command that would write"), this))
+    , m_readOnly(new QCheckBox(tr("&Read-only: refuse all writes"), this))
     , m_fields(new ConnectionFields(this))
     , m_source(new QComboBox(this))
     , m_password(new QLineEdit(this))
@@ -110,22 +110,22 @@ void ConnectionEditor::build(const QStringList& groups)
     m_group->setEditable(true);
     m_group->addItem(QString());
     m_group->addItems(groups);
-    m_group->lineEdit()->setPlaceholderText(tr("none; Europe/Shops is a folder in a folder"));
+    m_group->lineEdit()->setPlaceholderText(tr("optional; use Europe/Shops for nested groups"));
     const QList<std::pair<QString, Environment>> environments { { tr("Not specified"), Environment::Unspecified },
         { tr("Development"), Environment::Development }, { tr("Staging"), Environment::Staging },
         { tr("Production"), Environment::Production } };
     for (const auto& [text, value] : environments)
         m_environment->addItem(text, int(value));
-    const QList<std::pair<QString, PasswordSource>> sources { { tr("Kept in the desktop's secret service"),
+    const QList<std::pair<QString, PasswordSource>> sources { { tr("Stored in the system keychain"),
                                                                   PasswordSource::Keychain },
-        { tr("Asked when the server wants it"), PasswordSource::Ask },
-        { tr("Printed by a command"), PasswordSource::Command }, { tr("There is none"), PasswordSource::None } };
+        { tr("Ask when needed"), PasswordSource::Ask }, { tr("From a command"), PasswordSource::Command },
+        { tr("No password"), PasswordSource::None } };
     for (const auto& [text, value] : sources)
         m_source->addItem(text, int(value));
     m_password->setEchoMode(QLineEdit::Password);
     m_password->setObjectName(QStringLiteral("password"));
     m_command->setPlaceholderText(tr("for example: pass show redis/orders"));
-    m_name->setPlaceholderText(tr("what you call it"));
+    m_name->setPlaceholderText(tr("for example orders-production"));
     m_name->setObjectName(QStringLiteral("name"));
     m_refresh->setObjectName(QStringLiteral("passwordRefresh"));
     m_refresh->setPlaceholderText(tr("for example: 10m, or off"));
@@ -261,7 +261,7 @@ Result<SavedConnection> ConnectionEditor::edited() const
     connection.specs = *specs;
     connection.name = m_name->text().simplified();
     if (connection.name.isEmpty())
-        return fail(ErrorKind::Usage, tr("give the connection a name"));
+        return fail(ErrorKind::Usage, tr("enter a name for the connection"));
     connection.group = cleanGroup(m_group->currentText());
     connection.environment = Environment(m_environment->currentData().toInt());
     connection.readOnly = m_readOnly->isChecked();
@@ -271,7 +271,7 @@ Result<SavedConnection> ConnectionEditor::edited() const
     if (source() == PasswordSource::Command) {
         connection.passwordCommand = QProcess::splitCommand(m_command->text());
         if (connection.passwordCommand.isEmpty())
-            return fail(ErrorKind::Usage, tr("name the command that prints the password"));
+            return fail(ErrorKind::Usage, tr("enter the command that prints the password"));
         const QString interval = m_refresh->text().trimmed();
         const Result<Milliseconds> refresh
             = interval.isEmpty() ? defaultPasswordRefresh : parsePasswordRefresh(interval);
@@ -321,24 +321,23 @@ void ConnectionEditor::showPasswordRows()
     m_command->setVisible(chosen == PasswordSource::Command);
     showFormRow(m_foot, m_refresh, chosen == PasswordSource::Command);
     const bool isKept = m_connection.passwordSource == PasswordSource::Keychain && !m_connection.id.isEmpty();
-    m_password->setPlaceholderText(chosen == PasswordSource::Ask ? tr("only for this test; not kept")
-            : isKept                                             ? tr("kept; type here to replace it")
+    m_password->setPlaceholderText(chosen == PasswordSource::Ask ? tr("used only for this test; not stored")
+            : isKept                                             ? tr("stored; type to replace it")
                                                                  : QString());
     switch (chosen) {
     case PasswordSource::Keychain:
-        m_sourceNote->setText(
-            tr("The list of connections never holds it. lockscope-cli cannot read it there: for both, use a command."));
+        m_sourceNote->setText(tr("The password is not stored in the connections file. lockscope-cli cannot read the "
+                                 "keychain, so use a password command if you need both programs."));
         break;
     case PasswordSource::Ask:
-        m_sourceNote->setText(tr("Nothing is kept. The window asks when the server wants a password."));
+        m_sourceNote->setText(tr("The password is not stored. Lockscope asks for it when the server requires one."));
         break;
     case PasswordSource::Command:
-        m_sourceNote->setText(
-            tr("Run without a shell; the first line that it prints is the password. The command itself "
-               "is kept in the list: write no secret into it."));
+        m_sourceNote->setText(tr("The command runs without a shell, and its first line of output is the password. The "
+                                 "command is stored in the connections file, so do not include secrets in it."));
         break;
     case PasswordSource::None:
-        m_sourceNote->setText(tr("The server lets everybody in who reaches it."));
+        m_sourceNote->setText(tr("The server accepts connections without a password."));
         break;
     }
 }
@@ -440,8 +439,8 @@ void ConnectionEditor::writeSecret(const SavedConnection& connection, const Secr
 void ConnectionEditor::showNotKept(const Error& error)
 {
     endWait();
-    m_message->showMessage(Tone::Danger, tr("The password could not be kept: %1").arg(error.detail),
-        tr("Choose to be asked, or a command, and save again."));
+    m_message->showMessage(Tone::Danger, tr("The password could not be stored: %1").arg(error.detail),
+        tr("Select another password source and save again."));
 }
 
 void ConnectionEditor::beginWait(PasswordSource from)

@@ -78,12 +78,12 @@ ConnectionFields::ConnectionFields(QWidget* parent)
     , m_sentinelPassword(new QLineEdit(this))
     , m_database(new QSpinBox(this))
     , m_user(new QLineEdit(this))
-    , m_scan(new QCheckBox(tr("Scan the keys on a repl&ica, to spare the master"), this))
+    , m_scan(new QCheckBox(tr("Scan on a repl&ica to reduce load on the master"), this))
     , m_ssh(new QLineEdit(this))
     , m_sshNote(new QLabel(this))
     , m_tls(new QCheckBox(tr("Encrypt with T&LS"), this))
     , m_serverName(new QLineEdit(this))
-    , m_insecure(new QCheckBox(tr("Accept an&y certificate (insecure; a badge in the window says so)"), this))
+    , m_insecure(new QCheckBox(tr("Accept an&y certificate (insecure)"), this))
 {
     build();
     connect(m_uri, &QLineEdit::textEdited, this, &ConnectionFields::readUri);
@@ -121,10 +121,11 @@ void ConnectionFields::build()
 {
     m_form->setContentsMargins(0, 0, 0, 0);
     m_form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
-    for (const QString& title : { tr("One server"), tr("Unix socket"), tr("Sentinel"), tr("Cluster"),
-             tr("Quorum of independent masters"), tr("Sandbox of Lockscope") })
+    for (const QString& title : { tr("Standalone"), tr("Unix socket"), tr("Sentinel"), tr("Cluster"),
+             tr("Quorum of independent masters"), tr("Lockscope sandbox") })
         m_way->addItem(title);
-    m_uri->setPlaceholderText(tr("paste an address: redis://user:password@host:port/db, host:port, a redis-cli line"));
+    m_uri->setPlaceholderText(
+        tr("paste an address: redis://user:password@host:port/db, host:port or a redis-cli command"));
     m_uri->setClearButtonEnabled(true);
     m_uri->setObjectName(QStringLiteral("uri"));
     m_host->setObjectName(QStringLiteral("host"));
@@ -133,18 +134,17 @@ void ConnectionFields::build()
     m_database->setRange(0, highestDatabase);
     m_nodes->setPlaceholderText(tr("host:port, host:port"));
     m_nodes->setObjectName(QStringLiteral("nodes"));
-    m_master->setPlaceholderText(tr("as the Sentinels call it, for example mymaster"));
+    m_master->setPlaceholderText(tr("the name known to Sentinel, for example mymaster"));
     m_user->setPlaceholderText(tr("default"));
     m_user->setObjectName(QStringLiteral("user"));
-    m_ssh->setPlaceholderText(tr("user@host, or an alias of your ssh configuration; empty: a direct link"));
+    m_ssh->setPlaceholderText(tr("user@host or an alias from your SSH configuration; default: no SSH"));
     m_ssh->setObjectName(QStringLiteral("ssh"));
     m_sshNote->setText(tr("Uses this machine's ssh, your agent and ~/.ssh/config."));
-    m_ssh->setToolTip(
-        plainTip(tr("ssh carries every link and must get in without a question. Hosts and addresses are those "
-                    "that are known over there.")));
+    m_ssh->setToolTip(plainTip(tr("All connections go through SSH, which must connect without prompting. Host names "
+                                  "and addresses are resolved on the SSH host.")));
     m_sshNote->setWordWrap(true);
     m_sshNote->setForegroundRole(QPalette::PlaceholderText);
-    m_serverName->setPlaceholderText(tr("empty: the host"));
+    m_serverName->setPlaceholderText(tr("default: the host name"));
     m_host->setAccessibleName(tr("Host"));
     auto* portLabel = new QLabel(tr("&Port:"), this);
     portLabel->setBuddy(m_port);
@@ -158,12 +158,11 @@ void ConnectionFields::build()
     addSentinelRows();
     m_form->addRow(tr("&Database:"), m_database);
     m_form->addRow(tr("Us&er:"), m_user);
-    m_form->addRow(tr("Through SSH:"), m_ssh);
+    m_form->addRow(tr("SSH tunnel:"), m_ssh);
     addBareRow(m_form, m_sshNote);
     m_scan->setObjectName(QStringLiteral("scan"));
-    m_scan->setToolTip(
-        tr("What is found there is read on its master before it is shown. A replica that is away or lags is "
-           "left alone, and the window says so."));
+    m_scan->setToolTip(tr("Locks found on a replica are confirmed on the master before they are shown. If the replica "
+                          "is unreachable or lagging, Lockscope scans the master instead and reports the fallback."));
     addBareRow(m_form, m_scan);
     addBareRow(m_form, m_tls);
     addFile(m_form, tr("CA certi&ficate:"), m_caFile, tr("CA certificate"));
@@ -171,7 +170,7 @@ void ConnectionFields::build()
     addFile(m_form, tr("Client key:"), m_keyFile, tr("Client key"));
     m_form->addRow(tr("Server name (SNI):"), m_serverName);
     addBareRow(m_form, m_insecure);
-    m_caFile->setPlaceholderText(tr("empty: those of the system"));
+    m_caFile->setPlaceholderText(tr("default: system certificates"));
     m_tlsRows
         = { m_caFile->parentWidget(), m_certFile->parentWidget(), m_keyFile->parentWidget(), m_serverName, m_insecure };
     m_pathRow = m_path->parentWidget();
@@ -397,9 +396,9 @@ Result<QList<Endpoint>> ConnectionFields::nodes() const
         endpoints.append(endpoint);
     }
     if (endpoints.isEmpty())
-        return fail(ErrorKind::Usage, tr("name at least one node as host:port"));
+        return fail(ErrorKind::Usage, tr("enter at least one node as host:port"));
     if (way() == Way::Quorum && endpoints.size() < 2)
-        return fail(ErrorKind::Usage, tr("a quorum has several masters: host:port, host:port, host:port"));
+        return fail(ErrorKind::Usage, tr("a quorum requires several masters: host:port, host:port, host:port"));
     return endpoints;
 }
 
@@ -433,7 +432,7 @@ Status ConnectionFields::checkFields()
     } else if (chosen == Way::Socket) {
         spec.endpoints = { Endpoint { {}, 0, m_path->text() } };
         if (!m_path->text().startsWith(QLatin1Char('/')))
-            return fail(ErrorKind::Usage, tr("the path of a Unix socket begins with /"));
+            return fail(ErrorKind::Usage, tr("a Unix socket path must begin with /"));
     } else if (chosen == Way::Sandbox) {
         spec.endpoints.clear();
     } else {

@@ -81,9 +81,9 @@ void ConnectionsDialog::build()
     m_search->installEventFilter(this);
     m_tree->installEventFilter(this);
     m_tree->setEmptyText(tr("No connections yet"),
-        tr("Add one, or import those of RedisInsight, RESP.app, Tiny RDM or Another Redis Desktop Manager. Passwords "
-           "go to the desktop's secret service, never into the list."));
-    m_asideButton = m_fault->addButton(tr("Set the file &aside and begin anew"));
+        tr("Add a connection, or import connections from RedisInsight, RESP.app, Tiny RDM or Another Redis Desktop "
+           "Manager. Passwords are stored only in the system keychain."));
+    m_asideButton = m_fault->addButton(tr("B&ack up the file and start over"));
     m_notice->setClosable(true);
     m_undoButton = m_notice->addButton(tr("&Undo"));
     m_undoButton->hide();
@@ -192,11 +192,11 @@ void ConnectionsDialog::showFaults()
     if (m_book.faults.isEmpty() && m_book.doubts.isEmpty())
         m_fault->clear();
     else if (m_book.faults.isEmpty())
-        m_fault->showMessage(Tone::Warning, tr("Not all of the saved connections was understood."),
+        m_fault->showMessage(Tone::Warning, tr("Some saved connection settings were not recognized."),
             m_book.doubts.join(QLatin1Char('\n')));
     else
         m_fault->showMessage(Tone::Warning,
-            tr("%Ln connections cannot be read; they stay in the file.", nullptr, int(m_book.faults.size())),
+            tr("%Ln connections cannot be read and were left in the file.", nullptr, int(m_book.faults.size())),
             (m_book.faults + m_book.doubts).join(QLatin1Char('\n')));
 }
 
@@ -218,11 +218,12 @@ void ConnectionsDialog::writeChanges()
         if (!m_waited.isValid()) {
             m_waited.start();
             m_undoButton->hide();
-            m_notice->showMessage(Tone::Info, tr("Another program is changing the list; yours comes next."));
+            m_notice->showMessage(
+                Tone::Info, tr("Another program is updating the connections. Waiting to save your change…"));
         }
         if (!m_waited.hasExpired(std::chrono::milliseconds(longestWait).count()))
             return m_retry->start(retryPause);
-        endChange(fail(ErrorKind::Storage, tr("Another program keeps the list locked.")));
+        endChange(fail(ErrorKind::Storage, tr("The connections file is locked by another program.")));
     }
 }
 
@@ -384,9 +385,9 @@ void ConnectionsDialog::offerUndo(const QList<Removed>& removed)
         return;
     m_undoButton->show();
     m_notice->showMessage(Tone::Info,
-        removed.size() == 1 ? tr("%1 is deleted.").arg(removed.first().connection.name)
-                            : tr("%Ln connections are deleted.", nullptr, int(removed.size())),
-        tr("Its password is forgotten when this window closes."));
+        removed.size() == 1 ? tr("%1 was deleted.").arg(removed.first().connection.name)
+                            : tr("%Ln connections were deleted.", nullptr, int(removed.size())),
+        tr("Its password will be removed when this window closes."));
     m_undoButton->setFocus();
 }
 
@@ -533,7 +534,7 @@ void ConnectionsDialog::endImport(const QList<SavedConnection>& connections, con
         return;
     }
     m_undoButton->hide();
-    m_notice->showMessage(Tone::Positive, tr("%Ln connections are imported.", nullptr, int(connections.size())), note);
+    m_notice->showMessage(Tone::Positive, tr("%Ln connections were imported.", nullptr, int(connections.size())), note);
     m_tree->clearSelection();
     m_tree->select(connections.first().id);
 }
@@ -542,11 +543,11 @@ void ConnectionsDialog::setAside()
 {
     const Result<QString> aside = m_file.setAside();
     if (!aside) {
-        m_fault->showMessage(Tone::Danger, tr("The file could not be set aside."), aside.error().detail);
+        m_fault->showMessage(Tone::Danger, tr("The file could not be backed up."), aside.error().detail);
         return;
     }
     reload();
-    m_notice->showMessage(Tone::Info, tr("The damaged file is kept."), *aside);
+    m_notice->showMessage(Tone::Info, tr("The damaged file was backed up."), *aside);
 }
 
 bool ConnectionsDialog::eventFilter(QObject* watched, QEvent* event)

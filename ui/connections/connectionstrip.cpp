@@ -26,7 +26,7 @@ void showLink(Badge* badge, const WatchStatus& status)
         return;
     case LinkState::Lost:
         badge->setState(Tone::Danger, QStringLiteral("link-lost"),
-            status.wasReached() ? ConnectionStrip::tr("Connection lost") : ConnectionStrip::tr("Not reached"));
+            status.wasReached() ? ConnectionStrip::tr("Connection lost") : ConnectionStrip::tr("Unreachable"));
         return;
     case LinkState::Closed:
         badge->setState(Tone::Neutral, QStringLiteral("link-closed"), ConnectionStrip::tr("Not connected"));
@@ -40,12 +40,12 @@ QString nodeLine(const NodeStatus& node)
     if (node.isUp()) {
         line += QString::fromUtf8(node.flavour) + QLatin1Char(' ') + QString::fromUtf8(node.version);
         if (node.clockOffset)
-            line += QStringLiteral(", ") + ConnectionStrip::tr("clock %1 ms off").arg(node.clockOffset->count());
+            line += QStringLiteral(", ") + ConnectionStrip::tr("clock offset %1 ms").arg(node.clockOffset->count());
         if (node.silentSince)
-            line += QStringLiteral(", ") + ConnectionStrip::tr("does not answer");
+            line += QStringLiteral(", ") + ConnectionStrip::tr("not responding");
     } else {
         line += node.link == LinkState::Connecting ? ConnectionStrip::tr("connecting")
-                                                   : ConnectionStrip::tr("not reached");
+                                                   : ConnectionStrip::tr("unreachable");
     }
     for (const Error& trouble : node.troubles)
         line += QStringLiteral(", ") + errorMessage(trouble);
@@ -104,13 +104,11 @@ ConnectionStrip::ConnectionStrip(const Session& session, QWidget* parent)
 {
     m_title->setElideMode(Qt::ElideMiddle);
     m_readOnly->setState(Tone::Warning, QStringLiteral("read-only"), tr("READ-ONLY"));
-    m_readOnly->setToolTip(tr("Every command that would write is refused before anything is sent."));
+    m_readOnly->setToolTip(tr("All writes are refused before they are sent."));
     m_sandbox->setState(Tone::Info, QStringLiteral("sandbox"), tr("SANDBOX"));
-    m_sandbox->setToolTip(
-        tr("A private server of Lockscope with demo locks. Nothing here is real; it ends with the window."));
+    m_sandbox->setToolTip(tr("A private server with demo locks. It stops when you close the window."));
     m_insecure->setState(Tone::Danger, QStringLiteral("warning"), tr("INSECURE TLS"));
-    m_insecure->setToolTip(
-        tr("Any certificate is accepted: somebody between you and the server could read and change everything."));
+    m_insecure->setToolTip(tr("The certificate is not verified, so traffic can be intercepted and modified."));
     m_insecure->setObjectName(QStringLiteral("insecureBadge"));
     m_insecure->hide();
     auto* layout = new QHBoxLayout(this);

@@ -82,7 +82,7 @@ ConnectionTest::ConnectionTest(QWidget* parent)
     , m_steps(new QTreeWidget(this))
 {
     m_steps->setColumnCount(3);
-    m_steps->setHeaderLabels({ tr("Step"), tr("Result"), tr("Time") });
+    m_steps->setHeaderLabels({ tr("Step"), tr("Result"), tr("Duration") });
     m_steps->setRootIsDecorated(false);
     m_steps->setIndentation(14);
     m_steps->setSelectionMode(QAbstractItemView::NoSelection);
@@ -124,10 +124,10 @@ void ConnectionTest::showVerdict(ProbeVerdict verdict)
         m_verdict->showMessage(Tone::Positive, tr("This connection works."), m_note);
         break;
     case ProbeVerdict::WorksPartly:
-        m_verdict->showMessage(Tone::Warning, tr("This connection works, but not with every server."), m_note);
+        m_verdict->showMessage(Tone::Warning, tr("The connection works, but some servers failed the test."), m_note);
         break;
     case ProbeVerdict::Fails:
-        m_verdict->showMessage(Tone::Danger, tr("This connection does not work yet."), m_note);
+        m_verdict->showMessage(Tone::Danger, tr("The connection test failed."), m_note);
         break;
     }
 }

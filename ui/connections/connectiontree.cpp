@@ -293,11 +293,11 @@ void ConnectionTree::paintEvent(QPaintEvent* event)
     painter.setPen(currentColors().text);
     painter.drawText(QRect(area.left(), middle - 60, area.width(), 50),
         Qt::AlignHCenter | Qt::AlignBottom | Qt::TextWordWrap,
-        m_filter.isEmpty() ? m_emptyTitle : tr("No connection matches"));
+        m_filter.isEmpty() ? m_emptyTitle : tr("No connections match"));
     painter.setFont(this->font());
     painter.setPen(currentColors().muted);
     painter.drawText(QRect(area.left(), middle, area.width(), 80), Qt::AlignHCenter | Qt::AlignTop | Qt::TextWordWrap,
-        m_filter.isEmpty() ? m_emptyDetail : tr("Names, groups, servers and notes are searched."));
+        m_filter.isEmpty() ? m_emptyDetail : tr("The search covers names, groups, servers and notes."));
 }
 
 void ConnectionTree::changeEvent(QEvent* event)

@@ -65,8 +65,8 @@ void Connector::connectTo(const ConnectionChoice& choice)
     m_choice.readOnly = choice.readOnly || m_options.alwaysReadOnly;
     m_notice.clear();
     if (const auto marks = MarkFile().load(); !marks)
-        m_notice.showMessage(Tone::Warning,
-            tr("The marked keys cannot be read, and what was said of them does not count."), marks.error().detail);
+        m_notice.showMessage(Tone::Warning, tr("The marked keys could not be read, so your marks are not applied."),
+            marks.error().detail);
     Q_EMIT aboutToConnect();
     Result<std::unique_ptr<Deployment>> made = m_factory(m_choice);
     if (!made) {
@@ -117,7 +117,7 @@ void Connector::remember(const QList<ConnectionSpec>& masters)
     // Who trusts the mark would write to production without it.
     if (!kept && m_choice.environment != Environment::Unspecified)
         m_notice.showMessage(Tone::Danger,
-            tr("It could not be kept that this server is %1: the next start will not know it.")
+            tr("The %1 setting could not be saved for this server and will be lost on restart.")
                 .arg(QString(environmentName(m_choice.environment))),
             kept.error().detail);
 }
@@ -170,7 +170,7 @@ void Connector::connectKnown(ConnectionChoice choice, const QString& note)
         choice.environment = m_settings.environmentOf(choice.masters());
     connectTo(choice);
     if (!note.isEmpty())
-        m_notice.showMessage(Tone::Warning, tr("The password of this connection could not be had."), note);
+        m_notice.showMessage(Tone::Warning, tr("The password for this connection could not be retrieved."), note);
 }
 
 void Connector::connectWithCredentials(const QString& user, const Secret& password)

@@ -19,7 +19,7 @@ CredentialsStrip::CredentialsStrip(QWidget* parent)
     , m_password(new QLineEdit(this))
 {
     m_user->setPlaceholderText(tr("default"));
-    m_user->setAccessibleName(tr("User name"));
+    m_user->setAccessibleName(tr("Username"));
     m_password->setEchoMode(QLineEdit::Password);
     m_password->setAccessibleName(tr("Password"));
     auto* userLabel = new QLabel(tr("&User:"), this);
@@ -47,7 +47,7 @@ CredentialsStrip::CredentialsStrip(QWidget* parent)
 
 void CredentialsStrip::ask(const Error& error, const QString& user)
 {
-    m_strip->showMessage(Tone::Warning, tr("The server wants a user and password"), errorMessage(error));
+    m_strip->showMessage(Tone::Warning, tr("The server requires a username and password"), errorMessage(error));
     m_user->setText(user);
     m_password->clear();
     show();

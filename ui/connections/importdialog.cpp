@@ -32,13 +32,13 @@ ImportDialog::ImportDialog(const QString& file, const SavedConnections& book, Se
     , m_message(new MessageStrip(this))
     , m_list(new QTreeWidget(this))
     , m_withPasswords(
-          new QCheckBox(tr("Keep their &passwords in the desktop's secret service; else they are dropped"), this))
+          new QCheckBox(tr("Store their &passwords in the system keychain (otherwise they are discarded)"), this))
 {
     setWindowTitle(tr("Import connections"));
-    m_list->setHeaderLabels({ tr("Name"), tr("Here"), tr("Environment"), tr("Server"), tr("Remarks") });
+    m_list->setHeaderLabels({ tr("Name"), tr("Status"), tr("Environment"), tr("Server"), tr("Notes") });
     m_list->setRootIsDecorated(false);
     m_list->setAlternatingRowColors(true);
-    m_list->setAccessibleName(tr("Connections of the export"));
+    m_list->setAccessibleName(tr("Connections in the export"));
     m_list->setTextElideMode(Qt::ElideMiddle);
     m_list->setItemDelegate(new WrappingDelegate(m_list));
     for (const ImportColumn column : { ServerColumn, NotesColumn })
@@ -84,8 +84,8 @@ void ImportDialog::read(const QString& path, const SavedConnections& book)
     }
     m_list->setColumnHidden(EnvironmentColumn, !hasEnvironments); // the remarks need the room
     m_message->showMessage(Tone::Info,
-        tr("An export of %1 with %Ln connections.", nullptr, int(m_import.connections.size())).arg(m_import.program),
-        hasPasswords ? tr("It holds passwords in plain text: delete the file when you are done.") : QString());
+        tr("An export from %1 with %Ln connections.", nullptr, int(m_import.connections.size())).arg(m_import.program),
+        hasPasswords ? tr("The file contains passwords in plain text. Delete it when you are done.") : QString());
     m_withPasswords->setVisible(hasPasswords);
     m_withPasswords->setChecked(hasPasswords);
 }
@@ -141,7 +141,7 @@ void ImportDialog::take()
         hasDropped = hasDropped || (!imported.password.isEmpty() && !keeps);
     }
     if (hasDropped)
-        m_note = tr("The passwords were dropped; the windows ask for them.");
+        m_note = tr("The passwords were discarded. Lockscope asks for them when you connect.");
     m_take->setEnabled(false);
     keepNext(connections, 0);
 }
@@ -169,7 +169,8 @@ void ImportDialog::keepNext(QList<SavedConnection> connections, int index)
             else if (status)
                 connections[index / 2].passwordSource = PasswordSource::Keychain;
             else
-                m_note = tr("Passwords were dropped; the windows ask for them (%1).").arg(status.error().detail);
+                m_note = tr("The passwords were discarded, so Lockscope asks for them when you connect (%1).")
+                             .arg(status.error().detail);
             keepNext(connections, index + 1);
         });
 }

@@ -20,20 +20,19 @@ struct SecretText {
 
 Error lockedService()
 {
-    return makeError(ErrorKind::Permission, SecretText::tr("the secret service is locked; unlock it and try again"));
+    return makeError(ErrorKind::Permission, SecretText::tr("the keychain is locked; unlock it and try again"));
 }
 
 } // namespace
 
 Error noSecretService()
 {
-    return makeError(ErrorKind::NotSupported, SecretText::tr("no secret service is running here"));
+    return makeError(ErrorKind::NotSupported, SecretText::tr("no keychain (Secret Service) is running"));
 }
 
 Error noSuchSecret()
 {
-    Error error
-        = makeError(ErrorKind::Storage, SecretText::tr("the secret service has no password of this connection"));
+    Error error = makeError(ErrorKind::Storage, SecretText::tr("the keychain has no password for this connection"));
     error.serverCode = "NOTFOUND";
     return error;
 }
@@ -62,8 +61,7 @@ KeychainTask::KeychainTask(const QString& id, const SecretPatience& patience, QO
     m_watch.start();
     m_deadline.setSingleShot(true);
     connect(&m_deadline, &QTimer::timeout, this, [this] {
-        end(fail(ErrorKind::Timeout,
-            SecretText::tr("the secret service did not answer in time; is it asking to be unlocked?")));
+        end(fail(ErrorKind::Timeout, SecretText::tr("the keychain timed out; it may be waiting to be unlocked")));
     });
     m_deadline.start(patience.inAll);
 }
@@ -116,9 +114,9 @@ void KeychainTask::explain(const QString& reason)
             end(fail(noSecretService()));
         else if (!hasSecretLibrary())
             end(fail(ErrorKind::NotSupported,
-                SecretText::tr("the secret service cannot be reached: the library libsecret is not installed")));
+                SecretText::tr("the keychain is unavailable because libsecret is not installed")));
         else
-            end(fail(ErrorKind::Storage, SecretText::tr("the secret service: %1").arg(reason)));
+            end(fail(ErrorKind::Storage, SecretText::tr("keychain error: %1").arg(reason)));
     });
 }
 
@@ -126,7 +124,7 @@ void KeychainTask::watch()
 {
     askWhetherServiceAnswers(m_patience.silence, this, [this](bool answers) {
         if (!answers)
-            end(fail(ErrorKind::Timeout, SecretText::tr("the secret service does not answer")));
+            end(fail(ErrorKind::Timeout, SecretText::tr("the keychain is not responding")));
     });
 }
 

@@ -18,11 +18,10 @@ struct LinkMessage {
 void showLoss(MessageStrip& strip, const WatchStatus& status)
 {
     const QString since = status.gapSinceMs > 0 ? wallTimeText(status.gapSinceMs) : QString();
-    const QString what = !status.wasReached() ? LinkMessage::tr("The server cannot be reached. Trying again by itself.")
+    const QString what = !status.wasReached() ? LinkMessage::tr("The server is unreachable. Retrying…")
         : since.isEmpty()
-        ? LinkMessage::tr("The connection is lost. Trying again by itself.")
-        : LinkMessage::tr("The connection is lost since %1. Rows show what was known then. Trying again by itself.")
-              .arg(since);
+        ? LinkMessage::tr("Connection lost. Reconnecting…")
+        : LinkMessage::tr("Connection lost at %1. The table shows the last known state. Reconnecting…").arg(since);
     strip.showMessage(Tone::Danger, what, status.error ? errorNote(*status.error) : QString());
 }
 
@@ -46,16 +45,15 @@ void showMissingMasters(MessageStrip& strip, const WatchStatus& status)
     const bool isEnough = status.quorum == 0 || status.membersUp() >= status.quorum;
     const QString names = missing.join(QStringLiteral(", "));
     strip.showMessage(isEnough ? Tone::Warning : Tone::Danger,
-        isEnough
-            ? LinkMessage::tr("%1 of %2 masters up; not reached: %3. Trying again by itself.")
-                  .arg(status.membersUp())
-                  .arg(status.memberCount())
-                  .arg(names)
-            : LinkMessage::tr("Only %1 of %2 masters up, %3 make a quorum; not reached: %4. Trying again by itself.")
-                  .arg(status.membersUp())
-                  .arg(status.memberCount())
-                  .arg(status.quorum)
-                  .arg(names),
+        isEnough ? LinkMessage::tr("%1 of %2 masters up; unreachable: %3. Reconnecting…")
+                       .arg(status.membersUp())
+                       .arg(status.memberCount())
+                       .arg(names)
+                 : LinkMessage::tr("Only %1 of %2 masters up, but the quorum is %3; unreachable: %4. Reconnecting…")
+                       .arg(status.membersUp())
+                       .arg(status.memberCount())
+                       .arg(status.quorum)
+                       .arg(names),
         reasons.join(QLatin1Char('\n')));
 }
 
@@ -70,8 +68,7 @@ void showLinkMessage(MessageStrip& strip, const WatchStatus& status)
         showMissingMasters(strip, status);
     else if (isLinked && status.gapOpen)
         strip.showMessage(Tone::Warning,
-            LinkMessage::tr("Changes since %1 may be missing; everything is being read anew.")
-                .arg(wallTimeText(status.gapSinceMs)));
+            LinkMessage::tr("Changes since %1 may be missing. Rescanning…").arg(wallTimeText(status.gapSinceMs)));
     else if (!status.troubles.isEmpty())
         strip.showTroubles(status.error ? status.troubles + QList { *status.error } : status.troubles);
     else if (status.error)

@@ -15,14 +15,14 @@ namespace lockscope {
 
 MasterPasswords::MasterPasswords(QWidget* parent)
     : QWidget(parent)
-    , m_own(new QCheckBox(tr("Each master has a password of its own"), this))
+    , m_own(new QCheckBox(tr("Each master has its own password"), this))
     , m_form(new QFormLayout(this))
 {
     m_form->setContentsMargins(0, 0, 0, 0);
     m_form->setSpacing(roomBetween);
     m_form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
     m_form->addRow(m_own);
-    m_own->setToolTip(tr("A user of its own stands in the master's URI."));
+    m_own->setToolTip(tr("To use a different username for a master, put it in that master's URI."));
     connect(m_own, &QCheckBox::toggled, this, [this](bool own) {
         showRows();
         Q_EMIT toggled(own);
@@ -42,7 +42,7 @@ void MasterPasswords::setMasters(const QList<ConnectionSpec>& masters)
     }
     for (qsizetype i = 0; i < masters.size(); ++i) {
         QString name = masters.at(i).endpoint().text();
-        m_fields.at(i)->setAccessibleName(tr("Password of %1").arg(name));
+        m_fields.at(i)->setAccessibleName(tr("Password for %1").arg(name));
         // A label takes & for a mnemonic.
         qobject_cast<QLabel*>(m_form->labelForField(m_fields.at(i)))
             ->setText(name.replace(QLatin1Char('&'), QStringLiteral("&&")));

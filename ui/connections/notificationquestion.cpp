@@ -16,7 +16,7 @@ NotificationQuestion::NotificationQuestion(const Session& session, QWidget* pare
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_strip);
-    QPushButton* enable = m_strip->addButton(tr("&Switch on for the whole server"));
+    QPushButton* enable = m_strip->addButton(tr("&Enable for the whole server"));
     QPushButton* decline = m_strip->addButton(tr("&Not now"));
     const auto answer = [this](bool yes) {
         hide();
@@ -38,12 +38,10 @@ void NotificationQuestion::ask()
     const WatchStatus& status = m_session.status();
     const QString before = QString::fromLatin1(status.notifyFlags);
     const QString after = before + QString::fromLatin1(status.missingNotifyFlags);
-    m_strip->showMessage(Tone::Info, tr("Switch on keyspace notifications?"),
-        tr("notify-keyspace-events changes from \u201c%1\u201d to \u201c%2\u201d. This is a setting of the whole "
-           "server: it then publishes these changes "
-           "of every key to whoever subscribes, which costs it a little time for each write. It stays on after "
-           "Lockscope has gone, until "
-           "somebody sets it back or the server restarts.")
+    m_strip->showMessage(Tone::Info, tr("Enable keyspace notifications?"),
+        tr("notify-keyspace-events will change from “%1” to “%2”. This setting affects the whole server: changes to "
+           "all keys are published to subscribers, which adds a small cost to each write. The setting remains after "
+           "Lockscope exits, until it is changed or the server restarts.")
             .arg(before, after));
     show();
 }

@@ -46,9 +46,8 @@ void PasswordWait::end()
 void PasswordWait::say()
 {
     m_strip->showMessage(Tone::Info, WaitText::tr("Waiting for the password\u2026"),
-        m_source == PasswordSource::Command
-            ? WaitText::tr("Its command is running.")
-            : WaitText::tr("The desktop's secret service may be asking to be unlocked."));
+        m_source == PasswordSource::Command ? WaitText::tr("The password command is running.")
+                                            : WaitText::tr("The system keychain may be waiting to be unlocked."));
 }
 
 } // namespace lockscope

@@ -47,7 +47,7 @@ FindLocksDialog::FindLocksDialog(Deployment* deployment, QWidget* parent)
     , m_message(new MessageStrip(this))
     , m_list(new QTreeWidget(this))
     , m_watch(new QPushButton(tr("&Watch these"), this))
-    , m_again(new QPushButton(themedIcon(QStringLiteral("refresh")), tr("&Look again"), this))
+    , m_again(new QPushButton(themedIcon(QStringLiteral("refresh")), tr("Search a&gain"), this))
     , m_close(new QPushButton(tr("&Close"), this))
 {
     build();
@@ -62,15 +62,15 @@ void FindLocksDialog::build()
 {
     setWindowTitle(tr("Find my locks"));
     resize(fitToScreen(*this, { 760, 460 }));
-    auto* explanation = new QLabel(tr("Reads a sample of the keys and proposes the patterns whose keys look like "
-                                      "locks. Nothing is changed on the server."),
+    auto* explanation = new QLabel(
+        tr("Samples the keyspace and suggests key patterns that look like locks. Nothing is changed on the server."),
         this);
     explanation->setWordWrap(true);
     m_summary->setWordWrap(true);
     m_progress->setRange(0, 0);
     m_progress->setTextVisible(false);
     m_progress->setFixedHeight(6);
-    m_progress->setAccessibleName(tr("Looking for locks"));
+    m_progress->setAccessibleName(tr("Searching for locks"));
     buildList();
     auto* buttons = new QDialogButtonBox(this);
     buttons->addButton(m_watch, QDialogButtonBox::AcceptRole);
@@ -91,7 +91,7 @@ void FindLocksDialog::build()
 void FindLocksDialog::buildList()
 {
     m_list->setAccessibleName(tr("Patterns found"));
-    m_list->setHeaderLabels({ tr("Pattern"), tr("Family"), tr("Locks seen"), tr("Confidence"), tr("Without TTL") });
+    m_list->setHeaderLabels({ tr("Pattern"), tr("Library"), tr("Locks seen"), tr("Confidence"), tr("Without TTL") });
     m_list->setRootIsDecorated(false);
     m_list->setAlternatingRowColors(true);
     m_list->setUniformRowHeights(true);
@@ -107,7 +107,7 @@ void FindLocksDialog::look()
         return;
     m_list->clear();
     m_message->clear();
-    m_summary->setText(tr("Looking at a sample of the keys…"));
+    m_summary->setText(tr("Sampling keys…"));
     setBusy(true);
     onFinished(m_deployment->discover({}), this, [this](const Result<DiscoveryReport>& report) {
         setBusy(false);
@@ -126,12 +126,12 @@ void FindLocksDialog::showReport(const Result<DiscoveryReport>& report)
     for (const PatternProposal& proposal : report->proposals)
         addProposal(proposal);
     if (report->proposals.isEmpty())
-        m_message->showMessage(Tone::Info, tr("No names that hold locks were found."),
-            tr("Look again while locks are held, or connect to another database of this server."));
+        m_message->showMessage(Tone::Info, tr("No lock patterns were found."),
+            tr("Search again while locks are held, or connect to another database on this server."));
     const Completeness& whole = report->server.completeness;
     const QString counts
         = tr("%L1 of %L2 keys scanned, %L3 read").arg(whole.keysScanned).arg(whole.keysExpected).arg(report->keysRead);
-    m_summary->setText(whole.complete ? tr("Complete: %1").arg(counts) : tr("Only a sample: %1").arg(counts));
+    m_summary->setText(whole.complete ? tr("Complete: %1").arg(counts) : tr("Sample only: %1").arg(counts));
     if (m_list->topLevelItemCount() > 0)
         m_list->setCurrentItem(m_list->topLevelItem(0));
     m_list->setFocus();

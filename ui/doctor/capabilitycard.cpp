@@ -81,7 +81,7 @@ CapabilityCard::CapabilityCard(const NodeCapabilities& node, QWidget* parent)
         = textLabel(tr("Allowed: %1").arg(allowed.isEmpty() ? tr("nothing") : allowed.join(QStringLiteral(", "))));
     rest->setForegroundRole(QPalette::PlaceholderText);
     layout->addWidget(rest);
-    setAccessibleName(tr("What %1 allows").arg(node.node));
+    setAccessibleName(tr("Permissions on %1").arg(node.node));
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
 }
 

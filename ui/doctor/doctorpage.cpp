@@ -54,7 +54,7 @@ DoctorPage::DoctorPage(const Session& session, QWidget* parent)
     m_pages->addWidget(m_area);
     m_progress->setTextVisible(false);
     m_progress->setMaximumHeight(6);
-    m_progress->setAccessibleName(tr("Progress of the examination"));
+    m_progress->setAccessibleName(tr("Progress of the checks"));
     m_message->setClosable(true);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -84,10 +84,10 @@ QWidget* DoctorPage::buildHeader()
     m_verdict->setTextFormat(Qt::PlainText);
     m_verdict->setWordWrap(true);
     m_verdict->setAccessibleName(tr("Result"));
-    m_again = new QPushButton(themedIcon(QStringLiteral("refresh")), tr("Examine &again"), header);
+    m_again = new QPushButton(themedIcon(QStringLiteral("refresh")), tr("Check &again"), header);
     m_copy = new QPushButton(themedIcon(QStringLiteral("copy")), tr("&Copy as text"), header);
     m_export = new QPushButton(tr("&Export\u2026"), header);
-    m_again->setToolTip(tr("Examine the deployment again now (F5)"));
+    m_again->setToolTip(tr("Run the checks again (F5)"));
     connect(m_again, &QPushButton::clicked, this, [this] { m_running ? cancel() : examine(); });
     connect(m_copy, &QPushButton::clicked, this, [this] {
         copyText(doctorReportText(*m_report, m_session.deployment() ? m_session.deployment()->title() : QString()));
@@ -261,7 +261,7 @@ void DoctorPage::addSection(Severity severity)
 void DoctorPage::addCapabilities()
 {
     QLayout* layout = m_area->widget()->layout();
-    layout->addWidget(headingLabel(tr("What the server allows, and what is lost where it does not")));
+    layout->addWidget(headingLabel(tr("Server permissions, and the effect of each missing one")));
     for (const NodeCapabilities& node : std::as_const(m_report->nodes))
         layout->addWidget(new CapabilityCard(node));
 }
@@ -282,7 +282,7 @@ void DoctorPage::updateState()
     const bool isReady = m_session.deployment() && link == LinkState::Ready;
     const bool isAwaited = m_session.deployment() && (link == LinkState::Connecting || link == LinkState::Lost);
     m_title->setText(m_session.deployment() ? m_session.deployment()->title() : tr("Not connected"));
-    m_again->setText(m_running ? tr("&Stop") : m_report ? tr("Examine &again") : tr("Ex&amine"));
+    m_again->setText(m_running ? tr("&Stop") : m_report ? tr("Check &again") : tr("Run chec&ks"));
     m_again->setEnabled(m_running || isReady);
     m_copy->setEnabled(m_report.has_value());
     m_export->setEnabled(m_report.has_value());
@@ -291,10 +291,10 @@ void DoctorPage::updateState()
     m_filters->setVisible(m_report.has_value());
     m_verdictIcon->setVisible(m_report.has_value());
     m_verdict->setVisible(m_report.has_value());
-    m_emptyText->setText(m_running ? tr("Asking the server, and looking at a sample of its keys\u2026")
-            : isReady              ? tr("Not examined yet. The examination only reads, and takes a few seconds.")
-            : isAwaited            ? tr("The server does not answer at present. It is examined as soon as it does.")
-                                   : tr("There is no connection to examine."));
+    m_emptyText->setText(m_running ? tr("Checking the server and sampling its keys…")
+            : isReady              ? tr("The checks have not run yet. They are read-only and take a few seconds.")
+            : isAwaited            ? tr("The server is not responding. The checks will run when it does.")
+                                   : tr("Connect to a server to run the checks."));
     if (!m_report)
         return;
     const Severity worst = m_report->worst();
@@ -302,7 +302,7 @@ void DoctorPage::updateState()
     m_verdictIcon->setPixmap(
         tintedPixmap(severityIcon(worst), tone == Tone::Neutral ? currentColors().muted : currentColors().tone(tone),
             verdictIconSize, devicePixelRatioF()));
-    m_verdict->setText(tr("%1. Examined at %2.").arg(countsText(*m_report), wallTimeText(m_report->takenAtMs)));
+    m_verdict->setText(tr("%1. Checked at %2.").arg(countsText(*m_report), wallTimeText(m_report->takenAtMs)));
 }
 
 void DoctorPage::showEvent(QShowEvent* event)

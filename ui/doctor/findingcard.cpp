@@ -78,10 +78,10 @@ FindingCard::FindingCard(const Finding& finding, bool showNodes, QWidget* parent
     } else {
         texts->addWidget(textLabel(finding.evidence));
         addText(texts, tr("Why it matters"), finding.why);
-        addText(texts, tr("How to mend it"), finding.mend);
+        addText(texts, tr("How to fix it"), finding.mend);
         if (!finding.commands.isEmpty())
             texts->addWidget(buildCommands());
-        addText(texts, tr("Read on"), finding.source);
+        addText(texts, tr("Learn more"), finding.source);
     }
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(band + 12, isCompact() ? 7 : 12, 12, isCompact() ? 7 : 12);
@@ -124,7 +124,7 @@ void FindingCard::addText(QVBoxLayout* layout, const QString& heading, const QSt
     columns->setSpacing(10);
     auto* label = new QLabel(heading);
     label->setForegroundRole(QPalette::PlaceholderText);
-    const QStringList headings { tr("Why it matters"), tr("How to mend it"), tr("Read on") };
+    const QStringList headings { tr("Why it matters"), tr("How to fix it"), tr("Learn more") };
     int width = 0;
     for (const QString& each : headings)
         width = qMax(width, label->fontMetrics().horizontalAdvance(each));
@@ -142,12 +142,12 @@ QWidget* FindingCard::buildCommands()
     box->setObjectName(QStringLiteral("commands"));
     QLabel* text = textLabel(m_finding.commands.join(QLatin1Char('\n')));
     text->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
-    text->setAccessibleName(tr("Commands that mend it"));
+    text->setAccessibleName(tr("Commands to fix it"));
     auto* copy = new QToolButton(box);
     copy->setIcon(themedIcon(QStringLiteral("copy")));
     copy->setText(tr("Copy"));
     copy->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    copy->setToolTip(tr("Copy the commands, to be pasted into redis-cli"));
+    copy->setToolTip(tr("Copy the commands for use in redis-cli"));
     copy->setAccessibleName(tr("Copy the commands: %1").arg(m_finding.title));
     connect(copy, &QToolButton::clicked, this, &FindingCard::copyCommands);
     auto* layout = new QHBoxLayout(box);

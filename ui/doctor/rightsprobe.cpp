@@ -57,7 +57,7 @@ void RightsProbe::probe()
         for (const Capability& capability : report->lost())
             titles.append(capability.title);
         m_strip.showMessage(Tone::Info, tr("This server does not allow %1.").arg(titles.join(QStringLiteral(", "))),
-            tr("The doctor says what that costs."));
+            tr("Open Doctor to see the effects."));
     });
 }
 

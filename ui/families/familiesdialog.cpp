@@ -95,9 +95,9 @@ FamiliesDialog::FamiliesDialog(FamilyFileWatcher& file, const Session& session, 
 
 void FamiliesDialog::build()
 {
-    setWindowTitle(tr("Lock families"));
+    setWindowTitle(tr("Lock libraries"));
     resize(fitToScreen(*this, { 980, 700 }));
-    m_tabs->addTab(buildList(), tr("&All families"));
+    m_tabs->addTab(buildList(), tr("&All libraries"));
     m_tabs->addTab(buildEditor(), tr("&Your declarations"));
     auto* buttons = new QDialogButtonBox(this);
     buttons->addButton(m_save, QDialogButtonBox::ActionRole);
@@ -114,11 +114,11 @@ void FamiliesDialog::build()
 QWidget* FamiliesDialog::buildList()
 {
     auto* page = new QWidget(this);
-    m_search->setPlaceholderText(tr("Find a library, a family or a key"));
+    m_search->setPlaceholderText(tr("Search by library, family name or key"));
     m_search->setClearButtonEnabled(true);
     m_search->setAccessibleName(m_search->placeholderText());
-    m_list->setAccessibleName(tr("All families"));
-    m_list->setHeaderLabels({ tr("Family"), tr("From"), tr("Libraries") });
+    m_list->setAccessibleName(tr("All libraries"));
+    m_list->setHeaderLabels({ tr("Library"), tr("Source"), tr("Libraries") });
     m_list->setRootIsDecorated(false);
     m_list->setAlternatingRowColors(true);
     m_list->setUniformRowHeights(true);
@@ -142,7 +142,7 @@ QWidget* FamiliesDialog::buildEditor()
     auto* page = new QWidget(this);
     m_path->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_path->setTextFormat(Qt::PlainText);
-    m_faults->setAccessibleName(tr("Faults"));
+    m_faults->setAccessibleName(tr("Errors"));
     m_faults->setIconSize({ faultIconSize, faultIconSize });
     m_faults->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     auto* writing = new QWidget(page);
@@ -224,7 +224,7 @@ void FamiliesDialog::showFacts()
     add(tr("Token"), plainFact(facts.token));
     add(tr("Lease and renewal"), plainFact(facts.renewal));
     add(tr("Force-release"), QCoreApplication::translate("lockscope::Recipes", family.releaseRecipe().explanation));
-    add(tr("The holder afterwards"), plainFact(facts.afterwards));
+    add(tr("Effect on the holder"), plainFact(facts.afterwards));
     m_facts->setText(lines.join(QLatin1Char('\n')));
 }
 
@@ -243,11 +243,11 @@ void FamiliesDialog::readFile()
     const QByteArray bytes = m_isTemplate ? familyFileTemplate() : **text;
     if (!isUtf8(bytes)) {
         // What cannot be shown as it is must not be saved as something else.
-        m_message->showMessage(Tone::Warning, tr("This file is no UTF-8 text: it cannot be edited here."));
+        m_message->showMessage(Tone::Warning, tr("This file is not valid UTF-8 and cannot be edited here."));
         m_editor->setReadOnly(true);
     } else if (m_isTemplate) {
         m_message->showMessage(Tone::Info, tr("There is no families file yet."),
-            tr("Saving makes one. The examples do nothing while they are comments."));
+            tr("Saving creates the file. The examples have no effect until you uncomment them."));
     } else {
         m_message->clear();
     }
@@ -304,7 +304,7 @@ void FamiliesDialog::save()
     m_file.load();
     if (m_file.isGood())
         m_message->showMessage(
-            Tone::Positive, tr("Saved; %Ln families of yours are in use.", nullptr, int(m_file.families())));
+            Tone::Positive, tr("Saved. %Ln of your families are active.", nullptr, int(m_file.families())));
     else if (m_file.error())
         m_message->showError(*m_file.error());
     updateButtons();
@@ -325,8 +325,8 @@ void FamiliesDialog::onFileLoaded()
     if (!m_editor->document()->isModified())
         return readFile();
     m_changedOutside = true;
-    m_message->showMessage(Tone::Warning, tr("The file has been changed by somebody else meanwhile."),
-        tr("Save replaces it with what stands here; Revert shows it."));
+    m_message->showMessage(Tone::Warning, tr("The file was changed by another program."),
+        tr("Save overwrites those changes. Revert loads them."));
     updateButtons();
 }
 
@@ -335,8 +335,8 @@ void FamiliesDialog::updateButtons()
     const bool modified = m_editor->document()->isModified();
     const bool faulty = !m_editor->faults().isEmpty();
     m_save->setEnabled((modified || m_isTemplate) && !faulty && !m_editor->isReadOnly());
-    m_save->setToolTip(faulty ? tr("Mend the faults first: a file with faults would not be used")
-                              : tr("Writes the file and puts it to use (%1)")
+    m_save->setToolTip(faulty ? tr("Fix the errors first: a file with errors cannot be loaded")
+                              : tr("Save and apply the file (%1)")
                                     .arg(QKeySequence(QKeySequence::Save).toString(QKeySequence::NativeText)));
     m_revert->setEnabled(modified || m_changedOutside);
 }
@@ -346,8 +346,8 @@ void FamiliesDialog::reject()
     if (m_editor->document()->isModified() && !m_askedToClose) {
         m_askedToClose = true;
         m_tabs->setCurrentIndex(1);
-        m_message->showMessage(Tone::Warning, tr("Your changes are not saved."),
-            tr("Save keeps them; closing once more throws them away."));
+        m_message->showMessage(Tone::Warning, tr("You have unsaved changes."),
+            tr("Click Save to keep them, or close again to discard them."));
         return;
     }
     QDialog::reject();

@@ -26,10 +26,10 @@ void showFaults(const FamilyFileWatcher& file, MessageStrip& strip)
     if (more > 0)
         faults += FamilyFaults::tr("and %Ln more", nullptr, int(more));
     strip.showMessage(Tone::Warning,
-        file.isGood() ? FamilyFaults::tr("Your families file is in use; does it say what you mean?")
+        file.isGood() ? FamilyFaults::tr("Your families file is active, but has warnings.")
             : file.families() > 0
-            ? FamilyFaults::tr("Your families file has faults; what it declared before stays in use.")
-            : FamilyFaults::tr("Your families file has faults and is not in use."),
+            ? FamilyFaults::tr("Your families file has errors. The previous declarations remain active.")
+            : FamilyFaults::tr("Your families file has errors and was not loaded."),
         faults.join(QLatin1Char('\n')));
 }
 

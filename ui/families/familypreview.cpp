@@ -39,8 +39,8 @@ QString verdictOf(const FamilySighting& sighting, const FamilyRegistry& registry
     if (*sighting.objection)
         return QCoreApplication::translate("lockscope::FamilyFile", sighting.objection);
     return sighting.takenBy == FamilyId::None
-        ? FamilyPreview::tr("belongs to a lock of another family")
-        : FamilyPreview::tr("%1 is surer of it").arg(registry.name(sighting.takenBy));
+        ? FamilyPreview::tr("belongs to a lock of another library")
+        : FamilyPreview::tr("%1 is a better match").arg(registry.name(sighting.takenBy));
 }
 
 QList<QByteArray> globsOf(const FamilyRegistry& registry)
@@ -60,18 +60,18 @@ FamilyPreview::FamilyPreview(const Session& session, QWidget* parent)
     , m_session(session)
     , m_summary(new QLabel(this))
     , m_progress(new QProgressBar(this))
-    , m_again(new QPushButton(themedIcon(QStringLiteral("refresh")), tr("&Look again"), this))
+    , m_again(new QPushButton(themedIcon(QStringLiteral("refresh")), tr("Search a&gain"), this))
     , m_list(new QTreeWidget(this))
 {
     m_progress->setRange(0, 0);
     m_progress->setTextVisible(false);
     m_progress->setFixedSize(90, 6);
-    m_progress->setAccessibleName(tr("Looking for matches"));
+    m_progress->setAccessibleName(tr("Searching for matches"));
     m_again->setAutoDefault(false);
     m_summary->setWordWrap(true);
     m_summary->setTextFormat(Qt::PlainText);
     m_list->setAccessibleName(tr("Keys that the declarations match"));
-    m_list->setHeaderLabels({ tr("Key"), tr("Family"), tr("Verdict"), tr("Token"), tr("Owner"), tr("TTL") });
+    m_list->setHeaderLabels({ tr("Key"), tr("Library"), tr("Verdict"), tr("Token"), tr("Owner"), tr("TTL") });
     m_list->setRootIsDecorated(false);
     m_list->setAlternatingRowColors(true);
     m_list->setUniformRowHeights(true);
@@ -110,8 +110,8 @@ void FamilyPreview::setRegistry(std::shared_ptr<const FamilyRegistry> registry)
     setBusy(m_busy);
     if (!m_registry) {
         m_pause.stop();
-        say(m_list->topLevelItemCount() > 0 ? tr("Of the declarations before the faults:")
-                                            : tr("Matches are shown when the faults are mended."));
+        say(m_list->topLevelItemCount() > 0 ? tr("Matches for the last valid declarations:")
+                                            : tr("Fix the errors to see matches."));
         return;
     }
     m_pause.start();
@@ -124,7 +124,7 @@ void FamilyPreview::look()
         return;
     if (m_registry->declaredIds().isEmpty()) {
         m_list->clear();
-        say(tr("No family is declared yet. An example: take away the # at the beginning of its lines."));
+        say(tr("No families are declared yet. To try the example, remove the # at the start of its lines."));
         return;
     }
     if (!m_session.deployment()) {
@@ -140,7 +140,7 @@ void FamilyPreview::look()
     options.matches = globsOf(*m_registry);
     m_stale = false;
     setBusy(true);
-    say(tr("Looking at a sample of the keys…"));
+    say(tr("Sampling keys…"));
     onFinished(m_session.deployment()->discover(options), this,
         [this, registry = m_registry, asked = m_session.deployment()](const Result<DiscoveryReport>& report) {
             if (asked != m_session.deployment())
@@ -155,7 +155,7 @@ void FamilyPreview::look()
 void FamilyPreview::show(const Result<DiscoveryReport>& report, const FamilyRegistry& registry)
 {
     if (!report) {
-        say(report.error().kind == ErrorKind::Cancelled ? tr("Another look has ended this one.")
+        say(report.error().kind == ErrorKind::Cancelled ? tr("This search was replaced by a newer one.")
                                                         : errorMessage(report.error()));
         return;
     }
@@ -169,7 +169,7 @@ void FamilyPreview::show(const Result<DiscoveryReport>& report, const FamilyRegi
     const bool complete = whole.complete && report->sightings.size() < mostSightings;
     const QString counts = tr("%L1 of %L2 keys scanned").arg(whole.keysScanned).arg(whole.keysExpected);
     const QString found = tr("%L1 matching").arg(matching);
-    QString text = (complete ? tr("Complete: %1, %2") : tr("Only a sample: %1, %2")).arg(found, counts);
+    QString text = (complete ? tr("Complete: %1, %2") : tr("Sample only: %1, %2")).arg(found, counts);
     QStringList without;
     for (const FamilyId id : registry.declaredIds()) {
         const bool isSeen = std::any_of(report->sightings.begin(), report->sightings.end(),
@@ -178,8 +178,7 @@ void FamilyPreview::show(const Result<DiscoveryReport>& report, const FamilyRegi
             without += registry.name(id);
     }
     if (!without.isEmpty())
-        text += QLatin1Char('\n')
-            + tr("No key has a name of these families: %1").arg(without.join(QStringLiteral(", ")));
+        text += QLatin1Char('\n') + tr("No key matches these families: %1").arg(without.join(QStringLiteral(", ")));
     say(text);
 }
 

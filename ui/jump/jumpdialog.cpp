@@ -79,11 +79,11 @@ JumpDialog::JumpDialog(const Session& session, const LockTableModel& model, QLis
     setObjectName(QStringLiteral("jumpDialog"));
     setWindowTitle(tr("Go to"));
     m_edit->setObjectName(QStringLiteral("jumpEdit"));
-    m_edit->setPlaceholderText(tr("A key, a holder, a host, a command, a saved connection, a view, a link"));
+    m_edit->setPlaceholderText(tr("Search keys, holders, hosts, commands, connections, views and links"));
     m_edit->setAccessibleName(tr("Go to"));
     m_edit->installEventFilter(this);
     m_list->setObjectName(QStringLiteral("jumpList"));
-    m_list->setAccessibleName(tr("What fits"));
+    m_list->setAccessibleName(tr("Results"));
     m_list->setFocusPolicy(Qt::NoFocus);
     m_list->setHeaderHidden(true);
     m_list->setRootIsDecorated(false);
@@ -191,9 +191,9 @@ void JumpDialog::askServer()
             m_isAsking = false;
             m_isHeldThere = seen && seen->exists && seen->held;
             if (!seen)
-                m_heard = tr("the server does not answer");
+                m_heard = tr("the server is not responding");
             else if (!m_isHeldThere)
-                m_heard = tr("nobody holds it");
+                m_heard = tr("not held");
             else
                 m_heard = lockCellText(recordOf(*seen), LockColumn::Owner, m_model.now());
             showRows();
@@ -252,11 +252,11 @@ void JumpDialog::addLocks(const QString& typed)
         return;
     for (size_t i = 0; i < std::min(m_found.holders.size(), shownOwners); ++i) {
         const FoundHolder holder = m_found.holders[i];
-        add({ holder.owner.left(longestJumpText), tr("%Ln locks of this holder", nullptr, int(holder.locks)), {},
+        add({ holder.owner.left(longestJumpText), tr("%Ln locks held by this holder", nullptr, int(holder.locks)), {},
             themedIcon(QStringLiteral("holder")), true, [this, holder] { Q_EMIT ownerChosen(holder.owner, false); } });
     }
     if (m_found.holders.size() > shownOwners)
-        add({ typed, tr("all locks whose holder has it in its name"), {}, themedIcon(QStringLiteral("holder")), true,
+        add({ typed, tr("all locks whose holder contains this text"), {}, themedIcon(QStringLiteral("holder")), true,
             [this, typed] { Q_EMIT ownerChosen(typed, true); } });
 }
 
@@ -277,9 +277,9 @@ void JumpDialog::addKey(const QString& typed)
     if (typed.isEmpty() || !m_session.deployment())
         return;
     add({ displayText(typed.toUtf8(), longestJumpText),
-        !m_heard.isEmpty()  ? tr("this very key: %1").arg(m_heard)
-            : m_isAnswering ? tr("look up this very key on the server")
-                            : tr("look up this very key, once the server answers"),
+        !m_heard.isEmpty()  ? tr("exact key: %1").arg(m_heard)
+            : m_isAnswering ? tr("look up this exact key on the server")
+                            : tr("look up this exact key when the server responds"),
         {}, themedIcon(QStringLiteral("search")), true, [this, typed] { Q_EMIT keyChosen(typed); } });
 }
 

@@ -11,7 +11,7 @@ LeaseBar::LeaseBar(QWidget* parent)
     : QWidget(parent)
 {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    setAccessibleName(tr("Lease left"));
+    setAccessibleName(tr("Remaining TTL"));
 }
 
 void LeaseBar::show(const LockRecord& record, bool gone, SteadyTime now)

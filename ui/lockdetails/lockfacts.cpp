@@ -33,16 +33,16 @@ QString connectionText(const LockRecord& record, const WatchStatus& status, Stea
         return LockFacts::tr("%1 is connected from %2")
             .arg(displayText(record.extras->doubts->identity, 80), displayText(record.extras->doubts->address, 80));
     if (record.extras->doubts && record.extras->doubts->link == HolderLink::Gone)
-        return LockFacts::tr("%1 is not connected any more, last seen %2 ago")
+        return LockFacts::tr("%1 is no longer connected; last seen %2 ago")
             .arg(displayText(record.extras->doubts->identity, 80),
                 durationText(std::chrono::duration_cast<Milliseconds>(now - record.extras->doubts->lastConnected)));
     switch (status.clientEvidence) {
     case ClientEvidence::Refused:
-        return LockFacts::tr("not known: the server does not permit CLIENT LIST");
+        return LockFacts::tr("unknown: the server does not permit CLIENT LIST");
     case ClientEvidence::TooMany:
-        return LockFacts::tr("not known: too many clients to list them without holding them up");
+        return LockFacts::tr("unknown: there are too many clients to list without blocking the server");
     case ClientEvidence::Available:
-        return LockFacts::tr("not known: the token names no connection of the server");
+        return LockFacts::tr("unknown: the token does not identify a connection");
     case ClientEvidence::Unknown:
         break;
     }
@@ -73,9 +73,9 @@ QString votesText(const LockRecord& record, const WatchStatus& status, SteadyTim
         if (gone)
             line += unknownFigure();
         else if (!node.isUp() && !vote.exists)
-            line += LockFacts::tr("not reached");
+            line += LockFacts::tr("unreachable");
         else if (vote.isStale || !node.isUp())
-            line += LockFacts::tr("when last reached: %1").arg(voteText(vote, now));
+            line += LockFacts::tr("last known: %1").arg(voteText(vote, now));
         else
             line += voteText(vote, now);
         lines += line;
@@ -91,8 +91,9 @@ LockFacts::LockFacts(const Clock& clock, QWidget* parent)
     , m_bar(new LeaseBar(this))
 {
     const std::array<QString, rowCount> titles { tr("Remaining:"), tr("Votes:"), tr("Lease:"), tr("Held for:"),
-        tr("Acquired:"), tr("First seen:"), tr("Renewals:"), tr("Connection:"), tr("Confirmed:"), tr("Family:"),
-        tr("Mode:"), tr("Where:"), tr("Value:"), tr("Idle:"), tr("Waiters:"), tr("Fencing token:"), tr("Beside it:") };
+        tr("Acquired:"), tr("First seen:"), tr("Renewals:"), tr("Connection:"), tr("Confirmed:"), tr("Library:"),
+        tr("Mode:"), tr("Location:"), tr("Value:"), tr("Idle:"), tr("Waiters:"), tr("Fencing token:"),
+        tr("Related keys:") };
     auto* form = new QFormLayout(this);
     m_form = form;
     form->setContentsMargins(0, 0, 0, 0);
@@ -110,7 +111,7 @@ LockFacts::LockFacts(const Clock& clock, QWidget* parent)
         if (row == Remaining)
             form->addRow(QString(), m_bar);
     }
-    form->labelForField(m_values[Value])->setToolTip(tr("From a look at the key itself"));
+    form->labelForField(m_values[Value])->setToolTip(tr("Read directly from the key"));
 }
 
 void LockFacts::show(const LockRecord& record, const WatchStatus& status, SteadyTime now, bool gone)
@@ -120,17 +121,17 @@ void LockFacts::show(const LockRecord& record, const WatchStatus& status, Steady
     set(Lease, record.lease.count() > 0 ? durationText(record.lease) : tr("none"));
     set(Held, gone ? unknownFigure() : heldText(record, now));
     set(Acquired,
-        record.acquiredAt == unknownTime  ? tr("before Lockscope looked")
+        record.acquiredAt == unknownTime  ? tr("before watching started")
             : record.isAcquiredAtEarliest ? tr("%1 or later").arg(instantText(record.acquiredAt, m_clock))
                                           : instantText(record.acquiredAt, m_clock));
     set(FirstSeen, instantText(record.firstSeen, m_clock));
-    set(Renewals, record.renewals == 0 ? tr("none seen") : QLocale().toString(record.renewals));
+    set(Renewals, record.renewals == 0 ? tr("none observed") : QLocale().toString(record.renewals));
     set(Connection, connectionText(record, status, now));
     set(Confirmed, tr("%1 ago").arg(durationText(std::chrono::duration_cast<Milliseconds>(now - record.verifiedAt))));
-    QString family = record.family == FamilyId::None ? tr("not recognised")
+    QString family = record.family == FamilyId::None ? tr("not recognized")
                                                      : QString(FamilyRegistry::instance().name(record.family));
     if (record.confidence > 0)
-        family += QStringLiteral(", ") + tr("%1 % sure").arg(qRound(record.confidence * 100));
+        family += QStringLiteral(", ") + tr("%1% confidence").arg(qRound(record.confidence * 100));
     if (!m_rule.isEmpty())
         family += QStringLiteral(": ") + m_rule;
     set(Family, family);

@@ -37,7 +37,7 @@ QString whoText(const LockRecord& lock)
     if (!lock.extras->owner.isEmpty())
         return lock.extras->owner;
     return lock.hasToken ? displayText(lock.token, summaryTokenCharacters)
-                         : LockSummary::tr("Its holder cannot be read");
+                         : LockSummary::tr("The holder cannot be read");
 }
 
 } // namespace
@@ -47,16 +47,16 @@ QString holderLifeText(const LockRecord& lock, SteadyTime now)
     const RenewalRhythm* rhythm = lock.extras->rhythm.get();
     const LockDoubts* doubts = lock.extras->doubts.get();
     if (rhythm && rhythm->overdue > 0)
-        return LockSummary::tr("Perhaps dead: it renewed the lock every %1, and stopped %2 ago.")
+        return LockSummary::tr("The holder may be dead: it renewed the lock every %1, but stopped %2 ago.")
             .arg(calmDurationText(Milliseconds(rhythm->periodMs)), agoText(rhythm->lastBeat, now));
     if (doubts && doubts->link == HolderLink::Gone && !(rhythm && rhythm->lastBeat > doubts->goneSince))
-        return LockSummary::tr("Perhaps dead: its connection is gone, last seen %1 ago.")
+        return LockSummary::tr("The holder may be dead: its connection was last seen %1 ago.")
             .arg(agoText(doubts->lastConnected, now));
     if (rhythm)
-        return LockSummary::tr("Alive: it renewed the lock %1 ago.").arg(agoText(rhythm->lastBeat, now));
+        return LockSummary::tr("The holder is alive: it renewed the lock %1 ago.").arg(agoText(rhythm->lastBeat, now));
     if (doubts && doubts->link == HolderLink::Connected)
-        return LockSummary::tr("Probably alive: %1 is connected.").arg(displayText(doubts->identity, 60));
-    return LockSummary::tr("Alive? Not known: it has not renewed the lock.");
+        return LockSummary::tr("The holder is probably alive: %1 is connected.").arg(displayText(doubts->identity, 60));
+    return LockSummary::tr("Holder status unknown: no renewal observed.");
 }
 
 QString afterwardsText(const LockRecord& lock)
@@ -65,27 +65,28 @@ QString afterwardsText(const LockRecord& lock)
     const FamilyId family = lock.family == FamilyId::None ? registry.byName("plain") : lock.family;
     QString holder = QCoreApplication::translate("lockscope::Afterwards", registry.family(family).facts().afterwards);
     holder.remove(QLatin1Char('`'));
-    const QString text = LockSummary::tr("If you end it: %1.").arg(holder);
+    const QString text = LockSummary::tr("After a force-release: %1.").arg(holder);
     return lock.extras->waiters > 0
-        ? QString(text + QLatin1Char(' ') + LockSummary::tr("%1 wait for it.").arg(lock.extras->waiters))
+        ? QString(text + QLatin1Char(' ') + LockSummary::tr("Waiters: %1.").arg(lock.extras->waiters))
         : text;
 }
 
 QString lockAdvice(const LockRecord& lock, SteadyTime now)
 {
     if (isPossible(lock))
-        return LockSummary::tr("This may be no lock at all.");
+        return LockSummary::tr("This key may not be a lock.");
     if (lock.state == LockState::Stale)
-        return LockSummary::tr("Wait for the connection: this is what was known last.");
+        return LockSummary::tr("This is the last known state. Wait until the connection is restored.");
     if (!isProbablyStuck(lock))
-        return !lock.hasDeadline() ? LockSummary::tr("Nothing speaks against it.")
-                                   : LockSummary::tr("Leave it alone: if its holder dies, it ends by itself within %1.")
-                                         .arg(calmDurationText(lock.remaining(now)));
+        return !lock.hasDeadline()
+            ? LockSummary::tr("No signs of a problem.")
+            : LockSummary::tr("No action is needed. If the holder crashes, the lock expires within %1.")
+                  .arg(calmDurationText(lock.remaining(now)));
     if (!lock.hasDeadline())
-        return LockSummary::tr(
-            "It never ends by itself. Ask whoever runs its holder; if that is dead, force-release the lock.");
+        return LockSummary::tr("This lock never expires. Check whether the holder is still running, and force-release "
+                               "the lock if it is not.");
     return LockSummary::tr(
-        "It ends by itself in %1 unless it is renewed. Ask whoever runs its holder before you end it.")
+        "The lock expires in %1 unless it is renewed. Check whether the holder is still running before you release it.")
         .arg(calmDurationText(lock.remaining(now)));
 }
 
@@ -93,9 +94,9 @@ LockSummary::LockSummary(QWidget* parent)
     : QWidget(parent)
     , m_who(new ElidedLabel(this))
     , m_since(makeLine(tr("Held for"), this))
-    , m_alive(makeLine(tr("Whether the holder is alive"), this))
-    , m_advice(makeLine(tr("What to do"), this))
-    , m_afterwards(makeLine(tr("What happens if you end it"), this))
+    , m_alive(makeLine(tr("Holder status"), this))
+    , m_advice(makeLine(tr("Action"), this))
+    , m_afterwards(makeLine(tr("Effect of a force-release"), this))
 {
     QFont font = m_who->font();
     font.setPointSizeF(font.pointSizeF() * whoSize);
@@ -115,7 +116,7 @@ void LockSummary::show(const LockRecord& lock, SteadyTime now)
     for (QLabel* line : { m_since, m_alive, m_advice, m_afterwards })
         line->show();
     m_who->setText(whoText(lock));
-    setLiveText(m_since, tr("holds it for %1").arg(heldText(lock, now)));
+    setLiveText(m_since, tr("Held for %1").arg(heldText(lock, now)));
     setLiveText(m_alive, holderLifeText(lock, now));
     setLiveText(m_advice, lockAdvice(lock, now));
     setLiveText(m_afterwards, afterwardsText(lock));
@@ -125,7 +126,7 @@ void LockSummary::showGone(const QString& how)
 {
     for (QLabel* line : { m_since, m_alive, m_afterwards })
         line->hide();
-    m_who->setText(tr("Nobody holds it any more"));
+    m_who->setText(tr("No longer held"));
     setLiveText(m_advice, how);
 }
 

@@ -39,7 +39,7 @@ RhythmStrip::RhythmStrip(const Clock& clock, QWidget* parent)
     , m_clock(clock)
 {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    setAccessibleName(tr("Renewal rhythm"));
+    setAccessibleName(tr("Renewal interval"));
     setMouseTracking(true);
 }
 
@@ -47,7 +47,7 @@ void RhythmStrip::show(const LockRecord& record, bool gone, SteadyTime now)
 {
     m_gone = gone;
     m_picture = rhythmPicture(record, gone, now);
-    m_words = record.hasDeadline() ? tr("nothing was seen yet") : tr("no TTL: there is nothing to renew");
+    m_words = record.hasDeadline() ? tr("no data yet") : tr("no TTL, so there is nothing to renew");
     setAccessibleDescription(rhythmText(record, now));
     update();
 }
@@ -165,7 +165,7 @@ QString RhythmStrip::tipAt(const QPoint& position) const
         return m_words;
     for (const SteadyTime missed : m_picture.missed) {
         if (std::abs(xOf(missed) - position.x()) < markReach / 2)
-            return tr("A renewal was due at %1 and did not come.").arg(clockText(missed, m_clock));
+            return tr("The renewal expected at %1 was missed.").arg(clockText(missed, m_clock));
     }
     for (size_t i = m_picture.beats.size(); i-- > 0;) {
         if (std::abs(xOf(m_picture.beats[i]) - position.x()) >= markReach)
@@ -173,7 +173,7 @@ QString RhythmStrip::tipAt(const QPoint& position) const
         QString text = tr("Renewed at %1.").arg(clockText(m_picture.beats[i], m_clock));
         if (i > 0)
             text += QLatin1Char(' ')
-                + tr("%1 after the one before.")
+                + tr("%1 after the previous renewal.")
                       .arg(spanText(millisecondsBetween(m_picture.beats[i - 1], m_picture.beats[i])));
         return text;
     }
@@ -181,11 +181,11 @@ QString RhythmStrip::tipAt(const QPoint& position) const
         if (position.x() < xOf(stretch.from) || position.x() > xOf(stretch.to))
             continue;
         if (stretch.kind == RhythmPicture::Kind::Gap)
-            return tr("From %1 to %2 nobody was watching: what happened then is not known.")
+            return tr("The lock was not watched from %1 to %2, so its state then is unknown.")
                 .arg(clockText(stretch.from, m_clock), clockText(stretch.to, m_clock));
         if (stretch.kind == RhythmPicture::Kind::Ahead)
-            return tr("Unless it is renewed, the lease ends at %1.").arg(clockText(stretch.to, m_clock));
-        return tr("The lease ran down from %1 to %2.").arg(spanText(stretch.fromMs), spanText(stretch.toMs));
+            return tr("The lock expires at %1 unless it is renewed.").arg(clockText(stretch.to, m_clock));
+        return tr("The TTL decreased from %1 to %2.").arg(spanText(stretch.fromMs), spanText(stretch.toMs));
     }
     return accessibleDescription();
 }

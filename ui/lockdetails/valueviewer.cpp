@@ -110,7 +110,7 @@ void ValueViewer::buildPages(QVBoxLayout* layout)
     m_nothing->setMargin(24);
     m_text = makeEdit(tr("Value as text"));
     m_text->setWordWrapMode(QTextOption::WrapAnywhere);
-    m_hex = makeEdit(tr("Value in hexadecimal digits"));
+    m_hex = makeEdit(tr("Value in hexadecimal"));
     m_hex->setLineWrapMode(QPlainTextEdit::NoWrap);
     m_string = new QTabWidget(m_pages);
     m_string->addTab(m_text, tr("&Text"));
@@ -140,16 +140,16 @@ QWidget* ValueViewer::buildButtons()
     auto* layout = new QHBoxLayout(row);
     layout->setContentsMargins(0, 0, 0, 0);
     m_place = new QLabel(row);
-    m_place->setAccessibleName(tr("Shown part"));
+    m_place->setAccessibleName(tr("Displayed range"));
     m_fetch = new QPushButton(tr("&Fetch the first part"), row);
     m_back = new QPushButton(tr("&Back"), row);
     m_forward = new QPushButton(tr("&More"), row);
     m_copy = new QPushButton(tr("&Copy"), row);
     auto* again = new QPushButton(tr("&Read again"), row);
     auto* close = new QPushButton(tr("Close"), row);
-    m_back->setToolTip(tr("The part before this one"));
-    m_forward->setToolTip(tr("The part after this one"));
-    m_copy->setToolTip(tr("Copy the shown part, or the selected elements"));
+    m_back->setToolTip(tr("Previous part"));
+    m_forward->setToolTip(tr("Next part"));
+    m_copy->setToolTip(tr("Copy the displayed part or the selected elements"));
     layout->addWidget(m_place, 1);
     for (QPushButton* button : { m_fetch, m_back, m_forward, m_copy, again, close }) {
         button->setAutoDefault(false);
@@ -168,7 +168,7 @@ void ValueViewer::reload()
 {
     m_page.reset();
     m_message->clear();
-    m_facts->setText(tr("Asking for its size…"));
+    m_facts->setText(tr("Checking the size…"));
     showNothing({});
     ValueRequest first;
     first.key = m_key;
@@ -210,14 +210,14 @@ void ValueViewer::take(const Result<ValuePage>& answer)
     m_page = *answer;
     m_facts->setText(sizeText());
     if (!m_page->exists() || !m_page->isReadable()) {
-        showNothing(m_page->exists() ? tr("Values of this type cannot be shown here.") : tr("There is no such key."));
+        showNothing(m_page->exists() ? tr("Values of this type cannot be shown here.") : tr("The key does not exist."));
     } else if (m_request.sizeOnly && m_page->knownBytes() >= 0 && m_page->knownBytes() <= unaskedBytes) {
         fetch();
         return;
     } else if (m_request.sizeOnly) {
         showNothing(m_page->knownBytes() < 0
-                ? tr("The server does not tell how large it is. Nothing was fetched.")
-                : tr("This is large: %1. Nothing was fetched.").arg(bytesText(m_page->knownBytes())));
+                ? tr("The server did not report the size, so the value was not fetched.")
+                : tr("The value is large (%1) and was not fetched.").arg(bytesText(m_page->knownBytes())));
     } else {
         showPage();
     }
@@ -306,8 +306,8 @@ void ValueViewer::showElements()
         m_elements->setColumnWidth(column, qMin(m_elements->columnWidth(column), 420));
     m_elements->horizontalHeader()->setStretchLastSection(!isSorted);
     if (m_page->elementsCut)
-        m_message->showMessage(Tone::Info,
-            tr("Longer parts of elements than %1 are left out.").arg(bytesText(ValuePage::maximumElementBytes)));
+        m_message->showMessage(
+            Tone::Info, tr("Elements longer than %1 are truncated.").arg(bytesText(ValuePage::maximumElementBytes)));
     m_pages->setCurrentIndex(Elements);
 }
 
@@ -327,7 +327,7 @@ QString ValueViewer::sizeText() const
         : m_page->isReadable()        ? tr("%1, elements: %2").arg(type, locale.toString(m_page->size))
                                       : type;
     if (m_page->memoryBytes >= 0)
-        text += QStringLiteral(", ") + tr("%1 of the server's memory").arg(bytesText(m_page->memoryBytes));
+        text += QStringLiteral(", ") + tr("%1 of server memory").arg(bytesText(m_page->memoryBytes));
     text += QStringLiteral(", ")
         + (m_page->ttlMs < 0 ? tr("no TTL") : tr("TTL %1").arg(durationText(Milliseconds(m_page->ttlMs))));
     return text;

@@ -72,30 +72,28 @@ FilterBar::FilterBar(QWidget* returnFocusTo, QWidget* parent)
     m_stuck->setObjectName(QStringLiteral("stuckButton"));
     m_stuck->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_stuck->setToolTip(
-        tr("Locks that something speaks against: no TTL, a holder that is gone, missing renewals. Press "
-           "to see them alone."));
+        tr("Locks that may be stuck: no TTL, a disconnected holder, or missed renewals. Click to show only these."));
     m_stuck->hide();
     connect(m_stuck, &QToolButton::clicked, this, &FilterBar::toggleStuck);
     m_row->addWidget(m_possible);
     m_possible->setCheckable(true);
-    m_possible->setToolTip(tr("Keys that may be locks: something speaks for it, and something against. Press to see "
-                              "them in the table; hold the pointer over one to read why."));
+    m_possible->setToolTip(tr(
+        "Keys that may or may not be locks. Click to show them in the table, and hover over one to see the evidence."));
     m_possible->hide();
     connect(m_possible, &QToolButton::toggled, this, &FilterBar::possibleToggled);
     m_edit->setClearButtonEnabled(true);
     m_edit->setMinimumWidth(m_edit->fontMetrics().averageCharWidth() * leastCharacters);
     m_edit->setPlaceholderText(tr("Filter: a word, orders:*, holder:worker-7, held>1m"));
     m_edit->setAccessibleName(tr("Filter locks"));
-    m_edit->setToolTip(tr(
-        "<p>All words must hold. Plain words are sought in key, token and owner; <b>*</b> and <b>?</b> match "
-        "the whole key.</p><p>state:held, no_ttl, due, stale, quorum, minority · family:plain · mode:read · type:hash "
-        "· key:orders · "
-        "holder:worker-7 · holder:=worker-7 (the whole of it) · ttl&lt;5s · ttl&gt;1m · held&gt;1m · renewals&gt;10 · "
-        "waiters&gt;0 · missed&gt;0 · stuck: (whatever may be stuck) · stuck:no_ttl</p>"));
+    m_edit->setToolTip(tr("<p>All terms must match. Plain words are searched in the key, token and holder; <b>*</b> "
+                          "and <b>?</b> match against the whole key.</p><p>state:held, no_ttl, due, stale, quorum, "
+                          "minority · family:plain · mode:read · type:hash · key:orders · holder:worker-7 · "
+                          "holder:=worker-7 (exact match) · ttl&lt;5s · ttl&gt;1m · held&gt;1m · renewals&gt;10 · "
+                          "waiters&gt;0 · missed&gt;0 · stuck: (all possibly stuck locks) · stuck:no_ttl</p>"));
     m_edit->installEventFilter(this);
     m_counts->setAccessibleName(tr("Number of locks"));
     m_remarks->setObjectName(QStringLiteral("filterRemarks"));
-    m_remarks->setAccessibleName(tr("How the filter was understood"));
+    m_remarks->setAccessibleName(tr("How the filter was interpreted"));
     m_remarks->setTextFormat(Qt::PlainText);
     m_remarks->setWordWrap(true);
     m_remarks->setForegroundRole(QPalette::PlaceholderText);
@@ -128,7 +126,7 @@ void FilterBar::setStuck(qsizetype locks)
         m_stuck->setPalette(palette);
         m_stuck->setIcon(tintedPixmap(QStringLiteral("warning"), color, stuckIconSize, devicePixelRatioF()));
     }
-    m_stuck->setText(tr("%Ln probably stuck", "locks", int(locks)));
+    m_stuck->setText(tr("%Ln possibly stuck", "locks", int(locks)));
     m_stuck->setVisible(locks > 0 || m_edit->text() == stuckWord());
 }
 
@@ -137,7 +135,7 @@ void FilterBar::toggleStuck() { setText(m_edit->text() == stuckWord() ? QString(
 void FilterBar::setPossible(quint64 keys)
 {
     m_possibleKeys = keys;
-    m_possible->setText(tr("%Ln may be locks", "keys", int(keys)));
+    m_possible->setText(tr("%Ln possible locks", "keys", int(keys)));
     m_possible->setVisible(keys > 0 || m_possible->isChecked());
     showCounts();
 }
@@ -188,7 +186,7 @@ void FilterBar::setViewsMenu(QMenu* menu)
     m_views->setIcon(themedIcon(QStringLiteral("star")));
     m_views->setText(tr("Views"));
     m_views->setAccessibleName(tr("Saved views"));
-    m_views->setToolTip(tr("Saved views: filter, order and columns under a name (Ctrl+Shift+V)"));
+    m_views->setToolTip(tr("Saved views: named combinations of filter, sort order and columns (Ctrl+Shift+V)"));
     m_views->setToolButtonStyle(Qt::ToolButtonIconOnly);
     m_views->setAutoRaise(true);
     m_views->setPopupMode(QToolButton::InstantPopup);

@@ -66,11 +66,11 @@ GroupsPanel::GroupsPanel(LockTableModel* model, QWidget* parent)
     m_mode->addItem(tr("By holder"), int(LockGrouping::Holder));
     m_mode->addItem(tr("By key prefix"), int(LockGrouping::Prefix));
     m_mode->setAccessibleName(tr("Group by"));
-    m_mode->setToolTip(tr("Everything that one holder has, or the parts of the keys before each colon"));
+    m_mode->setToolTip(tr("Group locks by holder, or by colon-separated key prefix"));
     m_tree->setAccessibleName(tr("Groups of locks"));
     m_tree->setHeaderLabels({ tr("Group"), tr("Locks"), tr("No TTL"), tr("< 5 s"), tr("Holders") });
-    m_tree->headerItem()->setToolTip(GroupItem::EndingSoon, tr("Locks that end within five seconds"));
-    m_tree->headerItem()->setToolTip(GroupItem::Holders, tr("How many different holders there are"));
+    m_tree->headerItem()->setToolTip(GroupItem::EndingSoon, tr("Locks that expire within five seconds"));
+    m_tree->headerItem()->setToolTip(GroupItem::Holders, tr("Number of distinct holders"));
     m_tree->setUniformRowHeights(true);
     m_tree->setAllColumnsShowFocus(true);
     m_tree->header()->setStretchLastSection(false);
@@ -164,8 +164,8 @@ void GroupsPanel::showGroups(const LockGroups& groups)
             item->setText(GroupItem::Name, shownName(group, groups, grouping()));
             const QString word = lockGroupWord(group, grouping());
             item->setData(GroupItem::Name, GroupItem::WordRole, word);
-            item->setToolTip(
-                GroupItem::Name, plainTip(tr("Click or Enter filters the table: %1").arg(word.left(nameLimit))));
+            item->setToolTip(GroupItem::Name,
+                plainTip(tr("Click or press Enter to filter the table: %1").arg(word.left(nameLimit))));
         }
         setCounts(item, group.counts);
         setCount(item, GroupItem::Holders, group.holders);

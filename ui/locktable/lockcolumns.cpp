@@ -24,47 +24,45 @@ constexpr auto trailing = Qt::AlignTrailing | Qt::AlignVCenter;
 
 constexpr std::array<LockColumnInfo, lockColumnCount> columns { {
     { LockColumn::State, "state", QT_TRANSLATE_NOOP("lockscope::LockColumns", "State"),
-        QT_TRANSLATE_NOOP("lockscope::LockColumns",
-            "Held, or what is wrong. Sorts by how bad that is, and then by how long it is held."),
-        leading, 24, 21, 0, false },
+        QT_TRANSLATE_NOOP("lockscope::LockColumns", "The lock's state. Sorts by severity, then by age."), leading, 24,
+        21, 0, false },
     { LockColumn::Key, "key", QT_TRANSLATE_NOOP("lockscope::LockColumns", "Key"),
-        QT_TRANSLATE_NOOP("lockscope::LockColumns", "The lock's key in Redis. Sorts by its bytes."), leading, 34, 24, 1,
-        false },
-    { LockColumn::Family, "family", QT_TRANSLATE_NOOP("lockscope::LockColumns", "Family"),
-        QT_TRANSLATE_NOOP("lockscope::LockColumns", "The lock library that was recognised."), leading, 14, 10, 5,
-        false },
+        QT_TRANSLATE_NOOP("lockscope::LockColumns", "The lock's key in Redis. Sorts in byte order."), leading, 34, 24,
+        1, false },
+    { LockColumn::Family, "family", QT_TRANSLATE_NOOP("lockscope::LockColumns", "Library"),
+        QT_TRANSLATE_NOOP("lockscope::LockColumns", "The recognized lock library."), leading, 14, 10, 5, false },
     { LockColumn::Token, "token", QT_TRANSLATE_NOOP("lockscope::LockColumns", "Holder token"),
-        QT_TRANSLATE_NOOP("lockscope::LockColumns", "The value by which the holder proves that the lock is its own."),
-        leading, 22, 12, 6, true },
+        QT_TRANSLATE_NOOP("lockscope::LockColumns", "The value that identifies the lock's holder."), leading, 22, 12, 6,
+        true },
     { LockColumn::Owner, "owner", QT_TRANSLATE_NOOP("lockscope::LockColumns", "Holder"),
         QT_TRANSLATE_NOOP(
-            "lockscope::LockColumns", "Host, process or name, where the token tells them; else the token itself."),
+            "lockscope::LockColumns", "The host, process or name in the token, or else the token itself."),
         leading, 32, 16, 2, false },
     { LockColumn::Remaining, "remaining", QT_TRANSLATE_NOOP("lockscope::LockColumns", "Remaining"),
         QT_TRANSLATE_NOOP(
-            "lockscope::LockColumns", "What is left of the lease. Sorts by deadline; locks without TTL come last."),
+            "lockscope::LockColumns", "The remaining TTL. Sorts by deadline, with locks that have no TTL last."),
         leading, 20, 13, 4, false },
     { LockColumn::Held, "held", QT_TRANSLATE_NOOP("lockscope::LockColumns", "Held for"),
-        QT_TRANSLATE_NOOP(
-            "lockscope::LockColumns", "Since it was acquired; ≥ where it was held already when watching began."),
+        QT_TRANSLATE_NOOP("lockscope::LockColumns",
+            "Time since the lock was acquired. ≥ means that it was already held when watching started."),
         trailing, 15, 14, 3, false },
     { LockColumn::Renewals, "renewals", QT_TRANSLATE_NOOP("lockscope::LockColumns", "Renewals"),
-        QT_TRANSLATE_NOOP("lockscope::LockColumns", "Extensions seen by the same holder."), trailing, 10, 9, 7, true },
+        QT_TRANSLATE_NOOP("lockscope::LockColumns", "Renewals observed for the current holder."), trailing, 10, 9, 7,
+        true },
     { LockColumn::Database, "database", QT_TRANSLATE_NOOP("lockscope::LockColumns", "DB"),
-        QT_TRANSLATE_NOOP("lockscope::LockColumns", "The number of the Redis database."), trailing, 5, 5, 8, true },
+        QT_TRANSLATE_NOOP("lockscope::LockColumns", "The Redis database number."), trailing, 5, 5, 8, true },
     { LockColumn::Node, "node", QT_TRANSLATE_NOOP("lockscope::LockColumns", "Node"),
-        QT_TRANSLATE_NOOP("lockscope::LockColumns", "The server it lives on."), trailing, 6, 6, 9, true },
+        QT_TRANSLATE_NOOP("lockscope::LockColumns", "The server that stores the lock."), trailing, 6, 6, 9, true },
     { LockColumn::Rhythm, "rhythm", QT_TRANSLATE_NOOP("lockscope::LockColumns", "Rhythm"),
         QT_TRANSLATE_NOOP("lockscope::LockColumns",
-            "How often its holder renews it, and how many renewals did not come. Sorts by those that are overdue."),
+            "The renewal interval and the number of missed renewals. Sorts overdue locks first."),
         leading, 20, 14, 10, true },
     { LockColumn::Waiters, "waiters", QT_TRANSLATE_NOOP("lockscope::LockColumns", "Waiters"),
-        QT_TRANSLATE_NOOP(
-            "lockscope::LockColumns", "How many wait for it, where its family tells; counted for the locks on screen."),
-        trailing, 8, 8, 11, true },
+        QT_TRANSLATE_NOOP("lockscope::LockColumns", "The number of waiters, if the library exposes it."), trailing, 8,
+        8, 11, true },
     { LockColumn::Suspicion, "suspicion", QT_TRANSLATE_NOOP("lockscope::LockColumns", "Suspicion"),
         QT_TRANSLATE_NOOP("lockscope::LockColumns",
-            "Whether it may be stuck, and why: hints to be weighed, 100 is the strongest. Sorts by strength."),
+            "The strength of the evidence that the lock is stuck, from 0 to 100. Sorts by score."),
         leading, 24, 16, 12, true },
 } };
 
@@ -152,9 +150,9 @@ QString holderTip(const LockRecord& lock)
 QString timeSentence(const LockRecord& lock, SteadyTime now)
 {
     if (!lock.hasDeadline())
-        return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "will never expire by itself"));
+        return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "will never expire"));
     if (lock.hasUnknownEnd(now))
-        return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "may be over"));
+        return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "may have expired"));
     return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "%1 left")).arg(durationText(lock.remaining(now)));
 }
 
@@ -186,7 +184,7 @@ QString lockEndText(LockEnd how)
     case LockEnd::Unknown:
         break;
     }
-    return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "ended"));
+    return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "expired or released"));
 }
 
 QString lockEndText(const LockEnding& ending)
@@ -258,7 +256,7 @@ QString briefCellText(const BriefLocks::Group& group, LockColumn column)
     case LockColumn::Key:
         return displayText(group.pattern, paintedTextLimit);
     case LockColumn::Owner:
-        return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "%1 held, %2 a second"))
+        return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "%1 held, %2 per second"))
             .arg(group.held)
             .arg(group.perSecond, 0, 'f', group.perSecond < 10 ? 1 : 0);
     default:
@@ -269,8 +267,8 @@ QString briefCellText(const BriefLocks::Group& group, LockColumn column)
 QString briefSentence(const BriefLocks::Group& group)
 {
     return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns",
-                          "Locks like %1 come and go within seconds: %2. Enter or a double click shows them one by "
-                          "one."))
+                          "Locks like %1 are held for only a few seconds: %2. Press Enter or double-click to show them "
+                          "individually."))
         .arg(displayText(group.pattern, 128), briefCellText(group, LockColumn::Owner));
 }
 

@@ -83,7 +83,7 @@ void ViewsMenu::askToSave(const SavedView& present)
     QDialog* dialog = makePlainDialog(QStringLiteral("saveViewDialog"), tr("Save view"), m_window);
     auto* name = new QLineEdit(dialog);
     name->setMaxLength(int(SavedViews::maximumNameLength));
-    auto* label = new QLabel(tr("&Name for this filter, order and choice of columns:"), dialog);
+    auto* label = new QLabel(tr("&Name for this filter, sort order and set of columns:"), dialog);
     label->setBuddy(name);
     auto* note = new QLabel(dialog);
     note->setWordWrap(true);
@@ -96,7 +96,7 @@ void ViewsMenu::askToSave(const SavedView& present)
             = std::any_of(own.begin(), own.end(), [&](const SavedView& view) { return view.name == text; });
         const bool isFull = !isTaken && own.size() >= SavedViews::maximumCount;
         save->setEnabled(SavedViews::isUsable(text) && !isFull);
-        note->setText(isTaken                           ? tr("Replaces the view of this name.")
+        note->setText(isTaken                           ? tr("Replaces the existing view with this name.")
                 : isFull                                ? tr("There are too many saved views; delete one first.")
                 : !text.isEmpty() && !save->isEnabled() ? tr("This name belongs to a built-in view.")
                                                         : QString());
@@ -133,8 +133,8 @@ void ViewsMenu::openManager()
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, dialog);
     QPushButton* rename = buttons->addButton(tr("&Rename"), QDialogButtonBox::ActionRole);
     QPushButton* remove = buttons->addButton(tr("&Delete"), QDialogButtonBox::DestructiveRole);
-    rename->setToolTip(tr("Give the selected view another name (F2)"));
-    remove->setToolTip(tr("Forget the selected view"));
+    rename->setToolTip(tr("Rename the selected view (F2)"));
+    remove->setToolTip(tr("Delete the selected view"));
     connect(rename, &QPushButton::clicked, list, [list] {
         if (list->currentItem())
             list->editItem(list->currentItem());

@@ -50,7 +50,7 @@ ConnectionControl::ConnectionControl(
 {
     m_rights->setClosable(true);
     m_rights->setObjectName(QStringLiteral("missingRights"));
-    connect(m_rights->addButton(tr("What is lost…")), &QPushButton::clicked, this,
+    connect(m_rights->addButton(tr("Show effects…")), &QPushButton::clicked, this,
         [this] { m_context.pages.open(ActionId::ShowDoctor); });
     new RightsProbe(context.session, *m_rights, this);
     wireActions();
@@ -204,7 +204,7 @@ void ConnectionControl::showTitle()
     if (const QString word = environmentWord(choice.environment); !word.isEmpty())
         title.prepend(QLatin1Char('[') + word + QStringLiteral("] "));
     if (m_context.session.past() && deployment)
-        title.prepend(QLatin1Char('[') + tr("past") + QStringLiteral("] "));
+        title.prepend(QLatin1Char('[') + tr("history") + QStringLiteral("] "));
     if (choice.readOnly)
         title += QStringLiteral(" [") + tr("read-only") + QLatin1Char(']');
     if (title != m_context.window->windowTitle())

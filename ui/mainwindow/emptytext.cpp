@@ -18,9 +18,7 @@ EmptyText withoutConnection(const WatchStatus& status)
         return { QCoreApplication::translate("lockscope::EmptyText", "Connecting…"), {} };
     case LinkState::Lost:
         if (status.wasReached())
-            return { QCoreApplication::translate(
-                         "lockscope::EmptyText", "The connection is lost; trying again by itself"),
-                {} };
+            return { QCoreApplication::translate("lockscope::EmptyText", "Connection lost. Reconnecting…"), {} };
         return { QCoreApplication::translate("lockscope::EmptyText", "No locks to show yet"),
             QCoreApplication::translate("lockscope::EmptyText", "Connect to another server, or try the sandbox.") };
     case LinkState::Ready:
@@ -39,53 +37,54 @@ EmptyText emptyText(const WatchStatus& status, EmptyReason reason, bool sandbox,
         return { QCoreApplication::translate("lockscope::EmptyText", "Sorting…"), {} };
     const Completeness& pass = status.completeness;
     if (reason == EmptyReason::Filtered && !pass.complete && pass.keysExpected > pass.keysScanned)
-        return { QCoreApplication::translate("lockscope::EmptyText", "Not found yet: %1 % of the keys are unread")
+        return { QCoreApplication::translate(
+                     "lockscope::EmptyText", "Not found yet: %1% of the keys remain to be scanned")
                      .arg(100 - pass.keysScanned * 100 / pass.keysExpected),
-            QCoreApplication::translate("lockscope::EmptyText", "Ctrl+K asks the server for one key at once.") };
+            QCoreApplication::translate("lockscope::EmptyText", "Press Ctrl+K to look up a key immediately.") };
     if (reason == EmptyReason::Filtered)
-        return { QCoreApplication::translate("lockscope::EmptyText", "No lock matches the filter"),
+        return { QCoreApplication::translate("lockscope::EmptyText", "No locks match the filter"),
             QCoreApplication::translate("lockscope::EmptyText",
-                "Esc in the filter box clears it. Ctrl+K asks the server for a key that is in no list.") };
+                "Press Esc in the filter box to clear it, or Ctrl+K to look up a key on the server.") };
     if (status.link != LinkState::Ready)
         return withoutConnection(status);
     if (!status.completeness.complete)
-        return { QCoreApplication::translate("lockscope::EmptyText", "Reading the key space…"),
-            QCoreApplication::translate("lockscope::EmptyText", "No lock was found so far.") };
+        return { QCoreApplication::translate("lockscope::EmptyText", "Scanning the keyspace…"),
+            QCoreApplication::translate("lockscope::EmptyText", "No locks found so far.") };
     if (status.unreadable > 0)
-        return { QCoreApplication::translate("lockscope::EmptyText", "No lock among the keys that could be read"),
+        return { QCoreApplication::translate("lockscope::EmptyText", "No locks among the readable keys"),
             omissionTexts(status, user).join(QLatin1Char('\n')) };
     if (status.sampledOut > 0)
-        return { QCoreApplication::translate("lockscope::EmptyText", "No lock among the keys that were read"),
+        return { QCoreApplication::translate("lockscope::EmptyText", "No locks among the keys that were read"),
             QCoreApplication::translate(
                 "lockscope::EmptyText", "Deep scan (Shift+F5) also reads the keys that sampling skipped.") };
     if (sandbox)
         return { QCoreApplication::translate("lockscope::EmptyText", "No locks at the moment"),
             QCoreApplication::translate("lockscope::EmptyText",
-                "The sandbox is private to this window: take one yourself with Acquire (Ctrl+N).") };
+                "This sandbox is private to the window. Use Acquire (Ctrl+N) to create a lock.") };
     QString detail = QCoreApplication::translate(
-        "lockscope::EmptyText", "The whole key space was read. Find my locks looks for those with unusual names.");
+        "lockscope::EmptyText", "The scan is complete. Use Find my locks to search for locks with unusual names.");
     if (status.possible > 0)
         detail += QLatin1Char('\n')
             + QCoreApplication::translate(
-                "lockscope::EmptyText", "Some keys may be locks: the switch beside the filter shows them.");
+                "lockscope::EmptyText", "Some keys may be locks. Use the button next to the filter to show them.");
     if (const QString elsewhere = elsewhereText(status); !elsewhere.isEmpty())
         detail += QLatin1Char('\n')
-            + QCoreApplication::translate("lockscope::EmptyText", "Here is nothing, but %1.").arg(elsewhere);
+            + QCoreApplication::translate("lockscope::EmptyText", "This database has no locks, but %1.").arg(elsewhere);
     if (status.listening == ListenMode::Polling)
         detail += QLatin1Char('\n')
             + QCoreApplication::translate(
-                "lockscope::EmptyText", "Changes are not heard, so that short holds can be missed between two passes.");
+                "lockscope::EmptyText", "Lockscope is polling, so short holds between two scans can be missed.");
     detail += QLatin1Char('\n')
         + QCoreApplication::translate(
-            "lockscope::EmptyText", "To see how it looks, open the sandbox: Connect (Ctrl+O) has a button for it.");
+            "lockscope::EmptyText", "To try Lockscope with demo locks, open the sandbox from Connect (Ctrl+O).");
     return { QCoreApplication::translate("lockscope::EmptyText", "No locks"), detail };
 }
 
 EmptyText emptyPastText(const PastMoment& past)
 {
     if (past.gap)
-        return { QCoreApplication::translate("lockscope::EmptyText", "Not known"), gapSentence(*past.gap) };
-    return { QCoreApplication::translate("lockscope::EmptyText", "There were no locks at that moment"), {} };
+        return { QCoreApplication::translate("lockscope::EmptyText", "Unknown"), gapSentence(*past.gap) };
+    return { QCoreApplication::translate("lockscope::EmptyText", "No locks were held at that time"), {} };
 }
 
 } // namespace lockscope

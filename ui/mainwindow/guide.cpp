@@ -51,7 +51,7 @@ Guide::Guide(const Session& session, Connector& connector, TableControl& table, 
     , m_question(question)
 {
     m_question.setObjectName(QStringLiteral("linkQuestion"));
-    connect(m_question.addButton(tr("C&onnect to it")), &QPushButton::clicked, this, [this] {
+    connect(m_question.addButton(tr("C&onnect")), &QPushButton::clicked, this, [this] {
         m_question.clear();
         if (const std::optional<LockLink> link = std::exchange(m_asked, {}))
             connectLinked(*link);
@@ -151,7 +151,7 @@ void Guide::showKey(const QByteArrayList& readings, int database)
         if (visit != m_visit || !m_session.deployment())
             return;
         m_notice.showMessage(
-            Tone::Info, tr("%1 is looked up as soon as the server answers.").arg(displayText(key, longestGuideText)));
+            Tone::Info, tr("%1 will be looked up when the server responds.").arg(displayText(key, longestGuideText)));
         m_isWaitingTold = true;
     });
 }
@@ -212,7 +212,8 @@ void Guide::look(const QByteArrayList& readings)
                 return showUnlisted(*seen);
             const QString key = displayText(readings.first(), longestGuideText);
             if (seen)
-                m_notice.showMessage(Tone::Neutral, tr("Nobody holds %1.").arg(key), tr("The server has no such key."));
+                m_notice.showMessage(
+                    Tone::Neutral, tr("%1 is not held.").arg(key), tr("The key does not exist on the server."));
             else
                 m_notice.showError(seen.error());
         });
@@ -271,8 +272,8 @@ void Guide::openLink(const LockLink& link, Environment environment)
     if (savedFor(link, saved))
         return connectLinked(link);
     m_asked = link;
-    m_question.showMessage(Tone::Warning, tr("A link wants to connect to %1.").arg(link.serversText()),
-        tr("It is none of your saved connections. Connect only if you know who made the link."));
+    m_question.showMessage(Tone::Warning, tr("This link connects to %1.").arg(link.serversText()),
+        tr("The server is not one of your saved connections. Connect only if you trust the source of the link."));
 }
 
 void Guide::connectLinked(const LockLink& link)

@@ -48,13 +48,13 @@ void addGroup(QTreeWidget* tree, const QString& title)
 // What the table and the filter box understand without an action of their own.
 void addTableKeys(QTreeWidget* tree)
 {
-    addGroup(tree, QCoreApplication::translate("lockscope::HelpDialogs", "Inside the table and the filter"));
+    addGroup(tree, QCoreApplication::translate("lockscope::HelpDialogs", "In the table and filter"));
     QTreeWidgetItem* group = tree->topLevelItem(tree->topLevelItemCount() - 1);
     const std::pair<const char*, QString> keys[] = {
-        { QT_TRANSLATE_NOOP("lockscope::HelpDialogs", "Pause and go on, in the table"), QStringLiteral("Space") },
-        { QT_TRANSLATE_NOOP("lockscope::HelpDialogs", "Details of the lock, in the table"), QStringLiteral("Enter") },
-        { QT_TRANSLATE_NOOP("lockscope::HelpDialogs", "Menu of the lock"), QStringLiteral("Shift+F10") },
-        { QT_TRANSLATE_NOOP("lockscope::HelpDialogs", "Clear the filter, in its box"), QStringLiteral("Esc") },
+        { QT_TRANSLATE_NOOP("lockscope::HelpDialogs", "Pause or resume the table"), QStringLiteral("Space") },
+        { QT_TRANSLATE_NOOP("lockscope::HelpDialogs", "Show details of the selected lock"), QStringLiteral("Enter") },
+        { QT_TRANSLATE_NOOP("lockscope::HelpDialogs", "Open the lock's menu"), QStringLiteral("Shift+F10") },
+        { QT_TRANSLATE_NOOP("lockscope::HelpDialogs", "Clear the filter"), QStringLiteral("Esc") },
         { QT_TRANSLATE_NOOP("lockscope::HelpDialogs", "The first nine saved views"),
             QStringLiteral("Ctrl+1 … Ctrl+9") },
     };
@@ -102,15 +102,15 @@ void showAbout(QWidget* parent)
     text->setWordWrap(true);
     text->setTextFormat(Qt::RichText);
     text->setTextInteractionFlags(Qt::TextBrowserInteraction);
-    text->setText(QStringLiteral("<h2>Lockscope %1</h2><p>%2</p><p>%3</p><p>%4</p>")
-                      .arg(QStringLiteral(LOCKSCOPE_VERSION),
-                          QCoreApplication::translate("lockscope::HelpDialogs",
-                              "See, understand and safely release distributed locks in Redis."),
-                          QCoreApplication::translate("lockscope::HelpDialogs",
-                              "Free software under the GNU General Public License, version 3 or later. It comes "
-                              "without any warranty."),
-                          QCoreApplication::translate("lockscope::HelpDialogs", "Built with Qt %1.")
-                              .arg(QString::fromLatin1(qVersion()))));
+    text->setText(
+        QStringLiteral("<h2>Lockscope %1</h2><p>%2</p><p>%3</p><p>%4</p>")
+            .arg(QStringLiteral(LOCKSCOPE_VERSION),
+                QCoreApplication::translate(
+                    "lockscope::HelpDialogs", "See, understand and safely release distributed locks in Redis."),
+                QCoreApplication::translate("lockscope::HelpDialogs",
+                    "Free software under the GNU General Public License, version 3 or later, without any warranty."),
+                QCoreApplication::translate("lockscope::HelpDialogs", "Built with Qt %1.")
+                    .arg(QString::fromLatin1(qVersion()))));
     text->setMinimumWidth(380);
     dialog->layout()->addWidget(icon);
     dialog->layout()->addWidget(text);

@@ -24,7 +24,7 @@ QString rateText(double perSecond) { return QLocale().toString(perSecond, 'f', p
 
 QString loadText(const QString& commands, const QString& bytes)
 {
-    return LoadMeter::tr("Our load: %1 commands/s, %2/s").arg(commands, bytes);
+    return LoadMeter::tr("Lockscope load: %1 commands/s, %2/s").arg(commands, bytes);
 }
 
 } // namespace
@@ -59,24 +59,24 @@ QWidget* LoadMeter::makePanel()
     m_spin = new QSpinBox(panel);
     m_spin->setObjectName(QStringLiteral("loadBudget"));
     m_spin->setRange(defaultVerifyRate, largestVerifyRate);
-    m_spin->setSpecialValueText(tr("as the server bears it"));
+    m_spin->setSpecialValueText(tr("adapts to server load"));
     m_spin->setValue(defaultVerifyRate);
     m_spin->setSingleStep(100);
     m_spin->setGroupSeparatorShown(true);
     m_spin->setKeyboardTracking(false);
     m_spin->setSuffix(QLatin1Char(' ') + tr("keys/s"));
     m_present = new QLabel(panel);
-    auto* explanation = new QLabel(
-        tr("So many keys a second may be read only to verify what is known, and by passes. Changes and deadlines are "
-           "read at once and take from it. While the server answers slowly it is less."),
-        panel);
+    auto* explanation
+        = new QLabel(tr("The maximum number of keys read per second for scans and verification. Changes and deadlines "
+                        "are read immediately and count against this budget. The rate drops while the server is slow."),
+            panel);
     explanation->setWordWrap(true);
     explanation->setMinimumWidth(panelWidth); // not the panel's: its height would still be that of a narrower one
     explanation->setForegroundRole(QPalette::PlaceholderText);
     auto* usual = new QPushButton(tr("&Default"), panel);
     auto* form = new QFormLayout(panel);
     form->addRow(tr("&Budget:"), m_spin);
-    form->addRow(tr("At present:"), m_present);
+    form->addRow(tr("Current:"), m_present);
     form->addRow(explanation);
     form->addRow(QString(), usual);
     connect(m_spin, &QSpinBox::valueChanged, this, &LoadMeter::budgetChosen);
@@ -109,8 +109,8 @@ void LoadMeter::refresh()
         : limited ? tr("%1 keys/s").arg(locale.toString(qint64(std::llround(m_status.budgetKeysPerSecond))))
                   : tr("no limit");
     m_present->setText(present);
-    setToolTip(tr("What Lockscope itself costs the server: commands, and bytes both ways") + QLatin1Char('\n')
-        + tr("Budget at present: %1. Click to change it.").arg(present));
+    setToolTip(tr("Commands and traffic that Lockscope generates on the server") + QLatin1Char('\n')
+        + tr("Current budget: %1. Click to change it.").arg(present));
 }
 
 } // namespace lockscope

@@ -110,13 +110,13 @@ void OperationControl::updateActions()
     QAction* release = m_context.registry.action(ActionId::ForceRelease);
     release->setEnabled(refusal.isEmpty() && (m_table.view()->hasLiveSelection() || m_details.unlisted()));
     release->setToolTip(!refusal.isEmpty() ? refusal
-            : release->isEnabled()         ? tr("End the selected locks, after a look at who holds them (%1)")
+            : release->isEnabled()         ? tr("Review and force-release the selected locks (%1)")
                                          .arg(release->shortcut().toString(QKeySequence::NativeText))
                                    : tr("Select a lock first"));
     QAction* acquire = m_context.registry.action(ActionId::Acquire);
     acquire->setEnabled(refusal.isEmpty());
     acquire->setToolTip(refusal.isEmpty()
-            ? tr("Take a lock yourself (%1)").arg(acquire->shortcut().toString(QKeySequence::NativeText))
+            ? tr("Acquire a lock manually (%1)").arg(acquire->shortcut().toString(QKeySequence::NativeText))
             : refusal);
 }
 
@@ -136,7 +136,7 @@ void OperationControl::showLoss(quint64 heldLock)
     const Error why = lock->error.value_or(makeError(ErrorKind::Expired));
     m_context.notice.showMessage(Tone::Danger,
         tr("You have lost the lock %1: %2").arg(displayText(lock->grant.key, longestLostKey), errorMessage(why)),
-        tr("Somebody else may hold it by now. Stop what you were doing under it."));
+        tr("Another client may now hold the lock. Stop any work that depends on it."));
     m_context.pages.open(ActionId::ShowHoldings);
     m_holdings->select(heldLock);
 }

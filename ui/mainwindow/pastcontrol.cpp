@@ -49,7 +49,7 @@ PastControl::PastControl(
 {
     m_strip->setObjectName(QStringLiteral("pastStrip"));
     for (QPushButton* button : { m_previousOverlap, m_nextOverlap }) {
-        button->setToolTip(tr("Show where a lock for one had several holders at once"));
+        button->setToolTip(tr("Show where an exclusive lock had several holders at once"));
         button->hide();
         connect(button, &QPushButton::clicked, this, [this, button] { goToOverlap(button == m_nextOverlap); });
     }
@@ -170,8 +170,8 @@ void PastControl::takeHistory(const SharedHistory& history, HistoryFollower::Wis
     m_timeline->setHistory(history);
     if (isFirst && m_openedFile.isEmpty())
         m_timeline->showLatest();
-    m_timeline->setEmptyText(history->firstMs == 0 ? tr("Nothing was recorded yet.")
-                                                   : tr("Nobody was seen to hold a lock in this recording."));
+    m_timeline->setEmptyText(
+        history->firstMs == 0 ? tr("Nothing has been recorded yet.") : tr("This recording contains no holds."));
     m_nextOverlap->setHidden(history->overlaps.empty());
     m_previousOverlap->setHidden(history->overlaps.size() < 2);
     if (isFirst && !m_openedFile.isEmpty()) {
@@ -193,8 +193,8 @@ void PastControl::tellNothingRead(const Error& error)
 {
     const bool isWanted = m_keeper->isWantedHere() && m_keeper->isWantedAtAll();
     m_timeline->setEmptyText(isWanted || !m_openedFile.isEmpty()
-            ? tr("Nothing was recorded yet.")
-            : tr("This connection is not recorded. The sign in the status line changes that."));
+            ? tr("Nothing has been recorded yet.")
+            : tr("This connection is not being recorded. Click the recording indicator in the status bar to start."));
     if (!m_openedFile.isEmpty())
         Q_EMIT failed(error);
     else
@@ -266,9 +266,9 @@ void PastControl::showWords()
             tr("Violated: %1").arg(displayText(m_history->locks[overlap.lock].key, longestName)),
             overlapSentence(*m_history, overlap));
     }
-    const QString calm = m_openedFile.isEmpty() ? tr("Nothing can be done to these locks; watching goes on.")
-                                                : tr("This is a recording: nothing can be done to these locks.");
-    m_strip->showMessage(Tone::Warning, tr("The past: %1, %2 ago.").arg(wallTimeText(past->atMs), durationText(ago)),
+    const QString calm = m_openedFile.isEmpty() ? tr("History is read-only. Watching continues in the background.")
+                                                : tr("This is a recording, so locks cannot be changed.");
+    m_strip->showMessage(Tone::Warning, tr("History: %1, %2 ago.").arg(wallTimeText(past->atMs), durationText(ago)),
         past->gap                 ? gapSentence(*past->gap)
             : m_omitted.isEmpty() ? calm
                                   : m_omitted);

@@ -49,7 +49,7 @@ void Screenshot::check()
         m_completeSinceMs = now;
     if (m_completeSinceMs < 0) {
         if (now > (status.link == LinkState::Ready ? giveUpAfterMs : giveUpUnconnectedAfterMs))
-            giveUp(status.error.value_or(makeError(ErrorKind::Timeout, tr("no complete pass"))));
+            giveUp(status.error.value_or(makeError(ErrorKind::Timeout, tr("the scan did not complete"))));
         return;
     }
     if (m_rowsSinceMs < 0 && selectRow())

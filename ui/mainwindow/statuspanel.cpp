@@ -23,13 +23,12 @@ QString eventsTip(const WatchStatus& status)
 {
     const QLocale locale;
     QStringList lines { status.listening == ListenMode::Tracking
-            ? StatusPanel::tr("Watched keys that client tracking has named as changed")
-            : StatusPanel::tr("Notifications that concerned watched keys") };
-    lines += StatusPanel::tr("In all: %1").arg(locale.toString(status.eventsTotal));
-    lines += StatusPanel::tr("Merged, for the key was waiting to be read already: %1")
-                 .arg(locale.toString(status.eventsMerged));
+            ? StatusPanel::tr("Changes to watched keys reported by client tracking")
+            : StatusPanel::tr("Notifications for watched keys") };
+    lines += StatusPanel::tr("Total: %1").arg(locale.toString(status.eventsTotal));
+    lines += StatusPanel::tr("Merged with a pending read: %1").arg(locale.toString(status.eventsMerged));
     if (status.eventsDeferred > 0)
-        lines += StatusPanel::tr("Left to the next pass, for too many keys change: %1")
+        lines += StatusPanel::tr("Deferred to the next scan because of high traffic: %1")
                      .arg(locale.toString(status.eventsDeferred));
     return lines.join(QLatin1Char('\n'));
 }
@@ -42,13 +41,12 @@ StatusPanel::StatusPanel(const Session& session, QStatusBar* bar)
     , m_load(new LoadMeter(bar))
     , m_timer(new QTimer(this))
 {
-    m_events = addLabel(
-        bar, tr("Events: %1/s").arg(QStringLiteral("000 000")), tr("Notifications that concerned watched keys"));
+    m_events = addLabel(bar, tr("Events: %1/s").arg(QStringLiteral("000 000")), tr("Notifications for watched keys"));
     bar->addPermanentWidget(m_load);
-    m_backlog = addLabel(bar, tr("To verify: %1").arg(QStringLiteral("0 000")),
-        tr("Keys that have changed and were not read again yet"));
-    m_age = addLabel(bar, tr("Data age: %1").arg(QStringLiteral("00 m 00 s")),
-        tr("How long ago the shown state was last brought up to date"));
+    m_backlog = addLabel(
+        bar, tr("To verify: %1").arg(QStringLiteral("0 000")), tr("Changed keys that have not been read yet"));
+    m_age = addLabel(
+        bar, tr("Data age: %1").arg(QStringLiteral("00 m 00 s")), tr("Time since the displayed data was last updated"));
     connect(&session, &Session::statusChanged, this, &StatusPanel::followStatus);
     connect(m_timer, &QTimer::timeout, this, &StatusPanel::refresh);
     m_timer->start(std::chrono::milliseconds(500));

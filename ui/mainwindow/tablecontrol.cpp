@@ -246,7 +246,7 @@ bool TableControl::select(const QByteArray& key, qint32 database, std::optional<
 void TableControl::tellMissing(const QByteArray& key) const
 {
     m_context.notice.showMessage(Tone::Info, tr("%1 is not in the table.").arg(displayText(key, longestMissingKey)),
-        tr("It has ended, or the filter hides it."));
+        tr("The lock was released, has expired, or is hidden by the filter."));
 }
 
 void TableControl::fillMarkMenu()
@@ -255,8 +255,8 @@ void TableControl::fillMarkMenu()
         connect(m_markMenu->addAction(text), &QAction::triggered, this, [this, mark] { markSelected(mark); });
     };
     add(tr("A &lock"), KeyMark::Lock);
-    add(tr("&No lock"), KeyMark::None);
-    add(tr("&Forget what was said"), std::nullopt);
+    add(tr("&Not a lock"), KeyMark::None);
+    add(tr("&Remove mark"), std::nullopt);
     connect(&m_session, &Session::momentChanged, m_markMenu, [this] { m_markMenu->setEnabled(!m_session.past()); });
 }
 
@@ -271,8 +271,8 @@ void TableControl::markSelected(std::optional<KeyMark> mark) const
     }
     if (mark == KeyMark::None)
         m_context.notice.showMessage(Tone::Neutral,
-            tr("%Ln keys are taken for no locks from now on. Mark as \u203a Forget what was said takes that back.",
-                nullptr, int(selected.size())));
+            tr("%Ln keys are no longer treated as locks. To undo this, choose Mark as › Remove mark.", nullptr,
+                int(selected.size())));
 }
 
 void TableControl::refresh()

@@ -44,7 +44,7 @@ AcquireDialog::AcquireDialog(Deployment* deployment, HeldLocks* locks, const Sta
     , m_ttl(new DurationEdit(tr("TTL"), Milliseconds(1), locks->masters() > 1 ? defaultRedlockTtl : defaultTtl, this))
     , m_wait(new DurationEdit(tr("Wait"), Milliseconds(0), Milliseconds(0), this))
     , m_fence(new QCheckBox(tr("With a &fencing token"), this))
-    , m_renew(new QCheckBox(tr("Rene&w by itself until I release it"), this))
+    , m_renew(new QCheckBox(tr("Rene&w automatically until released"), this))
     , m_waiting(new QWidget(this))
     , m_progress(new QProgressBar(m_waiting))
     , m_waited(new QLabel(m_waiting))
@@ -84,7 +84,7 @@ void AcquireDialog::build(const Start& start)
     waiting->addLayout(progress, 1);
     waiting->addWidget(m_stop);
     m_waiting->hide();
-    m_grantBox->setTitle(tr("The lock you took"));
+    m_grantBox->setTitle(tr("Acquired lock"));
     auto* grantLayout = new QVBoxLayout(m_grantBox);
     grantLayout->addWidget(m_grant);
     m_grantBox->hide();
@@ -104,17 +104,17 @@ void AcquireDialog::build(const Start& start)
 void AcquireDialog::buildForm(const Start& start)
 {
     const int masters = m_locks->masters();
-    auto* explanation = new QLabel(masters > 1
-            ? tr("A Redlock on %1 independent masters: taken if more than half of them give it in time. It ends by "
-                 "itself after the TTL.")
-                  .arg(masters)
-            : tr("SET key token NX PX ttl: taken only if nobody holds it, with a fresh random token. It ends by itself "
-                 "after the TTL."),
+    auto* explanation = new QLabel(masters > 1 ? tr("Acquires a Redlock on %1 independent masters. A majority must "
+                                                    "grant the lock in time. The lock expires after the TTL.")
+                                                     .arg(masters)
+                                               : tr("Runs SET key token NX PX ttl with a new random token. The lock is "
+                                                    "acquired only if it is free, and expires after the TTL."),
         this);
     explanation->setWordWrap(true);
-    m_fence->setToolTip(tr("A number from a counter beside the lock, larger than that of every holder before: what "
-                           "guards the resource can refuse whoever comes late."));
-    m_renew->setToolTip(tr("At a third of the TTL, while this window is open. Without it the lock ends with its TTL."));
+    m_fence->setToolTip(tr("A fencing token is a number that increases with every holder. The protected resource can "
+                           "use it to reject writes from an earlier holder."));
+    m_renew->setToolTip(tr("Renews the lock at intervals of one third of the TTL while this window is open. Without "
+                           "renewal, the lock expires after its TTL."));
     m_renew->setChecked(true);
     for (const qint32 database : start.databases)
         m_database->addItem(QString::number(database), database);
@@ -127,7 +127,7 @@ void AcquireDialog::buildForm(const Start& start)
     form->addRow(tr("&Key:"), m_key);
     form->addRow(tr("&Database:"), m_database);
     form->addRow(tr("&TTL:"), m_ttl);
-    form->addRow(tr("Wait for it at &most:"), m_wait);
+    form->addRow(tr("&Maximum wait:"), m_wait);
     form->addRow(QString(), m_fence);
     form->addRow(QString(), m_renew);
     showFormRow(form, m_database, start.databases.size() > 1 || start.databases.value(0) != 0);
@@ -140,7 +140,7 @@ void AcquireDialog::giveBack(const Result<AcquireGrant>& grant)
 {
     if (grant && m_deployment)
         std::ignore = m_deployment->release(
-            { grant->key, grant->token, grant->place, QStringLiteral("given back: nobody waited for it any more") });
+            { grant->key, grant->token, grant->place, QStringLiteral("released because the request was canceled") });
     deleteLater();
 }
 
@@ -187,7 +187,7 @@ void AcquireDialog::take(const QByteArray& key)
     request.ttl = m_ttl->duration();
     request.wait = m_wait->duration();
     request.fence = m_fence->isChecked();
-    request.audit = QStringLiteral("taken by hand in the window");
+    request.audit = QStringLiteral("acquired manually in the window");
     m_message->clear();
     m_since.start();
     setBusy(true);
@@ -209,11 +209,11 @@ void AcquireDialog::showAnswer(const Result<AcquireGrant>& grant)
         m_grant->setLock(m_locks->add(*grant, m_renew->isChecked()));
         m_grantBox->show();
     } else if (grant.error().kind == ErrorKind::Cancelled) {
-        m_message->showMessage(Tone::Info, tr("You stopped waiting. Nothing was taken."));
+        m_message->showMessage(Tone::Info, tr("Waiting was canceled. The lock was not acquired."));
     } else {
         m_message->showError(grant.error());
         if (grant.error().kind == ErrorKind::Taken)
-            m_message->showMessage(Tone::Warning, m_message->text(), tr("Give it a time to wait, or ask the holder."));
+            m_message->showMessage(Tone::Warning, m_message->text(), tr("Set a wait time, or contact the holder."));
     }
     growToFit();
 }
@@ -224,13 +224,13 @@ void AcquireDialog::showProgress()
     const Milliseconds passed(m_since.elapsed());
     if (wait.count() == 0) {
         m_progress->setRange(0, 0);
-        m_waited->setText(tr("Asking the server…"));
+        m_waited->setText(tr("Waiting for the server…"));
         return;
     }
     m_progress->setRange(0, int(std::min<qint64>(wait.count(), std::numeric_limits<int>::max())));
     m_progress->setValue(int(std::min<qint64>(passed.count(), m_progress->maximum())));
     m_waited->setText(
-        tr("Somebody else holds it; waiting for %1 of at most %2").arg(durationText(passed), durationText(wait)));
+        tr("Another client holds the lock. Waited %1 of at most %2.").arg(durationText(passed), durationText(wait)));
 }
 
 // What has just appeared must not squeeze the rest.

@@ -42,9 +42,9 @@ QString missingRightsOf(const ReleaseReview& review, LockAct act)
 ActChoice::ActChoice(QWidget* parent)
     : QWidget(parent)
     , m_acts(new QComboBox(this))
-    , m_ttl(new DurationEdit(tr("New lease"), 1ms, 60s, this))
+    , m_ttl(new DurationEdit(tr("New TTL"), 1ms, 60s, this))
     , m_clients(new QComboBox(this))
-    , m_partly(new QCheckBox(tr("Leave alone what lies in other slots of the cluster"), this))
+    , m_partly(new QCheckBox(tr("Skip related keys in other cluster slots"), this))
     , m_explanation(new QLabel(this))
     , m_form(new QFormLayout(this))
 {
@@ -53,7 +53,7 @@ ActChoice::ActChoice(QWidget* parent)
 
 void ActChoice::build()
 {
-    m_acts->setAccessibleName(tr("What to do"));
+    m_acts->setAccessibleName(tr("Action"));
     m_clients->setAccessibleName(tr("Connection"));
     m_clients->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_clients->setMinimumContentsLength(24);
@@ -63,10 +63,10 @@ void ActChoice::build()
     m_explanation->setWordWrap(true);
     m_explanation->setAlignment(Qt::AlignLeading | Qt::AlignTop);
     m_explanation->setTextFormat(Qt::PlainText);
-    m_explanation->setAccessibleName(tr("What it does"));
+    m_explanation->setAccessibleName(tr("Effect"));
     m_form->setContentsMargins(0, 0, 0, 0);
-    m_form->addRow(tr("W&hat to do:"), m_acts);
-    m_form->addRow(tr("New &lease:"), m_ttl);
+    m_form->addRow(tr("Actio&n to take:"), m_acts);
+    m_form->addRow(tr("New TT&L:"), m_ttl);
     m_form->addRow(tr("C&onnection:"), m_clients);
     addBareRow(m_form, m_partly);
     addBareRow(m_form, m_explanation);
@@ -98,7 +98,7 @@ void ActChoice::update(const ReleaseReview& review)
         item->setToolTip(plainTip(obstacle));
         const QString title = actTitle(LockAct(i));
         const QString rights = missingRightsOf(review, LockAct(i));
-        QString reason = tr("not possible here");
+        QString reason = tr("not available");
         if (obstacle.size() <= shortReason)
             reason = obstacle;
         else if (!rights.isEmpty() && obstacle.contains(rights))
@@ -123,9 +123,9 @@ void ActChoice::showDetails(const ReleaseReview& review)
         m_client = m_seen.at(m_clients->currentIndex()).id;
     const QString obstacle = review.obstacle(act);
     const QString explanation = review.anyToken()
-        ? tr("Ends the lock as its library does, whatever token holds it then.")
+        ? tr("Releases the lock as its library would, regardless of the current token.")
         : actExplanation(review.at(0).seen.family, act);
-    m_explanation->setText(obstacle.isEmpty() ? explanation : tr("Not possible: %1").arg(obstacle));
+    m_explanation->setText(obstacle.isEmpty() ? explanation : tr("Not available: %1").arg(obstacle));
 }
 
 void ActChoice::showClients(const QList<ClientSeen>& clients)

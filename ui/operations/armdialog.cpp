@@ -26,7 +26,7 @@ ArmDialog::ArmDialog(Deployment* deployment, QWidget* parent)
     , m_reason(new QLineEdit(this))
     , m_duration(new QComboBox(this))
     , m_message(new MessageStrip(this))
-    , m_arm(new QPushButton(themedIcon(QStringLiteral("arm")), tr("&Arm writes"), this))
+    , m_arm(new QPushButton(themedIcon(QStringLiteral("arm")), tr("En&able writes"), this))
     , m_cancel(new QPushButton(tr("&Cancel"), this))
 {
     build();
@@ -38,19 +38,19 @@ ArmDialog::ArmDialog(Deployment* deployment, QWidget* parent)
 
 void ArmDialog::build()
 {
-    setWindowTitle(tr("Arm writes"));
+    setWindowTitle(tr("Enable writes"));
     setMinimumWidth(armDialogWidth);
     auto* strip = new EnvironmentStrip(this);
     strip->setEnvironment(m_deployment->writeAccess().environment, m_deployment->title());
-    auto* explanation = new QLabel(tr("Until the time is over this window can change locks on this server. Each act "
-                                      "still asks for itself. The reason goes into the audit log."),
+    auto* explanation = new QLabel(tr("This window can change locks on this server for the selected time. Each action "
+                                      "still requires confirmation. The reason is recorded in the audit log."),
         this);
     explanation->setWordWrap(true);
-    m_reason->setPlaceholderText(tr("why: a ticket, an incident, a name"));
+    m_reason->setPlaceholderText(tr("for example INC-118, stuck deploy lock"));
     m_reason->setAccessibleName(tr("Reason"));
     for (const int minutes : { 2, 5, 10 })
         m_duration->addItem(tr("%Ln minutes", nullptr, minutes), minutes * minuteMs);
-    m_duration->setAccessibleName(tr("Time"));
+    m_duration->setAccessibleName(tr("Duration"));
     m_arm->setAutoDefault(false);
     m_cancel->setDefault(true);
     auto* form = new QFormLayout;

@@ -20,9 +20,10 @@ AskStrip::AskStrip(Ask ask, const QByteArray& key, const LockLocation& place, QW
 {
     m_button->setObjectName(QStringLiteral("askHolder"));
     m_button->setAutoDefault(false);
-    m_button->setToolTip(tr("Sends a message that a program can listen for, to let go of its lock by itself"));
+    m_button->setToolTip(
+        tr("Publishes a release request. A holder that subscribes to these requests can release the lock itself."));
     m_text->setObjectName(QStringLiteral("askedText"));
-    m_text->setAccessibleName(tr("Who would hear it"));
+    m_text->setAccessibleName(tr("Subscribers"));
     m_text->setTextFormat(Qt::PlainText);
     m_text->setWordWrap(true);
     m_text->setForegroundRole(QPalette::PlaceholderText);
@@ -52,22 +53,22 @@ void AskStrip::ask(bool onlyCount)
     m_isCountOwed = false;
     refresh();
     if (!onlyCount)
-        m_text->setText(tr("Asking\u2026"));
+        m_text->setText(tr("Sending the request…"));
     onFinished(m_ask(request), this, [this, onlyCount](const Result<AskReport>& report) {
         m_isAsking = false;
         refresh();
         // Counted once the server is back; whether the holder was asked is not to be guessed.
         m_isCountOwed = onlyCount && !report && isNoAnswer(report.error());
         if (!report)
-            m_text->setText(onlyCount ? tr("Who listens is not known: %1").arg(errorMessage(report.error()))
+            m_text->setText(onlyCount ? tr("The number of subscribers is unknown: %1").arg(errorMessage(report.error()))
                     : report.error().kind == ErrorKind::OutcomeUnknown
-                    ? tr("Nobody knows whether it was asked: the answer of the server was lost.")
-                    : tr("Not asked: %1").arg(errorMessage(report.error())));
+                    ? tr("The server's reply was lost. The request may or may not have been delivered.")
+                    : tr("The request was not sent: %1").arg(errorMessage(report.error())));
         else if (onlyCount)
             m_text->setText(listenersText(*report));
         else
             m_text->setText(
-                tr("Asked at %1. %2")
+                tr("Request sent at %1. %2")
                     .arg(QTime::currentTime().toString(QStringLiteral("HH:mm:ss")), listenersText(*report)));
     });
 }

@@ -18,7 +18,8 @@ CautionBox::CautionBox(ReleaseCaution caution, QWidget* parent)
 {
     const bool isNoLock = caution == ReleaseCaution::MayBeNoLock;
     setObjectName(isNoLock ? QStringLiteral("cautionNoLock") : QStringLiteral("cautionNoWayBack"));
-    m_yes->setText(isNoLock ? tr("It is a lock: en&d it") : tr("End it, and lose it for &good"));
+    m_yes->setText(
+        isNoLock ? tr("This key is a lock: release it any&way") : tr("Release even thou&gh it cannot be restored"));
     m_reason->setWordWrap(true);
     m_reason->setTextFormat(Qt::PlainText);
     QFont bold = m_reason->font();

@@ -73,7 +73,7 @@ ForceReleaseDialog::ForceReleaseDialog(LockRelease& release, const Options& opti
     , m_commandToggle(new QToolButton(this))
     , m_copyCommand(new QToolButton(this))
     , m_command(new QPlainTextEdit(this))
-    , m_anyToken(new QCheckBox(tr("Release it &even if someone else holds it by then"), this))
+    , m_anyToken(new QCheckBox(tr("Release &even if the holder changes"), this))
     , m_cautions({ new CautionBox(ReleaseCaution::MayBeNoLock, this), new CautionBox(ReleaseCaution::NoWayBack, this) })
     , m_reason(new QLineEdit(this))
     , m_ticket(new QLineEdit(this))
@@ -213,10 +213,10 @@ void ForceReleaseDialog::refreshWarning()
 {
     if (!review().finished() && review().anyToken() && !areAllHoldersChosen(review()))
         m_anyWarning->showMessage(Tone::Danger,
-            tr("The token is not compared: a holder who takes the lock in the next moment loses it, too."));
+            tr("The token is not checked. A client that acquires the lock just before the release also loses it."));
     else if (m_release.differs())
-        m_anyWarning->showMessage(Tone::Warning, tr("It has changed since you looked. Nothing was sent."),
-            review().targetCount() > 0 ? tr("Look at the difference, and confirm again.") : QString());
+        m_anyWarning->showMessage(Tone::Warning, tr("The lock has changed since you selected it. Nothing was sent."),
+            review().targetCount() > 0 ? tr("Review the change and confirm again.") : QString());
     else
         m_anyWarning->clear();
 }
@@ -232,7 +232,7 @@ void ForceReleaseDialog::refreshConfirmation()
     if (m_isProduction)
         m_confirmationLabel->setText(review().targets().size() == 1
                 ? tr("the last four characters of the fingerprint %1").arg(confirmationFingerprint(review().targets()))
-                : tr("the last four characters of %1, the fingerprint of all these locks and tokens")
+                : tr("the last four characters of %1, the combined fingerprint of these locks and tokens")
                       .arg(confirmationFingerprint(review().targets())));
 }
 
@@ -249,23 +249,23 @@ QString ForceReleaseDialog::missing() const
     if (!m_refusal.isEmpty())
         return m_refusal;
     if (!review().allLooked())
-        return tr("Waiting for the server's answer");
+        return tr("Waiting for the server's reply");
     if (review().lacksConnection() && review().obstacle(LockAct::KillConnection).isEmpty())
-        return tr("Choose the connection that is to be closed");
+        return tr("Select the connection to close");
     const ReleaseCandidate& lock = review().at(0);
     if (review().count() == 1 && review().forecast(0).outcome == ReleaseOutcome::HolderChanged)
-        return tr("Somebody else has it now: release the new holder instead, or cancel");
+        return tr("The holder has changed. Release the new holder instead, or cancel.");
     if (review().count() == 1 && lock.look == ReleaseCandidate::Look::Failed)
-        return tr("It could not be read");
+        return tr("The lock could not be read");
     if (const ReleaseForecast expected = review().forecast(0); review().count() == 1 && expected.error)
         return expected.error->detail;
     if (review().targetCount() == 0)
         return tr("Nothing to release");
     if (review().lacksYes())
-        return tr("It needs a yes of its own, above");
+        return tr("Confirm the warning above first");
     if (m_reason->text().trimmed().isEmpty())
         return tr("A reason is required");
-    return isConfirmationTyped() ? QString() : tr("The four characters are missing");
+    return isConfirmationTyped() ? QString() : tr("Type the four confirmation characters");
 }
 
 void ForceReleaseDialog::refreshButtons()
@@ -311,7 +311,7 @@ QString ForceReleaseDialog::releaseButtonText() const
 QString ForceReleaseDialog::progressText() const
 {
     if (m_release.isFollowing())
-        return tr("Looking who comes next\u2026");
+        return tr("Checking for the next holder…");
     if (m_release.step() != LockRelease::Step::Sending)
         return {};
     return m_list ? tr("%1 of %2").arg(m_release.sentCount()).arg(review().targets().size()) : tr("Releasing\u2026");

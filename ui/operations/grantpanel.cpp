@@ -38,15 +38,15 @@ QString voteText(const NodeAnswer& node)
 {
     switch (node.vote) {
     case NodeVote::Yes:
-        return GrantPanel::tr("holds it");
+        return GrantPanel::tr("held");
     case NodeVote::Taken:
-        return GrantPanel::tr("somebody else's");
+        return GrantPanel::tr("held by another client");
     case NodeVote::Missing:
-        return GrantPanel::tr("has lost it");
+        return GrantPanel::tr("lost the lock");
     case NodeVote::Failed:
         break;
     }
-    return node.error ? errorTitle(node.error->kind) : GrantPanel::tr("no answer");
+    return node.error ? errorTitle(node.error->kind) : GrantPanel::tr("no reply");
 }
 
 QLabel* plainLabel(const QString& text, QWidget* parent)
@@ -92,12 +92,12 @@ GrantPanel::GrantPanel(HeldLocks* locks, QWidget* parent)
 void GrantPanel::build()
 {
     m_token->setAccessibleName(tr("Token"));
-    m_renew->setAccessibleName(tr("Renew by itself"));
+    m_renew->setAccessibleName(tr("Renew automatically"));
     m_token->setMaximumLines(2);
     m_bar->setTextVisible(false);
     m_bar->setFixedHeight(8);
     m_bar->setRange(0, barSteps);
-    m_bar->setAccessibleName(tr("Validity left"));
+    m_bar->setAccessibleName(tr("Remaining validity"));
     m_nodeGrid->setContentsMargins(0, 0, 0, 0);
     m_nodeGrid->setHorizontalSpacing(12);
     m_nodeGrid->setVerticalSpacing(2);
@@ -180,7 +180,7 @@ void GrantPanel::showLock()
         label->setVisible(lock->grant.fence.has_value());
     m_fence->setText(QString::number(lock->grant.fence.value_or(0)));
     m_extend->setText(tr("&Extend by %1").arg(durationText(lock->grant.ttl)));
-    m_renew->setText(tr("Renew b&y itself, every %1").arg(durationText(lock->grant.ttl / 3)));
+    m_renew->setText(tr("Renew automaticall&y every %1").arg(durationText(lock->grant.ttl / 3)));
     m_renew->setChecked(lock->renews);
     for (QWidget* control : std::initializer_list<QWidget*> { m_extend, m_release })
         control->setEnabled(isHeld && !lock->isBusy);
@@ -188,7 +188,7 @@ void GrantPanel::showLock()
     if (lock->error)
         m_message->showError(*lock->error);
     else if (lock->state == HoldState::Released)
-        m_message->showMessage(Tone::Positive, tr("Released; others can take it now."));
+        m_message->showMessage(Tone::Positive, tr("Released. Other clients can now acquire the lock."));
     else
         m_message->clear();
     showNodes(*lock);
@@ -228,13 +228,13 @@ void GrantPanel::showTimes(const HeldLock& lock)
 {
     const bool isHeld = lock.state == HoldState::Held;
     const Milliseconds left = isHeld ? leftUntil(lock.grant.validUntil) : Milliseconds(0);
-    m_validity->setText(isHeld ? durationText(left) : tr("ended"));
+    m_validity->setText(isHeld ? durationText(left) : tr("expired or released"));
     m_bar->setValue(int(left.count() * barSteps / qMax<qint64>(1, lock.grant.validity.count())));
     for (int row = 0; row < m_nodeTimes.size(); ++row) {
         const NodeAnswer& node = lock.grant.nodes.at(row);
         const Milliseconds nodeLeft = isHeld ? leftUntil(node.validUntil) : Milliseconds(0);
         if (!isHeld)
-            m_nodeTimes.at(row)->setText(tr("ended"));
+            m_nodeTimes.at(row)->setText(tr("expired or released"));
         else if (nodeLeft.count() == 0)
             m_nodeTimes.at(row)->setText(voteText(node));
         else

@@ -158,7 +158,7 @@ void HeldLocks::release(quint64 id)
     lock->renews = false;
     const AcquireGrant& grant = lock->grant;
     onFinished(m_session.deployment()->release(
-                   { grant.key, grant.token, grant.place, QStringLiteral("given back in the window") }),
+                   { grant.key, grant.token, grant.place, QStringLiteral("released in the window") }),
         this, [this, id](const Result<void>& result) { onReleased(id, result); });
     Q_EMIT changed(id);
 }

@@ -56,8 +56,8 @@ void ask(const Make& make, QWidget* window, const std::function<void()>& goOn)
 HeldLocksQuestion::HeldLocksQuestion(HeldLocks* locks, QWidget* parent)
     : QDialog(parent)
     , m_locks(locks)
-    , m_release(new QPushButton(themedIcon(QStringLiteral("release")), tr("&Release and go on"), this))
-    , m_keep(new QPushButton(tr("&Keep until the TTL ends"), this))
+    , m_release(new QPushButton(themedIcon(QStringLiteral("release")), tr("&Release and continue"), this))
+    , m_keep(new QPushButton(tr("&Keep until the TTL expires"), this))
     , m_cancel(new QPushButton(tr("&Cancel"), this))
     , m_message(new MessageStrip(this))
 {
@@ -69,8 +69,8 @@ HeldLocksQuestion::HeldLocksQuestion(HeldLocks* locks, QWidget* parent)
         if (isDone)
             return accept();
         m_release->setEnabled(true);
-        m_message->showMessage(Tone::Danger, tr("Not all of them could be released."),
-            tr("Try again, or keep them: they end with their TTL."));
+        m_message->showMessage(Tone::Danger, tr("Some locks could not be released."),
+            tr("Try again, or keep the locks until their TTL expires."));
     });
 }
 
@@ -88,9 +88,9 @@ void HeldLocksQuestion::build()
         longest = std::max(longest, left);
     }
     auto* title = new QLabel(tr("You still hold %Ln locks:", nullptr, int(keys.size())), this);
-    auto* explanation = new QLabel(
-        tr("Released, others can take them at once. Kept, nobody renews them any more: they end within %1.")
-            .arg(durationText(longest)),
+    auto* explanation = new QLabel(tr("If you release the locks, other clients can acquire them immediately. If you "
+                                      "keep them, they are no longer renewed and expire within %1.")
+                                       .arg(durationText(longest)),
         this);
     explanation->setWordWrap(true);
     auto* buttons = new QDialogButtonBox(this);
@@ -118,14 +118,13 @@ void HeldLocksQuestion::releaseAll()
 SentActsQuestion::SentActsQuestion(const SentActs& acts, QWidget* parent)
     : QDialog(parent)
 {
-    setWindowTitle(tr("Not answered yet"));
+    setWindowTitle(tr("Waiting for replies"));
     const QList<QByteArray> keys = acts.keys();
-    auto* title
-        = new QLabel(tr("What you have sent for %Ln locks has no outcome yet:", nullptr, int(keys.size())), this);
-    auto* explanation = new QLabel(tr("If you go on now, you will not see how it ends."), this);
+    auto* title = new QLabel(tr("Actions on %Ln locks are still in progress:", nullptr, int(keys.size())), this);
+    auto* explanation = new QLabel(tr("If you continue now, you will not see the results."), this);
     explanation->setWordWrap(true);
-    auto* goOn = new QPushButton(tr("&Go on anyway"), this);
-    auto* wait = new QPushButton(tr("&Wait for the answer"), this);
+    auto* goOn = new QPushButton(tr("C&ontinue anyway"), this);
+    auto* wait = new QPushButton(tr("&Wait for the reply"), this);
     auto* buttons = new QDialogButtonBox(this);
     buttons->addButton(goOn, QDialogButtonBox::DestructiveRole);
     buttons->addButton(wait, QDialogButtonBox::RejectRole);

@@ -64,10 +64,10 @@ HoldingsPanel::HoldingsPanel(HeldLocks* locks, QWidget* parent)
     : QWidget(parent)
     , m_locks(locks)
     , m_list(new QTreeWidget(this))
-    , m_empty(new QLabel(tr("You hold no lock. Acquire takes one."), this))
+    , m_empty(new QLabel(tr("You hold no locks. Use Acquire to take one."), this))
     , m_grant(new GrantPanel(locks, this))
     , m_releaseAll(new QPushButton(themedIcon(QStringLiteral("release")), tr("Release &all"), this))
-    , m_forget(new QPushButton(tr("Clear en&ded"), this))
+    , m_forget(new QPushButton(tr("Clear inac&tive"), this))
     , m_timer(new QTimer(this))
 {
     build();

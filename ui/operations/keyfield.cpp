@@ -33,7 +33,7 @@ KeyField::KeyField(Deployment* deployment, QWidget* parent)
     m_note->setTextFormat(Qt::PlainText);
     m_note->setWordWrap(true);
     m_note->setForegroundRole(QPalette::PlaceholderText);
-    m_note->setAccessibleName(tr("How the key was understood"));
+    m_note->setAccessibleName(tr("How the key was interpreted"));
     m_note->hide();
     m_typing->setSingleShot(true);
     m_typing->setInterval(typingPause);
@@ -99,8 +99,8 @@ void KeyField::look(qsizetype reading)
         if (isShortened(m_typed) && m_deployment)
             return lookForShortened();
         const bool isWritten = m_typed.contains('\\') || m_typed.contains('"');
-        return settle(
-            m_typed, isWritten ? tr("No such key is there: it is taken letter by letter.") : typedDoubt(m_typed));
+        return settle(m_typed,
+            isWritten ? tr("No matching key exists. The text is used exactly as typed.") : typedDoubt(m_typed));
     }
     const QByteArray& key = m_readings[reading];
     onFinished(m_deployment->inspect({ key, { m_database, {} } }), this,
@@ -108,7 +108,7 @@ void KeyField::look(qsizetype reading)
             if (question != m_question)
                 return;
             if (!seen)
-                settle(m_typed, tr("It could not be looked up: it is taken letter by letter."));
+                settle(m_typed, tr("The key could not be looked up. The text is used exactly as typed."));
             else if (seen->exists)
                 settle(key, noteOf(key));
             else
@@ -123,18 +123,19 @@ void KeyField::lookForShortened()
             if (question != m_question)
                 return;
             if (!snapshot)
-                return settle(m_typed, tr("It could not be looked up: it is taken letter by letter."));
+                return settle(m_typed, tr("The key could not be looked up. The text is used exactly as typed."));
             QByteArrayList keys;
             for (const LockRecord& lock : snapshot->locks) {
                 if (isShortenedFrom(m_typed, lock.key) && !keys.contains(lock.key))
                     keys += lock.key;
             }
             if (keys.size() > 1)
-                settle(std::nullopt, tr("%Ln locks are shown so: type the whole key.", nullptr, int(keys.size())));
+                settle(std::nullopt,
+                    tr("%Ln locks match this shortened name. Type the full key.", nullptr, int(keys.size())));
             else if (keys.size() == 1)
                 settle(keys.first(), noteOf(keys.first()));
             else
-                settle(m_typed, tr("No lock is shown so: it is taken letter by letter."));
+                settle(m_typed, tr("No lock matches this shortened name. The text is used exactly as typed."));
         });
 }
 
@@ -154,8 +155,8 @@ QString KeyField::noteOf(const QByteArray& key) const
         return {};
     const QString shown = displayText(key);
     return shown.toUtf8() == m_typed
-        ? tr("Understood as the key that is shown so, %Ln bytes.", nullptr, int(key.size()))
-        : tr("Understood as %1").arg(shown);
+        ? tr("Interpreted as the existing key with this display name (%Ln bytes).", nullptr, int(key.size()))
+        : tr("Interpreted as %1").arg(shown);
 }
 
 } // namespace lockscope

@@ -32,9 +32,9 @@ QString lookWord(const ReleaseCandidate& candidate)
 {
     switch (candidate.look) {
     case ReleaseCandidate::Look::Pending:
-        return ReleaseList::tr("looking\u2026");
+        return ReleaseList::tr("checking…");
     case ReleaseCandidate::Look::Same:
-        return candidate.adopted ? ReleaseList::tr("new holder chosen") : ReleaseList::tr("as you saw it");
+        return candidate.adopted ? ReleaseList::tr("new holder selected") : ReleaseList::tr("unchanged");
     case ReleaseCandidate::Look::HolderChanged:
         return ReleaseList::tr("holder changed");
     case ReleaseCandidate::Look::Gone:
@@ -48,17 +48,18 @@ QString lookWord(const ReleaseCandidate& candidate)
 QString stateText(const ReleaseCandidate& candidate)
 {
     if (!candidate.result)
-        return candidate.excluded ? ReleaseList::tr("left out") : lookWord(candidate);
+        return candidate.excluded ? ReleaseList::tr("skipped") : lookWord(candidate);
     QString text = releaseSummary({ *candidate.result }).section(QLatin1Char(' '), 1);
     if (const std::optional<LockInspection>& later = candidate.result->afterwards) {
         const bool isSame = later->exists && later->token == candidate.result->target.expectedToken;
         text += QStringLiteral(", ")
             + (!later->exists ? ReleaseList::tr("now gone")
                     : isSame  ? ReleaseList::tr("still held")
-                              : ReleaseList::tr("now another holder"));
+                              : ReleaseList::tr("has a new holder"));
     }
     if (candidate.result->next && candidate.result->next->kind == NextHolder::Kind::Other)
-        text += ReleaseList::tr(", next after %1").arg(durationText(Milliseconds(candidate.result->next->afterMs)));
+        text += ReleaseList::tr(", next holder after %1")
+                    .arg(durationText(Milliseconds(candidate.result->next->afterMs)));
     return text;
 }
 
@@ -106,7 +107,7 @@ void fill(QTreeWidgetItem* item, const ReleaseCandidate& candidate)
 ReleaseList::ReleaseList(const ReleaseReview& review, QWidget* parent)
     : QTreeWidget(parent)
 {
-    setAccessibleName(tr("Locks, each with a box to leave it out"));
+    setAccessibleName(tr("Locks to release. Clear a check box to skip a lock."));
     setColumnCount(ColumnCount);
     setHeaderLabels({ tr("Key"), tr("DB"), tr("Holder"), tr("Remaining"), tr("Waiting"), tr("State") });
     setRootIsDecorated(false);

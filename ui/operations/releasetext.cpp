@@ -22,21 +22,21 @@ QString doneText(const ForceReleaseResult& result)
     const auto text = [](const char* words) { return QCoreApplication::translate("lockscope::ReleaseReview", words); };
     switch (result.target.act) {
     case LockAct::Shorten:
-        return text(QT_TRANSLATE_NOOP("lockscope::ReleaseReview", "The lease was shortened to %1."))
+        return text(QT_TRANSLATE_NOOP("lockscope::ReleaseReview", "The TTL was shortened to %1."))
             .arg(durationText(Milliseconds(result.target.ttlMs)));
     case LockAct::AddTtl:
-        return text(QT_TRANSLATE_NOOP("lockscope::ReleaseReview", "The lock has a TTL of %1 now."))
+        return text(QT_TRANSLATE_NOOP("lockscope::ReleaseReview", "The lock now has a TTL of %1."))
             .arg(durationText(Milliseconds(result.target.ttlMs)));
     case LockAct::TakeOver:
         return text(QT_TRANSLATE_NOOP("lockscope::ReleaseReview",
-                        "You hold it for %1, with the token %2. It ends by itself, and can be handed back before."))
+                        "You hold the lock for %1 with the token %2. You can hand it back before it expires."))
             .arg(durationText(Milliseconds(result.target.ttlMs)),
                 tokenText(result.target.newToken, maximumTokenCharacters));
     case LockAct::HandBack:
-        return text(QT_TRANSLATE_NOOP("lockscope::ReleaseReview", "Handed back to the old token."));
+        return text(QT_TRANSLATE_NOOP("lockscope::ReleaseReview", "The lock was handed back to the previous token."));
     case LockAct::KillConnection:
         return text(QT_TRANSLATE_NOOP("lockscope::ReleaseReview",
-                        "The connection %1 was closed. The lock is as it was; the program may connect again."))
+                        "The connection %1 was closed. The lock is unchanged, and the client may reconnect."))
             .arg(displayText(result.target.clientAddress));
     case LockAct::Release:
         break;
@@ -47,7 +47,7 @@ QString doneText(const ForceReleaseResult& result)
 QString refusedText(const ForceReleaseResult& result)
 {
     const QString text = shownOutcome(result) == ReleaseOutcome::NotSent
-        ? QCoreApplication::translate("lockscope::ReleaseReview", "Not sent: the server cannot be reached.")
+        ? QCoreApplication::translate("lockscope::ReleaseReview", "Not sent: the server is unreachable.")
         : QCoreApplication::translate("lockscope::ReleaseReview", "Refused; nothing was deleted.");
     if (!result.error)
         return text;
@@ -58,20 +58,21 @@ QString refusedText(const ForceReleaseResult& result)
 QString unknownText(const ForceReleaseResult& result)
 {
     QString text = QCoreApplication::translate("lockscope::ReleaseReview",
-        "Outcome unknown: the answer was lost after the command was sent. It is not sent again.");
+        "Outcome unknown: the command was sent, but the reply was lost. The command is not retried.");
     text += QLatin1Char(' ');
     if (!result.afterwards)
         return text
             + QCoreApplication::translate(
-                "lockscope::ReleaseReview", "No later look was possible: look at the key before you decide.");
+                "lockscope::ReleaseReview", "The key could not be read afterwards. Check it before you continue.");
     if (!result.afterwards->exists)
-        return text + QCoreApplication::translate("lockscope::ReleaseReview", "A later look found the key gone.");
+        return text
+            + QCoreApplication::translate("lockscope::ReleaseReview", "A later check found that the key is gone.");
     if (result.afterwards->token == result.target.expectedToken)
         return text
             + QCoreApplication::translate(
-                "lockscope::ReleaseReview", "A later look found it still held with the same token.");
+                "lockscope::ReleaseReview", "A later check found the lock still held with the same token.");
     return text
-        + QCoreApplication::translate("lockscope::ReleaseReview", "A later look found another holder: %1.")
+        + QCoreApplication::translate("lockscope::ReleaseReview", "A later check found another holder: %1.")
               .arg(tokenText(result.afterwards->token, maximumTokenCharacters));
 }
 
@@ -114,19 +115,20 @@ QString releaseResultText(const ForceReleaseResult& result)
         return doneText(result);
     case ReleaseOutcome::Unneeded:
         return QCoreApplication::translate(
-            "lockscope::ReleaseReview", "Nothing had to be done: its lease is as short, or it has a TTL.");
+            "lockscope::ReleaseReview", "No change was needed: the lock already has a TTL, or a shorter one.");
     case ReleaseOutcome::NotSent:
-        return QCoreApplication::translate("lockscope::ReleaseReview", "Not sent: stopped before its turn.");
+        return QCoreApplication::translate("lockscope::ReleaseReview", "Not sent: the batch was stopped first.");
     case ReleaseOutcome::Released:
         if (result.next)
             return QCoreApplication::translate("lockscope::ReleaseReview", "Released. %1")
                 .arg(nextHolderText(*result.next));
         return QCoreApplication::translate(
-            "lockscope::ReleaseReview", "Released. The row goes as soon as the server reports it.");
+            "lockscope::ReleaseReview", "Released. The row disappears when the server confirms the change.");
     case ReleaseOutcome::AlreadyGone:
         return QCoreApplication::translate("lockscope::ReleaseReview", "Already gone; nothing was deleted.");
     case ReleaseOutcome::HolderChanged:
-        return QCoreApplication::translate("lockscope::ReleaseReview", "Not released: now held with another token, %1.")
+        return QCoreApplication::translate(
+            "lockscope::ReleaseReview", "Not released: the lock is now held with another token, %1.")
             .arg(tokenText(result.token, maximumTokenCharacters));
     case ReleaseOutcome::Refused:
         return refusedText(result);

@@ -24,7 +24,7 @@ ReportButtons::ReportButtons(QWidget* parent)
         button->setAutoDefault(false);
         layout->addWidget(button);
     }
-    copy->setToolTip(tr("As CSV, with fingerprints in the place of tokens"));
+    copy->setToolTip(tr("Copies the report as CSV, with fingerprints instead of tokens"));
     connect(copy, &QPushButton::clicked, this,
         [this] { copyText(QString::fromUtf8(releaseReportCsv(m_request, m_results))); });
     connect(save, &QPushButton::clicked, this, &ReportButtons::chooseFile);

@@ -68,8 +68,9 @@ void tellLife(ImpactLine& line, const ReleaseCandidate& candidate)
     const bool isTold = known.rhythm || (known.doubts && known.doubts->link != HolderLink::Unknown);
     if (!isTold && !isRenewed(candidate))
         return;
-    const QString life = isRenewed(candidate) ? TargetCard::tr("Alive: it has renewed the lock since you looked.")
-                                              : holderLifeText(candidate.seen, SystemClock::instance().now());
+    const QString life = isRenewed(candidate)
+        ? TargetCard::tr("The holder is alive: it renewed the lock after you selected it.")
+        : holderLifeText(candidate.seen, SystemClock::instance().now());
     const HolderEvidence::Verdict verdict = candidate.impact->evidence.verdict;
     const bool isNews = verdict == HolderEvidence::Verdict::Connected || verdict == HolderEvidence::Verdict::NotSeen;
     line.text = isNews ? QString(life + QLatin1Char('\n') + line.text) : life;
@@ -128,7 +129,7 @@ TargetCard::TargetCard(const ReleaseCandidate& candidate, QWidget* parent)
     , m_held(makeValue(this))
     , m_remaining(makeValue(this))
     , m_adopt(new QPushButton(tr("Release the new holder instead"), this))
-    , m_lookAgain(new QPushButton(tr("Look now"), this))
+    , m_lookAgain(new QPushButton(tr("Check now"), this))
     , m_difference(makeValue(this, true))
     , m_holders(new HolderPicker(this))
     , m_form(new QFormLayout)
@@ -151,12 +152,12 @@ void TargetCard::build()
     m_form->addRow(tr("Key:"), m_key);
     m_form->addRow(tr("Database:"), m_database);
     m_form->addRow(tr("Holders:"), m_holders);
-    m_form->addRow(tr("Holder, as seen:"), m_token);
+    m_form->addRow(tr("Expected holder:"), m_token);
     m_form->addRow(QString(), m_fingerprint);
     m_form->addRow(tr("Owner:"), m_owner);
     m_form->addRow(tr("Held for:"), m_held);
     m_form->addRow(tr("Remaining:"), m_remaining);
-    m_difference->setAccessibleName(tr("What has changed"));
+    m_difference->setAccessibleName(tr("Changes"));
     m_difference->hide();
 
     auto* status = new QHBoxLayout;
@@ -198,8 +199,9 @@ void TargetCard::showSeen(const LockRecord& seen, bool namesDatabase)
     m_database->setText(QString::number(seen.database));
     showFormRow(m_form, m_database, namesDatabase);
     m_token->setBytes(seen.token);
-    m_fingerprint->setText(seen.hasToken ? tr("fingerprint %1").arg(tokenFingerprint(seen.token))
-                                         : tr("The value is no token; it can only be released whatever holds it."));
+    m_fingerprint->setText(seen.hasToken
+            ? tr("fingerprint %1").arg(tokenFingerprint(seen.token))
+            : tr("The value is not a token. The lock can only be released without a token check."));
     m_owner->setText(seen.extras->owner);
 }
 
@@ -255,11 +257,11 @@ void TargetCard::showDifference(const ReleaseCandidate& candidate)
     QStringList changes;
     const bool same = candidate.look == ReleaseCandidate::Look::Same && !candidate.result;
     if (same && candidate.seen.hasDeadline() && candidate.found.ttlMs < 0)
-        changes.append(tr("It has lost its TTL since you looked: it will never end by itself."));
+        changes.append(tr("The lock lost its TTL after you selected it. It will never expire."));
     if (same && !candidate.seen.hasDeadline() && candidate.found.ttlMs >= 0)
-        changes.append(tr("It has got a TTL since you looked: it ends by itself."));
+        changes.append(tr("The lock was given a TTL after you selected it. It will expire automatically."));
     if (same && isRenewed(candidate))
-        changes.append(tr("It was renewed since you looked: its holder, or something that renews for it, is alive."));
+        changes.append(tr("The lock was renewed after you selected it. The holder or its watchdog is alive."));
     m_difference->setText(changes.join(QLatin1Char('\n')));
     m_difference->setVisible(!changes.isEmpty());
 }
@@ -281,7 +283,7 @@ void TargetCard::tick()
             : m_candidate.found.ttlMs;
         current.deadline = ttlMs < 0 ? noDeadline : m_candidate.found.at + Milliseconds(ttlMs);
     }
-    m_remaining->setText(m_overSince ? tr("over") : remainingText(current, now));
+    m_remaining->setText(m_overSince ? tr("expired") : remainingText(current, now));
     // What nobody has confirmed for so long is not the truth any more.
     if (!m_candidate.result && m_candidate.look == ReleaseCandidate::Look::Same)
         showLook();
@@ -302,20 +304,20 @@ void TargetCard::showLook()
     m_lookAgain->setVisible(m_candidate.look == Look::Failed);
     switch (m_candidate.look) {
     case Look::Pending:
-        m_badge->setState(Tone::Info, QStringLiteral("link-connecting"), tr("Looking"));
-        m_note->setText(tr("Asking the server who holds it now\u2026"));
+        m_badge->setState(Tone::Info, QStringLiteral("link-connecting"), tr("Checking"));
+        m_note->setText(tr("Reading the current holder…"));
         return;
     case Look::Same:
         if (age > oldestTruth) {
             m_badge->setState(Tone::Warning, QStringLiteral("warning"), tr("Not confirmed"));
             m_note->setText(
-                tr("The server has not answered for %1. Who holds it now is not known.").arg(durationText(age)));
+                tr("The server has not replied for %1. The current holder is unknown.").arg(durationText(age)));
             return;
         }
         m_badge->setState(
-            Tone::Positive, QStringLiteral("check"), m_candidate.adopted ? tr("New holder") : tr("As you saw it"));
+            Tone::Positive, QStringLiteral("check"), m_candidate.adopted ? tr("New holder") : tr("Unchanged"));
         m_note->setText(m_candidate.adopted
-                ? tr("This holder came while you looked. It is the one that will be released.")
+                ? tr("This holder acquired the lock after you selected it. The release will apply to this holder.")
                 : concernsOneHolder(m_candidate) ? tr("Still held with this token.")
                                                  : tr("The lock is still held."));
         return;
@@ -324,11 +326,11 @@ void TargetCard::showLook()
         return;
     case Look::Gone:
         m_badge->setState(Tone::Neutral, QStringLiteral("state-gone"), tr("Gone"));
-        m_note->setText(tr("The key is gone since you looked; there is nothing to release."));
+        m_note->setText(tr("The key no longer exists. There is nothing to release."));
         return;
     case Look::Failed:
         m_badge->setState(Tone::Danger, QStringLiteral("danger"), tr("Not read"));
-        m_note->setText(tr("It could not be read, so it is not released: %1")
+        m_note->setText(tr("The lock could not be read and will not be released: %1")
                             .arg(m_candidate.error ? errorMessage(*m_candidate.error) : QString()));
         return;
     }
@@ -341,8 +343,10 @@ void TargetCard::showChange()
         newHolder += QStringLiteral(" (") + owner + QLatin1Char(')');
     m_badge->setState(Tone::Warning, QStringLiteral("warning"), tr("Holder changed"));
     m_note->setText(m_anyToken
-            ? tr("Held by %1 now; it will be released whatever holds it.").arg(newHolder)
-            : tr("The holder changed since you looked: %1. It is not released unless you choose so.").arg(newHolder));
+            ? tr("The lock is now held by %1. It will be released regardless of the holder.").arg(newHolder)
+            : tr("The holder changed after you selected the lock: %1. The lock is released only if you select the new "
+                 "holder.")
+                  .arg(newHolder));
 }
 
 void TargetCard::showResult(const ForceReleaseResult& result)
@@ -350,12 +354,10 @@ void TargetCard::showResult(const ForceReleaseResult& result)
     m_adopt->hide();
     m_lookAgain->setVisible(result.outcome == ReleaseOutcome::OutcomeUnknown);
     showOutcome(m_badge, shownOutcome(result));
-    QStringList lines {
-        result.outcome == ReleaseOutcome::OutcomeUnknown && !result.afterwards ? tr(
-            "The answer was lost after the command was sent. It is not sent again. The lock is looked at as soon as "
-            "the server answers.")
-                                                                               : releaseResultText(result)
-    };
+    QStringList lines { result.outcome == ReleaseOutcome::OutcomeUnknown && !result.afterwards
+            ? tr("The command was sent, but the reply was lost. The command is not retried. Lockscope checks the lock "
+                 "as soon as the server responds.")
+            : releaseResultText(result) };
     if (m_candidate.holderResults.size() > 1) {
         constexpr qsizetype mostHolders = 10;
         for (const ForceReleaseResult& holder : m_candidate.holderResults.mid(0, mostHolders))

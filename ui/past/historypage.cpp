@@ -66,8 +66,8 @@ HistoryPage::HistoryPage(const QString& auditFile, QWidget* parent)
     , m_since(new QComboBox(this))
     , m_form(new QComboBox(this))
     , m_onlyLock(new QCheckBox(this))
-    , m_hidesNames(new QCheckBox(tr("&Hide names"), this))
-    , m_save(new QPushButton(tr("&Save this part…"), this))
+    , m_hidesNames(new QCheckBox(tr("&Anonymize"), this))
+    , m_save(new QPushButton(tr("&Export…"), this))
     , m_typing(new QTimer(this))
 {
     setObjectName(QStringLiteral("historyPage"));
@@ -101,18 +101,18 @@ HistoryPage::HistoryPage(const QString& auditFile, QWidget* parent)
 
 QWidget* HistoryPage::buildFilters()
 {
-    m_key->setPlaceholderText(tr("Key: a part of it, or orders:*"));
+    m_key->setPlaceholderText(tr("Key: text, or a pattern such as orders:*"));
     m_key->setAccessibleName(tr("Key"));
     m_holder->setPlaceholderText(tr("Holder: a token, a host, #fingerprint"));
     m_holder->setAccessibleName(tr("Holder"));
     m_onlyLock->setObjectName(QStringLiteral("onlySelectedLock"));
-    m_since->setAccessibleName(tr("Time"));
+    m_since->setAccessibleName(tr("Duration"));
     for (const auto& [text, ms] : { std::pair(tr("Last hour"), anHourMs), std::pair(tr("Last 24 hours"), 24 * anHourMs),
-             std::pair(tr("Last 7 days"), 7 * 24 * anHourMs), std::pair(tr("All that is recorded"), qint64(0)) })
+             std::pair(tr("Last 7 days"), 7 * 24 * anHourMs), std::pair(tr("Entire recording"), qint64(0)) })
         m_since->addItem(text, ms);
     m_since->setCurrentIndex(1);
-    m_form->setAccessibleName(tr("Form"));
-    m_form->addItems({ tr("Hold by hold"), tr("Sums by lock"), tr("Sums by prefix"), tr("Sums by holder") });
+    m_form->setAccessibleName(tr("Layout"));
+    m_form->addItems({ tr("Individual holds"), tr("Totals by lock"), tr("Totals by prefix"), tr("Totals by holder") });
     for (QLineEdit* edit : { m_key, m_holder }) {
         edit->setClearButtonEnabled(true);
         connect(edit, &QLineEdit::textChanged, m_typing, qOverload<>(&QTimer::start));
@@ -140,9 +140,9 @@ QWidget* HistoryPage::buildButtons()
     auto* read = new QPushButton(tr("Re&load"), this);
     auto* close = new QPushButton(tr("&Close"), this);
     m_save->setObjectName(QStringLiteral("saveHistory"));
-    m_save->setToolTip(
-        tr("Writes this time of these locks to a file for others: all their holders, tokens as fingerprints"));
-    m_hidesNames->setToolTip(tr("Puts other names in place of keys, holders and servers, the same for the same"));
+    m_save->setToolTip(tr(
+        "Exports these locks for the selected period, with all their holders and with fingerprints instead of tokens"));
+    m_hidesNames->setToolTip(tr("Replaces keys, holders and servers with consistent pseudonyms"));
     m_count->setForegroundRole(QPalette::PlaceholderText);
     connect(read, &QPushButton::clicked, this, &HistoryPage::reload);
     connect(close, &QPushButton::clicked, this, &QWidget::close);
@@ -276,18 +276,18 @@ void HistoryPage::showState()
     m_empty->setVisible(isEmpty);
     m_save->setEnabled(!isEmpty);
     if (m_reader->file().isEmpty())
-        m_empty->setText(tr("Connect to a server, or open a recording: its history is here then."));
+        m_empty->setText(tr("Connect to a server or open a recording to see its history."));
     else if (!m_isRead)
         m_empty->setText(tr("Reading…"));
     else if (m_error || !history || history->firstMs == 0)
-        m_empty->setText(tr("Nothing was recorded at that time. The window records while it watches; "
-                            "lockscope-cli record does so day and night."));
+        m_empty->setText(tr("Nothing was recorded at that time. The window records only while it is open; use "
+                            "lockscope-cli record for continuous recording."));
     else if (!limitTexts(*history).isEmpty() || std::ranges::any_of(history->gaps, &RecordedGap::sinceMs))
         m_empty->setText(tr("No matching hold was recorded, but the recording is incomplete. See below."));
     else if (isFiltered)
-        m_empty->setText(tr("Nobody was seen to hold such a lock. Choose a longer time, or another filter."));
+        m_empty->setText(tr("No matching holds were recorded. Try a longer period or a different filter."));
     else
-        m_empty->setText(tr("Nobody was seen to hold a lock at that time."));
+        m_empty->setText(tr("No holds were recorded at that time."));
     m_coverage->setText(history ? coverageSentences(*history, query().sinceMs) : QString());
     m_coverage->setVisible(!m_coverage->text().isEmpty());
     m_count->setText(isEmpty ? QString() : tr("%Ln rows", nullptr, m_model->rowCount()));
@@ -295,7 +295,7 @@ void HistoryPage::showState()
 
 void HistoryPage::chooseFile()
 {
-    const SaveRequest request { tr("Save this part of the recording"), tr("Recordings of Lockscope (*.lockrec)"),
+    const SaveRequest request { tr("Export part of the recording"), tr("Lockscope recordings (*.lockrec)"),
         QStringLiteral("lockrec"), {}, { m_reader->file() } };
     openSaveDialog(this, request, [this](const QString& file) { saveTo(file); });
 }
@@ -307,7 +307,8 @@ void HistoryPage::saveTo(const QString& file)
         [this](const CutJob& job) {
             showState();
             if (job.written)
-                m_message->showMessage(Tone::Positive, tr("This part is saved. Lockscope opens it anywhere."), job.to);
+                m_message->showMessage(
+                    Tone::Positive, tr("Exported. You can open the file in Lockscope on any machine."), job.to);
             else
                 m_message->showError(job.written.error());
         });

@@ -58,18 +58,18 @@ void RecordingSign::refresh()
         m_growth->start();
     if (!status)
         return say(Tone::Neutral, QStringLiteral("recording-off"), tr("Not recorded"),
-            tr("What happens here is not kept. A click changes that."));
+            tr("Lock events are not being recorded. Click to change this."));
     const QString since = wallTimeText(status->sinceMs);
     if (status->isWriting)
         return say(Tone::Neutral, QStringLiteral("recording"), tr("Recording: %1").arg(sizeText(status->fileBytes)),
-            tr("What happens to the locks is kept, for questions about the past; since %1 by this window.").arg(since)
+            tr("Lock events are being recorded for history. This window has been recording since %1.").arg(since)
                 + QLatin1Char('\n') + status->file);
     if (status->error && status->error->kind == ErrorKind::Taken)
         return say(Tone::Neutral, QStringLiteral("recording"), tr("Recorded elsewhere"),
-            tr("Another window or program records this connection. This window reads what it writes.")
+            tr("Another window or program is recording this connection. This window reads that recording.")
                 + QLatin1Char('\n') + status->file);
-    say(Tone::Danger, QStringLiteral("danger"), tr("Recording fails"),
-        tr("Nothing is kept of what happens now; it is tried again by itself.") + QLatin1Char('\n')
+    say(Tone::Danger, QStringLiteral("danger"), tr("Recording failed"),
+        tr("Lock events are not being saved. Retrying automatically.") + QLatin1Char('\n')
             + (status->error ? errorMessage(*status->error) : status->file));
 }
 
@@ -121,7 +121,7 @@ void RecordingSign::fillMenu()
     here->setChecked(m_keeper.isWantedHere() && m_keeper.isWantedAtAll());
     here->setEnabled(m_keeper.isWantedAtAll());
     connect(here, &QAction::toggled, &m_keeper, &RecordingKeeper::setWantedHere);
-    QAction* all = menu()->addAction(tr("Record &whatever is watched"));
+    QAction* all = menu()->addAction(tr("Record &all connections"));
     all->setCheckable(true);
     all->setChecked(m_keeper.isWantedAtAll());
     connect(all, &QAction::toggled, &m_keeper, &RecordingKeeper::setWantedAtAll);
@@ -140,17 +140,16 @@ void RecordingSign::fillMenu()
         choice->setChecked(value == present);
         connect(choice, &QAction::triggered, this, use);
     };
-    QMenu* sizes = menu()->addMenu(tr("Keep at &most"));
+    QMenu* sizes = menu()->addMenu(tr("&Maximum size"));
     for (const int value : std::array { 64, 256, 1024, 4096 })
         choose(
             sizes, value, megabytes, tr("%1 MB").arg(value), [this, value, days] { m_keeper.setLimits(value, days); });
-    QMenu* ages = menu()->addMenu(tr("Keep &for"));
+    QMenu* ages = menu()->addMenu(tr("Re&tention"));
     for (const int value : std::array { 1, 7, 30, 90 })
         choose(ages, value, days, tr("%Ln days", nullptr, value),
             [this, value, megabytes] { m_keeper.setLimits(megabytes, value); });
     menu()->addSeparator();
-    connect(menu()->addAction(tr("&Copy the file's name")), &QAction::triggered, this,
-        [this] { copyText(m_keeper.file()); });
+    connect(menu()->addAction(tr("&Copy file path")), &QAction::triggered, this, [this] { copyText(m_keeper.file()); });
 }
 
 } // namespace lockscope

@@ -46,13 +46,13 @@ Timeline::Timeline(QWidget* parent)
     , m_fold(new QToolButton(viewport()))
     , m_group(new QToolButton(viewport()))
 {
-    setAccessibleName(tr("Time line"));
+    setAccessibleName(tr("Timeline"));
     setFocusPolicy(Qt::StrongFocus);
     setFrameShape(QFrame::NoFrame);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     viewport()->setMouseTracking(true);
     m_fold->setObjectName(QStringLiteral("foldTimeline"));
-    m_fold->setText(tr("Time line"));
+    m_fold->setText(tr("Timeline"));
     m_fold->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_group->setObjectName(QStringLiteral("groupTimeline"));
     for (QToolButton* button : { m_fold, m_group }) {
@@ -73,7 +73,7 @@ void Timeline::setFolded(bool folded)
 {
     m_isFolded = folded;
     m_fold->setArrowType(folded ? Qt::RightArrow : Qt::DownArrow);
-    m_fold->setToolTip(folded ? tr("Show who held what, lock by lock") : tr("Fold the lanes away"));
+    m_fold->setToolTip(folded ? tr("Show the holders of each lock over time") : tr("Collapse the lanes"));
     m_group->setHidden(folded);
     setVerticalScrollBarPolicy(folded ? Qt::ScrollBarAlwaysOff : Qt::ScrollBarAsNeeded);
     setMaximumHeight(folded ? minimumSizeHint().height() : QWIDGETSIZE_MAX);
@@ -86,7 +86,7 @@ void Timeline::setGrouping(LaneGrouping grouping)
     m_grouping = grouping;
     const bool isByLock = grouping == LaneGrouping::Lock;
     m_group->setText(isByLock ? tr("by lock") : tr("by holder"));
-    m_group->setToolTip(isByLock ? tr("A lane for each holder instead") : tr("A lane for each lock instead"));
+    m_group->setToolTip(isByLock ? tr("Switch to one lane per holder") : tr("Switch to one lane per lock"));
     arrange();
 }
 
@@ -275,7 +275,7 @@ QString Timeline::nameOf(size_t lane) const
     if (m_lanes.grouping() == LaneGrouping::Lock)
         return displayText(m_lanes.history().locks[subject].key, longestLaneName);
     const QString holder = holderText(m_lanes.history().holderOf(subject));
-    return holder.isEmpty() ? tr("nobody named") : holder;
+    return holder.isEmpty() ? tr("unknown holder") : holder;
 }
 
 const RecordedGap* Timeline::gapAt(qint64 ms) const
@@ -310,7 +310,7 @@ void Timeline::updateScrollBar()
 void Timeline::updateDescription()
 {
     const QString what
-        = m_moment ? tr("The past is shown: %1").arg(wallTimeText(*m_moment)) : tr("The present is shown");
+        = m_moment ? tr("Showing history: %1").arg(wallTimeText(*m_moment)) : tr("Showing the live view");
     setAccessibleDescription(what + QStringLiteral("; ")
         + tr("visible: %1 to %2").arg(wallTimeText(m_shown.fromMs), wallTimeText(m_shown.untilMs)));
 }
@@ -511,12 +511,12 @@ QString Timeline::textAt(const QPoint& at) const
         ? holderText(history.holderOf(held))
         : displayText(history.locks[held.lock].key, longestLaneName);
     lines += tr("%1, held for %2 from %3: %4")
-                 .arg(who.isEmpty() ? tr("nobody named") : who, heldForText(held.untilMs - held.fromMs),
+                 .arg(who.isEmpty() ? tr("unknown holder") : who, heldForText(held.untilMs - held.fromMs),
                      wallTimeText(held.fromMs), holdEndText(history, held));
     if (held.isUncertain)
-        lines += tr("Possibly held: nothing is known of a part of that time.");
+        lines += tr("Possibly held: part of this period was not recorded.");
     if (held.waitersMax > 0)
-        lines += tr("%Ln waited at most", nullptr, held.waitersMax);
+        lines += tr("up to %Ln waiting", nullptr, held.waitersMax);
     return lines.join(QLatin1Char('\n'));
 }
 

@@ -35,7 +35,7 @@ QString serverNameText(const WatchStatus& status, const std::optional<ServerFact
     QString result = QString::fromUtf8(flavour) + QLatin1Char(' ') + QString::fromUtf8(version);
     if (report && report->uptimeSeconds >= 0)
         result += QStringLiteral(", ")
-            + ServerText::tr("running for %1").arg(durationText(std::chrono::seconds(report->uptimeSeconds)));
+            + ServerText::tr("uptime %1").arg(durationText(std::chrono::seconds(report->uptimeSeconds)));
     return result;
 }
 
@@ -60,9 +60,8 @@ QString memoryPolicyText(const ServerFacts& report)
     if (report.memoryPolicy == "noeviction")
         return policy + QStringLiteral(": ") + ServerText::tr("locks are not evicted");
     if (report.memoryLimitBytes == 0)
-        return policy + QStringLiteral(": ") + ServerText::tr("without a limit nothing is evicted");
-    return policy + QStringLiteral(": ")
-        + ServerText::tr("locks can be evicted before their time when memory is short");
+        return policy + QStringLiteral(": ") + ServerText::tr("nothing is evicted without a memory limit");
+    return policy + QStringLiteral(": ") + ServerText::tr("locks can be evicted when memory is full");
 }
 
 QString memoryText(const ServerFacts& report)
@@ -87,7 +86,7 @@ QString clientsText(const ServerFacts& report)
         result += QStringLiteral(", ") + ServerText::tr("blocked: %1").arg(countText(report.blockedClients));
     if (report.commandsPerSecond >= 0)
         result
-            += QStringLiteral(", ") + ServerText::tr("together %1 commands/s").arg(countText(report.commandsPerSecond));
+            += QStringLiteral(", ") + ServerText::tr("%1 commands/s in total").arg(countText(report.commandsPerSecond));
     return result;
 }
 
@@ -102,7 +101,8 @@ QString listeningText(const WatchStatus& status)
     case ListenMode::Tracking:
         return ServerText::tr("client tracking") + flags;
     case ListenMode::Polling:
-        return ServerText::tr("passes only: holds shorter than %1 can be missed").arg(durationText(status.pollInterval))
+        return ServerText::tr("polling only: holds shorter than %1 can be missed")
+                   .arg(durationText(status.pollInterval))
             + flags;
     case ListenMode::None:
         break;
@@ -114,15 +114,15 @@ QString clientEvidenceText(ClientEvidence evidence)
 {
     switch (evidence) {
     case ClientEvidence::Available:
-        return ServerText::tr("listed every few seconds, to find holders");
+        return ServerText::tr("listed every few seconds to find holders");
     case ClientEvidence::Refused:
         return ServerText::tr("the server does not permit CLIENT LIST");
     case ClientEvidence::TooMany:
-        return ServerText::tr("too many to list them without holding them up");
+        return ServerText::tr("too many to list without blocking the server");
     case ClientEvidence::Unknown:
         break;
     }
-    return ServerText::tr("not looked at yet");
+    return ServerText::tr("not checked yet");
 }
 
 QString pictureText(const WatchStatus& status, SteadyTime now)
@@ -130,7 +130,7 @@ QString pictureText(const WatchStatus& status, SteadyTime now)
     const Completeness& whole = status.completeness;
     const QLocale locale;
     if (whole.complete && whole.completedAt)
-        return ServerText::tr("whole: %1 locks, the last pass ended %2 ago")
+        return ServerText::tr("complete: %1 locks, last scan finished %2 ago")
             .arg(locale.toString(qulonglong(status.locks)),
                 durationText(std::chrono::duration_cast<Milliseconds>(now - *whole.completedAt)));
     return ServerText::tr("partial: %1 locks so far").arg(locale.toString(qulonglong(status.locks)));
@@ -146,8 +146,8 @@ QString passText(const WatchStatus& status)
         = ServerText::tr("%1 of %2 keys")
               .arg(locale.toString(qulonglong(whole.keysScanned)), locale.toString(qulonglong(whole.keysExpected)));
     if (whole.passRunning)
-        return ServerText::tr("pass %1 is running: %2").arg(whole.pass).arg(keys);
-    return ServerText::tr("pass %1: %2 in %3").arg(whole.pass).arg(keys, durationText(whole.passTime));
+        return ServerText::tr("scan %1 is running: %2").arg(whole.pass).arg(keys);
+    return ServerText::tr("scan %1: %2 in %3").arg(whole.pass).arg(keys, durationText(whole.passTime));
 }
 
 QString scanSourceText(const WatchStatus& status)
@@ -167,8 +167,8 @@ QString gapText(const WatchStatus& status)
 QString budgetText(const WatchStatus& status)
 {
     if (status.budgetKeysPerSecond <= 0)
-        return ServerText::tr("no limit at present");
-    return ServerText::tr("%1 keys/s and %2/s for reading again")
+        return ServerText::tr("currently unlimited");
+    return ServerText::tr("%1 keys/s and %2/s for verification")
         .arg(QLocale().toString(qint64(status.budgetKeysPerSecond)), bytesText(status.budgetBytesPerSecond));
 }
 

@@ -57,7 +57,7 @@ ServerPage::ServerPage(const Session& session, RateHistory& history, QWidget* pa
     area->setWidgetResizable(true);
     area->setFrameShape(QFrame::NoFrame);
     area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    area->setAccessibleName(tr("Facts about the server"));
+    area->setAccessibleName(tr("Server details"));
     area->setWidget(buildFacts());
     area->setFixedWidth(factsWidth);
     auto* body = new QHBoxLayout;
@@ -93,7 +93,7 @@ QWidget* ServerPage::buildHeader()
     m_pausedNote = new QLabel(header);
     m_pausedNote->setForegroundRole(QPalette::PlaceholderText);
     m_span = new QComboBox(header);
-    m_span->setAccessibleName(tr("Time that the plots show"));
+    m_span->setAccessibleName(tr("Time range of the plots"));
     for (const int minutes : spans)
         m_span->addItem(tr("Last %n minutes", nullptr, minutes), minutes);
     m_span->setCurrentIndex(1);
@@ -102,7 +102,7 @@ QWidget* ServerPage::buildHeader()
     m_pause->setIcon(themedIcon(QStringLiteral("pause")));
     m_pause->setCheckable(true);
     m_pause->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    m_pause->setToolTip(tr("Hold the plots still; the rates are collected on (Space)"));
+    m_pause->setToolTip(tr("Pause the plots while data collection continues (Space)"));
     auto* layout = new QHBoxLayout(header);
     layout->setContentsMargins(12, 10, 12, 2);
     layout->addWidget(m_title, 1);
@@ -124,9 +124,9 @@ QWidget* ServerPage::buildFacts()
     m_progress = new QProgressBar;
     m_progress->setTextVisible(false);
     m_progress->setMaximumHeight(8);
-    m_progress->setAccessibleName(tr("Progress of the pass"));
+    m_progress->setAccessibleName(tr("Scan progress"));
     layout->addWidget(m_progress);
-    layout->addWidget(buildSection(tr("Our load"), Load, Events));
+    layout->addWidget(buildSection(tr("Lockscope load"), Load, Events));
     layout->addWidget(buildLibraries());
     layout->addStretch();
     return facts;
@@ -135,8 +135,8 @@ QWidget* ServerPage::buildFacts()
 QWidget* ServerPage::buildSection(const QString& title, Row first, Row last)
 {
     const std::array<QString, rowCount> titles { tr("Address:"), tr("Version:"), tr("Role:"), tr("Memory policy:"),
-        tr("Memory:"), tr("Clients:"), tr("Round trip:"), tr("Picture:"), tr("Pass:"), tr("Scan:"), tr("Gap:"),
-        tr("Changes by:"), tr("Connections:"), tr("Causing:"), tr("Allowed:"), tr("To verify:"), tr("Events:") };
+        tr("Memory:"), tr("Clients:"), tr("Round trip:"), tr("Lock list:"), tr("Progress:"), tr("Scan:"), tr("Gap:"),
+        tr("Change detection:"), tr("Connections:"), tr("Current:"), tr("Budget:"), tr("To verify:"), tr("Events:") };
     auto* section = new QWidget;
     auto* form = new QFormLayout(section);
     form->setContentsMargins(0, 0, 0, 0);
@@ -152,13 +152,13 @@ QWidget* ServerPage::buildSection(const QString& title, Row first, Row last)
 
 QWidget* ServerPage::buildLibraries()
 {
-    m_libraries = makeValue(tr("Lock libraries that this server has served"));
+    m_libraries = makeValue(tr("Lock libraries that have used this server"));
     auto* section = new QWidget;
     auto* layout = new QVBoxLayout(section);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(2);
     auto* heading = headingLabel(tr("Lock libraries seen"));
-    heading->setToolTip(tr("By the scripts that the server remembers since its start (SCRIPT EXISTS)"));
+    heading->setToolTip(tr("Based on the scripts cached since the server started (SCRIPT EXISTS)"));
     layout->addWidget(heading);
     layout->addWidget(m_libraries);
     return section;
@@ -166,12 +166,12 @@ QWidget* ServerPage::buildLibraries()
 
 QWidget* ServerPage::buildPlots()
 {
-    const std::array<QString, rateCount> titles { tr("Lock events"), tr("Our commands"), tr("Our bytes, both ways"),
+    const std::array<QString, rateCount> titles { tr("Lock events"), tr("Commands sent"), tr("Bytes sent and received"),
         tr("Keys to verify"), tr("Round trip") };
-    const std::array<QString, rateCount> tips { tr("Notifications that concerned watched keys, per second"),
+    const std::array<QString, rateCount> tips { tr("Notifications for watched keys, per second"),
         tr("Commands that Lockscope sends, per second"), tr("Bytes that Lockscope sends and receives, per second"),
-        tr("Keys that have changed and were not read again yet"),
-        tr("Of a PING every two seconds, while this window is open") };
+        tr("Changed keys that have not been read yet"),
+        tr("Measured with a PING every two seconds while this window is open") };
     auto* grid = new QWidget;
     auto* layout = new QGridLayout(grid);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -184,7 +184,7 @@ QWidget* ServerPage::buildPlots()
         else
             layout->addWidget(m_plots[size_t(i)], 1 + (i - 1) / 2, (i - 1) % 2);
     }
-    auto* empty = new QLabel(tr("No figures yet: they come a second after the connection stands."));
+    auto* empty = new QLabel(tr("No metrics yet. They appear one second after connecting."));
     empty->setAlignment(Qt::AlignCenter);
     empty->setWordWrap(true);
     empty->setForegroundRole(QPalette::PlaceholderText);
@@ -209,7 +209,7 @@ void ServerPage::setPaused(bool paused)
         return;
     m_pausedAtMs = paused ? std::optional(nowMs()) : std::nullopt;
     m_pause->setChecked(paused);
-    m_pause->setText(paused ? tr("Go on") : tr("Pause"));
+    m_pause->setText(paused ? tr("Resume") : tr("Pause"));
     m_pause->setIcon(themedIcon(paused ? QStringLiteral("resume") : QStringLiteral("pause")));
     m_pausedNote->setText(paused ? tr("paused at %1").arg(wallTimeText(*m_pausedAtMs)) : QString());
     draw();
@@ -305,7 +305,7 @@ void ServerPage::refresh()
                 locale.formattedDataSize(qint64(status.bytesPerSecond), 1, QLocale::DataSizeSIFormat)));
     set(Budget, budgetText(status));
     set(Backlog, locale.toString(qulonglong(status.verifyBacklog)));
-    set(Events, tr("%1 since the start").arg(locale.toString(qulonglong(status.eventsTotal))));
+    set(Events, tr("%1 since startup").arg(locale.toString(qulonglong(status.eventsTotal))));
     const Completeness& whole = status.completeness;
     m_progress->setVisible(whole.passRunning && whole.keysExpected > 0);
     m_progress->setRange(0, 1000);
@@ -314,7 +314,7 @@ void ServerPage::refresh()
     const QStringList libraries = fingerprintLines(status);
     setLiveText(m_libraries,
         status.fingerprintsRefused ? tr("The server does not permit SCRIPT EXISTS.")
-            : libraries.isEmpty()  ? tr("None that leaves scripts which Lockscope knows.")
+            : libraries.isEmpty()  ? tr("No known lock scripts were found.")
                                    : libraries.join(QLatin1Char('\n')));
 }
 

@@ -61,7 +61,7 @@ QString loadText(const StressConfig& config)
         CompareModel::tr("%Ln keys", nullptr, config.keys), CompareModel::tr("TTL %1").arg(ms(config.ttl)),
         CompareModel::tr("hold %1 to %2").arg(ms(config.hold.least), ms(config.hold.most)) };
     if (config.rate > 0)
-        parts.append(CompareModel::tr("%1 sections/s planned").arg(countText(config.rate)));
+        parts.append(CompareModel::tr("%1 sections/s scheduled").arg(countText(config.rate)));
     if (!config.faults.isEmpty())
         parts.append(CompareModel::tr("%Ln faults", nullptr, int(config.faults.size())));
     return parts.join(QStringLiteral(", "));
@@ -78,7 +78,7 @@ void CompareModel::setComparison(const ComparisonReport& report)
     std::erase_if(m_rows, [](const ComparedRow& row) { return !row.isSingleRun; });
     std::vector<ComparedRow> rows;
     for (const ComparedStrategy& strategy : report.strategies)
-        rows.push_back({ strategy, tr("%Ln runs in turn", nullptr, int(strategy.runs.size())),
+        rows.push_back({ strategy, tr("%Ln interleaved runs", nullptr, int(strategy.runs.size())),
             loadText(report.plan.load), false });
     m_rows.insert(m_rows.begin(), rows.begin(), rows.end());
     endResetModel();
@@ -121,8 +121,8 @@ QString CompareModel::text(const ComparedRow& row, CompareColumn column) const
             return tr("not run yet");
         if (violated == 0)
             return tr("held");
-        return row.isSingleRun ? tr("violated, %1 times").arg(countText(double(row.figures.violations())))
-                               : tr("violated, %1 of %2").arg(violated).arg(runs);
+        return row.isSingleRun ? tr("%1 violations").arg(countText(double(row.figures.violations())))
+                               : tr("violations in %1 of %2 runs").arg(violated).arg(runs);
     default:
         return estimateText(*estimateOf(row.figures, column), decimalsOf(column));
     }
@@ -164,7 +164,7 @@ QVariant CompareModel::headerData(int section, Qt::Orientation orientation, int 
     case CompareColumn::Strategy:
         return tr("Strategy");
     case CompareColumn::Origin:
-        return tr("From");
+        return tr("Source");
     case CompareColumn::Throughput:
         return tr("Sections/s");
     case CompareColumn::AcquireP99:

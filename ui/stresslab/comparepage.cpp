@@ -44,7 +44,7 @@ ComparePage::ComparePage(std::function<StressConfig()> load, QWidget* parent)
     , m_load(std::move(load))
     , m_model(new CompareModel(this))
     , m_strategies(new QListWidget(this))
-    , m_repeats(labparts::number(tr("Runs of each"), 1, 100, usualRepeats))
+    , m_repeats(labparts::number(tr("Runs per strategy"), 1, 100, usualRepeats))
     , m_start(new QPushButton(themedIcon(QStringLiteral("resume")), tr("&Compare"), this))
     , m_stop(new QPushButton(tr("Stop comp&aring"), this))
     , m_export(new QPushButton(themedIcon(QStringLiteral("copy")), tr("Export comparison…"), this))
@@ -87,12 +87,11 @@ QWidget* ComparePage::buildChoice()
     auto* layout = labparts::section(box, tr("Strategies"));
     layout->addWidget(m_strategies, 1);
     auto* form = new QFormLayout;
-    labparts::addRow(form, tr("Runs of each:"), { m_repeats });
+    labparts::addRow(form, tr("Runs per strategy:"), { m_repeats });
     layout->addLayout(form);
     QLabel* note = labparts::note();
-    note->setText(
-        tr("All with the load and the faults on the left; in turn, so that what changes on the machine meets all "
-           "alike. A strategy for one server gets one master."));
+    note->setText(tr("All strategies use the load and faults on the left. Runs are interleaved so that changes in "
+                     "machine load affect them equally. Single-server strategies use one master."));
     layout->addWidget(note);
     layout->addWidget(m_progress);
     for (QPushButton* button : { m_start, m_stop, m_export }) {
@@ -123,14 +122,14 @@ void ComparePage::buildTable()
 QWidget* ComparePage::buildResult()
 {
     buildTable();
-    m_figure->setAccessibleName(tr("Figure of the plot"));
+    m_figure->setAccessibleName(tr("Metric to plot"));
     for (const CompareColumn column :
         { CompareColumn::Throughput, CompareColumn::AcquireP99, CompareColumn::Attempts, CompareColumn::Fairness })
         m_figure->addItem(m_model->headerData(int(column), Qt::Horizontal, Qt::DisplayRole).toString(), int(column));
     auto* top = new QHBoxLayout;
     top->addWidget(m_figure);
     QLabel* note = labparts::note();
-    note->setText(tr("Means with 95 % confidence intervals (Student's t); select rows to plot only them."));
+    note->setText(tr("Means with 95% confidence intervals (Student's t). Select rows to plot only those."));
     top->addWidget(note, 1);
     auto* box = new QWidget(this);
     auto* layout = labparts::section(box, tr("Comparison and runs of this session"));
@@ -187,8 +186,8 @@ void ComparePage::updateState()
     for (int i = 0; i < m_strategies->count(); ++i)
         chosen += m_strategies->item(i)->checkState() == Qt::Checked ? 1 : 0;
     m_start->setEnabled(!m_comparison && !m_isBusy && chosen >= 2);
-    m_start->setToolTip(m_isBusy ? tr("Not while a run goes on, or with a load that cannot be run")
-            : chosen < 2         ? tr("Choose two strategies or more")
+    m_start->setToolTip(m_isBusy ? tr("Not available during a run or with invalid settings")
+            : chosen < 2         ? tr("Select at least two strategies")
                                  : tr("%Ln runs", nullptr, chosen * m_repeats->value()));
     m_stop->setEnabled(m_comparison != nullptr);
     m_progress->setVisible(m_comparison != nullptr);
@@ -246,11 +245,12 @@ void ComparePage::onFinished()
     if (error)
         m_message->showError(*error);
     else if (m_last->interrupted)
-        m_message->showMessage(Tone::Neutral, tr("Stopped; the runs so far count."));
+        m_message->showMessage(Tone::Neutral, tr("Stopped. Completed runs are included."));
     else if (m_last->isViolated())
-        m_message->showMessage(Tone::Danger, tr("Compared; violated: %1.").arg(violatedNames(*m_last)));
+        m_message->showMessage(
+            Tone::Danger, tr("Comparison finished. Strategies with violations: %1.").arg(violatedNames(*m_last)));
     else
-        m_message->showMessage(Tone::Positive, tr("Compared; every strategy held."));
+        m_message->showMessage(Tone::Positive, tr("Comparison finished. No strategy had violations."));
     updateState();
     Q_EMIT runningChanged();
 }
@@ -281,7 +281,7 @@ void ComparePage::exportTo(const QString& file)
         return;
     const QByteArray bytes = comparisonToJson(*m_last) + '\n';
     if (const Status saved = saveFile(file, bytes); saved)
-        m_message->showMessage(Tone::Positive, tr("The comparison was written."), file);
+        m_message->showMessage(Tone::Positive, tr("The comparison was exported."), file);
     else
         m_message->showError(saved.error());
 }

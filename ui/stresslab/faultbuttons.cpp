@@ -21,11 +21,11 @@ FaultButtons::FaultButtons(QWidget* parent)
     : QWidget(parent)
     , m_choices(stressFaults())
 {
-    setAccessibleName(tr("Faults by hand"));
+    setAccessibleName(tr("Manual faults"));
     auto* layout = new QGridLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(6);
-    auto* title = new QLabel(tr("Do harm now:"));
+    auto* title = new QLabel(tr("Inject fault:"));
     title->setForegroundRole(QPalette::PlaceholderText);
     layout->addWidget(title, 0, 0);
     for (int i = 0; i < int(m_choices.size()); ++i) {
@@ -65,11 +65,11 @@ void FaultButtons::setRun(const StressConfig& config, bool isRunning)
         fault.name = choice.name;
         QString refusal;
         if (!isRunning)
-            refusal = tr("While a run goes on");
+            refusal = tr("Available during a run");
         else if (choice.needsSandbox && !config.isSandbox())
-            refusal = tr("It touches the server: only for a sandbox");
+            refusal = tr("This fault disrupts the server and is available only in a sandbox");
         else if (!checkFire(config, fault))
-            refusal = tr("Tick “Be ready for network faults by button” before the start");
+            refusal = tr("Select “Allow manual network faults” before you start the run");
         m_buttons[i]->setEnabled(refusal.isEmpty());
         m_buttons[i]->setToolTip(
             plainTip(refusal.isEmpty() ? choice.summary : choice.summary + QLatin1Char('\n') + refusal));

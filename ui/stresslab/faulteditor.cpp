@@ -37,11 +37,11 @@ FaultEditor::FaultEditor(QWidget* parent)
     , m_choices(stressFaults())
     , m_list(new QListWidget(this))
     , m_name(new QComboBox(this))
-    , m_at(makeTime(tr("Begins at"), tr("at 1s")))
-    , m_length(makeTime(tr("Lasts for"), tr("as usual")))
-    , m_every(makeTime(tr("Again every"), tr("once")))
+    , m_at(makeTime(tr("Start time"), tr("at 1s")))
+    , m_length(makeTime(tr("Fault duration"), tr("default")))
+    , m_every(makeTime(tr("Repeat interval"), tr("once")))
     , m_more(new QLineEdit(this))
-    , m_none(new QLabel(tr("None: the run is left in peace."), m_list->viewport()))
+    , m_none(new QLabel(tr("No faults are scheduled."), m_list->viewport()))
     , m_hint(new QLabel(this))
     , m_error(new QLabel(this))
     , m_add(new QToolButton(this))
@@ -63,7 +63,7 @@ FaultEditor::FaultEditor(QWidget* parent)
 
 void FaultEditor::build()
 {
-    m_list->setAccessibleName(tr("Faults of the run"));
+    m_list->setAccessibleName(tr("Scheduled faults"));
     m_list->setMaximumHeight(m_list->fontMetrics().height() * shownRows + shownRows * 6 + 6);
     m_none->setAlignment(Qt::AlignCenter);
     m_none->setForegroundRole(QPalette::PlaceholderText);
@@ -74,7 +74,7 @@ void FaultEditor::build()
         m_name->addItem(QString::fromLatin1(choice.name));
         m_name->setItemData(m_name->count() - 1, plainTip(choice.summary), Qt::ToolTipRole);
     }
-    m_more->setAccessibleName(tr("Further parameters"));
+    m_more->setAccessibleName(tr("Additional parameters"));
     for (QLabel* label : { m_hint, m_error }) {
         label->setTextFormat(Qt::PlainText);
         label->setWordWrap(true);
@@ -87,9 +87,9 @@ void FaultEditor::build()
     m_error->hide();
     m_add->setText(tr("Add"));
     m_add->setToolButtonStyle(Qt::ToolButtonTextOnly);
-    m_add->setToolTip(tr("Put this fault on the list (Enter)"));
+    m_add->setToolTip(tr("Add this fault to the list (Enter)"));
     m_remove->setText(tr("Remove"));
-    m_remove->setToolTip(tr("Take the chosen fault off the list (Del)"));
+    m_remove->setToolTip(tr("Remove the selected fault (Del)"));
     auto* times = new QHBoxLayout;
     times->setSpacing(6);
     for (const auto& [title, edit] :
@@ -196,7 +196,7 @@ void FaultEditor::showChoice()
     QByteArrayList parameters = choice.parameters;
     m_more->setEnabled(!parameters.isEmpty());
     m_more->setPlaceholderText(parameters.isEmpty()
-            ? tr("no further parameters")
+            ? tr("no additional parameters")
             : QString::fromLatin1(parameters.join("=…, ")) + QStringLiteral("=…"));
     m_error->hide();
 }
@@ -207,8 +207,8 @@ void FaultEditor::setSandbox(bool isSandbox)
     for (int i = 0; i < m_choices.size(); ++i) {
         const bool allowed = isSandbox || !m_choices[i].needsSandbox;
         model->item(i)->setEnabled(allowed);
-        model->item(i)->setToolTip(
-            plainTip(allowed ? m_choices[i].summary : tr("It touches the server: only for a sandbox")));
+        model->item(i)->setToolTip(plainTip(
+            allowed ? m_choices[i].summary : tr("This fault disrupts the server and is available only in a sandbox")));
     }
     if (!model->item(std::max(0, m_name->currentIndex()))->isEnabled())
         m_name->setCurrentIndex(0);

@@ -23,18 +23,17 @@ QString latencyPair(qint64 p50, qint64 p99)
 LabFigures::LabFigures(QWidget* parent)
     : QWidget(parent)
 {
-    setAccessibleName(tr("Figures of the run"));
+    setAccessibleName(tr("Run metrics"));
     const std::array<QString, figureCount> names { tr("Sections"), tr("Sections/s"), tr("Acquire p50 / p99"),
         tr("Wait p50 / p99"), tr("Attempts/section"), tr("Leases lost"), tr("Fairness"), tr("Orphans"),
         tr("Errors / unknown") };
     const std::array<QString, figureCount> tips { tr("Critical sections entered"),
-        tr("Over the last second; at the end over the whole run"),
-        tr("The attempt that was granted: half of them, and 99 of 100, were faster"),
-        tr("From wanting a lock to having it"), tr("How often a client asked for each section: 1 is the least"),
-        tr("Leases that ended before their release"),
-        tr("Jain's index over the clients' sections: 1 where all got the same"),
-        tr("Locks left behind by clients that died or lost an answer"),
-        tr("Commands that failed / writes whose answer was lost: they may or may not have happened") };
+        tr("Measured over the last second, or over the whole run when it ends"),
+        tr("Median and p99 latency of the successful attempt"), tr("Total time spent waiting for a lock"),
+        tr("Acquisition attempts per section; the minimum is 1"), tr("Leases that were lost before their release"),
+        tr("Jain's index of sections per client; 1 means that all clients got an equal share"),
+        tr("Locks left behind by clients that crashed or lost a reply"),
+        tr("Failed commands / writes with a lost reply, which may or may not have run") };
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 4, 0, 4);
     layout->setSpacing(18);

@@ -71,27 +71,27 @@ LabSetup::LabSetup(QWidget* parent)
     , m_summary(labparts::note())
     , m_promises(labparts::note())
     , m_doesNot(labparts::note())
-    , m_demonstration(new QPushButton(tr("Show its &point"), this))
+    , m_demonstration(new QPushButton(tr("Load exam&ple"), this))
     , m_server(new QComboBox(this))
     , m_serverNote(labparts::note())
     , m_clients(labparts::number(tr("Clients"), 1, 1'000'000, 16))
     , m_keys(labparts::number(tr("Keys"), 1, 10'000'000, 4))
     , m_ttl(labparts::milliseconds(tr("TTL"), 1, 10'000))
-    , m_holdLeast(labparts::milliseconds(tr("Hold, at least"), 0, 1))
-    , m_holdMost(labparts::milliseconds(tr("Hold, at most"), 0, 5))
-    , m_amount(labparts::number(tr("Ends after"), 1, 1'000'000'000, 10))
+    , m_holdLeast(labparts::milliseconds(tr("Minimum hold time"), 0, 1))
+    , m_holdMost(labparts::milliseconds(tr("Maximum hold time"), 0, 5))
+    , m_amount(labparts::number(tr("Stop after"), 1, 1'000'000'000, 10))
     , m_ending(new QComboBox(this))
-    , m_wait(labparts::milliseconds(tr("Wait for a lock"), 0, 10'000))
-    , m_retryLeast(labparts::milliseconds(tr("Try again, at least after"), 0, 50))
-    , m_retryMost(labparts::milliseconds(tr("Try again, at most after"), 0, 250))
+    , m_wait(labparts::milliseconds(tr("Maximum wait for a lock"), 0, 10'000))
+    , m_retryLeast(labparts::milliseconds(tr("Minimum retry delay"), 0, 50))
+    , m_retryMost(labparts::milliseconds(tr("Maximum retry delay"), 0, 250))
     , m_rate(new QDoubleSpinBox(this))
     , m_connections(labparts::number(tr("Connections"), 0, 100'000, 0))
     , m_readers(labparts::number(tr("Readers"), 0, 100, 80))
     , m_permits(labparts::number(tr("Permits"), 1, 1000, 3))
     , m_seed(new QLineEdit(this))
-    , m_renew(new QCheckBox(tr("Rene&w leases at a third of the TTL"), this))
+    , m_renew(new QCheckBox(tr("Rene&w leases after one third of the TTL"), this))
     , m_stopAtViolation(new QCheckBox(tr("Stop at the first &violation"), this))
-    , m_proxied(new QCheckBox(tr("Be ready for &network faults by button"), this))
+    , m_proxied(new QCheckBox(tr("Allow manual &network faults"), this))
     , m_faults(new FaultEditor(this))
 {
     for (QWidget* field : { m_strategy, m_server })
@@ -114,7 +114,7 @@ QWidget* LabSetup::buildStrategy()
     for (const StressChoice& choice : m_strategies)
         m_strategy->addItem(QString::fromLatin1(choice.name), QString::fromLatin1(choice.name));
     m_demonstration->setAutoDefault(false);
-    m_demonstration->setToolTip(tr("Fill in a load and faults that show what this strategy is worth"));
+    m_demonstration->setToolTip(tr("Load an example scenario that demonstrates this strategy"));
     auto* row = new QHBoxLayout;
     row->addWidget(m_badge);
     row->addStretch();
@@ -155,13 +155,13 @@ QFormLayout* LabSetup::makeForm()
 /// What a first run needs: all else has a value that fits.
 QWidget* LabSetup::buildLoad()
 {
-    m_ending->setAccessibleName(tr("Unit of the end"));
+    m_ending->setAccessibleName(tr("Unit of the run length"));
     m_ending->addItem(tr("seconds"), int(Ending::Time));
     m_ending->addItem(tr("sections"), int(Ending::Sections));
     auto* section = new QWidget;
     QFormLayout* form = makeForm();
     labparts::addRow(form, tr("Clients:"), { m_clients });
-    labparts::addRow(form, tr("Ends after:"), { m_amount, m_ending });
+    labparts::addRow(form, tr("Stop after:"), { m_amount, m_ending });
     labparts::section(section, tr("Load"))->addLayout(form);
     return section;
 }
@@ -202,19 +202,17 @@ QWidget* LabSetup::buildDetails()
     m_rate->setSingleStep(100);
     m_rate->setSuffix(tr(" sections/s"));
     m_rate->setSpecialValueText(tr("closed loop"));
-    m_rate->setToolTip(
-        tr("Planned starts a second, whatever the answers take; closed loop: each client begins its next "
-           "section when the last one is over"));
+    m_rate->setToolTip(tr("Scheduled starts per second, regardless of latency. In a closed loop, each client starts a "
+                          "section when its previous one ends."));
     m_connections->setSpecialValueText(tr("automatic"));
     m_readers->setSuffix(QStringLiteral(" %"));
     m_seed->setAccessibleName(tr("Seed"));
-    m_seed->setPlaceholderText(tr("a fresh one"));
-    m_seed->setToolTip(tr("The same seed makes the same schedule"));
-    m_proxied->setToolTip(
-        tr("Puts a proxy between clients and server, and gives a sandbox a replica: slower, but delays, "
-           "cuts and failovers can be fired while it runs"));
+    m_seed->setPlaceholderText(tr("random"));
+    m_seed->setToolTip(tr("The same seed produces the same schedule"));
+    m_proxied->setToolTip(tr("Adds a proxy between clients and server, and a replica in a sandbox. The run is slower, "
+                             "but you can inject delays, disconnections and failovers during it."));
     auto* section = new QWidget;
-    auto* layout = labparts::section(section, tr("Leases and pace"));
+    auto* layout = labparts::section(section, tr("Leases and rate"));
     QFormLayout* form = makeForm();
     fillDetails(form);
     layout->addLayout(form);
@@ -229,7 +227,7 @@ void LabSetup::fillDetails(QFormLayout* form)
     labparts::addRow(form, tr("TTL:"), { m_ttl });
     labparts::addRow(form, tr("Hold:"), { m_holdLeast, m_holdMost });
     labparts::addRow(form, tr("Wait up to:"), { m_wait });
-    labparts::addRow(form, tr("Try again after:"), { m_retryLeast, m_retryMost });
+    labparts::addRow(form, tr("Retry after:"), { m_retryLeast, m_retryMost });
     labparts::addRow(form, tr("Rate:"), { m_rate });
     labparts::addRow(form, tr("Connections:"), { m_connections });
     labparts::addRow(form, tr("Readers:"), { m_readers });
@@ -240,7 +238,7 @@ void LabSetup::fillDetails(QFormLayout* form)
 QWidget* LabSetup::buildFaults()
 {
     auto* section = new QWidget;
-    labparts::section(section, tr("Faults"))->addWidget(m_faults);
+    labparts::section(section, tr("Errors"))->addWidget(m_faults);
     return section;
 }
 
@@ -289,9 +287,9 @@ void LabSetup::showStrategy()
 {
     const StressChoice& choice = strategy();
     if (choice.isSafe)
-        m_badge->setState(Tone::Positive, QStringLiteral("check"), tr("sound within its promise"));
+        m_badge->setState(Tone::Positive, QStringLiteral("check"), tr("safe within its guarantees"));
     else
-        m_badge->setState(Tone::Danger, QStringLiteral("danger"), tr("broken on purpose"));
+        m_badge->setState(Tone::Danger, QStringLiteral("danger"), tr("deliberately unsafe"));
     m_summary->setText(choice.summary);
     m_promises->setText(tr("Guarantees: %1.").arg(choice.promises));
     m_doesNot->setText(tr("Does not: %1.").arg(choice.doesNot));
@@ -314,10 +312,9 @@ void LabSetup::setConnection(const LabConnection& connection)
 void LabSetup::showServer()
 {
     const bool isSandbox = m_server->currentData().toInt() != currentConnection;
-    m_serverNote->setText(isSandbox
-            ? tr("Started for the run on this machine, and ended with it.")
-            : tr("Writes only keys that begin with lockscope-lab:, and removes them at the end. Faults that touch the "
-                 "server are for sandboxes."));
+    m_serverNote->setText(isSandbox ? tr("Runs on this machine for the duration of the test.")
+                                    : tr("Writes only keys that begin with lockscope-lab:, and removes them "
+                                         "afterwards. Faults that disrupt the server require a sandbox."));
     m_faults->setSandbox(isSandbox);
 }
 
@@ -363,12 +360,14 @@ Status LabSetup::check() const
     bool isNumber = true;
     const QString seed = m_seed->text().trimmed();
     if (!seed.isEmpty() && (seed.toULongLong(&isNumber) == 0 || !isNumber))
-        return fail(ErrorKind::Usage, tr("seed: a whole number, 1 or more; empty for a fresh one"));
+        return fail(
+            ErrorKind::Usage, tr("seed: enter a whole number of at least 1, or leave it empty for a random seed"));
     const bool isCurrent = m_server->currentData().toInt() == currentConnection;
     if (isCurrent && m_connection.servers.isEmpty())
-        return fail(ErrorKind::Usage, tr("the main window is not connected: choose a sandbox, or connect first"));
+        return fail(ErrorKind::Usage, tr("the main window is not connected: select a sandbox, or connect first"));
     if (isCurrent && m_connection.servers.first().topology == Topology::Sandbox)
-        return fail(ErrorKind::Usage, tr("the current connection is a sandbox itself: choose one of the lab's own"));
+        return fail(
+            ErrorKind::Usage, tr("the current connection is a sandbox: select one of the lab's own sandboxes instead"));
     return checkConfig(config());
 }
 

@@ -19,19 +19,20 @@ struct LabText {
 constexpr std::array violationTitles {
     QT_TRANSLATE_NOOP("lockscope::StressLab", "Overlap"),
     QT_TRANSLATE_NOOP("lockscope::StressLab", "Lost update"),
-    QT_TRANSLATE_NOOP("lockscope::StressLab", "Another's lock deleted"),
-    QT_TRANSLATE_NOOP("lockscope::StressLab", "Another's lock renewed"),
-    QT_TRANSLATE_NOOP("lockscope::StressLab", "Fencing token went back"),
+    QT_TRANSLATE_NOOP("lockscope::StressLab", "Foreign release"),
+    QT_TRANSLATE_NOOP("lockscope::StressLab", "Foreign renewal"),
+    QT_TRANSLATE_NOOP("lockscope::StressLab", "Fencing token decreased"),
     QT_TRANSLATE_NOOP("lockscope::StressLab", "Orphan"),
 };
 
 constexpr std::array violationSentences {
-    QT_TRANSLATE_NOOP("lockscope::StressLab", "Both clients were inside critical sections that exclude each other."),
-    QT_TRANSLATE_NOOP("lockscope::StressLab", "The second client's write undid one that it had not read."),
-    QT_TRANSLATE_NOOP("lockscope::StressLab", "The second client deleted the lock that the first one held."),
-    QT_TRANSLATE_NOOP("lockscope::StressLab", "The second client prolonged a lock that was not its own any more."),
-    QT_TRANSLATE_NOOP("lockscope::StressLab", "A fencing token came that is not larger than one given before."),
-    QT_TRANSLATE_NOOP("lockscope::StressLab", "A lock without a holder did not end with its lease."),
+    QT_TRANSLATE_NOOP(
+        "lockscope::StressLab", "Both clients were in mutually exclusive critical sections at the same time."),
+    QT_TRANSLATE_NOOP("lockscope::StressLab", "The second client overwrote an update that it had not read."),
+    QT_TRANSLATE_NOOP("lockscope::StressLab", "The second client deleted a lock held by the first client."),
+    QT_TRANSLATE_NOOP("lockscope::StressLab", "The second client extended a lock that it no longer held."),
+    QT_TRANSLATE_NOOP("lockscope::StressLab", "A fencing token was not greater than one issued earlier."),
+    QT_TRANSLATE_NOOP("lockscope::StressLab", "A lock without a holder did not expire with its lease."),
 };
 
 constexpr std::array causeTitles {
@@ -40,25 +41,25 @@ constexpr std::array causeTitles {
     QT_TRANSLATE_NOOP("lockscope::StressLab", "Lease too short"),
     QT_TRANSLATE_NOOP("lockscope::StressLab", "Client paused"),
     QT_TRANSLATE_NOOP("lockscope::StressLab", "Clock jumped"),
-    QT_TRANSLATE_NOOP("lockscope::StressLab", "Deleted by another"),
-    QT_TRANSLATE_NOOP("lockscope::StressLab", "Renewed for another"),
+    QT_TRANSLATE_NOOP("lockscope::StressLab", "Deleted by another client"),
+    QT_TRANSLATE_NOOP("lockscope::StressLab", "Renewed by another client"),
     QT_TRANSLATE_NOOP("lockscope::StressLab", "Server lost data"),
     QT_TRANSLATE_NOOP("lockscope::StressLab", "No lease"),
     QT_TRANSLATE_NOOP("lockscope::StressLab", "Granted twice"),
 };
 
 constexpr std::array causeSentences {
-    QT_TRANSLATE_NOOP("lockscope::StressLab", "The run does not know why."),
-    QT_TRANSLATE_NOOP("lockscope::StressLab", "The server had said no, and the client went on."),
+    QT_TRANSLATE_NOOP("lockscope::StressLab", "The cause could not be determined."),
+    QT_TRANSLATE_NOOP("lockscope::StressLab", "The server refused the lock, but the client continued."),
     QT_TRANSLATE_NOOP("lockscope::StressLab", "The work took longer than the lease."),
-    QT_TRANSLATE_NOOP("lockscope::StressLab", "The client stood still past the end of its lease."),
-    QT_TRANSLATE_NOOP("lockscope::StressLab", "The client trusted a clock that had jumped."),
-    QT_TRANSLATE_NOOP("lockscope::StressLab", "A deletion that compared no token had ended the lock before."),
-    QT_TRANSLATE_NOOP("lockscope::StressLab", "A renewal that compared no token kept the wrong lock alive."),
+    QT_TRANSLATE_NOOP("lockscope::StressLab", "The client was paused until after its lease expired."),
+    QT_TRANSLATE_NOOP("lockscope::StressLab", "The client relied on a clock that had jumped."),
+    QT_TRANSLATE_NOOP("lockscope::StressLab", "An earlier deletion removed the lock without checking the token."),
+    QT_TRANSLATE_NOOP("lockscope::StressLab", "A renewal extended the wrong lock because it did not check the token."),
     QT_TRANSLATE_NOOP(
-        "lockscope::StressLab", "The server restarted empty, or a replica without the lock took over from it."),
-    QT_TRANSLATE_NOOP("lockscope::StressLab", "The lock was taken without a TTL: nothing ends it."),
-    QT_TRANSLATE_NOOP("lockscope::StressLab", "The lock service gave the lock to both."),
+        "lockscope::StressLab", "The server restarted empty, or a replica without the lock was promoted."),
+    QT_TRANSLATE_NOOP("lockscope::StressLab", "The lock was acquired without a TTL, so it never expires."),
+    QT_TRANSLATE_NOOP("lockscope::StressLab", "The lock service granted the lock to both clients."),
 };
 
 static_assert(violationTitles.size() == size_t(ViolationKind::Orphan) + 1);
@@ -112,9 +113,9 @@ QString oracleText(const OracleCounts& counts)
     add(QT_TRANSLATE_N_NOOP("lockscope::StressLab", "%Ln overlaps"), counts.overlaps);
     add(QT_TRANSLATE_N_NOOP("lockscope::StressLab", "%Ln lost updates"), counts.lostUpdates);
     add(QT_TRANSLATE_N_NOOP("lockscope::StressLab", "%Ln stale writes"), counts.staleWritesLanded);
-    add(QT_TRANSLATE_N_NOOP("lockscope::StressLab", "%Ln deletions of another's lock"), counts.foreignDeletes);
-    add(QT_TRANSLATE_N_NOOP("lockscope::StressLab", "%Ln renewals of another's lock"), counts.foreignRenewals);
-    add(QT_TRANSLATE_N_NOOP("lockscope::StressLab", "%Ln fencing tokens that went back"), counts.fenceRegressions);
+    add(QT_TRANSLATE_N_NOOP("lockscope::StressLab", "%Ln deletions of another client's lock"), counts.foreignDeletes);
+    add(QT_TRANSLATE_N_NOOP("lockscope::StressLab", "%Ln renewals of another client's lock"), counts.foreignRenewals);
+    add(QT_TRANSLATE_N_NOOP("lockscope::StressLab", "%Ln fencing token regressions"), counts.fenceRegressions);
     add(QT_TRANSLATE_N_NOOP("lockscope::StressLab", "%Ln orphans"), counts.stuckOrphans);
     return parts.join(QStringLiteral(", "));
 }

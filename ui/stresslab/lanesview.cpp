@@ -28,7 +28,7 @@ constexpr qint64 longestView = 600'000'000'000; // ns
 LanesView::LanesView(QWidget* parent)
     : QAbstractScrollArea(parent)
 {
-    setAccessibleName(tr("Clients as lanes"));
+    setAccessibleName(tr("Client lanes"));
     setFocusPolicy(Qt::StrongFocus);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     viewport()->setMouseTracking(true);
@@ -333,7 +333,7 @@ bool LanesView::viewportEvent(QEvent* event)
 
 void LanesView::showTip(const QPoint& at, const QPoint& global)
 {
-    static constexpr std::array kinds { QT_TR_NOOP("waited"), QT_TR_NOOP("held the lock"), QT_TR_NOOP("stood still"),
+    static constexpr std::array kinds { QT_TR_NOOP("waited"), QT_TR_NOOP("held the lock"), QT_TR_NOOP("was paused"),
         QT_TR_NOOP("was dead") };
     const int lane = (at.y() - lanes::ruler + verticalScrollBar()->value()) / lanes::laneHeight;
     if (at.y() < lanes::ruler || lane < 0 || lane >= int(m_clients.size()))

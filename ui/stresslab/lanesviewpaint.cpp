@@ -73,7 +73,7 @@ void LanesView::paintEvent(QPaintEvent*)
     if (m_clients.empty()) {
         painter.setPen(colors.theme.muted);
         painter.drawText(viewport()->rect().adjusted(24, 0, -24, 0), Qt::AlignCenter | Qt::TextWordWrap,
-            tr("Once a run has begun, each client has a lane here: when it waits, and when it holds its lock."));
+            tr("During a run, each client has a lane here that shows when it waits and when it holds a lock."));
         return;
     }
     const QRect body(0, lanes::ruler, viewport()->width(), viewport()->height() - lanes::ruler - lanes::legend);
@@ -249,8 +249,7 @@ void LanesView::paintLegend(QPainter& painter, const Palette& colors) const
     };
     entry(tr("waiting"), [&](const QRectF& box) { painter.fillRect(box.adjusted(0, 4, 0, -4), colors.waiting); });
     entry(tr("holding"), [&](const QRectF& box) { painter.fillRect(box, colors.holding); });
-    entry(tr("standing still"),
-        [&](const QRectF& box) { painter.fillRect(box, QBrush(colors.paused, Qt::BDiagPattern)); });
+    entry(tr("paused"), [&](const QRectF& box) { painter.fillRect(box, QBrush(colors.paused, Qt::BDiagPattern)); });
     entry(tr("dead"), [&](const QRectF& box) { painter.fillRect(box, QBrush(colors.crashed, Qt::DiagCrossPattern)); });
     if (m_marked) {
         entry(tr("violation"), [&](const QRectF& box) {
@@ -258,7 +257,7 @@ void LanesView::paintLegend(QPainter& painter, const Palette& colors) const
             painter.setBrush(Qt::NoBrush);
             painter.drawRect(box.adjusted(1, 0, -1, 0));
         });
-        entry(tr("end of the lease"), [&](const QRectF& box) {
+        entry(tr("lease expiry"), [&](const QRectF& box) {
             painter.fillRect(QRectF(box.center().x() - 1, box.top() - 2, 2, box.height() + 4), colors.theme.warning);
         });
     }

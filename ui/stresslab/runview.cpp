@@ -59,22 +59,21 @@ RunView::RunView(QWidget* parent)
     , m_verdict(new MessageStrip(this))
     , m_figures(new LabFigures(this))
     , m_buttons(new FaultButtons(this))
-    , m_throughput(new LabPlot(tr("Throughput"), tr("Critical sections entered a second"), LabPlot::Scale::Linear,
+    , m_throughput(new LabPlot(tr("Throughput"), tr("Critical sections entered per second"), LabPlot::Scale::Linear,
           { tr("sections/s") }, this))
-    , m_latency(new LabPlot(tr("Acquire, ms"),
-          tr("How long the attempt took that was granted: half of them were faster, and 99 of 100"),
+    , m_latency(new LabPlot(tr("Acquire, ms"), tr("Median and p99 latency of the successful attempt"),
           LabPlot::Scale::Logarithmic, { tr("p50"), tr("p99") }, this))
     , m_contention(new LabPlot(tr("Contention"),
-          tr("Clients that wait for a lock, and how many attempts a second were refused because it was taken"),
+          tr("Waiting clients, and attempts per second that were refused because the lock was held"),
           LabPlot::Scale::TwoLinear, { tr("waiting"), tr("refused/s") }, this))
     , m_lanes(new LanesView(this))
     , m_model(new ViolationModel(this))
     , m_table(new QTableView(this))
     , m_details(new ViolationDetails(this))
     , m_noViolations(new QLabel(m_table->viewport()))
-    , m_follow(makeButton(tr("Live"), tr("Go with the end of the run (Home)")))
-    , m_zoomIn(makeButton(QStringLiteral("+"), tr("Show a shorter time (+)")))
-    , m_zoomOut(makeButton(QStringLiteral("−"), tr("Show a longer time (−)")))
+    , m_follow(makeButton(tr("Live"), tr("Follow the latest data (Home)")))
+    , m_zoomIn(makeButton(QStringLiteral("+"), tr("Zoom in (+)")))
+    , m_zoomOut(makeButton(QStringLiteral("−"), tr("Zoom out (−)")))
     , m_previous(makeButton(QStringLiteral("◂"), tr("Previous violation (P)")))
     , m_next(makeButton(QStringLiteral("▸"), tr("Next violation (N)")))
     , m_pages(new QStackedWidget(this))
@@ -94,9 +93,8 @@ RunView::RunView(QWidget* parent)
     bodyLayout->addWidget(buildPlots());
     bodyLayout->addWidget(below, 1);
     auto* empty = new QLabel(
-        tr("Choose a strategy and a load, and start.\n\nThe lab puts virtual clients on the lock, does the "
-           "harm that you ask for, and watches every critical section: did the lock hold, and how "
-           "fast was it?"));
+        tr("Select a strategy and a load, then click Start.\n\nThe lab runs virtual clients against the lock, injects "
+           "the faults that you select, and checks every critical section for safety and speed."));
     empty->setAlignment(Qt::AlignCenter);
     empty->setWordWrap(true);
     empty->setForegroundRole(QPalette::PlaceholderText);
@@ -223,7 +221,7 @@ void RunView::begin(const StressConfig& config)
     m_buttons->setRun(config, true);
     for (LabPlot* plot : { m_throughput, m_latency, m_contention })
         plot->clear();
-    m_verdict->showMessage(Tone::Info, tr("Getting ready: servers, connections, clients…"));
+    m_verdict->showMessage(Tone::Info, tr("Preparing servers, connections and clients…"));
 }
 
 void RunView::drawPlots(const std::vector<StressSample>& samples, const std::vector<FaultMark>& faults, qint64 elapsed)
@@ -266,7 +264,7 @@ void RunView::setViolations(const std::vector<Violation>& violations, const std:
     m_model->setViolations(violations, scenes);
     const bool isEmpty = violations.empty();
     m_noViolations->setVisible(isEmpty);
-    m_noViolations->setText(m_isOver ? tr("None was seen.") : tr("None so far."));
+    m_noViolations->setText(m_isOver ? tr("None detected.") : tr("None so far."));
     for (QToolButton* button : { m_previous, m_next })
         button->setEnabled(!isEmpty);
     if (isEmpty)
@@ -303,7 +301,7 @@ void RunView::showError(const Error& error)
     m_isOver = true;
     m_buttons->setRun({}, false);
     if (error.kind == ErrorKind::Cancelled)
-        m_verdict->showMessage(Tone::Neutral, tr("Stopped before the load began."));
+        m_verdict->showMessage(Tone::Neutral, tr("Stopped before the load started."));
     else
         m_verdict->showError(error);
 }
@@ -314,11 +312,11 @@ void RunView::showVerdict(const StressProgress& progress)
         return;
     const QString sections = tr("%1 sections").arg(countText(double(progress.counters.sections)));
     const QString stage = progress.stage == StressProgress::Stage::Checking
-        ? tr("Checking the order of the operations…")
-        : tr("%1 of %2 clients wait, %3 hold a lock.")
+        ? tr("Checking linearizability…")
+        : tr("%1 of %2 clients are waiting, and %3 hold a lock.")
               .arg(countText(progress.waiting), countText(progress.clients), countText(progress.holding));
     if (progress.oracle.violations() == 0)
-        m_verdict->showMessage(Tone::Info, tr("Holds so far: no violation in %1.").arg(sections), stage);
+        m_verdict->showMessage(Tone::Info, tr("No violation so far in %1.").arg(sections), stage);
     else
         m_verdict->showMessage(
             Tone::Danger, tr("Violated: %1 in %2.").arg(oracleText(progress.oracle), sections), stage);
@@ -330,23 +328,24 @@ void RunView::showVerdict(const StressReport& report)
     QStringList details;
     const bool isDisordered = report.linearizability.kind == LinearizabilityVerdict::Kind::Violated;
     if (isDisordered)
-        details.append(tr("No order of the operations explains the answers of the lock service: %1.")
+        details.append(tr("No valid order of operations explains the replies of the lock service: %1.")
                            .arg(report.linearizability.counterExample.join(QStringLiteral("; "))));
     if (report.oracle.staleWritesBlocked > 0)
         details.append(tr("Fencing blocked %1 stale writes.").arg(countText(double(report.oracle.staleWritesBlocked))));
     if (report.interrupted)
-        details.append(tr("The run was stopped before its time."));
+        details.append(tr("The run was stopped early."));
     if (report.keysLeft == 0)
         details.append(tr("No keys were left behind."));
     details.append(report.notes);
     details.append(tr("Seed %1.").arg(report.config.seed));
     if (report.violationCount() == 0) {
-        details.prepend(tr("That is no proof: this load, with these faults and this seed, did not break it."));
+        details.prepend(
+            tr("This is not proof of safety. The result applies only to this load, these faults and this seed."));
         return m_verdict->showMessage(Tone::Positive,
             tr("%1 held: no violation in %2.").arg(QString::fromLatin1(report.config.strategy), sections),
             details.join(QLatin1Char(' ')));
     }
-    const QString what = report.oracle.violations() > 0 ? oracleText(report.oracle) : tr("the order of the operations");
+    const QString what = report.oracle.violations() > 0 ? oracleText(report.oracle) : tr("linearizability");
     m_verdict->showMessage(Tone::Danger,
         tr("%1 was violated: %2 in %3.").arg(QString::fromLatin1(report.config.strategy), what, sections),
         details.join(QLatin1Char(' ')));

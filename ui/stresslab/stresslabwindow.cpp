@@ -67,7 +67,7 @@ StressLabWindow::StressLabWindow(Settings& settings, QWidget* parent)
     , m_start(new QPushButton(themedIcon(QStringLiteral("resume")), tr("&Start"), this))
     , m_stop(new QPushButton(tr("S&top"), this))
     , m_export(new QPushButton(themedIcon(QStringLiteral("copy")), tr("&Export"), this))
-    , m_timeline(m_view->verdict()->addButton(tr("Look at it in the time &line")))
+    , m_timeline(m_view->verdict()->addButton(tr("Open in the time&line")))
     , m_progress(new QProgressBar(this))
 {
     setObjectName(QStringLiteral("stressLab"));
@@ -100,7 +100,7 @@ QWidget* StressLabWindow::buildSide()
     area->setWidgetResizable(true);
     area->setFrameShape(QFrame::NoFrame);
     area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    area->setAccessibleName(tr("What the run is told"));
+    area->setAccessibleName(tr("Run settings"));
     area->setWidget(m_setup);
     auto* side = new QWidget(this);
     side->setFixedWidth(sideWidth);
@@ -124,11 +124,11 @@ QWidget* StressLabWindow::buildControls()
     m_progress->setSizePolicy(policy);
     m_progress->setAccessibleName(tr("Progress of the run"));
     m_start->setToolTip(tr("Start the run (Ctrl+Enter)"));
-    m_stop->setToolTip(tr("End the load at once, undo every fault, and remove the keys (Ctrl+.)"));
+    m_stop->setToolTip(tr("Stop the load, undo all faults, and remove the keys (Ctrl+.)"));
     auto* menu = new QMenu(m_export);
-    connect(menu->addAction(tr("Report for people (&HTML)…")), &QAction::triggered, this,
+    connect(menu->addAction(tr("Readable report (&HTML)…")), &QAction::triggered, this,
         [this] { chooseExport(QStringLiteral("html")); });
-    connect(menu->addAction(tr("Everything for programs (&JSON)…")), &QAction::triggered, this,
+    connect(menu->addAction(tr("Full data (&JSON)…")), &QAction::triggered, this,
         [this] { chooseExport(QStringLiteral("json")); });
     m_export->setMenu(menu);
     auto* buttons = new QHBoxLayout;
@@ -281,7 +281,7 @@ void StressLabWindow::exportTo(const QString& file)
     const QByteArray bytes = file.endsWith(QLatin1StringView(".html")) ? stressReportToHtml(*m_report)
                                                                        : stressReportToJson(*m_report, true) + '\n';
     if (const Status saved = saveFile(file, bytes); saved)
-        m_message->showMessage(Tone::Positive, tr("The report was written."), file);
+        m_message->showMessage(Tone::Positive, tr("The report was exported."), file);
     else
         m_message->showError(saved.error());
 }

@@ -31,15 +31,15 @@ ViolationDetails::ViolationDetails(QWidget* parent)
     , m_cause(new QLabel(this))
     , m_table(new QWidget(this))
 {
-    setAccessibleName(tr("The chosen violation"));
+    setAccessibleName(tr("Selected violation"));
     for (QLabel* label : { m_title, m_cause }) {
         label->setTextFormat(Qt::PlainText);
         label->setWordWrap(true);
     }
     QFont bold = font();
     bold.setBold(true);
-    const std::array<QString, rowCount> names { tr("Client"), tr("Token"), tr("Asked"), tr("Entered"),
-        tr("Lease ended"), tr("Left") };
+    const std::array<QString, rowCount> names { tr("Client"), tr("Token"), tr("Requested"), tr("Entered"),
+        tr("Lease expired"), tr("Left") };
     auto* grid = new QGridLayout(m_table);
     grid->setContentsMargins(0, 6, 0, 0);
     grid->setHorizontalSpacing(14);
@@ -98,13 +98,13 @@ void ViolationDetails::show(const Violation* violation)
     title.setBold(violation != nullptr);
     m_title->setFont(title);
     if (!violation)
-        return m_title->setText(tr("Choose a violation to see it on the lanes."));
+        return m_title->setText(tr("Select a violation to show it on the lanes."));
     m_title->setText(violationTitle(violation->kind) + QStringLiteral(": ") + violationSentence(violation->kind));
     QString cause = tr("Cause: %1").arg(causeSentence(violation->cause));
     if (violation->culprit >= 0)
-        cause += QLatin1Char(' ') + tr("Client %1 had deleted it.").arg(violation->culprit);
+        cause += QLatin1Char(' ') + tr("Client %1 had deleted the lock.").arg(violation->culprit);
     if (violation->until > violation->from)
-        cause += QLatin1Char(' ') + tr("It lasted %1.").arg(lengthText(violation->until - violation->from));
+        cause += QLatin1Char(' ') + tr("The violation lasted %1.").arg(lengthText(violation->until - violation->from));
     m_cause->setText(cause);
     showParty(0, violation->first);
     showParty(1, violation->second);

@@ -31,18 +31,18 @@ QList<LockAnswer> whoHolds(const LockRecord* watched, const ReleaseImpact* impac
 {
     const QString question = Cli::tr("Who");
     if (impact && !impact->seen.exists)
-        return { { question, Cli::tr("nobody holds it any more"), TextStyle::Good } };
+        return { { question, Cli::tr("the lock is no longer held"), TextStyle::Good } };
     if (!impact)
         return { { question, boardCell(*watched, LockColumn::Owner, {}, {}), TextStyle::Strong } };
     const LockInspection& seen = impact->seen;
     if (!seen.held)
-        return { { question, Cli::tr("nobody holds it at this moment") } };
+        return { { question, Cli::tr("the lock is not held at this time") } };
     QList<LockAnswer> answers { { question,
-        seen.hasToken ? tokenAndHints(seen.token, seen.owner) : Cli::tr("its holder cannot be read"),
+        seen.hasToken ? tokenAndHints(seen.token, seen.owner) : Cli::tr("the holder cannot be read"),
         TextStyle::Strong } };
     if (const LookedVotes votes = lookedVotes(seen); votes.winning < votes.quorum)
         answers += { {},
-            Cli::tr("only %1 of %2 masters say so: too few, so nobody holds it")
+            Cli::tr("only %1 of %2 masters agree: there is no quorum, so the lock is not held")
                 .arg(votes.winning)
                 .arg(seen.nodes.size()),
             TextStyle::Warning };
@@ -57,7 +57,7 @@ QString heldSinceText(const LockRecord* watched, const ReleaseImpact* impact, St
 {
     const bool isInspected = impact && impact->seen.heldMs >= 0;
     if (!isInspected && !watched)
-        return Cli::tr("not known: neither key nor token tells it");
+        return Cli::tr("unknown: neither the key nor the token identifies the holder");
     // The watch has the better evidence: it read the idle time first, and may have observed the acquisition.
     const SteadyTime since = watched ? watched->heldSince() : impact->seen.at - Milliseconds(impact->seen.heldMs);
     const auto age = std::chrono::duration_cast<Milliseconds>(now - since);
@@ -65,9 +65,9 @@ QString heldSinceText(const LockRecord* watched, const ReleaseImpact* impact, St
     const bool mayBeOver = watched && watched->state == LockState::Stale;
     const QString held = wholeSeconds(watched ? watched->heldFor(now) : age);
     if (watched ? watched->acquiredAt == unknownTime : bound == HeldBound::AtLeast)
-        return Cli::tr("more than %1: it was held when watching began").arg(held);
+        return Cli::tr("more than %1: the lock was already held when watching started").arg(held);
     if (bound == HeldBound::AtMost)
-        return Cli::tr("at most %1, by the time in the token").arg(held);
+        return Cli::tr("at most %1, based on the timestamp in the token").arg(held);
     const QDateTime then = QDateTime::fromMSecsSinceEpoch(nowMs - age.count());
     const bool isToday = then.date() == QDateTime::fromMSecsSinceEpoch(nowMs).date();
     return Cli::tr("%1, for %2")
@@ -86,7 +86,7 @@ QList<LockAnswer> isAlive(const LockRecord* watched, const QList<ImpactLine>& fa
     if (!facts.isEmpty())
         answers += { {}, facts.first().text };
     if (answers.isEmpty())
-        answers += { {}, Cli::tr("not known: it was not seen to renew the lock") };
+        answers += { {}, Cli::tr("unknown: no renewal was observed") };
     answers.first().question = Cli::tr("Alive?");
     return answers;
 }
@@ -95,7 +95,7 @@ QString endsText(const LockRecord* watched, const ReleaseImpact* impact, SteadyT
 {
     const bool hasTtl = watched ? watched->hasDeadline() : impact->seen.ttlMs >= 0;
     if (!hasTtl)
-        return Cli::tr("never by itself: it has no TTL");
+        return Cli::tr("never: the lock has no TTL");
     return Cli::tr("in %1, unless it is renewed")
         .arg(wholeSeconds(watched ? watched->remaining(now) : Milliseconds(impact->seen.ttlMs)));
 }

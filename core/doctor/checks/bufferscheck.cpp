@@ -45,7 +45,7 @@ public:
         const ServerSetting setting = node.setting("client-output-buffer-limit");
         const std::optional<Limits> limits = setting.value ? pubsubLimits(*setting.value) : std::nullopt;
         if (!limits) {
-            findings.addUnreadable(DoctorText::tr("Limits for subscribers"),
+            findings.addUnreadable(DoctorText::tr("Subscriber buffer limits"),
                 settingCommand("client-output-buffer-limit"),
                 setting.error.value_or(makeError(ErrorKind::NotSupported)));
             return;
@@ -55,7 +55,7 @@ public:
                                .arg(limits->seconds);
         const qint64 cut = node.infoNumber("client_output_buffer_limit_disconnections", 0);
         if (cut > 0)
-            evidence += DoctorText::tr(", %1 clients cut off since the start").arg(cut);
+            evidence += DoctorText::tr(", %1 clients disconnected since startup").arg(cut);
         judgeLimits(*limits, cut, evidence, findings);
     }
 
@@ -66,20 +66,19 @@ private:
         const bool isTight = limits.isTight();
         const bool isEndless = limits.hard == 0 && limits.soft == 0;
         if (!isTight && !isEndless && cut == 0) {
-            findings.add(Severity::Ok, DoctorText::tr("Subscribers may fall behind for a while"), evidence);
+            findings.add(Severity::Ok, DoctorText::tr("Subscriber buffers can absorb short bursts"), evidence);
             return;
         }
         Finding& finding = findings.add(isEndless ? Severity::Info : Severity::Warning,
-            isTight         ? DoctorText::tr("Subscribers are cut off early")
-                : isEndless ? DoctorText::tr("Subscribers that stop reading are never cut off")
-                            : DoctorText::tr("Clients were cut off because they read too slowly"),
+            isTight         ? DoctorText::tr("Subscribers are disconnected too early")
+                : isEndless ? DoctorText::tr("Stalled subscribers are never disconnected")
+                            : DoctorText::tr("Clients were disconnected for reading too slowly"),
             evidence);
         finding.why = isEndless
-            ? DoctorText::tr("One that hangs fills the server's memory, and then locks are refused or evicted.")
-            : DoctorText::tr(
-                "Who is cut off hears nothing of what happened meanwhile: waiters that a message should wake, "
-                "and every watch, miss releases.");
-        finding.mend = DoctorText::tr("Set limits that bear a burst.");
+            ? DoctorText::tr(
+                "A stalled subscriber can fill the server's memory, after which locks are refused or evicted.")
+            : DoctorText::tr("A disconnected subscriber misses messages. Waiters and watchers then miss releases.");
+        finding.mend = DoctorText::tr("Set limits that can absorb a burst.");
         finding.commands = { QStringLiteral("CONFIG SET client-output-buffer-limit \"pubsub 33554432 8388608 60\"") };
     }
 };

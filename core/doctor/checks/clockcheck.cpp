@@ -21,23 +21,22 @@ public:
     void judge(const NodeAnswers& node, FindingList findings) const override
     {
         if (!node.clock) {
-            findings.addUnreadable(DoctorText::tr("The server's clock"), { "TIME" },
-                node.clockRefusal.value_or(makeError(ErrorKind::Timeout)));
+            findings.addUnreadable(
+                DoctorText::tr("Server clock"), { "TIME" }, node.clockRefusal.value_or(makeError(ErrorKind::Timeout)));
             return;
         }
         const qint64 surely = std::abs(node.clock->offsetUs) - node.clock->uncertaintyUs;
         const bool isOff = surely > noticeableUs;
         Finding& finding = findings.add(isOff ? Severity::Warning : Severity::Ok,
             isOff ? DoctorText::tr("The server's clock differs from this machine's")
-                  : DoctorText::tr("The server's clock agrees with this machine's"),
-            DoctorText::tr("%1 ms \u00b1 %2 ms, by TIME")
+                  : DoctorText::tr("The server's clock matches this machine's"),
+            DoctorText::tr("%1 ms ± %2 ms, measured with TIME")
                 .arg(offsetText(node.clock->offsetUs), offsetText(node.clock->uncertaintyUs)));
         if (!isOff)
             return;
-        finding.why
-            = DoctorText::tr("Expiry uses the server's clock: when somebody corrects it, leases end early or late. "
-                             "Libraries that keep times in their locks compare different clocks.");
-        finding.mend = DoctorText::tr("Let NTP slew the clocks of both machines, without steps.");
+        finding.why = DoctorText::tr("Expiry uses the server's clock. If that clock is adjusted, locks expire early or "
+                                     "late. Libraries that store timestamps in locks compare different clocks.");
+        finding.mend = DoctorText::tr("Configure NTP to slew both clocks instead of stepping them.");
     }
     void judgeAll(const DeploymentAnswers& all, FindingList findings) const override
     {
@@ -67,18 +66,19 @@ private:
             : surely > noticeableUs                                    ? Severity::Warning
                                                                        : Severity::Ok;
         Finding& finding = findings.add(severity,
-            severity == Severity::Ok ? DoctorText::tr("The servers' clocks agree with each other")
-                                     : DoctorText::tr("The servers' clocks differ from each other"),
+            severity == Severity::Ok ? DoctorText::tr("The server clocks match")
+                                     : DoctorText::tr("The server clocks differ"),
             DoctorText::tr("%1 is %2 ms \u00b1 %3 ms ahead of %4")
                 .arg(late.name(), offsetText(skew.offsetUs), offsetText(skew.uncertaintyUs), early.name()));
         if (severity == Severity::Ok)
             return;
         finding.why = isReplicated
-            ? DoctorText::tr("Replicas keep leases as times of day: where one takes over whose clock differs, they end "
-                             "early or late by the difference.")
-            : DoctorText::tr("The leases of a quorum do not depend on it, but libraries that keep times in their locks "
-                             "compare different clocks, and a clock that is set right moves the ends of its leases.");
-        finding.mend = DoctorText::tr("Let NTP keep all servers at the same time, without steps.");
+            ? DoctorText::tr("Replicas store expiry times as absolute timestamps. After a failover to a replica with a "
+                             "different clock, locks expire early or late by that difference.")
+            : DoctorText::tr(
+                "Quorum leases do not depend on synchronized clocks. However, libraries that store timestamps in locks "
+                "compare different clocks, and adjusting a clock shifts expiry times.");
+        finding.mend = DoctorText::tr("Synchronize all servers with NTP, using slewing instead of steps.");
     }
 };
 

@@ -24,7 +24,7 @@ public:
             return;
         const Result<KeptReply>& state = node.answer(clusterInfo());
         if (!state) {
-            findings.addUnreadable(DoctorText::tr("State of the cluster"), clusterInfo(), state.error());
+            findings.addUnreadable(DoctorText::tr("Cluster state"), clusterInfo(), state.error());
             return;
         }
         if (node.spec().memberOf != Topology::Cluster && !isWholeCluster(state->bytes))
@@ -42,7 +42,7 @@ private:
         for (const Error& trouble : serverTroubles(info ? info->bytes : QByteArray(), node.spec())) {
             if (trouble.trouble == Trouble::ClusterNode)
                 findings.addTrouble(Severity::Serious, trouble, trouble.detail,
-                    DoctorText::tr("Locks of other nodes are not seen, and acts on them are refused (MOVED)."));
+                    DoctorText::tr("Locks on other nodes are not visible, and actions on them are refused (MOVED)."));
         }
     }
     static void judgeState(const QByteArray& info, FindingList& findings)
@@ -61,10 +61,9 @@ private:
         }
         Finding& finding
             = findings.add(Severity::Serious, DoctorText::tr("The cluster does not serve all slots"), evidence);
-        finding.why
-            = DoctorText::tr("Locks in those slots, and with full coverage required all locks, can be neither taken "
-                             "nor released.");
-        finding.mend = DoctorText::tr("Bring the failed nodes back, or assign the slots.");
+        finding.why = DoctorText::tr("Locks in those slots cannot be acquired or released. If full coverage is "
+                                     "required, this applies to all locks.");
+        finding.mend = DoctorText::tr("Restore the failed nodes, or assign the slots.");
         finding.commands = { QStringLiteral("CLUSTER NODES") };
     }
     static void judgeSize(const QByteArray& info, FindingList& findings)
@@ -75,18 +74,20 @@ private:
         Finding& finding
             = findings.add(Severity::Warning, DoctorText::tr("The cluster has too few masters to fail over"),
                 DoctorText::tr("cluster_size %1").arg(size));
-        finding.why = DoctorText::tr("A failover needs the votes of more than half of the masters.");
-        finding.mend = DoctorText::tr("Use three masters at least.");
+        finding.why = DoctorText::tr("A failover requires votes from a majority of the masters.");
+        finding.mend = DoctorText::tr("Use at least three masters.");
     }
     static void judgeCoverage(const NodeAnswers& node, FindingList& findings)
     {
         const ServerSetting full = node.setting("cluster-require-full-coverage");
         if (!full.value || *full.value != "yes")
             return;
-        Finding& finding = findings.add(Severity::Info, DoctorText::tr("One lost slot stops all locks"),
+        Finding& finding = findings.add(Severity::Info, DoctorText::tr("One unavailable slot blocks all locks"),
             QStringLiteral("cluster-require-full-coverage yes"));
-        finding.why = DoctorText::tr("If one master and its replicas are away, the others refuse their locks, too.");
-        finding.mend = DoctorText::tr("Let healthy slots go on, if partly working locks are better than none.");
+        finding.why
+            = DoctorText::tr("If one master and its replicas are down, the other masters also refuse lock operations.");
+        finding.mend = DoctorText::tr(
+            "If partial availability is acceptable, configure the cluster to keep serving healthy slots.");
         finding.commands = { QStringLiteral("CONFIG SET cluster-require-full-coverage no") };
     }
 };

@@ -21,14 +21,14 @@ struct Memory {
 
 QString evidenceOf(const Memory& memory)
 {
-    const QString limit = memory.limit < 0 ? DoctorText::tr("not told")
+    const QString limit = memory.limit < 0 ? DoctorText::tr("not reported")
         : memory.limit == 0                ? DoctorText::tr("none")
                                            : sizeText(memory.limit);
     QString text = DoctorText::tr("maxmemory-policy %1, maxmemory %2").arg(serverText(memory.policy), limit);
     if (memory.used >= 0)
         text += DoctorText::tr(", %1 used").arg(sizeText(memory.used));
     if (memory.evicted > 0)
-        text += DoctorText::tr(", %1 keys evicted since the start").arg(memory.evicted);
+        text += DoctorText::tr(", %1 keys evicted since startup").arg(memory.evicted);
     return text;
 }
 
@@ -52,7 +52,7 @@ public:
             memory.limit = node.setting("maxmemory").value.value_or("-1").toLongLong();
         }
         if (memory.policy.isEmpty())
-            findings.addUnreadable(DoctorText::tr("Eviction of locks"), settingCommand("maxmemory-policy"),
+            findings.addUnreadable(DoctorText::tr("Lock eviction"), settingCommand("maxmemory-policy"),
                 policy.error.value_or(makeError(ErrorKind::NotSupported)));
         else if (memory.policy == "noeviction")
             judgeRoom(memory, findings);
@@ -69,12 +69,12 @@ private:
                       : DoctorText::tr("Locks would be evicted if memory were limited"),
             evidenceOf(memory));
         finding.why = memory.policy.startsWith("volatile-")
-            ? DoctorText::tr(
-                "When memory is full this policy throws away keys that have a TTL: exactly what locks are. "
-                "The holder goes on believing, and somebody else gets the lock.")
-            : DoctorText::tr("When memory is full this policy throws away any key, locks too. The holder goes on "
-                             "believing, and somebody else gets the lock.");
-        finding.mend = DoctorText::tr("Keep locks on a server that refuses writes when it is full, apart from caches.");
+            ? DoctorText::tr("When memory is full, this policy evicts keys that have a TTL, which includes locks. The "
+                             "holder is not notified, and another client can acquire the lock.")
+            : DoctorText::tr("When memory is full, this policy can evict any key, including locks. The holder is not "
+                             "notified, and another client can acquire the lock.");
+        finding.mend = DoctorText::tr(
+            "Store locks separately from caches, on a server that refuses writes when memory is full.");
         finding.commands
             = { QStringLiteral("CONFIG SET maxmemory-policy noeviction"), QStringLiteral("CONFIG REWRITE") };
     }
@@ -83,10 +83,9 @@ private:
         // Twice what is needed: a limit below what is in use would refuse everything.
         const QString more = QStringLiteral("CONFIG SET maxmemory %1").arg(std::max(memory.limit, memory.used) * 2);
         if (memory.limit > 0 && memory.used - memory.notCounted > memory.limit) {
-            Finding& full
-                = findings.addTrouble(Severity::Serious, makeTrouble(Trouble::OutOfMemory, {}, {}), evidenceOf(memory),
-                    DoctorText::tr(
-                        "No lock can be taken (OOM), so that every job stands still. Releasing goes on working."));
+            Finding& full = findings.addTrouble(Severity::Serious, makeTrouble(Trouble::OutOfMemory, {}, {}),
+                evidenceOf(memory),
+                DoctorText::tr("No lock can be acquired (OOM), so all jobs are blocked. Locks can still be released."));
             full.commands.prepend(more);
             return;
         }
@@ -96,8 +95,8 @@ private:
             evidenceOf(memory));
         if (!isFull)
             return;
-        finding.why = DoctorText::tr("When it is full, new locks are refused (OOM). Releasing goes on working.");
-        finding.mend = DoctorText::tr("Free memory, or raise the limit to what the machine has.");
+        finding.why = DoctorText::tr("When memory is full, new locks are refused (OOM). Locks can still be released.");
+        finding.mend = DoctorText::tr("Free memory, or raise the limit if the machine has more available.");
         finding.commands = { more };
     }
 };

@@ -78,10 +78,9 @@ public:
         const Door door = cameWithout ? Door::Open : user ? doorBy(*user) : Door::Unknown;
         const QString evidence = evidenceOf(node, cameWithout);
         if (door == Door::Unknown)
-            findings.addUnreadable(
-                DoctorText::tr("Whether the default user needs a password"), defaultUser(), user.error());
+            findings.addUnreadable(DoctorText::tr("Authentication of the default user"), defaultUser(), user.error());
         else if (door == Door::Closed)
-            findings.add(Severity::Ok, DoctorText::tr("The default user does not come in without a password"),
+            findings.add(Severity::Ok, DoctorText::tr("The default user cannot connect without a password"),
                 DoctorText::tr("ACL GETUSER default"));
         else
             judgeOpenDoor(node, evidence, findings);
@@ -91,22 +90,23 @@ private:
     static Words defaultUser() { return { "ACL", "GETUSER", "default" }; }
     static QString evidenceOf(const NodeAnswers& node, bool cameWithout)
     {
-        QStringList parts { cameWithout ? DoctorText::tr("this connection needed no password")
+        QStringList parts { cameWithout ? DoctorText::tr("this connection required no password")
                                         : DoctorText::tr("ACL GETUSER default has the flag nopass") };
         for (const char* parameter : { "protected-mode", "bind" }) {
             const ServerSetting setting = node.setting(parameter);
             parts.append(QLatin1StringView(parameter) + QLatin1Char(' ')
-                + (setting.value ? serverText(*setting.value) : DoctorText::tr("not told")));
+                + (setting.value ? serverText(*setting.value) : DoctorText::tr("not reported")));
         }
         return parts.join(QStringLiteral(", "));
     }
     static void tellInsecure(FindingList& findings)
     {
         Finding& finding = findings.add(Severity::Warning,
-            DoctorText::tr("This connection does not check the server's certificate"), QStringLiteral("insecure=true"));
-        finding.why = DoctorText::tr("Whoever stands in between can read the password and every token, and answer in "
-                                     "the server's place.");
-        finding.mend = DoctorText::tr("Name the authority of the certificate (cacert=FILE) instead of insecure=true.");
+            DoctorText::tr("This connection does not verify the server's certificate"),
+            QStringLiteral("insecure=true"));
+        finding.why = DoctorText::tr(
+            "An attacker on the network can read the password and all tokens, and impersonate the server.");
+        finding.mend = DoctorText::tr("Specify the CA certificate (cacert=FILE) instead of insecure=true.");
     }
     static void judgeOpenDoor(const NodeAnswers& node, const QString& evidence, FindingList& findings)
     {
@@ -117,13 +117,12 @@ private:
         Finding& finding = findings.add(isLocal ? Severity::Info
                 : isWideOpen                    ? Severity::Serious
                                                 : Severity::Warning,
-            isLocal ? DoctorText::tr("Everybody on the server's machine comes in without a password")
-                    : DoctorText::tr("Everybody who reaches the server comes in without a password"),
+            isLocal ? DoctorText::tr("Local clients can connect without a password")
+                    : DoctorText::tr("Any client that can reach the server can connect without a password"),
             evidence);
-        finding.why = DoctorText::tr("Who comes in can take and delete every lock, and change the configuration.");
-        finding.mend
-            = DoctorText::tr("Give the default user a password or switch it off, and give each program a user of "
-                             "its own.");
+        finding.why = DoctorText::tr("These clients can acquire or delete any lock and change the configuration.");
+        finding.mend = DoctorText::tr(
+            "Set a password for the default user or disable it, and give each application its own user.");
         finding.commands = { QStringLiteral("ACL SETUSER default resetpass >PASSWORD") };
         if (!isLocal)
             finding.commands.append(QStringLiteral("CONFIG SET protected-mode yes"));

@@ -112,7 +112,7 @@ public:
         if (const Result<KeptReply>& events = node.answer(latest()); events)
             judgeStalls(node, *events, findings);
         else
-            findings.addUnreadable(DoctorText::tr("Stalls of the server"), latest(), events.error());
+            findings.addUnreadable(DoctorText::tr("Server stalls"), latest(), events.error());
     }
 
 private:
@@ -127,26 +127,24 @@ private:
         const SteadyTime::duration median = sorted[sorted.size() / 2];
         const bool isSlow = median > slowRoundTrip;
         Finding& finding = findings.add(isSlow ? Severity::Warning : Severity::Ok,
-            isSlow ? DoctorText::tr("The server answers slowly") : DoctorText::tr("The server answers quickly"),
-            DoctorText::tr("%1 PINGs: %2 ms at best, %3 ms in the middle, %4 ms at worst")
+            isSlow ? DoctorText::tr("Server latency is high") : DoctorText::tr("Server latency is low"),
+            DoctorText::tr("%1 PINGs: minimum %2 ms, median %3 ms, maximum %4 ms")
                 .arg(sorted.size())
                 .arg(millisecondsText(sorted.front()), millisecondsText(median), millisecondsText(sorted.back())));
         if (!isSlow)
             return;
-        finding.why
-            = DoctorText::tr("What an answer takes is lost from the lease: short TTLs run out before their holder "
-                             "knows that it has them.");
-        finding.mend = DoctorText::tr("Look at the load of server and network, and keep TTLs far above this time.");
+        finding.why = DoctorText::tr("Latency reduces the usable lease time. A short TTL can expire before the client "
+                                     "learns that it acquired the lock.");
+        finding.mend = DoctorText::tr("Check server and network load, and keep TTLs well above the latency.");
     }
     static void judgeScripts(const NodeAnswers& node, const SlowScripts& slow, FindingList& findings)
     {
         const std::optional<QByteArray> threshold = node.setting("slowlog-log-slower-than").value;
         if (threshold && threshold->startsWith('-')) {
-            Finding& finding = findings.add(Severity::Info, DoctorText::tr("Slow scripts are not recorded"),
+            Finding& finding = findings.add(Severity::Info, DoctorText::tr("Slow scripts are not logged"),
                 QStringLiteral("slowlog-log-slower-than ") + serverText(*threshold));
-            finding.why
-                = DoctorText::tr("While a script runs nobody else is served: every lock operation waits for it.");
-            finding.mend = DoctorText::tr("Record what takes longer than 10 ms.");
+            finding.why = DoctorText::tr("A running script blocks all other commands, including lock operations.");
+            finding.mend = DoctorText::tr("Log commands that take longer than 10 ms.");
             finding.commands = { QStringLiteral("CONFIG SET slowlog-log-slower-than 10000") };
             return;
         }
@@ -154,33 +152,33 @@ private:
         Finding& finding = findings.add(isSlow ? Severity::Warning
                 : slow.scripts > 0             ? Severity::Info
                                                : Severity::Ok,
-            slow.scripts > 0 ? DoctorText::tr("Scripts are in the slow log")
-                             : DoctorText::tr("No script is in the slow log"),
-            slow.scripts > 0 ? DoctorText::tr("%1 of the newest %2 entries, the slowest took %3 ms")
+            slow.scripts > 0 ? DoctorText::tr("The slow log contains scripts")
+                             : DoctorText::tr("The slow log contains no scripts"),
+            slow.scripts > 0 ? DoctorText::tr("%1 of the newest %2 entries; the slowest took %3 ms")
                                    .arg(slow.scripts)
                                    .arg(slow.entries)
                                    .arg(QString::number(double(slow.worstUs) / 1000, 'f', 1))
                              : DoctorText::tr("%1 entries").arg(slow.entries));
         if (slow.scripts == 0)
             return;
-        finding.why = DoctorText::tr("While a script runs nobody else is served: every lock operation waits for it.");
-        finding.mend = DoctorText::tr("Find the script and split its work.");
+        finding.why = DoctorText::tr("A running script blocks all other commands, including lock operations.");
+        finding.mend = DoctorText::tr("Find the script and split it into smaller steps.");
         finding.commands = { QStringLiteral("SLOWLOG GET 64") };
     }
     /// The monitor is off unless somebody has switched it on.
     static void judgeSilence(const ServerSetting& threshold, FindingList& findings)
     {
         if (!threshold.value) {
-            findings.addUnreadable(DoctorText::tr("Stalls of the server"), settingCommand("latency-monitor-threshold"),
+            findings.addUnreadable(DoctorText::tr("Server stalls"), settingCommand("latency-monitor-threshold"),
                 threshold.error.value_or(makeError(ErrorKind::NotSupported)));
         } else if (*threshold.value != "0") {
-            findings.add(Severity::Ok, DoctorText::tr("No stall was recorded"), QStringLiteral("LATENCY LATEST"));
+            findings.add(Severity::Ok, DoctorText::tr("No stalls were recorded"), QStringLiteral("LATENCY LATEST"));
         } else {
-            Finding& finding = findings.add(Severity::Info, DoctorText::tr("Stalls are not recorded"),
+            Finding& finding = findings.add(Severity::Info, DoctorText::tr("Stall monitoring is disabled"),
                 QStringLiteral("latency-monitor-threshold 0"));
-            finding.why = DoctorText::tr("Leases run on while the server stands still: renewals come late, and locks "
-                                         "expire under their holders.");
-            finding.mend = DoctorText::tr("Record what takes longer than 100 ms.");
+            finding.why = DoctorText::tr("TTLs keep running while the server is stalled. Renewals arrive late, and "
+                                         "locks expire while still in use.");
+            finding.mend = DoctorText::tr("Monitor stalls longer than 100 ms.");
             finding.commands = { QStringLiteral("CONFIG SET latency-monitor-threshold 100") };
         }
     }
@@ -197,12 +195,11 @@ private:
         if (events.items.empty())
             return judgeSilence(node.setting("latency-monitor-threshold"), findings);
         Finding& finding = findings.add(worst > longStallMs ? Severity::Warning : Severity::Info,
-            DoctorText::tr("The server has stood still"),
+            DoctorText::tr("The server has stalled"),
             DoctorText::tr("LATENCY LATEST: up to %1 ms (%2)").arg(worst).arg(serverText(worstEvent)));
-        finding.why
-            = DoctorText::tr("Leases run on while the server stands still: renewals come late, and locks expire "
-                             "under their holders.");
-        finding.mend = DoctorText::tr("Ask the server what it was, and keep TTLs above the longest stall.");
+        finding.why = DoctorText::tr("TTLs keep running while the server is stalled. Renewals arrive late, and locks "
+                                     "expire while still in use.");
+        finding.mend = DoctorText::tr("Find the cause on the server, and keep TTLs above the longest stall.");
         finding.commands = { QStringLiteral("LATENCY DOCTOR") };
     }
 };

@@ -18,50 +18,52 @@ struct LibraryDefect {
 };
 
 constexpr const char* comesBack = QT_TRANSLATE_NOOP(
-    "lockscope::Doctor", "its renewal takes the lock anew where it is gone: a lock that was force-released comes back");
+    "lockscope::Doctor", "recreates a missing lock on renewal, so a force-released lock can reappear");
 
 // As these libraries' own sources have it.
 constexpr std::array defects {
     LibraryDefect { "celery-once",
-        QT_TRANSLATE_NOOP("lockscope::Doctor", "releases by a plain DEL: a late holder deletes its successor's lock") },
+        QT_TRANSLATE_NOOP("lockscope::Doctor",
+            "releases with a plain DEL, so a holder whose lock has expired can delete the next holder's lock") },
     LibraryDefect { "rq",
         QT_TRANSLATE_NOOP("lockscope::Doctor",
-            "releases by a plain DEL and renews without looking whose lock it is: a late holder ends, or prolongs, its "
-            "successor's lock") },
+            "releases with a plain DEL and renews without checking the token, so a holder whose lock has expired can "
+            "delete or extend the next holder's lock") },
     LibraryDefect { "redis-objects",
         QT_TRANSLATE_NOOP("lockscope::Doctor",
-            "decides by its own clock whether the lock is still its own, then deletes without comparing") },
+            "uses its local clock to decide whether it still holds the lock, then deletes the key without checking the "
+            "token") },
     LibraryDefect { "npm-redis-lock",
         QT_TRANSLATE_NOOP("lockscope::Doctor",
-            "decides by its own clock whether the lock is still its own, then deletes without comparing") },
+            "uses its local clock to decide whether it still holds the lock, then deletes the key without checking the "
+            "token") },
     LibraryDefect { "huey",
         QT_TRANSLATE_NOOP("lockscope::Doctor",
-            "has no TTL and no token: whoever releases it releases anybody's, and a holder that dies leaves it for "
-            "ever") },
+            "uses no TTL and no token, so any client can release the lock, and a crashed holder leaves it locked "
+            "forever") },
     LibraryDefect { "mlanett-redis-lock",
         QT_TRANSLATE_NOOP("lockscope::Doctor",
-            "keeps the end of the lease in a second key without a TTL: what a dead holder leaves stays until the next "
-            "one comes") },
+            "stores the expiry time in a second key without a TTL, so a crashed holder's keys remain until the next "
+            "client acquires the lock") },
     LibraryDefect { "quartz-redis-jobstore",
         QT_TRANSLATE_NOOP("lockscope::Doctor",
-            "compares and deletes in two commands: what changes between them is deleted by mistake") },
+            "checks and deletes in two separate commands, so it can delete a lock that changed hands in between") },
     LibraryDefect { "aioredlock", comesBack },
     LibraryDefect { "redlock.net", comesBack, true },
     LibraryDefect { "redlock-rb", comesBack, true },
     LibraryDefect { "go-zero",
         QT_TRANSLATE_NOOP("lockscope::Doctor",
-            "a holder that acquires once more takes the lock anew where it is gone: a lock that was force-released "
-            "comes back"),
+            "recreates a missing lock when the holder acquires it again, so a force-released lock can reappear"),
         true },
     LibraryDefect { "redis-semaphore",
         QT_TRANSLATE_NOOP("lockscope::Doctor",
-            "its Redlock renewal sets the lock anew on masters that lost it: a force-released lock comes back while a "
-            "quorum still has it") },
+            "recreates a Redlock on masters that lost it, so a force-released lock can reappear while a quorum still "
+            "has it") },
 };
 
 constexpr const char* shedlockDefect = QT_TRANSLATE_NOOP("lockscope::Doctor",
-    "its locks are here, but none of the scripts of safeUpdate: it probably releases by a plain DEL, so that a late "
-    "holder deletes its successor's lock");
+    "has locks here, but none of its safeUpdate scripts are cached; it probably releases with a plain DEL, so a holder "
+    "whose lock has expired can delete the next holder's lock");
 
 /// Libraries that are seen by their scripts or their locks, and are known to release what is not their own.
 class LibrariesCheck final : public Check {
@@ -76,7 +78,7 @@ public:
         const Words command = fingerprintCommand(*node.scope().registry);
         if (const Result<KeptReply>& exists = node.answer(command); !exists)
             findings.addUnreadable(
-                DoctorText::tr("Lock libraries by their scripts"), { "SCRIPT", "EXISTS" }, exists.error());
+                DoctorText::tr("Lock libraries identified by their scripts"), { "SCRIPT", "EXISTS" }, exists.error());
     }
     void judgeAll(const DeploymentAnswers& all, FindingList findings) const override
     {
@@ -104,7 +106,7 @@ public:
             found = true;
         }
         if (!found && !(byScript + byLocks).isEmpty())
-            findings.add(Severity::Ok, DoctorText::tr("No lock library with a known defect was seen"),
+            findings.add(Severity::Ok, DoctorText::tr("No lock library with a known defect was detected"),
                 names(registry, byScript + byLocks));
     }
 
@@ -134,11 +136,10 @@ private:
         const QString name = registry.name(family);
         Finding& finding = findings.add(Severity::Warning, DoctorText::tr("%1 has a known defect").arg(name),
             byScript ? DoctorText::tr("its script is in the server's script cache")
-                     : DoctorText::tr("locks that look like its own are here"));
+                     : DoctorText::tr("locks in its format were found"));
         finding.why = DoctorText::tr("%1 %2.").arg(name, DoctorText::tr(defect));
-        finding.mend
-            = DoctorText::tr("Keep the work well below the TTL, and change to a library, or a mode of it, that "
-                             "compares the token in a script.");
+        finding.mend = DoctorText::tr(
+            "Keep the work well within the TTL, and switch to a library or mode that checks the token in a script.");
     }
 };
 

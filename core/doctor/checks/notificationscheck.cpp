@@ -21,11 +21,10 @@ public:
         if (!flags.value) {
             Finding& finding = findings.addUnreadable(DoctorText::tr("Keyspace notifications"),
                 settingCommand("notify-keyspace-events"), flags.error.value_or(makeError(ErrorKind::NotSupported)));
-            finding.why
-                = DoctorText::tr("Without them the watch cannot tell how a lock ended; it tracks or polls instead.");
-            finding.mend
-                = DoctorText::tr("Set notify-keyspace-events in the configuration file, or in the console of the "
-                                 "service that runs the server.");
+            finding.why = DoctorText::tr("Without notifications, Lockscope uses tracking or polling and must infer "
+                                         "whether a lock was released or expired.");
+            finding.mend = DoctorText::tr(
+                "Set notify-keyspace-events in the configuration file, or in your provider's console.");
             return;
         }
         const QByteArray classes = neededNotifyClasses(*node.scope().registry, node.scope().families);
@@ -34,17 +33,16 @@ public:
         const QByteArray missing = missingNotifyClasses(needed, *flags.value);
         const QString evidence = DoctorText::tr("notify-keyspace-events \"%1\"").arg(serverText(*flags.value));
         if (missing.isEmpty()) {
-            findings.add(Severity::Ok, DoctorText::tr("The server tells of every change of a lock"), evidence);
+            findings.add(Severity::Ok, DoctorText::tr("The server reports all lock changes"), evidence);
             return;
         }
-        Finding& finding = findings.add(Severity::Info, DoctorText::tr("The server does not tell of changes of locks"),
+        Finding& finding = findings.add(Severity::Info, DoctorText::tr("The server does not report lock changes"),
             DoctorText::tr("%1, missing %2").arg(evidence, QString::fromLatin1(missing)));
-        finding.why
-            = DoctorText::tr("Locks themselves do not need it. A watch then cannot tell released from expired, and "
-                             "where it has to poll, short locks are not seen.");
+        finding.why = DoctorText::tr("Locks work without notifications. However, Lockscope must then infer whether a "
+                                     "lock was released or expired, and polling can miss short-lived locks.");
         finding.mend
-            = DoctorText::tr("Switch on the classes that locks need. Each write then costs the server a little "
-                             "more; the setting is gone after a restart unless it is written to the file.");
+            = DoctorText::tr("Enable the event classes needed for locks. This adds a small cost to each write. The "
+                             "setting is lost on restart unless it is saved in the configuration file.");
         finding.commands = { QStringLiteral("CONFIG SET notify-keyspace-events %1")
                                  .arg(QString::fromLatin1(mergedNotifyFlags(needed, *flags.value))),
             QStringLiteral("CONFIG REWRITE") };

@@ -10,7 +10,7 @@ namespace {
 QString withFsync(const ServerSetting& fsync)
 {
     return fsync.value ? DoctorText::tr("appendonly yes, appendfsync %1").arg(serverText(*fsync.value))
-                       : DoctorText::tr("appendonly yes, appendfsync not told");
+                       : DoctorText::tr("appendonly yes, appendfsync not reported");
 }
 
 /// Whether a restart forgets locks.
@@ -36,7 +36,7 @@ private:
         if (aof.isEmpty() && appendOnly.value)
             aof = *appendOnly.value == "yes" ? "1" : "0";
         if (aof.isEmpty())
-            findings.addUnreadable(DoctorText::tr("What a restart forgets"), settingCommand("appendonly"),
+            findings.addUnreadable(DoctorText::tr("Persistence of locks"), settingCommand("appendonly"),
                 appendOnly.error.value_or(makeError(ErrorKind::NotSupported)));
         else if (aof == "1")
             judgeAppendOnly(node, findings);
@@ -51,29 +51,27 @@ private:
         const bool isLeftToSystem = fsync.value && *fsync.value == "no";
         const bool isDangerous = isLeftToSystem || (node.scope().isQuorumGroup && !isAlways);
         if (!fsync.value && node.scope().isQuorumGroup && fsync.error) {
-            findings.addUnreadable(
-                DoctorText::tr("What a restart forgets"), settingCommand("appendfsync"), *fsync.error);
+            findings.addUnreadable(DoctorText::tr("Persistence of locks"), settingCommand("appendfsync"), *fsync.error);
             return;
         }
         Finding& finding = findings.add(isDangerous ? Severity::Warning : Severity::Ok,
             !isDangerous                     ? DoctorText::tr("Locks survive a restart")
-                : node.scope().isQuorumGroup ? DoctorText::tr("A loss of power may forget the newest locks of a quorum")
-                                             : DoctorText::tr("A loss of power may forget the newest locks"),
+                : node.scope().isQuorumGroup ? DoctorText::tr("A power failure may lose the newest quorum locks")
+                                             : DoctorText::tr("A power failure may lose the newest locks"),
             withFsync(fsync));
         if (!isDangerous)
             return;
         if (!node.scope().isQuorumGroup) {
-            finding.why = DoctorText::tr("The system writes them to the disk when it likes, usually within half a "
-                                         "minute: a lock that is forgotten is free while its holder still works.");
-            finding.mend = DoctorText::tr("Write them every second.");
+            finding.why = DoctorText::tr("The operating system decides when to write to disk, usually within 30 "
+                                         "seconds. A lost lock is free while its holder is still running.");
+            finding.mend = DoctorText::tr("Sync to disk every second.");
             finding.commands = { QStringLiteral("CONFIG SET appendfsync everysec"), QStringLiteral("CONFIG REWRITE") };
             return;
         }
-        finding.why = DoctorText::tr("A master that comes back without a lock that it had granted lets a second client "
-                                     "reach a quorum while the first still holds it.");
-        finding.mend
-            = DoctorText::tr("Write every lock to the disk before it is granted, or keep a crashed master away "
-                             "for longer than the longest TTL before it starts again.");
+        finding.why = DoctorText::tr("If a master restarts without a lock that it granted, a second client can reach a "
+                                     "quorum while the first still holds the lock.");
+        finding.mend = DoctorText::tr("Sync every lock to disk before granting it, or delay restarting a crashed "
+                                      "master for longer than the longest TTL.");
         finding.commands = { QStringLiteral("CONFIG SET appendfsync always"), QStringLiteral("CONFIG REWRITE") };
         finding.source = QStringLiteral("https://redis.io/docs/latest/develop/clients/patterns/distributed-locks/");
     }
@@ -82,18 +80,18 @@ private:
         const ServerSetting save = node.setting("save");
         const bool hasSnapshots = save.value && !save.value->isEmpty();
         Finding& finding = findings.add(node.scope().isQuorumGroup ? Severity::Serious : Severity::Warning,
-            DoctorText::tr("A restart forgets locks"),
-            hasSnapshots ? DoctorText::tr("appendonly no, save %1: only what the last snapshot has comes back")
+            DoctorText::tr("A restart loses locks"),
+            hasSnapshots ? DoctorText::tr("appendonly no, save %1: only the last snapshot is restored")
                                .arg(serverText(*save.value))
-                : save.value ? DoctorText::tr("appendonly no, no snapshots: the server comes back empty")
-                             : DoctorText::tr("appendonly no, snapshots not told"));
+                : save.value ? DoctorText::tr("appendonly no, no snapshots: the server restarts empty")
+                             : DoctorText::tr("appendonly no, snapshot setting not reported"));
         finding.why = node.scope().isQuorumGroup
-            ? DoctorText::tr("A master that comes back without a lock that it had granted lets a second client reach a "
-                             "quorum while the first still holds it.")
-            : DoctorText::tr("After a crash the lock is free at once, while its holder still works: two holders.");
+            ? DoctorText::tr("If a master restarts without a lock that it granted, a second client can reach a quorum "
+                             "while the first still holds the lock.")
+            : DoctorText::tr("After a crash, the lock is immediately free while its holder is still running, which "
+                             "allows two holders.");
         finding.mend = DoctorText::tr(
-            "Switch the append-only file on, or keep a crashed server away for longer than the longest "
-            "TTL before it starts again.");
+            "Enable the append-only file, or delay restarting a crashed server for longer than the longest TTL.");
         finding.commands = { QStringLiteral("CONFIG SET appendonly yes"),
             node.scope().isQuorumGroup ? QStringLiteral("CONFIG SET appendfsync always")
                                        : QStringLiteral("CONFIG SET appendfsync everysec"),
@@ -113,8 +111,8 @@ private:
         findings.addTrouble(Severity::Serious,
             makeTrouble(aofFails ? Trouble::AppendingFails : Trouble::SavingFails, {}, {}),
             aofFails ? QStringLiteral("aof_last_write_status:err") : QStringLiteral("rdb_last_bgsave_status:err"),
-            DoctorText::tr("No lock can be taken, extended or released until saving works again (MISCONF). The "
-                           "server's log has the reason: usually the disk is full or not writable."));
+            DoctorText::tr("No lock can be acquired, extended or released until saving succeeds (MISCONF). See the "
+                           "server log for the cause; usually the disk is full or not writable."));
     }
 };
 

@@ -31,15 +31,15 @@ private:
         for (const NodeAnswers& node : all.nodes)
             reached += node.failure ? 0 : 1;
         const QString evidence
-            = DoctorText::tr("%1 of %2 masters answer, the quorum is %3").arg(reached).arg(masters).arg(quorum);
+            = DoctorText::tr("%1 of %2 masters are reachable; the quorum is %3").arg(reached).arg(masters).arg(quorum);
         if (reached < quorum) {
             Finding& finding = findings.add(Severity::Serious, DoctorText::tr("There is no quorum"), evidence);
-            finding.why = DoctorText::tr("No lock can be taken, and none can be told from a minority.");
-            finding.mend = DoctorText::tr("Bring masters back until more than half of them answer.");
+            finding.why = DoctorText::tr("No lock can be acquired, and existing locks cannot be confirmed.");
+            finding.mend = DoctorText::tr("Restore masters until a majority is reachable.");
         } else if (masters % 2 == 0) {
             Finding& finding
                 = findings.add(Severity::Warning, DoctorText::tr("The quorum has an even number of masters"), evidence);
-            finding.why = DoctorText::tr("%1 masters bear no more failures than %2, and votes can be split in halves.")
+            finding.why = DoctorText::tr("%1 masters tolerate no more failures than %2, and votes can be tied.")
                               .arg(masters)
                               .arg(masters - 1);
             finding.mend = DoctorText::tr("Use an odd number of masters: three or five.");
@@ -58,9 +58,10 @@ private:
             if (names.size() < 2)
                 continue;
             Finding& finding = findings.add(Severity::Serious, DoctorText::tr("Two masters are the same server"),
-                DoctorText::tr("the same run_id at %1").arg(names.join(QStringLiteral(", "))));
-            finding.why = DoctorText::tr("One server votes twice, so that a majority is none.");
-            finding.mend = DoctorText::tr("Name each independent server once.");
+                DoctorText::tr("same run_id at %1").arg(names.join(QStringLiteral(", "))));
+            finding.why
+                = DoctorText::tr("One server is counted twice, so a lock can be acquired without a true majority.");
+            finding.mend = DoctorText::tr("Specify each independent server once.");
         }
     }
     /// Behind ssh 127.0.0.1 is another machine for each destination.
@@ -81,8 +82,9 @@ private:
                 continue;
             Finding& finding = findings.add(Severity::Warning, DoctorText::tr("Most masters are on one machine"),
                 DoctorText::tr("%1 of %2 at %3").arg(host.value()).arg(all.nodes.size()).arg(host.key()));
-            finding.why = DoctorText::tr("They fail together: when that machine restarts, a majority forgets at once.");
-            finding.mend = DoctorText::tr("Put the masters on machines that fail independently.");
+            finding.why = DoctorText::tr(
+                "These masters fail together. If that machine restarts, a majority loses its locks at once.");
+            finding.mend = DoctorText::tr("Run the masters on machines that fail independently.");
         }
     }
 };

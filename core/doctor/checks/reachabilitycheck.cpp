@@ -17,7 +17,7 @@ public:
     void judge(const NodeAnswers& node, FindingList findings) const override
     {
         if (const std::optional<Error> refused = node.infoRefusal())
-            findings.addUnreadable(DoctorText::tr("The server does not tell of itself"), infoCommand(), *refused);
+            findings.addUnreadable(DoctorText::tr("The server does not report its status"), infoCommand(), *refused);
         else if (node.facts().mode == "sentinel")
             tellSentinel(node, findings);
         else if (node.info("loading") == "1")
@@ -37,16 +37,15 @@ public:
             const bool isLoading = node.failure->serverCode == "LOADING";
             Finding& finding = findings.add(severity,
                 isLoading ? DoctorText::tr("The server is loading its data")
-                          : DoctorText::tr("A server cannot be reached"),
+                          : DoctorText::tr("A server is unreachable"),
                 DoctorText::tr("%1: %2").arg(node.name(), refusalText(*node.failure)));
             finding.nodes = QStringList { node.name() };
             finding.why = all.scope.isQuorumGroup
-                ? DoctorText::tr(
-                    "The quorum needs more than half of its masters; each one that is away brings it closer "
-                    "to refusing every lock.")
-                : DoctorText::tr("Locks on this server can neither be taken nor released.");
-            finding.mend = isLoading ? DoctorText::tr("Wait until it has loaded, then examine it again.")
-                                     : DoctorText::tr("Bring the server back, or take it out of the deployment.");
+                ? DoctorText::tr("The quorum requires a majority of the masters. Each unreachable master increases the "
+                                 "risk that no lock can be acquired.")
+                : DoctorText::tr("Locks on this server cannot be acquired or released.");
+            finding.mend = isLoading ? DoctorText::tr("Wait until loading finishes, then run the checks again.")
+                                     : DoctorText::tr("Restore the server, or remove it from the deployment.");
         }
     }
 
@@ -56,7 +55,7 @@ private:
         const Result<KeptReply>& info = node.answer(infoCommand());
         for (const Error& trouble : serverTroubles(info ? info->bytes : QByteArray(), node.spec()))
             findings.addTrouble(Severity::Serious, trouble, QStringLiteral("redis_mode:sentinel"),
-                DoctorText::tr("It has no keys itself: nothing is found here."));
+                DoctorText::tr("A Sentinel stores no keys, so no locks are found here."));
     }
     /// The probe of scripts hangs while all that only reads is answered.
     static void judgePause(const NodeAnswers& node, FindingList& findings)
@@ -70,15 +69,16 @@ private:
             return;
         findings.addTrouble(Severity::Serious, makeTrouble(Trouble::WritesPaused, {}, {}),
             isTold ? QStringLiteral("paused_actions:") + serverText(paused)
-                   : DoctorText::tr("reads are answered, and a script that does nothing is not"),
-            DoctorText::tr("Every lock operation hangs until the pause ends (CLIENT PAUSE, or a failover by hand)."));
+                   : DoctorText::tr("reads succeed, but an empty script gets no reply"),
+            DoctorText::tr(
+                "All lock operations are blocked until the pause ends (CLIENT PAUSE or a manual failover)."));
     }
     static void loading(FindingList& findings)
     {
-        Finding& finding = findings.add(
-            Severity::Serious, DoctorText::tr("The server is loading its data"), DoctorText::tr("INFO says loading:1"));
-        finding.why = DoctorText::tr("Until it is through, no lock can be taken, extended or released.");
-        finding.mend = DoctorText::tr("Wait until it has loaded, then examine it again.");
+        Finding& finding = findings.add(Severity::Serious, DoctorText::tr("The server is loading its data"),
+            DoctorText::tr("INFO reports loading:1"));
+        finding.why = DoctorText::tr("No lock can be acquired, extended or released until loading finishes.");
+        finding.mend = DoctorText::tr("Wait until loading finishes, then run the checks again.");
     }
 };
 

@@ -60,10 +60,11 @@ private:
             if (trouble.trouble == Trouble::ClusterNode)
                 continue; // the cluster's check has it
             findings.addTrouble(Severity::Serious, trouble,
-                DoctorText::tr("role %1, master_link_status %2, last word of the master %3 s ago")
+                DoctorText::tr("role %1, master_link_status %2, last contact with the master %3 s ago")
                     .arg(serverText(node.info("role")), serverText(node.info("master_link_status")))
                     .arg(node.infoNumber("master_last_io_seconds_ago")),
-                DoctorText::tr("A replica takes no locks, shows them late, and never lets them expire by itself."));
+                DoctorText::tr(
+                    "A replica cannot grant locks, shows them with a delay, and relies on its master to expire them."));
         }
     }
     static void judgeMaster(const NodeAnswers& node, FindingList& findings)
@@ -86,29 +87,27 @@ private:
         Finding& finding = findings.add(failsOver ? Severity::Warning : Severity::Info,
             DoctorText::tr("There is no replica"), DoctorText::tr("connected_slaves 0"));
         finding.why
-            = DoctorText::tr("When this server is away, no lock can be taken or released, and nothing takes over.");
+            = DoctorText::tr("If this server fails, no lock can be acquired or released, and there is no failover.");
         finding.mend = failsOver
-            ? DoctorText::tr("Give this master a replica.")
-            : DoctorText::tr("Nothing, if a pause of all locks is acceptable when the server fails.");
+            ? DoctorText::tr("Add a replica to this master.")
+            : DoctorText::tr(
+                "No action is needed if it is acceptable for locks to be unavailable while the server is down.");
     }
     static void judgeFailoverLoss(const NodeAnswers& node, const QList<Replica>& replicas, FindingList& findings)
     {
         Finding& finding = findings.add(Severity::Warning,
-            node.scope().isQuorumGroup ? DoctorText::tr("A master of the quorum has replicas")
+            node.scope().isQuorumGroup ? DoctorText::tr("A master in the quorum has replicas")
                                        : DoctorText::tr("A failover may lose the newest locks"),
             DoctorText::tr("%1 replicas, replication is asynchronous").arg(replicas.size()));
         finding.why = node.scope().isQuorumGroup
-            ? DoctorText::tr(
-                "If a replica takes over that lacks a lock, this vote is lost or given twice; Redlock counts "
-                "on masters that fail alone.")
-            : DoctorText::tr(
-                "A lock is granted before any replica has it. If the master dies then, the replica that takes "
-                "over grants it again: two holders.");
+            ? DoctorText::tr("If a replica that lacks a lock is promoted, its vote is lost or cast twice. Redlock "
+                             "assumes that masters fail independently.")
+            : DoctorText::tr("A lock is granted before it is replicated. If the master fails at that moment, the "
+                             "promoted replica can grant the same lock to a second client.");
         finding.mend = node.scope().isQuorumGroup
-            ? DoctorText::tr("Let the masters of a quorum have no automatic failover.")
-            : DoctorText::tr(
-                "After taking a lock that matters, wait for a replica and give the lock back if none answers; "
-                "or guard the resource with fencing tokens; or use a quorum of independent masters.");
+            ? DoctorText::tr("Disable automatic failover for the masters of a quorum.")
+            : DoctorText::tr("After acquiring a critical lock, wait for a replica and release the lock if none "
+                             "acknowledges it. Alternatively, use fencing tokens or a quorum of independent masters.");
         if (!node.scope().isQuorumGroup)
             finding.commands = { QStringLiteral("WAIT 1 100") };
     }
@@ -120,13 +119,13 @@ private:
         const ServerSetting lag = node.setting("min-replicas-max-lag");
         if (wanted > 0 && good >= 0 && good < wanted) {
             Finding& finding = findings.addTrouble(Severity::Serious, makeTrouble(Trouble::TooFewReplicas, {}, {}),
-                DoctorText::tr("min-replicas-to-write %1, good replicas %2").arg(wanted).arg(good),
-                DoctorText::tr("Locks can be neither taken nor released (NOREPLICAS); they only run out."));
+                DoctorText::tr("min-replicas-to-write %1, healthy replicas %2").arg(wanted).arg(good),
+                DoctorText::tr("Locks cannot be acquired or released (NOREPLICAS); they can only expire."));
             finding.commands = { QStringLiteral("CONFIG SET min-replicas-to-write %1").arg(good) };
         } else if (replicas.isEmpty()) {
             return;
         } else if (minimum.error) {
-            findings.addUnreadable(DoctorText::tr("Whether an isolated master goes on granting locks"),
+            findings.addUnreadable(DoctorText::tr("Writes on an isolated master"),
                 settingCommand("min-replicas-to-write"), *minimum.error);
         } else if (wanted == 0) {
             isolated(QStringLiteral("min-replicas-to-write 0"), findings);
@@ -134,18 +133,17 @@ private:
             isolated(QStringLiteral("min-replicas-to-write %1, min-replicas-max-lag 0").arg(wanted), findings);
         } else {
             findings.add(Severity::Ok, DoctorText::tr("An isolated master stops granting locks"),
-                DoctorText::tr("min-replicas-to-write %1, good replicas %2").arg(wanted).arg(good));
+                DoctorText::tr("min-replicas-to-write %1, healthy replicas %2").arg(wanted).arg(good));
         }
     }
     static void isolated(const QString& evidence, FindingList& findings)
     {
         Finding& finding
-            = findings.add(Severity::Warning, DoctorText::tr("An isolated master goes on granting locks"), evidence);
-        finding.why
-            = DoctorText::tr("A master that is cut off grants locks while its successor grants the same ones, until "
-                             "it hears that it was replaced.");
-        finding.mend = DoctorText::tr("Let it refuse writes without a replica. The price: without replicas locks can "
-                                      "neither be taken nor released.");
+            = findings.add(Severity::Warning, DoctorText::tr("An isolated master keeps granting locks"), evidence);
+        finding.why = DoctorText::tr("An isolated master and its replacement can both grant the same lock until the "
+                                     "old master learns that it was replaced.");
+        finding.mend = DoctorText::tr("Configure the master to refuse writes without a replica. Locks then cannot be "
+                                      "acquired or released while no replica is connected.");
         finding.commands = { QStringLiteral("CONFIG SET min-replicas-to-write 1"),
             QStringLiteral("CONFIG SET min-replicas-max-lag 10"), QStringLiteral("CONFIG REWRITE") };
     }
@@ -163,11 +161,10 @@ private:
         if (late.isEmpty())
             return;
         Finding& finding
-            = findings.add(Severity::Warning, DoctorText::tr("Replicas are behind"), late.join(QStringLiteral("; ")));
-        finding.why
-            = DoctorText::tr("What a replica has not heard is lost if it takes over: locks that were granted since, "
-                             "and releases, too.");
-        finding.mend = DoctorText::tr("Look at the network and the load of the replicas.");
+            = findings.add(Severity::Warning, DoctorText::tr("Replicas are lagging"), late.join(QStringLiteral("; ")));
+        finding.why = DoctorText::tr("Changes that a replica has not received, including acquisitions and releases, "
+                                     "are lost if it is promoted.");
+        finding.mend = DoctorText::tr("Check the network and the load on the replicas.");
     }
 };
 

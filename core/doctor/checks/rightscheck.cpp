@@ -56,12 +56,12 @@ public:
     {
         const Result<KeptReply>& user = node.answer(whoAmICommand());
         if (!user) {
-            findings.addUnreadable(DoctorText::tr("What this user may do"), whoAmICommand(), user.error());
+            findings.addUnreadable(DoctorText::tr("Permissions of this user"), whoAmICommand(), user.error());
             return;
         }
         const Missing watching = missingOf(node, observerCommands(node));
         if (watching.refusal) {
-            findings.addUnreadable(DoctorText::tr("What this user may do"), { "ACL", "DRYRUN" }, *watching.refusal);
+            findings.addUnreadable(DoctorText::tr("Permissions of this user"), { "ACL", "DRYRUN" }, *watching.refusal);
             return;
         }
         const QString who = serverText(user->bytes);
@@ -80,16 +80,15 @@ private:
     static void judgeWatching(const QString& who, const QStringList& missing, FindingList& findings)
     {
         if (missing.isEmpty()) {
-            findings.add(Severity::Ok, DoctorText::tr("This user may watch locks"),
-                DoctorText::tr("user %1, by ACL DRYRUN").arg(who));
+            findings.add(Severity::Ok, DoctorText::tr("This user can watch locks"),
+                DoctorText::tr("user %1, checked with ACL DRYRUN").arg(who));
             return;
         }
-        Finding& finding = findings.add(Severity::Warning, DoctorText::tr("This user may not watch all of a lock"),
-            DoctorText::tr("user %1 has not %2").arg(who, missing.join(QLatin1Char(' '))));
+        Finding& finding = findings.add(Severity::Warning, DoctorText::tr("This user lacks permissions for watching"),
+            DoctorText::tr("user %1 lacks %2").arg(who, missing.join(QLatin1Char(' '))));
         finding.why
-            = DoctorText::tr("What is not permitted is not seen: locks, holders or their ends may be missing in the "
-                             "picture.");
-        finding.mend = DoctorText::tr("Grant what is missing.");
+            = DoctorText::tr("Without these permissions, locks, holders or releases may be missing from the list.");
+        finding.mend = DoctorText::tr("Grant the missing permissions.");
         finding.commands = { grant(who, missing) };
     }
     static void judgeOptional(const QString& who, const QStringList& missing, FindingList& findings)
@@ -100,40 +99,42 @@ private:
             DoctorText::tr("user %1 lacks %2").arg(who, missing.join(QLatin1Char(' '))));
         finding.why
             = DoctorText::tr("Without client|no-touch, reading a key resets its idle time. Without object|refcount, "
-                             "a lock whose value is a small integer has no known age.");
+                             "Lockscope cannot determine the age of a lock whose value is a small integer.");
         finding.mend = DoctorText::tr("Grant the missing permissions.");
         finding.commands = { grant(who, missing) };
     }
     static void judgeActing(const QString& who, const Missing& missing, FindingList& findings)
     {
         if (missing.rights.isEmpty() && missing.absent.isEmpty()) {
-            findings.add(Severity::Ok, DoctorText::tr("This user may take and release locks"),
-                DoctorText::tr("user %1, by ACL DRYRUN").arg(who));
+            findings.add(Severity::Ok, DoctorText::tr("This user can acquire and release locks"),
+                DoctorText::tr("user %1, checked with ACL DRYRUN").arg(who));
             return;
         }
         QStringList evidence;
         if (!missing.rights.isEmpty())
-            evidence += DoctorText::tr("user %1 has not %2").arg(who, missing.rights.join(QLatin1Char(' ')));
+            evidence += DoctorText::tr("user %1 lacks %2").arg(who, missing.rights.join(QLatin1Char(' ')));
         if (!missing.absent.isEmpty())
-            evidence += DoctorText::tr("the server has no %1").arg(missing.absent.join(QStringLiteral(", ")));
-        Finding& finding = findings.add(Severity::Info, DoctorText::tr("This user may not take or release locks"),
+            evidence += DoctorText::tr("the server does not support %1").arg(missing.absent.join(QStringLiteral(", ")));
+        Finding& finding = findings.add(Severity::Info, DoctorText::tr("This user cannot acquire or release locks"),
             evidence.join(QStringLiteral("; ")));
-        finding.why = DoctorText::tr("As an observer it need not. In an incident it could not end a stuck lock.");
+        finding.why = DoctorText::tr(
+            "An observer does not need these permissions, but cannot release a stuck lock during an incident.");
         if (missing.rights.isEmpty()) {
-            finding.mend = DoctorText::tr("Give the commands their names back (rename-command in the configuration "
-                                          "file), and forbid them to those who need none by ACL.");
+            finding.mend = DoctorText::tr("Restore the original command names (rename-command in the configuration "
+                                          "file), and restrict access with ACLs instead.");
             return;
         }
-        finding.mend = DoctorText::tr("Grant what is missing, to operators only.");
+        finding.mend = DoctorText::tr("Grant the missing permissions to operators only.");
         finding.commands = { grant(who, missing.rights) };
     }
     static void tooPowerful(const QString& who, FindingList& findings)
     {
-        Finding& finding = findings.add(Severity::Info, DoctorText::tr("This user may do more than locks need"),
-            DoctorText::tr("user %1 may FLUSHALL").arg(who));
-        finding.why = DoctorText::tr("A slip of the hand, or a stolen password, can end every lock.");
-        finding.mend = DoctorText::tr("Use a user of its own with the rights of an observer or an operator: "
-                                      "docs/access-rights.md has both.");
+        Finding& finding
+            = findings.add(Severity::Info, DoctorText::tr("This user has more permissions than locks require"),
+                DoctorText::tr("user %1 can run FLUSHALL").arg(who));
+        finding.why = DoctorText::tr("A mistake or a stolen password can delete every lock.");
+        finding.mend
+            = DoctorText::tr("Use a dedicated user with observer or operator permissions. See docs/access-rights.md.");
     }
 };
 

@@ -22,24 +22,23 @@ public:
         const QString parameter
             = current.value ? QStringLiteral("busy-reply-threshold") : QStringLiteral("lua-time-limit");
         if (!value) {
-            findings.addUnreadable(DoctorText::tr("The limit for slow scripts"), newName(),
+            findings.addUnreadable(DoctorText::tr("Script time limit"), newName(),
                 current.error.value_or(makeError(ErrorKind::NotSupported)));
             return;
         }
         const qint64 limit = value->toLongLong();
         const QString evidence = parameter + QLatin1Char(' ') + serverText(*value);
         if (limit > 0 && limit <= usualLimitMs) {
-            findings.add(Severity::Ok, DoctorText::tr("A script that hangs can be killed"), evidence);
+            findings.add(Severity::Ok, DoctorText::tr("A hung script can be killed"), evidence);
             return;
         }
         Finding& finding = findings.add(limit <= 0 ? Severity::Warning : Severity::Info,
-            limit <= 0 ? DoctorText::tr("A script that hangs cannot be killed")
-                       : DoctorText::tr("A script may hang for long before it can be killed"),
+            limit <= 0 ? DoctorText::tr("A hung script cannot be killed")
+                       : DoctorText::tr("A script can hang for a long time before it can be killed"),
             evidence);
-        finding.why
-            = DoctorText::tr("Until the limit is over, the server answers nobody, and SCRIPT KILL is not heard: "
-                             "locks expire meanwhile.");
-        finding.mend = DoctorText::tr("Set the usual limit of five seconds, or less.");
+        finding.why = DoctorText::tr("Until the limit is reached, the server responds to no client and ignores SCRIPT "
+                                     "KILL. Locks expire in the meantime.");
+        finding.mend = DoctorText::tr("Set the limit to the default of five seconds or less.");
         finding.commands = { QStringLiteral("CONFIG SET %1 5000").arg(parameter) };
     }
 

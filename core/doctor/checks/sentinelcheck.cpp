@@ -35,8 +35,8 @@ public:
             findings.add(
                 Severity::Ok, DoctorText::tr("The Sentinels can agree on a failover"), good.join(QStringLiteral("; ")));
         else if (refusing)
-            findings.addUnreadable(DoctorText::tr("Whether the Sentinels can agree on a failover"),
-                { "SENTINEL", "CKQUORUM" }, refusing->words.error());
+            findings.addUnreadable(
+                DoctorText::tr("Sentinel quorum"), { "SENTINEL", "CKQUORUM" }, refusing->words.error());
     }
 
 private:
@@ -46,34 +46,32 @@ private:
             good.isEmpty() ? DoctorText::tr("The Sentinels cannot agree on a failover")
                            : DoctorText::tr("Some Sentinels cannot reach the others"),
             (bad + good).join(QStringLiteral("; ")));
-        finding.why = DoctorText::tr(
-            "If the master dies now, no replica takes over: no lock can be taken or released until somebody steps in.");
-        finding.mend = DoctorText::tr(
-            "Bring the missing Sentinels back: more than half of all that were ever known must be reachable, and as "
-            "many as the quorum says. Those that are gone for good have to be forgotten (on each Sentinel, one after "
-            "the other).");
+        finding.why = DoctorText::tr("If the master fails now, no replica is promoted. No lock can be acquired or "
+                                     "released until an operator intervenes.");
+        finding.mend = DoctorText::tr("Restore the missing Sentinels. The reachable Sentinels must form a majority of "
+                                      "all known Sentinels and meet the configured quorum. Remove decommissioned "
+                                      "Sentinels by resetting each remaining Sentinel in turn.");
         finding.commands = { QStringLiteral("SENTINEL SENTINELS NAME"), QStringLiteral("SENTINEL RESET NAME") };
     }
     /// https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/#tilt-mode
     static void tilted(const SentinelAnswer& sentinel, FindingList& findings)
     {
-        Finding& finding = findings.add(Severity::Warning, DoctorText::tr("A Sentinel holds still (TILT mode)"),
+        Finding& finding = findings.add(Severity::Warning, DoctorText::tr("A Sentinel is in TILT mode"),
             DoctorText::tr("%1: %2").arg(sentinel.name, QStringLiteral("sentinel_tilt:1")));
         finding.why
-            = DoctorText::tr("It neither starts a failover nor confirms that the master is down. If that dies now, "
-                             "its replica may take over half a minute late, and until then no lock can be "
-                             "taken.");
-        finding.mend = DoctorText::tr("It goes on by itself after 30 calm seconds. The clock of its machine jumped, or "
-                                      "it stood still for two seconds: where this comes back, look for the reason.");
+            = DoctorText::tr("This Sentinel does not start failovers or confirm that the master is down. If the master "
+                             "fails now, failover can be delayed by 30 seconds, during which no lock can be acquired.");
+        finding.mend = DoctorText::tr("The Sentinel recovers automatically after 30 seconds. Its clock jumped, or it "
+                                      "stalled for two seconds. Investigate if this happens again.");
         finding.commands = { QStringLiteral("INFO sentinel") };
     }
     static void away(const SentinelAnswer& sentinel, FindingList& findings)
     {
-        Finding& finding = findings.add(Severity::Warning, DoctorText::tr("A Sentinel of the URI cannot be reached"),
+        Finding& finding = findings.add(Severity::Warning, DoctorText::tr("A Sentinel in the URI is unreachable"),
             DoctorText::tr("%1: %2").arg(sentinel.name, refusalText(sentinel.words.error())));
-        finding.why = DoctorText::tr("Clients that are told the same addresses find the master through the others "
-                                     "only, and a failover has one vote less.");
-        finding.mend = DoctorText::tr("Bring it back, or correct the address.");
+        finding.why = DoctorText::tr(
+            "Clients with the same addresses must rely on the other Sentinels, and a failover has one fewer vote.");
+        finding.mend = DoctorText::tr("Restore the Sentinel, or correct the address.");
     }
 };
 

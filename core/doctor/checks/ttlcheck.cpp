@@ -13,8 +13,8 @@ constexpr qsizetype mostPatterns = 5;
 QString sampleText(const DiscoveryReport& sample)
 {
     const Completeness& whole = sample.server.completeness;
-    const QString text = whole.complete ? DoctorText::tr("%1 keys, all of them looked at")
-                                        : DoctorText::tr("a sample: %1 of about %2 keys, %3 of them read");
+    const QString text = whole.complete ? DoctorText::tr("%1 keys, all scanned")
+                                        : DoctorText::tr("a sample of %1 out of about %2 keys, %3 of them read");
     return whole.complete ? text.arg(whole.keysScanned)
                           : text.arg(whole.keysScanned).arg(whole.keysExpected).arg(sample.keysRead);
 }
@@ -50,9 +50,9 @@ public:
                 patterns.append(QStringLiteral("%1 (%2)").arg(displayText(proposal.match, 60)).arg(proposal.noTtl));
         }
         if (locks == 0)
-            findings.add(Severity::Info, DoctorText::tr("No locks were seen"), sampleText(sample));
+            findings.add(Severity::Info, DoctorText::tr("No locks were found"), sampleText(sample));
         else if (endless == 0)
-            findings.add(Severity::Ok, DoctorText::tr("All locks that were seen have a TTL"),
+            findings.add(Severity::Ok, DoctorText::tr("All locks found have a TTL"),
                 DoctorText::tr("%1 locks in %2").arg(locks).arg(sampleText(sample)));
         else
             tell(endless, locks, patterns, sample, findings);
@@ -67,10 +67,9 @@ private:
                 .arg(endless)
                 .arg(locks)
                 .arg(patterns.join(QStringLiteral(", ")), sampleText(sample)));
-        finding.why = DoctorText::tr("If its holder dies, such a lock stays for ever, and everybody waits for it.");
-        finding.mend
-            = DoctorText::tr("Let the library set a TTL when it takes the lock. A lock that is stuck now can be "
-                             "given one in Lockscope: force-release, act add-ttl.");
+        finding.why = DoctorText::tr("If the holder crashes, such a lock is never released and blocks all waiters.");
+        finding.mend = DoctorText::tr("Configure the library to set a TTL when it acquires the lock. To add a TTL to a "
+                                      "stuck lock, use force-release with the add-ttl action.");
         finding.commands = { QStringLiteral("SET KEY TOKEN NX PX 30000") };
     }
 };

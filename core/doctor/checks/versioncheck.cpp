@@ -26,19 +26,20 @@ public:
     {
         const Result<KeptReply>& info = node.answer(infoCommand());
         if (!info) {
-            findings.addUnreadable(DoctorText::tr("Known security faults"), infoCommand(), info.error());
+            findings.addUnreadable(DoctorText::tr("Known vulnerabilities"), infoCommand(), info.error());
             return;
         }
         const ServerFacts& server = node.facts();
         const std::optional<ServerVersion> version = parseServerVersion(server.version);
         const QString shown = serverText(QByteArray(server.flavour + ' ' + server.version));
         if (!version || (server.flavour != "redis" && server.flavour != "valkey")) {
-            Finding& finding = findings.add(Severity::Unknown, DoctorText::tr("Known security faults"),
-                DoctorText::tr("%1: Lockscope has no list of faults for it").arg(shown));
-            finding.mend = DoctorText::tr("Look at the advisories of whoever makes it.");
+            Finding& finding = findings.add(Severity::Unknown, DoctorText::tr("Known vulnerabilities"),
+                DoctorText::tr("%1: Lockscope has no vulnerability list for this server").arg(shown));
+            finding.mend = DoctorText::tr("Check the vendor's security advisories.");
             return;
         }
-        judgeFaults(node, DoctorText::tr("%1 (list of %2)").arg(shown, QLatin1StringView(knownVulnerabilities().asOf)),
+        judgeFaults(node,
+            DoctorText::tr("%1 (list dated %2)").arg(shown, QLatin1StringView(knownVulnerabilities().asOf)),
             vulnerabilitiesOf(server.flavour, *version), findings);
     }
 
@@ -66,21 +67,21 @@ private:
         }
         const QString left = open.isEmpty()
             ? QString()
-            : DoctorText::tr("nothing tells whether this branch mends %1").arg(open.join(QStringLiteral(", ")));
+            : DoctorText::tr("it is unknown whether this branch fixes %1").arg(open.join(QStringLiteral(", ")));
         if (!known.isEmpty())
             tell(shown, known, left, findings);
         else if (!open.isEmpty())
             leaveOpen(shown, left, findings);
         else
-            findings.add(Severity::Ok, DoctorText::tr("No known security fault concerns this version"), shown);
+            findings.add(Severity::Ok, DoctorText::tr("No known vulnerability affects this version"), shown);
     }
     static void leaveOpen(const QString& server, const QString& left, FindingList& findings)
     {
         Finding& finding = findings.add(
-            Severity::Unknown, DoctorText::tr("Known security faults"), server + QStringLiteral(": ") + left);
-        finding.why = DoctorText::tr("What cannot be read is not known to be good.");
-        finding.mend = DoctorText::tr("Look for these names in the release notes of this branch, or in the change log "
-                                      "of the package.");
+            Severity::Unknown, DoctorText::tr("Known vulnerabilities"), server + QStringLiteral(": ") + left);
+        finding.why = DoctorText::tr("This setting could not be verified and may be unsafe.");
+        finding.mend
+            = DoctorText::tr("Search for these IDs in the release notes of this branch or the package changelog.");
     }
     static void tell(
         const QString& server, const QList<VulnerabilityMatch>& matches, const QString& left, FindingList& findings)
@@ -98,17 +99,17 @@ private:
             if (match.mended && (!target || *target < *match.mended))
                 target = match.mended;
         }
-        Finding& finding = findings.add(Severity::Warning, DoctorText::tr("This version has known security faults"),
+        Finding& finding = findings.add(Severity::Warning, DoctorText::tr("This version has known vulnerabilities"),
             DoctorText::tr("%1: %2").arg(server, faults.join(QStringLiteral(", ")))
                 + (left.isEmpty() ? QString() : QStringLiteral("; ") + left));
-        finding.why = DoctorText::tr("%1. Locks are released by scripts, so that EVAL cannot simply be forbidden.")
-                          .arg(effects.join(QStringLiteral("; ")));
+        finding.why
+            = DoctorText::tr("%1. Lock libraries release locks with scripts, so disabling EVAL is not a workaround.")
+                  .arg(effects.join(QStringLiteral("; ")));
         finding.mend = isHelpless
-            ? DoctorText::tr("No release of this branch has the fixes: change to a newer one. A distribution or a "
-                             "service may have mended them without changing the version: look into the change log of "
-                             "its package.")
-            : DoctorText::tr("Update to %1 or later of this branch. A distribution or a service may have mended them "
-                             "without changing the version: look into the change log of its package.")
+            ? DoctorText::tr("No release of this branch has the fixes. Upgrade to a newer branch. Your distribution or "
+                             "provider may have backported the fixes, so check the package changelog.")
+            : DoctorText::tr("Upgrade to %1 or a later release of this branch. Your distribution or provider may have "
+                             "backported the fixes, so check the package changelog.")
                   .arg(QString::fromLatin1(versionText(*target)));
         finding.source = QLatin1StringView(matches.last().vulnerability->source);
     }

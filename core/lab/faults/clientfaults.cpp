@@ -78,7 +78,7 @@ std::unique_ptr<Fault> makePauseClientFault()
     FaultFacts facts;
     facts.name = "pause-client";
     facts.summary = QT_TRANSLATE_NOOP(
-        "lockscope::Stress", "stops a client within its section, as a garbage collection does (for: twice the TTL)");
+        "lockscope::Stress", "pauses a client inside its critical section, like a GC pause (for: twice the TTL)");
     facts.usualLength = -1ms;
     facts.parameters = { { "clients", false } };
     return std::make_unique<PauseClientFault>(std::move(facts));
@@ -88,8 +88,7 @@ std::unique_ptr<Fault> makeCrashClientFault()
 {
     FaultFacts facts;
     facts.name = "crash-client";
-    facts.summary
-        = QT_TRANSLATE_NOOP("lockscope::Stress", "lets a client die at the moment when it gets a lock (for: 1s)");
+    facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "crashes a client just as it acquires a lock (for: 1s)");
     facts.usualLength = 1s;
     facts.parameters = { { "clients", false } };
     return std::make_unique<CrashClientFault>(std::move(facts));
@@ -100,8 +99,7 @@ std::unique_ptr<Fault> makeClockJumpFault()
     FaultFacts facts;
     facts.name = "clock-jump";
     facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "sets the clocks of all clients (simulated) by this much (by: back by twice the TTL; for: the rest of the "
-        "run)");
+        "shifts the simulated clocks of all clients (by: back by twice the TTL; for: the rest of the run)");
     facts.parameters = { { "by", true } };
     return std::make_unique<ClockJumpFault>(std::move(facts));
 }
@@ -110,7 +108,7 @@ std::unique_ptr<Fault> makeKillConnectionFault()
 {
     FaultFacts facts;
     facts.name = "kill-connection";
-    facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "ends a connection with commands under way");
+    facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "closes a connection while commands are in flight");
     facts.isInstant = true;
     return std::make_unique<KillConnectionFault>(std::move(facts));
 }

@@ -39,8 +39,7 @@ std::unique_ptr<Fault> makeFailoverFault()
     FaultFacts facts;
     facts.name = "failover";
     facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "lets a master's replica fall behind, kills the master, and promotes the replica (for: 50ms, how far it is "
-        "behind)");
+        "delays replication, kills the master and promotes the replica (for: replication lag, 50ms)");
     facts.needsSandbox = true;
     facts.needsProxy = true;
     facts.needsReplica = true;

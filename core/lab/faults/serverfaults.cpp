@@ -81,7 +81,7 @@ std::unique_ptr<Fault> makeServerPauseFault()
     FaultFacts facts;
     facts.name = "server-pause";
     facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "stops a server: how=stop (SIGSTOP), sleep (DEBUG SLEEP) or client (CLIENT PAUSE for writes) (for: 1s)");
+        "pauses a server: how=stop (SIGSTOP), sleep (DEBUG SLEEP) or client (CLIENT PAUSE for writes) (for: 1s)");
     facts.needsSandbox = true;
     facts.usualLength = 1s;
     facts.parameters = { { "node", false }, { "how", false, "stop sleep client" } };
@@ -93,7 +93,7 @@ std::unique_ptr<Fault> makeKillMasterFault()
     FaultFacts facts;
     facts.name = "kill-master";
     facts.summary
-        = QT_TRANSLATE_NOOP("lockscope::Stress", "kills a server by SIGKILL; it comes back without its data (for: 1s)");
+        = QT_TRANSLATE_NOOP("lockscope::Stress", "kills a server with SIGKILL; it restarts without its data (for: 1s)");
     facts.needsSandbox = true;
     facts.usualLength = 1s;
     facts.parameters = { { "node", false } };
@@ -104,7 +104,7 @@ std::unique_ptr<Fault> makeRestartEmptyFault()
 {
     FaultFacts facts;
     facts.name = "restart-empty";
-    facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "restarts a server at once, without its data");
+    facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "restarts a server immediately, without its data");
     facts.needsSandbox = true;
     facts.isInstant = true;
     facts.parameters = { { "node", false } };

@@ -81,10 +81,11 @@ std::unique_ptr<Strategy> makeFairStrategy()
 {
     StrategyFacts facts;
     facts.name = "fair";
-    facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "a queue in the server: first come, first served");
-    facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress", "the same as set-nx, and the order of the waiters");
+    facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "a server-side queue: first come, first served");
+    facts.promises
+        = QT_TRANSLATE_NOOP("lockscope::Stress", "the same as set-nx, and waiters acquire the lock in order");
     facts.doesNot = QT_TRANSLATE_NOOP(
-        "lockscope::Stress", "go fast: a waiter that died holds up the queue until it counts as gone");
+        "lockscope::Stress", "recover quickly: a crashed waiter blocks the queue until it times out");
     facts.wake = WakeStyle::Named;
     facts.mayRefuseFreeLock = true;
     facts.demonstration = "--clients 64 --keys 1 --hold 1";

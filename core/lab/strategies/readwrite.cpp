@@ -98,12 +98,11 @@ std::unique_ptr<Strategy> makeReadWriteStrategy()
 {
     StrategyFacts facts;
     facts.name = "read-write";
-    facts.summary
-        = QT_TRANSLATE_NOOP("lockscope::Stress", "many readers or one writer; every reader has a lease of its own");
+    facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "many readers or one writer; each reader has its own lease");
     facts.promises = QT_TRANSLATE_NOOP(
-        "lockscope::Stress", "that no writer works beside a reader or another writer, within their leases");
+        "lockscope::Stress", "that a writer never runs alongside a reader or another writer, within their leases");
     facts.doesNot
-        = QT_TRANSLATE_NOOP("lockscope::Stress", "save writers from waiting long: readers come in while others read");
+        = QT_TRANSLATE_NOOP("lockscope::Stress", "prevent writer starvation: new readers can enter while others read");
     facts.wake = WakeStyle::All;
     facts.mode = SectionMode::Read;
     facts.demonstration = "--clients 32 --keys 2 --hold 1..5 --readers 80";

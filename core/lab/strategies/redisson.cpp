@@ -69,11 +69,11 @@ std::unique_ptr<Strategy> makeRedissonStrategy()
     StrategyFacts facts;
     facts.name = "redisson";
     facts.summary = QT_TRANSLATE_NOOP(
-        "lockscope::Stress", "a hash as Redisson keeps it; a release wakes one waiter by a message");
-    facts.promises = QT_TRANSLATE_NOOP(
-        "lockscope::Stress", "the same as set-nx; a waiter gets the lock within two round trips instead of a poll");
+        "lockscope::Stress", "a hash in Redisson's format; a release wakes one waiter with a message");
+    facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress",
+        "the same as set-nx; a waiter gets the lock within two round trips instead of a polling interval");
     facts.doesNot = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "keep the order of the waiters; after a lost message they sleep until the lease of the holder ends");
+        "preserve the order of waiters; after a lost message, they sleep until the holder's lease expires");
     facts.wake = WakeStyle::One;
     facts.demonstration = "--clients 64 --keys 1 --hold 0";
     return std::make_unique<RedissonStrategy>(facts);

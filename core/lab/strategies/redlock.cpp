@@ -107,10 +107,11 @@ std::unique_ptr<Strategy> makeRedlockStrategy()
     facts.name = "redlock";
     facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "a majority of independent masters, one --uri each");
     facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "one holder at a time although a minority of the masters fails, while clocks and pauses stay within bounds");
+        "one holder at a time even if a minority of masters fails, as long as clock drift and pauses stay within "
+        "bounds");
     facts.doesNot = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "stop a client that was paused past its validity, nor hold when masters come back empty; it has no fencing "
-        "token");
+        "stop a client that was paused past the lock's validity time, or survive masters that restart empty; it has no "
+        "fencing token");
     facts.usesQuorum = true;
     facts.heedsLease = true;
     facts.mayRefuseFreeLock = true;

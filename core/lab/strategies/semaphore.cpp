@@ -79,10 +79,10 @@ std::unique_ptr<Strategy> makeSemaphoreStrategy()
 {
     StrategyFacts facts;
     facts.name = "semaphore";
-    facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "a number of permits, each with a lease of its own");
+    facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "a fixed number of permits, each with its own lease");
     facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress", "never more holders than permits, within their leases");
-    facts.doesNot = QT_TRANSLATE_NOOP(
-        "lockscope::Stress", "hold when the server's clock jumps: leases are kept in its wall time");
+    facts.doesNot
+        = QT_TRANSLATE_NOOP("lockscope::Stress", "survive a server clock jump: leases use the server's wall clock");
     facts.wake = WakeStyle::One;
     facts.mode = SectionMode::Permit;
     facts.demonstration = "--clients 32 --keys 2 --hold 1..5 --permits 3";

@@ -30,10 +30,10 @@ std::unique_ptr<Strategy> makeUnsafeExtendStrategy()
     StrategyFacts facts;
     facts.name = "unsafe-extend";
     facts.summary = QT_TRANSLATE_NOOP(
-        "lockscope::Stress", "renews by PEXPIRE without a look at the token, and once after the release");
-    facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress", "one holder at a time as long as no renewal comes late");
+        "lockscope::Stress", "renews with PEXPIRE without checking the token, and once more after the release");
+    facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress", "one holder at a time as long as no renewal is late");
     facts.doesNot = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "notice that the lock has another holder by now: it prolongs that one's lease and goes on working");
+        "detect that the lock has a new holder: the old holder extends the new holder's lease and keeps working");
     facts.isSafe = false;
     facts.alwaysRenews = true;
     facts.renewsAfterRelease = true;

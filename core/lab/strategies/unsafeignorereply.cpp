@@ -28,9 +28,9 @@ std::unique_ptr<Strategy> makeUnsafeIgnoreReplyStrategy()
 {
     StrategyFacts facts;
     facts.name = "unsafe-ignore-reply";
-    facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "takes SETNX's lack of an error for success");
+    facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "ignores the reply of SETNX and assumes success");
     facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress", "nothing");
-    facts.doesNot = QT_TRANSLATE_NOOP("lockscope::Stress", "lock at all: everybody walks in");
+    facts.doesNot = QT_TRANSLATE_NOOP("lockscope::Stress", "provide mutual exclusion: every client enters");
     facts.isSafe = false;
     facts.demonstration = "--clients 8 --keys 2 --ttl 1000 --hold 1..5";
     return std::make_unique<UnsafeIgnoreReplyStrategy>(facts);

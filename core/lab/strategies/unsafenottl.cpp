@@ -24,8 +24,9 @@ std::unique_ptr<Strategy> makeUnsafeNoTtlStrategy()
     StrategyFacts facts;
     facts.name = "unsafe-no-ttl";
     facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "SET NX without a TTL");
-    facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress", "one holder at a time while the server keeps its data");
-    facts.doesNot = QT_TRANSLATE_NOOP("lockscope::Stress", "ever end when its holder dies: the lock stays for good");
+    facts.promises
+        = QT_TRANSLATE_NOOP("lockscope::Stress", "one holder at a time as long as the server keeps its data");
+    facts.doesNot = QT_TRANSLATE_NOOP("lockscope::Stress", "expire when its holder crashes: the lock remains forever");
     facts.isSafe = false;
     facts.takesNoLease = true;
     facts.demonstration = "--clients 8 --keys 2 --ttl 200 --hold 1..5 --retry 5..20 --fault crash-client:at=200ms";

@@ -31,10 +31,10 @@ std::unique_ptr<Strategy> makeUnsafeSetNxExpireStrategy()
     StrategyFacts facts;
     facts.name = "unsafe-setnx-expire";
     facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "SETNX, then EXPIRE as a second command");
-    facts.promises
-        = QT_TRANSLATE_NOOP("lockscope::Stress", "the same as set-nx as long as no client dies between the two");
+    facts.promises = QT_TRANSLATE_NOOP(
+        "lockscope::Stress", "the same as set-nx as long as no client crashes between the two commands");
     facts.doesNot = QT_TRANSLATE_NOOP(
-        "lockscope::Stress", "ever end when its holder dies before the second command: the lock stays for good");
+        "lockscope::Stress", "expire if its holder crashes before the second command: the lock remains forever");
     facts.isSafe = false;
     facts.demonstration
         = "--clients 8 --keys 2 --ttl 200 --hold 0 --retry 5..20 --fault crash-client:at=100ms,every=100ms";

@@ -10,8 +10,8 @@ std::unique_ptr<Strategy> makeUnsafeShortTtlStrategy()
     facts.name = "unsafe-short-ttl";
     facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "set-nx with a TTL shorter than the work, without renewal");
     facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress", "nothing beyond the lease");
-    facts.doesNot
-        = QT_TRANSLATE_NOOP("lockscope::Stress", "protect the end of the work: the next holder is in by then");
+    facts.doesNot = QT_TRANSLATE_NOOP("lockscope::Stress",
+        "protect the work after the lease expires: the next holder has entered the critical section by then");
     facts.isSafe = false;
     facts.ttlDivisor = 10;
     facts.demonstration = "--clients 8 --keys 2 --ttl 200 --hold 30..60 --retry 5..20";

@@ -59,15 +59,15 @@ QString certificateFaultText(CertificateFault fault)
 {
     switch (fault) {
     case CertificateFault::Authority:
-        return RedisText::tr("nobody that is trusted here has signed the certificate");
+        return RedisText::tr("the certificate is not signed by a trusted authority");
     case CertificateFault::Name:
-        return RedisText::tr("the certificate is for another host");
+        return RedisText::tr("the certificate was issued for a different host");
     case CertificateFault::Time:
-        return RedisText::tr("the certificate has expired, or is not valid yet");
+        return RedisText::tr("the certificate has expired or is not yet valid");
     case CertificateFault::Other:
         break;
     }
-    return RedisText::tr("the certificate is not accepted");
+    return RedisText::tr("the certificate was rejected");
 }
 
 QString describeCertificate(const QList<QSslError>& errors)
@@ -85,7 +85,7 @@ QString describeCertificate(const QList<QSslError>& errors)
     const CertificateFault fault = faultOf(first->error());
     const QString names = fault == CertificateFault::Name ? namesOf(first->certificate()) : QString();
     return certificateFaultText(fault) + QStringLiteral(" (")
-        + (names.isEmpty() ? words.join(QStringLiteral("; ")) : RedisText::tr("it is for %1").arg(names))
+        + (names.isEmpty() ? words.join(QStringLiteral("; ")) : RedisText::tr("valid for %1").arg(names))
         + QLatin1Char(')');
 }
 

@@ -94,9 +94,9 @@ void Connection::Private::linkReplied(ReplyView reply)
 {
     if (pending.empty()) {
         // What nobody asked for is said before the link is closed.
-        link.drop(reply.isError()
-                ? errorFromReply(reply.toByteArray(), link.endpoint())
-                : makeError(ErrorKind::Protocol, QStringLiteral("an answer to no question"), link.endpoint()));
+        link.drop(reply.isError() ? errorFromReply(reply.toByteArray(), link.endpoint())
+                                  : makeError(ErrorKind::Protocol, QStringLiteral("unexpected reply without a request"),
+                                      link.endpoint()));
         return;
     }
     Pending answered = std::move(pending.front());
@@ -272,7 +272,7 @@ void Connection::Private::checkPulse(SteadyTime now, SteadyTime::duration longes
               .look(now, link.lastReceived(), isAsking ? std::optional(pending.front().sentAt) : std::nullopt,
                   isAsking ? longestWait : LinkKeepalive::patience(link.options().commandTimeout));
     if (finding.need == LinkKeepalive::Need::GiveUp) {
-        link.drop(makeError(ErrorKind::Timeout, QStringLiteral("the server has fallen silent"), link.endpoint()));
+        link.drop(makeError(ErrorKind::Timeout, QStringLiteral("the server stopped responding"), link.endpoint()));
         return;
     }
     if (finding.next != SteadyTime::max())
@@ -296,7 +296,7 @@ void Connection::Private::sendAside(const Command& command)
 void Connection::Private::expire(Pending& command)
 {
     qCInfo(logRedis).noquote() << link.endpoint() << command.name << "was not answered in time";
-    command.handler(fail(endOf(command, ErrorKind::Timeout, QStringLiteral("no answer in time"))));
+    command.handler(fail(endOf(command, ErrorKind::Timeout, QStringLiteral("no reply within the timeout"))));
 }
 
 Connection::Connection(

@@ -65,7 +65,7 @@ public:
     static void* createDouble(const redisReadTask* task, double, char*, size_t) { return self(task)->refuseType(); }
     static void* createBool(const redisReadTask* task, int) { return self(task)->refuseType(); }
 #endif
-    void* refuseType() { return refuse(QStringLiteral("a RESP3 type although RESP2 is spoken")); }
+    void* refuseType() { return refuse(QStringLiteral("a RESP3 type on a RESP2 connection")); }
 
     const qsizetype stringLimit;
     const size_t replyLimit;
@@ -107,7 +107,7 @@ void* RespReader::Private::createString(const redisReadTask* task, char* bytes, 
     case REDIS_REPLY_STRING:
         // The reader skips these two without a look; a wrong length would silently shift everything behind it.
         if (bytes[size] != '\r' || bytes[size + 1] != '\n')
-            return self(task)->refuse(QStringLiteral("a string that is longer than its length says"));
+            return self(task)->refuse(QStringLiteral("a string longer than its declared length"));
         return self(task)->append(task, ReplyKind::Bulk, bytes, size);
     case REDIS_REPLY_STATUS:
         return self(task)->append(task, ReplyKind::Status, bytes, size);
@@ -208,7 +208,7 @@ void RespReader::Private::judgeTail()
     const auto lineEnd = std::string_view(tail, size_t(qMin(size, maxHeaderLine))).find("\r\n");
     if (lineEnd == std::string_view::npos) {
         if (size >= maxHeaderLine)
-            refusal = QStringLiteral("a line without an end");
+            refusal = QStringLiteral("an unterminated line");
     } else if (unfinishedType() == REDIS_REPLY_STRING) {
         qint64 length = 0;
         std::from_chars(tail, tail + lineEnd, length);
@@ -238,7 +238,7 @@ void RespReader::Private::drop(QByteArrayView bytes)
 {
     for (qsizetype i = std::max<qint64>(0, bytesToDrop - 2); i < bytes.size(); ++i) {
         if (bytes[i] != (bytesToDrop - i == 2 ? '\r' : '\n'))
-            refusal = QStringLiteral("a string that is longer than its length says");
+            refusal = QStringLiteral("a string longer than its declared length");
     }
     bytesToDrop -= bytes.size();
 }

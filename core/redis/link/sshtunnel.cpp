@@ -105,7 +105,7 @@ Result<qintptr> SshTunnel::start()
         return fail(destination.error());
     std::array<int, 2> ends { -1, -1 };
     if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0)
-        return fail(ErrorKind::Connect, QStringLiteral("no pair of sockets"), m_endpoint.text());
+        return fail(ErrorKind::Connect, QStringLiteral("cannot create a socket pair"), m_endpoint.text());
     m_process.setProcessEnvironment(environmentForChildren());
     m_process.setInputChannelMode(QProcess::ForwardedInputChannel);
     m_process.setProcessChannelMode(QProcess::ForwardedOutputChannel);
@@ -163,14 +163,13 @@ Error SshTunnel::verdict() const
 {
     if (m_missing)
         return makeError(ErrorKind::NotSupported,
-            RedisText::tr("ssh is not on this machine (Debian package: openssh-client)"), m_endpoint.text());
+            RedisText::tr("ssh is not installed (Debian package: openssh-client)"), m_endpoint.text());
     if (const std::optional<Error> error = errorOfSsh(m_words, m_carried, m_endpoint))
         return *error;
     if (m_process.state() == QProcess::NotRunning && m_process.exitStatus() == QProcess::CrashExit)
         return makeError(m_carried ? ErrorKind::ConnectionLost : ErrorKind::Connect,
-            RedisText::tr("ssh was ended by a signal"), m_endpoint.text());
-    return m_linkError.value_or(
-        makeError(ErrorKind::ConnectionLost, RedisText::tr("ssh has ended"), m_endpoint.text()));
+            RedisText::tr("ssh was terminated by a signal"), m_endpoint.text());
+    return m_linkError.value_or(makeError(ErrorKind::ConnectionLost, RedisText::tr("ssh exited"), m_endpoint.text()));
 }
 
 std::optional<Error> errorOfSsh(const QByteArray& words, bool carried, const Endpoint& endpoint)
@@ -184,7 +183,7 @@ std::optional<Error> errorOfSsh(const QByteArray& words, bool carried, const End
     // Why, only the far end knows.
     if (lines.last() == QLatin1StringView("stdio forwarding failed"))
         detail = RedisText::tr(
-            "the far end cannot reach the server, or does not allow it (AllowTcpForwarding, PermitOpen)");
+            "the SSH host cannot reach the server or does not allow forwarding (AllowTcpForwarding, PermitOpen)");
     if (!detail.startsWith(QLatin1StringView("ssh: ")))
         detail.prepend(QLatin1StringView("ssh: "));
     ErrorKind kind = carried ? ErrorKind::ConnectionLost : ErrorKind::Connect;

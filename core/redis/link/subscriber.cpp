@@ -262,7 +262,8 @@ void Subscriber::Private::checkLiveness()
                   awaitedPongs.empty() ? std::nullopt : std::optional(awaitedPongs.front().sentAt),
                   LinkKeepalive::patience(patience));
     if (finding.need == LinkKeepalive::Need::GiveUp) {
-        link.drop(makeError(ErrorKind::Timeout, QStringLiteral("the subscription has fallen silent"), link.endpoint()));
+        link.drop(
+            makeError(ErrorKind::Timeout, QStringLiteral("the subscription stopped responding"), link.endpoint()));
         return;
     }
     const auto wait = std::chrono::ceil<Milliseconds>(std::min(finding.next, now + std::chrono::seconds(1)) - now);

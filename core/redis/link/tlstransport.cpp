@@ -27,10 +27,11 @@ QSslKey readKey(const QByteArray& pem)
 QString keyFault(const QByteArray& pem)
 {
     if (pem.contains("ENCRYPTED"))
-        return QStringLiteral("this key needs a passphrase; Lockscope takes only keys without one");
+        return QStringLiteral("this key needs a passphrase, which Lockscope does not support");
     if (pem.contains("PRIVATE KEY-----"))
-        return QStringLiteral("this kind of key cannot be used; Lockscope takes RSA, EC and DSA keys, no Ed25519");
-    return QStringLiteral("no key in it that can be read");
+        return QStringLiteral(
+            "this kind of key cannot be used; Lockscope supports RSA, EC and DSA keys, but not Ed25519");
+    return QStringLiteral("no readable key in the file");
 }
 
 Result<QByteArray> readFile(const QString& path, const QString& endpoint)
@@ -119,7 +120,8 @@ Status TlsTransport::loadFiles()
             return fail(pem.error());
         const QList<QSslCertificate> authorities = QSslCertificate::fromData(*pem, QSsl::Pem);
         if (authorities.isEmpty())
-            return fail(ErrorKind::Tls, m_options.caCertificateFile + QStringLiteral(": no certificate in it"), node);
+            return fail(
+                ErrorKind::Tls, m_options.caCertificateFile + QStringLiteral(": no certificate in the file"), node);
         configuration.setCaCertificates(authorities);
     }
     if (!m_options.certificateFile.isEmpty()) {
@@ -128,7 +130,8 @@ Status TlsTransport::loadFiles()
             return fail(pem.error());
         const QList<QSslCertificate> chain = QSslCertificate::fromData(*pem, QSsl::Pem);
         if (chain.isEmpty())
-            return fail(ErrorKind::Tls, m_options.certificateFile + QStringLiteral(": no certificate in it"), node);
+            return fail(
+                ErrorKind::Tls, m_options.certificateFile + QStringLiteral(": no certificate in the file"), node);
         configuration.setLocalCertificateChain(chain);
     }
     if (!m_options.keyFile.isEmpty()) {

@@ -294,7 +294,7 @@ void ClusterTopology::readNodes(const Result<ReplyView>& reply)
     }
     m_failures = 0;
     if (!fresh.isKnown()) {
-        setError(makeError(ErrorKind::Loading, RedisText::tr("the cluster serves no slots yet"), m_asked.text()));
+        setError(makeError(ErrorKind::Loading, RedisText::tr("the cluster has no slots assigned yet"), m_asked.text()));
     } else {
         setError(std::nullopt);
         m_fruitless = fresh == map() ? m_fruitless + 1 : 0;

@@ -134,8 +134,8 @@ void SentinelTopology::handleRefusal()
         else
             return; // its answer is still to come
     }
-    const Error unknown = makeError(
-        ErrorKind::Server, RedisText::tr("Sentinel knows no master of the name %1").arg(m_spec.sentinelMaster));
+    const Error unknown
+        = makeError(ErrorKind::Server, RedisText::tr("Sentinel has no master named %1").arg(m_spec.sentinelMaster));
     const Error& worst = ignorant > 0 ? unknown : fault ? *fault : *refusal;
     if (!fault && !map().isKnown())
         Q_EMIT failed(worst);

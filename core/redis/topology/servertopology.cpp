@@ -29,11 +29,12 @@ Status checkGroup(const QList<ConnectionSpec>& specs)
     for (const ConnectionSpec& spec : specs) {
         if (spec.topology != Topology::Standalone)
             return fail(ErrorKind::NotSupported,
-                RedisText::tr("several URIs are independent masters: each must be a single server, not Sentinel, a "
+                RedisText::tr("multiple URIs form a Redlock quorum: each must be a standalone server, not Sentinel, a "
                               "cluster or the sandbox"));
         if (seen.contains(spec.endpoint()))
             return fail(ErrorKind::Usage,
-                RedisText::tr("%1 is given twice: each master of a quorum counts once").arg(spec.endpoint().text()));
+                RedisText::tr("%1 is specified twice: each master in a quorum counts only once")
+                    .arg(spec.endpoint().text()));
         seen += spec.endpoint();
     }
     return {};
@@ -45,7 +46,7 @@ Result<std::unique_ptr<ServerTopology>> ServerTopology::make(
     const QList<ConnectionSpec>& specs, std::shared_ptr<const CommandGate> gate, TopologyOptions options)
 {
     if (specs.isEmpty())
-        return fail(ErrorKind::Usage, RedisText::tr("a server to connect to is missing"));
+        return fail(ErrorKind::Usage, RedisText::tr("no server was specified"));
     const ConnectionSpec& first = specs.first();
     if (specs.size() == 1 && first.topology == Topology::Sentinel)
         return std::make_unique<SentinelTopology>(first, std::move(gate), std::move(options));

@@ -74,16 +74,18 @@ void ScanReplica::readMaster(const Result<ReplyView>& reply)
     }
     m_masterFacts = replicationFacts(reply->bytes());
     if (m_masterFacts.id.isEmpty() || m_masterFacts.offset < 0) {
-        tryNext(tr("the server does not tell how its replicas fare"));
+        tryNext(tr("the server does not report the status of its replicas"));
         return;
     }
-    QString why = tr("the master names no replica that is online");
+    QString why = tr("the master has no online replica");
     for (ReplicationFacts::Replica replica : std::as_const(m_masterFacts.replicas)) {
         replica.endpoint.via = m_master.spec().endpoint().via;
         if (replica.online && replica.lagSeconds <= m_limits.lagSeconds)
             m_candidates.append(replica);
         else if (replica.online)
-            why = tr("%1 has not answered its master for %2 s").arg(replica.endpoint.text()).arg(replica.lagSeconds);
+            why = tr("%1 has not responded to its master for %2 s")
+                      .arg(replica.endpoint.text())
+                      .arg(replica.lagSeconds);
     }
     // Who has served already goes on; of others the one that is least behind.
     const auto isOurs = [this](const ReplicationFacts::Replica& replica) {
@@ -153,9 +155,9 @@ void ScanReplica::askReplica()
 QString ScanReplica::faultOf(const ReplicationFacts& replica) const
 {
     if (replica.role != "slave" || replica.id != m_masterFacts.id)
-        return tr("%1 is no replica of this master").arg(name());
+        return tr("%1 is not a replica of this master").arg(name());
     if (!replica.isLinked)
-        return tr("%1 does not hear its master, or is being filled anew").arg(name());
+        return tr("%1 is disconnected from its master or resynchronizing").arg(name());
     return {};
 }
 
@@ -177,8 +179,8 @@ void ScanReplica::judgeReplica(const Result<ReplyView>& reply)
     else if (m_clock.now() < m_catchUpUntil)
         m_poll.start();
     else
-        tryNext(
-            tr("%1 is behind: in %2 it has not got what the master had").arg(name(), durationText(m_limits.patience)));
+        tryNext(tr("%1 is lagging: it did not catch up with the master within %2")
+                    .arg(name(), durationText(m_limits.patience)));
 }
 
 void ScanReplica::note(const ReplicationFacts& replica)
@@ -265,7 +267,7 @@ void ScanReplica::compareWith(const ReplicationFacts& master)
         if (const QString fault = faultOf(replica); !fault.isEmpty())
             reject(fault);
         else if (m_source.lagSeconds.value_or(0) > m_limits.lagSeconds)
-            reject(tr("%1 has not answered its master for %2 s").arg(name()).arg(*m_source.lagSeconds));
+            reject(tr("%1 has not responded to its master for %2 s").arg(name()).arg(*m_source.lagSeconds));
         else if (m_source != before)
             Q_EMIT changed();
     };

@@ -19,9 +19,9 @@ namespace lockscope {
 namespace {
 
 constexpr const char* othersLiveLong = QT_TRANSLATE_NOOP(
-    "lockscope::Doubts", "others with such names live for longer than locks do: they seem to hold identifiers");
+    "lockscope::Doubts", "similar keys live longer than locks usually do, so they probably store identifiers");
 constexpr const char* littleSpeaks
-    = QT_TRANSLATE_NOOP("lockscope::Doubts", "it has the form of such a lock, and other data has it, too");
+    = QT_TRANSLATE_NOOP("lockscope::Doubts", "it matches this lock format, but other data can look the same");
 
 constexpr size_t mostRegistries = 100'000; ///< more than any program has
 

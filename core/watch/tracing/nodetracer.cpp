@@ -154,7 +154,7 @@ void NodeTracer::tick()
         return beginRound();
     if (m_round->answeredAt && traceSpanSince(*m_round->answeredAt) > longestTraceStall) {
         stop(TraceStop::OutputBuffer,
-            tr("The MONITOR output of %1 arrives more than %2 late, so the server is buffering it.")
+            tr("MONITOR output from %1 is delayed by more than %2, so the server is buffering it.")
                 .arg(m_load.node, durationText(longestTraceStall)));
     } else if (!m_round->answeredAt && steadyNow() - m_round->sentAt > m_baseLatency + longestTraceStall) {
         stop(TraceStop::Latency, tr("%1 did not reply for %2.").arg(m_load.node, durationText(longestTraceStall)));
@@ -210,7 +210,7 @@ void NodeTracer::watchMemory()
         // A cache that runs at maxmemory has no headroom to lose; only --force traces it.
         if (free >= 0 && m_load.freeBytes > 2 * limit && free < limit) {
             stop(TraceStop::Memory,
-                tr("The free memory of %1 fell to %2.").arg(m_load.node, QLocale().formattedDataSize(free, 1)));
+                tr("Free memory on %1 dropped to %2.").arg(m_load.node, QLocale().formattedDataSize(free, 1)));
         }
     });
 }

@@ -123,7 +123,7 @@ void addTraceNotes(TraceReport& report, qint64 blockedClients, bool hasAnonymous
     }
     if (hasAnonymousClients) {
         report.notes += QCoreApplication::translate("lockscope::Trace",
-            "All clients of a Unix socket share one address, so only their tokens tell them apart.");
+            "All clients on a Unix socket share one address, so they can be distinguished only by their tokens.");
     }
     if (report.omittedLocks > 0) {
         report.notes += QCoreApplication::translate("lockscope::Trace",

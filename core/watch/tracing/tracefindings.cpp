@@ -87,8 +87,8 @@ QString incidentEvidence(const TraceFinding& finding, qint64 measureUs)
             : late + u' ' + TraceFindingText::tr("%1 acquired the lock in the meantime.").arg(victim);
     }
     case FindingKind::NonAtomicRelease:
-        return TraceFindingText::tr("%1 sent GET and, up to %3 later, DEL for %2. If the lock expires in between, the "
-                                    "DEL removes the next holder's lock.")
+        return TraceFindingText::tr("%1 sent GET and then DEL for %2, up to %3 apart. If the lock expires in between, "
+                                    "the DEL removes the next holder's lock.")
             .arg(client, key, tracedSpanText(measureUs));
     case FindingKind::NonAtomicAcquire:
         return TraceFindingText::tr("%1 acquired %2 without a TTL and set the TTL with a second command. If the client "
@@ -152,8 +152,8 @@ TraceFinding cycleFinding(const std::vector<TracedLockSummary>& locks, const Wai
     sentences += TraceFindingText::tr("The cycle has lasted for at least %1.").arg(tracedSpanText(cycle.stallUs));
     finding.certainty = cycle.link == WaitEdge::Link::Thread ? TraceCertainty::Observed : TraceCertainty::Probable;
     if (cycle.link == WaitEdge::Link::Address) {
-        sentences += TraceFindingText::tr("These addresses may serve several threads, so the cycle does not prove a "
-                                          "deadlock. Take a thread dump of the clients to find out.");
+        sentences += TraceFindingText::tr("These addresses may be shared by several threads, so the cycle does not "
+                                          "prove a deadlock. Take thread dumps of the clients to confirm it.");
         finding.cycle.clear();
     } else {
         finding.kind = FindingKind::Deadlock;

@@ -92,7 +92,8 @@ QStringList traceRisksOf(const TraceNodeLoad& load, Milliseconds duration)
                      .arg(load.node, QString::number(load.cpuPercent));
     } else if (load.commandsPerSecond >= mostTracedCommandsPerSecond
         || load.cpuPercent + addedCpu >= mostProjectedCpuPercent) {
-        risks += TraceSafetyText::tr("%1 receives %2 commands and %3 per second. MONITOR could saturate its CPU.")
+        risks += TraceSafetyText::tr(
+            "%1 receives %2 commands per second (%3 per second). MONITOR could saturate its CPU.")
                      .arg(load.node, QLocale().toString(load.commandsPerSecond),
                          QLocale().formattedDataSize(load.inputBytesPerSecond, 1));
     }

@@ -83,7 +83,8 @@ void CliAcquireTest::aTakenLockIsTheWholeStoryInALine()
     m_cli->ask({ "SET", "lock:a", "web-3:2231:1", "PX", "60000" });
     const CliResult result = run(QStringLiteral("acquire lock:a --conflict-exit 75 -- false"));
     QCOMPARE(result.status, 75);
-    QVERIFY2(result.err.contains("the lock is taken: lock:a, held by web-3:2231:1, for 59."), result.err.constData());
+    QVERIFY2(result.err.contains("the lock is already held: lock:a, held by web-3:2231:1, for another 59."),
+        result.err.constData());
     QCOMPARE(result.err.count('\n'), 1);
     m_cli->ask({ "DEL", "lock:a" });
     QCOMPARE(run(QStringLiteral("acquire lock:a --conflict-exit 75 -- false")).status, 1); // the command's own
@@ -165,14 +166,14 @@ void CliAcquireTest::anAbsentKeyIsSaidToBeAbsent()
 {
     const CliResult shown = run(QStringLiteral("show lock:nowhere"));
     QCOMPARE(shown.status, 1);
-    QVERIFY2(shown.err.startsWith("lockscope-cli: there is no such key: lock:nowhere ("), shown.err.constData());
+    QVERIFY2(shown.err.startsWith("lockscope-cli: no such key: lock:nowhere ("), shown.err.constData());
     const CliResult json = run(QStringLiteral("show lock:nowhere --json"));
     QCOMPARE(json.status, 1);
     QCOMPARE(json.error().value(QLatin1StringView("code")).toString(), QStringLiteral("no_such_key"));
     for (const char* command : { "extend lock:nowhere --token t --ttl 5000", "release lock:nowhere --token t" }) {
         const CliResult result = run(QLatin1StringView(command));
         QCOMPARE(result.status, 1);
-        QVERIFY2(result.err.contains("there is no such key any more"), result.err.constData());
+        QVERIFY2(result.err.contains("the key no longer exists"), result.err.constData());
     }
 }
 
@@ -197,7 +198,7 @@ void CliAcquireTest::oneDatabaseCanBeChosen()
     QCOMPARE(run(QStringLiteral("show lock:b --db 3")).status, 0);
     const CliResult several = run(QStringLiteral("show lock:b --db 0,3"));
     QCOMPARE(several.status, 2);
-    QVERIFY2(several.err.contains("--db needs one number"), several.err.constData());
+    QVERIFY2(several.err.contains("--db requires a single number"), several.err.constData());
     QCOMPARE(m_cli->ask({ "GET", "lock:a" }), QByteArray("of-zero"));
 }
 

@@ -141,7 +141,7 @@ void CliAlertsTest::rulesAreCheckedByLine()
     writeRules("[rule a]\nfilter = lock:*\nfor = soon\n");
     const CliResult faulty = run("alerts --check");
     QCOMPARE(faulty.status, 2);
-    QVERIFY2(faulty.err.contains("alerts.conf:3: 'soon': a time is"), faulty.err.constData());
+    QVERIFY2(faulty.err.contains("alerts.conf:3: 'soon': expected a duration"), faulty.err.constData());
     const auto recorder = record();
     const CliResult refused = CliFixture::finish(*recorder);
     QCOMPARE(refused.status, 2);
@@ -184,7 +184,7 @@ void CliAlertsTest::secondJudgeIsRefused()
     const CliResult second = m_cli->run({ QStringLiteral("record"), QStringLiteral("--alerts"), QStringLiteral("--out"),
         m_cli->path(QStringLiteral("other.lockrec")) });
     QVERIFY(second.status != 0);
-    QVERIFY2(second.err.contains("another program judges"), second.err.constData());
+    QVERIFY2(second.err.contains("another program is already evaluating"), second.err.constData());
     recorder->terminate();
     QCOMPARE(CliFixture::finish(*recorder).status, 130);
 }
@@ -208,7 +208,7 @@ void CliAlertsTest::damagedStateKeepsNobodyAway()
     QTRY_VERIFY_WITH_TIMEOUT(alerts().isEmpty() && run("alerts").status == 0, 20000);
     recorder->terminate();
     const CliResult result = CliFixture::finish(*recorder);
-    QVERIFY2(result.err.contains("is damaged, and kept as"), result.err.constData());
+    QVERIFY2(result.err.contains("is damaged and was saved as"), result.err.constData());
     QVERIFY(folder.exists(state + QStringLiteral(".damaged")));
 }
 

@@ -28,7 +28,7 @@ void CliAskTest::saysWhoListens()
     m_cli->ask({ "SET", "lock:a", "theirs", "PX", "600000" });
     const CliResult result = m_cli->run({ QStringLiteral("ask"), QStringLiteral("lock:a") });
     QVERIFY2(result.status == 0, result.err.constData());
-    QVERIFY2(result.out.contains("Nobody has subscribed to lockscope:please-release:lock:a"), result.out.constData());
+    QVERIFY2(result.out.contains("No client is subscribed to lockscope:please-release:lock:a"), result.out.constData());
 }
 
 void CliAskTest::theListenerGetsTheMessage()

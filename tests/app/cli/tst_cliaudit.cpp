@@ -174,7 +174,7 @@ void CliAuditTest::anExportTellsWhenItIsEmpty()
     const QString file = m_cli->path(QStringLiteral("empty.csv"));
     const CliResult result = run(QStringLiteral("audit --user nobody-at-all --export ") + file);
     QCOMPARE(result.status, 0);
-    QVERIFY2(result.err.contains("no entry fits"), result.err.constData());
+    QVERIFY2(result.err.contains("no entries match"), result.err.constData());
 }
 
 void CliAuditTest::wrongOptionsAreUsage_data()

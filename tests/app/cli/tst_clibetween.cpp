@@ -60,7 +60,7 @@ void CliBetweenTest::aLockThatCouldNotBeGivenBackIsNotTaken()
     m_proxy->closeAt("EVAL");
     const CliResult refused = run(QStringLiteral("acquire lock:b -- true"));
     QCOMPARE(refused.status, 3);
-    QVERIFY2(refused.err.contains("so it was not taken"), refused.err.constData());
+    QVERIFY2(refused.err.contains("the lock was not acquired"), refused.err.constData());
     QCOMPARE(m_cli->ask({ "EXISTS", "lock:b" }), QByteArray("0"));
     QVERIFY(m_proxy->seen("EVALSHA") + m_proxy->seen("EVAL") <= 4);
 }
@@ -79,7 +79,7 @@ void CliBetweenTest::aReleaseThatCannotBeSentIsLeftToTheTtl()
     process->write("go on\n");
     const CliResult result = CliFixture::finish(*process);
     QCOMPARE(result.status, 7);
-    QVERIFY2(result.err.contains("left to its TTL"), result.err.constData());
+    QVERIFY2(result.err.contains("was not released and expires"), result.err.constData());
     const QByteArray sent = QByteArray::number(scripts() - before);
     QVERIFY2(sent.toInt() <= 4, sent.constData());
 }
@@ -92,7 +92,7 @@ void CliBetweenTest::aSubscriptionThatIsCutIsGivenUp()
     QByteArray err;
     const auto isTold = [&] { return (err += watch->readAllStandardError()).contains("polling"); };
     QTRY_VERIFY2_WITH_TIMEOUT(isTold(), err.constData(), 20'000);
-    QVERIFY2(err.contains("closed at PSUBSCRIBE"), err.constData());
+    QVERIFY2(err.contains("PSUBSCRIBE is not available: the connection is closed"), err.constData());
     QVERIFY(!err.contains("sends no keyspace events"));
     const int seen = m_proxy->seen("PSUBSCRIBE") + m_proxy->seen("SUBSCRIBE");
     QVERIFY(seen <= 6);
@@ -109,7 +109,7 @@ void CliBetweenTest::withoutScanTheWatchSaysThatItSeesNothing()
     m_proxy->refuse("SCAN", "ERR unsupported command 'SCAN'");
     const CliResult watch = run(QStringLiteral("watch --duration 2"));
     QVERIFY(watch.status != 0);
-    QVERIFY2(watch.err.count("SCAN is not to be had here") == 1, watch.err.constData());
+    QVERIFY2(watch.err.count("SCAN is not available on this server") == 1, watch.err.constData());
     QVERIFY2(watch.err.contains("show KEY"), watch.err.constData());
     QCOMPARE(m_proxy->seen("SCAN"), 1);
     const CliResult list = run(QStringLiteral("list --json"));
@@ -186,7 +186,8 @@ void CliBetweenTest::aCommandThatIsNeededIsNamed()
     const CliResult refused = run(act);
     QVERIFY(refused.status != 0);
     const QByteArray told = refused.out + refused.err;
-    QVERIFY2(told.contains(QByteArray("closed at " + commands.last())), told.constData());
+    QVERIFY2(
+        told.contains(QByteArray(commands.last() + " is not available: the connection is closed")), told.constData());
     QCOMPARE(m_cli->ask({ "EXISTS", "lock:a" }), QByteArray("1"));
 }
 
@@ -228,7 +229,7 @@ void CliBetweenTest::aLockOnAnotherServerIsNotCalledFree()
     m_proxy = std::make_unique<CommandProxy>(QStringList { (*empty)->socketPath(), m_cli->server().socketPath() });
     const CliResult show = run(QStringLiteral("show lock:a"));
     QVERIFY2(show.err.contains("different servers"), show.err.constData());
-    QVERIFY(!show.err.contains("nobody holds it"));
+    QVERIFY(!show.err.contains("not held"));
 }
 
 QTEST_GUILESS_MAIN(CliBetweenTest)

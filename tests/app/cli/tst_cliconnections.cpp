@@ -122,20 +122,20 @@ void CliConnectionsTest::aPasswordInTheSecretServiceIsExplained()
     const QStringList list { QStringLiteral("list"), QStringLiteral("--connection"), QStringLiteral("kept") };
     const CliResult refused = fixture.cli.run(list);
     QCOMPARE(refused.status, 3);
-    for (const char* words : { "of kept is kept in the desktop's secret service", "secret-tool", "--password-file" })
+    for (const char* words : { "for kept is stored in the desktop keychain", "secret-tool", "--password-file" })
         QVERIFY2(refused.err.contains(words), refused.err.constData());
     const CliResult json = fixture.cli.run(list + QStringList { QStringLiteral("--json") });
     QCOMPARE(json.error().value(QLatin1StringView("code")).toString(), QStringLiteral("authentication"));
-    QVERIFY2(json.error().value(QLatin1StringView("message")).toString().contains(QStringLiteral("secret service")),
+    QVERIFY2(json.error().value(QLatin1StringView("message")).toString().contains(QStringLiteral("keychain")),
         json.err.constData());
     // Where the password comes from elsewhere there is nothing to explain.
     fixture.cli.setEnvironment(QStringLiteral("REDISCLI_AUTH"), QStringLiteral("s3cret-cli-9"));
     const CliResult good = fixture.cli.run(list);
-    QVERIFY2(good.status == 0 && !good.err.contains("secret service"), good.err.constData());
+    QVERIFY2(good.status == 0 && !good.err.contains("keychain"), good.err.constData());
     fixture.cli.clearEnvironment(QStringLiteral("REDISCLI_AUTH"));
     connection.passwordSource = PasswordSource::Ask;
     fixture.put(connection);
-    QVERIFY(!fixture.cli.run(list).err.contains("secret service"));
+    QVERIFY(!fixture.cli.run(list).err.contains("keychain"));
 }
 
 void CliConnectionsTest::productionStaysReadOnly()

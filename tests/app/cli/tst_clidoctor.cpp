@@ -127,7 +127,7 @@ void CliDoctorTest::quietTellsOnlyWhatMatters()
     for (const QByteArray& line : lines)
         QVERIFY2(line.startsWith("warning: ") || line.startsWith("unknown: ") || line.startsWith("serious: "),
             line.constData());
-    QVERIFY2(result.out.contains("A restart forgets locks"), result.out.constData());
+    QVERIFY2(result.out.contains("A restart loses locks"), result.out.constData());
 }
 
 void CliDoctorTest::whatIsNotPermittedIsSaid()
@@ -142,7 +142,7 @@ void CliDoctorTest::whatIsNotPermittedIsSaid()
     QCOMPARE(text.status, 0);
     QVERIFY2(text.out.contains("\nCOULD NOT BE CHECKED\n"), text.out.constData());
     QVERIFY2(text.out.contains("CONFIG GET notify-keyspace-events: NOPERM"), text.out.constData());
-    QVERIFY2(text.out.contains("WHAT IS NOT ALLOWED HERE"), text.out.constData());
+    QVERIFY2(text.out.contains("MISSING PERMISSIONS AND THEIR EFFECTS"), text.out.constData());
     const QJsonObject notifications = findingOf(json.json(), "notifications");
     QCOMPARE(textOf(notifications, "severity"), QStringLiteral("unknown"));
 }
@@ -163,7 +163,7 @@ void CliDoctorTest::severalMastersAreOneReport()
     QCOMPARE(persistence.value(QLatin1StringView("nodes")).toArray().size(), 3);
     QCOMPARE(result.json().value(QLatin1StringView("capabilities")).toArray().size(), 3);
     const CliResult text = run(QStringLiteral("doctor --uri sandbox:?masters=3"));
-    QVERIFY2(text.out.contains("A restart forgets locks  [all 3 servers]\n"), text.out.constData());
+    QVERIFY2(text.out.contains("A restart loses locks  [all 3 servers]\n"), text.out.constData());
 }
 
 void CliDoctorTest::noConnectionIsStatusThree()

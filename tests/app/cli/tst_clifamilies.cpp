@@ -115,12 +115,12 @@ void CliFamiliesTest::previewsWhatMatches()
         = m_cli->run({ QStringLiteral("families"), QStringLiteral("--preview"), QStringLiteral("--check"), file });
     QCOMPARE(text.status, 0);
     QVERIFY2(text.out.contains("bill:1"), text.out.constData());
-    QVERIFY2(text.out.contains("the token does not look as it was declared"), text.out.constData());
+    QVERIFY2(text.out.contains("the token does not match the declared format"), text.out.constData());
     m_cli->ask({ "FLUSHALL" });
     m_cli->ask({ "SET", "other", "x" });
     const CliResult none
         = m_cli->run({ QStringLiteral("families"), QStringLiteral("--preview"), QStringLiteral("--check"), file });
-    QVERIFY2(none.err.contains("no key of this server has a name like bill:"), none.err.constData());
+    QVERIFY2(none.err.contains("no key on this server matches bill:"), none.err.constData());
 }
 
 void CliFamiliesTest::listShowAndReleaseKnowThem()
@@ -194,7 +194,7 @@ void CliFamiliesTest::watchTakesUpChanges()
     QVERIFY2(out.contains("\"event\":\"found\",\"key\":\"bill:1\""), out.constData());
     process->terminate();
     const CliResult result = CliFixture::finish(*process);
-    QVERIFY2(result.err.contains("was read again: 1 families declared"), result.err.constData());
+    QVERIFY2(result.err.contains("was reloaded: 1 families declared"), result.err.constData());
 }
 
 QTEST_GUILESS_MAIN(CliFamiliesTest)

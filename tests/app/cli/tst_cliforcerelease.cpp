@@ -95,9 +95,8 @@ QStringList CliForceReleaseTest::auditRows() const
         database.setDatabaseName(m_cli->auditFile());
         database.open();
         QSqlQuery query(database);
-        query.exec(QStringLiteral(
-            "SELECT kind || '|' || CAST(key AS TEXT) || '|' || token_fingerprint || '|' || reason || '|' || outcome "
-            "FROM entries ORDER BY id"));
+        query.exec(QStringLiteral("SELECT kind || '|' || CAST(key AS TEXT) || '|' || token_fingerprint || '|' || "
+                                  "reason || '|' || outcome FROM entries ORDER BY id"));
         while (query.next())
             rows << query.value(0).toString();
     }
@@ -511,7 +510,7 @@ void CliForceReleaseTest::aResultIsALineAndNamesTheWayBack()
     QVERIFY2(whole.out.contains(" EVAL \"$(cat <<'LUA'\n"), whole.out.constData());
     QVERIFY(!whole.out.contains("\\x0a"));
     const CliResult result = m_cli->run(command + QStringList { QStringLiteral("--yes") });
-    QVERIFY2(result.out.startsWith("lock:line: released (lockscope-cli restore "), result.out.constData());
+    QVERIFY2(result.out.startsWith("lock:line: released (to undo: lockscope-cli restore "), result.out.constData());
     QCOMPARE(result.out.count('\n'), 1);
     QCOMPARE(result.err.count('\n'), 1);
 }

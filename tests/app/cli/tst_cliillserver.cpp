@@ -121,7 +121,7 @@ void CliIllServerTest::aFailingSaveNamesTheWayOut()
     QVERIFY2(QByteArray(refused.out + refused.err).contains("CONFIG SET stop-writes-on-bgsave-error no"),
         refused.out.constData());
     QVERIFY(run(uri, QStringLiteral("doctor")).out.contains("CONFIG SET stop-writes-on-bgsave-error no"));
-    QVERIFY(run(uri, QStringLiteral("list")).err.contains("saving its data fails"));
+    QVERIFY(run(uri, QStringLiteral("list")).err.contains("cannot save its snapshot"));
     (void)ask(*server, { "CONFIG", "SET", "save", "" }); // else it would not end
 }
 
@@ -183,20 +183,20 @@ void CliIllServerTest::aReplicaWithoutDataKnowsNothingOfALock()
     QCOMPARE(ask(*master, { "SET", "lock:a", "t", "PX", "600000" }).text, QByteArray("OK"));
     const CliResult show = run(uriOf(*replica), QStringLiteral("show lock:a"));
     QCOMPARE(show.status, 3);
-    QVERIFY2(!show.err.contains("nobody holds it"), show.err.constData());
+    QVERIFY2(!show.err.contains("not held"), show.err.constData());
     QVERIFY2(show.err.contains(placeOf(*master)), show.err.constData());
     const CliResult taken = run(uriOf(*replica), QStringLiteral("acquire lock:a"));
     QCOMPARE(taken.status, 3);
-    QVERIFY2(taken.err.contains("has not got its data yet"), taken.err.constData());
+    QVERIFY2(taken.err.contains("has not synchronized yet"), taken.err.constData());
     QVERIFY2(taken.err.contains(placeOf(*master)), taken.err.constData());
     const CliResult ended
         = run(uriOf(*replica), QStringLiteral("force-release --match lock:* --reason stuck --yes --dry-run"));
     QCOMPARE(ended.status, 3);
-    QVERIFY2(ended.err.contains("has not got its data yet"), ended.err.constData());
+    QVERIFY2(ended.err.contains("has not synchronized yet"), ended.err.constData());
     bool isComplete = true;
     QCOMPARE(troublesAt(uriOf(*replica), &isComplete), QStringList { QStringLiteral("replica_without_data") });
     QVERIFY(!isComplete);
-    QVERIFY(run(uriOf(*replica), QStringLiteral("list")).err.contains("has not got its data yet"));
+    QVERIFY(run(uriOf(*replica), QStringLiteral("list")).err.contains("has not synchronized yet"));
 }
 
 void CliIllServerTest::aReplicaOfAReplicaNamesWhoTakesWrites()
@@ -253,7 +253,7 @@ void CliIllServerTest::whoMayNotAskInfoIsToldOfAReplicaAllTheSame()
     QVERIFY(!isComplete);
     const CliResult show = run(uri, QStringLiteral("show lock:a"));
     QCOMPARE(show.status, 3);
-    QVERIFY2(!show.err.contains("nobody holds it"), show.err.constData());
+    QVERIFY2(!show.err.contains("not held"), show.err.constData());
 }
 
 void CliIllServerTest::aDemotedMasterReleasesNothing()
@@ -292,7 +292,7 @@ void CliIllServerTest::aRestartWithoutDataReleasesNothing()
     QTRY_COMPARE_WITH_TIMEOUT(seen("forgotten"), 3, 20'000);
     QCOMPARE(seen("released"), 0);
     QByteArray err;
-    const auto isTold = [&] { return (err += watch->readAllStandardError()).contains("came back without locks"); };
+    const auto isTold = [&] { return (err += watch->readAllStandardError()).contains("restarted and lost locks"); };
     QTRY_VERIFY2_WITH_TIMEOUT(isTold(), err.constData(), 10'000);
     watch->terminate();
     (void)CliFixture::finish(*watch);
@@ -316,7 +316,7 @@ void CliIllServerTest::withoutScriptsTheCommandIsNamed()
     QVERIFY(server);
     const CliResult refused = run(uriOf(*server), QStringLiteral("acquire lock:a -- true"));
     QCOMPARE(refused.status, 3);
-    QVERIFY2(refused.err.contains("EVAL is not to be had here"), refused.err.constData());
+    QVERIFY2(refused.err.contains("EVAL is not available on this server"), refused.err.constData());
     QVERIFY2(!refused.err.contains("ACL"), refused.err.constData());
 }
 
@@ -379,7 +379,7 @@ void CliIllServerTest::aNodeWhoseNeighboursAreOutOfReachIsShownAlone()
     const CliResult listed = run(uriOf(node), QStringLiteral("list"));
     QCOMPARE(listed.status, 0);
     QVERIFY2(listed.out.contains(key), listed.err.constData());
-    QVERIFY2(listed.err.contains("only a part of its locks"), listed.err.constData());
+    QVERIFY2(listed.err.contains("only some of the locks"), listed.err.constData());
 }
 
 void CliIllServerTest::aClusterOfOneNodeIsWhole()
@@ -403,7 +403,7 @@ void CliIllServerTest::aToldAddressOutOfReachIsExplained()
     const QString place = QStringLiteral("127.0.0.1:%1").arg(server->port());
     const CliResult list = run(QStringLiteral("redis-cluster://") + place, QStringLiteral("list"));
     QCOMPARE(list.status, 3);
-    QVERIFY2(list.err.contains("127.0.0.9") && list.err.contains(QByteArray(place.toUtf8() + " named it")),
+    QVERIFY2(list.err.contains("127.0.0.9") && list.err.contains(QByteArray(place.toUtf8() + " announced the address")),
         list.err.constData());
 }
 
@@ -423,7 +423,7 @@ void CliIllServerTest::aSentinelLeadsToItsMaster()
     const CliResult numbered = run(QStringLiteral("redis://%1/2").arg(place), QStringLiteral("list"));
     QVERIFY2(numbered.status == 0 && numbered.err.contains("/2?master=mymaster"), numbered.err.constData());
     const CliResult alone = run(QStringLiteral("redis://%1?follow=no").arg(place), QStringLiteral("list"));
-    QVERIFY2(alone.status != 0 && alone.err.contains("this is a Sentinel"), alone.err.constData());
+    QVERIFY2(alone.status != 0 && alone.err.contains("this server is a Sentinel"), alone.err.constData());
 }
 
 void CliIllServerTest::aSentinelOfSeveralMastersNamesThem()

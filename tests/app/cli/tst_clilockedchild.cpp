@@ -279,7 +279,7 @@ void CliLockedChildTest::aStoppedServerEndsTheCommandBeforeTheLeaseIsOver()
     const CliResult result = CliFixture::finish(*process);
     QCOMPARE(result.status, 1);
     // Nobody could be asked who holds it.
-    QVERIFY2(result.err.contains("lease is over") && !result.err.contains("not held"), result.err.constData());
+    QVERIFY2(result.err.contains("lease has expired") && !result.err.contains("not held"), result.err.constData());
 }
 
 void CliLockedChildTest::aRestartedServerIsALostLock()

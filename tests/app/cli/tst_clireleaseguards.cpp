@@ -221,7 +221,7 @@ void CliReleaseGuardsTest::whatCannotComeBackWantsAYesOfItsOwn()
         QStringList { QStringLiteral("force-release"), QStringLiteral("lock:a"), QStringLiteral("--any-token") }
             + because,
         m_cli->environment());
-    QVERIFY(terminal.waitFor("End it all the same?"));
+    QVERIFY(terminal.waitFor("Release it anyway?"));
     terminal.type("no\n");
     QCOMPARE(CliFixture::finish(*process).status, 1);
     QCOMPARE(m_cli->ask({ "EXISTS", "lock:a" }), QByteArray("1"));

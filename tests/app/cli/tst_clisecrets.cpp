@@ -199,7 +199,7 @@ void CliSecretsTest::refusedForABlank()
     QVERIFY(process->waitForFinished(30000));
     QCOMPARE(process->exitCode(), 3);
     const QByteArray told = process->readAllStandardError();
-    QVERIFY2(told.contains(QByteArray("the password in " + file.toUtf8() + " begins or ends with a blank")),
+    QVERIFY2(told.contains(QByteArray("the password in " + file.toUtf8() + " begins or ends with a space")),
         told.constData());
     QVERIFY(!told.contains(secret));
 }

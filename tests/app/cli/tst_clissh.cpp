@@ -198,7 +198,7 @@ void CliSshTest::aClusterIsReachedNodeByNode()
         QVERIFY(m_ssh->hasLedTo(fixture.servers().server(i).port()));
     const CliResult elsewhere = m_cli->run({ QStringLiteral("show"), QString::fromLatin1(fixture.keyOn(1, "lock:")),
         QStringLiteral("--uri"), uri(first, "bastion"), QStringLiteral("--timeout"), QStringLiteral("30000") });
-    QVERIFY2(elsewhere.err.contains("there is no such key") && elsewhere.err.contains("redis-cluster://")
+    QVERIFY2(elsewhere.err.contains("no such key") && elsewhere.err.contains("redis-cluster://")
             && elsewhere.err.contains("?ssh=bastion"),
         elsewhere.err.constData());
     // Nothing goes past ssh: where it does not get in, nobody is reached.

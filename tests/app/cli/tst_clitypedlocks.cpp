@@ -159,7 +159,7 @@ void CliTypedLocksTest::tokensOfFiles()
     m_cli.ask({ "SET", "lock:a", uuid, "PX", "600000" });
     QCOMPARE(run(QStringList { QStringLiteral("release") } + given).status, 0);
     const CliResult told = run(QStringList { QStringLiteral("acquire") } + given);
-    QVERIFY2(told.err.contains("blank"), told.err.constData());
+    QVERIFY2(told.err.contains("a space"), told.err.constData());
 }
 
 void CliTypedLocksTest::aTokenThatFitsNobodyIsRefused()

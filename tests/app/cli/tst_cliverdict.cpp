@@ -141,7 +141,7 @@ void CliVerdictTest::aMarkedKeyIsWhatItIsSaidToBe()
     const QJsonObject lock = result.json().value(QLatin1StringView("locks")).toArray().first().toObject();
     QVERIFY(!lock.value(QLatin1StringView("doubt")).toString().isEmpty());
     const CliResult shown = run({ QStringLiteral("show"), QStringLiteral("batch") });
-    QVERIFY2(shown.out.contains("somebody has marked it so"), shown.out.constData());
+    QVERIFY2(shown.out.contains("marked manually"), shown.out.constData());
     mark("batch", "forget");
     mark("lock:old", "forget");
     QCOMPARE(keysOf(run(list)), QStringList { QStringLiteral("lock:old") });
@@ -192,7 +192,7 @@ void CliVerdictTest::whoFindsNothingIsToldWhereToLook()
     m_cli->ask({ "SET", "lock:a", "worker-3" });
     m_cli->ask({ "SELECT", "0" });
     const CliResult text = run({ QStringLiteral("list") });
-    QVERIFY2(text.err.contains("1 keys looked at"), text.err.constData());
+    QVERIFY2(text.err.contains("1 keys scanned"), text.err.constData());
     QVERIFY2(text.err.contains("other databases have keys: 3 (1 key)"), text.err.constData());
     const QJsonArray elsewhere = run(list).json().value(QLatin1StringView("dbs_with_keys")).toArray();
     QCOMPARE(elsewhere.size(), 1);

@@ -148,7 +148,7 @@ void CliWatchTest::theScreenHasTheChosenColumns()
         { QStringLiteral("watch"), QStringLiteral("--columns"), QStringLiteral("key,family"), QStringLiteral("--sort"),
             QStringLiteral("-ttl"), QStringLiteral("--filter"), QStringLiteral("holder:web-3") },
         m_cli->environment());
-    QVERIFY(terminal.waitForScreen(QStringLiteral("2 fit the filter, of 3 locks")));
+    QVERIFY(terminal.waitForScreen(QStringLiteral("2 matching, of 3 locks")));
     QVERIFY(terminal.waitForScreen(QStringLiteral("lock:one")));
     QCOMPARE(terminal.picture().line(3).simplified(), QStringLiteral("KEY FAMILY"));
     const QString screen = terminal.picture().text();
@@ -269,7 +269,7 @@ void CliWatchTest::eventsThatMayNotBeHeardAreNotOff()
     QTRY_VERIFY_WITH_TIMEOUT((said += process->readAllStandardError()).contains('\n'), 20000);
     process->terminate();
     said += CliFixture::finish(*process).err;
-    QVERIFY2(said.contains("may not subscribe"), said.constData());
+    QVERIFY2(said.contains("not permitted to subscribe"), said.constData());
     QVERIFY2(!said.contains("sends no keyspace events"), said.constData());
 }
 
@@ -284,14 +284,14 @@ void CliWatchTest::aRestartedServerIsNotSaidToBeSilent()
     fixture.server().kill();
     QByteArray said;
     QTRY_VERIFY_WITH_TIMEOUT(
-        (said += process->readAllStandardError()).contains("the server has not answered since"), 20000);
+        (said += process->readAllStandardError()).contains("the server has not replied since"), 20000);
     const Status restarted = fixture.server().restart();
     QVERIFY2(restarted, restarted ? "" : qPrintable(restarted.error().detail));
     QVERIFY(eventsUntil(*process, QString(), QStringLiteral("gap")).endsWith(QStringLiteral("gap")));
     process->terminate();
     // Its notifications are on, before and after: that none was heard in between was the lost connection.
     said += CliFixture::finish(*process).err;
-    QVERIFY2(said.contains("the server answers again"), said.constData());
+    QVERIFY2(said.contains("the server is responding again"), said.constData());
     QVERIFY2(!said.contains("keyspace events") && !said.contains("polling"), said.constData());
 }
 
@@ -305,10 +305,10 @@ void CliWatchTest::aServerThatFallsSilentIsTold()
         return QTest::qWaitFor([&] { return (notes += process->readAllStandardError()).contains(words); }, 20000);
     };
     m_cli->server().suspend();
-    const bool isTold = isSaid("the server has not answered since");
+    const bool isTold = isSaid("the server has not replied since");
     m_cli->server().resume();
     QVERIFY2(isTold, notes.constData());
-    QVERIFY2(isSaid("the server answers again"), notes.constData());
+    QVERIFY2(isSaid("the server is responding again"), notes.constData());
     process->terminate();
     QCOMPARE(CliFixture::finish(*process).status, 130);
 }

@@ -139,13 +139,13 @@ void CommandLineTest::aNumberBeyondItsLimitNamesIt_data()
     const auto row = [](const char* typed, const char* limit) {
         QTest::newRow(typed) << QString::fromLatin1(typed) << QByteArray(limit);
     };
-    row("watch --duration 1e12", "365 d 00 h at most");
-    row("watch --duration 400d", "365 d 00 h at most");
+    row("watch --duration 1e12", "up to 365 d 00 h");
+    row("watch --duration 400d", "up to 365 d 00 h");
     row("audit --limit 99999999999999", "1 to 2147483647");
-    row("force-release --match g --any-token --reason r --rate 1e18", "1000000 at most");
-    row("stress --rate 1e18", "1000000 at most");
-    row("stress --hold 1s..2d", "1 d 00 h at most");
-    row("stress --retry 5m", "1 m 00 s at most");
+    row("force-release --match g --any-token --reason r --rate 1e18", "up to 1000000");
+    row("stress --rate 1e18", "up to 1000000");
+    row("stress --hold 1s..2d", "up to 1 d 00 h");
+    row("stress --retry 5m", "up to 1 m 00 s");
     row("stress --duration 0", "duration: 1 ms to one day");
     row("stress --threads 1000000", "threads: up to 64");
     row("stress --connections 1000000", "connections: up to 10000");
@@ -283,8 +283,7 @@ void CommandLineTest::optionsReachTheirPlaces()
 {
     const auto parsed
         = parseCommandLine(QStringLiteral("list --uri redis://u:p@h:7000/3 --match a* --match b* --family plain "
-                                          "--timeout 700 --pace full --json --quiet "
-                                          "--enable-notifications")
+                                          "--timeout 700 --pace full --json --quiet --enable-notifications")
                                .split(QLatin1Char(' ')));
     VERIFY_RESULT(parsed);
     const Invocation& invocation = parsed->command->invocation();

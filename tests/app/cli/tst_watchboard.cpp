@@ -100,13 +100,13 @@ QString WatchBoardTest::onlyEntry()
 void WatchBoardTest::whatIsWrongStandsOnTop()
 {
     const auto board = open();
-    QVERIFY(board->terminal.waitForScreen(QStringLiteral("1 may be stuck (!) - 3 locks, complete")));
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("1 possibly stuck (!) - 3 locks, complete")));
     const TerminalPicture& picture = board->terminal.picture();
     QVERIFY2(picture.line(4).startsWith(QStringLiteral("stuck?       no TTL")), qPrintable(picture.text()));
     QVERIFY(picture.line(4).contains(QStringLiteral("lock:forever")));
     QVERIFY(picture.line(23).endsWith(QStringLiteral("q quit")));
     board->terminal.type("?");
-    QVERIFY(board->terminal.waitForScreen(QStringLiteral("end this lock")));
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("force-release this lock")));
     board->terminal.type("x");
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("lock:forever")));
     leave(*board);
@@ -132,7 +132,7 @@ void WatchBoardTest::itIsFilteredWhileOneTypes()
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("lock:orders:43")));
     board->terminal.type("/holder:web-3");
     QVERIFY(board->terminal.waitUntilGone(QStringLiteral("lock:orders:43")));
-    QVERIFY(board->terminal.waitForScreen(QStringLiteral("1 fit the filter, of 3 locks")));
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("1 matching, of 3 locks")));
     QVERIFY(board->terminal.picture().text().contains(QStringLiteral("lock:orders:42")));
     board->terminal.type("\r");
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("[holder:web-3] Esc all")));
@@ -164,7 +164,7 @@ void WatchBoardTest::itIsSortedGroupedAndNarrowed()
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("LOCKS    NO TTL  NAMES")));
     board->terminal.type("\x1bOB\r"); // below lock: the orders
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("[key==lock:orders:*]")));
-    QVERIFY(board->terminal.waitForScreen(QStringLiteral("2 fit the filter")));
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("2 matching, of")));
     leave(*board);
 }
 
@@ -188,7 +188,7 @@ void WatchBoardTest::itStandsStillWhenAsked()
     board->terminal.type(" ");
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("PAUSED")));
     m_cli->ask({ "SET", "lock:new", "t", "PX", "60000" });
-    QVERIFY(board->terminal.waitForScreen(QStringLiteral("PAUSED, 1 changes wait")));
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("PAUSED, 1 changes pending")));
     QVERIFY(!board->terminal.picture().text().contains(QStringLiteral("lock:new")));
     board->terminal.type(" ");
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("lock:new")));
@@ -200,11 +200,11 @@ void WatchBoardTest::oneLockAnswersTheFourQuestions()
     const auto board = open();
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("lock:forever")));
     board->terminal.type("\r");
-    for (const char* answer :
-        { "Who          host web-7, pid 99", "Held since", "Alive?", "Ends         never by itself", "Afterwards" })
+    for (const char* answer : { "Who          host web-7, pid 99", "Held since", "Alive?",
+             "Ends         never: the lock has no TTL", "Afterwards" })
         QVERIFY2(board->terminal.waitForScreen(QLatin1StringView(answer)), answer);
     m_cli->ask({ "DEL", "lock:forever" });
-    QVERIFY(board->terminal.waitForScreen(QStringLiteral("nobody holds it any more")));
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("the lock is no longer held")));
     leave(*board);
 }
 
@@ -216,7 +216,7 @@ void WatchBoardTest::tooFewMastersAreNoHolder()
         QStringLiteral("--uri"), third.uri(), QStringLiteral("--filter"), QStringLiteral("orders:42") });
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("minority 1/3")));
     board->terminal.type("\r");
-    QVERIFY(board->terminal.waitForScreen(QStringLiteral("only 1 of 3 masters say so")));
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("only 1 of 3 masters agree")));
     leave(*board);
 }
 
@@ -226,7 +226,7 @@ void WatchBoardTest::aKeyThatIsNotListedIsAskedOfTheServer()
     const auto board = open({ QStringLiteral("--match"), QStringLiteral("lock:*") });
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("lock:forever")));
     board->terminal.type("/odd");
-    QVERIFY(board->terminal.waitForScreen(QStringLiteral("Enter asks the server for the key 'odd'")));
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("Press Enter to look up the key 'odd'")));
     board->terminal.type("\r");
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("token somebody")));
     leave(*board);
@@ -237,7 +237,7 @@ void WatchBoardTest::aLockIsEndedAndPutBack()
     const auto board = open({ QStringLiteral("--filter"), QStringLiteral("orders:42") });
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("lock:orders:42")));
     board->terminal.type("r");
-    QVERIFY(board->terminal.waitForScreen(QStringLiteral("Why is it ended?")));
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("Reason for the release")));
     board->terminal.type("web-3 has died\r");
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("Type yes:")));
     QCOMPARE(m_cli->ask({ "EXISTS", "lock:orders:42" }), QByteArray("1"));
@@ -246,12 +246,12 @@ void WatchBoardTest::aLockIsEndedAndPutBack()
     QCOMPARE(m_cli->ask({ "EXISTS", "lock:orders:42" }), QByteArray("0"));
     QCOMPARE(onlyEntry(), QStringLiteral("web-3 has died"));
     board->terminal.type("u");
-    QVERIFY(board->terminal.waitForScreen(QStringLiteral("Put it back")));
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("Restore the lock")));
     board->terminal.type("yes\r");
-    QVERIFY(board->terminal.waitForScreen(QStringLiteral("put back;")));
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("restored;")));
     QCOMPARE(m_cli->ask({ "GET", "lock:orders:42" }), QByteArray("web-3:2231:1"));
     const QByteArray left = leave(*board);
-    QVERIFY2(left.contains("lock:orders:42: released (lockscope-cli restore 1 puts it back)"), left.constData());
+    QVERIFY2(left.contains("lock:orders:42: released (to undo: lockscope-cli restore 1)"), left.constData());
 }
 
 void WatchBoardTest::selectedHoldersAreReleased()
@@ -282,11 +282,11 @@ void WatchBoardTest::noOtherAnswerEndsIt()
     board->terminal.type("rreason\r");
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("Type yes:")));
     board->terminal.type("y\r");
-    QVERIFY(board->terminal.waitForScreen(QStringLiteral("Nothing was done: the answer was not yes.")));
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("Canceled: you did not type yes.")));
     board->terminal.type("rreason\r");
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("Type yes:")));
     board->terminal.type("\x1b");
-    QVERIFY(board->terminal.waitForScreen(QStringLiteral("Nothing was done.")));
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("Canceled. Nothing was changed.")));
     leave(*board);
     QCOMPARE(m_cli->ask({ "EXISTS", "lock:orders:42" }), QByteArray("1"));
     QCOMPARE(onlyEntry(), QString());
@@ -301,7 +301,7 @@ void WatchBoardTest::productionIsOpenedFirst()
     board->terminal.type("\r");
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("Afterwards")));
     board->terminal.type("rreason\r");
-    QVERIFY(board->terminal.waitForScreen(QStringLiteral("PRODUCTION is read-only. Open it for writes")));
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("PRODUCTION is read-only. Enable writes")));
     board->terminal.type("yes\r");
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("of the fingerprint")));
     QCOMPARE(m_cli->ask({ "EXISTS", "lock:orders:42" }), QByteArray("1"));
@@ -332,7 +332,7 @@ void WatchBoardTest::anotherHolderIsAnotherCase()
     board->terminal.type("rreason\r");
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("Type yes:")));
     m_cli->ask({ "SET", "lock:orders:42", "web-9:7:1", "PX", "60000" });
-    QVERIFY(board->terminal.waitForScreen(QStringLiteral("Somebody else holds it now")));
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("The holder has changed")));
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("host web-9")));
     leave(*board);
     QCOMPARE(m_cli->ask({ "GET", "lock:orders:42" }), QByteArray("web-9:7:1"));
@@ -451,7 +451,7 @@ void WatchBoardTest::aSilentServerIsNotLive()
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("3 locks, complete")));
     QVERIFY(board->terminal.picture().line(1).startsWith(QStringLiteral("live")));
     m_cli->server().suspend();
-    QVERIFY(board->terminal.waitForScreen(QStringLiteral("NO ANSWER: the picture is")));
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("NO REPLY: the data is")));
     m_cli->server().resume();
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("live")));
     leave(*board);
@@ -488,7 +488,7 @@ void WatchBoardTest::thePastIsToldAgain()
     (void)CliFixture::finish(*recorder);
 
     const auto board = open({ QStringLiteral("--in"), file });
-    QVERIFY(board->terminal.waitForScreen(QStringLiteral("THE PAST")));
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("HISTORY")));
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("lock:forever")));
     board->terminal.type("< "); // a minute back, and pause
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("paused")));
@@ -502,7 +502,7 @@ void WatchBoardTest::thePastIsToldAgain()
     board->terminal.type("\r");
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("Held since")));
     board->terminal.type("r");
-    QVERIFY(board->terminal.waitForScreen(QStringLiteral("This is the past: nothing can be ended in it.")));
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("History is read-only: locks cannot be released here.")));
     leave(*board);
 }
 

@@ -163,20 +163,20 @@ void TestAlertFile::faultsHaveTheirLine_data()
     const auto row = [](const char* text, int line, const char* message) {
         QTest::newRow(text) << QByteArray(text) << line << QString::fromLatin1(message);
     };
-    row("\n[rule]\n", 2, "a section is");
-    row("filter = a\n", 1, "begin with [rule NAME]");
-    row("[rule a]\nfilter = a\n[rule a]\nfilter = b\n", 3, "line 1 already");
+    row("\n[rule]\n", 2, "a section must be");
+    row("filter = a\n", 1, "start with [rule NAME]");
+    row("[rule a]\nfilter = a\n[rule a]\nfilter = b\n", 3, "on line 1");
     row("[rule a]\nfiltr = a\n", 2, "did you mean 'filter'");
     row("[rule a]\nfilter = held>soon\n", 2, "expected a duration");
     row("[rule a]\nfilter = helt>5m\n", 2, "unknown field");
     row("[rule a]\nfilter = state:lost\n", 2, "expected one of");
-    row("[rule a]\nfilter = a\nfor = ever\n", 3, "a time is");
+    row("[rule a]\nfilter = a\nfor = ever\n", 3, "expected a duration");
     row("[rule a]\ncondition = held-lang\n", 2, "did you mean 'held-long'");
     row("[rule a]\ncondition = more-than\n", 2, "a number");
     row("[rule a]\nfilter = a\nseverity = bad\n", 3, "info, warning or critical");
     row("[rule a]\nfor = 5m\n", 1, "neither 'filter' nor 'condition'");
     row("[hook a]\nlimit = 5s\n", 1, "no 'command'");
-    row("[rule a]\nfilter = a\nfilter = b\n", 3, "line 2 already");
+    row("[rule a]\nfilter = a\nfilter = b\n", 3, "on line 2");
 }
 
 void TestAlertFile::faultsHaveTheirLine()

@@ -256,9 +256,9 @@ void TestAlertJudge::stormOfOneHolderIsOneNotice()
     QCOMPARE(notice.keyCount, quint64(5000));
     QCOMPARE(notice.rule, QStringLiteral("holder-gone"));
     QCOMPARE(notice.holder, QStringLiteral("worker-7"));
-    QCOMPARE(notice.cause, QStringLiteral("worker-7 is gone: 5000 locks have no TTL and nobody left to release them"));
+    QCOMPARE(notice.cause, QStringLiteral("worker-7 is gone: 5000 locks have no TTL, and their holders are gone"));
     QCOMPARE(notice.locks.first().key, QByteArray("orders:4711")); // the one most waited for
-    QVERIFY(notice.evidence.contains(QStringLiteral("does not list any more")));
+    QVERIFY(notice.evidence.contains(QStringLiteral("is now gone")));
     QVERIFY2(notice.mend.startsWith(
                  QStringLiteral("lockscope-cli force-release --filter 'state:no_ttl holder==worker-7' --reason TEXT")),
         qPrintable(notice.mend));
@@ -276,7 +276,7 @@ void TestAlertJudge::conditionWithTimeIsPendingFirst()
     const QList<Notice> fired = watch.wait(15s);
     QCOMPARE(fired.size(), 1);
     QCOMPARE(fired.first().state, NoticeState::Firing);
-    QCOMPARE(fired.first().cause, QStringLiteral("worker-7: orders:1 fits the rule mine"));
+    QCOMPARE(fired.first().cause, QStringLiteral("worker-7: orders:1 matches the rule mine"));
     watch.remove(lock);
     const QList<Notice> resolved = watch.wait(1s);
     QCOMPARE(resolved.size(), 1);
@@ -433,8 +433,7 @@ void TestAlertJudge::failoverIsNamedFirst()
     const QList<Notice> told = watch.wait(5min);
     QCOMPARE(told.size(), 1);
     QCOMPARE(told.first().cause,
-        QStringLiteral(
-            "10.0.0.5:6379 failed over to 10.0.0.6:6379: 5000 locks are gone, and nobody was seen to release them"));
+        QStringLiteral("10.0.0.5:6379 failed over to 10.0.0.6:6379: 5000 locks disappeared without being released"));
     QCOMPARE(told.first().severity, AlertSeverity::Critical);
     const QList<Notice> resolved = watch.wait(1h);
     QCOMPARE(resolved.size(), 1);
@@ -475,7 +474,7 @@ void TestAlertJudge::fenceThatGoesBackIsTold()
     watch.tell(LockEventKind::Released, late);
     const QList<Notice> told = watch.wait(1min);
     QCOMPARE(told.size(), 1);
-    QVERIFY2(told.first().cause.contains(QStringLiteral("the fencing token of orders:1 went back")),
+    QVERIFY2(told.first().cause.contains(QStringLiteral("the fencing token of orders:1 decreased")),
         qPrintable(told.first().cause));
     QVERIFY(told.first().evidence.contains(QStringLiteral("token 3 after 9")));
 }
@@ -495,7 +494,7 @@ void TestAlertJudge::waitersThatAreServedAreNoPile()
     QVERIFY(watch.wait(50s).isEmpty());
     const QList<Notice> told = watch.wait(20s);
     QCOMPARE(told.size(), 1);
-    QCOMPARE(told.first().cause, QStringLiteral("api-9999: waiters pile up at orders:1"));
+    QCOMPARE(told.first().cause, QStringLiteral("api-9999: waiters are piling up on orders:1"));
 }
 
 void TestAlertJudge::missingLockIsTold()
@@ -513,7 +512,7 @@ void TestAlertJudge::missingLockIsTold()
     watch.remove(leader);
     const QList<Notice> told = watch.wait(1min);
     QCOMPARE(told.size(), 1);
-    QCOMPARE(told.first().cause, QStringLiteral("mine: 0 locks are too few"));
+    QCOMPARE(told.first().cause, QStringLiteral("mine: too few locks: 0"));
     watch.change(leader);
     QCOMPARE(watch.wait(5s).size(), 1);
 }
@@ -568,9 +567,9 @@ void TestAlertJudge::ownSuspicionsAreJudged()
     watch.change(watch.unrenewed("cron:1", "batch-1:1"));
     const QList<Notice> told = watch.wait(5min);
     QCOMPARE(told.size(), 2);
-    QCOMPARE(told[0].cause, QStringLiteral("batch-1: cron:1 is not renewed any more"));
-    QCOMPARE(told[1].cause, QStringLiteral("worker-7: orders:1 is held far longer than usual"));
-    QVERIFY(told[1].evidence.contains(QStringLiteral("99 in 100 were over within 4.0 s")));
+    QCOMPARE(told[0].cause, QStringLiteral("batch-1: cron:1 is no longer being renewed"));
+    QCOMPARE(told[1].cause, QStringLiteral("worker-7: orders:1 has been held much longer than usual"));
+    QVERIFY(told[1].evidence.contains(QStringLiteral("the p99 duration is 4.0 s")));
 }
 
 void TestAlertJudge::rulesThatChangeAreUsedAtOnce()
@@ -595,7 +594,7 @@ void TestAlertJudge::longBlindnessIsTold()
     const QList<Notice> told = watch.wait(1h);
     QCOMPARE(told.size(), 1);
     QCOMPARE(told.first().state, NoticeState::CannotTell);
-    QVERIFY(told.first().cause.contains(QStringLiteral("no link to 10.0.0.5:6379")));
+    QVERIFY(told.first().cause.contains(QStringLiteral("no connection to 10.0.0.5:6379")));
     watch.setLink(LinkState::Ready, false);
     QCOMPARE(watch.wait(1s).value(0).state, NoticeState::Resolved);
 }
@@ -613,7 +612,7 @@ void TestAlertJudge::silenceCountsFromTheLastAnswer()
     QVERIFY(watch.wait(38s).isEmpty());
     QVERIFY(watch.judge().blindness());
     QCOMPARE(watch.judge().blindness()->sinceMs, lastAnswer.wallMs);
-    QCOMPARE(watch.judge().blindness()->why, QStringLiteral("no answer from 10.0.0.5:6379"));
+    QCOMPARE(watch.judge().blindness()->why, QStringLiteral("no reply from 10.0.0.5:6379"));
     // The link is given up.
     watch.setLink(LinkState::Lost, true);
     watch.setSilentSince(std::nullopt);
@@ -661,7 +660,7 @@ void TestAlertJudge::quorumSeesWithoutOneMaster()
     delta.status.nodes[0].link = LinkState::Lost;
     QVERIFY(judge.take(delta, { SteadyTime(2h), 1 }).isEmpty());
     QVERIFY(judge.blindness());
-    QCOMPARE(judge.blindness()->why, QStringLiteral("no link to a:1, c:1"));
+    QCOMPARE(judge.blindness()->why, QStringLiteral("no connection to a:1, c:1"));
 }
 
 void TestAlertJudge::severalRulesMakeOneTrueSentence()
@@ -677,9 +676,9 @@ void TestAlertJudge::severalRulesMakeOneTrueSentence()
     QCOMPARE(notice.rule, QStringLiteral("holder-gone"));
     QCOMPARE(notice.keyCount, quint64(43));
     QCOMPARE(notice.cause,
-        QStringLiteral("worker-7 is gone: 3 locks have no TTL and nobody left to release them, and something is wrong "
-                       "with 40 more"));
-    QVERIFY2(notice.evidence.startsWith(QStringLiteral("orders:0: Its token names the connection")),
+        QStringLiteral(
+            "worker-7 is gone: 3 locks have no TTL, and their holders are gone, and 40 more locks are affected"));
+    QVERIFY2(notice.evidence.startsWith(QStringLiteral("orders:0: The token refers to the connection")),
         qPrintable(notice.evidence));
 }
 
@@ -698,7 +697,7 @@ void TestAlertJudge::nextHolderIsNotBlamed()
     QVERIFY(watch.wait(5s).isEmpty());
     const Notice notice = watch.judge().notices(watch.moment()).value(0);
     QCOMPARE(notice.state, NoticeState::Firing);
-    QCOMPARE(notice.cause, QStringLiteral("batch-1: cron:1 is not renewed any more"));
+    QCOMPARE(notice.cause, QStringLiteral("batch-1: cron:1 is no longer being renewed"));
     QCOMPARE(notice.locks.value(0).holder, QStringLiteral("batch-1"));
     QVERIFY(!notice.locks.value(0).id.isValid());
     QVERIFY2(notice.mend.isEmpty(), qPrintable(notice.mend));
@@ -760,7 +759,7 @@ void TestAlertJudge::nobodyIsMissedInTheDark()
     QCOMPARE(watch.judge().notices(watch.moment()).value(0).state, NoticeState::CannotTell);
     watch.setLink(LinkState::Ready, false);
     QVERIFY(watch.wait(15s).isEmpty());
-    QCOMPARE(watch.wait(10s).value(0).cause, QStringLiteral("mine: 0 locks are too few"));
+    QCOMPARE(watch.wait(10s).value(0).cause, QStringLiteral("mine: too few locks: 0"));
 }
 
 void TestAlertJudge::darkTimeStopsTheClockAcrossARestart()
@@ -804,7 +803,8 @@ void TestAlertJudge::crowdIsOneNotice()
         watch.change(watch.unrenewed("cron:" + QByteArray::number(i), "batch-" + QByteArray::number(i % 40) + ":1"));
     const QList<Notice> told = watch.wait(10s);
     QCOMPARE(told.size(), 1);
-    QCOMPARE(told.first().cause, QStringLiteral("many holders at the same time: 400 locks are not renewed any more"));
+    QCOMPARE(
+        told.first().cause, QStringLiteral("many holders at the same time: 400 locks are no longer being renewed"));
     QVERIFY(told.first().holder.isEmpty());
     watch.change(watch.unrenewed("cron:late", "batch-99:1"));
     QCOMPARE(watch.wait(1min).value(0).id, told.first().id);

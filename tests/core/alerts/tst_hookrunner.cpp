@@ -224,7 +224,7 @@ void TestHookRunner::whoHangsIsKilledWithItsChildren()
     task.hook.command += file;
     runner.add(task);
     QTRY_COMPARE_WITH_TIMEOUT(spy.size(), 1, 20000);
-    QVERIFY2(runOf(spy).result.contains(QStringLiteral("did not end within 1.0 s")), qPrintable(runOf(spy).result));
+    QVERIFY2(runOf(spy).result.contains(QStringLiteral("did not finish within 1.0 s")), qPrintable(runOf(spy).result));
     QFile child(file);
     QVERIFY(child.open(QIODevice::ReadOnly));
     const int process = child.readAll().trimmed().toInt();

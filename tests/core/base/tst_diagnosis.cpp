@@ -76,7 +76,7 @@ void DiagnosisTest::aMissingCommandTellsWhatGoesOnWithoutIt()
     QCOMPARE(troubleOf(error), Trouble::None); // a script may have called it
     error.command = "SCAN";
     QCOMPARE(troubleOf(error), Trouble::CommandMissing);
-    QVERIFY(errorMessage(error).contains(QStringLiteral("SCAN is not to be had")));
+    QVERIFY(errorMessage(error).contains(QStringLiteral("SCAN is not available")));
     QVERIFY(errorHint(error).contains(QStringLiteral("show KEY")));
     // Proxies say it in other words.
     for (const char* reply : { "ERR unsupported command 'SCAN'", "unsupported command 'scan'" }) {

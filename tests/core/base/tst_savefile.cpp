@@ -129,8 +129,8 @@ void SaveFileTest::namesTheCause_data()
 {
     QTest::addColumn<QString>("name");
     QTest::addColumn<QString>("cause");
-    QTest::newRow("no folder") << QStringLiteral("nowhere/file") << QStringLiteral("there is no folder");
-    QTest::newRow("a folder") << QStringLiteral(".") << QStringLiteral("it is a folder");
+    QTest::newRow("no folder") << QStringLiteral("nowhere/file") << QStringLiteral("does not exist");
+    QTest::newRow("a folder") << QStringLiteral(".") << QStringLiteral("the path is a folder");
     QTest::newRow("no name") << QString() << QStringLiteral("folder");
 }
 
@@ -160,7 +160,8 @@ void SaveFileTest::namesTheOwner()
     const Status made = saveFile(path(QStringLiteral("another")), "new");
     QCOMPARE(::seteuid(0), 0);
     QVERIFY(!changed);
-    QVERIFY2(changed.error().detail.contains(QStringLiteral("it belongs to root")), qPrintable(changed.error().detail));
+    QVERIFY2(
+        changed.error().detail.contains(QStringLiteral("file belongs to root")), qPrintable(changed.error().detail));
     QVERIFY(!made);
     QVERIFY2(made.error().detail.contains(QStringLiteral("folder belongs to root")), qPrintable(made.error().detail));
     QCOMPARE(fileContents(file), QByteArray("old"));

@@ -68,9 +68,9 @@ void SecretFileTest::doubtsWhatNobodySees_data()
     QTest::newRow("nothing") << QByteArray("s3cret pw") << QString();
     QTest::newRow("of the world") << QByteArray("Schlüssel-7") << QString();
     QTest::newRow("none") << QByteArray() << QStringLiteral("is empty");
-    QTest::newRow("blank") << QByteArray("s3cret-pw ") << QStringLiteral("blank");
-    QTest::newRow("line end") << QByteArray("s3cret-pw\n") << QStringLiteral("blank");
-    QTest::newRow("no-break space") << QByteArray("s3cret-pw\u00A0") << QStringLiteral("nobody sees");
+    QTest::newRow("blank") << QByteArray("s3cret-pw ") << QStringLiteral("a space");
+    QTest::newRow("line end") << QByteArray("s3cret-pw\n") << QStringLiteral("a space");
+    QTest::newRow("no-break space") << QByteArray("s3cret-pw\u00A0") << QStringLiteral("invisible character");
     QTest::newRow("Windows-1252") << QByteArray("Schl\xFCssel-7") << QStringLiteral("UTF-8");
     QTest::newRow("quotes") << QByteArray("\"s3cret-pw\"") << QStringLiteral("quotes");
 }

@@ -84,8 +84,8 @@ void TextFileTest::namesWhatNobodySees_data()
     QTest::newRow("control") << QByteArray("a\x01") << QStringLiteral("U+0001");
     QTest::newRow("Windows-1252") << QByteArray("k\xfc"
                                                 "che")
-                                  << QStringLiteral("the byte 0xfc, which is no UTF-8");
-    QTest::newRow("cut off") << QByteArray("k\xc3") << QStringLiteral("the byte 0xc3, which is no UTF-8");
+                                  << QStringLiteral("the byte 0xfc, which is not valid UTF-8");
+    QTest::newRow("cut off") << QByteArray("k\xc3") << QStringLiteral("the byte 0xc3, which is not valid UTF-8");
 }
 
 void TextFileTest::namesWhatNobodySees()
@@ -151,9 +151,9 @@ void TextFileTest::saysWhereJsonIsWrong_data()
     QTest::newRow("single quotes") << QByteArray("{ 'a': 1 }") << QStringLiteral("line 1, column 3")
                                    << QStringLiteral("straight");
     QTest::newRow("a quote is missing") << QByteArray("{ \"a: 1,\n \"b\": 2 }") << QStringLiteral("line 1, column 9")
-                                        << QStringLiteral("line in which");
+                                        << QStringLiteral("on the line where");
     QTest::newRow("cut off") << QByteArray("{\n \"a\": 1") << QStringLiteral("line 2") << QString();
-    QTest::newRow("empty") << QByteArray() << QStringLiteral("line 1, column 1") << QStringLiteral("nothing in it");
+    QTest::newRow("empty") << QByteArray() << QStringLiteral("line 1, column 1") << QStringLiteral("the file is empty");
     QTest::newRow("out of a chat") << QByteArray("```json\n{}\n```\n") << QStringLiteral("line 1, column 1")
                                    << QStringLiteral("chat");
 }

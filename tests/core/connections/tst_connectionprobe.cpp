@@ -143,7 +143,7 @@ void ConnectionProbeTest::nobodyListens()
     Told told = probe(QStringLiteral("redis://127.0.0.1:%1/0").arg(freeLoopbackPort()));
     VERIFY_TOLD(told, told.verdict == ProbeVerdict::Fails);
     checkAdvice(told);
-    VERIFY_TOLD(told, told.failed(ProbeStep::Kind::Connect).hint.contains(QStringLiteral("the server runs")));
+    VERIFY_TOLD(told, told.failed(ProbeStep::Kind::Connect).hint.contains(QStringLiteral("the server is running")));
     told = probe(QStringLiteral("unix:///nowhere/redis.sock"));
     checkAdvice(told);
     VERIFY_TOLD(told, told.failed(ProbeStep::Kind::Connect).hint.contains(QStringLiteral("socket")));
@@ -154,18 +154,20 @@ void ConnectionProbeTest::aNameThatIsNone()
     const Told told = probe(QStringLiteral("redis://nowhere.invalid:6379/0"));
     VERIFY_TOLD(told, told.verdict == ProbeVerdict::Fails && told.steps.size() == 1);
     checkAdvice(told);
-    VERIFY_TOLD(told, told.failed(ProbeStep::Kind::Resolve).hint.contains(QStringLiteral("host's name")));
+    VERIFY_TOLD(told, told.failed(ProbeStep::Kind::Resolve).hint.contains(QStringLiteral("Check the host name")));
 }
 
 void ConnectionProbeTest::wrongPasswords_data()
 {
     QTest::addColumn<QString>("user");
     QTest::addColumn<QString>("advice");
-    QTest::newRow("known user") << QStringLiteral("ops:wrong@") << QStringLiteral("There is no user ops, or");
-    QTest::newRow("unknown user") << QStringLiteral("nobody:right@") << QStringLiteral("There is no user nobody, or");
-    QTest::newRow("known user without one") << QStringLiteral("ops:@") << QStringLiteral("without a password");
-    QTest::newRow("nobody at all") << QString() << QStringLiteral("without a password");
-    QTest::newRow("default user") << QStringLiteral(":wrong@") << QStringLiteral("name that user too");
+    QTest::newRow("known user") << QStringLiteral("ops:wrong@")
+                                << QStringLiteral("The user ops does not exist, is disabled, or");
+    QTest::newRow("unknown user") << QStringLiteral("nobody:right@")
+                                  << QStringLiteral("The user nobody does not exist, is disabled, or");
+    QTest::newRow("known user without one") << QStringLiteral("ops:@") << QStringLiteral("No password was sent");
+    QTest::newRow("nobody at all") << QString() << QStringLiteral("No password was sent");
+    QTest::newRow("default user") << QStringLiteral(":wrong@") << QStringLiteral("enter that username too");
 }
 
 void ConnectionProbeTest::wrongPasswords()
@@ -225,7 +227,7 @@ void ConnectionProbeTest::aDisabledCommand()
     const Told told = probe({ (*server)->tcpSpec() });
     VERIFY_TOLD(told, told.verdict == ProbeVerdict::Fails);
     checkAdvice(told);
-    VERIFY_TOLD(told, told.failed(ProbeStep::Kind::Reading).text.contains(QStringLiteral("does not have scan")));
+    VERIFY_TOLD(told, told.failed(ProbeStep::Kind::Reading).text.contains(QStringLiteral("does not support scan")));
 }
 
 void ConnectionProbeTest::databases()
@@ -233,7 +235,7 @@ void ConnectionProbeTest::databases()
     const Told told = probe(uri({}, QStringLiteral("/4711")));
     VERIFY_TOLD(told, told.verdict == ProbeVerdict::Fails);
     checkAdvice(told);
-    VERIFY_TOLD(told, told.failed(ProbeStep::Kind::Login).hint.contains(QStringLiteral("fewer databases")));
+    VERIFY_TOLD(told, told.failed(ProbeStep::Kind::Login).hint.contains(QStringLiteral("out of range")));
 }
 
 void ConnectionProbeTest::aServerThatIsSilent()
@@ -243,12 +245,12 @@ void ConnectionProbeTest::aServerThatIsSilent()
     Told told = probe({ server.spec() }, Milliseconds(300));
     VERIFY_TOLD(told, told.verdict == ProbeVerdict::Fails);
     checkAdvice(told);
-    VERIFY_TOLD(told, told.steps.constLast().hint.contains(QStringLiteral("says nothing")));
+    VERIFY_TOLD(told, told.steps.constLast().hint.contains(QStringLiteral("there is no reply")));
     ScriptedServer other(ScriptedServer::Link::Tcp);
     other.addConnection(ScriptedServer::Script().send("HTTP/1.1 400 Bad Request\r\n\r\n"));
     told = probe({ other.spec() });
     checkAdvice(told);
-    VERIFY_TOLD(told, told.steps.constLast().hint.contains(QStringLiteral("a Redis port?")));
+    VERIFY_TOLD(told, told.steps.constLast().hint.contains(QStringLiteral("this is a Redis port")));
 }
 
 void ConnectionProbeTest::aMasterOfAQuorumIsDown()
@@ -263,7 +265,7 @@ void ConnectionProbeTest::aMasterOfAQuorumIsDown()
     VERIFY_TOLD(told, told.verdict == ProbeVerdict::WorksPartly);
     checkAdvice(told);
     VERIFY_TOLD(told, told.failed(ProbeStep::Kind::Connect).server == specs[1].endpoint().text());
-    VERIFY_TOLD(told, told.failed(ProbeStep::Kind::Connect).hint.contains(QStringLiteral("More than half")));
+    VERIFY_TOLD(told, told.failed(ProbeStep::Kind::Connect).hint.contains(QStringLiteral("A majority")));
     specs[2].endpoints.first().port = freeLoopbackPort();
     told = probe(specs);
     VERIFY_TOLD(told, told.verdict == ProbeVerdict::Fails);
@@ -295,7 +297,7 @@ void ConnectionProbeTest::aSentinelKnowsNoSuchMaster()
     checkAdvice(told);
     const ProbeStep& step = told.failed(ProbeStep::Kind::Master);
     VERIFY_TOLD(told, step.text.contains(QStringLiteral("yourmaster")));
-    VERIFY_TOLD(told, step.hint.contains(QStringLiteral("knows: mymaster")));
+    VERIFY_TOLD(told, step.hint.contains(QStringLiteral("Known masters: mymaster")));
 }
 
 void ConnectionProbeTest::theMasterWantsAnotherPassword()
@@ -311,7 +313,7 @@ void ConnectionProbeTest::theMasterWantsAnotherPassword()
     checkAdvice(told);
     // The Sentinel does not know that user either, and lets everybody in.
     VERIFY_TOLD(told, told.step(ProbeStep::Kind::Login, ProbeStep::State::Warned));
-    VERIFY_TOLD(told, told.failed(ProbeStep::Kind::Login).hint.contains(QStringLiteral("those of the master")));
+    VERIFY_TOLD(told, told.failed(ProbeStep::Kind::Login).hint.contains(QStringLiteral("are for the master")));
     spec.password = Secret("right");
     told = probe({ spec });
     VERIFY_TOLD(told, told.verdict == ProbeVerdict::WorksPartly); // a Sentinel of the list is down
@@ -325,7 +327,7 @@ void ConnectionProbeTest::aServerIsNoSentinel()
     const Told told = probe({ spec });
     VERIFY_TOLD(told, told.verdict == ProbeVerdict::Fails);
     checkAdvice(told);
-    VERIFY_TOLD(told, told.failed(ProbeStep::Kind::Master).text.contains(QStringLiteral("no Sentinel")));
+    VERIFY_TOLD(told, told.failed(ProbeStep::Kind::Master).text.contains(QStringLiteral("not a Sentinel")));
 }
 
 void ConnectionProbeTest::aClusterIsWhole()
@@ -369,8 +371,8 @@ void ConnectionProbeTest::aNodeOfAClusterIsDown()
     checkAdvice(told);
     const auto isThird = [&fixture](const ProbeStep& step) {
         return step.server == fixture.nameOf(2) && step.state == ProbeStep::State::Failed
-            && step.hint.contains(QStringLiteral("told by the servers themselves"))
-            && step.hint.contains(QStringLiteral("locks in its slots"));
+            && step.hint.contains(QStringLiteral("The servers announce this address"))
+            && step.hint.contains(QStringLiteral("in this node's slots"));
     };
     VERIFY_TOLD(told, std::any_of(told.steps.begin(), told.steps.end(), isThird));
     fixture.servers().server(0).kill();
@@ -385,7 +387,7 @@ void ConnectionProbeTest::aServerIsNoCluster()
     const Told told = probe({ spec });
     VERIFY_TOLD(told, told.verdict == ProbeVerdict::Fails);
     checkAdvice(told);
-    VERIFY_TOLD(told, told.failed(ProbeStep::Kind::Nodes).text.contains(QStringLiteral("no node of a cluster")));
+    VERIFY_TOLD(told, told.failed(ProbeStep::Kind::Nodes).text.contains(QStringLiteral("not a cluster node")));
 }
 
 void ConnectionProbeTest::aNodeIsNotAlone()
@@ -398,11 +400,11 @@ void ConnectionProbeTest::aNodeIsNotAlone()
     Told told = probe({ spec });
     checkAdvice(told);
     const ProbeStep* step = told.step(ProbeStep::Kind::Reading, ProbeStep::State::Warned);
-    VERIFY_TOLD(told, step && step->hint.contains(QStringLiteral("choose Cluster")));
+    VERIFY_TOLD(told, step && step->hint.contains(QStringLiteral("Select Cluster")));
     spec.database = 99;
     told = probe({ spec });
     checkAdvice(told);
-    VERIFY_TOLD(told, told.failed(ProbeStep::Kind::Login).hint.contains(QStringLiteral("choose Cluster")));
+    VERIFY_TOLD(told, told.failed(ProbeStep::Kind::Login).hint.contains(QStringLiteral("Select Cluster")));
 }
 
 void ConnectionProbeTest::throughSsh()
@@ -418,12 +420,13 @@ void ConnectionProbeTest::throughSsh()
     told = probe(uri(QStringLiteral("ops:wrong@"), QStringLiteral("/0?ssh=bastion")));
     checkAdvice(told);
     VERIFY_TOLD(told, told.step(ProbeStep::Kind::Connect, ProbeStep::State::Passed));
-    VERIFY_TOLD(told, told.failed(ProbeStep::Kind::Login).hint.contains(QStringLiteral("There is no user ops")));
+    VERIFY_TOLD(told, told.failed(ProbeStep::Kind::Login).hint.contains(QStringLiteral("The user ops does not exist")));
     // The name is looked up over there.
     QString byName = uri({}, QStringLiteral("/0?ssh=bastion"));
     told = probe(byName.replace(QStringLiteral("127.0.0.1"), QStringLiteral("nowhere.invalid")));
     VERIFY_TOLD(told, !told.step(ProbeStep::Kind::Resolve, ProbeStep::State::Failed));
-    VERIFY_TOLD(told, told.failed(ProbeStep::Kind::Connect).hint.contains(QStringLiteral("from there")));
+    VERIFY_TOLD(told,
+        told.failed(ProbeStep::Kind::Connect).hint.contains(QStringLiteral("the SSH host cannot reach the server")));
     // What a Sentinel names is behind the same host.
     SentinelFixture fixture;
     QVERIFY(fixture.waitUntilSettled());
@@ -443,10 +446,10 @@ void ConnectionProbeTest::sshIsRefused_data()
     const auto add = [](const char* host, const char* text, const char* advice) {
         QTest::newRow(host) << QString::fromLatin1(host) << QString::fromLatin1(text) << QString::fromLatin1(advice);
     };
-    add("wrong-key", "Permission denied", "ssh wrong-key must get in without a question");
-    add("unknown-host", "Host key verification failed", "Run ssh unknown-host in a terminal, compare the fingerprint");
-    add("changed-host", "Host key verification failed", "Run ssh changed-host in a terminal, compare the fingerprint");
-    add("nowhere", "resolve hostname", "name of the host that ssh goes to");
+    add("wrong-key", "Permission denied", "ssh wrong-key must connect without prompting");
+    add("unknown-host", "Host key verification failed", "Run ssh unknown-host in a terminal, and accept");
+    add("changed-host", "Host key verification failed", "Run ssh changed-host in a terminal, and accept");
+    add("nowhere", "resolve hostname", "Check the SSH host name");
     add("closed", "refused", "Run ssh closed in a terminal");
     add("me@bastion:1", "refused", "Run ssh -p 1 me@bastion in a terminal");
 }
@@ -474,13 +477,13 @@ void ConnectionProbeTest::certificates_data()
     QTest::addColumn<QString>("advice");
     const QString local = QStringLiteral("localhost");
     QTest::newRow("good") << local << QStringLiteral("?cacert=CA") << QString() << QString();
-    QTest::newRow("unknown authority") << local << QString() << QStringLiteral("nobody that is trusted here")
-                                       << QStringLiteral("Name the CA certificate");
+    QTest::newRow("unknown authority") << local << QString() << QStringLiteral("not signed by a trusted authority")
+                                       << QStringLiteral("Select the CA certificate");
     QTest::newRow("another authority") << local << QStringLiteral("?cacert=FOREIGN")
-                                       << QStringLiteral("nobody that is trusted here")
-                                       << QStringLiteral("Name the CA certificate");
+                                       << QStringLiteral("not signed by a trusted authority")
+                                       << QStringLiteral("Select the CA certificate");
     QTest::newRow("another name") << QStringLiteral("127.0.0.1") << QStringLiteral("?cacert=CA")
-                                  << QStringLiteral("for another host (it is for localhost, redis.example)")
+                                  << QStringLiteral("for a different host (valid for localhost, redis.example)")
                                   << QStringLiteral("Server name (SNI)");
     QTest::newRow("no such file") << local << QStringLiteral("?cacert=/nowhere.pem") << QStringLiteral("/nowhere.pem")
                                   << QStringLiteral("file");
@@ -539,7 +542,7 @@ void ConnectionProbeTest::noTlsThere()
     const Told told = probe(uri().replace(QStringLiteral("redis://"), QStringLiteral("rediss://")));
     VERIFY_TOLD(told, told.verdict == ProbeVerdict::Fails);
     checkAdvice(told);
-    VERIFY_TOLD(told, told.failed(ProbeStep::Kind::Tls).hint.contains(QStringLiteral("speak TLS at all?")));
+    VERIFY_TOLD(told, told.failed(ProbeStep::Kind::Tls).hint.contains(QStringLiteral("this port uses TLS")));
 }
 
 } // namespace lockscope

@@ -314,7 +314,7 @@ void SavedConnectionsTest::anoIsRead()
     QCOMPARE(import->connections[1].password.reveal(), QByteArray("n"));
     QCOMPARE(import->connections[1].connection.specs[0].topology, Topology::Sentinel);
     QCOMPARE(import->connections[2].connection.uris(), QStringList { QStringLiteral("redis://e:1/0") });
-    QVERIFY(import->connections[2].notes.first().contains(QStringLiteral("cannot be taken over")));
+    QVERIFY(import->connections[2].notes.first().contains(QStringLiteral("cannot be imported")));
     QCOMPARE(import->connections[3].connection.uris(), QStringList { QStringLiteral("rediss-cluster://c:7000") });
 }
 

@@ -64,7 +64,7 @@ void MarkFileTest::whatIsNotUnderstoodIsNamed_data()
                             << QStringLiteral("entry 1");
     QTest::newRow("comma") << file(R"({"server": "h:1", "key": "job", "mark": "none"},)")
                            << QStringLiteral("line 2, column");
-    QTest::newRow("empty") << QByteArray() << QStringLiteral("nothing in it");
+    QTest::newRow("empty") << QByteArray() << QStringLiteral("the file is empty");
 }
 
 void MarkFileTest::whatIsNotUnderstoodIsNamed()

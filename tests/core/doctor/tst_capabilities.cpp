@@ -249,7 +249,7 @@ void CapabilitiesTest::withoutEvalNoLockCanBeReleased()
     VERIFY_RESULT(report);
     const QList<Finding> rights = findingsOf(*report, "rights");
     const auto acting = std::find_if(rights.cbegin(), rights.cend(),
-        [](const Finding& finding) { return finding.title.contains(QStringLiteral("take")); });
+        [](const Finding& finding) { return finding.title.contains(QStringLiteral("acquire")); });
     QVERIFY(acting != rights.cend());
     QCOMPARE(acting->severity, Severity::Info);
     QVERIFY2(acting->evidence.contains(QStringLiteral("EVAL")), qPrintable(acting->evidence));

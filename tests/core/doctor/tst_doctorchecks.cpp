@@ -281,7 +281,7 @@ void ChecksTest::aBusyMasterHasNoLateReplica()
             bulk("role:master\r\nslave0:ip=10.0.0.2,port=6379," + replica + "\r\nmaster_repl_offset:9000000\r\n"));
         const QList<Finding> findings = judged("replication", node);
         return std::any_of(findings.cbegin(), findings.cend(),
-            [](const Finding& finding) { return finding.title == QStringLiteral("Replicas are behind"); });
+            [](const Finding& finding) { return finding.title == QStringLiteral("Replicas are lagging"); });
     };
     QVERIFY(!isLate("state=online,offset=6000000,lag=1")); // 3 MB/s, acknowledged once a second
     QVERIFY(isLate("state=online,offset=6000000,lag=20"));
@@ -474,7 +474,7 @@ void ChecksTest::aFaultWithoutAMendingReleaseAsksForANewBranch()
     node.keep(infoCommand(), bulk("redis_version:7.2.5\r\n"));
     QVERIFY(judged("version", node).first().mend.contains(QStringLiteral("7.2.15")));
     node.keep(infoCommand(), bulk("redis_version:8.0.2\r\n")); // CVE-2026-66373 was never mended in 8.0
-    QVERIFY(judged("version", node).first().mend.contains(QStringLiteral("change to a newer one")));
+    QVERIFY(judged("version", node).first().mend.contains(QStringLiteral("Upgrade to a newer branch")));
 }
 
 void ChecksTest::versions()

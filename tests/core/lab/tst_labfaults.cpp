@@ -143,7 +143,7 @@ void LabFaultsTest::firedByHand()
     for (const FaultMark& mark : report->faults)
         QVERIFY2(mark.until >= 0, mark.text.constData());
     QVERIFY(std::any_of(report->notes.begin(), report->notes.end(),
-        [](const QString& note) { return note.contains(QStringLiteral("by hand")); }));
+        [](const QString& note) { return note.contains(QStringLiteral("manually")); }));
     QCOMPARE(report->keysLeft, qint64(0));
 }
 

@@ -93,7 +93,7 @@ QByteArray LockOperationsTest::ask(const Command& command)
         else
             answer = reply->hasBytes() ? reply->toByteArray() : QByteArray::number(reply->toInteger());
     });
-    return QTest::qWaitFor([&] { return answer.has_value(); }) ? *answer : QByteArray("no answer");
+    return QTest::qWaitFor([&] { return answer.has_value(); }) ? *answer : QByteArray("no reply");
 }
 
 Result<AcquireGrant> LockOperationsTest::acquire(const AcquireRequest& request)

@@ -55,7 +55,7 @@ void ConnectionFaultsTest::garbageEndsTheLink_data()
 {
     QTest::addColumn<QByteArray>("bytes");
     QTest::newRow("no type") << QByteArray("garbage\r\n");
-    QTest::newRow("an answer to no question") << QByteArray("+OK\r\n+OK\r\n");
+    QTest::newRow("unexpected reply without a request") << QByteArray("+OK\r\n+OK\r\n");
     QTest::newRow("huge string") << QByteArray("$536870913\r\nabc");
     QTest::newRow("huge array") << QByteArray("*2147483647\r\n");
     QTest::newRow("wrong length") << QByteArray("$2\r\nabc\r\n");

@@ -356,12 +356,12 @@ void ConnectionUriTest::whatCannotBeReadIsSpelledOut_data()
     row("rediss://:SECRET@h?ssl_cert_reqs=sometimes", "insecure=true");
     row("redis-cli -h h -a SECRET -p", "no value");
     row("redis-cli -h $HOST -a SECRET", "variable");
-    row("redis-cli -aSECRET -h h", "does not know");
+    row("redis-cli -aSECRET -h h", "unknown option");
     row("docker exec -it redis redis-cli -a SECRET", "redis://HOST:PORT");
     row("url: <%= ENV.fetch(\"REDIS_URL\") { \"redis://:SECRET@h\" } %>", "redis://HOST:PORT");
     row("REDIS_HOST=${HOST}", "redis://HOST:PORT");
-    row("REDIS_URL=redis://:SECRET@a\nREDIS_CACHE_URL=redis://:SECRET@b", "the lines of one");
-    row("redis://:SECRET@$HOST", "no host name has");
+    row("REDIS_URL=redis://:SECRET@a\nREDIS_CACHE_URL=redis://:SECRET@b", "the lines for one server");
+    row("redis://:SECRET@$HOST", "invalid character");
 }
 
 void ConnectionUriTest::whatCannotBeReadIsSpelledOut()

@@ -26,7 +26,7 @@ QByteArray answerTo(const ConnectionSpec& spec, const Command& command)
         answer = reply ? reply->isArray() ? reply->at(1).toByteArray() : reply->toByteArray()
                        : "error " + reply.error().detail.toUtf8();
     });
-    return QTest::qWaitFor([&] { return answer.has_value(); }) ? *answer : "no answer";
+    return QTest::qWaitFor([&] { return answer.has_value(); }) ? *answer : "no reply";
 }
 
 } // namespace

@@ -120,10 +120,9 @@ void SshTunnelTest::itsWordsAreUnderstood_data()
     QTest::newRow("no such host") << QByteArray("ssh: Could not resolve hostname h: Name or service not known\r\n")
                                   << false << ErrorKind::Resolve
                                   << QStringLiteral("ssh: Could not resolve hostname h: Name or service not known");
-    QTest::newRow("behind it nobody")
-        << QByteArray("stdio forwarding failed\r\n") << false << ErrorKind::Connect
-        << QStringLiteral(
-               "ssh: the far end cannot reach the server, or does not allow it (AllowTcpForwarding, PermitOpen)");
+    QTest::newRow("behind it nobody") << QByteArray("stdio forwarding failed\r\n") << false << ErrorKind::Connect
+                                      << QStringLiteral("ssh: the SSH host cannot reach the server or does not allow "
+                                                        "forwarding (AllowTcpForwarding, PermitOpen)");
     QTest::newRow("broken") << QByteArray("client_loop: send disconnect: Broken pipe\r\n") << true
                             << ErrorKind::ConnectionLost
                             << QStringLiteral("ssh: client_loop: send disconnect: Broken pipe");
@@ -195,7 +194,7 @@ void SshTunnelTest::refusalsAreSaid_data()
     QTest::newRow("no such host") << QByteArray("nowhere") << ErrorKind::Resolve
                                   << QStringLiteral("Could not resolve hostname");
     QTest::newRow("nobody behind") << QByteArray("bastion") << ErrorKind::Connect
-                                   << QStringLiteral("the far end cannot reach the server");
+                                   << QStringLiteral("the SSH host cannot reach the server");
     QTest::newRow("nobody there") << QByteArray("closed") << ErrorKind::Connect << QStringLiteral("Connection refused");
 }
 

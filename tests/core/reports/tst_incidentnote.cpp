@@ -77,11 +77,11 @@ void IncidentNoteTest::hasNoToken()
 void IncidentNoteTest::whatIsOldSaysSo()
 {
     IncidentFacts facts = heldFacts();
-    QVERIFY(!incidentNote(facts).contains(QStringLiteral("No answer")));
+    QVERIFY(!incidentNote(facts).contains(QStringLiteral("No reply")));
     facts.unansweredMs = noteTime + 9000;
     const QString note = incidentNote(facts);
     QVERIFY2(note.contains(QStringLiteral("**Seen:** 2027-01-15 08:00:00 UTC")), qPrintable(note));
-    QVERIFY2(note.contains(QStringLiteral("at 2027-01-15 08:00:09 UTC the server was asked")), qPrintable(note));
+    QVERIFY2(note.contains(QStringLiteral("the server did not reply at 2027-01-15 08:00:09 UTC")), qPrintable(note));
 }
 
 void IncidentNoteTest::foreignTextStaysText_data()
@@ -120,7 +120,7 @@ void IncidentNoteTest::aLockThatIsGoneHasANote()
     facts.impact.seen.key = "orders:42";
     facts.acts = { forcedRelease() };
     const QString note = incidentNote(facts);
-    QVERIFY(note.contains(QStringLiteral("nobody at this moment")));
+    QVERIFY(note.contains(QStringLiteral("no current holder")));
     QVERIFY(note.contains(QStringLiteral("Force-release (released)")));
 }
 

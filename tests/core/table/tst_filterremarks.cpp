@@ -21,9 +21,9 @@ void FilterRemarksTest::saysWhatCouldMeanTwoThings_data()
     };
     row("", "");
     row("orders:42 holder:web-3 held>10m state:no_ttl", "");
-    row("held>5", "held>5 counts seconds");
-    row("!ttl<90", "ttl<90 counts seconds");
-    row("held > 5", "held > 5 counts seconds");
+    row("held>5", "held>5 means seconds");
+    row("!ttl<90", "ttl<90 means seconds");
+    row("held > 5", "held > 5 means seconds");
     row("held>", ""); // an error of the filter
     row("stuck", "stuck:");
     row("stale", "state:stale");

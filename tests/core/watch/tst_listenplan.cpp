@@ -112,9 +112,9 @@ void TestListenPlan::everyModeSaysWhatItCannotSee()
     status.listening = ListenMode::Polling;
     QVERIFY(listenText(status).contains(durationText(status.pollInterval)));
     status.trackingRefused = true;
-    QVERIFY(listenReason(status).contains(QStringLiteral("tracking is refused")));
+    QVERIFY(listenReason(status).contains(QStringLiteral("tracking is not supported")));
     status.listenChoice = ListenChoice::Poll;
-    QCOMPARE(listenReason(status), QStringLiteral("Chosen so."));
+    QCOMPARE(listenReason(status), QStringLiteral("Selected manually."));
 }
 
 void TestListenPlan::prefixes_data()

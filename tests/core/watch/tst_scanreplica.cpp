@@ -366,7 +366,7 @@ void ScanReplicaTest::ofACluster()
     QTRY_VERIFY_WITH_TIMEOUT(allThere(), patience);
     QCOMPARE(servers.status().nodes.size(), 3);
     const QString summary = scanSummary(servers.status());
-    QVERIFY2(summary.startsWith(QStringLiteral("scanned on 3 replicas (at worst ")), qPrintable(summary));
+    QVERIFY2(summary.startsWith(QStringLiteral("scanned on 3 replicas (worst lag: ")), qPrintable(summary));
     QCOMPARE(scanTexts(servers.status()).size(), 4);
     for (int i = 0; i < 3; ++i) {
         const NodeStatus& node = servers.status().nodes.at(i);

@@ -283,17 +283,17 @@ void AlertsPanelTest::thePreviewKnowsNothingOfASilentServer()
         return std::any_of(
             labels.begin(), labels.end(), [&text](const QLabel* label) { return label->text().contains(text); });
     };
-    QTRY_VERIFY(says(QStringLiteral("Nothing would fire")));
+    QTRY_VERIFY(says(QStringLiteral("No alerts would fire")));
     m_fixture->fake->changeStatus([](WatchStatus& status) {
         status.link = LinkState::Lost;
-        status.error = makeError(ErrorKind::Timeout, QStringLiteral("no answer"));
+        status.error = makeError(ErrorKind::Timeout, QStringLiteral("no reply"));
     });
-    QTRY_VERIFY_WITH_TIMEOUT(says(QStringLiteral("is not known")), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(says(QStringLiteral("is unavailable")), patience);
     m_fixture->fake->changeStatus([](WatchStatus& status) {
         status.link = LinkState::Ready;
         status.error.reset();
     });
-    QTRY_VERIFY_WITH_TIMEOUT(says(QStringLiteral("Nothing would fire")), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(says(QStringLiteral("No alerts would fire")), patience);
 }
 
 void AlertsPanelTest::rulesAreSavedSafely()

@@ -113,7 +113,7 @@ void AuditWindowTest::anEmptyLogSaysSo()
     const Session session;
     AuditWindow window(session, file(), m_settings);
     window.show();
-    QTRY_VERIFY(says(window, QStringLiteral("Nothing was done yet")));
+    QTRY_VERIFY(says(window, QStringLiteral("The audit log is empty")));
     QVERIFY(!named<QPushButton>(window, QStringLiteral("&Restore…"))->isEnabled());
     QVERIFY(!named<QPushButton>(window, QStringLiteral("&Export…"))->isEnabled());
     QVERIFY(!QFile::exists(file()));
@@ -128,7 +128,7 @@ void AuditWindowTest::entriesAreShownNewestFirst()
     QTRY_COMPARE(window.model()->rowCount(), 3);
     QCOMPARE(window.model()->entryAt(0)->key, QByteArray("lock:2"));
     QCOMPARE(window.model()->index(0, int(AuditColumn::Outcome)).data().toString(), QStringLiteral("released"));
-    QCOMPARE(window.model()->index(2, int(AuditColumn::Action)).data().toString(), QStringLiteral("Writes armed"));
+    QCOMPARE(window.model()->index(2, int(AuditColumn::Action)).data().toString(), QStringLiteral("Writes enabled"));
     QTRY_VERIFY(says(window, QStringLiteral("3 entries")) || says(window, QStringLiteral("3 entry")));
 }
 
@@ -143,10 +143,10 @@ void AuditWindowTest::filtersNarrow()
     QTRY_COMPARE(window.model()->rowCount(), 1);
     QCOMPARE(window.model()->entryAt(0)->key, QByteArray("lock:1"));
     QTest::keyClicks(window.findChild<QLineEdit*>(), QStringLiteral("9"));
-    QTRY_VERIFY(says(window, QStringLiteral("No entry passes the filters")));
+    QTRY_VERIFY(says(window, QStringLiteral("No entries match the filters")));
     window.findChild<QLineEdit*>()->clear();
     QTRY_COMPARE(window.model()->rowCount(), 3);
-    auto* acts = named<QComboBox>(window, QStringLiteral("Act"));
+    auto* acts = named<QComboBox>(window, QStringLiteral("Action"));
     QVERIFY(acts);
     acts->setCurrentIndex(acts->findData(QStringLiteral("write_armed")));
     QTRY_COMPARE(window.model()->rowCount(), 1);
@@ -164,8 +164,8 @@ void AuditWindowTest::anEntryTellsEverything()
     window.show();
     QTRY_COMPARE(window.model()->rowCount(), 3);
     select(window, 0);
-    for (const char* text :
-        { "reason 2", "INC-2", "node-b:1", "NOPERM", "99ff00aa after 40 ms", "kept for restore", "cache-1:6379, db 0" })
+    for (const char* text : { "reason 2", "INC-2", "node-b:1", "NOPERM", "99ff00aa after 40 ms", "saved for restore",
+             "cache-1:6379, db 0" })
         QVERIFY2(says(window, QString::fromLatin1(text)), text);
 }
 
@@ -178,7 +178,7 @@ void AuditWindowTest::theVerdictIsClear()
     QTRY_COMPARE(window.model()->rowCount(), 3);
     QTest::mouseClick(named<QPushButton>(window, QStringLiteral("&Verify the chain")), Qt::LeftButton);
     QTRY_VERIFY(window.message()->tone() == Tone::Positive);
-    QVERIFY2(window.message()->text().contains(QStringLiteral("whole: 3")), qPrintable(window.message()->text()));
+    QVERIFY2(window.message()->text().contains(QStringLiteral("intact: 3")), qPrintable(window.message()->text()));
 }
 
 void AuditWindowTest::aBrokenChainIsNamed()
@@ -308,7 +308,7 @@ void AuditWindowTest::aSilentServerIsAskedUntilItAnswers()
     session.setDeployment(&deployment);
     RestoreDialog dialog(session, entry);
     dialog.show();
-    QTRY_VERIFY(dialog.message()->text().contains(QStringLiteral("asked again until it does")));
+    QTRY_VERIFY(dialog.message()->text().contains(QStringLiteral("not responding. Retrying")));
     RestoreResult possible;
     possible.outcome = RestoreOutcome::Possible;
     deployment.setRestoreResult(possible);
@@ -383,7 +383,7 @@ void AuditWindowTest::aReadOnlyConnectionRefuses()
     QTest::keyClicks(dialog->findChild<QLineEdit*>(), QStringLiteral("it was alive"));
     auto* restore = named<QPushButton>(*dialog, QStringLiteral("&Restore"));
     QVERIFY(!restore->isEnabled());
-    QTRY_VERIFY(says(*dialog, QStringLiteral("arm the writes first")));
+    QTRY_VERIFY(says(*dialog, QStringLiteral("Enable writes first")));
     auto* strip = dialog->findChild<EnvironmentStrip*>();
     QVERIFY(strip && strip->isVisible());
     QCOMPARE(strip->word(), QStringLiteral("PRODUCTION"));

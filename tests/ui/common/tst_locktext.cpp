@@ -41,19 +41,21 @@ void TestLockText::saysWhy_data()
     QTest::addColumn<LinkState>("link");
     QTest::addColumn<QStringList>("facts");
     QTest::newRow("held") << LockState::Held << LinkState::Ready
-                          << QStringList { QStringLiteral("12.0 s left of 30.0 s"),
-                                 QStringLiteral("No renewal was seen"),
-                                 QStringLiteral("confirmed token and TTL 3.0 s ago"), QStringLiteral("(95 %)") };
+                          << QStringList { QStringLiteral("12.0 s of its 30.0 s TTL"),
+                                 QStringLiteral("No renewal was observed"),
+                                 QStringLiteral("confirmed the token and TTL 3.0 s ago"),
+                                 QStringLiteral("(95% confidence)") };
     QTest::newRow("no TTL") << LockState::NoTtl << LinkState::Ready
                             << QStringList { QStringLiteral("has no TTL"), QStringLiteral("3.0 s ago"),
-                                   QStringLiteral("Held for 1 m 05 s; no renewal was seen") };
+                                   QStringLiteral("Held for 1 m 05 s; no renewal observed") };
     QTest::newRow("due") << LockState::Due << LinkState::Ready
-                         << QStringList { QStringLiteral("has passed 1.2 s ago"), QStringLiteral("has not answered") };
+                         << QStringList { QStringLiteral("passed 1.2 s ago"),
+                                QStringLiteral("Waiting for the server to confirm") };
     QTest::newRow("stale") << LockState::Stale << LinkState::Lost
                            << QStringList { QStringLiteral("The connection is lost"),
-                                  QStringLiteral("last 3.0 s ago") };
+                                  QStringLiteral("last confirmed this lock 3.0 s ago") };
     QTest::newRow("stale, connected again")
-        << LockState::Stale << LinkState::Ready << QStringList { QStringLiteral("is being asked again") };
+        << LockState::Stale << LinkState::Ready << QStringList { QStringLiteral("Checking again") };
 }
 
 void TestLockText::saysWhy()
@@ -70,13 +72,13 @@ void TestLockText::doubtIsSaid()
 {
     LockRecord lock = sample(LockState::Held);
     QVERIFY(!isLockDoubtful(lock));
-    QVERIFY(!lockConfidenceText(lock).contains(QStringLiteral("may be no lock")));
+    QVERIFY(!lockConfidenceText(lock).contains(QStringLiteral("may not be a lock")));
     lock.confidence = 0.6F;
     QVERIFY(isLockDoubtful(lock));
-    QVERIFY(lockConfidenceText(lock).contains(QStringLiteral("plain (60 %")));
-    QVERIFY(lockWhyText(lock, LinkState::Ready, now).contains(QStringLiteral("That is a guess")));
+    QVERIFY(lockConfidenceText(lock).contains(QStringLiteral("plain lock (60%")));
+    QVERIFY(lockWhyText(lock, LinkState::Ready, now).contains(QStringLiteral("This is inferred")));
     lock.family = FamilyId::None;
-    QVERIFY(lockConfidenceText(lock).contains(QStringLiteral("No lock library was recognised")));
+    QVERIFY(lockConfidenceText(lock).contains(QStringLiteral("No lock library was recognized")));
 }
 
 void TestLockText::aMissingMasterIsNoDenial()
@@ -88,10 +90,10 @@ void TestLockText::aMissingMasterIsNoDenial()
     votes->winning = 1;
     lock.extras.set(&LockExtras::votes, votes);
     const QString unknown = lockWhyText(lock, LinkState::Ready, now);
-    QVERIFY2(unknown.contains(QStringLiteral("whether the lock is held is not known")), qPrintable(unknown));
-    QVERIFY2(!unknown.contains(QStringLiteral("nobody holds")), qPrintable(unknown));
+    QVERIFY2(unknown.contains(QStringLiteral("it is unknown whether the lock is held")), qPrintable(unknown));
+    QVERIFY2(!unknown.contains(QStringLiteral("is not held")), qPrintable(unknown));
     lock.state = LockState::Minority;
-    QVERIFY(lockWhyText(lock, LinkState::Ready, now).contains(QStringLiteral("nobody holds the lock")));
+    QVERIFY(lockWhyText(lock, LinkState::Ready, now).contains(QStringLiteral("The lock is not held")));
 }
 
 QTEST_GUILESS_MAIN(TestLockText)

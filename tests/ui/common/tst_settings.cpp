@@ -186,7 +186,7 @@ void SettingsTest::aMarkThatCannotBeKeptIsSaid()
     const auto isSaid = [&window] {
         const QList<MessageStrip*> strips = window.findChildren<MessageStrip*>();
         return std::ranges::any_of(strips, [](const MessageStrip* strip) {
-            return strip->isVisible() && strip->text().contains(QStringLiteral("the next start will not know it"));
+            return strip->isVisible() && strip->text().contains(QStringLiteral("will be lost on restart"));
         });
     };
     QTRY_VERIFY(isSaid());

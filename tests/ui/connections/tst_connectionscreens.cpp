@@ -238,7 +238,7 @@ void ConnectionScreensTest::hiddenFieldsLeaveNoGap()
     });
     const QList<QComboBox*> choices = editor.findChildren<QComboBox*>();
     const auto source = std::find_if(choices.begin(), choices.end(),
-        [](const QComboBox* box) { return box->findText(QStringLiteral("Printed by a command")) >= 0; });
+        [](const QComboBox* box) { return box->findText(QStringLiteral("From a command")) >= 0; });
     QVERIFY(tls != boxes.end() && source != choices.end());
     const int end = (*tls)->mapTo(&editor, QPoint(0, (*tls)->height())).y();
     const int gap = (*source)->mapTo(&editor, QPoint()).y() - end;

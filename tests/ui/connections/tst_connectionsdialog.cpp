@@ -310,7 +310,7 @@ void ConnectionsDialogTest::noSecretServiceIsSaid()
     const auto isSaid = [&editor] {
         const QList<MessageStrip*> strips = editor.findChildren<MessageStrip*>();
         return std::any_of(strips.begin(), strips.end(),
-            [](MessageStrip* strip) { return strip->text().contains(QStringLiteral("no secret service")); });
+            [](MessageStrip* strip) { return strip->text().contains(QStringLiteral("no keychain")); });
     };
     QTRY_VERIFY(isSaid());
     QCOMPARE(saved.size(), 0);
@@ -330,9 +330,9 @@ void ConnectionsDialogTest::testSaysEachStep()
     QTRY_COMPARE_WITH_TIMEOUT(finished.size(), 1, 30000);
     const QString steps = allSteps(fixture.dialog.get());
     QVERIFY2(finished.first().first().toBool(), qPrintable(steps));
-    for (const char* step : { "Find the address", "Connect", "Ping", "Role", "What can be watched" })
+    for (const char* step : { "Resolve the address", "Connect", "Ping", "Role", "Change detection" })
         QVERIFY2(steps.contains(QString::fromLatin1(step)), qPrintable(steps));
-    QVERIFY2(steps.contains(QStringLiteral("a master")), qPrintable(steps));
+    QVERIFY2(steps.contains(QStringLiteral(", master")), qPrintable(steps));
     QVERIFY(steps.contains(QStringLiteral(" ms")));
 }
 
@@ -351,9 +351,9 @@ void ConnectionsDialogTest::testSaysWhatIsWrong()
         QString text;
     };
     const QList<Case> cases { { QStringLiteral("redis://nobody@127.0.0.1:%1/0").arg(server->port()),
-                                  QStringLiteral("Log in") },
+                                  QStringLiteral("Authenticate") },
         { QStringLiteral("redis://127.0.0.1:%1/0").arg(freePort), QStringLiteral("\u2192") },
-        { QStringLiteral("rediss://127.0.0.1:%1/0").arg(server->port()), QStringLiteral("speak TLS") } };
+        { QStringLiteral("rediss://127.0.0.1:%1/0").arg(server->port()), QStringLiteral("uses TLS") } };
     for (const Case& one : cases) {
         DialogFixture fixture;
         fixture.put(QStringLiteral("bad"), one.uri);
@@ -405,7 +405,7 @@ void ConnectionsDialogTest::damagedFileIsSetAside()
     file.close();
     fixture.show();
     QCOMPARE(fixture.dialog->tree()->shownCount(), 0);
-    click(fixture.dialog.get(), QStringLiteral("Set the file aside"));
+    click(fixture.dialog.get(), QStringLiteral("Back up the file"));
     QVERIFY(!QFile::exists(fixture.file.path()));
     const QStringList kept = QDir(fixture.folder.filePath(QStringLiteral("lockscope")))
                                  .entryList({ QStringLiteral("*.damaged-*") }, QDir::Files);
@@ -613,10 +613,10 @@ void ConnectionsDialogTest::theConnectDialogTellsWhatItUnderstood()
         return std::ranges::any_of(dialog.findChildren<QLabel*>(),
             [&](const QLabel* label) { return label->isVisibleTo(&dialog) && label->text().contains(text); });
     };
-    QVERIFY(!isSaid(QStringLiteral("Understood as redis")));
+    QVERIFY(!isSaid(QStringLiteral("Interpreted as redis")));
     auto* uri = dialog.findChild<QComboBox*>();
     uri->setEditText(QStringLiteral("redis-cli -c -u redis://:%1@c-1:7000").arg(secretWord));
-    QVERIFY(isSaid(QStringLiteral("Understood as redis-cluster://:***@c-1:7000")));
+    QVERIFY(isSaid(QStringLiteral("Interpreted as redis-cluster://:***@c-1:7000")));
     QSignalSpy chosen(&dialog, &ConnectDialog::chosen);
     click(&dialog, QStringLiteral("Connect"));
     const auto choice = chosen.value(0).value(0).value<ConnectionChoice>();

@@ -60,7 +60,7 @@ template <typename T, typename Call> Result<T> answerOf(Call call)
     std::optional<Result<T>> answer;
     call(&guard, [&answer](const Result<T>& result) { answer = result; });
     if (!QTest::qWaitFor([&answer] { return answer.has_value(); }, longWait))
-        return fail(ErrorKind::Internal, QStringLiteral("no answer"));
+        return fail(ErrorKind::Internal, QStringLiteral("no reply"));
     return *answer;
 }
 
@@ -281,14 +281,14 @@ void SecretServiceTest::lockedIsSaid()
     for (const Status& status : { readFrom(store, id).map([](const Secret&) {}), removeFrom(store, id),
              writeInto(store, id, otherWord), writeInto(store, newConnectionId(), otherWord) }) {
         QVERIFY(!status);
-        QVERIFY2(status.error().detail.startsWith(QStringLiteral("the secret service is locked")),
+        QVERIFY2(status.error().detail.startsWith(QStringLiteral("the keychain is locked")),
             qPrintable(status.error().detail));
         QCOMPARE(status.error().kind, ErrorKind::Permission);
     }
     const std::unique_ptr<ConnectionEditor> editor = filledEditor(store);
     QSignalSpy saved(editor.get(), &ConnectionEditor::saveRequested);
     click(editor.get(), QStringLiteral("Save"));
-    QTRY_VERIFY_WITH_TIMEOUT(says(editor.get(), QStringLiteral("the secret service is locked")), longWait);
+    QTRY_VERIFY_WITH_TIMEOUT(says(editor.get(), QStringLiteral("the keychain is locked")), longWait);
     keepPicture(editor.get(), "editor-locked");
     QCOMPARE(saved.size(), 0);
     m_service->startUnlocked();
@@ -300,7 +300,7 @@ void SecretServiceTest::lockedIsSaid()
 void SecretServiceTest::absentIsSaid()
 {
     m_service->stopService();
-    const QString absent = QStringLiteral("no secret service is running here");
+    const QString absent = QStringLiteral("no keychain (Secret Service) is running");
     KeychainSecretStore store;
     for (const Status& status : { readFrom(store, QStringLiteral("x")).map([](const Secret&) {}),
              writeInto(store, QStringLiteral("x"), secretWord), removeFrom(store, QStringLiteral("x")) }) {
@@ -332,7 +332,7 @@ void SecretServiceTest::absentIsSaid()
     window.show();
     window.connectSaved(guarded(server.uri("ops")), {});
     QTRY_VERIFY_WITH_TIMEOUT(says(&window, absent), longWait);
-    QTRY_VERIFY_WITH_TIMEOUT(says(&window, QStringLiteral("The server wants a user and password")), longWait);
+    QTRY_VERIFY_WITH_TIMEOUT(says(&window, QStringLiteral("The server requires a username and password")), longWait);
     keepPicture(&window, "window-absent");
 }
 
@@ -347,7 +347,7 @@ void SecretServiceTest::silenceIsSaid()
     QVERIFY(!button(editor.get(), QStringLiteral("Save"))->isEnabled());
     QTRY_VERIFY_WITH_TIMEOUT(says(editor.get(), QStringLiteral("Waiting for the password")), longWait);
     keepPicture(editor.get(), "editor-waiting");
-    QTRY_VERIFY_WITH_TIMEOUT(says(editor.get(), QStringLiteral("the secret service does not answer")), longWait);
+    QTRY_VERIFY_WITH_TIMEOUT(says(editor.get(), QStringLiteral("the keychain is not responding")), longWait);
     QVERIFY(button(editor.get(), QStringLiteral("Save"))->isEnabled());
     QCOMPARE(editor->focusWidget(), button(editor.get(), QStringLiteral("Save")));
     QCOMPARE(saved.size(), 0);
@@ -417,7 +417,7 @@ void SecretServiceTest::noSessionBusIsSaid()
     const Status status = writeInto(store, QStringLiteral("x"), secretWord);
     QVERIFY(!status);
     QCOMPARE(status.error().kind, ErrorKind::NotSupported);
-    QVERIFY2(status.error().detail.startsWith(QStringLiteral("no secret service is running here")),
+    QVERIFY2(status.error().detail.startsWith(QStringLiteral("no keychain (Secret Service) is running")),
         qPrintable(status.error().detail));
 }
 

@@ -50,9 +50,10 @@ Finding finding(Severity severity, const char* check, const QString& title)
     made.nodes = { QStringLiteral("cache-1.example.net:6379") };
     made.evidence = QStringLiteral("maxmemory-policy allkeys-lru, maxmemory 2.0 GB, 1.9 GB used, 12 keys evicted");
     if (severity != Severity::Ok) {
-        made.why = QStringLiteral("When memory is full this policy throws away any key, locks too. The holder goes on "
-                                  "believing, and somebody else gets the lock.");
-        made.mend = QStringLiteral("Keep locks on a server that refuses writes when it is full, apart from caches.");
+        made.why = QStringLiteral("When memory is full, this policy can evict any key, including locks. The holder is "
+                                  "not notified, and another client can acquire the lock.");
+        made.mend = QStringLiteral(
+            "Store locks separately from caches, on a server that refuses writes when memory is full.");
     }
     return made;
 }
@@ -62,7 +63,7 @@ DoctorReport report()
     DoctorReport made;
     Finding serious = finding(Severity::Serious, "eviction", QStringLiteral("Locks can be evicted"));
     serious.commands = { QStringLiteral("CONFIG SET maxmemory-policy noeviction"), QStringLiteral("CONFIG REWRITE") };
-    Finding warning = finding(Severity::Warning, "persistence", QStringLiteral("A restart forgets locks"));
+    Finding warning = finding(Severity::Warning, "persistence", QStringLiteral("A restart loses locks"));
     warning.source = QStringLiteral("https://redis.io/docs/latest/develop/clients/patterns/distributed-locks/");
     warning.commands = { QStringLiteral("CONFIG SET appendonly yes") };
     Finding unknown = finding(Severity::Unknown, "notifications", QStringLiteral("Keyspace notifications"));
@@ -70,8 +71,8 @@ DoctorReport report()
         "could not be checked: CONFIG GET notify-keyspace-events: NOPERM this user has no permissions");
     made.findings
         = { serious, warning, unknown, finding(Severity::Info, "replication", QStringLiteral("There is no replica")),
-              finding(Severity::Ok, "clock", QStringLiteral("The server's clock agrees with this machine's")),
-              finding(Severity::Ok, "version", QStringLiteral("No known security fault concerns this version")) };
+              finding(Severity::Ok, "clock", QStringLiteral("The server's clock matches this machine's")),
+              finding(Severity::Ok, "version", QStringLiteral("No known vulnerability affects this version")) };
     NodeCapabilities node;
     node.node = QStringLiteral("cache-1.example.net:6379");
     node.flavour = "redis";
@@ -80,11 +81,11 @@ DoctorReport report()
     node.capabilities = { { "info", QStringLiteral("INFO"), CapabilityState::Available, {}, {}, true },
         { "config_get", QStringLiteral("CONFIG GET"), CapabilityState::Missing,
             QStringLiteral("NOPERM this user has no permissions to run the 'config|get' command"),
-            QStringLiteral("whether notifications are on is not known before one comes; changes are heard by CLIENT "
-                           "TRACKING: how a lock ended is concluded, not told"),
+            QStringLiteral("whether notifications are on is not known before one comes; changes are detected by CLIENT "
+                           "TRACKING: release and expiry are inferred"),
             true },
         { "eval", QStringLiteral("EVAL"), CapabilityState::Unknown,
-            QStringLiteral("only trying would tell: ACL DRYRUN is not available"),
+            QStringLiteral("cannot be checked in advance: ACL DRYRUN is not available"),
             QStringLiteral("locks cannot be extended, released or force-released"), false } };
     made.nodes = { node };
     made.took = Milliseconds(420);
@@ -253,12 +254,12 @@ void DoctorPageTest::aLostServerIsExaminedWhenItIsBack()
 {
     WindowFixture fixture;
     QTRY_VERIFY(fixture.window.status().link == LinkState::Ready);
-    DoctorPage* page = opened(fixture, fail(ErrorKind::Timeout, QStringLiteral("no answer")));
+    DoctorPage* page = opened(fixture, fail(ErrorKind::Timeout, QStringLiteral("no reply")));
     QTRY_VERIFY(!page->isRunning());
     fixture.fake->changeStatus([](WatchStatus& status) { status.link = LinkState::Lost; });
     const QList<QLabel*> labels = page->findChildren<QLabel*>();
     QTRY_VERIFY(std::any_of(labels.begin(), labels.end(), [](const QLabel* label) {
-        return label->isVisible() && label->text().startsWith(QStringLiteral("The server does not answer"));
+        return label->isVisible() && label->text().startsWith(QStringLiteral("The server is not responding"));
     }));
     fixture.fake->setDoctorReport(report());
     fixture.fake->changeStatus([](WatchStatus& status) { status.link = LinkState::Ready; });

@@ -70,7 +70,7 @@ DiscoveryReport someReport()
     FamilySighting other = match;
     other.key = "bill:\x01<b>" + QByteArray(2000, 'x');
     other.recognised = false;
-    other.objection = "the token does not look as it was declared";
+    other.objection = "the token does not match the declared format";
     other.holders = 0;
     other.token.clear();
     other.ttlMs = -1;
@@ -151,7 +151,7 @@ void FamiliesDialogTest::theListShowsAllFamilies()
     write(good);
     m_file->load();
     QVERIFY(open());
-    QTreeWidget* list = tree(QStringLiteral("All families"));
+    QTreeWidget* list = tree(QStringLiteral("All libraries"));
     QVERIFY(list);
     QCOMPARE(list->topLevelItemCount(), FamilyRegistry::instance().names().size());
     QCOMPARE(list->topLevelItem(0)->text(0), QStringLiteral("billing"));
@@ -235,7 +235,7 @@ void FamiliesDialogTest::thePreviewAsksTheServer()
     QTRY_COMPARE(preview->topLevelItemCount(), 2);
     QCOMPARE(preview->topLevelItem(0)->text(2), QStringLiteral("matches"));
     QVERIFY(preview->topLevelItem(0)->text(3).contains(QLatin1String("2 more")));
-    QCOMPARE(preview->topLevelItem(1)->text(2), QStringLiteral("the token does not look as it was declared"));
+    QCOMPARE(preview->topLevelItem(1)->text(2), QStringLiteral("the token does not match the declared format"));
     QVERIFY(preview->topLevelItem(1)->text(0).startsWith(QLatin1String("bill:\\x01<b>")));
     // Only typed: nobody else's picture has changed.
     QVERIFY(FamilyRegistry::instance().byName("billing") == FamilyId::None);
@@ -250,7 +250,7 @@ void FamiliesDialogTest::unsavedChangesAreNotLost()
     editor()->document()->setModified(true);
     buttonIn(*m_dialog, QStringLiteral("Close"))->click();
     QVERIFY(m_dialog->isVisible());
-    QVERIFY(part<MessageStrip>()->text().contains(QLatin1String("not saved")));
+    QVERIFY(part<MessageStrip>()->text().contains(QLatin1String("unsaved changes")));
     buttonIn(*m_dialog, QStringLiteral("Close"))->click();
     QTRY_VERIFY(!m_dialog);
     QCOMPARE(fileText(), good);
@@ -265,7 +265,7 @@ void FamiliesDialogTest::aChangeOutsideIsTold()
     QTRY_COMPARE_WITH_TIMEOUT(editor()->toPlainText(), QStringLiteral("# theirs\n"), 20000);
     QTest::keyClicks(editor(), QStringLiteral("# mine"));
     write("# theirs again\n");
-    QTRY_VERIFY_WITH_TIMEOUT(part<MessageStrip>()->text().contains(QLatin1String("somebody else")), 20000);
+    QTRY_VERIFY_WITH_TIMEOUT(part<MessageStrip>()->text().contains(QLatin1String("another program")), 20000);
     QVERIFY(editor()->toPlainText().contains(QLatin1String("# mine")));
     buttonIn(*m_dialog, QStringLiteral("Revert"))->click();
     QCOMPARE(editor()->toPlainText(), QStringLiteral("# theirs again\n"));

@@ -57,14 +57,14 @@ void ProgramTest::refusesWithAWord_data()
     };
     add("bad databases", { QStringLiteral("--db"), QStringLiteral("x") }, "numbers and ranges");
     add("URI and sandbox", { QStringLiteral("--sandbox"), QStringLiteral("--uri"), QStringLiteral("redis://b") },
-        "exclude each other");
-    add("bad link", { QStringLiteral("lockscope://open?uri=sandbox%3A&key=k") }, "names no server");
+        "cannot be used together");
+    add("bad link", { QStringLiteral("lockscope://open?uri=sandbox%3A&key=k") }, "no usable server");
     add("link and URI",
         { QStringLiteral("--uri"), QStringLiteral("redis://b"),
             QStringLiteral("lockscope://open?uri=redis%3A%2F%2Fa&key=k") },
-        "a link excludes --uri");
+        "--uri cannot be used with a link");
     add("recording and address", { QStringLiteral("night.lockrec"), QStringLiteral("127.0.0.1:1") }, "not both");
-    add("address and sandbox", { QStringLiteral("redis://a"), QStringLiteral("--sandbox") }, "exclude each other");
+    add("address and sandbox", { QStringLiteral("redis://a"), QStringLiteral("--sandbox") }, "cannot be used together");
     add("bad address", { QStringLiteral("redis://a:b") }, "port");
     add("recording and server", { QStringLiteral("night.lockrec"), QStringLiteral("--sandbox") }, "not both");
     add("bad URI", { QStringLiteral("--uri"), QStringLiteral("http://a") }, "lockscope: ");
@@ -74,7 +74,7 @@ void ProgramTest::refusesWithAWord_data()
         "notifications, tracking or poll");
     add("bad budget", { QStringLiteral("--budget"), QStringLiteral("0") }, "--budget");
     add("a consent that cannot count", { QStringLiteral("--read-only"), QStringLiteral("--enable-notifications") },
-        "leave one of them out");
+        "remove one of the two options");
     add("bad option", { QStringLiteral("--nonsense") }, "nonsense");
 }
 

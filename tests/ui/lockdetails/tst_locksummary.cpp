@@ -48,16 +48,19 @@ LockRecord LockSummaryTest::renewed(quint16 overdue) const
 
 void LockSummaryTest::theBestEvidenceCounts()
 {
-    QVERIFY(holderLifeText(lock(), m_now).startsWith(QStringLiteral("Alive? Not known")));
-    QVERIFY(holderLifeText(renewed(0), m_now).startsWith(QStringLiteral("Alive: it renewed the lock 3.0 s ago")));
-    QVERIFY(holderLifeText(renewed(2), m_now).startsWith(QStringLiteral("Perhaps dead: it renewed the lock every")));
+    QVERIFY(holderLifeText(lock(), m_now).startsWith(QStringLiteral("Holder status unknown")));
+    QVERIFY(holderLifeText(renewed(0), m_now)
+                .startsWith(QStringLiteral("The holder is alive: it renewed the lock 3.0 s ago")));
+    QVERIFY(holderLifeText(renewed(2), m_now)
+                .startsWith(QStringLiteral("The holder may be dead: it renewed the lock every")));
     LockDoubts doubts;
     doubts.link = HolderLink::Gone;
     doubts.lastConnected = m_now - 8s;
     doubts.goneSince = m_now - 6s;
     LockRecord gone = lock();
     gone.extras.set(&LockExtras::doubts, std::make_shared<const LockDoubts>(doubts));
-    QVERIFY(holderLifeText(gone, m_now).startsWith(QStringLiteral("Perhaps dead: its connection is gone")));
+    QVERIFY(
+        holderLifeText(gone, m_now).startsWith(QStringLiteral("The holder may be dead: its connection was last seen")));
     // Whoever renews since then is alive, on whatever connection.
     gone.extras.set(&LockExtras::rhythm, renewed(0).extras->rhythm);
     QVERIFY(holderLifeText(gone, m_now).startsWith(QStringLiteral("Alive")));
@@ -83,14 +86,15 @@ void LockSummaryTest::onlyFaultsAreRed()
 
 void LockSummaryTest::theAdviceFits()
 {
-    QVERIFY(lockAdvice(lock(), m_now).startsWith(QStringLiteral("Leave it alone")));
-    QVERIFY(lockAdvice(renewed(2), m_now).startsWith(QStringLiteral("It ends by itself in")));
+    QVERIFY(lockAdvice(lock(), m_now).startsWith(QStringLiteral("No action is needed")));
+    QVERIFY(lockAdvice(renewed(2), m_now).startsWith(QStringLiteral("The lock expires in")));
     LockRecord endless = lock();
     endless.deadline = noDeadline;
     endless.state = LockState::NoTtl;
-    QVERIFY(lockAdvice(endless, m_now).startsWith(QStringLiteral("It never ends by itself")));
+    QVERIFY(lockAdvice(endless, m_now).startsWith(QStringLiteral("This lock never expires")));
     endless.extras.set(&LockExtras::waiters, 3);
-    QCOMPARE(afterwardsText(endless), QStringLiteral("If you end it: the old holder will not notice. 3 wait for it."));
+    QCOMPARE(
+        afterwardsText(endless), QStringLiteral("After a force-release: the old holder will not notice. Waiters: 3."));
 }
 
 QTEST_MAIN(LockSummaryTest)

@@ -142,7 +142,7 @@ void TestRhythmStrip::paintsAndTells()
     for (int x = 0; x < 300; ++x)
         tips += strip.tipAt(QPoint(x, 40));
     const QString all = tips.join(QLatin1Char('\n'));
-    for (const char* words : { "Renewed at", "did not come", "nobody was watching", "the lease ends at" })
+    for (const char* words : { "Renewed at", "was missed", "was not watched", "The lock expires at" })
         QVERIFY2(all.contains(QLatin1StringView(words)), words);
     strip.show(record, false, now);
     QVERIFY(strip.picture().isEmpty());

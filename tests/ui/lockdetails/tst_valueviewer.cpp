@@ -79,7 +79,7 @@ void TestValueViewer::aSmallValueIsShownAtOnce()
     QVERIFY(fake.valueRequests().first().sizeOnly);
     const QString text = edit(viewer, QStringLiteral("Value as text"))->toPlainText();
     QVERIFY2(text.startsWith(QStringLiteral("<b>bold</b>\\x01\\x02\n\\xff")), qPrintable(text));
-    QVERIFY(edit(viewer, QStringLiteral("Value in hexadecimal digits"))
+    QVERIFY(edit(viewer, QStringLiteral("Value in hexadecimal"))
                 ->toPlainText()
                 .startsWith(QStringLiteral("00000000  3c 62 3e 62")));
     button(viewer, QStringLiteral("Copy"))->click();
@@ -222,7 +222,7 @@ void TestValueViewer::aSelectionInTheDetailsStays()
     fixture.action(ActionId::Why)->trigger();
     QLabel* reason = nullptr;
     for (QLabel* label : fixture.window.details()->findChildren<QLabel*>()) {
-        if (label->accessibleName() == QStringLiteral("Why it is in this state"))
+        if (label->accessibleName() == QStringLiteral("State explanation"))
             reason = label;
     }
     QVERIFY(reason && reason->hasSelectedText());

@@ -69,7 +69,7 @@ void VotesTest::theDetailsNameEachMaster()
     const QString text = visibleText(facts);
     QVERIFY2(text.contains(QStringLiteral("a:6379: tok-1, 30.0 s left")), qPrintable(text));
     QVERIFY2(text.contains(QStringLiteral("b:6379: tok-2, no TTL")), qPrintable(text));
-    QVERIFY2(text.contains(QStringLiteral("c:6379: not reached")), qPrintable(text));
+    QVERIFY2(text.contains(QStringLiteral("c:6379: unreachable")), qPrintable(text));
     facts.show(record(now), status(true), now, false);
     QVERIFY(visibleText(facts).contains(QStringLiteral("c:6379: no such key")));
     LockRecord plain = record(now);
@@ -108,8 +108,8 @@ void VotesTest::theStripCountsTheMasters()
         });
     };
     QVERIFY(said(QStringLiteral("2 of 3 masters up")));
-    QVERIFY(said(QStringLiteral("c:6379: not reached")));
-    QVERIFY(said(QStringLiteral("clock 12 ms off")));
+    QVERIFY(said(QStringLiteral("c:6379: unreachable")));
+    QVERIFY(said(QStringLiteral("clock offset 12 ms")));
     session.setStatus(status(true));
     QVERIFY(said(QStringLiteral("3 of 3 masters up")));
     WatchStatus single = status(true);

@@ -58,7 +58,7 @@ void TestFilterBar::saysHowItWasUnderstood()
     QVERIFY(m_bar->remarks()->isHidden());
     m_bar->setText(QStringLiteral("held>5"));
     QVERIFY(!m_bar->remarks()->isHidden());
-    QVERIFY(m_bar->remarks()->text().contains(QStringLiteral("counts seconds")));
+    QVERIFY(m_bar->remarks()->text().contains(QStringLiteral("means seconds")));
     m_bar->setText(QStringLiteral("orders held > soon"));
     QVERIFY(m_bar->remarks()->text().contains(LockFilter::parse(m_bar->text()).errors().value(0, QStringLiteral("?"))));
     m_bar->setText(QStringLiteral("orders held > 1m"));

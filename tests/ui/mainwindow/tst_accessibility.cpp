@@ -23,6 +23,7 @@
 #include <QAbstractButton>
 #include <QAbstractSpinBox>
 #include <QAccessible>
+#include <QCheckBox>
 #include <QClipboard>
 #include <QComboBox>
 #include <QDialog>
@@ -31,6 +32,7 @@
 #include <QMenu>
 #include <QMenuBar>
 #include <QPlainTextEdit>
+#include <QPushButton>
 #include <QRegularExpression>
 #include <QScreen>
 #include <QTableView>
@@ -60,6 +62,8 @@ private Q_SLOTS:
     void listsHaveKeysOfTheirOwn();
     void windowsFitTheScreen();
     void badNewsDoesNotWidenTheWindow();
+    void noLabelIsClipped_data() { mnemonicsAreUnique_data(); }
+    void noLabelIsClipped();
 };
 
 namespace {
@@ -221,6 +225,24 @@ void openEverything(WindowFixture& fixture)
             fixture.action(ActionId(id))->trigger(); // where it is not possible, nothing happens
         }
     }
+}
+
+/// The visible labels and buttons of a window that have less room than their text needs.
+QStringList clippedIn(const QWidget* window)
+{
+    QStringList clipped;
+    for (const QWidget* widget : window->findChildren<QWidget*>()) {
+        const auto* label = qobject_cast<const QLabel*>(widget);
+        const bool isButton = qobject_cast<const QPushButton*>(widget) || qobject_cast<const QCheckBox*>(widget);
+        const QString text = widget->property("text").toString();
+        if (!widget->isVisible() || widget->window() != window || (!label && !isButton) || text.isEmpty())
+            continue;
+        const bool fits = label && label->wordWrap() ? label->heightForWidth(label->width()) <= label->height()
+                                                     : widget->sizeHint().width() <= widget->width();
+        if (!fits)
+            clipped += window->windowTitle() + QStringLiteral(": ") + text;
+    }
+    return clipped;
 }
 
 } // namespace
@@ -423,6 +445,36 @@ void AccessibilityTest::windowsFitTheScreen()
             tooLarge += window->windowTitle();
     }
     QVERIFY2(tooLarge.isEmpty(), qPrintable(tooLarge.join(QLatin1Char('\n'))));
+}
+
+void AccessibilityTest::noLabelIsClipped()
+{
+    QFETCH(QLocale, language);
+    const QSize small(1024, 640);
+    const Spoken spoken(language);
+    Office office;
+    WindowFixture fixture;
+    office.serve(fixture.window);
+    fixture.window.resize(small);
+    fixture.fake->put("lock:forever", "t", -1ms);
+    QTRY_VERIFY(fixture.select("lock:forever"));
+    QTRY_VERIFY2(clippedIn(&fixture.window).isEmpty(), qPrintable(clippedIn(&fixture.window).join(u'\n')));
+    QCOMPARE(fixture.window.size(), small);
+
+    openEverything(fixture);
+    const auto clippedInDialogs = [&] {
+        QStringList clipped;
+        for (QWidget* window : QApplication::topLevelWidgets()) {
+            if (!window->isVisible() || window == &fixture.window || window->windowType() == Qt::Popup)
+                continue;
+            window->resize(window->size().boundedTo(small));
+            if (window->size().boundedTo(small) != window->size())
+                clipped += window->windowTitle();
+            clipped += clippedIn(window);
+        }
+        return clipped;
+    };
+    QTRY_VERIFY2(clippedInDialogs().isEmpty(), qPrintable(clippedInDialogs().join(u'\n')));
 }
 
 void AccessibilityTest::badNewsDoesNotWidenTheWindow()

@@ -158,12 +158,12 @@ void FindLocksTest::aSampleSaysSo()
 {
     QVERIFY(open());
     QTRY_VERIFY2(
-        visibleText(*m_dialog).contains(QStringLiteral("Only a sample: 100,000 of 812,344 keys scanned, 5,000 read")),
+        visibleText(*m_dialog).contains(QStringLiteral("Sample only: 100,000 of 812,344 keys scanned, 5,000 read")),
         qPrintable(visibleText(*m_dialog)));
     DiscoveryReport whole = someReport();
     whole.server.completeness.complete = true;
     m_fixture->fake->setDiscovery(whole);
-    buttonIn(*m_dialog, QStringLiteral("Look again"))->click();
+    buttonIn(*m_dialog, QStringLiteral("Search again"))->click();
     QTRY_VERIFY2(visibleText(*m_dialog).contains(QStringLiteral("Complete: ")), qPrintable(visibleText(*m_dialog)));
     QCOMPARE(list()->topLevelItemCount(), 5);
 }
@@ -172,7 +172,7 @@ void FindLocksTest::nothingFoundSaysWhatToTry()
 {
     m_fixture->fake->setDiscovery(DiscoveryReport());
     QVERIFY(open());
-    QTRY_VERIFY2(visibleText(*m_dialog).contains(QStringLiteral("Look again while locks are held")),
+    QTRY_VERIFY2(visibleText(*m_dialog).contains(QStringLiteral("Search again while locks are held")),
         qPrintable(visibleText(*m_dialog)));
     QVERIFY(!buttonIn(*m_dialog, QStringLiteral("Watch these"))->isEnabled());
 }
@@ -183,7 +183,7 @@ void FindLocksTest::anErrorIsShownAndCanBeTriedAgain()
     QVERIFY(open());
     QTRY_VERIFY2(visibleText(*m_dialog).contains(QStringLiteral("no SCAN")), qPrintable(visibleText(*m_dialog)));
     m_fixture->fake->setDiscovery(someReport());
-    buttonIn(*m_dialog, QStringLiteral("Look again"))->click();
+    buttonIn(*m_dialog, QStringLiteral("Search again"))->click();
     QTRY_COMPARE(list()->topLevelItemCount(), 5);
     QVERIFY(!visibleText(*m_dialog).contains(QStringLiteral("no SCAN")));
 }
@@ -193,7 +193,7 @@ void FindLocksTest::closingWhileItLooksCancels()
     m_fixture->fake->holdAnswers();
     QVERIFY(open());
     QVERIFY(m_dialog->findChild<QProgressBar*>()->isVisible());
-    QVERIFY(!buttonIn(*m_dialog, QStringLiteral("Look again"))->isEnabled());
+    QVERIFY(!buttonIn(*m_dialog, QStringLiteral("Search again"))->isEnabled());
     QTest::keyClick(m_dialog, Qt::Key_Escape);
     QCOMPARE(m_fixture->fake->discoveryCancellations(), 1);
     QTRY_VERIFY(!m_dialog);

@@ -168,7 +168,7 @@ void GuideTest::nobodyHoldsAMissingKey()
     const auto isSaid = [&fixture] {
         const QList<MessageStrip*> strips = fixture.window.findChildren<MessageStrip*>();
         return std::any_of(strips.begin(), strips.end(),
-            [](const MessageStrip* strip) { return strip->text() == QStringLiteral("Nobody holds no:such:key."); });
+            [](const MessageStrip* strip) { return strip->text() == QStringLiteral("no:such:key is not held."); });
     };
     QTRY_VERIFY(isSaid());
 }
@@ -289,7 +289,7 @@ void GuideTest::aKeyIsFoundWhenTheServerIsBack()
     QTest::keyClick(dialog->findChild<QLineEdit*>(QStringLiteral("jumpEdit")), Qt::Key_Return);
     const auto isTold = [&fixture] {
         for (const MessageStrip* strip : fixture.window.findChildren<MessageStrip*>()) {
-            if (strip->isVisible() && strip->text().contains(QStringLiteral("as soon as the server answers")))
+            if (strip->isVisible() && strip->text().contains(QStringLiteral("when the server responds")))
                 return true;
         }
         return false;
@@ -311,11 +311,11 @@ void GuideTest::anAnswerFromBeforeTheSilenceIsNone()
         const QTreeWidgetItem* row = rowOf(dialog, QStringLiteral("app:leader"));
         return row && row->text(1).contains(words);
     };
-    QTRY_VERIFY(says(QStringLiteral("nobody holds it")));
+    QTRY_VERIFY(says(QStringLiteral("not held")));
     fixture.fake->changeStatus([](WatchStatus& status) { status.silentSince = SystemClock::instance().now(); });
-    QTRY_VERIFY(says(QStringLiteral("once the server answers")));
+    QTRY_VERIFY(says(QStringLiteral("when the server responds")));
     fixture.fake->changeStatus([](WatchStatus& status) { status.silentSince.reset(); });
-    QTRY_VERIFY(says(QStringLiteral("nobody holds it")));
+    QTRY_VERIFY(says(QStringLiteral("not held")));
 }
 
 } // namespace lockscope

@@ -126,8 +126,8 @@ void HoldingStatesTest::dialogs_data()
     QTest::newRow("acquired one of three down") << 3 << 1 << taken;
     QTest::newRow("no quorum") << 3 << 1 << Script([](WindowFixture& fixture) {
         fixture.fake->setAcquireError(makeError(ErrorKind::NoQuorum,
-            QStringLiteral("1 of 3 masters agreed, 2 are needed; these failed: 10.20.4.18:6379: no answer in time; "
-                           "10.20.4.19:6379: cannot connect")));
+            QStringLiteral("1 of 3 masters agreed, but 2 are required; these failed: 10.20.4.18:6379: no answer in "
+                           "time; 10.20.4.19:6379: cannot connect")));
         return acquire(fixture, QStringLiteral("lock:maintenance"));
     });
     QTest::newRow("waiting") << 1 << -1 << Script([](WindowFixture& fixture) {

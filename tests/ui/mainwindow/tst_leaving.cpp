@@ -191,7 +191,7 @@ void LeavingTest::whoeverWillNotWaitGoes()
     forceRelease("lock:theirs", false);
     QVERIFY(!m_window->close());
     QVERIFY(question());
-    buttonIn(*question(), QStringLiteral("Go on"))->click();
+    buttonIn(*question(), QStringLiteral("Continue"))->click();
     QTRY_VERIFY(!m_window->isVisible());
 }
 

@@ -39,14 +39,14 @@ void ListeningTest::aSilentServerMakesTheDataOld()
     fixture.fake->changeStatus([](WatchStatus& status) { status.silentSince = SystemClock::instance().now() - 65s; });
     QTRY_VERIFY2(
         allText(fixture.window).contains(QStringLiteral("Data age: 1 m 0")), qPrintable(allText(fixture.window)));
-    QVERIFY(allText(fixture.window).contains(QStringLiteral("No answer for 1 m 0")));
+    QVERIFY(allText(fixture.window).contains(QStringLiteral("No reply for 1 m 0")));
     QVERIFY(!allText(fixture.window).contains(QStringLiteral("complete, live")));
     fixture.action(ActionId::WallBoard)->trigger();
     const auto* board = fixture.window.findChild<WallBoard*>();
-    QTRY_VERIFY(allText(*board).contains(QStringLiteral("the figures are 1 m 0")));
+    QTRY_VERIFY(allText(*board).contains(QStringLiteral("the data is 1 m 0")));
     fixture.fake->changeStatus([](WatchStatus& status) { status.silentSince.reset(); });
     QTRY_VERIFY(allText(fixture.window).contains(QStringLiteral("Data age: live")));
-    QVERIFY(!allText(fixture.window).contains(QStringLiteral("No answer")));
+    QVERIFY(!allText(fixture.window).contains(QStringLiteral("No reply")));
 }
 
 void ListeningTest::trackingSaysWhatItCannotSee()
@@ -68,8 +68,8 @@ void ListeningTest::trackingSaysWhatItCannotSee()
     };
     QTRY_VERIFY(badge());
     const QString tip = fixture.window.findChild<CompletenessStrip*>()->toolTip();
-    for (const char* word : { "not told how a lock ended", "between two reads", "SWAPDB",
-             "Keyspace notifications are off", "released or expired cannot be told apart" })
+    for (const char* word : { "release and expiry are inferred", "between two reads", "SWAPDB",
+             "Keyspace notifications are off", "release and expiry cannot be distinguished" })
         QVERIFY2(tip.contains(QLatin1StringView(word)), word);
     QVERIFY(allText(fixture.window).contains(QStringLiteral("Data age: live")));
     // The question stays on offer.
@@ -111,7 +111,7 @@ void ListeningTest::aReplicaThatIsScannedIsNamed()
     QTRY_VERIFY(strip->toolTip().contains(QStringLiteral("on replica db-2:6379")));
     QVERIFY2(strip->toolTip().contains(QStringLiteral("scanned on the replica db-2:6379 (1.5 kB behind")),
         qPrintable(strip->toolTip()));
-    QVERIFY(strip->toolTip().contains(QStringLiteral("read on its master before it is shown")));
+    QVERIFY(strip->toolTip().contains(QStringLiteral("confirmed on its master before it is shown")));
     change({ true, {}, {}, {}, {}, QStringLiteral("db-2:6379 is behind") });
     QTRY_VERIFY(strip->toolTip().contains(QStringLiteral("on the master, not on a replica")));
     QVERIFY2(strip->toolTip().contains(QStringLiteral("scanned on the MASTER: db-2:6379 is behind")),
@@ -144,7 +144,7 @@ void ListeningTest::howToListenIsChosenAndRemembered()
     fixture.action(ActionId::Connect)->trigger();
     dialog = fixture.window.findChild<ConnectDialog*>();
     QVERIFY(dialog);
-    QVERIFY(allText(*dialog).contains(QStringLiteral("How changes are heard")));
+    QVERIFY(allText(*dialog).contains(QStringLiteral("Change detection")));
     for (const QComboBox* box : dialog->findChildren<QComboBox*>()) {
         if (box->findData(int(ListenChoice::Tracking)) >= 0 && box->findText(QStringLiteral("Production")) < 0)
             QCOMPARE(ListenChoice(box->currentData().toInt()), ListenChoice::Tracking);

@@ -135,7 +135,7 @@ void MainWindowTest::lostConnectionIsSaid()
     WindowFixture fixture;
     QTRY_VERIFY(fixture.window.model()->totalCount() > 0);
     fixture.fake->lose(makeError(ErrorKind::ConnectionLost, QStringLiteral("closed by peer")));
-    QTRY_VERIFY(allText(fixture.window).contains(QStringLiteral("The connection is lost since")));
+    QTRY_VERIFY(allText(fixture.window).contains(QStringLiteral("Connection lost at")));
     QVERIFY(allText(fixture.window).contains(QStringLiteral("closed by peer")));
     QVERIFY(!fixture.action(ActionId::ForceRelease)->isEnabled());
     QCOMPARE(fixture.window.model()->recordAt(0)->state, LockState::Stale);
@@ -152,7 +152,7 @@ void MainWindowTest::gapIsSaid()
         status.completeness.complete = false;
         status.completeness.passRunning = true;
     });
-    QTRY_VERIFY(allText(fixture.window).contains(QStringLiteral("may be missing; everything is being read anew")));
+    QTRY_VERIFY(allText(fixture.window).contains(QStringLiteral("may be missing. Rescanning")));
 }
 
 void MainWindowTest::asksBeforeEnablingNotifications()
@@ -392,7 +392,7 @@ void MainWindowTest::partialIsNeverShownAsComplete()
         status.completeness.passRunning = true;
         status.completeness.keysScanned = 1000;
     });
-    QTRY_VERIFY(allText(fixture.window).contains(QStringLiteral("Partial, reading")));
+    QTRY_VERIFY(allText(fixture.window).contains(QStringLiteral("Partial, scanning")));
     QVERIFY(allText(fixture.window).contains(QStringLiteral("locks so far")));
 }
 
@@ -494,7 +494,7 @@ void MainWindowTest::neverReachedIsNotLost()
         status.serverVersion.clear();
         status.error = makeError(ErrorKind::Connect, QStringLiteral("refused"));
     });
-    QTRY_VERIFY(allText(fixture.window).contains(QStringLiteral("cannot be reached")));
+    QTRY_VERIFY(allText(fixture.window).contains(QStringLiteral("is unreachable")));
     QVERIFY(!allText(fixture.window).contains(QStringLiteral("is lost")));
 }
 
@@ -531,12 +531,12 @@ void MainWindowTest::pauseSaysHowMuchWaits()
     const LockId id = seen->id;
     QTest::keyClick(fixture.window.view(), Qt::Key_Space);
     QVERIFY(fixture.action(ActionId::PauseTable)->isChecked());
-    QVERIFY(badgeTexts(&fixture.window).contains(QStringLiteral("Paused · 0 changes waiting")));
+    QVERIFY(badgeTexts(&fixture.window).contains(QStringLiteral("Paused · 0 changes pending")));
     fixture.fake->put("lock:new", "t", 60s);
     fixture.fake->put("lock:new", "t", 61s, LockEventKind::Renewed);
-    QTRY_VERIFY(badgeTexts(&fixture.window).contains(QStringLiteral("Paused · 1 changes waiting")));
+    QTRY_VERIFY(badgeTexts(&fixture.window).contains(QStringLiteral("Paused · 1 changes pending")));
     fixture.fake->remove("lock:mine");
-    QTRY_VERIFY(badgeTexts(&fixture.window).contains(QStringLiteral("Paused · 2 changes waiting")));
+    QTRY_VERIFY(badgeTexts(&fixture.window).contains(QStringLiteral("Paused · 2 changes pending")));
     // It still stands there, marked, and cannot be aimed at any more.
     QVERIFY(fixture.window.model()->isGhost(fixture.window.model()->rowOf(id)));
     QVERIFY(fixture.window.view()->selectedLocks().isEmpty());
@@ -587,8 +587,8 @@ void MainWindowTest::whyIsAnsweredInTheDetails()
     QVERIFY(fixture.window.details()->isVisible());
     const auto* reason = qobject_cast<QLabel*>(QApplication::focusWidget());
     QVERIFY(reason);
-    QVERIFY2(reason->text().contains(QStringLiteral("never expires by itself")), qPrintable(reason->text()));
-    QVERIFY(reason->text().contains(QStringLiteral("confirmed token and TTL")));
+    QVERIFY2(reason->text().contains(QStringLiteral("never expires")), qPrintable(reason->text()));
+    QVERIFY(reason->text().contains(QStringLiteral("confirmed the token and TTL")));
     QVERIFY(reason->hasSelectedText());
 }
 
@@ -606,7 +606,7 @@ void MainWindowTest::stuckLocksAreOneClickAway()
     WindowFixture fixture;
     auto* stuck = fixture.window.findChild<QToolButton*>(QStringLiteral("stuckButton"));
     QTRY_VERIFY(stuck->isVisible());
-    QCOMPARE(stuck->text(), QStringLiteral("1 probably stuck"));
+    QCOMPARE(stuck->text(), QStringLiteral("1 possibly stuck"));
     QTRY_COMPARE(fixture.window.model()->recordAt(0)->key, QByteArray("migrations:lock")); // first, too
     stuck->click();
     QTRY_COMPARE(fixture.window.model()->rowCount(), 1);

@@ -79,7 +79,7 @@ void ProductionTest::productionIsFramed()
     QCOMPARE(picture.pixelColor(1, picture.height() / 2), environmentColor(Environment::Production));
     QCOMPARE(picture.pixelColor(picture.width() / 2, picture.height() - 2), environmentColor(Environment::Production));
     QVERIFY(!fixture.action(ActionId::Acquire)->isEnabled());
-    QVERIFY(fixture.action(ActionId::Acquire)->toolTip().contains(QStringLiteral("arm the writes")));
+    QVERIFY(fixture.action(ActionId::Acquire)->toolTip().contains(QStringLiteral("Enable writes")));
 }
 
 void ProductionTest::otherConnectionsAreNot()
@@ -100,7 +100,7 @@ void ProductionTest::writesAreArmedThroughTheDialog()
     auto* dialog = fixture.window.findChild<ArmDialog*>();
     QVERIFY(dialog && dialog->isVisible());
     QVERIFY(dialog->findChild<EnvironmentStrip*>()->isVisible());
-    QPushButton* arm = buttonIn(*dialog, QStringLiteral("Arm writes"));
+    QPushButton* arm = buttonIn(*dialog, QStringLiteral("Enable writes"));
     QVERIFY(!arm->isEnabled());
     QTest::keyClicks(dialog->findChild<QLineEdit*>(), QStringLiteral("INC-118"));
     QTest::mouseClick(arm, Qt::LeftButton);
@@ -112,7 +112,8 @@ void ProductionTest::writesAreArmedThroughTheDialog()
         || fixture.window.findChild<ArmStrip*>()->countdown().startsWith(QStringLiteral("1:5")));
     QVERIFY(
         fixture.window.findChild<ArmStrip*>()->detail().contains(fixture.window.findChild<ArmStrip*>()->countdown()));
-    QTest::mouseClick(buttonIn(*fixture.window.findChild<ArmStrip*>(), QStringLiteral("Disarm now")), Qt::LeftButton);
+    QTest::mouseClick(
+        buttonIn(*fixture.window.findChild<ArmStrip*>(), QStringLiteral("Disable writes")), Qt::LeftButton);
     QTRY_VERIFY(!fixture.action(ActionId::Acquire)->isEnabled());
     QVERIFY(fixture.window.findChild<ArmStrip*>()->countdown().isEmpty());
 }
@@ -126,7 +127,7 @@ void ProductionTest::enterDoesNotArm()
     auto* reason = dialog->findChild<QLineEdit*>();
     QTest::keyClicks(reason, QStringLiteral("INC-118"));
     QTest::keyClick(reason, Qt::Key_Return);
-    QTest::keyClick(buttonIn(*dialog, QStringLiteral("Arm writes")), Qt::Key_Return);
+    QTest::keyClick(buttonIn(*dialog, QStringLiteral("Enable writes")), Qt::Key_Return);
     QVERIFY(dialog->isVisible());
     QVERIFY(fixture.fake->armings().isEmpty());
 }
@@ -139,7 +140,7 @@ void ProductionTest::aFailedArmingIsTold()
     fixture.action(ActionId::ArmWrites)->trigger();
     auto* dialog = fixture.window.findChild<ArmDialog*>();
     QTest::keyClicks(dialog->findChild<QLineEdit*>(), QStringLiteral("INC-118"));
-    QTest::mouseClick(buttonIn(*dialog, QStringLiteral("Arm writes")), Qt::LeftButton);
+    QTest::mouseClick(buttonIn(*dialog, QStringLiteral("Enable writes")), Qt::LeftButton);
     auto* message = dialog->findChild<MessageStrip*>();
     QTRY_VERIFY(message->text().contains(QStringLiteral("disk is full")));
     QVERIFY(dialog->isVisible());
@@ -161,7 +162,7 @@ void ProductionTest::theCountdownEndsByItself()
     clock.advance(60500ms);
     QTRY_COMPARE(expired.size(), 1);
     QCOMPARE(strip.countdown(), QString());
-    QVERIFY(strip.detail().contains(QStringLiteral("until you arm")));
+    QVERIFY(strip.detail().contains(QStringLiteral("You can enable writes")));
 }
 
 void ProductionTest::theEnvironmentIsRemembered()
@@ -327,7 +328,7 @@ void ProductionTest::theNoticeNamesWhatCanBePutBack()
     QVERIFY2(notice().startsWith(QStringLiteral("Force-released: lock:released.")), qPrintable(notice()));
     Q_EMIT fixture.window.forceRelease()->finished({ released, gone, released });
     QVERIFY2(notice().startsWith(QStringLiteral("Force-released: 2 locks.")), qPrintable(notice()));
-    QVERIFY(notice().contains(QStringLiteral("one by one")));
+    QVERIFY(notice().contains(QStringLiteral("restore each lock")));
 }
 
 } // namespace lockscope

@@ -42,7 +42,7 @@ void TroublesTest::anEmptyReplicaIsNotComplete()
         status.troubles
             = { makeTrouble(Trouble::ReplicaWithoutData, {}, QStringLiteral("a:1"), QStringLiteral("b:2")) };
     });
-    QTRY_VERIFY(shown(fixture).contains(QStringLiteral("has not got its data yet")));
+    QTRY_VERIFY(shown(fixture).contains(QStringLiteral("has not synchronized yet")));
     QVERIFY(shown(fixture).contains(QStringLiteral("b:2")));
     const QList<Badge*> badges = fixture.window.findChild<CompletenessStrip*>()->findChildren<Badge*>();
     QVERIFY(std::ranges::any_of(badges,
@@ -77,7 +77,7 @@ void TroublesTest::anAddressThatLeadsFurtherIsFollowed()
     fixture.fake->failWith(makeTrouble(Trouble::ClusterNode, {}, place));
     QTRY_COMPARE(fixture.lastChoice.spec.topology, Topology::Cluster);
     QCOMPARE(fixture.lastChoice.spec.endpoint().text(), place);
-    QVERIFY(shown(fixture).contains(QStringLiteral("going on with redis-cluster://")));
+    QVERIFY(shown(fixture).contains(QStringLiteral("continuing with redis-cluster://")));
 }
 
 void TroublesTest::aMissingRightIsThatOfThisUser()

@@ -122,13 +122,13 @@ void AcquireDialogTest::whatIsShownCanBeTyped_data()
     QTest::addColumn<QByteArray>("key");
     QTest::addColumn<QString>("note");
     const QByteArray key("lock:\xff:transcode:88121");
-    QTest::newRow("escaped") << displayText(key) << key << QStringLiteral("shown so, 22 bytes");
-    QTest::newRow("quoted") << redisCliQuoted(key) << key << QStringLiteral("Understood as lock:");
-    QTest::newRow("base64") << QString::fromLatin1(key.toBase64()) << key << QStringLiteral("Understood as lock:");
-    QTest::newRow("shortened") << displayText(key, 16) << key << QStringLiteral("Understood as lock:");
+    QTest::newRow("escaped") << displayText(key) << key << QStringLiteral("display name (22 bytes)");
+    QTest::newRow("quoted") << redisCliQuoted(key) << key << QStringLiteral("Interpreted as lock:");
+    QTest::newRow("base64") << QString::fromLatin1(key.toBase64()) << key << QStringLiteral("Interpreted as lock:");
+    QTest::newRow("shortened") << displayText(key, 16) << key << QStringLiteral("Interpreted as lock:");
     QTest::newRow("exact bytes win") << QStringLiteral("lock:\\x41") << QByteArray("lock:\\x41") << QString();
     QTest::newRow("free") << QStringLiteral("lock:\\x42") << QByteArray("lock:\\x42")
-                          << QStringLiteral("letter by letter");
+                          << QStringLiteral("exactly as typed");
 }
 
 void AcquireDialogTest::whatIsShownCanBeTyped()
@@ -151,7 +151,7 @@ void AcquireDialogTest::severalThatAreShownSoAreNotGuessed()
     m_fake->put("lock:video:transform:188121", "theirs", 10s, LockEventKind::Acquired);
     m_dialog->findChild<QLineEdit*>()->setText(QStringLiteral("lock:video:trans\u2026188121"));
     QTest::mouseClick(buttonIn(*m_dialog, QStringLiteral("Acquire")), Qt::LeftButton);
-    QTRY_VERIFY(visibleText(*m_dialog).contains(QStringLiteral("type the whole key")));
+    QTRY_VERIFY(visibleText(*m_dialog).contains(QStringLiteral("Type the full key")));
     QVERIFY(m_fake->acquires().isEmpty());
 }
 
@@ -195,7 +195,7 @@ void AcquireDialogTest::releasesWhatWasTaken()
     take();
     QTest::mouseClick(buttonIn(*m_dialog, QStringLiteral("Release")), Qt::LeftButton);
     QTRY_COMPARE(m_fake->releases().size(), 1);
-    QTRY_VERIFY(visibleText(*m_dialog).contains(QStringLiteral("others can take it now")));
+    QTRY_VERIFY(visibleText(*m_dialog).contains(QStringLiteral("Other clients can now acquire")));
     QVERIFY(!m_fake->lock("lock:mine"));
     QVERIFY(buttonIn(*m_dialog, QStringLiteral("Acquire"))->isEnabled());
 }
@@ -252,14 +252,14 @@ void AcquireDialogTest::renewsWhereWanted()
 {
     for (const bool renew : { true, false }) {
         open(1);
-        QCheckBox* wanted = box(QStringLiteral("Renew by itself until"));
+        QCheckBox* wanted = box(QStringLiteral("Renew automatically until"));
         if (wanted->isChecked() != renew)
             wanted->click();
         take();
         QCOMPARE(m_locks->locks().front().renews, renew);
     }
     // It can still be switched on afterwards.
-    box(QStringLiteral("Renew by itself, every"))->click();
+    box(QStringLiteral("Renew automatically every"))->click();
     QVERIFY(m_locks->locks().front().renews);
 }
 
@@ -271,7 +271,7 @@ void AcquireDialogTest::showsWhatEachMasterSays()
     take();
     QCOMPARE(m_fake->acquires().first().ttl, 8s);
     const QString text = visibleText(*m_dialog);
-    QCOMPARE(text.count(QStringLiteral("holds it, ")), 2);
+    QCOMPARE(text.count(QStringLiteral("held, ")), 2);
     QVERIFY2(text.contains(QStringLiteral("10.20.4.19:6379")), qPrintable(text));
     QVERIFY2(text.contains(errorTitle(ErrorKind::Timeout)), qPrintable(text));
 }

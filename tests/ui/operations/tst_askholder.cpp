@@ -22,8 +22,8 @@ void AskHolderTest::saysWhoWouldHearIt()
 {
     m_fake->setListeners(2);
     openFor({ "lock:a" });
-    QTRY_VERIFY(visibleText().contains(QStringLiteral("2 listening on lockscope:please-release:lock:a")));
-    QVERIFY(visibleText().contains(QStringLiteral("nobody can tell")));
+    QTRY_VERIFY(visibleText().contains(QStringLiteral("Subscribers on lockscope:please-release:lock:a: 2")));
+    QVERIFY(visibleText().contains(QStringLiteral("may or may not be among them")));
     QVERIFY(m_fake->asks().isEmpty());
 }
 
@@ -36,7 +36,7 @@ void AskHolderTest::sendsTheReason()
     QTRY_COMPARE(m_fake->asks().size(), 1);
     QCOMPARE(m_fake->asks().first().key, QByteArray("lock:a"));
     QCOMPARE(m_fake->asks().first().reason, QStringLiteral("incident 42"));
-    QTRY_VERIFY(visibleText().contains(QStringLiteral("Asked at")));
+    QTRY_VERIFY(visibleText().contains(QStringLiteral("Request sent at")));
     QVERIFY(m_fake->forceReleases().isEmpty());
     QVERIFY(m_fake->lock("lock:a"));
 }
@@ -52,7 +52,7 @@ void AskHolderTest::countsOnceTheServerIsBack()
     Result<AskReport> answer = fail(ErrorKind::Timeout);
     AskStrip strip([&answer](const AskRequest&) { return readyFuture(answer); }, "lock:a", {});
     const auto* text = strip.findChild<QLabel*>(QStringLiteral("askedText"));
-    QTRY_VERIFY(text->text().contains(QStringLiteral("not known")));
+    QTRY_VERIFY(text->text().contains(QStringLiteral("is unknown")));
     answer = AskReport { "lockscope:please-release:lock:a", 2, 1, 1, 0 };
     strip.setAllowed(true);
     QTRY_VERIFY2(text->text().startsWith(QStringLiteral("2 listening")), qPrintable(text->text()));

@@ -164,7 +164,7 @@ void ForceReleaseDialogTest::changedHolderIsNotReleased()
     m_fake->changeSilently("lock:a", "token-of-another");
     openFor({ "lock:a", "lock:b" });
     QTRY_VERIFY(m_dialog->review().allLooked());
-    QVERIFY(visibleText().contains(QStringLiteral("changed since you looked: token-of-another")));
+    QVERIFY(visibleText().contains(QStringLiteral("changed after you selected the lock: token-of-another")));
     confirm();
     QTRY_VERIFY(m_dialog->review().finished());
     QCOMPARE(m_fake->forceReleases().first().targets.size(), 1);
@@ -178,7 +178,7 @@ void ForceReleaseDialogTest::changedHolderCanBeAdopted()
     QTRY_VERIFY(m_dialog->review().allLooked());
     giveReason();
     QVERIFY(!button(QStringLiteral("Force-release"))->isEnabled());
-    QVERIFY(visibleText().contains(QStringLiteral("Somebody else has it now")));
+    QVERIFY(visibleText().contains(QStringLiteral("The holder has changed")));
     QVERIFY(!visibleText().contains(QStringLiteral("confirm again")));
     QTest::mouseClick(button(QStringLiteral("Release the new holder instead")), Qt::LeftButton);
     QTRY_VERIFY(m_dialog->review().allLooked());
@@ -202,11 +202,11 @@ void ForceReleaseDialogTest::anOpenDialogFollowsTheWorld()
     QTRY_VERIFY(visibleText().contains(QStringLiteral("Still held with this token")));
     giveReason();
     m_fake->changeSilently("lock:a", "token-of-another");
-    QTRY_VERIFY(visibleText().contains(QStringLiteral("changed since you looked: token-of-another")));
+    QTRY_VERIFY(visibleText().contains(QStringLiteral("changed after you selected the lock: token-of-another")));
     QVERIFY(!visibleText().contains(QStringLiteral("Still held")));
     QVERIFY(!button(QStringLiteral("Force-release"))->isEnabled());
     m_fake->remove("lock:a");
-    QTRY_VERIFY(visibleText().contains(QStringLiteral("The key is gone")));
+    QTRY_VERIFY(visibleText().contains(QStringLiteral("The key no longer exists")));
 }
 
 void ForceReleaseDialogTest::dataNeedsAYesOfItsOwn()
@@ -220,7 +220,7 @@ void ForceReleaseDialogTest::dataNeedsAYesOfItsOwn()
     QTRY_VERIFY(m_dialog->review().allLooked());
     giveReason();
     QVERIFY(!button(QStringLiteral("Force-release"))->isEnabled());
-    QVERIFY(visibleText().contains(QStringLiteral("may be no lock")));
+    QVERIFY(visibleText().contains(QStringLiteral("may not be a lock")));
     m_dialog->findChild<QWidget*>(QStringLiteral("cautionNoLock"))->findChild<QCheckBox*>()->click();
     QVERIFY(button(QStringLiteral("Force-release"))->isEnabled());
 }
@@ -232,7 +232,7 @@ void ForceReleaseDialogTest::whatCannotBePutBackNeedsAYesOfItsOwn()
     QTRY_VERIFY(m_dialog->review().allLooked());
     giveReason();
     QVERIFY(!button(QStringLiteral("Force-release"))->isEnabled());
-    QVERIFY(visibleText().contains(QStringLiteral("too large to keep")));
+    QVERIFY(visibleText().contains(QStringLiteral("too large to save")));
     m_dialog->findChild<QWidget*>(QStringLiteral("cautionNoWayBack"))->findChild<QCheckBox*>()->click();
     QTest::mouseClick(button(QStringLiteral("Force-release")), Qt::LeftButton);
     QTRY_VERIFY(m_dialog->review().finished());
@@ -258,11 +258,11 @@ void ForceReleaseDialogTest::whateverHoldsIt()
     auto* any = m_dialog->findChild<QCheckBox*>();
     QVERIFY(!any->isChecked());
     any->click();
-    QVERIFY(visibleText().contains(QStringLiteral("token is not compared")));
+    QVERIFY(visibleText().contains(QStringLiteral("token is not checked")));
     m_fake->setNextHolders({ NextHolder() });
     confirm();
-    QTRY_VERIFY(visibleText().contains(QStringLiteral("not known who came next")));
-    QVERIFY(!visibleText().contains(QStringLiteral("token is not compared")));
+    QTRY_VERIFY(visibleText().contains(QStringLiteral("next holder is unknown")));
+    QVERIFY(!visibleText().contains(QStringLiteral("token is not checked")));
     QVERIFY(m_fake->forceReleases().first().targets[0].anyToken);
 }
 
@@ -286,7 +286,7 @@ void ForceReleaseDialogTest::unreadableCanBeLookedAtAgain()
     giveReason();
     QVERIFY(!button(QStringLiteral("Force-release"))->isEnabled());
     m_fake->setInspectError(std::nullopt);
-    QTest::mouseClick(button(QStringLiteral("Look now")), Qt::LeftButton);
+    QTest::mouseClick(button(QStringLiteral("Check now")), Qt::LeftButton);
     QTRY_VERIFY(button(QStringLiteral("Force-release"))->isEnabled());
 }
 
@@ -307,9 +307,9 @@ void ForceReleaseDialogTest::outcomes_data()
     QTest::newRow("refused") << result << QStringLiteral("NOPERM no permission");
     result.outcome = ReleaseOutcome::OutcomeUnknown;
     result.error = makeError(ErrorKind::OutcomeUnknown);
-    QTest::newRow("unknown") << result << QStringLiteral("looked at as soon as the server answers");
+    QTest::newRow("unknown") << result << QStringLiteral("checks the lock as soon as the server responds");
     result.afterwards = LockInspection();
-    QTest::newRow("unknown, then gone") << result << QStringLiteral("found the key gone");
+    QTest::newRow("unknown, then gone") << result << QStringLiteral("found that the key is gone");
     result.afterwards->exists = true;
     result.afterwards->token = "token-a";
     QTest::newRow("unknown, then still there") << result << QStringLiteral("still held with the same token");
@@ -346,14 +346,13 @@ void ForceReleaseDialogTest::whatWasNotSentIsTriedAgain()
     openFor({ "lock:a" });
     confirm();
     QTRY_VERIFY(m_dialog->review().finished());
-    QVERIFY2(
-        visibleText().contains(QStringLiteral("Not sent: the server cannot be reached")), qPrintable(visibleText()));
+    QVERIFY2(visibleText().contains(QStringLiteral("Not sent: the server is unreachable")), qPrintable(visibleText()));
     ForceReleaseResult released;
     released.outcome = ReleaseOutcome::Released;
     m_fake->setReleaseResult("lock:a", released);
     QTest::mouseClick(button(QStringLiteral("Try again")), Qt::LeftButton);
     QVERIFY(!button(QStringLiteral("Try again")));
-    QVERIFY(visibleText().contains(QStringLiteral("This ends a lock")));
+    QVERIFY(visibleText().contains(QStringLiteral("may still be using this lock")));
     QTRY_VERIFY(button(QStringLiteral("Force-release"))->isEnabled()); // the reason is still true
     QTest::mouseClick(button(QStringLiteral("Force-release")), Qt::LeftButton);
     QTRY_COMPARE(m_fake->forceReleases().size(), 2);
@@ -371,9 +370,9 @@ void ForceReleaseDialogTest::anUnknownOutcomeIsNoKnowledge()
     m_fake->setInspectError(makeError(ErrorKind::ConnectionLost));
     QTest::mouseClick(button(QStringLiteral("Force-release")), Qt::LeftButton);
     QTRY_VERIFY(m_dialog->review().finished());
-    QVERIFY2(visibleText().contains(QStringLiteral("as soon as the server answers")), qPrintable(visibleText()));
+    QVERIFY2(visibleText().contains(QStringLiteral("as soon as the server responds")), qPrintable(visibleText()));
     QVERIFY(!visibleText().contains(QStringLiteral("Remaining:")));
-    QVERIFY(button(QStringLiteral("Look now")));
+    QVERIFY(button(QStringLiteral("Check now")));
     m_fake->setInspectError(std::nullopt);
     QTRY_VERIFY(visibleText().contains(QStringLiteral("still held with the same token")));
 }
@@ -435,7 +434,7 @@ void ForceReleaseDialogTest::theExplanationLeavesNoGap()
     openFor({ "lock:a" });
     const QList<QLabel*> labels = m_dialog->findChildren<QLabel*>();
     const auto explanation = std::find_if(labels.begin(), labels.end(),
-        [](const QLabel* label) { return label->accessibleName() == QStringLiteral("What it does"); });
+        [](const QLabel* label) { return label->accessibleName() == QStringLiteral("Effect"); });
     QVERIFY(explanation != labels.end());
     QTRY_VERIFY((*explanation)->isVisible() && !(*explanation)->text().isEmpty());
     QTRY_COMPARE((*explanation)->height(), (*explanation)->heightForWidth((*explanation)->width()));

@@ -207,7 +207,7 @@ void HeldLocksTest::thePanelListsThemAll()
     m_locks->release(second);
     QTRY_COMPARE(list->topLevelItem(0)->text(1), QStringLiteral("released"));
     for (QPushButton* button : panel.findChildren<QPushButton*>()) {
-        if (button->text() == QStringLiteral("Clear en&ded"))
+        if (button->text() == QStringLiteral("Clear inac&tive"))
             button->click();
     }
     QCOMPARE(list->topLevelItemCount(), 1);

@@ -76,7 +76,7 @@ void ReleaseActsTest::productionWantsTheFourCharacters()
     giveReason();
     QPushButton* release = button(QStringLiteral("Force-release"));
     QVERIFY(!release->isEnabled());
-    QVERIFY(visibleText().contains(QStringLiteral("four characters are missing")));
+    QVERIFY(visibleText().contains(QStringLiteral("Type the four confirmation characters")));
     auto* typed = m_dialog->findChild<TypedConfirmation*>();
     const QString end = tokenFingerprint("token-a").right(4);
     QGuiApplication::clipboard()->setText(end);
@@ -104,7 +104,7 @@ void ReleaseActsTest::productionThatIsNotArmedDoesNotOpen()
     fake.put("lock:a", "token-a", 60s);
     m_session.setDeployment(&fake);
     m_session.setStatus(fake.status());
-    QVERIFY(m_controller->refusal().contains(QStringLiteral("arm the writes")));
+    QVERIFY(m_controller->refusal().contains(QStringLiteral("Enable writes")));
     m_controller->open({ *fake.lock("lock:a") });
     QVERIFY(!m_controller->dialog());
     m_session.setDeployment(nullptr);
@@ -120,7 +120,7 @@ void ReleaseActsTest::whatIsNotPermittedIsGreyAndNamed()
     QTRY_VERIFY(m_dialog->review().allLooked());
     giveReason();
     QVERIFY(!button(QStringLiteral("Force-release"))->isEnabled());
-    QVERIFY(visibleText().contains(QStringLiteral("lacks the right: +publish")));
+    QVERIFY(visibleText().contains(QStringLiteral("lacks a permission: +publish")));
     const auto* model = qobject_cast<QStandardItemModel*>(acts()->model());
     QVERIFY(!model->item(int(LockAct::Shorten))->isEnabled());
     QVERIFY(acts()->itemText(int(LockAct::Shorten)).contains(QStringLiteral("+pexpire")));
@@ -136,7 +136,7 @@ void ReleaseActsTest::theLeaseIsShortened()
     choose(LockAct::Shorten);
     m_dialog->findChild<DurationEdit*>()->setDuration(5s);
     giveReason();
-    QTest::mouseClick(button(QStringLiteral("Shorten the lease")), Qt::LeftButton);
+    QTest::mouseClick(button(QStringLiteral("Shorten the TTL")), Qt::LeftButton);
     QTRY_VERIFY(m_dialog->review().finished());
     const ForceReleaseTarget& target = m_fake->forceReleases().first().targets.first();
     QCOMPARE(target.act, LockAct::Shorten);
@@ -152,10 +152,10 @@ void ReleaseActsTest::takenOverAndHandedBack()
     QTRY_VERIFY(m_dialog->review().allLooked());
     choose(LockAct::TakeOver);
     giveReason();
-    QTest::mouseClick(button(QStringLiteral("Take over for a time")), Qt::LeftButton);
+    QTest::mouseClick(button(QStringLiteral("Take over temporarily")), Qt::LeftButton);
     QTRY_VERIFY(m_dialog->review().finished());
     QCOMPARE(m_fake->lock("lock:a")->token, QByteArray("lockscope-operator"));
-    QVERIFY(visibleText().contains(QStringLiteral("You hold it")));
+    QVERIFY(visibleText().contains(QStringLiteral("You hold the lock")));
     QTest::mouseClick(button(QStringLiteral("Hand back")), Qt::LeftButton);
     QTRY_COMPARE(m_fake->lock("lock:a")->token, QByteArray("token-a"));
     QCOMPARE(m_fake->forceReleases().last().targets.first().act, LockAct::HandBack);
@@ -171,7 +171,7 @@ void ReleaseActsTest::aTakenLockCanBeHandedBackLater()
     QVERIFY(!before->item(int(LockAct::HandBack))->isEnabled());
     choose(LockAct::TakeOver);
     giveReason();
-    QTest::mouseClick(button(QStringLiteral("Take over for a time")), Qt::LeftButton);
+    QTest::mouseClick(button(QStringLiteral("Take over temporarily")), Qt::LeftButton);
     QTRY_VERIFY(m_dialog->review().finished());
     m_dialog->reject();
     openFor({ "lock:a" });
@@ -194,9 +194,9 @@ void ReleaseActsTest::theConnectionOfTheEvidenceIsClosed()
     });
     openFor({ "lock:a" });
     QTRY_VERIFY(m_dialog->review().allLooked());
-    QVERIFY(visibleText().contains(QStringLiteral("Probably connected now")));
+    QVERIFY(visibleText().contains(QStringLiteral("Probably still connected")));
     choose(LockAct::KillConnection);
-    QVERIFY(visibleText().contains(QStringLiteral("still believe that it holds the lock")));
+    QVERIFY(visibleText().contains(QStringLiteral("continue as the holder")));
     giveReason();
     QTest::mouseClick(button(QStringLiteral("Close the holder's connection")), Qt::LeftButton);
     QTRY_VERIFY(m_dialog->review().finished());
@@ -236,7 +236,7 @@ void ReleaseActsTest::anotherConnectionIsNotClosedInstead()
     QPushButton* close = button(QStringLiteral("Close the holder's connection"));
     ids = { 77, 79 };
     QTest::mouseClick(close, Qt::LeftButton);
-    QTRY_VERIFY(visibleText().contains(QStringLiteral("Choose the connection")));
+    QTRY_VERIFY(visibleText().contains(QStringLiteral("Select the connection")));
     QVERIFY(m_fake->forceReleases().isEmpty());
     QCOMPARE(clients->currentIndex(), -1);
     QVERIFY(!close->isEnabled());
@@ -283,7 +283,7 @@ void ReleaseActsTest::rowsAreLeftOut()
     QCOMPARE(m_fake->forceReleases().size(), 1);
     QCOMPARE(m_fake->forceReleases().first().targets.first().key, QByteArray("lock:b"));
     QVERIFY(m_fake->lock("lock:a"));
-    QCOMPARE(list->topLevelItem(0)->text(5), QStringLiteral("left out"));
+    QCOMPARE(list->topLevelItem(0)->text(5), QStringLiteral("skipped"));
 }
 
 void ReleaseActsTest::stoppedBetweenTwo()
@@ -291,7 +291,7 @@ void ReleaseActsTest::stoppedBetweenTwo()
     openFor({ "lock:a", "lock:b" });
     QTRY_VERIFY(m_dialog->review().allLooked());
     for (QDoubleSpinBox* box : m_dialog->findChildren<QDoubleSpinBox*>()) {
-        if (box->accessibleName() == QStringLiteral("Locks a second"))
+        if (box->accessibleName() == QStringLiteral("Rate limit in locks per second"))
             box->setValue(0.1);
     }
     confirm();
@@ -339,7 +339,7 @@ void ReleaseActsTest::aDifferenceStopsTheAct()
     QVERIFY(m_fake->forceReleases().isEmpty());
     bool told = false;
     for (const MessageStrip* strip : m_dialog->findChildren<MessageStrip*>())
-        told = told || strip->text().contains(QStringLiteral("has changed since you looked"));
+        told = told || strip->text().contains(QStringLiteral("has changed since you selected it"));
     QVERIFY(told);
 }
 

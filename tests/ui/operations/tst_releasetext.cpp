@@ -21,7 +21,7 @@ void ReleaseTextTest::outcomesSpeak_data()
     QTest::newRow("gone") << ReleaseOutcome::AlreadyGone << QStringLiteral("nothing was deleted");
     QTest::newRow("changed") << ReleaseOutcome::HolderChanged << QStringLiteral("now held with another token");
     QTest::newRow("refused") << ReleaseOutcome::Refused << QStringLiteral("Refused");
-    QTest::newRow("unknown") << ReleaseOutcome::OutcomeUnknown << QStringLiteral("not sent again");
+    QTest::newRow("unknown") << ReleaseOutcome::OutcomeUnknown << QStringLiteral("not retried");
 }
 
 void ReleaseTextTest::outcomesSpeak()

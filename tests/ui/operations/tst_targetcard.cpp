@@ -81,8 +81,8 @@ void TargetCardTest::waitersOfAnUnknownFamilyAreSaid()
 {
     const TargetCard card(candidate({}));
     const QString text = visibleText(card);
-    QVERIFY2(text.contains(QStringLiteral("Not known: no lock library is recognised here")), qPrintable(text));
-    QVERIFY2(!text.contains(QStringLiteral("Not known: \n")), qPrintable(text));
+    QVERIFY2(text.contains(QStringLiteral("Unknown: the lock library was not recognized")), qPrintable(text));
+    QVERIFY2(!text.contains(QStringLiteral("Unknown: \n")), qPrintable(text));
 }
 
 void TargetCardTest::theHolderLivesAsTheTableSays()
@@ -96,17 +96,17 @@ void TargetCardTest::theHolderLivesAsTheTableSays()
         return QString();
     };
     ReleaseCandidate seen = candidate("plain");
-    QVERIFY2(lifeOf(seen).startsWith(QStringLiteral("Not known")), qPrintable(lifeOf(seen)));
+    QVERIFY2(lifeOf(seen).startsWith(QStringLiteral("Unknown")), qPrintable(lifeOf(seen)));
     RenewalRhythm rhythm;
     rhythm.periodMs = 10'000;
     rhythm.overdue = 2;
     rhythm.lastBeat = SystemClock::instance().now() - 30s;
     seen.seen.extras.set(&LockExtras::rhythm, std::make_shared<const RenewalRhythm>(rhythm));
-    QVERIFY2(lifeOf(seen).startsWith(QStringLiteral("Perhaps dead")), qPrintable(lifeOf(seen)));
-    QVERIFY(!lifeOf(seen).contains(QStringLiteral("Not known")));
+    QVERIFY2(lifeOf(seen).startsWith(QStringLiteral("The holder may be dead")), qPrintable(lifeOf(seen)));
+    QVERIFY(!lifeOf(seen).contains(QStringLiteral("Unknown")));
     // Renewed while somebody looks: that counts more than what was missed before.
     seen.seen.deadline = SystemClock::instance().now() + 5s;
-    QVERIFY2(lifeOf(seen).startsWith(QStringLiteral("Alive: it has renewed")), qPrintable(lifeOf(seen)));
+    QVERIFY2(lifeOf(seen).startsWith(QStringLiteral("The holder is alive: it renewed")), qPrintable(lifeOf(seen)));
 }
 
 void TargetCardTest::whatWasShownBeforeIsGone()
@@ -126,8 +126,8 @@ void TargetCardTest::dangerAndTheWayRoundItAreSaid()
 {
     const TargetCard card(candidate("bull"));
     const QString text = visibleText(card);
-    QVERIFY2(text.contains(QStringLiteral("fails for good")), qPrintable(text));
-    QVERIFY2(text.contains(QStringLiteral("Shorten the lease")), qPrintable(text));
+    QVERIFY2(text.contains(QStringLiteral("fails permanently")), qPrintable(text));
+    QVERIFY2(text.contains(QStringLiteral("Shorten the TTL")), qPrintable(text));
     QVERIFY(!visibleText(TargetCard(candidate("plain"))).contains(QStringLiteral("Danger")));
 }
 
@@ -150,7 +150,7 @@ void TargetCardTest::everyMasterIsTold()
         { QStringLiteral("d:6379"), ReleaseOutcome::Refused, {}, makeError(ErrorKind::Connect) } };
     card.show(quorum, false);
     const QString told = visibleText(card);
-    for (const char* line : { "a:6379: released", "b:6379: already gone", "c:6379: another holder, left alone (theirs)",
+    for (const char* line : { "a:6379: released", "b:6379: already gone", "c:6379: another holder, skipped (theirs)",
              "d:6379: refused: cannot connect" })
         QVERIFY2(told.contains(QLatin1StringView(line)), qPrintable(told));
 }
@@ -182,14 +182,14 @@ void TargetCardTest::whatIsOverCountsNoMore()
 {
     ReleaseCandidate lock = candidate("plain");
     TargetCard card(lock);
-    QVERIFY(valueOf(card, QStringLiteral("Remaining:")) != QStringLiteral("over"));
+    QVERIFY(valueOf(card, QStringLiteral("Remaining:")) != QStringLiteral("expired"));
     for (const auto look : { ReleaseCandidate::Look::Gone, ReleaseCandidate::Look::HolderChanged }) {
         lock.look = look;
         card.show(lock, false);
-        QCOMPARE(valueOf(card, QStringLiteral("Remaining:")), QStringLiteral("over"));
+        QCOMPARE(valueOf(card, QStringLiteral("Remaining:")), QStringLiteral("expired"));
         lock.look = ReleaseCandidate::Look::Same; // taken again with the same token
         card.show(lock, false);
-        QVERIFY(valueOf(card, QStringLiteral("Remaining:")) != QStringLiteral("over"));
+        QVERIFY(valueOf(card, QStringLiteral("Remaining:")) != QStringLiteral("expired"));
     }
     // After the act nobody follows it.
     lock.result = ForceReleaseResult();

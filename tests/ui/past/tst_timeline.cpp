@@ -195,7 +195,7 @@ void TimelineTest::gapsAreSaidInWords()
     const size_t lane = *timeline.lanes().laneOfLock(1);
     const QString text
         = timeline.textAt({ int(timeline.xOf(start + 19 * hour)), timeline.laneRect(lane).center().y() });
-    QVERIFY2(text.contains(QStringLiteral("could not be heard")), qPrintable(text));
+    QVERIFY2(text.contains(QStringLiteral("could not be received")), qPrintable(text));
     QVERIFY2(text.contains(QStringLiteral("Possibly held")), qPrintable(text));
 }
 

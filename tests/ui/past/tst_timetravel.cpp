@@ -102,7 +102,7 @@ void TimeTravelTest::theWindowShowsThePastAndFindsBack()
     QCOMPARE(fixture.row("lock:mine")->token, shownPrint(tokenPrintOf("worker-1:77")));
     QCOMPARE(fixture.window.details()->lock()->token, fixture.row("lock:mine")->token);
     QVERIFY(fixture.window.view()->currentLock().isValid());
-    QVERIFY(fixture.window.past()->strip()->text().startsWith(QStringLiteral("The past: ")));
+    QVERIFY(fixture.window.past()->strip()->text().startsWith(QStringLiteral("History: ")));
     fixture.fake->put("lock:meanwhile", "worker-4:80", 60s);
     fixture.action(ActionId::ShowPresent)->trigger();
     QTRY_VERIFY(fixture.row("lock:meanwhile"));
@@ -124,7 +124,7 @@ void TimeTravelTest::nothingCanBeDoneToThePast()
     QVERIFY(!fixture.action(ActionId::CopyNote)->isEnabled());
     for (const ActionId id : { ActionId::Acquire, ActionId::Look, ActionId::ShowValue, ActionId::CopyRedisCli })
         QVERIFY(!fixture.action(id)->isEnabled());
-    QVERIFY(fixture.action(ActionId::ForceRelease)->toolTip().startsWith(QStringLiteral("The past is shown")));
+    QVERIFY(fixture.action(ActionId::ForceRelease)->toolTip().startsWith(QStringLiteral("History is read-only")));
     const int looks = fixture.fake->inspections();
     fixture.window.details()->look();
     QCOMPARE(fixture.fake->inspections(), looks);
@@ -136,7 +136,7 @@ void TimeTravelTest::whatNobodyRecordedIsNotKnown()
     handOver(fixture);
     fixture.window.past()->go(wallClockMs() - 30LL * 24 * 3600 * 1000);
     QTRY_COMPARE(fixture.window.model()->totalCount(), 0);
-    QVERIFY(fixture.window.past()->strip()->detail().startsWith(QStringLiteral("Not known: nobody was recording")));
+    QVERIFY(fixture.window.past()->strip()->detail().startsWith(QStringLiteral("Unknown: no recorder was running")));
 }
 
 void TimeTravelTest::stepsFromChangeToChange()

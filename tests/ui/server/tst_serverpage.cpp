@@ -119,17 +119,17 @@ void TestServerPage::tellsWhatTheServerIs()
     const ServerPage* page = fixture.window.findChild<ServerPage*>();
     QVERIFY(page && page->isVisible());
     QTRY_VERIFY_WITH_TIMEOUT(
-        textOf(*page, QStringLiteral("Memory policy:")).contains(QStringLiteral("evicted before")), 20000);
+        textOf(*page, QStringLiteral("Memory policy:")).contains(QStringLiteral("evicted when memory is full")), 20000);
     QVERIFY(textOf(*page, QStringLiteral("Version:")).contains(QStringLiteral("redis 7.0.15")));
     QVERIFY(textOf(*page, QStringLiteral("Round trip:")).contains(QStringLiteral("0.42")));
     QVERIFY(textOf(*page, QStringLiteral("Connections:")).contains(QStringLiteral("CLIENT LIST")));
-    QVERIFY(textOf(*page, QStringLiteral("Changes by:")).contains(QStringLiteral("Kg$hszlxe")));
-    QVERIFY(textOf(*page, QStringLiteral("Picture:")).contains(QStringLiteral("whole")));
+    QVERIFY(textOf(*page, QStringLiteral("Change detection:")).contains(QStringLiteral("Kg$hszlxe")));
+    QVERIFY(textOf(*page, QStringLiteral("Lock list:")).contains(QStringLiteral("complete")));
     QVERIFY(textOf(*page, QStringLiteral("Allowed:")).contains(QStringLiteral("keys/s")));
-    QVERIFY(textOf(*page, QStringLiteral("Lock libraries that this server has served"))
+    QVERIFY(textOf(*page, QStringLiteral("Lock libraries that have used this server"))
                 .contains(QStringLiteral("release, acquire")));
     fixture.fake->changeStatus([](WatchStatus& status) { status.completeness.complete = false; });
-    QTRY_VERIFY_WITH_TIMEOUT(textOf(*page, QStringLiteral("Picture:")).contains(QStringLiteral("partial")), 20000);
+    QTRY_VERIFY_WITH_TIMEOUT(textOf(*page, QStringLiteral("Lock list:")).contains(QStringLiteral("partial")), 20000);
 }
 
 void TestServerPage::refusalsAreSaid()
@@ -141,7 +141,7 @@ void TestServerPage::refusalsAreSaid()
     const ServerPage* page = fixture.window.findChild<ServerPage*>();
     const auto* strip = page->findChild<QFrame*>();
     QVERIFY(strip);
-    QTRY_VERIFY_WITH_TIMEOUT(textOf(*page, QStringLiteral("Lock libraries that this server has served"))
+    QTRY_VERIFY_WITH_TIMEOUT(textOf(*page, QStringLiteral("Lock libraries that have used this server"))
                                  .contains(QStringLiteral("SCRIPT EXISTS")),
         20000);
     QCOMPARE(textOf(*page, QStringLiteral("Memory policy:")), QString(QChar(0x2013)));

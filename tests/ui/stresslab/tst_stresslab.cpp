@@ -77,10 +77,10 @@ struct Lab {
         window.show();
         set("Clients", 8);
         set("Keys", 2);
-        set("Hold, at most", 5);
-        set("Try again, at least after", 2);
-        set("Try again, at most after", 10);
-        set("Ends after", 60);
+        set("Maximum hold time", 5);
+        set("Minimum retry delay", 2);
+        set("Maximum retry delay", 10);
+        set("Stop after", 60);
     }
     template <typename Widget> Widget* named(const char* name)
     {
@@ -180,7 +180,7 @@ void StressLabTest::aBrokenStrategyIsShown()
         }));
         QVERIFY(view->details()->text().contains(QString::fromLatin1(party.token.right(12))));
     }
-    QVERIFY(view->details()->text().contains(QStringLiteral("server had said no")));
+    QVERIFY(view->details()->text().contains(QStringLiteral("server refused the lock")));
     QVERIFY(view->violations()->scene(row));
     QVERIFY(!view->violations()->scene(row)->empty());
 
@@ -206,8 +206,8 @@ void StressLabTest::aSoundStrategyHolds()
 {
     Lab lab;
     lab.strategy("set-nx");
-    lab.named<QComboBox>("Unit of the end")->setCurrentIndex(1);
-    lab.set("Ends after", 300);
+    lab.named<QComboBox>("Unit of the run length")->setCurrentIndex(1);
+    lab.set("Stop after", 300);
     QSignalSpy ended(&lab.window, &StressLabWindow::runEnded);
     QVERIFY(lab.begin());
     QVERIFY(!lab.window.setup()->isEnabled());
@@ -253,10 +253,10 @@ void StressLabTest::whatIsWrongIsSaid()
     Lab lab;
     QVERIFY(lab.window.startButton()->isEnabled());
     QVERIFY(lab.window.message()->text().isEmpty());
-    lab.set("Hold, at least", 50);
+    lab.set("Minimum hold time", 50);
     QVERIFY(!lab.window.startButton()->isEnabled());
     QVERIFY(lab.window.message()->text().contains(QStringLiteral("hold"), Qt::CaseInsensitive));
-    lab.set("Hold, at least", 1);
+    lab.set("Minimum hold time", 1);
     QVERIFY(lab.window.startButton()->isEnabled());
     lab.set("Clients", 500'000);
     QVERIFY(lab.window.message()->text().contains(QStringLiteral("100000")));
@@ -388,7 +388,7 @@ void StressLabTest::faultsAreEdited()
     QVERIFY(!editor->isVisible()); // a first run needs none
     lab.window.findChild<QToolButton*>(QStringLiteral("moreSettings"))->click();
     auto* list = editor->findChild<QListWidget*>();
-    auto* at = lab.named<QLineEdit>("Begins at");
+    auto* at = lab.named<QLineEdit>("Start time");
     lab.named<QComboBox>("Fault")->setCurrentText(QStringLiteral("latency"));
     QTest::keyClicks(at, QStringLiteral("soon"));
     QTest::keyClick(at, Qt::Key_Return);
@@ -397,7 +397,7 @@ void StressLabTest::faultsAreEdited()
     QCOMPARE(list->count(), 0);
     at->clear();
     QTest::keyClicks(at, QStringLiteral("500ms"));
-    QTest::keyClicks(lab.named<QLineEdit>("Further parameters"), QStringLiteral("add=5ms"));
+    QTest::keyClicks(lab.named<QLineEdit>("Additional parameters"), QStringLiteral("add=5ms"));
     QTest::keyClick(at, Qt::Key_Return);
     QVERIFY(!error->isVisible());
     QCOMPARE(editor->faults().size(), 1);
@@ -429,7 +429,7 @@ void StressLabTest::faultsByButton()
     QVERIFY(!buttons->button("pause-client")->isEnabled());
 
     for (QCheckBox* box : lab.window.findChildren<QCheckBox*>())
-        box->setChecked(box->text().contains(QStringLiteral("by button")));
+        box->setChecked(box->text().contains(QStringLiteral("network faults")));
     QVERIFY(lab.begin());
     QVERIFY(buttons->button("latency")->isEnabled());
     QVERIFY(lab.sections(20));
@@ -517,8 +517,8 @@ void StressLabTest::memoryIsBounded()
 void StressLabTest::strategiesAreCompared()
 {
     Lab lab;
-    lab.named<QComboBox>("Unit of the end")->setCurrentIndex(1);
-    lab.set("Ends after", 40);
+    lab.named<QComboBox>("Unit of the run length")->setCurrentIndex(1);
+    lab.set("Stop after", 40);
     QSignalSpy ended(&lab.window, &StressLabWindow::runEnded);
     QVERIFY(lab.begin());
     QVERIFY(ended.wait(patience));
@@ -587,8 +587,8 @@ void StressLabTest::screens()
     };
     save("empty");
     lab.set("Clients", 12);
-    lab.set("Hold, at least", 5);
-    lab.set("Hold, at most", 20);
+    lab.set("Minimum hold time", 5);
+    lab.set("Maximum hold time", 20);
     lab.set("TTL", 300);
     lab.window.findChild<FaultEditor*>()->setFaults({ parseFault("pause-client:at=300ms,every=900ms,for=700ms").value(),
         parseFault("server-pause:at=2s,for=400ms").value() });
@@ -600,11 +600,11 @@ void StressLabTest::screens()
     lab.window.view()->openViolation(0);
     save("violation");
     QCOMPARE(lab.window.size(), QSize(1360, 900));
-    lab.set("Hold, at least", 5000);
+    lab.set("Minimum hold time", 5000);
     save("invalid");
-    lab.set("Hold, at least", 5);
-    lab.named<QComboBox>("Unit of the end")->setCurrentIndex(1);
-    lab.set("Ends after", 60);
+    lab.set("Minimum hold time", 5);
+    lab.named<QComboBox>("Unit of the run length")->setCurrentIndex(1);
+    lab.set("Stop after", 60);
     lab.window.findChild<FaultEditor*>()->setFaults({});
     ComparePage* page = lab.window.comparison();
     page->choose({ "set-nx", "redisson", "fair", "unsafe-ignore-reply" }, 3);
