@@ -217,7 +217,7 @@ QVariant ActivityModel::headerData(int section, Qt::Orientation orientation, int
         return {};
     switch (ActivityColumn(section)) {
     case ActivityColumn::Time:
-        return tr("Duration");
+        return tr("Time");
     case ActivityColumn::Event:
         return tr("Event");
     case ActivityColumn::Key:

@@ -119,7 +119,7 @@ void SilencesDialog::build()
     m_reason->setPlaceholderText(tr("for example INC-118, planned maintenance"));
     m_list->setObjectName(QStringLiteral("silenceList"));
     m_list->setAccessibleName(tr("Matches"));
-    m_list->setHeaderLabels({ tr("Alert"), tr("Until"), tr("Reason"), tr("By") });
+    m_list->setHeaderLabels({ tr("Match"), tr("Until"), tr("Reason"), tr("By") });
     m_list->setRootIsDecorated(false);
     m_list->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
     m_list->header()->setSectionResizeMode(ReasonColumn, QHeaderView::Stretch);

@@ -113,7 +113,7 @@ QVariant AuditModel::headerData(int section, Qt::Orientation orientation, int ro
         return {};
     switch (AuditColumn(section)) {
     case AuditColumn::Time:
-        return tr("Duration");
+        return tr("Time");
     case AuditColumn::Who:
         return tr("Who");
     case AuditColumn::Action:

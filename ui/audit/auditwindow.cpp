@@ -107,7 +107,7 @@ QWidget* AuditWindow::buildFilters()
     m_since->addItem(tr("Last 24 hours"), 24 * hourMs);
     m_since->addItem(tr("Last 7 days"), 7 * 24 * hourMs);
     m_since->addItem(tr("Last 30 days"), 30 * 24 * hourMs);
-    m_since->setAccessibleName(tr("Duration"));
+    m_since->setAccessibleName(tr("Time"));
     auto* box = new QWidget(this);
     auto* layout = new QHBoxLayout(box);
     layout->setContentsMargins(0, 0, 0, 0);

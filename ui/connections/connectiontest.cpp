@@ -82,7 +82,7 @@ ConnectionTest::ConnectionTest(QWidget* parent)
     , m_steps(new QTreeWidget(this))
 {
     m_steps->setColumnCount(3);
-    m_steps->setHeaderLabels({ tr("Step"), tr("Result"), tr("Duration") });
+    m_steps->setHeaderLabels({ tr("Step"), tr("Result"), tr("Time") });
     m_steps->setRootIsDecorated(false);
     m_steps->setIndentation(14);
     m_steps->setSelectionMode(QAbstractItemView::NoSelection);

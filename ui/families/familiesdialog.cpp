@@ -118,7 +118,7 @@ QWidget* FamiliesDialog::buildList()
     m_search->setClearButtonEnabled(true);
     m_search->setAccessibleName(m_search->placeholderText());
     m_list->setAccessibleName(tr("All libraries"));
-    m_list->setHeaderLabels({ tr("Library"), tr("Source"), tr("Libraries") });
+    m_list->setHeaderLabels({ tr("Family"), tr("Source"), tr("Libraries") });
     m_list->setRootIsDecorated(false);
     m_list->setAlternatingRowColors(true);
     m_list->setUniformRowHeights(true);

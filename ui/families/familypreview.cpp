@@ -71,7 +71,7 @@ FamilyPreview::FamilyPreview(const Session& session, QWidget* parent)
     m_summary->setWordWrap(true);
     m_summary->setTextFormat(Qt::PlainText);
     m_list->setAccessibleName(tr("Keys that the declarations match"));
-    m_list->setHeaderLabels({ tr("Key"), tr("Library"), tr("Verdict"), tr("Token"), tr("Owner"), tr("TTL") });
+    m_list->setHeaderLabels({ tr("Key"), tr("Family"), tr("Verdict"), tr("Token"), tr("Owner"), tr("TTL") });
     m_list->setRootIsDecorated(false);
     m_list->setAlternatingRowColors(true);
     m_list->setUniformRowHeights(true);

@@ -184,7 +184,7 @@ QString lockEndText(LockEnd how)
     case LockEnd::Unknown:
         break;
     }
-    return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "expired or released"));
+    return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "ended"));
 }
 
 QString lockEndText(const LockEnding& ending)

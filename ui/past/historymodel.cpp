@@ -223,7 +223,7 @@ QVariant HistoryModel::headerData(int section, Qt::Orientation orientation, int 
     if (role != Qt::DisplayRole)
         return {};
     if (m_rows.form == Form::Holds)
-        return QStringList { tr("Source"), tr("Held for"), tr("Key"), tr("Holder"), tr("Ended"), tr("Renewals"),
+        return QStringList { tr("From"), tr("Held for"), tr("Key"), tr("Holder"), tr("Ended"), tr("Renewals"),
             tr("Waiters") }
             .at(section);
     return QStringList { tr("Name"), tr("Holds"), tr("Total"), tr("Longest"), tr("Waiters"), tr("Expired"),

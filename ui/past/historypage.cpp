@@ -106,7 +106,7 @@ QWidget* HistoryPage::buildFilters()
     m_holder->setPlaceholderText(tr("Holder: a token, a host, #fingerprint"));
     m_holder->setAccessibleName(tr("Holder"));
     m_onlyLock->setObjectName(QStringLiteral("onlySelectedLock"));
-    m_since->setAccessibleName(tr("Duration"));
+    m_since->setAccessibleName(tr("Time"));
     for (const auto& [text, ms] : { std::pair(tr("Last hour"), anHourMs), std::pair(tr("Last 24 hours"), 24 * anHourMs),
              std::pair(tr("Last 7 days"), 7 * 24 * anHourMs), std::pair(tr("Entire recording"), qint64(0)) })
         m_since->addItem(text, ms);

@@ -164,7 +164,7 @@ QVariant CompareModel::headerData(int section, Qt::Orientation orientation, int 
     case CompareColumn::Strategy:
         return tr("Strategy");
     case CompareColumn::Origin:
-        return tr("Source");
+        return tr("From");
     case CompareColumn::Throughput:
         return tr("Sections/s");
     case CompareColumn::AcquireP99:

@@ -238,7 +238,7 @@ void LabSetup::fillDetails(QFormLayout* form)
 QWidget* LabSetup::buildFaults()
 {
     auto* section = new QWidget;
-    labparts::section(section, tr("Errors"))->addWidget(m_faults);
+    labparts::section(section, tr("Faults"))->addWidget(m_faults);
     return section;
 }
 

@@ -117,7 +117,7 @@ QVariant ViolationModel::headerData(int section, Qt::Orientation orientation, in
         return {};
     switch (ViolationColumn(section)) {
     case ViolationColumn::Time:
-        return tr("Duration");
+        return tr("Time");
     case ViolationColumn::Kind:
         return tr("Violation");
     case ViolationColumn::Cause:
