@@ -47,8 +47,15 @@ Milliseconds leaseOf(const KeyReading& reading, SteadyTime end)
 SteadyTime pokeTime(const LockRecord& record, SteadyTime deadline, SteadyTime now)
 {
     const SteadyTime end = std::max(deadline, now) + pokeDelay;
-    return record.extras->rhythm ? std::min(end, std::max(nextBeatCheck(*record.extras->rhythm, now), now + pokeDelay))
-                                 : end;
+    const RenewalRhythm* rhythm = record.extras->rhythm.get();
+    if (!rhythm)
+        return end;
+    SteadyTime check = nextBeatCheck(*rhythm, now);
+    // Missed renewals count once half of the lease is used. The checks above are too far apart by then.
+    const SteadyTime halfUsed = rhythm->lastBeat + (deadline - rhythm->lastBeat) / 2 + Milliseconds(rhythm->periodMs);
+    if (rhythm->periodMs > 0 && halfUsed > now)
+        check = std::min(check, halfUsed);
+    return std::min(end, std::max(check, now + pokeDelay));
 }
 
 /// Whether the answer tells that the lock is not there (any more).

@@ -239,7 +239,7 @@ void CliListTest::watchingFirstSeesMissedRenewals()
     QElapsedTimer running;
     running.start();
     while (running.elapsed() < 5000) {
-        m_cli->ask({ "PEXPIRE", "lock:a", "12000" });
+        m_cli->ask({ "PEXPIRE", "lock:a", "10000" });
         QTest::qWait(500);
     }
     const CliResult result = CliFixture::finish(*process);
