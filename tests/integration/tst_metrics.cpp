@@ -221,7 +221,9 @@ void MetricsTest::rulesAndDashboardNameWhatThereIs()
 {
     m_cli->ask({ "HSET", "my-redisson-lock", "0d2e7e4c-0e4e-4a64-a1fb-2b5f2e4f7a5b:1", "1" });
     m_cli->ask({ "PEXPIRE", "my-redisson-lock", "600000" });
-    const Recorder recorder = start({ QStringLiteral("--alerts") });
+    QFile rules(m_cli->path(QStringLiteral("hooks.conf")));
+    QVERIFY(rules.open(QIODevice::WriteOnly) && rules.write("[hook log]\ncommand = cat\n") > 0 && rules.flush());
+    const Recorder recorder = start({ QStringLiteral("--alerts"), QStringLiteral("--rules"), rules.fileName() });
     QVERIFY(QTest::qWaitFor([&] { return textOf(recorder).contains("lockscope_waiters{"); }, patienceMs));
     const QSet<QString> served = metricNames(textOf(recorder));
     QVERIFY(!QJsonDocument::fromJson(sourceText(dashboardFile)).object().value(QLatin1StringView("panels")).isNull());

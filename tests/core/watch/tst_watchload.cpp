@@ -178,7 +178,6 @@ void TestWatchLoad::waitersOfVisibleLocks()
     fixture.run({ "RPUSH", "unseen:queue", "w1" });
     fixture.watch(structures());
     QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole() && fixture.mirror().size() == 4, patience);
-    QCOMPARE(fixture.lock("seen")->extras->waiters, -1);
     fixture.engine().setVisibleLocks({ fixture.lock("seen")->id, fixture.lock("set")->id, fixture.lock("string")->id });
     QTRY_COMPARE_WITH_TIMEOUT(fixture.lock("seen")->extras->waiters, 2, patience);
     QTRY_COMPARE_WITH_TIMEOUT(fixture.lock("set")->extras->waiters, 0, patience);
@@ -187,7 +186,7 @@ void TestWatchLoad::waitersOfVisibleLocks()
     waiter.run({ "SUBSCRIBE", "set:wake" });
     QTRY_COMPARE_WITH_TIMEOUT(fixture.lock("seen")->extras->waiters, 1, patience);
     QTRY_COMPARE_WITH_TIMEOUT(fixture.lock("set")->extras->waiters, 1, patience);
-    QCOMPARE(fixture.lock("unseen")->extras->waiters, -1);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.lock("unseen")->extras->waiters, 1, patience); // in rotation
     QCOMPARE(fixture.lock("string")->extras->waiters, -1);
     QCOMPARE(fixture.mirror().kindsOf("seen"), QList { LockEventKind::Found });
 }
