@@ -8,6 +8,7 @@
 #include "operations/acttext.h"
 #include "recording/historytext.h"
 #include "reports/auditwords.h"
+#include "reports/tracetext.h"
 #include "watch/discovery/keytemplate.h"
 
 #include <QDateTime>
@@ -125,6 +126,38 @@ QString actLine(const AuditEntry& entry)
     return line;
 }
 
+QString traceSection(const LockTrace& trace)
+{
+    QString section = QStringLiteral("\n### ") + NoteText::tr("Trace") + u"\n\n";
+    const auto line = [&section](const QString& subject, const QString& text) {
+        section += QStringLiteral("- **%1** %2\n").arg(subject, text);
+    };
+    line(NoteText::tr("Observed until:"), instantText(trace.observedUntilMs));
+    for (const TracedHolder& holder : trace.lock.holders.mid(0, mostNotedHolders)) {
+        QString text = markdownCode(tracedClientText(holder.client));
+        if (holder.lastRenewedMs > 0)
+            text = NoteText::tr("%1, last renewal at %2").arg(text, instantText(holder.lastRenewedMs));
+        else if (holder.lastActiveMs > 0)
+            text = NoteText::tr("%1, last active at %2").arg(text, instantText(holder.lastActiveMs));
+        line(holder.certainty == TraceCertainty::Observed ? NoteText::tr("Observed holder:")
+                                                          : NoteText::tr("Probable holder:"),
+            text);
+    }
+    if (trace.lock.holders.isEmpty())
+        line(NoteText::tr("Holder:"), NoteText::tr("not identified"));
+    for (const TracedWaiter& waiter : trace.lock.waiters.mid(0, mostNotedHolders))
+        line(NoteText::tr("Waiter:"), markdownCode(tracedClientText(waiter.client)));
+    if (trace.lock.waiters.size() > mostNotedHolders)
+        line(NoteText::tr("Waiters in total:"), QString::number(trace.lock.waiters.size()));
+    if (!trace.seesWaiters)
+        line(NoteText::tr("Limitation:"), NoteText::tr("MONITOR did not run, so polling waiters are not visible."));
+    for (const TraceFinding& problem : trace.problems) {
+        line(NoteText::tr("Finding:"), traceFindingHeading(problem) + u' ' + sentence(problem.evidence));
+        line(NoteText::tr("Fix:"), sentence(problem.fix));
+    }
+    return section;
+}
+
 } // namespace
 
 QString markdownCode(const QString& text)
@@ -208,6 +241,8 @@ QString incidentNote(const IncidentFacts& facts)
     // A link needs the exact key, so it is left out if the key contains a password.
     if (!facts.link.isEmpty() && withMaskedUrls(seen.key) == seen.key)
         line(NoteText::tr("Open it:"), markdownCode(facts.link));
+    if (facts.trace)
+        note += traceSection(*facts.trace);
     if (!facts.holds.isEmpty())
         note += QStringLiteral("\n### ") + NoteText::tr("Who had it") + u"\n\n";
     for (const NotedHold& hold : facts.holds)

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "deployment/deployment.h"
+#include "reports/locktraces.h"
+
+#include <QPointer>
+#include <QTimer>
+
+#include <functional>
+
+namespace lockscope {
+
+/// An interactive trace, shared by the window and the terminal UI: load check, consent, MONITOR and results. Only
+/// start() begins MONITOR. Use it from the deployment's thread.
+class TraceFlow final : public QObject {
+    Q_OBJECT
+public:
+    enum class Step : quint8 { Idle, Measuring, AwaitingConsent, Running };
+
+    explicit TraceFlow(QObject* parent = nullptr);
+    ~TraceFlow() override; ///< stops a running trace
+
+    /// Stops a running trace and discards all results. `deployment` may be null.
+    void setDeployment(Deployment* deployment);
+    /// Measures the load for a trace of one key, or of all locks. Does nothing while a trace is running.
+    void prepare(const std::optional<QByteArray>& key, const QList<qint32>& databases);
+    void setDuration(Milliseconds duration); ///< for the next trace
+    void setNames(const HostNames& names); ///< for the current results and later traces
+    /// The operator's consent. Does nothing unless the load is on screen, and unless `force` accepts its risks.
+    void start(bool force);
+    /// Withdraws the question, or stops a running trace and keeps its results.
+    void cancel();
+    /// Stops a running trace. `next` runs once MONITOR is disconnected; immediately if no trace is running.
+    void suspend(std::function<void()> next);
+    /// Drops the results of the holds that the delta ends.
+    void take(const LockDelta& delta);
+
+    [[nodiscard]] Step step() const { return m_step; }
+    [[nodiscard]] const TraceRequest& request() const { return m_request; }
+    [[nodiscard]] const TracePreflight& preflight() const { return m_preflight; } ///< valid in AwaitingConsent
+    [[nodiscard]] bool needsForce() const { return !m_preflight.risks.isEmpty(); }
+    /// Whether `force` makes a difference: it also starts MONITOR if the load is unknown.
+    [[nodiscard]] bool offersForce() const { return needsForce() || m_preflight.isLoadUnknown; }
+    [[nodiscard]] const std::optional<TraceReport>& report() const { return m_report; } ///< live or final
+    [[nodiscard]] const std::optional<Error>& error() const { return m_error; } ///< of the last check or trace
+    [[nodiscard]] const LockTraces& locks() const { return m_locks; }
+
+Q_SIGNALS:
+    void changed(); ///< step(), request(), preflight() or error()
+    void reportChanged();
+    void locksChanged();
+
+private:
+    void measure();
+    void setStep(Step step);
+    void showReport(TraceReport report);
+    void finish(const Result<TraceReport>& report);
+    void runAfterStop();
+
+    QPointer<Deployment> m_deployment;
+    Step m_step = Step::Idle;
+    quint64 m_generation = 0; // replies to an earlier request are ignored
+    TraceRequest m_request;
+    TracePreflight m_preflight;
+    std::optional<TraceReport> m_report;
+    std::optional<Error> m_error;
+    LockTraces m_locks;
+    QTimer m_remeasure;
+    std::vector<std::function<void()>> m_afterStop;
+};
+
+} // namespace lockscope
