@@ -73,6 +73,8 @@ constexpr std::array keyHelps {
         QT_TRANSLATE_NOOP("lockscope::Cli", "one lock: who holds it, since when, is he alive, what if I end it") },
     KeyHelp { "r", QT_TRANSLATE_NOOP("lockscope::Cli", "end this lock: it asks why, and says what will happen"),
         KeyHelp::Where::Present },
+    KeyHelp { "t T", QT_TRANSLATE_NOOP("lockscope::Cli", "trace this lock, or all locks: holders, waiters and bugs"),
+        KeyHelp::Where::Present },
     KeyHelp { "/",
         QT_TRANSLATE_NOOP("lockscope::Cli", "filter while you type: orders, holder:web-3, held>10m, state:no_ttl") },
     KeyHelp { "!", QT_TRANSLATE_NOOP("lockscope::Cli", "only what may be stuck") },

@@ -60,6 +60,9 @@ LockBoard::LockBoard(const TableChoice& choice, Deployment* deployment, PastPlay
     m_tick.start(drawnAnyway);
     connect(&m_terminal, &Terminal::pressed, this, &LockBoard::onPressed);
     connect(&m_table, &BoardTable::changed, this, &LockBoard::draw);
+    m_trace.setDeployment(deployment);
+    connect(&m_trace, &TraceFlow::changed, this, &LockBoard::draw);
+    connect(&m_trace, &TraceFlow::reportChanged, this, &LockBoard::draw);
     arrange();
 }
 
@@ -75,9 +78,15 @@ void LockBoard::fitSize()
     draw();
 }
 
+void LockBoard::stopProcess()
+{
+    m_trace.suspend([this] { m_terminal.stopProcess(); });
+}
+
 void LockBoard::take(LockDelta&& delta)
 {
     m_status = delta.status;
+    m_trace.take(delta);
     m_table.take(std::move(delta), now());
     if (!m_soon.isActive())
         m_soon.start();
@@ -100,12 +109,17 @@ void LockBoard::onPressed(const TerminalInput& input)
         takeForMenu(input);
     } else if (m_filterLine) {
         takeForFilter(input);
-    } else if (m_page && m_page->take(input)) {
+    } else if (m_traceScreen ? m_traceScreen->take(input) : m_page && m_page->take(input)) {
         // done
     } else if (input.is(U'q') || input.is(U'Q')) {
         Q_EMIT endWanted();
     } else if (input.is(U'?') || input.is(U'h')) {
         openHelp();
+    } else if (m_traceScreen) {
+        if (input.kind == TerminalInput::Kind::Escape)
+            closeTrace();
+    } else if (m_deployment && (input.is(U't') || input.is(U'T'))) {
+        openTrace(input.is(U'T'));
     } else if (m_page) {
         if (input.kind == TerminalInput::Kind::Escape || input.kind == TerminalInput::Kind::Left
             || input.kind == TerminalInput::Kind::Backspace)
@@ -261,6 +275,24 @@ void LockBoard::closePage()
     m_page.reset();
 }
 
+void LockBoard::openTrace(bool ofAllLocks)
+{
+    const LockRecord* lock = m_table.chosen();
+    m_traceScreen.emplace(m_trace);
+    if (m_page && !ofAllLocks)
+        m_trace.prepare(m_page->key(), { m_page->database().value_or(m_status.database) });
+    else if (lock && !ofAllLocks)
+        m_trace.prepare(lock->key, { lock->database });
+    else
+        m_trace.prepare({}, m_status.databases.isEmpty() ? QList<qint32> { m_status.database } : m_status.databases);
+}
+
+void LockBoard::closeTrace()
+{
+    m_traceScreen.reset();
+    m_trace.cancel();
+}
+
 void LockBoard::openHelp()
 {
     m_menuKind = MenuKind::Help;
@@ -347,7 +379,10 @@ void LockBoard::draw()
             m_menuKind == MenuKind::Help       ? Cli::tr("any key goes back")
                 : m_menuKind == MenuKind::Sort ? Cli::tr("Enter sorts   Esc back")
                                                : Cli::tr("Enter shows them   Tab by holder or name   Esc back"));
+    } else if (m_traceScreen) {
+        m_traceScreen->draw(m_terminal, m_deployment->writeAccess().environment == Environment::Production);
     } else if (m_page) {
+        m_page->setTraces(m_trace.locks());
         if (m_page->lock().isValid())
             m_page->follow(m_table.view().record(m_page->lock()));
         m_page->draw(m_terminal, now(), m_player ? m_player->nowMs() : QDateTime::currentMSecsSinceEpoch());
@@ -393,8 +428,9 @@ void LockBoard::drawTable()
 void LockBoard::drawRow(int line, qsizetype row, const std::vector<BoardColumn>& columns)
 {
     const LockView& view = m_table.view();
-    const LockRecord& lock = *view.recordAt(row);
     const bool isGhost = view.isGhost(row);
+    const std::optional<LockRecord> traced = isGhost ? std::nullopt : m_trace.locks().annotated(*view.recordAt(row));
+    const LockRecord& lock = traced ? *traced : *view.recordAt(row);
     const bool isChosen = row == m_table.chosenRow();
     const int width = m_terminal.size().width();
     const TextStyle style = isChosen ? TextStyle::Bar : isGhost ? TextStyle::Faint : TextStyle::Plain;
@@ -489,8 +525,8 @@ void LockBoard::drawBottom(const RowRun& rows)
         const QStringList keys = m_player
             ? QStringList { Cli::tr("Space pause"), Cli::tr(". next"), Cli::tr("Left Right 10 s"), Cli::tr("+ - speed"),
                   Cli::tr("Enter look"), Cli::tr("/ filter"), Cli::tr("? help"), Cli::tr("q quit") }
-            : QStringList { Cli::tr("Enter look"), Cli::tr("r release"), Cli::tr("/ filter"), Cli::tr("! stuck"),
-                  Cli::tr("s sort"), Cli::tr("g groups"), Cli::tr("Space pause"), Cli::tr("? help"),
+            : QStringList { Cli::tr("Enter look"), Cli::tr("r release"), Cli::tr("t trace"), Cli::tr("/ filter"),
+                  Cli::tr("! stuck"), Cli::tr("s sort"), Cli::tr("g groups"), Cli::tr("Space pause"), Cli::tr("? help"),
                   Cli::tr("q quit") };
         m_terminal.write(line, 0, width, filter + keysText(keys, width - cellWidth(filter)), TextStyle::Bar);
     }

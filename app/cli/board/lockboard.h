@@ -6,7 +6,9 @@
 #include "cli/board/boardtable.h"
 #include "cli/board/lineeditor.h"
 #include "cli/board/lockpage.h"
+#include "cli/board/tracescreen.h"
 #include "cli/tablechoice.h"
+#include "deployment/traceflow.h"
 #include "table/lockgroups.h"
 
 #include <QTimer>
@@ -27,7 +29,7 @@ public:
 
     void take(LockDelta&& delta);
     void fitSize();
-    void stopProcess() { m_terminal.stopProcess(); }
+    void stopProcess(); ///< after a running trace has disconnected
     /// Something was sent and has no outcome yet: whoever ends the program now does not see it.
     [[nodiscard]] bool isSending() const { return m_page && m_page->isSending(); }
     /// What was done to locks, a line each: the screen goes, and this should stay.
@@ -53,6 +55,8 @@ private:
     void moveBy(const TerminalInput& input);
     void openPage();
     void closePage();
+    void openTrace(bool ofAllLocks);
+    void closeTrace();
     void openHelp();
     void openSort();
     void openGroups(LockGrouping grouping);
@@ -84,6 +88,8 @@ private:
     LockGrouping m_grouping = LockGrouping::Holder;
     QStringList m_groupWords; // what each line of the menu filters by
     std::unique_ptr<LockPage> m_page;
+    TraceFlow m_trace;
+    std::optional<TraceScreen> m_traceScreen; // covers the table and the page
     QByteArray m_results; // of pages that are closed
     std::vector<LockId> m_visible;
     QTimer m_soon; // after changes

@@ -58,6 +58,8 @@ LockPage::LockPage(const LockRecord& past)
 
 LockPage::~LockPage() = default;
 
+std::optional<qint32> LockPage::database() const { return m_lock ? std::optional(m_lock->database) : std::nullopt; }
+
 void LockPage::follow(const LockRecord* lock)
 {
     m_isGone = !lock;
@@ -317,6 +319,14 @@ QList<LockAnswer> LockPage::answers(SteadyTime now, qint64 nowMs) const
     QList<LockAnswer> answers = lockAnswers(watched, impact ? &*impact : nullptr, now, nowMs);
     if (!impact)
         answers += { {}, Cli::tr("reading\u2026"), TextStyle::Faint };
+    if (const std::optional<LockTrace> trace = m_traces.find(candidate.found)) {
+        QList<LockAnswer> traced;
+        const QStringList lines = tracedHolderSentences(*trace, nowMs) + tracedContextLines(*trace, nowMs);
+        for (const QString& line : lines)
+            traced += { traced.isEmpty() ? Cli::tr("Trace") : QString(), line,
+                traced.isEmpty() ? TextStyle::Warning : TextStyle::Plain };
+        answers = traced + answers;
+    }
     return offersHolderChoice(candidate) ? m_holders.lines(m_release->review()) + answers : answers;
 }
 
@@ -347,6 +357,8 @@ int LockPage::drawBottom(Terminal& terminal)
         terminal.setCursor(QPoint(cursor + 2, height - 1));
     } else {
         QStringList keys { Cli::tr("Esc back"), Cli::tr("? help"), Cli::tr("q quit") };
+        if (m_release)
+            keys.prepend(Cli::tr("t trace"));
         if (!restorable().isEmpty())
             keys.prepend(Cli::tr("u put it back"));
         else if (m_release && m_release->step() == LockRelease::Step::Deciding)

@@ -5,6 +5,7 @@
 #include "cli/board/lineeditor.h"
 #include "cli/board/lockanswers.h"
 #include "deployment/lockrelease.h"
+#include "reports/locktraces.h"
 #include "table/lockfilter.h"
 
 namespace lockscope::cli {
@@ -21,6 +22,9 @@ public:
     ~LockPage() override;
 
     [[nodiscard]] LockId lock() const { return m_lock ? m_lock->id : LockId(); }
+    [[nodiscard]] const QByteArray& key() const { return m_key; }
+    [[nodiscard]] std::optional<qint32> database() const; ///< empty if the watch does not know the lock
+    void setTraces(const LockTraces& traces) { m_traces = traces; }
     void follow(const LockRecord* lock); ///< as the watch believes it now; null: it has ended
     void draw(Terminal& terminal, SteadyTime now, qint64 nowMs); ///< `nowMs`: the wall clock then
     /// Whether the key meant something here; else it is the board's.
@@ -59,6 +63,7 @@ private:
     Question m_question = Question::None;
     LineEditor m_line;
     HolderList m_holders;
+    LockTraces m_traces;
     QString m_reason;
     QString m_message;
     QByteArray m_undone; ///< what came of putting it back
