@@ -11,6 +11,7 @@
 #include "connections/secretstore.h"
 #include "deployment/followedaddress.h"
 #include "deployment/livedeployment.h"
+#include "deployment/traceflow.h"
 #include "deployment/watchsession.h"
 #include "families/familyfilewatcher.h"
 #include "gui/guioptions.h"
@@ -102,6 +103,22 @@ void beginWatching(
         window.connectTo(choice);
 }
 
+/// Stops the process after every trace has disconnected: a server would buffer MONITOR output for a stopped reader.
+void suspendProcess(const WindowList& windows)
+{
+    const auto pending = std::make_shared<int>(1);
+    const auto disconnected = [pending] {
+        if (--*pending == 0)
+            ::raise(SIGSTOP);
+    };
+    const QList<MainWindow*> all = windows.windows();
+    for (const MainWindow* window : all) {
+        ++*pending;
+        window->findChild<TraceFlow*>()->suspend(disconnected);
+    }
+    disconnected();
+}
+
 } // namespace
 
 int runGui(int argc, char** argv)
@@ -151,7 +168,9 @@ int runGui(int argc, char** argv)
         return made;
     });
     int endedBy = 0;
-    const SignalWatcher signalWatcher;
+    SignalWatcher signalWatcher;
+    signalWatcher.catchStops();
+    QObject::connect(&signalWatcher, &SignalWatcher::stopRequested, &windows, [&windows] { suspendProcess(windows); });
     QObject::connect(&signalWatcher, &SignalWatcher::terminationRequested, &application, [&](int signal) {
         if (std::exchange(endedBy, signal) != 0)
             return QCoreApplication::exit(); // somebody is in a hurry

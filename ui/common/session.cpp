@@ -3,6 +3,7 @@
 
 #include "common/presentation.h"
 #include "common/sentacts.h"
+#include "common/sessiontrace.h"
 
 #include <QTimeZone>
 
@@ -23,6 +24,7 @@ QDateTime ShownClock::wallNow() const
 Session::Session(QObject* parent)
     : QObject(parent)
     , m_sentActs(new SentActs(this))
+    , m_trace(new SessionTrace(this))
 {
     connect(&Presentation::instance(), &Presentation::changed, this, &Session::tellStatus);
 }

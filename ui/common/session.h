@@ -12,6 +12,7 @@
 namespace lockscope {
 
 class SentActs;
+class SessionTrace;
 
 /// An instant of the past that a window shows in place of the present.
 struct PastMoment {
@@ -45,6 +46,7 @@ public:
 
     /// What was sent from here to change locks, and has no outcome yet. Whoever sends such a thing says so there.
     [[nodiscard]] SentActs& sentActs() const { return *m_sentActs; }
+    [[nodiscard]] SessionTrace& trace() const { return *m_trace; }
 
     /// May be null. The one before is still there meanwhile, so that subscribers can take leave of it. The status is
     /// that of a connection that begins.
@@ -70,6 +72,7 @@ private:
     void tellStatus();
 
     SentActs* m_sentActs;
+    SessionTrace* m_trace;
     QPointer<Deployment> m_deployment;
     WatchStatus m_known; // whatever of it may be seen
     WatchStatus m_status;

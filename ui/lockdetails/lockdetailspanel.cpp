@@ -10,9 +10,11 @@
 #include "common/livetext.h"
 #include "common/locktext.h"
 #include "common/presentation.h"
+#include "common/sessiontrace.h"
 #include "lockdetails/holdertext.h"
 #include "lockdetails/lockfacts.h"
 #include "lockdetails/locksummary.h"
+#include "lockdetails/locktracebox.h"
 #include "lockdetails/rhythmstrip.h"
 #include "locks/listentext.h"
 
@@ -88,6 +90,10 @@ LockDetailsPanel::LockDetailsPanel(const Session& session, const Actions& action
         if (m_record)
             showLock(LockRecord(*m_record));
     });
+    connect(&session.trace(), &SessionTrace::locksChanged, this, [this] {
+        if (m_record)
+            refresh();
+    });
     m_lookDelay->setSingleShot(true);
     connect(m_lookDelay, &QTimer::timeout, this, &LockDetailsPanel::look);
     connect(m_tick, &QTimer::timeout, this, [this] {
@@ -127,6 +133,7 @@ QWidget* LockDetailsPanel::buildPage(const Actions& actions)
     column->addLayout(top);
     column->addWidget(m_key);
     column->addWidget(m_summary);
+    column->addWidget(new LockTraceBox(m_session.trace(), actions.trace, this));
     column->addWidget(m_more);
     column->addWidget(buildRest(actions));
     column->addStretch();
@@ -357,7 +364,7 @@ void LockDetailsPanel::refresh()
     if (m_gone)
         m_summary->showGone(goneText());
     else
-        m_summary->show(lock, now);
+        m_summary->show(m_session.trace().locks().annotated(lock).value_or(lock), now);
     setLiveText(m_reason, reasonText(now));
     m_key->setBytes(lock.key);
     m_token->setVisible(lock.hasToken);

@@ -38,6 +38,7 @@ public:
         QAction* showValue = nullptr;
         QAction* showHolder = nullptr;
         QMenu* copyMenu = nullptr;
+        QAction* trace = nullptr;
     };
     /// The session outlives it.
     LockDetailsPanel(const Session& session, const Actions& actions, QWidget* parent = nullptr);

@@ -2,6 +2,7 @@
 #include "locktable/locktablemodel.h"
 
 #include "base/workerpool.h"
+#include "reports/locktraces.h"
 #include "table/lockview.h"
 
 #include <QElapsedTimer>
@@ -68,6 +69,7 @@ public:
     quint32 reviewSlot = 0;
     QSet<std::pair<QByteArray, QByteArray>> ownTokens;
     QHash<LockId, QString> noticed; // by alerts, and why
+    LockTraces traces;
     LinkState link = LinkState::Connecting;
     bool isStill = false;
     bool isFrozen = false;
@@ -438,6 +440,16 @@ bool LockTableModel::isOwn(const LockRecord& lock) const
 {
     return !d->ownTokens.isEmpty() && lock.hasToken && d->ownTokens.contains({ lock.key, lock.token });
 }
+
+void LockTableModel::setTraces(const LockTraces& traces)
+{
+    if (traces.isEmpty() && d->traces.isEmpty())
+        return;
+    d->traces = traces;
+    d->announceValues(0, rowCount() - 1);
+}
+
+std::optional<LockRecord> LockTableModel::traced(const LockRecord& lock) const { return d->traces.annotated(lock); }
 
 void LockTableModel::setNoticed(const QHash<LockId, QString>& locks)
 {

@@ -75,6 +75,8 @@ QVariant LockTableModel::data(const QModelIndex& index, int role) const
         return endedCellData(*end, LockColumn(index.column()), role, now());
     if (lock && role == Qt::DisplayRole && index.column() == int(LockColumn::Owner) && isOwn(*lock))
         return ownHolderText();
+    const std::optional<LockRecord> annotated = lock ? traced(*lock) : std::nullopt;
+    lock = annotated ? &*annotated : lock;
     const bool isExplained = role == Qt::ToolTipRole || role == Qt::AccessibleTextRole;
     if (const QString why = lock && isExplained && index.column() == int(LockColumn::State) ? notice(*lock) : QString();
         !why.isEmpty()) {
@@ -95,6 +97,8 @@ void LockTableModel::multiData(const QModelIndex& index, QModelRoleDataSpan role
     const LockEnding* end = ending(index.row());
     const SteadyTime now = this->now();
     const auto column = LockColumn(index.column());
+    const std::optional<LockRecord> annotated = traced(*lock);
+    lock = annotated ? &*annotated : lock;
     for (QModelRoleData& item : roleDataSpan) {
         if (!end && item.role() == Qt::DisplayRole && column == LockColumn::Owner && isOwn(*lock)) {
             item.setData(ownHolderText());

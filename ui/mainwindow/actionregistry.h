@@ -25,6 +25,7 @@ enum class ActionId : quint8 {
     Quit,
     Acquire,
     ForceRelease,
+    Trace,
     Look,
     Why,
     ShowValue,

@@ -42,7 +42,8 @@ LockDetailsPanel* DetailsControl::makePanel()
         m_copyMenu->addAction(action(id));
     return new LockDetailsPanel(m_context.session,
         { action(ActionId::Acquire), action(ActionId::ForceRelease), action(ActionId::Look),
-            action(ActionId::CopyToken), action(ActionId::ShowValue), action(ActionId::ShowHolder), m_copyMenu },
+            action(ActionId::CopyToken), action(ActionId::ShowValue), action(ActionId::ShowHolder), m_copyMenu,
+            action(ActionId::Trace) },
         m_context.window);
 }
 

@@ -56,7 +56,7 @@ void buildMainMenu(QMenuBar& bar, const ActionRegistry& registry, const SharedMe
     add({ Id::Quit });
 
     begin(MainWindow::tr("&Lock"));
-    add({ Id::Acquire, Id::ForceRelease, Id::Look, Id::Why, Id::ShowValue, Id::ShowHolder });
+    add({ Id::Acquire, Id::ForceRelease, Id::Trace, Id::Look, Id::Why, Id::ShowValue, Id::ShowHolder });
     menu->addSeparator();
     menu->addActions(shared.copy->actions());
 

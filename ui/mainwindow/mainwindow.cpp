@@ -8,6 +8,7 @@
 #include "common/clipboard.h"
 #include "common/messagestrip.h"
 #include "common/screenroom.h"
+#include "common/sessiontrace.h"
 #include "common/settings.h"
 #include "connections/armstrip.h"
 #include "connections/choicetarget.h"
@@ -35,6 +36,7 @@
 #include "mainwindow/serverwindows.h"
 #include "mainwindow/statuspanel.h"
 #include "mainwindow/tablecontrol.h"
+#include "mainwindow/tracecontrol.h"
 #include "operations/heldlocksquestion.h"
 #include "operations/holdingspanel.h"
 #include "past/recordingkeeper.h"
@@ -97,6 +99,7 @@ MainWindow::MainWindow(DeploymentFactory factory, Settings& settings, const Opti
     m_guide = new Guide(*m_session, m_connection->connector(), *m_table, *details(), *m_notice, *m_linkQuestion, this);
     auto* serverWindows = new ServerWindows(context, m_connection->connector());
     connect(serverWindows, &ServerWindows::recordingRequested, this, &MainWindow::recordingRequested);
+    new TraceControl(context, *m_table, *details());
     new PresentationSwitch(context);
     buildBar();
     buildCentre();
@@ -168,7 +171,7 @@ void MainWindow::connectSaved(const SavedConnection& connection, const Connectio
 
 void MainWindow::openLink(const LockLink& link, Environment environment) { m_guide->openLink(link, environment); }
 
-// One row above everything: which server, how whole the picture is, what is looked for, and the two acts.
+// One row above everything: which server, how whole the picture is, what is looked for, and the main actions.
 void MainWindow::buildBar()
 {
     auto* content = new QWidget(this);
@@ -180,7 +183,7 @@ void MainWindow::buildBar()
     row->addWidget(m_connection->completeness());
     row->addWidget(m_alerts->badge());
     row->addWidget(filterBar(), 1);
-    for (const ActionId id : { ActionId::Acquire, ActionId::ForceRelease }) {
+    for (const ActionId id : { ActionId::Trace, ActionId::Acquire, ActionId::ForceRelease }) {
         auto* button = new QToolButton(content);
         button->setDefaultAction(m_registry->action(id));
         button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
@@ -255,8 +258,8 @@ void MainWindow::buildDocks()
 void MainWindow::buildMenus()
 {
     auto* lockMenu = new QMenu(this);
-    for (const ActionId id : { ActionId::ForceRelease, ActionId::Acquire, ActionId::Look, ActionId::Why,
-             ActionId::ShowValue, ActionId::ShowHolder })
+    for (const ActionId id : { ActionId::ForceRelease, ActionId::Acquire, ActionId::Trace, ActionId::Look,
+             ActionId::Why, ActionId::ShowValue, ActionId::ShowHolder })
         lockMenu->addAction(m_registry->action(id));
     lockMenu->addSeparator();
     lockMenu->addMenu(m_details->copyMenu());
@@ -374,6 +377,7 @@ void MainWindow::showDelta(LockDelta&& delta)
     const auto events = std::make_shared<const std::vector<LockEvent>>(delta.events);
     m_activity->append(events);
     details()->appendEvents(events);
+    m_session->trace().flow().take(delta);
     const WatchStatus status = delta.status;
     const LockId next = m_guide->nextHold(delta.changed);
     const bool isShown = !m_past->holdsBack(delta);

@@ -87,7 +87,8 @@ void ForceReleaseController::open(const QList<LockRecord>& locks, const LockFilt
         [deployment = QPointer(m_session.deployment())](const AskRequest& request) {
             return deployment ? deployment->askHolder(request)
                               : readyFuture(Result<AskReport>(fail(ErrorKind::Cancelled)));
-        } };
+        },
+        &m_session.trace() };
     m_dialog = new ForceReleaseDialog(*release, options, m_window);
     m_dialog->setAttribute(Qt::WA_DeleteOnClose);
     m_dialog->setModal(true);

@@ -24,7 +24,9 @@ class CautionBox;
 class FormArea;
 class MessageStrip;
 class ReleaseList;
+class ReleaseTrace;
 class ReportButtons;
+class SessionTrace;
 class TargetCard;
 class TypedConfirmation;
 
@@ -38,6 +40,7 @@ public:
         QString limitFault; ///< why the limit is one lock, where the settings file was not understood
         Environment environment = Environment::Unspecified;
         AskStrip::Ask ask {}; ///< none: the holder cannot be asked
+        SessionTrace* trace = nullptr; ///< outlives the dialog; null: no trace is offered
     };
     /// `release` outlives the dialog.
     ForceReleaseDialog(LockRelease& release, const Options& options, QWidget* parent = nullptr);
@@ -81,6 +84,7 @@ private:
     FormArea* m_area; ///< the lock and what is to be done with it
     TargetCard* m_card;
     AskStrip* m_ask = nullptr; // of one lock
+    ReleaseTrace* m_trace = nullptr;
     ActChoice* m_act;
     QToolButton* m_commandToggle;
     QToolButton* m_copyCommand;

@@ -15,6 +15,7 @@
 #include "operations/reportbuttons.h"
 #include "operations/targetcard.h"
 #include "operations/typedconfirmation.h"
+#include "trace/releasetrace.h"
 
 #include <QCheckBox>
 #include <QDoubleSpinBox>
@@ -43,6 +44,11 @@ void ForceReleaseDialog::build(const Options& options)
     m_progress->hide();
     auto* layout = new QVBoxLayout(this);
     layout->addWidget(m_warning);
+    if (options.trace) {
+        m_trace = new ReleaseTrace(*options.trace, m_release, this);
+        layout->addWidget(m_trace->warning());
+        connect(this, &QDialog::finished, m_trace, &ReleaseTrace::cancel);
+    }
     if (count > 1) {
         m_list = new ReleaseList(review(), this);
         layout->addWidget(m_list);
@@ -86,6 +92,8 @@ void ForceReleaseDialog::fillArea()
     m_area->setMinimumHeight(160);
     auto* layout = new QVBoxLayout(m_area->widget());
     layout->setContentsMargins(0, 0, 0, 0);
+    if (m_trace)
+        layout->addWidget(m_trace);
     layout->addWidget(m_card);
     if (m_ask)
         layout->addWidget(m_ask);

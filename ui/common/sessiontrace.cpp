@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "common/sessiontrace.h"
+
+#include "common/presentation.h"
+#include "common/session.h"
+
+namespace lockscope {
+
+SessionTrace::SessionTrace(Session* session)
+    : QObject(session)
+    , m_session(*session)
+    , m_flow(new TraceFlow(this))
+{
+    connect(session, &Session::deploymentChanged, this, [this] { m_flow->setDeployment(m_session.deployment()); });
+    connect(session, &Session::statusChanged, this, &SessionTrace::followRefusal);
+    connect(session, &Session::momentChanged, this, &SessionTrace::locksChanged);
+    connect(m_flow, &TraceFlow::locksChanged, this, &SessionTrace::locksChanged);
+    connect(&Presentation::instance(), &Presentation::changed, this, [this] {
+        if (Presentation::isOn())
+            m_flow->cancel();
+        Q_EMIT locksChanged();
+    });
+}
+
+QString SessionTrace::refusal() const
+{
+    if (m_session.past())
+        return tr("A trace needs the live view. Press Esc to return to it.");
+    if (Presentation::isOn())
+        return tr("A trace shows client addresses. Press F8 to leave presentation mode.");
+    if (!m_session.deployment() || m_session.status().link != LinkState::Ready)
+        return tr("A trace needs a connection to the server.");
+    return {};
+}
+
+void SessionTrace::followRefusal()
+{
+    const QString now = refusal();
+    if (now == m_refusal)
+        return;
+    m_refusal = now;
+    // A running trace has its own connections and guards.
+    if (!now.isEmpty() && m_flow->step() != TraceFlow::Step::Running)
+        m_flow->cancel();
+    Q_EMIT refusalChanged();
+}
+
+void SessionTrace::prepare(const LockRecord* lock)
+{
+    if (!refusal().isEmpty())
+        return;
+    const WatchStatus& status = m_session.status();
+    if (lock)
+        m_flow->prepare(lock->key, { lock->database });
+    else
+        m_flow->prepare({}, status.databases.isEmpty() ? QList<qint32> { status.database } : status.databases);
+}
+
+LockTraces SessionTrace::locks() const
+{
+    return m_session.past() || Presentation::isOn() ? LockTraces() : m_flow->locks();
+}
+
+} // namespace lockscope

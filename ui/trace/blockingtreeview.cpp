@@ -1,0 +1,197 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "trace/blockingtreeview.h"
+
+#include "base/bytetext.h"
+#include "base/durationtext.h"
+#include "common/clipboard.h"
+#include "common/icons.h"
+#include "common/listkeys.h"
+#include "common/plaintip.h"
+#include "reports/tracetext.h"
+#include "trace/tracecells.h"
+
+#include <QHeaderView>
+#include <QScrollBar>
+
+namespace lockscope {
+
+namespace {
+
+// The tree is rebuilt twice a second during a trace.
+constexpr int mostBlockingRows = 500;
+constexpr qsizetype mostBlockingWaiters = 50;
+constexpr int longestBlockingKey = 120;
+constexpr int blockingKeyRole = Qt::UserRole;
+constexpr int blockingDatabaseRole = Qt::UserRole + 1;
+
+QTreeWidgetItem* addBlockingRow(
+    QTreeWidgetItem* above, const TracedLock& lock, const QString& role, const TracedClient* client)
+{
+    auto* item = new QTreeWidgetItem(above, { role });
+    item->setData(BlockingTreeView::Role, blockingKeyRole, lock.key);
+    item->setData(BlockingTreeView::Role, blockingDatabaseRole, lock.database);
+    item->setToolTip(BlockingTreeView::Role, plainTip(role));
+    if (!client)
+        return item;
+    item->setText(BlockingTreeView::Client, tracedAddressCell(*client));
+    item->setText(BlockingTreeView::Name, tracedNameCell(*client));
+    item->setText(BlockingTreeView::Library, displayText(client->library, longestBlockingKey));
+    for (const int column : { BlockingTreeView::Client, BlockingTreeView::Name, BlockingTreeView::Library })
+        item->setToolTip(column, plainTip(tracedClientText(*client)));
+    return item;
+}
+
+QString blockingHolderActivity(const TracedHolder& holder, qint64 nowMs)
+{
+    const auto ago = [nowMs](qint64 ms) { return durationText(Milliseconds(std::max<qint64>(nowMs - ms, 0))); };
+    QString text = BlockingTreeView::tr("no activity seen");
+    if (holder.lastRenewedMs > 0)
+        text = BlockingTreeView::tr("renewed %1 ago").arg(ago(holder.lastRenewedMs));
+    else if (holder.lastActiveMs > 0)
+        text = BlockingTreeView::tr("last active %1 ago").arg(ago(holder.lastActiveMs));
+    return holder.isConnected == false ? BlockingTreeView::tr("%1, connection closed").arg(text) : text;
+}
+
+QString blockingRowIdentity(const QTreeWidgetItem* item)
+{
+    return item->text(BlockingTreeView::Role) + u'\n' + item->text(BlockingTreeView::Client) + u'\n'
+        + item->text(BlockingTreeView::Name) + u'\n'
+        + QString::fromLatin1(item->data(BlockingTreeView::Role, blockingKeyRole).toByteArray());
+}
+
+} // namespace
+
+BlockingTreeView::BlockingTreeView(QWidget* parent)
+    : QTreeWidget(parent)
+{
+    setAccessibleName(tr("Blocking tree"));
+    setHeaderLabels(
+        { tr("Blocking tree"), tr("Address"), tr("Client name"), tr("Library"), tr("Activity"), tr("Certainty") });
+    headerItem()->setToolTip(Activity, tr("Times are relative to the end of the trace."));
+    setItemsExpandable(false);
+    setUniformRowHeights(true);
+    setAllColumnsShowFocus(true);
+    setTextElideMode(Qt::ElideMiddle);
+    setIndentation(18);
+    header()->setSectionsMovable(false);
+    new ListKeys(this, this, [this] { copyCurrentRow(); });
+    connect(this, &QTreeWidget::itemActivated, this, [this](const QTreeWidgetItem* item) {
+        if (const QVariant key = item->data(Role, blockingKeyRole); key.isValid())
+            Q_EMIT lockActivated(key.toByteArray(), item->data(Role, blockingDatabaseRole).toInt());
+    });
+}
+
+void BlockingTreeView::showReport(const TraceReport& report)
+{
+    const QString current = currentItem() ? blockingRowIdentity(currentItem()) : QString();
+    const QPoint position(horizontalScrollBar()->value(), verticalScrollBar()->value());
+    clear();
+    fill(report);
+    expandAll();
+    for (QTreeWidgetItemIterator row(this); !current.isEmpty() && *row && !currentItem(); ++row) {
+        if (blockingRowIdentity(*row) == current)
+            setCurrentItem(*row);
+    }
+    fitColumns();
+    doItemsLayout();
+    horizontalScrollBar()->setValue(position.x());
+    verticalScrollBar()->setValue(position.y());
+}
+
+void BlockingTreeView::fill(const TraceReport& report)
+{
+    QList<QTreeWidgetItem*> parents { invisibleRootItem() }; // by depth
+    const auto addRemark = [](QTreeWidgetItem* above, const QString& text) {
+        (new QTreeWidgetItem(above, { text }))->setFirstColumnSpanned(true);
+    };
+    int shown = 0;
+    const QList<BlockingRow> rows = blockingTree(report);
+    for (const BlockingRow& row : rows) {
+        if (shown >= mostBlockingRows)
+            return addRemark(invisibleRootItem(), tr("More rows are omitted. Save the report as JSON to see all."));
+        const TracedLock& lock = report.locks[row.lock];
+        parents.resize(row.depth + 1);
+        QTreeWidgetItem* above = parents.constLast();
+        if (row.waiter >= mostBlockingWaiters && lock.waiters[row.waiter].heldLocks.isEmpty()) {
+            if (row.waiter == lock.waiters.size() - 1)
+                addRemark(above, tr("Waiters in total: %1").arg(lock.waiters.size()));
+            continue;
+        }
+        parents += row.waiter < 0 ? addLock(above, report, row) : addWaiter(above, lock, lock.waiters[row.waiter]);
+        ++shown;
+    }
+    if (rows.isEmpty() && report.isFinal)
+        addRemark(invisibleRootItem(), tr("The trace saw no lock."));
+}
+
+QTreeWidgetItem* BlockingTreeView::addLock(QTreeWidgetItem* above, const TraceReport& report, const BlockingRow& row)
+{
+    const TracedLock& lock = report.locks[row.lock];
+    QString key = displayText(lock.key, longestBlockingKey);
+    if (lock.database != 0)
+        key = tr("%1 (db %2)").arg(key, QString::number(lock.database));
+    QFont strong = font();
+    strong.setWeight(QFont::DemiBold);
+    const auto add = [&](const QString& role, const TracedClient* client) {
+        QTreeWidgetItem* item = addBlockingRow(above, lock, role, client);
+        item->setIcon(Role, themedIcon(row.closesCycle ? QStringLiteral("warning") : QStringLiteral("lock")));
+        item->setFont(Role, strong);
+        item->setToolTip(Role, plainTip(traceRowText(report, row).join(u'\n')));
+        return item;
+    };
+    if (row.closesCycle) {
+        QTreeWidgetItem* item = add(tr("Holder of %1, which closes the cycle").arg(key), nullptr);
+        item->setFirstColumnSpanned(true);
+        return item;
+    }
+    if (lock.holders.isEmpty()) {
+        const bool isHeld = lock.state == TracedLock::State::Held;
+        QTreeWidgetItem* item = add(isHeld ? tr("Holder of %1").arg(key) : key, nullptr);
+        const QString notHeld = lock.state == TracedLock::State::Free ? tr("not held") : tr("state unknown");
+        item->setText(Client, isHeld ? tr("unknown") : notHeld);
+        if (lock.acquisitions > 0)
+            item->setText(Activity, tr("acquisitions: %1").arg(lock.acquisitions));
+        return item;
+    }
+    QTreeWidgetItem* item = nullptr;
+    for (const TracedHolder& holder : lock.holders) {
+        item = add(tr("Holder of %1").arg(key), &holder.client);
+        item->setText(Activity, blockingHolderActivity(holder, report.startedMs + report.durationMs));
+        item->setText(Certainty, holder.certainty == TraceCertainty::Observed ? tr("observed") : tr("probable"));
+    }
+    return item;
+}
+
+QTreeWidgetItem* BlockingTreeView::addWaiter(QTreeWidgetItem* above, const TracedLock& lock, const TracedWaiter& waiter)
+{
+    QTreeWidgetItem* item = addBlockingRow(above, lock, tr("Waiter"), &waiter.client);
+    QString style = tr("attempts: %1").arg(waiter.attempts);
+    if (waiter.style != TracedWaiter::Style::Polling)
+        style = waiter.style == TracedWaiter::Style::Blocked ? tr("blocked") : tr("subscribed");
+    item->setIcon(Role, themedIcon(QStringLiteral("state-due")));
+    item->setText(Activity, tr("waiting ≥ %1, %2").arg(durationText(Milliseconds(waiter.waitingMs)), style));
+    return item;
+}
+
+/// Columns only grow, so that they stay in place during a trace.
+void BlockingTreeView::fitColumns()
+{
+    const int character = fontMetrics().averageCharWidth();
+    for (int column = Role; column < Certainty; ++column) {
+        const int needed = std::max(sizeHintForColumn(column), header()->sectionSizeHint(column)) + 2 * character;
+        const int wanted = std::min(needed, character * (column == Role ? 50 : 40));
+        setColumnWidth(column, topLevelItemCount() == 0 ? wanted : std::max(wanted, columnWidth(column)));
+    }
+    setColumnWidth(Certainty, character * 11);
+}
+
+void BlockingTreeView::copyCurrentRow() const
+{
+    QStringList cells;
+    for (int column = 0; currentItem() && column < columnCount(); ++column)
+        cells += currentItem()->text(column);
+    if (!cells.isEmpty())
+        copyText(cells.join(u'\t'));
+}
+
+} // namespace lockscope

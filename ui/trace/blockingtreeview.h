@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "locks/tracereport.h"
+
+#include <QTreeWidget>
+
+namespace lockscope {
+
+/// Shows each holder with its waiters beneath it, root blockers first.
+class BlockingTreeView final : public QTreeWidget {
+    Q_OBJECT
+public:
+    enum Column : quint8 { Role, Client, Name, Library, Activity, Certainty };
+
+    explicit BlockingTreeView(QWidget* parent);
+    /// Keeps the scroll position and the current row.
+    void showReport(const TraceReport& report);
+
+Q_SIGNALS:
+    void lockActivated(const QByteArray& key, qint32 database);
+
+private:
+    void fill(const TraceReport& report);
+    /// Returns the row that the lock's waiters belong under.
+    QTreeWidgetItem* addLock(QTreeWidgetItem* above, const TraceReport& report, const BlockingRow& row);
+    static QTreeWidgetItem* addWaiter(QTreeWidgetItem* above, const TracedLock& lock, const TracedWaiter& waiter);
+    void fitColumns();
+    void copyCurrentRow() const;
+};
+
+} // namespace lockscope

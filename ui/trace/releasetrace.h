@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QWidget>
+
+class QPushButton;
+
+namespace lockscope {
+
+class LockRelease;
+class MessageStrip;
+class SessionTrace;
+
+/// The trace in the force-release dialog: warns about active holders of the locks under review, and offers a trace.
+class ReleaseTrace final : public QWidget {
+    Q_OBJECT
+public:
+    /// `trace` and `release` outlive it.
+    ReleaseTrace(SessionTrace& trace, const LockRelease& release, QWidget* parent);
+
+    /// The warning, for the dialog to place where it cannot scroll out of view.
+    [[nodiscard]] MessageStrip* warning() const { return m_warning; }
+    /// Cancels a trace that was requested here.
+    void cancel();
+
+private:
+    void prepare();
+    void refresh();
+
+    SessionTrace& m_trace;
+    const LockRelease& m_release;
+    MessageStrip* m_warning;
+    QWidget* m_offer;
+    QPushButton* m_button;
+    bool m_isRequestedHere = false;
+};
+
+} // namespace lockscope

@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "trace/traceconsent.h"
+
+#include "common/icons.h"
+#include "common/messagestrip.h"
+#include "deployment/traceflow.h"
+#include "reports/tracetext.h"
+
+#include <QCheckBox>
+#include <QLabel>
+#include <QProgressBar>
+#include <QPushButton>
+#include <QSpinBox>
+#include <QVBoxLayout>
+
+namespace lockscope {
+
+TraceConsent::TraceConsent(TraceFlow& flow, QWidget* parent)
+    : QWidget(parent)
+    , m_flow(flow)
+    , m_error(new MessageStrip(this))
+    , m_load(new MessageStrip(this))
+    , m_risks(new MessageStrip(this))
+    , m_force(new QCheckBox(this))
+    , m_durationLabel(new QLabel(tr("Duration:"), this))
+    , m_duration(new QSpinBox(this))
+    , m_progress(new QProgressBar(this))
+    , m_start(new QPushButton(themedIcon(QStringLiteral("trace")), tr("Start trace"), this))
+    , m_cancel(new QPushButton(tr("Cancel trace"), this))
+{
+    m_force->setObjectName(QStringLiteral("forceTrace"));
+    m_start->setObjectName(QStringLiteral("startTrace"));
+    m_cancel->setObjectName(QStringLiteral("cancelTrace"));
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    for (QWidget* part : std::initializer_list<QWidget*> { m_error, m_load, m_risks, m_force })
+        layout->addWidget(part);
+    layout->addLayout(buildControls());
+    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
+
+    connect(m_duration, &QSpinBox::valueChanged, this,
+        [this](int seconds) { m_flow.setDuration(std::chrono::seconds(seconds)); });
+    connect(m_force, &QCheckBox::toggled, this, &TraceConsent::refresh);
+    connect(m_start, &QPushButton::clicked, this, [this] { m_flow.start(m_force->isChecked()); });
+    connect(m_cancel, &QPushButton::clicked, &flow, &TraceFlow::cancel);
+    connect(&flow, &TraceFlow::changed, this, &TraceConsent::refresh);
+    connect(&flow, &TraceFlow::reportChanged, this, &TraceConsent::refreshProgress);
+    refresh();
+}
+
+QLayout* TraceConsent::buildControls()
+{
+    m_duration->setRange(1, int(longestTraceDuration.count() / 1000));
+    m_duration->setSuffix(tr(" s"));
+    m_duration->setAccessibleName(tr("Duration of the trace"));
+    m_duration->setKeyboardTracking(false);
+    m_durationLabel->setBuddy(m_duration);
+    m_progress->setAccessibleName(tr("Progress of the trace"));
+    // Enter in a dialog must not give consent.
+    m_start->setAutoDefault(false);
+    m_cancel->setAutoDefault(false);
+    auto* row = new QHBoxLayout;
+    row->addWidget(m_durationLabel);
+    row->addWidget(m_duration);
+    row->addWidget(m_progress, 1);
+    row->addStretch();
+    row->addWidget(m_start);
+    row->addWidget(m_cancel);
+    return row;
+}
+
+void TraceConsent::refresh()
+{
+    using Step = TraceFlow::Step;
+    const Step step = m_flow.step();
+    const bool isAsking = step == Step::AwaitingConsent;
+    const bool isPreparing = isAsking || step == Step::Measuring;
+    if (m_flow.error())
+        m_error->showError(*m_flow.error());
+    else
+        m_error->clear();
+    if (isAsking)
+        m_load->showMessage(Tone::Info, tracePreflightText(m_flow.preflight(), m_flow.request()));
+    else if (!isPreparing)
+        m_load->clear();
+    else if (m_load->isHidden()) // otherwise the previous figures stay, so that the controls do not move
+        m_load->showMessage(Tone::Neutral, tr("Measuring the server's traffic and free memory…"));
+    if (isAsking && m_flow.needsForce())
+        m_risks->showMessage(Tone::Danger, tr("A trace is risky now."), m_flow.preflight().risks.join(u'\n'));
+    else
+        m_risks->clear();
+
+    // An override applies to the question on screen, and never to a later one.
+    const bool offersForce = isAsking && m_flow.offersForce();
+    m_force->setText(m_flow.needsForce() ? tr("Trace despite the risk") : tr("Run MONITOR without the load check"));
+    m_force->setChecked(offersForce && m_force->isChecked());
+    m_force->setVisible(offersForce);
+    const QSignalBlocker blocker(m_duration);
+    if (const int seconds = int(m_flow.request().duration.count() / 1000); seconds != m_duration->value())
+        m_duration->setValue(seconds);
+    for (QWidget* part : std::initializer_list<QWidget*> { m_durationLabel, m_duration, m_start })
+        part->setVisible(isPreparing);
+    m_start->setEnabled(isAsking && (!m_flow.needsForce() || m_force->isChecked()));
+    m_cancel->setVisible(step != Step::Idle);
+    m_progress->setVisible(step == Step::Running);
+    refreshProgress();
+    setVisible(step != Step::Idle || m_flow.error());
+}
+
+void TraceConsent::refreshProgress()
+{
+    const qint64 totalMs = m_flow.request().duration.count();
+    const qint64 doneMs = m_flow.report() ? std::min(m_flow.report()->durationMs, totalMs) : 0;
+    m_progress->setRange(0, int(totalMs));
+    m_progress->setValue(int(doneMs));
+    m_progress->setFormat(tr("Tracing: %1 of %2 s").arg(doneMs / 1000).arg(totalMs / 1000));
+}
+
+} // namespace lockscope

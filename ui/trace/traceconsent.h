@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QWidget>
+
+class QCheckBox;
+class QLabel;
+class QProgressBar;
+class QPushButton;
+class QSpinBox;
+
+namespace lockscope {
+
+class MessageStrip;
+class TraceFlow;
+
+/// Asks for consent to a trace, and then shows its progress. Hidden while there is neither.
+class TraceConsent final : public QWidget {
+    Q_OBJECT
+public:
+    /// `flow` outlives it.
+    TraceConsent(TraceFlow& flow, QWidget* parent);
+
+private:
+    [[nodiscard]] QLayout* buildControls();
+    void refresh();
+    void refreshProgress();
+
+    TraceFlow& m_flow;
+    MessageStrip* m_error;
+    MessageStrip* m_load;
+    MessageStrip* m_risks;
+    QCheckBox* m_force;
+    QLabel* m_durationLabel;
+    QSpinBox* m_duration;
+    QProgressBar* m_progress;
+    QPushButton* m_start;
+    QPushButton* m_cancel;
+};
+
+} // namespace lockscope

@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "trace/tracefindingcard.h"
+
+#include "base/bytetext.h"
+#include "common/badge.h"
+#include "common/labels.h"
+#include "common/messagestrip.h"
+#include "reports/tracetext.h"
+#include "trace/deadlockgraph.h"
+
+#include <QFormLayout>
+#include <QLabel>
+#include <QPainter>
+#include <QVBoxLayout>
+
+namespace lockscope {
+
+namespace {
+
+constexpr int longestFindingKey = 120;
+constexpr int charactersBesideGraph = 125;
+
+QString findingClientsText(const QList<TracedClient>& clients)
+{
+    QStringList texts;
+    std::ranges::transform(clients, std::back_inserter(texts), tracedClientText);
+    return texts.join(QStringLiteral(", "));
+}
+
+} // namespace
+
+TraceFindingCard::TraceFindingCard(QWidget* parent)
+    : QWidget(parent)
+    , m_heading(new Badge(this))
+    , m_evidence(textLabel({}, this))
+    , m_keys(textLabel({}, this))
+    , m_culprits(textLabel({}, this))
+    , m_victims(textLabel({}, this))
+    , m_fix(textLabel({}, this))
+    , m_graph(new DeadlockGraph(this))
+    , m_form(new QFormLayout)
+    , m_columns(new QBoxLayout(QBoxLayout::TopToBottom, this))
+{
+    m_form->setVerticalSpacing(3);
+    m_form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
+    for (const auto& [title, field] : { std::pair(tr("Evidence"), m_evidence), std::pair(tr("Keys"), m_keys),
+             std::pair(tr("Culprit"), m_culprits), std::pair(tr("Victim"), m_victims), std::pair(tr("Fix"), m_fix) }) {
+        auto* label = new QLabel(title, this);
+        label->setForegroundRole(QPalette::PlaceholderText);
+        label->setAlignment(Qt::AlignLeading | Qt::AlignTop);
+        field->setAlignment(Qt::AlignLeading | Qt::AlignTop);
+        m_form->addRow(label, field);
+    }
+    auto* texts = new QVBoxLayout;
+    texts->setSpacing(8);
+    texts->addWidget(m_heading, 0, Qt::AlignLeading);
+    texts->addLayout(m_form);
+    m_columns->setContentsMargins(16, 10, 14, 12);
+    m_columns->setSpacing(18);
+    m_columns->addLayout(texts, 1);
+    m_columns->addWidget(m_graph, 0, Qt::AlignVCenter);
+}
+
+void TraceFindingCard::setField(QLabel* field, const QString& text)
+{
+    field->setText(text);
+    field->setHidden(text.isEmpty());
+    m_form->labelForField(field)->setHidden(text.isEmpty());
+}
+
+void TraceFindingCard::showFinding(const TraceFinding& finding)
+{
+    m_tone = std::array { Tone::Info, Tone::Warning, Tone::Danger }[size_t(finding.severity)];
+    m_heading->setState(m_tone, toneIcon(m_tone), traceFindingHeading(finding));
+    setAccessibleName(m_heading->text());
+    QStringList keys;
+    for (const QByteArray& key : finding.keys)
+        keys += displayText(key, longestFindingKey);
+    const bool isRepeatedMistake = finding.count > 1 && finding.kind > TraceFinding::Kind::Deadlock
+        && finding.kind < TraceFinding::Kind::SilentHolder;
+    setField(m_evidence,
+        isRepeatedMistake ? tr("%1 Occurrences: %2.").arg(finding.evidence, QString::number(finding.count))
+                          : finding.evidence);
+    setField(m_keys, keys.join(QStringLiteral(", ")));
+    setField(m_culprits, findingClientsText(finding.clients));
+    setField(m_victims, findingClientsText(finding.victims));
+    setField(m_fix, finding.fix);
+    m_graph->setCycle(finding.cycle);
+    m_graph->setHidden(finding.cycle.isEmpty());
+    update();
+}
+
+void TraceFindingCard::resizeEvent(QResizeEvent* event)
+{
+    QWidget::resizeEvent(event);
+    const bool isWide = width() >= fontMetrics().averageCharWidth() * charactersBesideGraph;
+    m_columns->setDirection(isWide ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+}
+
+void TraceFindingCard::paintEvent(QPaintEvent* /*event*/)
+{
+    const ThemeColors& colors = currentColors();
+    QPainter painter(this);
+    painter.setRenderHint(QPainter::Antialiasing);
+    const QRectF frame = QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5);
+    painter.setPen(colors.border);
+    painter.setBrush(colors.base);
+    painter.drawRoundedRect(frame, 6, 6);
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(colors.tone(m_tone));
+    painter.drawRoundedRect(QRectF(frame.left() + 3, frame.top() + 5, 4, frame.height() - 10), 2, 2);
+}
+
+} // namespace lockscope

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "common/theme.h"
+#include "locks/tracereport.h"
+
+#include <QWidget>
+
+class QBoxLayout;
+class QFormLayout;
+class QLabel;
+
+namespace lockscope {
+
+class Badge;
+class DeadlockGraph;
+
+/// One finding: evidence, culprit, victim and fix, and the graph of a deadlock.
+class TraceFindingCard final : public QWidget {
+    Q_OBJECT
+public:
+    explicit TraceFindingCard(QWidget* parent);
+    void showFinding(const TraceFinding& finding);
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+
+private:
+    void setField(QLabel* field, const QString& text);
+
+    Tone m_tone = Tone::Info;
+    Badge* m_heading;
+    QLabel* m_evidence;
+    QLabel* m_keys;
+    QLabel* m_culprits;
+    QLabel* m_victims;
+    QLabel* m_fix;
+    DeadlockGraph* m_graph;
+    QFormLayout* m_form;
+    QBoxLayout* m_columns;
+};
+
+} // namespace lockscope

@@ -1,0 +1,362 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "trace/tracepage.h"
+
+#include "base/bytetext.h"
+#include "base/errortext.h"
+#include "base/savefile.h"
+#include "base/workerpool.h"
+#include "common/icons.h"
+#include "common/labels.h"
+#include "common/messagestrip.h"
+#include "common/presentation.h"
+#include "common/savedialog.h"
+#include "common/session.h"
+#include "common/sessiontrace.h"
+#include "common/taborder.h"
+#include "reports/tracehtml.h"
+#include "reports/tracejson.h"
+#include "reports/tracetext.h"
+#include "trace/blockingtreeview.h"
+#include "trace/traceconsent.h"
+#include "trace/tracefindingcard.h"
+
+#include <QComboBox>
+#include <QFileDialog>
+#include <QLabel>
+#include <QMenu>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QSplitter>
+#include <QTimer>
+#include <QVBoxLayout>
+
+namespace lockscope {
+
+namespace {
+
+constexpr qsizetype mostTraceCards = 20;
+constexpr int mostOfferedTraceKeys = 200;
+constexpr int longestTracePageKey = 80;
+
+struct HostNamesJob {
+    QString path;
+    Result<HostNames> names;
+};
+
+void readHostNames(HostNamesJob& job) { job.names = HostNames::load(job.path); }
+
+/// A long key must not widen the window.
+void limitToCharacters(QComboBox* box, int characters)
+{
+    box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    box->setMinimumContentsLength(characters);
+}
+
+} // namespace
+
+TracePage::TracePage(const Session& session, QWidget* parent)
+    : QWidget(parent)
+    , m_session(session)
+    , m_trace(session.trace())
+    , m_scope(new QComboBox(this))
+    , m_new(new QPushButton(themedIcon(QStringLiteral("trace")), tr("&New trace…"), this))
+    , m_names(new QPushButton(tr("&Host names…"), this))
+    , m_save(new QPushButton(tr("&Save"), this))
+    , m_message(new MessageStrip(this))
+    , m_summary(new MessageStrip(this))
+    , m_empty(textLabel({}, this))
+    , m_results(new QSplitter(Qt::Vertical, this))
+    , m_findings(new QScrollArea(this))
+    , m_cardColumn(new QVBoxLayout)
+    , m_moreFindings(textLabel({}, this))
+    , m_tree(new BlockingTreeView(this))
+    , m_offer(new QWidget(this))
+    , m_offeredKeys(new QComboBox(this))
+{
+    setObjectName(QStringLiteral("tracePage"));
+    setWindowTitle(tr("Trace"));
+    m_message->setObjectName(QStringLiteral("traceMessage"));
+    m_message->setClosable(true);
+    m_empty->setAlignment(Qt::AlignCenter);
+    m_empty->setForegroundRole(QPalette::PlaceholderText);
+    TraceFlow& flow = m_trace.flow();
+    auto* layout = new QVBoxLayout(this);
+    layout->addLayout(buildHeader());
+    layout->addWidget(m_message);
+    layout->addWidget(new TraceConsent(flow, this));
+    layout->addWidget(m_summary);
+    layout->addWidget(m_empty, 1);
+    layout->addWidget(buildResults(), 1);
+    layout->addWidget(buildOffer());
+    orderTabs(layout);
+
+    connect(&flow, &TraceFlow::changed, this, &TracePage::refreshControls);
+    connect(&flow, &TraceFlow::reportChanged, this, &TracePage::refreshReport);
+    connect(&m_trace, &SessionTrace::refusalChanged, this, &TracePage::refreshReport);
+    connect(&Presentation::instance(), &Presentation::changed, this, &TracePage::refreshReport);
+    connect(&session, &Session::deploymentChanged, this, [this] {
+        m_message->clear();
+        m_namesFile.clear();
+        setLock({});
+    });
+    connect(m_tree, &BlockingTreeView::lockActivated, this, &TracePage::lockActivated);
+    setLock({});
+    refreshReport();
+}
+
+QLayout* TracePage::buildHeader()
+{
+    m_scope->setAccessibleName(tr("Locks to trace"));
+    limitToCharacters(m_scope, 24);
+    m_names->setToolTip(tr("Show host or pod names from a file in hosts format"));
+    auto* formats = new QMenu(m_save);
+    formats->addAction(tr("As &HTML…"), this, [this] { askForFile(true); });
+    formats->addAction(tr("As &JSON…"), this, [this] { askForFile(false); });
+    m_save->setMenu(formats);
+    connect(m_scope, &QComboBox::activated, this, &TracePage::prepare);
+    connect(m_new, &QPushButton::clicked, this, &TracePage::prepare);
+    connect(m_names, &QPushButton::clicked, this, &TracePage::askForNames);
+    auto* row = new QHBoxLayout;
+    row->addWidget(m_scope, 1);
+    row->addWidget(m_new);
+    row->addStretch(1);
+    row->addWidget(m_names);
+    row->addWidget(m_save);
+    return row;
+}
+
+QWidget* TracePage::buildResults()
+{
+    auto* cards = new QWidget;
+    auto* column = new QVBoxLayout(cards);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->addLayout(m_cardColumn);
+    column->addWidget(m_moreFindings);
+    column->addStretch(1);
+    m_findings->setWidget(cards);
+    m_findings->setWidgetResizable(true);
+    m_findings->setFrameShape(QFrame::NoFrame);
+    m_findings->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_findings->setAccessibleName(tr("Findings"));
+    m_results->setChildrenCollapsible(false);
+    m_results->addWidget(m_findings);
+    m_results->addWidget(m_tree);
+    connect(m_results, &QSplitter::splitterMoved, this, [this] { m_isSplitByUser = true; });
+    return m_results;
+}
+
+QWidget* TracePage::buildOffer()
+{
+    m_offeredKeys->setObjectName(QStringLiteral("offeredKeys"));
+    m_offeredKeys->setAccessibleName(tr("Keys that are used as locks"));
+    limitToCharacters(m_offeredKeys, 16);
+    auto* mark = new QPushButton(tr("&Mark as lock"), m_offer);
+    connect(mark, &QPushButton::clicked, this, &TracePage::markOfferedKey);
+    auto* row = new QHBoxLayout(m_offer);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->addWidget(textLabel(tr("Clients use these keys as locks, but a scan does not recognize them:"), m_offer), 1);
+    row->addWidget(m_offeredKeys, 1);
+    row->addWidget(mark);
+    return m_offer;
+}
+
+void TracePage::setLock(const std::optional<LockRecord>& lock)
+{
+    m_lock = lock;
+    m_scope->clear();
+    m_scope->addItem(tr("All locks"));
+    if (lock)
+        m_scope->addItem(tr("%1 and its wait chain").arg(displayText(lock->key, longestTracePageKey)));
+    m_scope->setCurrentIndex(m_scope->count() - 1);
+}
+
+void TracePage::propose(const std::optional<LockRecord>& lock)
+{
+    if (m_trace.flow().step() == TraceFlow::Step::Running)
+        return;
+    setLock(lock);
+    prepare();
+}
+
+void TracePage::prepare()
+{
+    m_message->clear();
+    m_trace.prepare(m_lock && m_scope->currentIndex() > 0 ? &*m_lock : nullptr);
+}
+
+void TracePage::closeEvent(QCloseEvent* event)
+{
+    m_trace.flow().cancel();
+    QWidget::closeEvent(event);
+}
+
+const TraceReport* TracePage::shownReport() const
+{
+    const std::optional<TraceReport>& report = m_trace.flow().report();
+    return report && !Presentation::isOn() ? &*report : nullptr;
+}
+
+void TracePage::refreshControls()
+{
+    const TraceFlow& flow = m_trace.flow();
+    const QString refusal = m_trace.refusal();
+    // The force-release dialog uses the same flow, and the page must not name another scope than the one in use.
+    if (const TraceScope& scope = flow.request().scope; flow.step() != TraceFlow::Step::Idle && !scope.key) {
+        m_scope->setCurrentIndex(0);
+    } else if (flow.step() != TraceFlow::Step::Idle) {
+        LockRecord lock;
+        lock.key = *scope.key;
+        lock.database = scope.databases.value(0);
+        if (!m_lock || m_lock->key != lock.key || m_lock->database != lock.database || m_scope->currentIndex() == 0)
+            setLock(lock);
+    }
+    m_scope->setEnabled(refusal.isEmpty() && flow.step() != TraceFlow::Step::Running);
+    m_new->setEnabled(refusal.isEmpty() && flow.step() == TraceFlow::Step::Idle);
+    m_new->setToolTip(refusal);
+    m_save->setEnabled(shownReport() && shownReport()->isFinal);
+    m_empty->setText(refusal.isEmpty()
+            ? tr("A trace shows who holds each lock, who is waiting, and locking bugs such as deadlocks.")
+            : refusal);
+}
+
+void TracePage::refreshReport()
+{
+    const TraceReport* report = shownReport();
+    refreshControls();
+    m_empty->setVisible(!report);
+    m_results->setVisible(report != nullptr);
+    m_tree->showReport(report ? *report : TraceReport());
+    showFindings(report ? *report : TraceReport());
+    if (report) {
+        showSummary(*report);
+    } else {
+        m_summary->clear();
+        m_marked.clear();
+    }
+    showOffer();
+}
+
+void TracePage::showSummary(const TraceReport& report)
+{
+    QStringList details = report.notes;
+    if (report.stop != TraceStop::None)
+        details.prepend(tr("The report is incomplete. %1").arg(report.stopDetail));
+    const bool isCutShort = report.stop != TraceStop::None && report.stop != TraceStop::Cancelled;
+    m_summary->showMessage(isCutShort ? Tone::Warning : Tone::Info, traceSummaryText(report), details.join(u'\n'));
+}
+
+void TracePage::showFindings(const TraceReport& report)
+{
+    const bool hasWarnings = report.hasWarnings();
+    QList<const TraceFinding*> findings;
+    for (const TraceFinding& finding : report.findings) {
+        // The tree shows plain contention, which must not bury the problems.
+        if (!hasWarnings || finding.kind != TraceFinding::Kind::Contention || finding.keys.size() > 1)
+            findings += &finding;
+    }
+    const qsizetype count = std::min(findings.size(), mostTraceCards);
+    while (m_cards.size() > count)
+        delete m_cards.takeLast();
+    for (qsizetype i = 0; i < count; ++i) {
+        if (i == m_cards.size()) {
+            m_cards += new TraceFindingCard(m_findings->widget());
+            m_cardColumn->addWidget(m_cards.constLast());
+        }
+        m_cards.at(i)->showFinding(*findings.at(i));
+    }
+    m_moreFindings->setText(tr("More findings: %1. Save the report to see all.").arg(findings.size() - count));
+    m_moreFindings->setVisible(findings.size() > count);
+    m_findings->setVisible(count > 0);
+    QTimer::singleShot(0, this, &TracePage::fitFindings); // after the layouts
+}
+
+/// The findings get the height that they need, up to three fifths.
+void TracePage::fitFindings()
+{
+    if (m_isSplitByUser || m_findings->isHidden())
+        return;
+    const int total = m_results->height() - m_results->handleWidth();
+    const int height = std::min(m_findings->widget()->heightForWidth(m_findings->viewport()->width()), total * 3 / 5);
+    m_results->setSizes({ height, total - height });
+}
+
+void TracePage::resizeEvent(QResizeEvent* event)
+{
+    QWidget::resizeEvent(event);
+    QTimer::singleShot(0, this, &TracePage::fitFindings);
+}
+
+void TracePage::showOffer()
+{
+    const TraceReport* report = shownReport();
+    m_offeredKeys->clear();
+    for (qsizetype i = 0; report && report->isFinal && i < report->locks.size(); ++i) {
+        const TracedLock& lock = report->locks[i];
+        const bool isOffered = !lock.isRecognised && lock.hasActivity() && !m_marked.contains(lock.id);
+        if (isOffered && m_offeredKeys->count() < mostOfferedTraceKeys)
+            m_offeredKeys->addItem(displayText(lock.key, longestTracePageKey), int(i));
+    }
+    m_offer->setVisible(m_offeredKeys->count() > 0);
+    m_offer->setEnabled(m_trace.refusal().isEmpty());
+}
+
+void TracePage::markOfferedKey()
+{
+    if (!shownReport() || !m_session.deployment() || m_offeredKeys->count() == 0)
+        return;
+    const TracedLock lock = shownReport()->locks.at(m_offeredKeys->currentData().toInt());
+    if (const Status marked = m_session.deployment()->markKey(lock.database, lock.key, KeyMark::Lock); !marked)
+        return m_message->showError(marked.error());
+    m_marked += lock.id;
+    m_message->showMessage(Tone::Positive,
+        tr("The table now lists %1 whenever the key exists.").arg(displayText(lock.key, longestTracePageKey)));
+    showOffer();
+}
+
+void TracePage::askForFile(bool isHtml)
+{
+    const QString suffix = isHtml ? QStringLiteral("html") : QStringLiteral("json");
+    SaveRequest request { tr("Save the trace"), isHtml ? tr("HTML (*.html)") : tr("JSON (*.json)"), suffix,
+        QStringLiteral("trace.") + suffix };
+    if (!m_namesFile.isEmpty())
+        request.inputs += m_namesFile;
+    openSaveDialog(this, request, [this](const QString& path) { exportTo(path); });
+}
+
+void TracePage::exportTo(const QString& path)
+{
+    const TraceReport* report = shownReport();
+    if (!report)
+        return m_message->showMessage(Tone::Danger, tr("There is no report to save. Run a trace first."));
+    const bool isHtml = path.endsWith(u".html", Qt::CaseInsensitive) || path.endsWith(u".htm", Qt::CaseInsensitive);
+    const Status saved = saveFile(path, isHtml ? traceToHtml(*report) : QByteArray(traceToJson(*report) + '\n'));
+    if (saved)
+        m_message->showMessage(Tone::Positive, tr("Saved the report as %1.").arg(path));
+    else
+        m_message->showError(saved.error());
+}
+
+void TracePage::askForNames()
+{
+    auto* dialog = new QFileDialog(this, tr("Open a hosts file"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setFileMode(QFileDialog::ExistingFile);
+    connect(dialog, &QFileDialog::fileSelected, this, &TracePage::loadNames);
+    dialog->open();
+}
+
+void TracePage::loadNames(const QString& path)
+{
+    runInPool<HostNamesJob>(this, { path, {} }, &readHostNames, [this](const HostNamesJob& job) {
+        if (!job.names) {
+            const Error& error = job.names.error();
+            return m_message->showMessage(Tone::Danger, tr("Could not load host names from %1.").arg(job.path),
+                error.kind == ErrorKind::Usage ? error.detail : errorMessage(error));
+        }
+        m_namesFile = job.path;
+        m_trace.flow().setNames(*job.names);
+        m_message->showMessage(Tone::Positive, tr("Loaded host names from %1.").arg(job.path));
+    });
+}
+
+} // namespace lockscope

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "locks/lockrecord.h"
+
+#include <QWidget>
+
+#include <optional>
+
+class QComboBox;
+class QLabel;
+class QPushButton;
+class QScrollArea;
+class QSplitter;
+class QVBoxLayout;
+
+namespace lockscope {
+
+class BlockingTreeView;
+class MessageStrip;
+class Session;
+class SessionTrace;
+class TraceFindingCard;
+struct TraceReport;
+
+/// The trace of a session: scope, consent, progress, findings and the blocking tree. It can be a window or part of
+/// one. Closing it cancels the trace.
+class TracePage final : public QWidget {
+    Q_OBJECT
+public:
+    /// `session` outlives it.
+    explicit TracePage(const Session& session, QWidget* parent = nullptr);
+
+    /// Asks for consent to trace this lock, or all locks. Does nothing while a trace is running.
+    void propose(const std::optional<LockRecord>& lock);
+    /// Saves the report as HTML if the name ends in `.html` or `.htm`, otherwise as JSON. The page shows the outcome.
+    void exportTo(const QString& path);
+    /// Reads a file in hosts format in the background. The page shows the outcome.
+    void loadNames(const QString& path);
+
+Q_SIGNALS:
+    void lockActivated(const QByteArray& key, qint32 database);
+
+protected:
+    void closeEvent(QCloseEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+
+private:
+    [[nodiscard]] QLayout* buildHeader();
+    [[nodiscard]] QWidget* buildResults();
+    [[nodiscard]] QWidget* buildOffer();
+    void setLock(const std::optional<LockRecord>& lock);
+    void prepare();
+    void askForFile(bool isHtml);
+    void askForNames();
+    void markOfferedKey();
+    [[nodiscard]] const TraceReport* shownReport() const;
+    void refreshControls();
+    void refreshReport();
+    void showSummary(const TraceReport& report);
+    void showFindings(const TraceReport& report);
+    void showOffer();
+    void fitFindings();
+
+    const Session& m_session;
+    SessionTrace& m_trace;
+    std::optional<LockRecord> m_lock; // offered in m_scope
+    QString m_namesFile;
+    bool m_isSplitByUser = false;
+    QList<quint64> m_marked; // TracedLock::id
+    QComboBox* m_scope;
+    QPushButton* m_new;
+    QPushButton* m_names;
+    QPushButton* m_save;
+    MessageStrip* m_message;
+    MessageStrip* m_summary;
+    QLabel* m_empty;
+    QSplitter* m_results;
+    QScrollArea* m_findings;
+    QVBoxLayout* m_cardColumn;
+    QList<TraceFindingCard*> m_cards;
+    QLabel* m_moreFindings;
+    BlockingTreeView* m_tree;
+    QWidget* m_offer;
+    QComboBox* m_offeredKeys;
+};
+
+} // namespace lockscope
