@@ -18,6 +18,8 @@ class CliLabelledKeysTest : public QObject {
 private Q_SLOTS:
     void recallAndPrecisionHold_data();
     void recallAndPrecisionHold();
+    void samplingLosesNoLock_data() { recallAndPrecisionHold_data(); }
+    void samplingLosesNoLock();
 };
 
 namespace {
@@ -115,6 +117,27 @@ void CliLabelledKeysTest::recallAndPrecisionHold()
     }
     QCOMPARE(falsePositives, QByteArrayList());
     QVERIFY2(missed.size() <= mostMissed, missed.join(", ").constData());
+}
+
+void CliLabelledKeysTest::samplingLosesNoLock()
+{
+    QFile file(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/families/corpus/")
+        + QString::fromLatin1(QTest::currentDataTag()));
+    QVERIFY(file.open(QIODevice::ReadOnly));
+    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    while (!file.atEnd())
+        createLabelledKey(cli, QJsonDocument::fromJson(file.readLine()).object());
+    const QStringList list { QStringLiteral("list"), QStringLiteral("--json") };
+    const QSet<QByteArray> alone = listedLockKeys(cli.run(list));
+    QVERIFY(alone.size() > 10);
+    for (const char* prefix : { "cache", "user", "session" })
+        cli.ask({ "DEBUG", "POPULATE", "10000", prefix, "100" });
+    for (const char* policy : { "noeviction", "allkeys-lru" }) {
+        cli.ask({ "CONFIG", "SET", "maxmemory-policy", policy });
+        const CliResult sampled = cli.run(list);
+        QVERIFY(sampled.json().value(u"sampled_out").toInt() > 25'000);
+        QCOMPARE((alone - listedLockKeys(sampled)).values(), QByteArrayList());
+    }
 }
 
 QTEST_GUILESS_MAIN(CliLabelledKeysTest)
