@@ -47,7 +47,7 @@ TraceFindingCard::TraceFindingCard(QWidget* parent)
              std::pair(tr("Culprit"), m_culprits), std::pair(tr("Victim"), m_victims), std::pair(tr("Fix"), m_fix) }) {
         auto* label = new QLabel(title, this);
         label->setForegroundRole(QPalette::PlaceholderText);
-        label->setAlignment(Qt::AlignLeading | Qt::AlignTop);
+        label->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed); // stays beside the first line
         field->setAlignment(Qt::AlignLeading | Qt::AlignTop);
         m_form->addRow(label, field);
     }
