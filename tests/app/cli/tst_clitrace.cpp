@@ -10,9 +10,9 @@ using namespace lockscope;
 
 namespace {
 
-const QString program = QStringLiteral(LOCKSCOPE_CLI);
-const QByteArray heldToken = "3f6c1b0e9a7d4e2f8c5b6a1d0e9f7c3b";
-const QByteArray wantedToken = "a81e5c7d2b9f4e6a0c3d8b7f1e5a9c2d";
+constexpr QLatin1StringView program(LOCKSCOPE_CLI);
+constexpr char heldToken[] = "3f6c1b0e9a7d4e2f8c5b6a1d0e9f7c3b";
+constexpr char wantedToken[] = "a81e5c7d2b9f4e6a0c3d8b7f1e5a9c2d";
 
 QByteArray buggyCapture()
 {

@@ -16,7 +16,7 @@ using namespace lockscope;
 
 namespace {
 
-const QString program = QStringLiteral(LOCKSCOPE_CLI);
+constexpr QLatin1StringView program(LOCKSCOPE_CLI);
 
 QString stopReason(const CliResult& result) { return result.json()[u"stopped_because"].toString(); }
 

@@ -12,8 +12,8 @@ using namespace lockscope;
 
 namespace {
 
-const QByteArray heldToken = "3f6c1b0e9a7d4e2f8c5b6a1d0e9f7c3b";
-const QByteArray wantedToken = "a81e5c7d2b9f4e6a0c3d8b7f1e5a9c2d";
+constexpr char heldToken[] = "3f6c1b0e9a7d4e2f8c5b6a1d0e9f7c3b";
+constexpr char wantedToken[] = "a81e5c7d2b9f4e6a0c3d8b7f1e5a9c2d";
 
 QByteArrayList lockCommand(const QByteArray& key, const QByteArray& token)
 {
@@ -77,7 +77,7 @@ void TraceTopologiesTest::requiresConsentAndRunsOneAtATime()
     QCOMPARE(await(running).error().kind, ErrorKind::Cancelled);
     QTRY_VERIFY_WITH_TIMEOUT(!ask({ "CLIENT", "LIST" }).contains("flags=O"), 20'000);
     QCOMPARE(entries().size(), 1);
-    QCOMPARE(entries().first().outcome, u"done");
+    QCOMPARE(entries().constFirst().outcome, u"done");
 }
 
 void TraceTopologiesTest::readsOtherDatabases()

@@ -18,11 +18,11 @@ using namespace lockscope;
 
 namespace {
 
-const QByteArray alice = "10.0.0.1:5001";
-const QByteArray bob = "10.0.0.2:5002";
-const QByteArray carol = "10.0.0.3:5003";
-const QByteArray invoice = "lock:invoice";
-const QByteArray ledger = "lock:ledger";
+QByteArray alice() { return "10.0.0.1:5001"; }
+QByteArray bob() { return "10.0.0.2:5002"; }
+QByteArray carol() { return "10.0.0.3:5003"; }
+QByteArray invoice() { return "lock:invoice"; }
+QByteArray ledger() { return "lock:ledger"; }
 
 /// As redsync makes them: 16 random bytes in base64.
 QByteArray token(int number)
@@ -86,7 +86,7 @@ QByteArray parties(const TraceReport& report, const QByteArray& key)
 MonitorCapture afterARelease()
 {
     MonitorCapture capture;
-    capture.release(carol, invoice, token(99));
+    capture.release(carol(), invoice(), token(99));
     capture.wait(50);
     return capture;
 }
@@ -97,11 +97,11 @@ MonitorCapture crossedWaits(const QByteArrayList& holders, const QByteArrayList&
     MonitorCapture capture;
     for (int step = 0; step < 60; ++step) {
         if (step % 20 == 5) {
-            capture.extend(holders[0], invoice, token(1));
-            capture.extend(holders[1], ledger, token(2));
+            capture.extend(holders[0], invoice(), token(1));
+            capture.extend(holders[1], ledger(), token(2));
         }
-        capture.setNx(waiters[0], ledger, token(3));
-        capture.setNx(waiters[1], invoice, token(4));
+        capture.setNx(waiters[0], ledger(), token(3));
+        capture.setNx(waiters[1], invoice(), token(4));
         if (hasOtherWork)
             capture.command(waiters[0], { "GET", "cache:page:1" });
         capture.wait(100);
@@ -244,17 +244,17 @@ void TraceAnalysisTest::redsyncHolderAndWaiters()
 {
     MonitorCapture capture;
     for (int step = 0; step < 30; ++step) {
-        for (const auto& [client, value] : { std::pair(bob, token(2)), std::pair(carol, token(3)) }) {
+        for (const auto& [client, value] : { std::pair(bob(), token(2)), std::pair(carol(), token(3)) }) {
             capture.setNx(client, "nightly-report", value);
             capture.release(client, "nightly-report", value, false);
         }
         if (step % 10 == 9)
-            capture.extend(alice, "nightly-report", token(1));
+            capture.extend(alice(), "nightly-report", token(1));
         capture.command("10.0.0.9:1", { "PTTL", "nightly-report" });
         capture.wait(150);
     }
     const TraceReport report = analyse(capture.text());
-    QCOMPARE(parties(report, "nightly-report"), alice + '<' + bob + ',' + carol);
+    QCOMPARE(parties(report, "nightly-report"), alice() + '<' + bob() + ',' + carol());
     QCOMPARE(problems(report), "");
     const TracedLock& lock = report.locks.first();
     QCOMPARE(lock.holders.first().certainty, TraceCertainty::Observed);
@@ -268,35 +268,35 @@ void TraceAnalysisTest::redsyncHolderAndWaiters()
 void TraceAnalysisTest::redsyncLateRelease()
 {
     MonitorCapture capture;
-    capture.setNx(alice, invoice, token(1), 1000);
+    capture.setNx(alice(), invoice(), token(1), 1000);
     capture.wait(1200);
-    capture.setNx(bob, invoice, token(2));
+    capture.setNx(bob(), invoice(), token(2));
     capture.wait(500);
-    capture.release(alice, invoice, token(1), false);
-    capture.release(bob, invoice, token(2));
-    QCOMPARE(problems(capture), "work_outlasts_ttl " + alice + '>' + bob);
+    capture.release(alice(), invoice(), token(1), false);
+    capture.release(bob(), invoice(), token(2));
+    QCOMPARE(problems(capture), "work_outlasts_ttl " + alice() + '>' + bob());
 }
 
 void TraceAnalysisTest::redissonHolderAndSubscriber()
 {
     MonitorCapture capture;
-    capture.redissonLock(alice, "orders", threadToken(1, 7), true);
-    capture.redissonLock(bob, "orders", threadToken(2, 9), false);
+    capture.redissonLock(alice(), "orders", threadToken(1, 7), true);
+    capture.redissonLock(bob(), "orders", threadToken(2, 9), false);
     capture.command("10.0.0.2:6000", { "SUBSCRIBE", MonitorCapture::redissonChannel("orders") });
     capture.redissonLock("10.0.0.2:5003", "orders", threadToken(2, 9), false);
     capture.wait(10'000);
-    capture.redissonRenew(alice, "orders", threadToken(1, 7));
+    capture.redissonRenew(alice(), "orders", threadToken(1, 7));
     TraceReport report = analyse(capture.text());
-    QCOMPARE(parties(report, "orders"), alice + "<10.0.0.2:5003");
+    QCOMPARE(parties(report, "orders"), alice() + "<10.0.0.2:5003");
     QCOMPARE(report.locks.first().waiters.first().style, TracedWaiter::Style::Subscribed);
     QCOMPARE(report.locks.first().family, QStringLiteral("redisson"));
     QVERIFY(report.locks.first().isHeldExact);
 
-    capture.redissonUnlock(alice, "orders", threadToken(1, 7));
-    capture.redissonLock(bob, "orders", threadToken(2, 9), true);
+    capture.redissonUnlock(alice(), "orders", threadToken(1, 7));
+    capture.redissonLock(bob(), "orders", threadToken(2, 9), true);
     capture.command("10.0.0.2:6000", { "UNSUBSCRIBE", MonitorCapture::redissonChannel("orders") });
     report = analyse(capture.text());
-    QCOMPARE(parties(report, "orders"), bob + '<');
+    QCOMPARE(parties(report, "orders"), bob() + '<');
     QCOMPARE(report.locks.size(), 1);
     QCOMPARE(problems(report), "");
 }
@@ -305,18 +305,18 @@ void TraceAnalysisTest::redissonDeadlockAcrossPools()
 {
     const auto run = [](int waitingThread) {
         MonitorCapture capture;
-        capture.redissonLock("10.0.0.1:1", invoice, threadToken(1, 7), true);
-        capture.redissonLock("10.0.0.2:1", ledger, threadToken(2, 7), true);
+        capture.redissonLock("10.0.0.1:1", invoice(), threadToken(1, 7), true);
+        capture.redissonLock("10.0.0.2:1", ledger(), threadToken(2, 7), true);
         for (int attempt = 0; attempt < 2; ++attempt) {
-            capture.redissonLock(alice, ledger, threadToken(1, waitingThread), false);
-            capture.redissonLock(bob, invoice, threadToken(2, 7), false);
+            capture.redissonLock(alice(), ledger(), threadToken(1, waitingThread), false);
+            capture.redissonLock(bob(), invoice(), threadToken(2, 7), false);
         }
         capture.wait(4000);
-        capture.command(alice, { "GET", "cache:1" });
+        capture.command(alice(), { "GET", "cache:1" });
         return analyse(capture.text());
     };
     const TraceReport report = run(7);
-    QCOMPARE(problems(report), "deadlock " + alice + ',' + bob + '>');
+    QCOMPARE(problems(report), "deadlock " + alice() + ',' + bob() + '>');
     QCOMPARE(report.findings.first().certainty, TraceCertainty::Observed);
     QCOMPARE(problems(run(8)), "");
 }
@@ -324,12 +324,12 @@ void TraceAnalysisTest::redissonDeadlockAcrossPools()
 void TraceAnalysisTest::redissonLateUnlock()
 {
     MonitorCapture capture;
-    capture.redissonLock(alice, invoice, threadToken(1, 7), true, 2000);
+    capture.redissonLock(alice(), invoice(), threadToken(1, 7), true, 2000);
     capture.wait(2500);
-    capture.redissonLock(bob, invoice, threadToken(2, 7), true);
+    capture.redissonLock(bob(), invoice(), threadToken(2, 7), true);
     capture.wait(500);
-    capture.redissonUnlock(alice, invoice, threadToken(1, 7), false);
-    QCOMPARE(problems(capture), "work_outlasts_ttl " + alice + '>' + bob);
+    capture.redissonUnlock(alice(), invoice(), threadToken(1, 7), false);
+    QCOMPARE(problems(capture), "work_outlasts_ttl " + alice() + '>' + bob());
 }
 
 void TraceAnalysisTest::recordedNodeLibraries()
@@ -338,7 +338,8 @@ void TraceAnalysisTest::recordedNodeLibraries()
     QVERIFY(file.open(QIODevice::ReadOnly));
     const TraceReport report = analyse(file.readAll());
     const auto hosts = [](const QByteArray& text) {
-        return QString::fromLatin1(text).remove(QRegularExpression(QStringLiteral(R"(127\.0\.0\.|:\d+)")));
+        static const QRegularExpression noise(QStringLiteral(R"(127\.0\.0\.|:\d+)"));
+        return QString::fromLatin1(text).remove(noise);
     };
     QCOMPARE(hosts(parties(report, "report")), QStringLiteral("11<12"));
     // The capture starts during the hold, and redlock renews with SET.
@@ -351,47 +352,47 @@ void TraceAnalysisTest::recordedNodeLibraries()
 void TraceAnalysisTest::blockedWaiter()
 {
     MonitorCapture capture = afterARelease();
-    capture.setNx(alice, invoice, token(1));
-    capture.setNx(bob, invoice, token(2));
-    capture.command(bob, { "BLPOP", "lock-signal:invoice", "0" });
-    capture.setNx(carol, invoice, token(3));
-    capture.command(carol, { "BLPOP", "jobs", "0" });
+    capture.setNx(alice(), invoice(), token(1));
+    capture.setNx(bob(), invoice(), token(2));
+    capture.command(bob(), { "BLPOP", "lock-signal:invoice", "0" });
+    capture.setNx(carol(), invoice(), token(3));
+    capture.command(carol(), { "BLPOP", "jobs", "0" });
     capture.wait(4000);
-    capture.extend(alice, invoice, token(1));
-    QCOMPARE(parties(analyse(capture.text()), invoice), alice + '<' + bob);
+    capture.extend(alice(), invoice(), token(1));
+    QCOMPARE(parties(analyse(capture.text()), invoice()), alice() + '<' + bob());
 }
 
 void TraceAnalysisTest::serverSideComparisons()
 {
     MonitorCapture capture = afterARelease();
-    capture.setNx(alice, invoice, token(1), 500);
+    capture.setNx(alice(), invoice(), token(1), 500);
     capture.wait(400);
-    capture.command(alice, { "SET", invoice, token(1), "IFEQ", token(1), "PX", "500" });
+    capture.command(alice(), { "SET", invoice(), token(1), "IFEQ", token(1), "PX", "500" });
     capture.wait(400);
-    capture.command(alice, { "DELIFEQ", invoice, token(1) });
-    capture.setNx(bob, invoice, token(2), 500);
+    capture.command(alice(), { "DELIFEQ", invoice(), token(1) });
+    capture.setNx(bob(), invoice(), token(2), 500);
     QCOMPARE(problems(capture), "");
     capture.wait(600);
-    capture.command(carol, { "FCALL", "acquire", "1", invoice, token(3), "900" });
-    capture.command("lua", { "SET", invoice, token(3), "NX", "PX", "900" });
-    capture.command(bob, { "DELEX", invoice, "IFEQ", token(2) });
-    QCOMPARE(problems(capture), "work_outlasts_ttl " + bob + '>' + carol);
-    QCOMPARE(parties(analyse(capture.text()), invoice), carol + '<');
+    capture.command(carol(), { "FCALL", "acquire", "1", invoice(), token(3), "900" });
+    capture.command("lua", { "SET", invoice(), token(3), "NX", "PX", "900" });
+    capture.command(bob(), { "DELEX", invoice(), "IFEQ", token(2) });
+    QCOMPARE(problems(capture), "work_outlasts_ttl " + bob() + '>' + carol());
+    QCOMPARE(parties(analyse(capture.text()), invoice()), carol() + '<');
 }
 
 void TraceAnalysisTest::deadlockOfTwoConnections()
 {
-    const QByteArray text = crossedWaits({ alice, bob }, { alice, bob }).text();
+    const QByteArray text = crossedWaits({ alice(), bob() }, { alice(), bob() }).text();
     TraceScope scope;
-    scope.key = invoice;
+    scope.key = invoice();
     const TraceReport report = analyse(text, scope);
-    QCOMPARE(problems(report), "deadlock " + alice + ',' + bob + '>');
+    QCOMPARE(problems(report), "deadlock " + alice() + ',' + bob() + '>');
     QCOMPARE(report.locks.size(), 2);
     const QList<DeadlockStep>& cycle = report.findings.first().cycle;
     QCOMPARE(cycle.size(), 2);
     QCOMPARE(cycle[0].waitsFor, cycle[1].holds);
-    QCOMPARE(cycle[0].holds, cycle[0].client.address == alice ? invoice : ledger);
-    QVERIFY(blockingTree(report).last().closesCycle);
+    QCOMPARE(cycle[0].holds, cycle[0].client.address == alice() ? invoice() : ledger());
+    QVERIFY(blockingTree(report).constLast().closesCycle);
 
     const QByteArrayList local { "127.0.0.1:1", "127.0.0.1:2" };
     QCOMPARE(problems(crossedWaits(local, local)), "deadlock 127.0.0.1:1,127.0.0.1:2>");
@@ -399,9 +400,9 @@ void TraceAnalysisTest::deadlockOfTwoConnections()
 
 void TraceAnalysisTest::sharedAddressesAreNotADeadlock()
 {
-    QCOMPARE(problems(crossedWaits({ alice, bob }, { "10.0.0.1:9", "10.0.0.2:9" })), "");
-    QCOMPARE(problems(crossedWaits({ alice, alice }, { alice, alice })), "");
-    QCOMPARE(problems(crossedWaits({ alice, bob }, { alice, bob }, true)), "");
+    QCOMPARE(problems(crossedWaits({ alice(), bob() }, { "10.0.0.1:9", "10.0.0.2:9" })), "");
+    QCOMPARE(problems(crossedWaits({ alice(), alice() }, { alice(), alice() })), "");
+    QCOMPARE(problems(crossedWaits({ alice(), bob() }, { alice(), bob() }, true)), "");
     const QByteArrayList socket(2, "unix:/run/redis.sock");
     QCOMPARE(problems(crossedWaits(socket, socket)), "");
 }
@@ -410,11 +411,11 @@ void TraceAnalysisTest::blockingTreeStartsAtTheRoot()
 {
     MonitorCapture capture;
     for (int step = 0; step < 20; ++step) {
-        capture.extend(alice, ledger, token(1));
-        capture.extend(bob, invoice, token(2));
-        capture.setNx(bob, ledger, token(3));
-        capture.setNx(carol, invoice, token(4));
-        capture.setNx("10.0.0.4:1", invoice, token(5));
+        capture.extend(alice(), ledger(), token(1));
+        capture.extend(bob(), invoice(), token(2));
+        capture.setNx(bob(), ledger(), token(3));
+        capture.setNx(carol(), invoice(), token(4));
+        capture.setNx("10.0.0.4:1", invoice(), token(5));
         capture.wait(100);
     }
     const TraceReport report = analyse(capture.text());
@@ -423,118 +424,118 @@ void TraceAnalysisTest::blockingTreeStartsAtTheRoot()
         const TracedLock& lock = report.locks[row.lock];
         rows += QByteArray(row.depth, ' ') + (row.waiter < 0 ? lock.key : lock.waiters[row.waiter].client.address);
     }
-    QCOMPARE(rows, QByteArrayList({ ledger, ' ' + bob, "  " + invoice, "   " + carol, "   10.0.0.4:1" }));
+    QCOMPARE(rows, QByteArrayList({ ledger(), ' ' + bob(), "  " + invoice(), "   " + carol(), "   10.0.0.4:1" }));
 }
 
 void TraceAnalysisTest::deleteAfterAFailedAttempt()
 {
     MonitorCapture capture = afterARelease();
-    capture.setNx(alice, invoice, token(1));
-    capture.setNx(bob, invoice, token(2));
-    capture.command(bob, { "DEL", invoice });
-    QCOMPARE(problems(capture), "foreign_release " + bob + '>' + alice);
-    capture.release(alice, invoice, token(1), false);
+    capture.setNx(alice(), invoice(), token(1));
+    capture.setNx(bob(), invoice(), token(2));
+    capture.command(bob(), { "DEL", invoice() });
+    QCOMPARE(problems(capture), "foreign_release " + bob() + '>' + alice());
+    capture.release(alice(), invoice(), token(1), false);
     QCOMPARE(analyse(capture.text()).findings.first().count, 1);
 }
 
 void TraceAnalysisTest::deleteOnTheSameHostNeedsProof()
 {
     MonitorCapture capture = afterARelease();
-    capture.setNx("127.0.0.1:1", invoice, token(1));
-    capture.setNx("127.0.0.1:2", invoice, token(2));
-    capture.command("127.0.0.1:2", { "DEL", invoice });
+    capture.setNx("127.0.0.1:1", invoice(), token(1));
+    capture.setNx("127.0.0.1:2", invoice(), token(2));
+    capture.command("127.0.0.1:2", { "DEL", invoice() });
     QCOMPARE(problems(capture), "");
     capture.wait(300);
     MonitorCapture withPlainDelete = capture;
-    withPlainDelete.command("127.0.0.1:1", { "DEL", invoice });
+    withPlainDelete.command("127.0.0.1:1", { "DEL", invoice() });
     QCOMPARE(problems(withPlainDelete), "foreign_release 127.0.0.1:2>127.0.0.1:1");
-    capture.release("127.0.0.1:1", invoice, token(1), false);
+    capture.release("127.0.0.1:1", invoice(), token(1), false);
     QCOMPARE(problems(capture), "foreign_release 127.0.0.1:2>127.0.0.1:1");
 }
 
 void TraceAnalysisTest::handOverIsOnlyInformation()
 {
     MonitorCapture capture = afterARelease();
-    capture.setNx(alice, invoice, token(1));
+    capture.setNx(alice(), invoice(), token(1));
     capture.wait(300);
-    capture.command(bob, { "DEL", invoice });
-    QCOMPARE(problems(capture), "info:foreign_release " + bob + '>' + alice);
-    capture.extend(alice, invoice, token(1), false);
-    QCOMPARE(problems(capture), "foreign_release " + bob + '>' + alice);
+    capture.command(bob(), { "DEL", invoice() });
+    QCOMPARE(problems(capture), "info:foreign_release " + bob() + '>' + alice());
+    capture.extend(alice(), invoice(), token(1), false);
+    QCOMPARE(problems(capture), "foreign_release " + bob() + '>' + alice());
 }
 
 void TraceAnalysisTest::getThenDelete()
 {
     MonitorCapture capture = afterARelease();
-    capture.setNx(alice, invoice, token(1), 1000);
-    capture.command(alice, { "GET", invoice });
+    capture.setNx(alice(), invoice(), token(1), 1000);
+    capture.command(alice(), { "GET", invoice() });
     MonitorCapture inTime = capture;
-    inTime.command(alice, { "DEL", invoice });
-    QCOMPARE(problems(inTime), "non_atomic_release " + alice + '>');
+    inTime.command(alice(), { "DEL", invoice() });
+    QCOMPARE(problems(inTime), "non_atomic_release " + alice() + '>');
 
     capture.wait(1100);
-    capture.setNx(bob, invoice, token(2));
-    capture.command(alice, { "DEL", invoice });
+    capture.setNx(bob(), invoice(), token(2));
+    capture.command(alice(), { "DEL", invoice() });
     QCOMPARE(problems(capture),
-        "foreign_release " + alice + '>' + bob + "; non_atomic_release " + alice + ">; work_outlasts_ttl " + alice + '>'
-            + bob);
+        "foreign_release " + alice() + '>' + bob() + "; non_atomic_release " + alice() + ">; work_outlasts_ttl "
+            + alice() + '>' + bob());
 }
 
 void TraceAnalysisTest::watchedDeleteIsAtomic()
 {
     MonitorCapture capture = afterARelease();
-    capture.setNx(alice, invoice, token(1));
-    capture.command(alice, { "WATCH", invoice });
-    capture.command(alice, { "GET", invoice });
-    capture.command(alice, { "MULTI" });
-    capture.setNx(bob, invoice, token(2));
-    capture.command(alice, { "DEL", invoice });
-    capture.command(alice, { "EXEC" });
-    capture.setNx(bob, invoice, token(2));
+    capture.setNx(alice(), invoice(), token(1));
+    capture.command(alice(), { "WATCH", invoice() });
+    capture.command(alice(), { "GET", invoice() });
+    capture.command(alice(), { "MULTI" });
+    capture.setNx(bob(), invoice(), token(2));
+    capture.command(alice(), { "DEL", invoice() });
+    capture.command(alice(), { "EXEC" });
+    capture.setNx(bob(), invoice(), token(2));
     QCOMPARE(problems(capture), "");
-    QCOMPARE(parties(analyse(capture.text()), invoice), bob + '<');
+    QCOMPARE(parties(analyse(capture.text()), invoice()), bob() + '<');
 }
 
 void TraceAnalysisTest::setNxThenExpire()
 {
     MonitorCapture capture;
-    capture.command(bob, { "MULTI" });
-    capture.command(bob, { "SETNX", ledger, token(0) });
-    capture.command(bob, { "EXPIRE", ledger, "30" });
-    capture.command(bob, { "EXEC" });
+    capture.command(bob(), { "MULTI" });
+    capture.command(bob(), { "SETNX", ledger(), token(0) });
+    capture.command(bob(), { "EXPIRE", ledger(), "30" });
+    capture.command(bob(), { "EXEC" });
     for (int order = 1; order <= 100; ++order) {
         const QByteArray key = "lock:order:" + QByteArray::number(order);
-        capture.command(alice, { "SETNX", key, "1" });
-        capture.command(alice, { "EXPIRE", key, "30" });
+        capture.command(alice(), { "SETNX", key, "1" });
+        capture.command(alice(), { "EXPIRE", key, "30" });
     }
-    QCOMPARE(problems(capture), "non_atomic_acquire " + alice + '>');
+    QCOMPARE(problems(capture), "non_atomic_acquire " + alice() + '>');
     QCOMPARE(analyse(capture.text()).findings.first().count, 100);
 }
 
 void TraceAnalysisTest::busyRetry()
 {
     MonitorCapture capture;
-    capture.extend(alice, invoice, token(1));
+    capture.extend(alice(), invoice(), token(1));
     for (int step = 0; step < 500; ++step) {
-        capture.setNx(bob, invoice, token(2));
-        capture.setNx("10.0.0.5:1", invoice, token(1000 + step));
+        capture.setNx(bob(), invoice(), token(2));
+        capture.setNx("10.0.0.5:1", invoice(), token(1000 + step));
         // Ten threads on one connection, each at redis-semaphore's default of 10 ms.
-        capture.setNx(carol, invoice, token(10 + step % 10));
+        capture.setNx(carol(), invoice(), token(10 + step % 10));
         capture.wait(1);
     }
-    QCOMPARE(problems(capture), "busy_retry " + bob + ">; busy_retry 10.0.0.5:1>");
+    QCOMPARE(problems(capture), "busy_retry " + bob() + ">; busy_retry 10.0.0.5:1>");
 }
 
 void TraceAnalysisTest::silentHolder()
 {
     MonitorCapture capture;
     for (int step = 0; step < 80; ++step) {
-        capture.setNx(bob, invoice, token(2));
+        capture.setNx(bob(), invoice(), token(2));
         capture.wait(100);
     }
-    QCOMPARE(problems(capture), "silent_holder >" + bob);
-    QCOMPARE(parties(analyse(capture.text()), invoice), '<' + bob);
-    capture.extend(alice, invoice, token(1));
+    QCOMPARE(problems(capture), "silent_holder >" + bob());
+    QCOMPARE(parties(analyse(capture.text()), invoice()), '<' + bob());
+    capture.extend(alice(), invoice(), token(1));
     QCOMPARE(problems(capture), "");
 }
 
@@ -542,13 +543,13 @@ void TraceAnalysisTest::cachesAndRateLimitersAreNotLocks()
 {
     MonitorCapture capture;
     for (int step = 0; step < 20; ++step) {
-        capture.command(alice, { "GET", "user:7" });
-        capture.command(alice, { "SET", "user:7", R"({"name":"Ann"})", "NX", "EX", "60" });
-        capture.command(step % 2 == 0 ? alice : bob, { "DEL", "user:7" });
-        capture.command(alice, { "SETNX", "hits:7", "0" });
-        capture.command(alice, { "EXPIRE", "hits:7", "60" });
-        capture.command(alice, { "INCR", "hits:7" });
-        capture.script(bob, { "window:7" }, { token(step), "60000" },
+        capture.command(alice(), { "GET", "user:7" });
+        capture.command(alice(), { "SET", "user:7", R"({"name":"Ann"})", "NX", "EX", "60" });
+        capture.command(step % 2 == 0 ? alice() : bob(), { "DEL", "user:7" });
+        capture.command(alice(), { "SETNX", "hits:7", "0" });
+        capture.command(alice(), { "EXPIRE", "hits:7", "60" });
+        capture.command(alice(), { "INCR", "hits:7" });
+        capture.script(bob(), { "window:7" }, { token(step), "60000" },
             { { "ZREMRANGEBYSCORE", "window:7", "0", "5" }, { "ZCARD", "window:7" },
                 { "ZADD", "window:7", "5", token(step) }, { "PEXPIRE", "window:7", "60000" } });
         capture.wait(100);
@@ -574,10 +575,10 @@ void TraceAnalysisTest::redlockNeedsAQuorum()
     for (int master = 0; master < 3; ++master) {
         MonitorCapture capture;
         if (master == 0) {
-            capture.extend(bob, invoice, token(2));
-            capture.extend(carol, ledger, token(3));
+            capture.extend(bob(), invoice(), token(2));
+            capture.extend(carol(), ledger(), token(3));
         } else {
-            capture.extend(alice, invoice, token(1));
+            capture.extend(alice(), invoice(), token(1));
         }
         NodeTrace& node = analysis.addNode(QString::number(master));
         node.feed(capture.text());
@@ -585,20 +586,20 @@ void TraceAnalysisTest::redlockNeedsAQuorum()
     }
     const TraceReport report = analysis.report();
     QCOMPARE(report.locks.size(), 2);
-    QCOMPARE(parties(report, invoice), alice + '<');
-    QCOMPARE(parties(report, ledger), "<");
+    QCOMPARE(parties(report, invoice()), alice() + '<');
+    QCOMPARE(parties(report, ledger()), "<");
 }
 
 void TraceAnalysisTest::outputsContainNoValues()
 {
     const QByteArray key = "lock:<b>\x1b[31m%1";
     MonitorCapture capture;
-    capture.command(alice, { "CLIENT", "SETNAME", "<i>worker" });
-    capture.command(alice, { "SET", "SECRET-key", "SECRET value" });
-    capture.command(alice, { "SETNX", key, "SECRET-1" });
-    capture.command(alice, { "EXPIRE", key, "9" });
-    capture.extend(alice, key, "SECRET-1");
-    capture.script(bob, { key }, { "SECRET-2", "SECRET argument" }, { { "EXISTS", key } });
+    capture.command(alice(), { "CLIENT", "SETNAME", "<i>worker" });
+    capture.command(alice(), { "SET", "SECRET-key", "SECRET value" });
+    capture.command(alice(), { "SETNX", key, "SECRET-1" });
+    capture.command(alice(), { "EXPIRE", key, "9" });
+    capture.extend(alice(), key, "SECRET-1");
+    capture.script(bob(), { key }, { "SECRET-2", "SECRET argument" }, { { "EXISTS", key } });
     TraceScope scope;
     scope.names = *HostNames::parse("# pods\n<none> pending\n::ffff:10.0.0.1 billing-1 alias\n");
     const TraceReport report = analyse(capture.text(), scope);
@@ -614,8 +615,8 @@ void TraceAnalysisTest::keepsFindingsAmongEndlessKeys()
     TraceAnalysis analysis;
     NodeTrace& node = analysis.addNode();
     MonitorCapture capture;
-    capture.command(alice, { "SETNX", invoice, token(1) });
-    capture.command(alice, { "EXPIRE", invoice, "30" });
+    capture.command(alice(), { "SETNX", invoice(), token(1) });
+    capture.command(alice(), { "EXPIRE", invoice(), "30" });
     node.feed(capture.text());
     constexpr int keyCount = 30'000;
     const QByteArray padding(900, 'k');
@@ -626,7 +627,7 @@ void TraceAnalysisTest::keepsFindingsAmongEndlessKeys()
     QVERIFY(node.settledKeys().size() < keyCount * 2 / 3);
     const TraceReport report = analysis.report();
     QCOMPARE(report.locks.size() + report.omittedLocks, keyCount + 1);
-    QCOMPARE(problems(report), "non_atomic_acquire " + alice + '>');
+    QCOMPARE(problems(report), "non_atomic_acquire " + alice() + '>');
 }
 
 QTEST_GUILESS_MAIN(TraceAnalysisTest)
