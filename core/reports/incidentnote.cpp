@@ -64,14 +64,14 @@ QString holderLine(const QString& fingerprint, const QList<OwnerHint>& owner)
 QStringList holderLines(const LockInspection& seen)
 {
     if (!seen.exists || !seen.held)
-        return { NoteText::tr("nobody at this moment") };
+        return { NoteText::tr("no current holder") };
     QStringList lines;
     for (const LockHolder& holder : seen.holders)
         lines += holderLine(
             tokenFingerprint(holder.token), FamilyRegistry::instance().ownerHints(seen.family, holder.token));
     if (lines.isEmpty())
         lines += seen.hasToken ? holderLine(tokenFingerprint(seen.token), seen.owner)
-                               : NoteText::tr("it cannot be read who");
+                               : NoteText::tr("the holder cannot be read");
     if (const qsizetype others = std::max(lines.size(), qsizetype(seen.holderCount)) - mostNotedHolders; others > 0) {
         lines = lines.first(std::min(lines.size(), mostNotedHolders));
         lines += NoteText::tr("%1 more").arg(others);
@@ -88,7 +88,7 @@ QString sinceLine(const IncidentFacts& facts)
             .arg(instantText(facts.nowMs - seen.heldMs), durationText(Milliseconds(seen.heldMs)));
     const qint64 leastMs = std::max(seen.heldMs, facts.sinceMs > 0 ? facts.nowMs - facts.sinceMs : -1);
     if (leastMs >= 0)
-        return NoteText::tr("%1 or earlier, for %2 at least")
+        return NoteText::tr("%1 or earlier, for at least %2")
             .arg(instantText(facts.nowMs - leastMs), durationText(Milliseconds(leastMs)));
     return NoteText::tr("not known");
 }
@@ -97,7 +97,7 @@ QString holdLine(const NotedHold& hold)
 {
     return NoteText::tr("%1, for %2: %3 (%4)")
         .arg(instantText(hold.fromMs), durationText(Milliseconds(hold.untilMs - hold.fromMs)),
-            hold.fingerprint.isEmpty() ? NoteText::tr("it cannot be read who")
+            hold.fingerprint.isEmpty() ? NoteText::tr("the holder cannot be read")
                                        : holderLine(hold.fingerprint, hold.owner),
             holdEndText(hold.ended));
 }
@@ -105,8 +105,8 @@ QString holdLine(const NotedHold& hold)
 QString nextLine(const AuditAftermath& next)
 {
     if (next.nextFingerprint.isEmpty())
-        return NoteText::tr("Nobody took it within %1.").arg(durationText(Milliseconds(next.watchedMs)));
-    return NoteText::tr("The next holder came after %1: token %2.")
+        return NoteText::tr("No client acquired the lock within %1.").arg(durationText(Milliseconds(next.watchedMs)));
+    return NoteText::tr("The next holder acquired the lock after %1: token %2.")
         .arg(durationText(Milliseconds(next.afterMs)), fingerprintText(next.nextFingerprint));
 }
 
@@ -116,7 +116,8 @@ QString actLine(const AuditEntry& entry)
                        .arg(instantText(entry.atMs), markdownCode(entry.osUser + QLatin1Char('@') + entry.host),
                            sentence(auditActionTitle(entry.action)), sentence(auditOutcomeTitle(entry.outcome)));
     if (!entry.tokenFingerprint.isEmpty())
-        line += QLatin1Char(' ') + NoteText::tr("Holder then: token %1.").arg(fingerprintText(entry.tokenFingerprint));
+        line += QLatin1Char(' ')
+            + NoteText::tr("Holder at the time: token %1.").arg(fingerprintText(entry.tokenFingerprint));
     if (!entry.reason.isEmpty())
         line += QLatin1Char(' ') + NoteText::tr("Reason: %1.").arg(markdownCode(entry.reason));
     if (!entry.ticket.isEmpty())
@@ -218,7 +219,7 @@ QString incidentNote(const IncidentFacts& facts)
     line(NoteText::tr("Seen:"), instantText(facts.nowMs));
     if (facts.unansweredMs > 0)
         line(NoteText::tr("No answer:"),
-            NoteText::tr("at %1 the server was asked and said nothing; all this was known before")
+            NoteText::tr("the server did not reply at %1; this note shows the last known state")
                 .arg(instantText(facts.unansweredMs)));
     line(NoteText::tr("Server:"), NoteText::tr("%1, database %2").arg(markdownCode(seen.node)).arg(seen.database));
     for (const QString& holder : holderLines(seen))
@@ -226,7 +227,7 @@ QString incidentNote(const IncidentFacts& facts)
     if (seen.exists && seen.held) {
         line(NoteText::tr("Since:"), sinceLine(facts));
         line(NoteText::tr("Ends by itself:"),
-            seen.ttlMs < 0 ? NoteText::tr("never, it has no TTL")
+            seen.ttlMs < 0 ? NoteText::tr("never, the lock has no TTL")
                            : NoteText::tr("in %1 unless it is renewed").arg(durationText(Milliseconds(seen.ttlMs))));
     }
     for (const ImpactLine& impact : impactLines(facts.impact))
@@ -235,7 +236,7 @@ QString incidentNote(const IncidentFacts& facts)
     for (const NodeLook& node : seen.nodes)
         line(NoteText::tr("Master:"),
             markdownCode(node.node + QStringLiteral(": ")
-                + (node.error          ? NoteText::tr("no answer")
+                + (node.error          ? NoteText::tr("no reply")
                         : !node.exists ? NoteText::tr("nothing")
                                        : QLatin1Char('#') + tokenFingerprint(node.token))));
     // A link needs the exact key, so it is left out if the key contains a password.
@@ -249,7 +250,7 @@ QString incidentNote(const IncidentFacts& facts)
         note += QStringLiteral("- ") + holdLine(hold) + u'\n';
     note += QStringLiteral("\n### ") + NoteText::tr("What was done") + u"\n\n";
     if (facts.acts.isEmpty())
-        note += NoteText::tr("Nothing that the audit log of this machine knows of.") + u'\n';
+        note += NoteText::tr("This machine's audit log has no entries for this lock.") + u'\n';
     for (const AuditEntry& entry : facts.acts)
         note += QStringLiteral("- ") + actLine(entry) + u'\n';
     return note;

@@ -783,26 +783,6 @@
         <translation>关于 Lockscope（&amp;A）</translation>
     </message>
     <message>
-        <source>Connection</source>
-        <translation>连接</translation>
-    </message>
-    <message>
-        <source>Lock</source>
-        <translation>锁</translation>
-    </message>
-    <message>
-        <source>Table</source>
-        <translation>表格</translation>
-    </message>
-    <message>
-        <source>View</source>
-        <translation>视图</translation>
-    </message>
-    <message>
-        <source>Help</source>
-        <translation>帮助</translation>
-    </message>
-    <message>
         <source>&amp;Why this state?</source>
         <translation>为何是此状态？(&amp;W)</translation>
     </message>
@@ -975,10 +955,6 @@
         <translation>先查看由谁持有，再释放所选的锁</translation>
     </message>
     <message>
-        <source>Search a&amp;gain</source>
-        <translation>再次查看（&amp;L）</translation>
-    </message>
-    <message>
         <source>Read the selected lock from the server again</source>
         <translation>再次向服务器查询所选的锁</translation>
     </message>
@@ -1130,6 +1106,38 @@
         <source>Version and license</source>
         <translation>版本和许可证</translation>
     </message>
+    <message>
+        <source>T&amp;race…</source>
+        <translation>追踪(&amp;R)…</translation>
+    </message>
+    <message>
+        <source>Find the holder, waiters and locking bugs of the selected lock, or of all locks</source>
+        <translation>查找所选锁或所有锁的持有者、等待者和加锁缺陷</translation>
+    </message>
+    <message>
+        <source>Re&amp;load lock</source>
+        <translation>刷新锁(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Connection</source>
+        <translation>连接</translation>
+    </message>
+    <message>
+        <source>Lock</source>
+        <translation>锁</translation>
+    </message>
+    <message>
+        <source>Table</source>
+        <translation>表格</translation>
+    </message>
+    <message>
+        <source>View</source>
+        <translation>视图</translation>
+    </message>
+    <message>
+        <source>Help</source>
+        <translation>帮助</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ActivityModel</name>
@@ -1167,11 +1175,11 @@
     </message>
     <message>
         <source>The hold ended before its holder could be read</source>
-        <translation type="unfinished"></translation>
+        <translation>在读取到持有者之前，此次持有就已结束</translation>
     </message>
     <message>
         <source>Inferred from the server&apos;s state: the lock disappeared before its TTL expired</source>
-        <translation type="unfinished"></translation>
+        <translation>根据服务器状态推断：锁在 TTL 过期前消失</translation>
     </message>
     <message>
         <source>The server did not report whether the previous hold was released or expired</source>
@@ -1186,10 +1194,6 @@
         <translation>没有人说明它是怎样结束的：它在到期之前就不在了，被释放或被驱逐</translation>
     </message>
     <message>
-        <source>Duration</source>
-        <translation>时间</translation>
-    </message>
-    <message>
         <source>events since %1 may be missing; all locks were rescanned</source>
         <translation>%1 以来的事件可能有遗漏；状态已重新读取</translation>
     </message>
@@ -1199,11 +1203,15 @@
     </message>
     <message>
         <source>Force-released by %1</source>
-        <translation type="unfinished"></translation>
+        <translation>由 %1 强制释放</translation>
     </message>
     <message>
         <source>%1, previously %2</source>
         <translation>%1，之前为 %2</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
     </message>
 </context>
 <context>
@@ -1589,7 +1597,7 @@
     </message>
     <message>
         <source>Alert</source>
-        <translation>内容</translation>
+        <translation>告警</translation>
     </message>
     <message>
         <source>This file is not valid UTF-8 and cannot be edited here.</source>
@@ -2128,7 +2136,7 @@
     </message>
     <message>
         <source>Alert</source>
-        <translation>内容</translation>
+        <translation>告警</translation>
     </message>
     <message>
         <source>Inspect:</source>
@@ -2201,7 +2209,7 @@
     </message>
     <message>
         <source>Duration</source>
-        <translation>时间</translation>
+        <translation>时长</translation>
     </message>
 </context>
 <context>
@@ -2591,12 +2599,12 @@
         <translation>服务器</translation>
     </message>
     <message>
-        <source>Duration</source>
-        <translation>时间</translation>
-    </message>
-    <message>
         <source>Action</source>
         <translation>操作</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
     </message>
 </context>
 <context>
@@ -2718,10 +2726,6 @@
         <translation>操作</translation>
     </message>
     <message>
-        <source>Duration</source>
-        <translation>时间</translation>
-    </message>
-    <message>
         <source>Checks that no entry was changed, removed, moved or inserted</source>
         <translation>检查是否有条目被更改、删除、移动或插入</translation>
     </message>
@@ -2752,6 +2756,125 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Problem: %1. The preceding %2 rows are intact. Preserve the file and find out who had access to it.</source>
         <translation>发现：%1。其前的 %2 行与写入时一致。请原样保留该文件，并查明谁能访问它。</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::BlockingTreeView</name>
+    <message>
+        <source>no activity seen</source>
+        <translation>未观察到活动</translation>
+    </message>
+    <message>
+        <source>renewed %1 ago</source>
+        <translation>%1 前续期</translation>
+    </message>
+    <message>
+        <source>last active %1 ago</source>
+        <translation>%1 前最后活动</translation>
+    </message>
+    <message>
+        <source>%1, connection closed</source>
+        <translation>%1，连接已关闭</translation>
+    </message>
+    <message>
+        <source>Blocking tree</source>
+        <translation>阻塞树</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>地址</translation>
+    </message>
+    <message>
+        <source>Client name</source>
+        <translation>客户端名称</translation>
+    </message>
+    <message>
+        <source>Library</source>
+        <translation>锁库</translation>
+    </message>
+    <message>
+        <source>Activity</source>
+        <translation>活动</translation>
+    </message>
+    <message>
+        <source>Certainty</source>
+        <translation>确定程度</translation>
+    </message>
+    <message>
+        <source>Times are relative to the end of the trace.</source>
+        <translation>时间相对于追踪结束的时刻。</translation>
+    </message>
+    <message>
+        <source>More rows are omitted. Save the report as JSON to see all.</source>
+        <translation>其余行已省略。将报告保存为 JSON 可查看全部。</translation>
+    </message>
+    <message>
+        <source>Waiters in total: %1</source>
+        <translation>等待者总数：%1</translation>
+    </message>
+    <message>
+        <source>The trace saw no lock.</source>
+        <translation>追踪未发现锁。</translation>
+    </message>
+    <message>
+        <source>%1 (db %2)</source>
+        <translation>%1（数据库 %2）</translation>
+    </message>
+    <message>
+        <source>Holder of %1, which closes the cycle</source>
+        <translation>%1 的持有者，形成环路</translation>
+    </message>
+    <message>
+        <source>Holder of %1</source>
+        <translation>%1 的持有者</translation>
+    </message>
+    <message>
+        <source>not held</source>
+        <translation>没有人持有它</translation>
+    </message>
+    <message>
+        <source>state unknown</source>
+        <translation>状态未知</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>acquisitions: %1</source>
+        <translation>获取次数：%1</translation>
+    </message>
+    <message>
+        <source>observed</source>
+        <translation>已观察到</translation>
+    </message>
+    <message>
+        <source>probable</source>
+        <translation>可能</translation>
+    </message>
+    <message>
+        <source>Waiter</source>
+        <translation>等待者</translation>
+    </message>
+    <message>
+        <source>attempts: %1</source>
+        <translation>尝试次数：%1</translation>
+    </message>
+    <message>
+        <source>blocked</source>
+        <translation>阻塞中</translation>
+    </message>
+    <message>
+        <source>subscribed</source>
+        <translation>已订阅</translation>
+    </message>
+    <message>
+        <source>waiting ≥ %1, %2</source>
+        <translation>已等待 ≥ %1，%2</translation>
     </message>
 </context>
 <context>
@@ -3975,136 +4098,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>不会自行结束：它没有 TTL</translation>
     </message>
     <message>
-        <source>Sort by (select the same column again to reverse)</source>
-        <translation>排序方式（再选一次则反向）</translation>
-    </message>
-    <message>
-        <source>press any key to go back</source>
-        <translation>按任意键返回</translation>
-    </message>
-    <message>
-        <source>Enter sort   Esc back</source>
-        <translation>Enter 排序   Esc 返回</translation>
-    </message>
-    <message>
-        <source>Enter open   Tab by holder or name   Esc back</source>
-        <translation>Enter 显示   Tab 按持有者或名称   Esc 返回</translation>
-    </message>
-    <message>
-        <source>real time</source>
-        <translation>与发生时同速</translation>
-    </message>
-    <message>
-        <source>%1× speed</source>
-        <translation>%1 倍速</translation>
-    </message>
-    <message>
-        <source>PAUSED, %1 changes pending (Space resumes)</source>
-        <translation>已暂停，%1 个变化在等待（空格继续）</translation>
-    </message>
-    <message>
         <source>%1 matching, of %2</source>
         <translation>%1 把符合过滤器，共 %2</translation>
     </message>
     <message>
-        <source>%1 possibly stuck (!)</source>
-        <translation>%1 个可能卡住 (!)</translation>
-    </message>
-    <message>
-        <source>HISTORY  %1</source>
-        <translation>历史  %1</translation>
-    </message>
-    <message>
-        <source>No locks appear to be stuck.</source>
-        <translation>没有看起来卡住的锁。</translation>
-    </message>
-    <message>
-        <source>No locks are held. New locks appear here.</source>
-        <translation>现在没有锁被持有。新的锁会显示在这里。</translation>
-    </message>
-    <message>
-        <source>No locks match. Press Enter to look up the key &apos;%1&apos; on the server</source>
-        <translation>这里没有符合的锁。按 Enter 向服务器询问键“%1”</translation>
-    </message>
-    <message>
-        <source>No locks match so far: the scan is not complete</source>
-        <translation>目前没有符合的锁：尚未读完所有键</translation>
-    </message>
-    <message>
-        <source>Enter details</source>
-        <translation>Enter 查看</translation>
-    </message>
-    <message>
-        <source>The holder has changed, so nothing was released. The new holder is shown.</source>
-        <translation>现在由他人持有：没有释放任何锁。这是新的持有者。</translation>
-    </message>
-    <message>
-        <source>The lock is already gone. There is nothing to release.</source>
-        <translation>它已自行释放：无需再做什么。</translation>
-    </message>
-    <message>
-        <source>Nothing was sent: the lock changed after you confirmed.</source>
-        <translation>没有发送任何命令：情况与您确认时不同了。</translation>
-    </message>
-    <message>
-        <source>History is read-only: locks cannot be released here.</source>
-        <translation>这是过去：不能释放任何锁。</translation>
-    </message>
-    <message>
-        <source>This connection is read-only. To release locks, run watch without --read-only.</source>
-        <translation>此连接是只读的：不带 --read-only 运行 watch 才能释放锁。</translation>
-    </message>
-    <message>
-        <source>Done. Press Esc to go back.</source>
-        <translation>已完成。按 Esc 返回。</translation>
-    </message>
-    <message>
-        <source>Still reading the lock…</source>
-        <translation>仍在读取：请稍候。</translation>
-    </message>
-    <message>
-        <source>Reason for the release (recorded in the audit log): </source>
-        <translation>为什么释放它？原因会写入审计日志： </translation>
-    </message>
-    <message>
         <source>Release it anyway? Type yes: </source>
         <translation>仍要释放它吗？请输入 yes：</translation>
-    </message>
-    <message>
-        <source>PRODUCTION is read-only. Enable writes for one minute? Type yes: </source>
-        <translation>生产环境是只读的。开放写入一分钟？输入 yes： </translation>
-    </message>
-    <message>
-        <source>Restore the lock with its previous value and remaining TTL? Type yes: </source>
-        <translation>恢复它，包括旧值和剩余的租约？输入 yes： </translation>
-    </message>
-    <message>
-        <source>Enabling writes…</source>
-        <translation>正在开放写入…</translation>
-    </message>
-    <message>
-        <source>Canceled: you did not type %1.</source>
-        <translation>没有执行任何操作：回答不是 %1。</translation>
-    </message>
-    <message>
-        <source>Canceled. Nothing was changed.</source>
-        <translation>没有执行任何操作。</translation>
-    </message>
-    <message>
-        <source>the lock was not held at this time</source>
-        <translation>在过去的这一刻没有人持有它</translation>
-    </message>
-    <message>
-        <source>Checking the lock again before sending…</source>
-        <translation>发送之前再看一次…</translation>
-    </message>
-    <message>
-        <source>Sent. Waiting for the server…</source>
-        <translation>已发送：正在等待服务器…</translation>
-    </message>
-    <message>
-        <source>u restore</source>
-        <translation>u 恢复它</translation>
     </message>
     <message>
         <source>the key was already specified as an argument</source>
@@ -5488,6 +5487,202 @@ are recorded here before anything is sent to a server.</source>
         <source>change detection method (default: auto)</source>
         <translation>如何得知变化（auto）</translation>
     </message>
+    <message>
+        <source>trace this lock, or all locks: holders, waiters and bugs</source>
+        <translation>追踪此锁或所有锁：持有者、等待者和缺陷</translation>
+    </message>
+    <message>
+        <source>Sort by (the same once more: the other way round)</source>
+        <translation>排序方式（再选一次则反向）</translation>
+    </message>
+    <message>
+        <source>any key goes back</source>
+        <translation>按任意键返回</translation>
+    </message>
+    <message>
+        <source>Enter sorts   Esc back</source>
+        <translation>Enter 排序   Esc 返回</translation>
+    </message>
+    <message>
+        <source>Enter shows them   Tab by holder or name   Esc back</source>
+        <translation>Enter 显示   Tab 按持有者或名称   Esc 返回</translation>
+    </message>
+    <message>
+        <source>as fast as it happened</source>
+        <translation>与发生时同速</translation>
+    </message>
+    <message>
+        <source>%1 times as fast</source>
+        <translation>%1 倍速</translation>
+    </message>
+    <message>
+        <source>PAUSED, %1 changes wait (Space goes on)</source>
+        <translation>已暂停，%1 个变化在等待（空格继续）</translation>
+    </message>
+    <message>
+        <source>%1 fit the filter, of %2</source>
+        <translation>%1 把符合过滤器，共 %2</translation>
+    </message>
+    <message>
+        <source>%1 may be stuck (!)</source>
+        <translation>%1 个可能卡住 (!)</translation>
+    </message>
+    <message>
+        <source>THE PAST  %1</source>
+        <translation>过去  %1</translation>
+    </message>
+    <message>
+        <source>Nothing looks stuck.</source>
+        <translation>没有看起来卡住的锁。</translation>
+    </message>
+    <message>
+        <source>No lock is held now. Those that come appear here.</source>
+        <translation>现在没有锁被持有。新的锁会显示在这里。</translation>
+    </message>
+    <message>
+        <source>No lock here fits. Enter asks the server for the key &apos;%1&apos;</source>
+        <translation>这里没有符合的锁。按 Enter 向服务器询问键“%1”</translation>
+    </message>
+    <message>
+        <source>No lock fits so far: not all keys have been read yet</source>
+        <translation>目前没有符合的锁：尚未读完所有键</translation>
+    </message>
+    <message>
+        <source>Enter look</source>
+        <translation>Enter 查看</translation>
+    </message>
+    <message>
+        <source>t trace</source>
+        <translation>t 追踪</translation>
+    </message>
+    <message>
+        <source>Somebody else holds it now: nothing was ended. This is the new holder.</source>
+        <translation>现在由他人持有：没有结束任何锁。这是新的持有者。</translation>
+    </message>
+    <message>
+        <source>It has ended by itself: nothing is left to do.</source>
+        <translation>它已自行结束：无需再做什么。</translation>
+    </message>
+    <message>
+        <source>Nothing was sent: it is no longer as it was when you said yes.</source>
+        <translation>没有发送任何命令：情况与您确认时不同了。</translation>
+    </message>
+    <message>
+        <source>This is the past: nothing can be ended in it.</source>
+        <translation>这是过去：不能结束任何锁。</translation>
+    </message>
+    <message>
+        <source>This connection is read-only: watch without --read-only to end locks.</source>
+        <translation>此连接是只读的：不带 --read-only 运行 watch 才能结束锁。</translation>
+    </message>
+    <message>
+        <source>That is done. Esc goes back.</source>
+        <translation>已完成。按 Esc 返回。</translation>
+    </message>
+    <message>
+        <source>Still reading: a moment.</source>
+        <translation>仍在读取：请稍候。</translation>
+    </message>
+    <message>
+        <source>Why is it ended? It goes into the audit log: </source>
+        <translation>为什么结束它？原因会写入审计日志： </translation>
+    </message>
+    <message>
+        <source>End it all the same? Type yes: </source>
+        <translation>仍要结束它吗？请输入 yes：</translation>
+    </message>
+    <message>
+        <source>PRODUCTION is read-only. Open it for writes for one minute? Type yes: </source>
+        <translation>生产环境是只读的。开放写入一分钟？输入 yes： </translation>
+    </message>
+    <message>
+        <source>Put it back, with its old value and what was left of its lease? Type yes: </source>
+        <translation>恢复它，包括旧值和剩余的租约？输入 yes： </translation>
+    </message>
+    <message>
+        <source>Opening the writes…</source>
+        <translation>正在开放写入…</translation>
+    </message>
+    <message>
+        <source>Nothing was done: the answer was not %1.</source>
+        <translation>没有执行任何操作：回答不是 %1。</translation>
+    </message>
+    <message>
+        <source>Nothing was done.</source>
+        <translation>没有执行任何操作。</translation>
+    </message>
+    <message>
+        <source>nobody holds it at this moment of the past</source>
+        <translation>在过去的这一刻没有人持有它</translation>
+    </message>
+    <message>
+        <source>Trace</source>
+        <translation>追踪</translation>
+    </message>
+    <message>
+        <source>Looking once more before it is sent…</source>
+        <translation>发送之前再看一次…</translation>
+    </message>
+    <message>
+        <source>Sent: waiting for the server…</source>
+        <translation>已发送：正在等待服务器…</translation>
+    </message>
+    <message>
+        <source>u put it back</source>
+        <translation>u 恢复它</translation>
+    </message>
+    <message>
+        <source>Measuring the server&apos;s traffic and free memory…</source>
+        <translation>正在测量服务器的流量和可用内存…</translation>
+    </message>
+    <message>
+        <source>Press y to start the trace.</source>
+        <translation>按 y 开始追踪。</translation>
+    </message>
+    <message>
+        <source>A trace is risky now. Press F to trace despite the risk.</source>
+        <translation>现在追踪有风险。按 F 不顾风险进行追踪。</translation>
+    </message>
+    <message>
+        <source>Press y to continue without MONITOR, or F to run MONITOR without the load check.</source>
+        <translation>按 y 在没有 MONITOR 的情况下继续，或按 F 跳过负载检查运行 MONITOR。</translation>
+    </message>
+    <message>
+        <source>Tracing: %1 of %2 s</source>
+        <translation>正在追踪：%1 / %2 秒</translation>
+    </message>
+    <message>
+        <source>Up Down scroll</source>
+        <translation>上下键 滚动</translation>
+    </message>
+    <message>
+        <source>Esc cancel</source>
+        <translation>Esc 取消</translation>
+    </message>
+    <message>
+        <source>t trace again</source>
+        <translation>t 再次追踪</translation>
+    </message>
+    <message>
+        <source>+ - duration</source>
+        <translation>+ - 时长</translation>
+    </message>
+    <message>
+        <source>F force</source>
+        <translation>F 强制</translation>
+    </message>
+    <message>
+        <source>y start</source>
+        <translation>y 开始</translation>
+    </message>
+    <message>
+        <source>Trace of %1</source>
+        <translation>%1 的追踪</translation>
+    </message>
+    <message>
+        <source>Trace of all locks</source>
+        <translation>所有锁的追踪</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::CompareModel</name>
@@ -5572,7 +5767,7 @@ are recorded here before anything is sent to a server.</source>
         <translation>被破坏，%1/%2</translation>
     </message>
     <message>
-        <source>Source</source>
+        <source>From</source>
         <translation>来源</translation>
     </message>
 </context>
@@ -6433,16 +6628,16 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>正在测试…</translation>
     </message>
     <message>
-        <source>Duration</source>
-        <translation>时间</translation>
-    </message>
-    <message>
         <source>The connection works, but some servers failed the test.</source>
         <translation>此连接可用，但并非每台服务器都可用。</translation>
     </message>
     <message>
         <source>The connection test failed.</source>
         <translation>此连接目前还不可用。</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
     </message>
 </context>
 <context>
@@ -6711,6 +6906,25 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>at most %1 databases can be listed; use all instead</source>
         <translation>最多可指定 %1 个数据库；请写 all</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::DeadlockGraph</name>
+    <message>
+        <source>Deadlock graph</source>
+        <translation>死锁图</translation>
+    </message>
+    <message>
+        <source>%1 holds %2 and waits for %3.</source>
+        <translation>%1 持有 %2，并等待 %3。</translation>
+    </message>
+    <message>
+        <source>waits for</source>
+        <translation>等待</translation>
+    </message>
+    <message>
+        <source>held by</source>
+        <translation>持有者</translation>
     </message>
 </context>
 <context>
@@ -8891,10 +9105,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>所有锁库</translation>
     </message>
     <message>
-        <source>Library</source>
-        <translation>锁库</translation>
-    </message>
-    <message>
         <source>Source</source>
         <translation>来源</translation>
     </message>
@@ -8943,6 +9153,10 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Click Save to keep them, or close again to discard them.</source>
         <translation>“保存”会保留更改；再次关闭则会丢弃更改。</translation>
+    </message>
+    <message>
+        <source>Family</source>
+        <translation>锁库</translation>
     </message>
 </context>
 <context>
@@ -9230,10 +9444,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>正在查找匹配的键</translation>
     </message>
     <message>
-        <source>Library</source>
-        <translation>锁库</translation>
-    </message>
-    <message>
         <source>Matches for the last valid declarations:</source>
         <translation>出现错误之前的声明的结果：</translation>
     </message>
@@ -9260,6 +9470,10 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>No key matches these families: %1</source>
         <translation>没有键的名称属于这些锁库：%1</translation>
+    </message>
+    <message>
+        <source>Family</source>
+        <translation>锁库</translation>
     </message>
 </context>
 <context>
@@ -10002,7 +10216,7 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     </message>
     <message>
         <source>expired or released</source>
-        <translation>已结束</translation>
+        <translation>已过期或已释放</translation>
     </message>
 </context>
 <context>
@@ -10458,16 +10672,16 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>未知</translation>
     </message>
     <message>
-        <source>Source</source>
-        <translation>来源</translation>
-    </message>
-    <message>
         <source>Total</source>
         <translation>合计</translation>
     </message>
     <message>
         <source>Forced</source>
         <translation>强制</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>来源</translation>
     </message>
 </context>
 <context>
@@ -10540,11 +10754,7 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     </message>
     <message>
         <source>Holder: a token, a host, #fingerprint</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Duration</source>
-        <translation>时间</translation>
+        <translation>持有者：令牌、主机或 #指纹</translation>
     </message>
     <message>
         <source>Entire recording</source>
@@ -10588,7 +10798,7 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     </message>
     <message>
         <source>No matching hold was recorded, but the recording is incomplete. See below.</source>
-        <translation type="unfinished"></translation>
+        <translation>没有记录到匹配的持有，但记录不完整。见下文。</translation>
     </message>
     <message>
         <source>No matching holds were recorded. Try a longer period or a different filter.</source>
@@ -10609,6 +10819,10 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Exported. You can open the file in Lockscope on any machine.</source>
         <translation>这一部分已保存。Lockscope 可在任何地方打开它。</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
     </message>
 </context>
 <context>
@@ -11131,6 +11345,62 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <source>This machine&apos;s audit log has no entries for this lock.</source>
         <translation>本机的审计日志中没有记录。</translation>
     </message>
+    <message>
+        <source>Trace</source>
+        <translation>追踪</translation>
+    </message>
+    <message>
+        <source>Observed until:</source>
+        <translation>观察截至：</translation>
+    </message>
+    <message>
+        <source>%1, last renewal at %2</source>
+        <translation>%1，最后续期于 %2</translation>
+    </message>
+    <message>
+        <source>%1, last active at %2</source>
+        <translation>%1，最后活动于 %2</translation>
+    </message>
+    <message>
+        <source>Observed holder:</source>
+        <translation>观察到的持有者：</translation>
+    </message>
+    <message>
+        <source>Probable holder:</source>
+        <translation>可能的持有者：</translation>
+    </message>
+    <message>
+        <source>Holder:</source>
+        <translation>持有者：</translation>
+    </message>
+    <message>
+        <source>not identified</source>
+        <translation>未识别</translation>
+    </message>
+    <message>
+        <source>Waiter:</source>
+        <translation>等待者：</translation>
+    </message>
+    <message>
+        <source>Waiters in total:</source>
+        <translation>等待者总数：</translation>
+    </message>
+    <message>
+        <source>Limitation:</source>
+        <translation>限制：</translation>
+    </message>
+    <message>
+        <source>MONITOR did not run, so polling waiters are not visible.</source>
+        <translation>MONITOR 未运行，因此看不到轮询的等待者。</translation>
+    </message>
+    <message>
+        <source>Finding:</source>
+        <translation>发现：</translation>
+    </message>
+    <message>
+        <source>Fix:</source>
+        <translation>修复：</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::JumpDialog</name>
@@ -11528,10 +11798,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>重试间隔：</translation>
     </message>
     <message>
-        <source>Errors</source>
-        <translation>故障</translation>
-    </message>
-    <message>
         <source>safe within its guarantees</source>
         <translation>在承诺范围内可靠</translation>
     </message>
@@ -11558,6 +11824,10 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>the current connection is a sandbox: select one of the lab&apos;s own sandboxes instead</source>
         <translation>当前连接本身就是沙箱：请选择实验室自己的沙箱</translation>
+    </message>
+    <message>
+        <source>Faults</source>
+        <translation>故障</translation>
     </message>
 </context>
 <context>
@@ -11988,16 +12258,16 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>已丢失</translation>
     </message>
     <message>
-        <source>expired or released</source>
-        <translation>已结束</translation>
-    </message>
-    <message>
         <source>%1 held, %2 per second</source>
         <translation>持有 %1，每秒 %2</translation>
     </message>
     <message>
         <source>Locks like %1 are held for only a few seconds: %2. Press Enter or double-click to show them individually.</source>
         <translation>类似 %1 的锁几秒内来去：%2。按 Enter 或双击可逐个查看。</translation>
+    </message>
+    <message>
+        <source>ended</source>
+        <translation>已结束</translation>
     </message>
 </context>
 <context>
@@ -12104,7 +12374,7 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     </message>
     <message>
         <source>The lock was force-released by %1 at %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>此锁于 %2 被 %1 强制释放。</translation>
     </message>
     <message>
         <source>This hold has ended, and the lock was acquired again (%1). Select the new row to see the holder.</source>
@@ -12612,15 +12882,22 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     </message>
     <message>
         <source>Force-released</source>
-        <translation type="unfinished"></translation>
+        <translation>已强制释放</translation>
     </message>
     <message>
         <source>Released, or %1</source>
-        <translation type="unfinished"></translation>
+        <translation>已释放，或%1</translation>
     </message>
     <message>
         <source>Lost by the server</source>
         <translation>已被服务器遗忘</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::LockTraceBox</name>
+    <message>
+        <source>Trace results</source>
+        <translation>追踪结果</translation>
     </message>
 </context>
 <context>
@@ -13120,7 +13397,7 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     </message>
     <message>
         <source>earlier gaps: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>更早的缺口：%1</translation>
     </message>
 </context>
 <context>
@@ -13526,7 +13803,7 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     </message>
     <message>
         <source>holds that ended before their holder could be read: at least %1</source>
-        <translation type="unfinished"></translation>
+        <translation>在读取到持有者之前就已结束的持有：至少 %1</translation>
     </message>
     <message>
         <source>the results cover the period %1</source>
@@ -13623,7 +13900,7 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     </message>
     <message>
         <source>Record the first %1 characters of &amp;tokens</source>
-        <translation type="unfinished"></translation>
+        <translation>记录令牌的前 %1 个字符(&amp;T)</translation>
     </message>
     <message>
         <source>&amp;Maximum size</source>
@@ -14112,6 +14389,25 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     </message>
 </context>
 <context>
+    <name>lockscope::ReleaseTrace</name>
+    <message>
+        <source>Trace…</source>
+        <translation>追踪…</translation>
+    </message>
+    <message>
+        <source>Find out whether the holder is still active, and who is waiting.</source>
+        <translation>查明持有者是否仍在活动，以及谁在等待。</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>More locks with an identified holder: %1</source>
+        <translation>其他已识别持有者的锁：%1</translation>
+    </message>
+</context>
+<context>
     <name>lockscope::ReportButtons</name>
     <message>
         <source>Cop&amp;y report</source>
@@ -14185,10 +14481,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>它没有可以恢复的值</translation>
     </message>
     <message>
-        <source>it spans several keys, and only one key&apos;s value can be saved</source>
-        <translation>它同时存在于多个键中，而只能保留其中一个键的值</translation>
-    </message>
-    <message>
         <source>entry %1 changed nothing (%2), so there is nothing to restore</source>
         <translation>条目 %1 没有更改任何内容（%2）：没有可恢复的</translation>
     </message>
@@ -14207,6 +14499,10 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>entry %1 is for %2, database %3, but this is %4, database %5: connect to the original server, or allow restoring on another server (--on-other-server)</source>
         <translation>条目 %1 属于 %2 的数据库 %3，而此处是 %4 的数据库 %5：请连接到那里，或选择恢复到另一台服务器（--on-other-server）</translation>
+    </message>
+    <message>
+        <source>the lock spans several keys, so the release also deletes %1, and only one key&apos;s value can be saved</source>
+        <translation>此锁跨多个键，因此释放时还会删除 %1，且只能保存一个键的值</translation>
     </message>
 </context>
 <context>
@@ -15714,6 +16010,21 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
 </context>
 <context>
+    <name>lockscope::SessionTrace</name>
+    <message>
+        <source>A trace needs the live view. Press Esc to return to it.</source>
+        <translation>追踪需要实时视图。按 Esc 返回。</translation>
+    </message>
+    <message>
+        <source>A trace shows client addresses. Press F8 to leave presentation mode.</source>
+        <translation>追踪会显示客户端地址。按 F8 退出演示模式。</translation>
+    </message>
+    <message>
+        <source>A trace needs a connection to the server.</source>
+        <translation>追踪需要连接到服务器。</translation>
+    </message>
+</context>
+<context>
     <name>lockscope::SilencesDialog</name>
     <message>
         <source>&amp;Silence</source>
@@ -15776,10 +16087,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>已静默的内容</translation>
     </message>
     <message>
-        <source>Alert</source>
-        <translation>内容</translation>
-    </message>
-    <message>
         <source>&amp;Match:</source>
         <translation>内容(&amp;W)：</translation>
     </message>
@@ -15790,6 +16097,10 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>Active silences:</source>
         <translation>现在已静默：</translation>
+    </message>
+    <message>
+        <source>Match</source>
+        <translation>匹配</translation>
     </message>
 </context>
 <context>
@@ -17531,7 +17842,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>The cycle has lasted for at least %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>环路已持续至少 %1。</translation>
     </message>
     <message>
         <source>These addresses may be shared by several threads, so the cycle does not prove a deadlock. Take thread dumps of the clients to confirm it.</source>
@@ -17560,6 +17871,239 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>%1 has %2 of free memory, but a stalled trace could make it buffer %3. The server would then evict keys, including locks, or reject writes.</source>
         <translation>%1 有 %2 可用内存，但停滞的追踪可能使其缓冲 %3。届时服务器会淘汰键（包括锁）或拒绝写入。</translation>
+    </message>
+    <message>
+        <source>less than 1 s</source>
+        <translation>不到 1 秒</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 秒</translation>
+    </message>
+    <message>
+        <source>probably %1</source>
+        <translation>可能是 %1</translation>
+    </message>
+    <message>
+        <source>%1 renewed this lock %2 ago (%3).</source>
+        <translation>%1 在 %2 前为此锁续期（%3）。</translation>
+    </message>
+    <message>
+        <source>%1 holds this lock and last used it %2 ago (%3).</source>
+        <translation>%1 持有此锁，最后一次使用是在 %2 前（%3）。</translation>
+    </message>
+    <message>
+        <source>%1 holds this lock (%2).</source>
+        <translation>%1 持有此锁（%2）。</translation>
+    </message>
+    <message>
+        <source>Identified holders in total: %1</source>
+        <translation>已识别的持有者总数：%1</translation>
+    </message>
+    <message>
+        <source>The trace did not identify the holder. The holder may still be running.</source>
+        <translation>追踪未能识别持有者。持有者可能仍在运行。</translation>
+    </message>
+    <message>
+        <source>Waiter: %1</source>
+        <translation>等待者：%1</translation>
+    </message>
+    <message>
+        <source>Waiters in total: %1</source>
+        <translation>等待者总数：%1</translation>
+    </message>
+    <message>
+        <source>MONITOR did not run, so polling waiters are not visible.</source>
+        <translation>MONITOR 未运行，因此看不到轮询的等待者。</translation>
+    </message>
+    <message>
+        <source>Finding: %1</source>
+        <translation>发现：%1</translation>
+    </message>
+    <message>
+        <source>The trace ended %1 ago and does not show later activity.</source>
+        <translation>追踪已于 %1 前结束，不包含之后的活动。</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::TraceConsent</name>
+    <message>
+        <source>Duration:</source>
+        <translation>时长：</translation>
+    </message>
+    <message>
+        <source>Start trace</source>
+        <translation>开始追踪</translation>
+    </message>
+    <message>
+        <source>Cancel trace</source>
+        <translation>取消追踪</translation>
+    </message>
+    <message>
+        <source> s</source>
+        <translation> 秒</translation>
+    </message>
+    <message>
+        <source>Duration of the trace</source>
+        <translation>追踪时长</translation>
+    </message>
+    <message>
+        <source>Progress of the trace</source>
+        <translation>追踪进度</translation>
+    </message>
+    <message>
+        <source>Measuring the server&apos;s traffic and free memory…</source>
+        <translation>正在测量服务器的流量和可用内存…</translation>
+    </message>
+    <message>
+        <source>A trace is risky now.</source>
+        <translation>现在追踪有风险。</translation>
+    </message>
+    <message>
+        <source>Trace despite the risk</source>
+        <translation>不顾风险进行追踪</translation>
+    </message>
+    <message>
+        <source>Run MONITOR without the load check</source>
+        <translation>跳过负载检查运行 MONITOR</translation>
+    </message>
+    <message>
+        <source>Tracing: %1 of %2 s</source>
+        <translation>正在追踪：%1 / %2 秒</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::TraceFindingCard</name>
+    <message>
+        <source>Evidence</source>
+        <translation>证据</translation>
+    </message>
+    <message>
+        <source>Keys</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>Culprit</source>
+        <translation>责任方</translation>
+    </message>
+    <message>
+        <source>Victim</source>
+        <translation>受影响者</translation>
+    </message>
+    <message>
+        <source>Fix</source>
+        <translation>修复</translation>
+    </message>
+    <message>
+        <source>%1 Occurrences: %2.</source>
+        <translation>%1 次数：%2。</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::TracePage</name>
+    <message>
+        <source>&amp;New trace…</source>
+        <translation>新建追踪(&amp;N)…</translation>
+    </message>
+    <message>
+        <source>&amp;Host names…</source>
+        <translation>主机名(&amp;H)…</translation>
+    </message>
+    <message>
+        <source>&amp;Save</source>
+        <translation>保存（&amp;S）</translation>
+    </message>
+    <message>
+        <source>Trace</source>
+        <translation>追踪</translation>
+    </message>
+    <message>
+        <source>Locks to trace</source>
+        <translation>要追踪的锁</translation>
+    </message>
+    <message>
+        <source>Show host or pod names from a file in hosts format</source>
+        <translation>从 hosts 格式的文件读取并显示主机名或 Pod 名</translation>
+    </message>
+    <message>
+        <source>As &amp;HTML…</source>
+        <translation>保存为 HTML(&amp;H)…</translation>
+    </message>
+    <message>
+        <source>As &amp;JSON…</source>
+        <translation>保存为 JSON(&amp;J)…</translation>
+    </message>
+    <message>
+        <source>Findings</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>Keys that are used as locks</source>
+        <translation>被用作锁的键</translation>
+    </message>
+    <message>
+        <source>&amp;Mark as lock</source>
+        <translation>标记为锁(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Clients use these keys as locks, but a scan does not recognize them:</source>
+        <translation>客户端将这些键用作锁，但扫描无法识别它们：</translation>
+    </message>
+    <message>
+        <source>All locks</source>
+        <translation>所有锁</translation>
+    </message>
+    <message>
+        <source>%1 and its wait chain</source>
+        <translation>%1 及其等待链</translation>
+    </message>
+    <message>
+        <source>A trace shows who holds each lock, who is waiting, and locking bugs such as deadlocks.</source>
+        <translation>追踪会显示每把锁的持有者、等待者，以及死锁等加锁缺陷。</translation>
+    </message>
+    <message>
+        <source>The report is incomplete. %1</source>
+        <translation>报告不完整。%1</translation>
+    </message>
+    <message>
+        <source>More findings: %1. Save the report to see all.</source>
+        <translation>其他发现：%1。保存报告可查看全部。</translation>
+    </message>
+    <message>
+        <source>The table now lists %1 whenever the key exists.</source>
+        <translation>现在只要键 %1 存在，表格就会列出它。</translation>
+    </message>
+    <message>
+        <source>Save the trace</source>
+        <translation>保存追踪</translation>
+    </message>
+    <message>
+        <source>HTML (*.html)</source>
+        <translation>HTML (*.html)</translation>
+    </message>
+    <message>
+        <source>JSON (*.json)</source>
+        <translation>JSON (*.json)</translation>
+    </message>
+    <message>
+        <source>There is no report to save. Run a trace first.</source>
+        <translation>没有可保存的报告。请先运行追踪。</translation>
+    </message>
+    <message>
+        <source>Saved the report as %1.</source>
+        <translation>报告已保存为 %1。</translation>
+    </message>
+    <message>
+        <source>Open a hosts file</source>
+        <translation>打开 hosts 文件</translation>
+    </message>
+    <message>
+        <source>Could not load host names from %1.</source>
+        <translation>无法从 %1 加载主机名。</translation>
+    </message>
+    <message>
+        <source>Loaded host names from %1.</source>
+        <translation>已从 %1 加载主机名。</translation>
     </message>
 </context>
 <context>
@@ -17954,7 +18498,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>键</translation>
     </message>
     <message>
-        <source>Duration</source>
+        <source>Time</source>
         <translation>时间</translation>
     </message>
 </context>

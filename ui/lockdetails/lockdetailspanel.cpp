@@ -71,7 +71,7 @@ LockDetailsPanel::LockDetailsPanel(const Session& session, const Actions& action
     , m_tick(new QTimer(this))
     , m_lookDelay(new QTimer(this))
 {
-    m_reason->setAccessibleName(tr("Why it is in this state"));
+    m_reason->setAccessibleName(tr("State explanation"));
     m_reason->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     m_key->setAccessibleName(tr("Key"));
     m_token->setAccessibleName(tr("Holder token"));
@@ -105,7 +105,7 @@ LockDetailsPanel::LockDetailsPanel(const Session& session, const Actions& action
 
 QWidget* LockDetailsPanel::buildEmptyPage()
 {
-    auto* text = new QLabel(tr("Select a lock to see who holds it, since when, and what happened to it."), m_pages);
+    auto* text = new QLabel(tr("Select a lock to see its holder, age and recent events."), m_pages);
     text->setWordWrap(true);
     text->setAlignment(Qt::AlignCenter);
     text->setMargin(24);
@@ -162,7 +162,7 @@ QWidget* LockDetailsPanel::buildRest(const Actions& actions)
 {
     auto* rest = new QWidget;
     m_more->setObjectName(QStringLiteral("moreDetails"));
-    m_more->setText(tr("All that is known"));
+    m_more->setText(tr("More details"));
     m_more->setCheckable(true);
     m_more->setAutoRaise(true);
     m_more->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
@@ -177,7 +177,7 @@ QWidget* LockDetailsPanel::buildRest(const Actions& actions)
     column->addWidget(m_reason);
     column->addWidget(buildSuspicions());
     column->addWidget(buildHolder(actions));
-    column->addWidget(headingLabel(tr("Renewal rhythm"), rest));
+    column->addWidget(headingLabel(tr("Renewal interval"), rest));
     column->addWidget(buildRhythm());
     column->addWidget(headingLabel(tr("Lease"), rest));
     column->addWidget(m_facts);
@@ -212,7 +212,7 @@ QWidget* LockDetailsPanel::buildHolder(const Actions& actions)
 
 QWidget* LockDetailsPanel::buildRhythm()
 {
-    m_rhythmWords->setAccessibleName(tr("Renewal rhythm in words"));
+    m_rhythmWords->setAccessibleName(tr("Renewal summary"));
     auto* box = new QWidget;
     auto* layout = new QVBoxLayout(box);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -226,11 +226,11 @@ QWidget* LockDetailsPanel::buildRhythm()
 QWidget* LockDetailsPanel::buildSuspicions()
 {
     m_suspicionBox = new QWidget;
-    m_suspicions->setAccessibleName(tr("Why it may be stuck"));
+    m_suspicions->setAccessibleName(tr("Evidence that it may be stuck"));
     auto* layout = new QVBoxLayout(m_suspicionBox);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(4);
-    layout->addWidget(headingLabel(tr("Probably stuck?"), m_suspicionBox));
+    layout->addWidget(headingLabel(tr("Possibly stuck"), m_suspicionBox));
     layout->addWidget(m_suspicions);
     return m_suspicionBox;
 }
@@ -260,7 +260,7 @@ QWidget* LockDetailsPanel::buildHistory()
     view->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_noHistory = textLabel({}, this);
     m_noHistory->setForegroundRole(QPalette::PlaceholderText);
-    m_noHistory->setText(tr("None since it is being watched."));
+    m_noHistory->setText(tr("None since watching started."));
     auto* box = new QWidget;
     auto* layout = new QVBoxLayout(box);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -400,10 +400,10 @@ QString LockDetailsPanel::tokenNote() const
     if (m_record->hasToken && Presentation::isOn())
         return {};
     if (m_record->hasToken && m_session.past())
-        return tr("A fingerprint: recordings hold no tokens.");
+        return tr("This is a fingerprint. Recordings do not store full tokens.");
     if (m_record->hasToken)
         return tr("fingerprint %1").arg(tokenFingerprint(m_record->token));
-    return m_record->mode == LockMode::Semaphore ? tr("This semaphore counts its holders and does not name them.")
+    return m_record->mode == LockMode::Semaphore ? tr("This semaphore counts its holders but does not identify them.")
                                                  : tr("The value is too long for a token and was not read.");
 }
 
@@ -418,7 +418,7 @@ void LockDetailsPanel::showOwner(const QList<OwnerHint>& hints)
                          QCoreApplication::translate("lockscope::Rules", hint.rule));
     if (lines.isEmpty() && m_record && !m_record->extras->owner.isEmpty())
         lines += m_record->extras->owner;
-    m_owner->setText(lines.isEmpty() ? tr("The token tells nothing of its owner.") : lines.join(QLatin1Char('\n')));
+    m_owner->setText(lines.isEmpty() ? tr("The token does not identify its holder.") : lines.join(QLatin1Char('\n')));
 }
 
 void LockDetailsPanel::showInspection(const Result<LockInspection>& inspection)
@@ -440,7 +440,7 @@ QString LockDetailsPanel::reasonText(SteadyTime now) const
         return goneText();
     const QString why = lockWhyText(presentable(*m_record), m_session.shownStatus().link, now);
     const QString heard = listenText(m_session.shownStatus());
-    return heard.isEmpty() ? why : why + QLatin1Char('\n') + tr("How changes are heard: %1.").arg(heard);
+    return heard.isEmpty() ? why : why + QLatin1Char('\n') + tr("Change detection: %1.").arg(heard);
 }
 
 /// From the newest event back to the end of this hold: what came after that end is the next holder's.
@@ -456,10 +456,11 @@ QString LockDetailsPanel::goneText() const
                 .arg(displayText(event->forcedBy.toUtf8()), wallTimeText(event->atMs));
         if (event->kind == LockEventKind::Released || event->kind == LockEventKind::Expired
             || event->kind == LockEventKind::Evicted || event->kind == LockEventKind::Forgotten)
-            return next ? tr("This hold is over, and the lock was taken again (%1). Select its new row to see by whom.")
-                              .arg(wallTimeText(next->atMs))
-                        : tr("The lock is gone. Last event: %1 at %2.")
-                              .arg(lockEventTitle(*event).toLower(), wallTimeText(event->atMs));
+            return next
+                ? tr("This hold has ended, and the lock was acquired again (%1). Select the new row to see the holder.")
+                      .arg(wallTimeText(next->atMs))
+                : tr("The lock is gone. Last event: %1 at %2.")
+                      .arg(lockEventTitle(*event).toLower(), wallTimeText(event->atMs));
         if (event->id == m_record->id)
             break; // how it ended is not told
         next = event;

@@ -71,11 +71,11 @@ void LockShare::copyLink(const LockRecord& lock)
 {
     const QString link = linkTo(lock);
     if (link.isEmpty()) {
-        m_notice.showMessage(Tone::Info, tr("No link leads to a sandbox: it ends with this window."));
+        m_notice.showMessage(Tone::Info, tr("You cannot link to a sandbox, because it stops when this window closes."));
         return;
     }
     copyText(link);
-    m_notice.showMessage(Tone::Positive, tr("The link is copied."), link);
+    m_notice.showMessage(Tone::Positive, tr("Link copied."), link);
 }
 
 void LockShare::copyNote(const LockRecord& lock, const QString& recording)
@@ -96,7 +96,7 @@ void LockShare::copyNote(const LockRecord& lock, const QString& recording)
         return write(facts, false);
     }
     m_notice.showMessage(
-        Tone::Info, tr("Reading what the note on %1 should say\u2026").arg(displayText(lock.key, longestSharedKey)));
+        Tone::Info, tr("Preparing the incident note for %1…").arg(displayText(lock.key, longestSharedKey)));
     onFinished(m_session.deployment()->assess({ lock.key, { lock.database, {} } }), this,
         [write, facts](const Result<ReleaseImpact>& impact) {
             IncidentFacts known = facts;
@@ -122,9 +122,9 @@ void LockShare::writeNote(const IncidentFacts& facts, bool isFresh)
             copyText(incidentNote(known));
             const QString name = displayText(known.impact.seen.key, longestSharedKey);
             m_notice.showMessage(isFresh && acts ? Tone::Positive : Tone::Warning,
-                tr("The note on %1 is copied: paste it into the ticket.").arg(name),
-                !isFresh    ? tr("The server did not answer: it says what was known last.")
-                    : !acts ? tr("The audit log could not be read: what was done is missing.")
+                tr("The incident note for %1 was copied to the clipboard.").arg(name),
+                !isFresh    ? tr("The server did not reply, so the note shows the last known state.")
+                    : !acts ? tr("The audit log could not be read, so the note does not include operator actions.")
                             : QString());
         });
 }

@@ -50,17 +50,17 @@ QString ForceReleaseController::refusal() const
 {
     const Deployment* deployment = m_session.deployment();
     if (m_session.past())
-        return tr("The past is shown, and cannot be changed: Esc leads back to the present");
+        return tr("History is read-only. Press Esc to return to the live view.");
     if (!deployment)
         return tr("Not connected");
     if (Presentation::isOn())
-        return tr("Presentation mode hides who holds it: leave it first (F8)");
+        return tr("Presentation mode hides the holder. Press F8 to leave presentation mode first.");
     if (deployment->isReadOnly() && deployment->writeAccess().needsArming())
-        return tr("Production: arm the writes first");
+        return tr("Production is read-only. Enable writes first.");
     if (deployment->isReadOnly())
-        return tr("This connection is read-only: nothing that writes is sent");
+        return tr("This connection is read-only");
     if (m_session.status().link != LinkState::Ready)
-        return tr("No connection to the server at the moment");
+        return tr("Not connected to the server");
     return {};
 }
 

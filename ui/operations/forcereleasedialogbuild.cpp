@@ -75,15 +75,16 @@ void ForceReleaseDialog::build(const Options& options)
 void ForceReleaseDialog::introduce()
 {
     const qsizetype count = review().count();
-    const QString what = count == 1 ? tr("This ends a lock that somebody else may still be using.")
-                                    : tr("This ends %1 locks that others may still be using.").arg(count);
+    const QString what = count == 1 ? tr("Another client may still be using this lock.")
+                                    : tr("Other clients may still be using these %1 locks.").arg(count);
     m_warning->showMessage(m_isProduction ? Tone::Danger : Tone::Warning,
         m_isProduction ? tr("PRODUCTION. %1").arg(what) : what,
-        m_selectedCount > count ? tr("At most %1 locks at a time: the first %1 of the %2 selected are listed here.")
-                                      .arg(count)
-                                      .arg(m_selectedCount)
-            : count == 1 ? tr("Its holder is not told, and goes on as if it held the lock.")
-                         : tr("Their holders are not told, and go on as if they held them."));
+        m_selectedCount > count
+            ? tr("The limit is %1 locks per action. Only the first %1 of the %2 selected locks are listed.")
+                  .arg(count)
+                  .arg(m_selectedCount)
+            : count == 1 ? tr("The holder is not notified and keeps running as if it still held the lock.")
+                         : tr("The holders are not notified and keep running as if they still held the locks."));
 }
 
 void ForceReleaseDialog::fillArea()
@@ -118,7 +119,7 @@ QWidget* ForceReleaseDialog::buildCommand()
     m_command->hide();
     m_copyCommand->setIcon(themedIcon(QStringLiteral("copy")));
     m_copyCommand->setText(tr("Copy"));
-    m_copyCommand->setToolTip(tr("Copy it as it stands, for a shell"));
+    m_copyCommand->setToolTip(tr("Copy the command for use in a shell"));
     m_copyCommand->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_copyCommand->setAutoRaise(true);
     m_copyCommand->hide();
@@ -136,15 +137,15 @@ QWidget* ForceReleaseDialog::buildCommand()
 
 QLayout* ForceReleaseDialog::buildForm()
 {
-    m_reason->setPlaceholderText(tr("why, for the audit log"));
+    m_reason->setPlaceholderText(tr("for example worker-3 crashed"));
     m_reason->setAccessibleName(tr("Reason"));
-    m_ticket->setPlaceholderText(tr("of the incident, if there is one"));
+    m_ticket->setPlaceholderText(tr("optional, for example INC-118"));
     m_ticket->setAccessibleName(tr("Ticket"));
     m_confirmation->setAccessibleName(tr("Last four characters of the fingerprint"));
     m_confirmation->setMaxLength(confirmationLength);
     m_confirmation->setFont(fixedFont());
     m_confirmation->setMaximumWidth(m_confirmation->fontMetrics().averageCharWidth() * 10);
-    m_pace->setAccessibleName(tr("Locks a second"));
+    m_pace->setAccessibleName(tr("Rate limit in locks per second"));
     m_pace->setRange(0, 1000);
     m_pace->setDecimals(1);
     m_pace->setValue(10);
@@ -156,7 +157,7 @@ QLayout* ForceReleaseDialog::buildForm()
     m_form->addRow(tr("&Reason (required):"), m_reason);
     m_form->addRow(tr("Tic&ket:"), m_ticket);
     if (m_list)
-        m_form->addRow(tr("At &most:"), m_pace);
+        m_form->addRow(tr("Rate li&mit:"), m_pace);
     m_pace->setVisible(m_list != nullptr);
     auto* typedName = new QLabel(tr("Co&nfirm:"), this);
     typedName->setBuddy(m_confirmation);
@@ -175,8 +176,8 @@ QLayout* ForceReleaseDialog::buildButtons()
     for (QPushButton* button : { m_releaseButton, m_stop, m_handBack, m_tryAgain })
         button->setAutoDefault(false);
     m_cancel->setDefault(true);
-    m_tryAgain->setToolTip(tr("Looks at the lock anew, and asks before anything is sent"));
-    m_handBack->setToolTip(tr("Puts the old token back, if yours is still there"));
+    m_tryAgain->setToolTip(tr("Reads the lock again and asks for confirmation before sending anything"));
+    m_handBack->setToolTip(tr("Restores the previous token if the lock still has your token"));
     m_missing->setWordWrap(true);
     auto* buttons = new QHBoxLayout;
     buttons->addWidget(m_missing, 1);

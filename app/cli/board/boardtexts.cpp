@@ -33,11 +33,11 @@ QString hearingText(const WatchStatus& status)
     switch (status.link) {
     case LinkState::Ready:
         if (status.silentSince)
-            return Cli::tr("NO ANSWER: the picture is %1 old").arg(durationText(silenceOf(status)));
+            return Cli::tr("NO REPLY: the data is %1 old").arg(durationText(silenceOf(status)));
         return status.listening == ListenMode::None         ? Cli::tr("connecting")
             : status.listening == ListenMode::Notifications ? Cli::tr("live")
             : status.listening == ListenMode::Tracking
-            ? Cli::tr("live by client tracking: not told how a lock ended")
+            ? Cli::tr("live (client tracking): release and expiry are inferred")
             : Cli::tr("polling every %1: short holds can be missed").arg(durationText(status.pollInterval));
     case LinkState::Connecting:
         return Cli::tr("connecting");
@@ -68,31 +68,31 @@ struct KeyHelp {
 };
 
 constexpr std::array keyHelps {
-    KeyHelp { "arrows", QT_TRANSLATE_NOOP("lockscope::Cli", "choose; so do PgUp, PgDn, Home, End and the mouse") },
-    KeyHelp { "Enter",
-        QT_TRANSLATE_NOOP("lockscope::Cli", "one lock: who holds it, since when, is he alive, what if I end it") },
-    KeyHelp { "r", QT_TRANSLATE_NOOP("lockscope::Cli", "end this lock: it asks why, and says what will happen"),
+    KeyHelp {
+        "arrows", QT_TRANSLATE_NOOP("lockscope::Cli", "select a lock (also PgUp, PgDn, Home, End and the mouse)") },
+    KeyHelp {
+        "Enter", QT_TRANSLATE_NOOP("lockscope::Cli", "show details: holder, age, signs of life, effect of a release") },
+    KeyHelp { "r", QT_TRANSLATE_NOOP("lockscope::Cli", "force-release this lock, after a preview and a reason"),
         KeyHelp::Where::Present },
     KeyHelp { "t T", QT_TRANSLATE_NOOP("lockscope::Cli", "trace this lock, or all locks: holders, waiters and bugs"),
         KeyHelp::Where::Present },
-    KeyHelp { "/",
-        QT_TRANSLATE_NOOP("lockscope::Cli", "filter while you type: orders, holder:web-3, held>10m, state:no_ttl") },
-    KeyHelp { "!", QT_TRANSLATE_NOOP("lockscope::Cli", "only what may be stuck") },
-    KeyHelp { "s", QT_TRANSLATE_NOOP("lockscope::Cli", "sort by another column, or the other way") },
-    KeyHelp { "g", QT_TRANSLATE_NOOP("lockscope::Cli", "groups by holder or by name; Enter shows one") },
     KeyHelp {
-        "Space", QT_TRANSLATE_NOOP("lockscope::Cli", "the rows stand still, and go on"), KeyHelp::Where::Present },
-    KeyHelp { "Space", QT_TRANSLATE_NOOP("lockscope::Cli", "pause, and go on"), KeyHelp::Where::Past },
-    KeyHelp { ".", QT_TRANSLATE_NOOP("lockscope::Cli", "to the next change"), KeyHelp::Where::Past },
-    KeyHelp { "Left Right", QT_TRANSLATE_NOOP("lockscope::Cli", "ten seconds back or on; < and > a minute"),
+        "/", QT_TRANSLATE_NOOP("lockscope::Cli", "filter as you type: orders, holder:web-3, held>10m, state:no_ttl") },
+    KeyHelp { "!", QT_TRANSLATE_NOOP("lockscope::Cli", "show only possibly stuck locks") },
+    KeyHelp { "s", QT_TRANSLATE_NOOP("lockscope::Cli", "change the sort column or direction") },
+    KeyHelp { "g", QT_TRANSLATE_NOOP("lockscope::Cli", "group by holder or name; Enter opens a group") },
+    KeyHelp { "Space", QT_TRANSLATE_NOOP("lockscope::Cli", "freeze or unfreeze the rows"), KeyHelp::Where::Present },
+    KeyHelp { "Space", QT_TRANSLATE_NOOP("lockscope::Cli", "pause or resume"), KeyHelp::Where::Past },
+    KeyHelp { ".", QT_TRANSLATE_NOOP("lockscope::Cli", "skip to the next change"), KeyHelp::Where::Past },
+    KeyHelp { "Left Right", QT_TRANSLATE_NOOP("lockscope::Cli", "back or forward ten seconds; < and > move one minute"),
         KeyHelp::Where::Past },
-    KeyHelp { "+ -", QT_TRANSLATE_NOOP("lockscope::Cli", "twice or half as fast"), KeyHelp::Where::Past },
-    KeyHelp { "Esc", QT_TRANSLATE_NOOP("lockscope::Cli", "one step back; clears the filter") },
-    KeyHelp { "Ctrl+L", QT_TRANSLATE_NOOP("lockscope::Cli", "draws the screen anew") },
-    KeyHelp { "q", QT_TRANSLATE_NOOP("lockscope::Cli", "ends") },
+    KeyHelp { "+ -", QT_TRANSLATE_NOOP("lockscope::Cli", "double or halve the speed"), KeyHelp::Where::Past },
+    KeyHelp { "Esc", QT_TRANSLATE_NOOP("lockscope::Cli", "go back, or clear the filter") },
+    KeyHelp { "Ctrl+L", QT_TRANSLATE_NOOP("lockscope::Cli", "redraw the screen") },
+    KeyHelp { "q", QT_TRANSLATE_NOOP("lockscope::Cli", "quit") },
     KeyHelp { "", "" },
-    KeyHelp { ">20 m", QT_TRANSLATE_NOOP("lockscope::Cli", "held for longer than it was watched") },
-    KeyHelp { "stuck?", QT_TRANSLATE_NOOP("lockscope::Cli", "something speaks against it: Enter says what") },
+    KeyHelp { ">20 m", QT_TRANSLATE_NOOP("lockscope::Cli", "already held when watching started") },
+    KeyHelp { "stuck?", QT_TRANSLATE_NOOP("lockscope::Cli", "possibly stuck; Enter shows the evidence") },
 };
 
 } // namespace
