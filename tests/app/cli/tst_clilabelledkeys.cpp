@@ -90,6 +90,7 @@ void CliLabelledKeysTest::recallAndPrecisionHold_data()
     QTest::addColumn<int>("mostMissed");
     QTest::newRow("products.jsonl") << 1;
     QTest::newRow("more-products.jsonl") << 4;
+    QTest::newRow("held-out.jsonl") << 5;
 }
 
 void CliLabelledKeysTest::recallAndPrecisionHold()
