@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/contendedlock.h"
+#include "support/pseudoterminal.h"
+
+#include <csignal>
+
+using namespace lockscope;
+
+namespace {
+
+/// The terminal UI on a server with one contended lock.
+struct TracedBoard {
+    TracedBoard()
+        : fixture(QStringLiteral(LOCKSCOPE_CLI))
+        , lock(fixture.server->port(), "lock:invoices", "billing")
+        , terminal(100, 30)
+    {
+        fixture.cli.setEnvironment(QStringLiteral("TERM"), QStringLiteral("xterm-256color"));
+        process = terminal.start(QStringLiteral(LOCKSCOPE_CLI), { QStringLiteral("watch") }, fixture.cli.environment());
+    }
+    [[nodiscard]] bool shows(const char* text) { return terminal.waitForScreen(QString::fromLatin1(text)); }
+    [[nodiscard]] bool press(const QByteArray& keys, const char* expected)
+    {
+        terminal.type(keys);
+        return shows(expected);
+    }
+    /// Starts a trace of one minute, so that it cannot end on its own during a test.
+    [[nodiscard]] bool startLongTrace()
+    {
+        return shows("lock:invoices") && press("t++", "MONITOR for 1 m") && press("y", "Esc cancel")
+            && fixture.waitUntilMonitored();
+    }
+    [[nodiscard]] int quit()
+    {
+        terminal.type("q");
+        return CliFixture::finish(*process).status;
+    }
+
+    TraceFixture fixture;
+    ContendedLock lock;
+    PseudoTerminal terminal;
+    std::unique_ptr<QProcess> process;
+};
+
+} // namespace
+
+class BoardTraceTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void needsConsentAndForce();
+    void showsResultsWhileTheTokenHolds();
+    void disconnectsBeforeSuspending();
+};
+
+void BoardTraceTest::needsConsentAndForce()
+{
+    TracedBoard board;
+    QVERIFY(board.shows("lock:invoices"));
+    QVERIFY(board.press("t", "y start"));
+    QVERIFY(board.shows("commands/s") && board.shows("memory free") && board.shows("Trace of lock:invoices"));
+    QVERIFY(board.press("\r\x1b", "r release"));
+    board.fixture.client.run({ "CONFIG", "SET", "maxmemory", "8mb" });
+    QVERIFY(board.press("T", "F force") && board.shows("Trace of all locks"));
+    QVERIFY(board.press("y-", "MONITOR for 3"));
+    QCOMPARE(board.fixture.monitorCalls(), 0);
+    QVERIFY(board.press("F", "t trace again"));
+    QCOMPARE(board.fixture.monitorCalls(), 1);
+    QCOMPARE(board.quit(), 0);
+}
+
+void BoardTraceTest::showsResultsWhileTheTokenHolds()
+{
+    TracedBoard board;
+    const QString holder = board.lock.holder.address();
+    QVERIFY2(board.startLongTrace(), qPrintable(board.terminal.picture().text()));
+    QVERIFY(board.terminal.waitForScreen(u"holder " + holder + u" (billing)"));
+    QVERIFY(board.terminal.waitForScreen(u"waiter " + board.lock.waiter.address()));
+    QVERIFY(board.shows("Contention") && board.shows("Tracing:"));
+    QVERIFY(board.press("\x1b", "t trace again"));
+    QVERIFY(board.fixture.waitUntilMonitored(false));
+
+    QVERIFY(board.press("\x1b", "r release"));
+    QVERIFY(board.terminal.waitForScreen(holder));
+    board.terminal.type("\r");
+    QVERIFY(board.terminal.waitForScreen(holder + u" (billing) renewed this lock"));
+    board.lock.stop();
+    board.fixture.client.run({ "SET", "lock:invoices", "successor", "PX", "300000" });
+    QVERIFY(board.terminal.waitUntilGone(holder));
+    QVERIFY(board.press("\x1b", "g groups") && board.shows("successor"));
+    QVERIFY(!board.terminal.picture().text().contains(holder));
+    QCOMPARE(board.quit(), 0);
+}
+
+void BoardTraceTest::disconnectsBeforeSuspending()
+{
+    TracedBoard board;
+    QVERIFY(board.startLongTrace());
+    board.terminal.type("\x1a");
+    const auto isStopped = [&board] {
+        QFile status(QStringLiteral("/proc/%1/stat").arg(board.process->processId()));
+        return status.open(QIODevice::ReadOnly) && status.readAll().contains(") T ");
+    };
+    QTRY_VERIFY_WITH_TIMEOUT(isStopped(), 20'000);
+    QVERIFY(board.fixture.waitUntilMonitored(false));
+    ::kill(pid_t(board.process->processId()), SIGCONT);
+    QVERIFY(board.shows("t trace again"));
+    QCOMPARE(board.fixture.monitorCalls(), 1);
+    QCOMPARE(board.quit(), 0);
+}
+
+QTEST_GUILESS_MAIN(BoardTraceTest)
+#include "tst_boardtrace.moc"

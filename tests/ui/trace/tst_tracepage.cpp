@@ -1,0 +1,374 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/savefile.h"
+#include "common/messagestrip.h"
+#include "common/presentation.h"
+#include "common/sessiontrace.h"
+#include "deployment/livedeployment.h"
+#include "lockdetails/lockdetailspanel.h"
+#include "operations/forcereleasecontroller.h"
+#include "operations/forcereleasedialog.h"
+#include "support/contendedlock.h"
+#include "trace/blockingtreeview.h"
+#include "trace/deadlockgraph.h"
+#include "trace/tracepage.h"
+#include "ui/onscreen.h"
+#include "ui/windowfixture.h"
+
+#include <QCheckBox>
+#include <QClipboard>
+#include <QComboBox>
+#include <QGuiApplication>
+#include <QJsonDocument>
+#include <QSpinBox>
+
+namespace lockscope {
+
+namespace {
+
+constexpr int tracePatience = 30'000;
+
+/// A main window on a real server.
+struct TracedWindow {
+    TracedWindow()
+        : fixture(QStringLiteral(LOCKSCOPE_CLI))
+        , window(
+              [this](const ConnectionChoice& choice) -> Result<std::unique_ptr<Deployment>> {
+                  DeploymentOptions options;
+                  options.specs = { choice.spec };
+                  options.auditFile = fixture.cli.auditFile();
+                  return LiveDeployment::create(options).map(
+                      [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
+              },
+              settings, { false, false, 0, fixture.cli.auditFile() })
+    {
+        window.resize(1280, 800);
+        window.show();
+    }
+
+    [[nodiscard]] static bool waitUntil(const std::function<bool()>& condition)
+    {
+        return QTest::qWaitFor(condition, tracePatience);
+    }
+    [[nodiscard]] bool open(const ConnectionSpec& spec)
+    {
+        window.connectTo({ spec, false, {} });
+        return waitUntil([this] { return window.status().completeness.complete; });
+    }
+    [[nodiscard]] bool open() { return open(fixture.server->tcpSpec()); }
+    [[nodiscard]] int rowOf(const QByteArray& key) const
+    {
+        for (int row = 0; row < window.model()->rowCount(); ++row) {
+            const LockRecord* lock = window.model()->recordAt(row);
+            if (lock && lock->key == key && !window.model()->isGhost(row))
+                return row;
+        }
+        return -1;
+    }
+    [[nodiscard]] bool select(const QByteArray& key) const
+    {
+        if (!waitUntil([&] { return rowOf(key) >= 0; }))
+            return false;
+        window.view()->selectLock(window.model()->recordAt(rowOf(key))->id);
+        return true;
+    }
+    [[nodiscard]] QString cell(const QByteArray& key, LockColumn column) const
+    {
+        return window.model()->index(rowOf(key), int(column)).data().toString();
+    }
+    void trigger(ActionId id) const { window.registry().action(id)->trigger(); }
+    [[nodiscard]] TracePage& page() const { return *window.findChild<TracePage*>(); }
+    [[nodiscard]] TraceFlow& flow() const { return *window.findChild<TraceFlow*>(); }
+    [[nodiscard]] bool reaches(TraceFlow::Step step) const
+    {
+        return waitUntil([&] { return flow().step() == step; });
+    }
+    static QPushButton& button(const QWidget& place, const char* name)
+    {
+        return *place.findChild<QPushButton*>(QString::fromLatin1(name));
+    }
+    /// Consents to a trace that cannot end on its own during a test.
+    [[nodiscard]] bool consent(const QWidget& place) const
+    {
+        place.findChild<QSpinBox*>(QString())->setValue(120);
+        if (!reaches(TraceFlow::Step::AwaitingConsent))
+            return false;
+        button(place, "startTrace").click();
+        return flow().step() == TraceFlow::Step::Running;
+    }
+    [[nodiscard]] bool cancel(const QWidget& place) const
+    {
+        button(place, "cancelTrace").click();
+        return reaches(TraceFlow::Step::Idle) && flow().report() && flow().report()->stop == TraceStop::Cancelled;
+    }
+    /// `holder<waiter` of the first row, by address.
+    [[nodiscard]] QString rootParties() const
+    {
+        const QTreeWidgetItem* root = page().findChild<BlockingTreeView*>()->topLevelItem(0);
+        if (!root || root->childCount() == 0)
+            return {};
+        return root->text(BlockingTreeView::Client) + u'<' + root->child(0)->text(BlockingTreeView::Client);
+    }
+    /// Traces until the page shows both clients.
+    [[nodiscard]] bool trace(const ContendedLock& lock) const
+    {
+        trigger(ActionId::Trace);
+        const QString expected = lock.holder.address() + u'<' + lock.waiter.address();
+        return consent(page()) && waitUntil([&] { return rootParties() == expected; }) && cancel(page());
+    }
+    [[nodiscard]] QString note() const
+    {
+        QGuiApplication::clipboard()->clear();
+        trigger(ActionId::CopyNote);
+        return waitUntil([] { return !QGuiApplication::clipboard()->text().isEmpty(); })
+            ? QGuiApplication::clipboard()->text()
+            : QString();
+    }
+
+    TraceFixture fixture;
+    Settings settings = Settings::inMemory();
+    MainWindow window;
+};
+
+void keepTracePictures(QWidget& widget, const QString& name, const QList<QSize>& sizes)
+{
+    if (qEnvironmentVariableIsEmpty("LOCKSCOPE_SCREENS_DIR"))
+        return;
+    for (const ThemeMode mode : { ThemeMode::Dark, ThemeMode::Light }) {
+        applyTheme(mode);
+        for (const QSize size : sizes) {
+            widget.resize(size);
+            QTest::qWait(100);
+            keepPicture(widget, QStringLiteral("%1-%2-%3").arg(name, themeModeName(mode)).arg(size.width()));
+        }
+    }
+}
+
+} // namespace
+
+class TracePageTest final : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void initTestCase() { applyTheme(ThemeMode::Light); }
+    void cleanup() { Presentation::instance().setOn(false); }
+    void needsConsentAndAnOverride();
+    void showsResultsWhileTheTokenHolds();
+    void keepsAHolderUntilItsHoldEnds();
+    void tracesFromTheForceReleaseDialog();
+    void stopsWhenThePageOrConnectionCloses();
+    void hidesResultsInPresentationModeAndHistory();
+    void namesSavesAndOffersKeys();
+    void drawsTheSandboxDeadlock();
+};
+
+void TracePageTest::needsConsentAndAnOverride()
+{
+    TracedWindow ui;
+    QVERIFY(!ui.window.registry().action(ActionId::Trace)->isEnabled());
+    QVERIFY(ui.open());
+    ui.trigger(ActionId::Trace);
+    QVERIFY(ui.reaches(TraceFlow::Step::AwaitingConsent));
+    QVERIFY(!ui.flow().request().scope.key);
+    QCOMPARE(ui.page().findChild<QSpinBox*>()->value(), 10);
+    QVERIFY(visibleText(ui.page()).contains(u"commands/s") && visibleText(ui.page()).contains(u"memory free"));
+    auto* force = ui.page().findChild<QCheckBox*>();
+    QVERIFY(!force->isVisible());
+    ui.button(ui.page(), "cancelTrace").click();
+    QCOMPARE(ui.flow().step(), TraceFlow::Step::Idle);
+
+    ui.fixture.client.run({ "CONFIG", "SET", "maxmemory", "8mb" });
+    ui.trigger(ActionId::Trace);
+    QVERIFY(ui.reaches(TraceFlow::Step::AwaitingConsent));
+    QVERIFY(force->isVisible() && !ui.button(ui.page(), "startTrace").isEnabled());
+    keepTracePictures(ui.page(), QStringLiteral("trace-consent"), { { 1024, 640 } });
+    ui.flow().start(false);
+    QCOMPARE(ui.flow().step(), TraceFlow::Step::AwaitingConsent);
+    force->click();
+    ui.page().findChild<QSpinBox*>()->setValue(1);
+    QVERIFY(ui.reaches(TraceFlow::Step::AwaitingConsent));
+    QVERIFY(!force->isChecked());
+    QCOMPARE(ui.fixture.monitorCalls(), 0);
+    force->click();
+    ui.button(ui.page(), "startTrace").click();
+    QVERIFY(ui.reaches(TraceFlow::Step::Idle) && ui.flow().report());
+    QCOMPARE(ui.fixture.monitorCalls(), 1);
+}
+
+void TracePageTest::showsResultsWhileTheTokenHolds()
+{
+    TracedWindow ui;
+    const QByteArray key = "lock:<b>invoices</b>";
+    ContendedLock lock(ui.fixture.server->port(), key, "<i>billing</i>");
+    const QString holder = lock.holder.address() + u" (<i>billing</i>)";
+    QVERIFY(ui.open() && ui.select(key) && ui.trace(lock));
+    QVERIFY(ui.fixture.waitUntilMonitored(false));
+    QCOMPARE(ui.flow().request().scope.key, key);
+    QCOMPARE(ui.cell(key, LockColumn::Owner), holder);
+    QCOMPARE(ui.cell(key, LockColumn::Waiters), u"1");
+    QVERIFY(!ui.window.view()->isColumnHidden(int(LockColumn::Waiters)));
+    keepTracePictures(ui.window, QStringLiteral("trace-window"), { { 1024, 640 }, { 1600, 900 } });
+    const QString note = ui.note();
+    ui.trigger(ActionId::ForceRelease);
+    const ForceReleaseDialog* dialog = ui.window.forceRelease()->dialog();
+    QTRY_VERIFY_WITH_TIMEOUT(dialog->review().allLooked(), tracePatience);
+    QVERIFY(visibleText(*dialog).contains(holder + u" renewed this lock"));
+    for (const QString& text : { visibleText(*ui.window.details()), note, visibleText(*dialog) })
+        QVERIFY2(text.contains(holder) && text.contains(lock.waiter.address()), qPrintable(text));
+    QVERIFY(note.contains(u'`' + holder + u'`'));
+    for (const QList<QLabel*> labels = ui.window.findChildren<QLabel*>(); const QLabel* label : labels)
+        QVERIFY(!label->text().contains(u"<i>billing") || label->textFormat() == Qt::PlainText);
+
+    lock.stop();
+    ui.fixture.client.run({ "SET", key, "successor", "PX", "300000" });
+    QTRY_COMPARE_WITH_TIMEOUT(ui.cell(key, LockColumn::Owner), u"successor", tracePatience);
+    QCOMPARE(ui.cell(key, LockColumn::Waiters), u"–");
+    QTRY_VERIFY_WITH_TIMEOUT(
+        !dialog->findChild<MessageStrip*>(QStringLiteral("traceWarning"))->isVisible(), tracePatience);
+    QVERIFY(ui.select(key));
+    for (const QString& text : { allText(*ui.window.details()), ui.note() })
+        QVERIFY2(!text.isEmpty() && !text.contains(holder) && !text.contains(lock.waiter.address()), qPrintable(text));
+}
+
+void TracePageTest::keepsAHolderUntilItsHoldEnds()
+{
+    TracedWindow ui;
+    ui.fixture.client.run({ "CONFIG", "SET", "notify-keyspace-events", "KA" });
+    ContendedLock lock(ui.fixture.server->port(), "lock:a", "billing");
+    QVERIFY(ui.open() && ui.select("lock:a") && ui.trace(lock));
+    lock.stop();
+    // The holder is silent during the second trace.
+    ui.trigger(ActionId::Trace);
+    QVERIFY(ui.consent(ui.page()) && ui.fixture.waitUntilMonitored() && ui.cancel(ui.page()));
+    QCOMPARE(ui.cell("lock:a", LockColumn::Owner), QString(lock.holder.address() + u" (billing)"));
+    // Some libraries use the same token for every hold.
+    ui.fixture.client.run({ "DEL", "lock:a" });
+    lock.waiter.tryLock("lock:a", ContendedLock::token);
+    QTRY_COMPARE_WITH_TIMEOUT(
+        ui.cell("lock:a", LockColumn::Owner), QString::fromLatin1(ContendedLock::token), tracePatience);
+}
+
+void TracePageTest::tracesFromTheForceReleaseDialog()
+{
+    TracedWindow ui;
+    const ContendedLock lock(ui.fixture.server->port(), "lock:invoices", "billing");
+    QVERIFY(ui.open() && ui.select("lock:invoices"));
+    ui.trigger(ActionId::ForceRelease);
+    ForceReleaseDialog& dialog = *ui.window.forceRelease()->dialog();
+    buttonIn(dialog, QStringLiteral("Trace"))->click();
+    QVERIFY(ui.reaches(TraceFlow::Step::AwaitingConsent));
+    keepTracePictures(dialog, QStringLiteral("trace-release-consent"), { { 720, 600 } });
+    QCOMPARE(ui.fixture.monitorCalls(), 0);
+    QVERIFY(ui.consent(*ui.button(dialog, "startTrace").parentWidget()));
+    QTRY_VERIFY_WITH_TIMEOUT(
+        visibleText(dialog).contains(lock.holder.address() + u" (billing) renewed this lock"), tracePatience);
+    keepTracePictures(dialog, QStringLiteral("trace-release"), { { 720, 600 } });
+    dialog.reject();
+    QVERIFY(ui.fixture.waitUntilMonitored(false));
+}
+
+void TracePageTest::stopsWhenThePageOrConnectionCloses()
+{
+    TracedWindow ui;
+    const ContendedLock lock(ui.fixture.server->port(), "lock:invoices", "billing");
+    QVERIFY(ui.open());
+    ui.trigger(ActionId::Trace);
+    QVERIFY(ui.consent(ui.page()) && ui.fixture.waitUntilMonitored());
+    ui.page().close();
+    QVERIFY(ui.fixture.waitUntilMonitored(false) && ui.reaches(TraceFlow::Step::Idle));
+
+    ui.trigger(ActionId::Trace);
+    QVERIFY(ui.consent(ui.page()));
+    QTRY_VERIFY_WITH_TIMEOUT(!ui.rootParties().isEmpty(), tracePatience);
+    // The other server has a lock with the same key and token.
+    ui.fixture.cli.ask({ "SET", "lock:invoices", ContendedLock::token, "PX", "300000" });
+    QVERIFY(ui.open(ui.fixture.cli.server().spec()) && ui.select("lock:invoices"));
+    QVERIFY(ui.fixture.waitUntilMonitored(false));
+    QVERIFY(!ui.flow().report() && ui.rootParties().isEmpty());
+    QCOMPARE(ui.cell("lock:invoices", LockColumn::Owner), QString::fromLatin1(ContendedLock::token));
+}
+
+void TracePageTest::hidesResultsInPresentationModeAndHistory()
+{
+    TracedWindow ui;
+    const ContendedLock lock(ui.fixture.server->port(), "lock:invoices", "billing");
+    QVERIFY(ui.open() && ui.select("lock:invoices") && ui.trace(lock));
+    const auto showsHolder = [&ui] {
+        return QString(allText(*ui.window.details()) + ui.cell("lock:invoices", LockColumn::Owner))
+            .contains(u"billing");
+    };
+    const QAction* action = ui.window.registry().action(ActionId::Trace);
+    QVERIFY(showsHolder());
+    auto* session = ui.window.findChild<Session*>();
+    session->showMoment(PastMoment { QDateTime::currentMSecsSinceEpoch() - 1, ui.window.status(), {} });
+    QVERIFY(!showsHolder() && !action->isEnabled());
+    session->showMoment({});
+    QVERIFY(showsHolder());
+
+    ui.trigger(ActionId::Trace);
+    QVERIFY(ui.consent(ui.page()));
+    QTRY_VERIFY_WITH_TIMEOUT(!ui.rootParties().isEmpty(), tracePatience);
+    Presentation::instance().setOn(true);
+    QVERIFY(ui.reaches(TraceFlow::Step::Idle) && ui.fixture.waitUntilMonitored(false));
+    QVERIFY(!showsHolder() && !action->isEnabled() && ui.rootParties().isEmpty());
+    QVERIFY(!allText(ui.page()).contains(u"127.0.0.1"));
+}
+
+void TracePageTest::namesSavesAndOffersKeys()
+{
+    TracedWindow ui;
+    const ContendedLock lock(ui.fixture.server->port(), "cache:report", "billing", "first", "second");
+    QVERIFY(ui.open() && ui.trace(lock));
+    const auto* message = ui.page().findChild<MessageStrip*>(QStringLiteral("traceMessage"));
+    const QString hosts = ui.fixture.cli.path(QStringLiteral("hosts"));
+    QVERIFY(saveFile(hosts, "not-an-address billing-7d9f\n"));
+    ui.page().loadNames(hosts);
+    QTRY_VERIFY_WITH_TIMEOUT(message->isVisible() && message->tone() == Tone::Danger, tracePatience);
+    QVERIFY(saveFile(hosts, "127.0.0.1 billing-7d9f\n"));
+    ui.page().loadNames(hosts);
+    QTRY_VERIFY_WITH_TIMEOUT(ui.rootParties().startsWith(u"billing-7d9f"), tracePatience);
+    for (const bool isHtml : { false, true }) {
+        QFile file(ui.fixture.cli.path(isHtml ? QStringLiteral("trace.html") : QStringLiteral("trace.json")));
+        ui.page().exportTo(file.fileName());
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        const QByteArray saved = file.readAll();
+        QVERIFY(saved.contains("billing-7d9f"));
+        QCOMPARE(QJsonDocument::fromJson(saved).isObject(), !isHtml);
+    }
+    ui.page().exportTo(QStringLiteral("/dev/null/trace.json"));
+    QCOMPARE(message->tone(), Tone::Danger);
+
+    const auto* offered = ui.page().findChild<QComboBox*>(QStringLiteral("offeredKeys"));
+    QVERIFY(offered->isVisible());
+    QCOMPARE(offered->currentText(), u"cache:report");
+    keepTracePictures(ui.page(), QStringLiteral("trace-offer"), { { 1024, 640 } });
+    buttonIn(ui.page(), QStringLiteral("Mark as lock"))->click();
+    QVERIFY(!offered->isVisible() && ui.select("cache:report"));
+    QVERIFY(ui.cell("cache:report", LockColumn::Owner).contains(u"billing-7d9f"));
+}
+
+void TracePageTest::drawsTheSandboxDeadlock()
+{
+    TracedWindow ui;
+    ui.trigger(ActionId::TrySandbox);
+    QVERIFY(ui.select("lock:account:alice"));
+    ui.trigger(ActionId::Trace);
+    // A screenshot needs a complete trace of the default duration.
+    if (qEnvironmentVariableIsEmpty("LOCKSCOPE_SCREENS_DIR")) {
+        QVERIFY(ui.consent(ui.page()));
+    } else {
+        QVERIFY(ui.reaches(TraceFlow::Step::AwaitingConsent));
+        ui.button(ui.page(), "startTrace").click();
+        QVERIFY(ui.reaches(TraceFlow::Step::Idle));
+    }
+    const auto graph = [&ui] { return ui.page().findChild<DeadlockGraph*>(); };
+    QTRY_VERIFY_WITH_TIMEOUT(graph() && graph()->isVisible(), tracePatience);
+    QCOMPARE(graph()->cycle().size(), 2);
+    QVERIFY(graph()->accessibleDescription().contains(u"lock:account:bob"));
+    QVERIFY(visibleText(ui.page()).contains(ui.flow().report()->findings.first().fix));
+    keepTracePictures(
+        ui.page(), QStringLiteral("trace-deadlock"), { { 640, 640 }, { 1024, 640 }, { 1100, 440 }, { 1600, 900 } });
+}
+
+} // namespace lockscope
+
+QTEST_MAIN(lockscope::TracePageTest)
+#include "tst_tracepage.moc"
