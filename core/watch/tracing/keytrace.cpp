@@ -57,6 +57,8 @@ bool KeyTrace::apply(const LockEffect& effect)
 {
     using enum LockEffect::Kind;
     advance(effect.timeUs);
+    if (!m_isKnown)
+        m_unknownUs = effect.timeUs;
     TokenFacts token;
     if (!effect.token.empty() || effect.kind == Attempt || effect.kind == Grant)
         token = TokenFacts::of(effect.token, effect.type);
@@ -121,6 +123,8 @@ void KeyTrace::forget(qint64 nowUs)
 {
     m_holds.clear();
     m_lostHolds.clear();
+    for (auto& [id, trail] : m_trails)
+        trail.mayHaveAcquired = false;
     m_isKnown = false;
     m_mayAssume = false;
     noteChange(nowUs);
@@ -178,6 +182,48 @@ void KeyTrace::endHold(const TracedHold& hold, qint64 nowUs)
     m_longestReleasedUs = std::max(m_longestReleasedUs, nowUs - hold.sinceUs);
     m_holds.erase(m_holds.begin() + (&hold - m_holds.data()));
     noteChange(nowUs);
+}
+
+/// A client that stops retrying, and uses its token again only after the TTL, probably acquired the key with its last
+/// attempt. A client that cleans up after a failed attempt does so at once.
+void KeyTrace::inferExpiredHold(const LockEffect& effect, const TokenFacts& token)
+{
+    const auto own = m_trails.find(token.id);
+    if (own == m_trails.end() || !std::exchange(own->second.mayHaveAcquired, false)
+        || own->second.expiresUs > std::min(m_unknownUs, effect.timeUs - lateExpiryUs))
+        return;
+    const auto assume = [this](const Trail& trail) {
+        TracedHold hold;
+        hold.token = trail.token;
+        hold.peers = trail.peers;
+        hold.sinceUs = hold.lastActiveUs = trail.lastUs;
+        hold.expiresUs = trail.expiresUs;
+        hold.isExact = true;
+        hold.isCertain = false;
+        ++m_acquisitions;
+        m_failedAttempts = std::max<qint64>(m_failedAttempts - 1, 0);
+        endWait(hold.peers.latest(), hold.token);
+        return hold;
+    };
+    const TracedHold expired = assume(own->second);
+    LostHold& lost = loseHold(expired, nullptr);
+    if (m_isKnown || !m_holds.empty())
+        return;
+    // The first attempt after the expiry succeeded, so it was the last attempt with its token.
+    const Trail* next = nullptr;
+    for (const auto& [id, trail] : m_trails) {
+        if (trail.mayHaveAcquired && trail.lastUs >= expired.expiresUs - earlyExpiryUs
+            && (!next || trail.lastUs < next->lastUs))
+            next = &trail;
+    }
+    m_mayAssume = true;
+    ++m_generation;
+    if (!next)
+        return;
+    lost.hasSuccessor = true;
+    lost.successor = next->peers.latest();
+    m_holds.push_back(assume(*next));
+    advance(effect.timeUs);
 }
 
 /// The assumed holder has shown that its attempt failed.
@@ -388,6 +434,8 @@ bool KeyTrace::onConditional(const LockEffect& effect, const TokenFacts& token)
         m_mayAssume = true;
         return false;
     }
+    if (!hold)
+        inferExpiredHold(effect, token);
     if (!hold && (judgeLateUse(effect, token) || m_isKnown))
         return true;
     if (effect.kind == LockEffect::Kind::RenewIf) {
@@ -404,6 +452,8 @@ bool KeyTrace::onConditional(const LockEffect& effect, const TokenFacts& token)
 void KeyTrace::onCheck(const LockEffect& effect, const TokenFacts& token)
 {
     TracedHold* hold = holdOf(effect, token);
+    if (!hold && !effect.asksToAcquire)
+        inferExpiredHold(effect, token);
     if (hold && !hold->isCertain) {
         // A release after a failed attempt, as Redlock clients send it. A successful one would have deleted the key.
         revokeAssumption();
@@ -458,7 +508,7 @@ void KeyTrace::onDelete(const LockEffect& effect)
     if (m_holds.size() == 1 && isSameHost(m_holds.front().peers.latest(), effect.peer())) {
         const TracedHold& hold = m_holds.front();
         ++m_ownDeletes;
-        m_hasProtocol = m_hasProtocol || (hold.token.isGenerated && !m_isReadAsCache);
+        m_hasDeletedOwnToken = m_hasDeletedOwnToken || (hold.token.isGenerated && !m_isReadAsCache);
         endWait(hold.peers.latest(), hold.token);
         endHold(hold, effect.timeUs);
     } else if (!m_holds.empty()) {
@@ -538,11 +588,21 @@ TracedLock::State KeyTrace::state() const
 
 bool KeyTrace::needsReading() const { return !m_isKnown || (!m_holds.empty() && !m_holds.front().isCertain); }
 
-bool KeyTrace::isUsedAsLock() const
+bool KeyTrace::hasPlainCycle() const
 {
     // With a constant value, only a regular cycle of acquiring and deleting tells a lock from a cache entry.
     const bool hasCycles = m_ownDeletes >= 2 && m_ownDeletes > 2 * (m_otherDeletes + m_overwrites) && !m_isReadAsCache;
-    return m_hasProtocol || hasCycles;
+    return m_hasDeletedOwnToken || hasCycles;
+}
+
+bool KeyTrace::isUsedAsLock() const
+{
+    if (m_hasProtocol || !hasPlainCycle())
+        return m_hasProtocol;
+    // Overlapping holds are contention too.
+    return m_failedAttempts > 0 || m_renewals > 0
+        || std::ranges::any_of(
+            m_incidents, [](const TracedIncident& incident) { return incident.severity == TraceSeverity::Critical; });
 }
 
 size_t KeyTrace::approximateBytes() const

@@ -107,6 +107,12 @@ public:
     [[nodiscard]] bool needsReading() const;
     /// Whether the commands show a locking protocol, whatever the key's name.
     [[nodiscard]] bool isUsedAsLock() const;
+    /// Whether a client created and deleted the key. One-time tokens are used in the same way, so this is weak
+    /// evidence.
+    [[nodiscard]] bool hasPlainCycle() const;
+    /// The last attempt of a client that then stopped retrying, so that it may have acquired the key while the state
+    /// was unknown; 0 if there is none. `waiting` lists the clients that still retry.
+    [[nodiscard]] qint64 lastPossibleAcquisitionUs(std::span<const TracedWait* const> waiting) const;
     [[nodiscard]] bool isShared() const { return m_isShared; } ///< it had several holders at once
     [[nodiscard]] qint64 acquisitions() const { return m_acquisitions; }
     [[nodiscard]] qint64 renewals() const { return m_renewals; }
@@ -118,12 +124,14 @@ private:
     /// The attempts of one token.
     struct Trail {
         PeerSet peers;
+        TokenFacts token;
         quint64 waitId = 0;
         quint64 generation = 0;
         qint64 lastUs = 0;
         qint64 expiresUs = traceNever; ///< if the last attempt succeeded
         qint64 count = 0;
         qint64 streak = 0;
+        bool mayHaveAcquired = false; ///< the last attempt counts as a failure only because the state was unknown
     };
     /// A hold that ended without its holder's release.
     struct LostHold {
@@ -153,6 +161,7 @@ private:
     TracedHold& acquire(const LockEffect& effect, const TokenFacts& token);
     void renew(TracedHold& hold, const LockEffect& effect);
     void endHold(const TracedHold& hold, qint64 nowUs);
+    void inferExpiredHold(const LockEffect& effect, const TokenFacts& token);
     void revokeAssumption();
     void keepOnly(const TracedHold& hold);
     void noteChange(qint64 nowUs);
@@ -187,10 +196,12 @@ private:
     bool m_hasSharedTokens = false;
     bool m_hasConstantToken = false; // different hosts wrote the same value
     bool m_hasProtocol = false;
+    bool m_hasDeletedOwnToken = false;
     bool m_isReadAsCache = false;
     quint64 m_generation = 1; // counts changes of holder
     qint64 m_changedUs; // the last certain change of holder, or the start of observation
     qint64 m_writtenUs = 0; // the last certain change of holder or TTL
+    qint64 m_unknownUs = 0; // the last command that found the state unknown
     qint64 m_attemptedUs = 0;
     qint64 m_attemptWithoutTtlUs = 0;
     qint64 m_expiredUs = 0;

@@ -89,6 +89,8 @@ bool KeyTrace::judgeLateUse(const LockEffect& effect, const TokenFacts& token)
         if (effect.timeUs <= lost->hold.expiresUs + expiryDoubtUs)
             return true;
         reportLateUse(*lost, effect);
+        if (!lost->hold.isCertain && !lost->hasPeerMovedOn)
+            endWait(lost->hold.peers.latest(), lost->hold.token);
     } else {
         // A watchdog may renew once more just after its own process has deleted the key.
         const bool mayBeOwn = isSameHost(lost->deletedBy, effect.peer());

@@ -94,6 +94,8 @@ void KeyTrace::noteFailure(const LockEffect& effect, const TokenFacts& token, bo
     trail.generation = m_generation;
     trail.lastUs = nowUs;
     trail.expiresUs = effect.expiresUs;
+    trail.token = token;
+    trail.mayHaveAcquired = !m_isKnown && token.isDistinct && effect.kind == LockEffect::Kind::Attempt;
     m_failedAttempts += isAmbiguous && wait.attempts == 1 ? 0 : 1;
     // A client that repeats one unique value is waiting. A rate limiter or a deduplication key sees new values.
     m_hasProtocol = m_hasProtocol || (token.isGenerated && trail.count >= 3 && !isAmbiguous && !m_isReadAsCache);
@@ -139,6 +141,20 @@ void KeyTrace::endWait(const PeerRef& peer, const TokenFacts& token)
         wait->second.parkedOn.reset();
         wait->second.style = TracedWaiter::Style::Polling;
     }
+}
+
+qint64 KeyTrace::lastPossibleAcquisitionUs(std::span<const TracedWait* const> waiting) const
+{
+    qint64 lastUs = 0;
+    for (const auto& entry : m_trails) {
+        const Trail& trail = entry.second;
+        const auto isStillWaiting = [&trail](const TracedWait* wait) { return wait->token.id == trail.token.id; };
+        // Some clients use a new token for every attempt.
+        if (trail.mayHaveAcquired && trail.count > 1 && trail.lastUs > lastUs
+            && std::ranges::none_of(waiting, isStillWaiting))
+            lastUs = trail.lastUs;
+    }
+    return lastUs;
 }
 
 bool KeyTrace::wasJustRefused(const PeerRef& peer, qint64 nowUs) const

@@ -32,7 +32,39 @@ bool canAcquireLock(const ListedClient& client)
     return commands.contains(client.lastCommand) && !client.address.startsWith('/');
 }
 
+/// When the holder of an exclusive lock last wrote or accessed it before the trace; 0 if unknown.
+qint64 lastLockWriteUs(const TracedLockSummary& summary)
+{
+    return summary.presumedWriteUs != 0 || !summary.waits.empty() ? summary.presumedWriteUs : summary.key->idleSinceUs;
+}
+
+/// Whether the connection, which belongs to `node`, was opened after the lock was acquired.
+bool isYoungerThanLock(const ListedClient& client, const NodeTrace& node, const TracedLockSummary& summary)
+{
+    const TracedHold* hold = summary.soleHold();
+    if (!hold || client.ageSeconds < 0)
+        return false;
+    const qint64 writeUs = lastLockWriteUs(summary);
+    const qint64 heldUs = summary.node->nowUs() - (writeUs != 0 ? std::min(writeUs, hold->sinceUs) : hold->sinceUs);
+    return (client.ageSeconds + 1) * traceSecond + node.nowUs() - node.clientsListedUs() < heldUs;
+}
+
 } // namespace
+
+bool couldWaiterHold(const TracedLockSummary& wanted, const TracedLockSummary& held)
+{
+    if (wanted.lock.id == held.lock.id)
+        return false;
+    const TracedHold* hold = held.soleHold();
+    return std::ranges::any_of(wanted.waits, [&](const TracedWait* wait) {
+        if (hold && hold->token.owner != 0 && wait->token.owner != 0)
+            return hold->token.owner == wait->token.owner;
+        const PeerRef& peer = wait->peers.latest();
+        const ListedClient* listed = listedClientAt(*wanted.node, peer->address);
+        return !(listed && isYoungerThanLock(*listed, *wanted.node, held))
+            && std::ranges::none_of(held.waits, [&peer](const TracedWait* own) { return own->peers.contains(peer); });
+    });
+}
 
 TracedClient describeTracedPeer(
     const NodeTrace& node, const TracePeer& peer, const HostNames& names, const TokenFacts& token)
@@ -74,6 +106,8 @@ std::vector<TracedLockSummary> NodeSummarizer::locks()
             = key.isLock() || (key.wasWritten && key.readUs == 0 && guessFamily(key).own == Verdict::Lock);
         if (isLock && !m_node.isAuxiliary(key))
             summaries.push_back(summarize(id, key));
+        else if (!isLock && key.trace.hasPlainCycle())
+            ++m_doubtfulKeys;
     }
     for (const TracedLockSummary& summary : summaries) {
         for (const TracedWait* wait : summary.waits) {
@@ -85,6 +119,7 @@ std::vector<TracedLockSummary> NodeSummarizer::locks()
         if (summary.lock.holders.isEmpty() && summary.soleHold())
             guessHolder(summary);
     }
+    guessIdleHolders(summaries);
     return summaries;
 }
 
@@ -137,6 +172,12 @@ TracedLockSummary NodeSummarizer::summarize(quint64 id, const TracedKey& key) co
 bool NodeSummarizer::isWaiting(const TracedWait& wait, const TracedKey& key) const
 {
     if (wait.attempts == 0 || (wait.isAmbiguous && wait.attempts == 1))
+        return false;
+    const auto isAssumedHolder = [&wait](const TracedHold& hold) {
+        return !hold.isCertain && hold.sinceUs >= wait.lastUs && wait.token.isDistinct
+            && hold.token.id == wait.token.id;
+    };
+    if (std::ranges::any_of(key.trace.holds(), isAssumedHolder))
         return false;
     if (wait.parkedUntilUs > m_node.nowUs())
         return !wait.parkedOn || isPeerConnected(m_node, *wait.parkedOn).value_or(true);
@@ -192,26 +233,26 @@ void NodeSummarizer::addHolds(TracedLockSummary& summary) const
         summary.presumedWriteUs = expiresUs - leaseUs;
 }
 
-/// The only connection that has been silent since about that time and whose last command can acquire a lock.
-const ListedClient* NodeSummarizer::idleClientSince(qint64 timeUs) const
+/// The connections that have been silent since about that time and whose last command can acquire a lock.
+std::span<const ListedClient* const> NodeSummarizer::idleClientsSince(qint64 timeUs) const
 {
     const qint64 ageUs = m_node.clientsListedUs() - timeUs;
     if (timeUs == 0 || ageUs < 2 * traceSecond)
-        return nullptr;
+        return {};
     const auto idleUs = [](const ListedClient* client) { return client->idleSeconds * traceSecond; };
     const auto first = std::ranges::lower_bound(m_idleClients, ageUs - idleToleranceUs, {}, idleUs);
     const auto last = std::ranges::upper_bound(m_idleClients, ageUs + idleToleranceUs, {}, idleUs);
-    return last - first == 1 ? *first : nullptr;
+    return { first, last };
 }
 
-/// Looks for the holder of a lock on which the holder sent no command during the trace.
+/// Uses the token to find a holder that sent no command for its lock during the trace.
 void NodeSummarizer::guessHolder(TracedLockSummary& summary)
 {
     const TracedHold& hold = *summary.soleHold();
-    TracedHolder holder;
-    holder.certainty = TraceCertainty::Probable;
-    holder.tokenId = hold.token.id;
     if (const auto thread = m_peerOfThread.find(hold.token.owner); thread != m_peerOfThread.end()) {
+        TracedHolder holder;
+        holder.certainty = TraceCertainty::Probable;
+        holder.tokenId = hold.token.id;
         holder.client = describeTracedPeer(m_node, *thread->second, m_scope.names, hold.token);
         summary.lock.holders.append(holder);
         return;
@@ -225,20 +266,49 @@ void NodeSummarizer::guessHolder(TracedLockSummary& summary)
         m_clientIndex.emplace(clients);
     }
     const std::optional<ClientIndex::Match> named = m_clientIndex->find(summary.key->token);
-    const qint64 writeUs = summary.presumedWriteUs != 0 ? summary.presumedWriteUs : summary.key->idleSinceUs;
-    const bool isFromBeforeTrace = hold.sinceUs <= m_node.firstUs();
     const ListedClient* client = named ? listedClientAt(m_node, named->address) : nullptr;
-    if (!client && isFromBeforeTrace && (summary.presumedWriteUs != 0 || summary.waits.empty())) {
-        client = idleClientSince(writeUs);
-        holder.lastActiveMs = reportedMs(writeUs);
+    if (client && !client->address.startsWith('/') && !isYoungerThanLock(*client, m_node, summary))
+        addListedHolder(summary, *client, 0);
+}
+
+/// Names a connection that fell silent when a lock was written, unless another explanation is equally good.
+void NodeSummarizer::guessIdleHolders(std::vector<TracedLockSummary>& summaries) const
+{
+    std::vector<const TracedLockSummary*> contended;
+    std::unordered_map<const ListedClient*, int> matchedLocks;
+    std::vector<std::pair<TracedLockSummary*, const ListedClient*>> guesses;
+    for (TracedLockSummary& summary : summaries) {
+        if (!summary.waits.empty())
+            contended.push_back(&summary);
+        const TracedHold* hold = summary.soleHold();
+        if (!hold || !summary.lock.holders.isEmpty() || hold->sinceUs > m_node.firstUs())
+            continue;
+        const auto clients = idleClientsSince(lastLockWriteUs(summary));
+        for (const ListedClient* client : clients)
+            ++matchedLocks[client];
+        if (clients.size() == 1 && !isYoungerThanLock(*clients.front(), m_node, summary))
+            guesses.emplace_back(&summary, clients.front());
     }
-    if (!client || client->address.startsWith('/'))
-        return;
-    holder.client = { client->address, client->name, client->library, m_scope.names.nameOf(client->address), {} };
+    for (const auto& guess : guesses) {
+        TracedLockSummary& summary = *guess.first;
+        const auto hasRival = [&summary](const TracedLockSummary* other) { return couldWaiterHold(*other, summary); };
+        if (matchedLocks[guess.second] > 1 || std::ranges::any_of(contended, hasRival))
+            continue;
+        const qint64 writeUs = lastLockWriteUs(summary);
+        addListedHolder(summary, *guess.second, writeUs);
+        summary.lock.heldMs = std::max(*summary.lock.heldMs, (m_node.nowUs() - writeUs) / traceMillisecond);
+    }
+}
+
+void NodeSummarizer::addListedHolder(TracedLockSummary& summary, const ListedClient& client, qint64 lastActiveUs) const
+{
+    TracedHolder holder;
+    holder.client = { client.address, client.name, client.library, m_scope.names.nameOf(client.address), {} };
+    holder.certainty = TraceCertainty::Probable;
+    holder.tokenId = summary.soleHold()->token.id;
+    holder.lastActiveMs = reportedMs(lastActiveUs);
     holder.isConnected = true;
     summary.lock.holders.append(holder);
-    if (holder.lastActiveMs != 0)
-        summary.lock.heldMs = std::max(*summary.lock.heldMs, (m_node.nowUs() - writeUs) / traceMillisecond);
 }
 
 } // namespace lockscope

@@ -31,6 +31,8 @@ public:
     NodeSummarizer(NodeTrace& node, const TraceScope& scope, const FamilyRegistry& registry, qint64 clockOffsetMs);
 
     [[nodiscard]] std::vector<TracedLockSummary> locks();
+    /// How many keys locks() left out because the evidence that they are locks is weak.
+    [[nodiscard]] qint64 doubtfulKeys() const { return m_doubtfulKeys; }
 
 private:
     [[nodiscard]] FamilyMatch guessFamily(const TracedKey& key) const;
@@ -38,7 +40,9 @@ private:
     void addWaiters(TracedLockSummary& summary) const;
     void addHolds(TracedLockSummary& summary) const;
     void guessHolder(TracedLockSummary& summary);
-    [[nodiscard]] const ListedClient* idleClientSince(qint64 timeUs) const;
+    void guessIdleHolders(std::vector<TracedLockSummary>& summaries) const;
+    void addListedHolder(TracedLockSummary& summary, const ListedClient& client, qint64 lastActiveUs) const;
+    [[nodiscard]] std::span<const ListedClient* const> idleClientsSince(qint64 timeUs) const;
     [[nodiscard]] bool isWaiting(const TracedWait& wait, const TracedKey& key) const;
     [[nodiscard]] qint64 reportedMs(qint64 timeUs) const;
 
@@ -49,7 +53,11 @@ private:
     std::vector<const ListedClient*> m_idleClients; // whose last command can acquire a lock, by idle time
     std::optional<ClientIndex> m_clientIndex;
     std::unordered_map<quint64, PeerRef> m_peerOfThread;
+    qint64 m_doubtfulKeys = 0;
 };
+
+/// Whether a client that waits for `wanted` could be the unidentified holder of `held`.
+[[nodiscard]] bool couldWaiterHold(const TracedLockSummary& wanted, const TracedLockSummary& held);
 
 /// A connection with its names. `token` supplies the thread.
 [[nodiscard]] TracedClient describeTracedPeer(

@@ -114,8 +114,14 @@ qint64 blockedBeforeTrace(const NodeTrace& node)
     });
 }
 
-void addTraceNotes(TraceReport& report, qint64 blockedClients, bool hasAnonymousClients)
+void addTraceNotes(TraceReport& report, qint64 blockedClients, qint64 doubtfulKeys, bool hasAnonymousClients)
 {
+    if (doubtfulKeys > 0) {
+        report.notes += QCoreApplication::translate("lockscope::Trace",
+            "Keys omitted because they may be one-time tokens rather than locks: %1. Clients created and deleted them "
+            "without contention, renewal or a token check. To include such a key, trace it by name.")
+                            .arg(doubtfulKeys);
+    }
     if (blockedClients > 0 && !report.locks.isEmpty()) {
         report.notes += QCoreApplication::translate("lockscope::Trace",
             "Clients blocked since before the trace: %1. Redis does not report which key they wait for.")
@@ -152,9 +158,14 @@ TraceReport TraceAnalysis::report(bool isFinal, std::optional<qint64> localNowMs
     report.isFinal = isFinal;
     TracedLocks locks;
     qint64 blockedClients = 0;
+    qint64 doubtfulKeys = 0;
     for (const std::unique_ptr<NodeTrace>& node : m_nodes) {
         const qint64 offsetMs = localNowMs ? *localNowMs - node->nowUs() / traceMillisecond : 0;
-        TracedLocks found = NodeSummarizer(*node, m_scope, m_registry, offsetMs).locks();
+        NodeSummarizer summarizer(*node, m_scope, m_registry, offsetMs);
+        TracedLocks found = summarizer.locks();
+        // Redlock masters have the same keys.
+        doubtfulKeys = m_quorum > 1 ? std::max(doubtfulKeys, summarizer.doubtfulKeys())
+                                    : doubtfulKeys + summarizer.doubtfulKeys();
         if (locks.empty())
             locks = std::move(found);
         else
@@ -183,7 +194,7 @@ TraceReport TraceAnalysis::report(bool isFinal, std::optional<qint64> localNowMs
         return summary.isSelected && !summary.waits.empty() && summary.waits.front()->peers.latest()->isAnonymous;
     });
     addTracedLocks(report, locks, edges, cycles);
-    addTraceNotes(report, blockedClients, hasAnonymousClients);
+    addTraceNotes(report, blockedClients, m_scope.key ? 0 : doubtfulKeys, hasAnonymousClients);
     return report;
 }
 

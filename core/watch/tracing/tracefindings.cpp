@@ -163,6 +163,16 @@ TraceFinding cycleFinding(const std::vector<TracedLockSummary>& locks, const Wai
     return finding;
 }
 
+/// If the state is unknown, a polling client may have acquired the lock with its last attempt.
+qint64 lastKnownWaitUs(const TracedLockSummary& summary)
+{
+    const qint64 nowUs = summary.node->nowUs();
+    qint64 lastUs = summary.lock.queued > 0 ? nowUs : 0;
+    for (const TracedWait* wait : summary.waits)
+        lastUs = std::max(lastUs, wait->parkedUntilUs > nowUs ? nowUs : wait->lastUs);
+    return lastUs;
+}
+
 std::optional<TraceFinding> silentHolderFinding(const TracedLockSummary& summary)
 {
     const TracedLock& lock = summary.lock;
@@ -173,8 +183,10 @@ std::optional<TraceFinding> silentHolderFinding(const TracedLockSummary& summary
     const qint64 nowUs = summary.node->nowUs();
     const qint64 waitedUs
         = lock.waiters.isEmpty() ? nowUs - summary.node->firstUs() : lock.waiters.first().waitingMs * traceMillisecond;
-    const qint64 sinceUs = holds.empty() ? nowUs - waitedUs : std::max(hold.sinceUs, summary.node->firstUs());
-    const qint64 silenceUs = nowUs - std::max(sinceUs, hold.lastActiveUs);
+    const qint64 sinceUs = holds.empty()
+        ? std::max(nowUs - waitedUs, summary.key->trace.lastPossibleAcquisitionUs(summary.waits))
+        : std::max(hold.sinceUs, summary.node->firstUs());
+    const qint64 silenceUs = (holds.empty() ? lastKnownWaitUs(summary) : nowUs) - std::max(sinceUs, hold.lastActiveUs);
     // A holder that renews is only silent between renewals until it misses one.
     const qint64 leastSilenceUs = hold.lastActiveUs == 0
         ? traceSecond
@@ -194,6 +206,8 @@ std::optional<TraceFinding> silentHolderFinding(const TracedLockSummary& summary
         finding.clients = { lock.holders.first().client };
     if (!lock.holders.isEmpty())
         finding.certainty = lock.holders.first().certainty;
+    if (holds.empty() || !hold.isCertain)
+        finding.certainty = TraceCertainty::Probable;
     finding.evidence
         = TraceFindingText::tr("Clients wait for %1, and its holder has not used the lock for at least %2. "
                                "The holder may be dead, stopped, or working without renewing.")
@@ -204,6 +218,35 @@ std::optional<TraceFinding> silentHolderFinding(const TracedLockSummary& summary
                   .arg(tracedSpanText(nowUs - summary.presumedWriteUs));
     }
     return finding;
+}
+
+/// Contended locks whose holder is silent and unidentified, up to the number that a report can show.
+std::vector<const TracedLockSummary*> unexplainedSilentLocks(const std::vector<TracedLockSummary>& locks)
+{
+    std::vector<const TracedLockSummary*> silent;
+    for (const TracedLockSummary& summary : locks) {
+        if (std::ssize(silent) < mostFindingsOfKind && summary.lock.holders.isEmpty() && silentHolderFinding(summary))
+            silent.push_back(&summary);
+    }
+    return silent;
+}
+
+/// Without renewals, a deadlock that began before the trace looks like several silent holders.
+void addDeadlockHint(
+    TraceFinding& finding, const TracedLockSummary& summary, const std::vector<const TracedLockSummary*>& silent)
+{
+    if (!summary.lock.holders.isEmpty())
+        return;
+    const auto other = std::ranges::find_if(silent, [&summary](const TracedLockSummary* candidate) {
+        return couldWaiterHold(*candidate, summary) && couldWaiterHold(summary, *candidate);
+    });
+    if (other == silent.end())
+        return;
+    finding.evidence += u' '
+        + TraceFindingText::tr("The holder of %1 is also silent, and the waiters of each lock could hold the other. A "
+                               "trace cannot confirm such a deadlock unless the holders renew their locks. Take thread "
+                               "dumps of the waiters to check.")
+              .arg(tracedKeyText((*other)->lock.key));
 }
 
 std::optional<TraceFinding> contentionFinding(const TracedLock& lock)
@@ -235,11 +278,14 @@ QList<TraceFinding> traceFindings(
             isExplained[edge.held] = cycle.link != WaitEdge::Link::Address;
     }
     addIncidentFindings(findings, locks, names);
+    const std::vector<const TracedLockSummary*> silent = unexplainedSilentLocks(locks);
     for (size_t i = 0; i < locks.size(); ++i) {
         if (!locks[i].isSelected || isExplained[i])
             continue;
         std::optional<TraceFinding> finding = silentHolderFinding(locks[i]);
-        if (!finding)
+        if (finding)
+            addDeadlockHint(*finding, locks[i], silent);
+        else
             finding = contentionFinding(locks[i].lock);
         if (!finding)
             continue;

@@ -69,6 +69,8 @@ std::vector<ListedClient> parseListedClients(QByteArrayView list)
                 client.library = field.mid(equals + 1);
             else if (name == "cmd")
                 client.lastCommand = field.mid(equals + 1);
+            else if (name == "age")
+                client.ageSeconds = field.mid(equals + 1).toInt();
             else if (name == "idle")
                 client.idleSeconds = field.mid(equals + 1).toInt();
             else if (name == "omem")

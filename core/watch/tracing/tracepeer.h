@@ -81,6 +81,7 @@ struct ListedClient {
     QByteArray name;
     QByteArray library;
     QByteArray lastCommand;
+    qint64 ageSeconds = -1; ///< -1 if unknown
     qint64 idleSeconds = 0;
     qint64 outputBytes = 0; ///< `omem`
     bool isBlocked = false;
