@@ -109,6 +109,35 @@ MonitorCapture crossedWaits(const QByteArrayList& holders, const QByteArrayList&
     return capture;
 }
 
+/// A live trace of locks that were written 20 s before it began. `waiters` maps a client to the lock that it polls.
+TraceReport traceOfOldLocks(
+    const QByteArrayList& keys, const QByteArray& clientList, const std::map<QByteArray, QByteArray>& waiters = {})
+{
+    TraceAnalysis analysis;
+    NodeTrace& node = analysis.addNode(QStringLiteral("server"));
+    MonitorCapture capture;
+    node.setTime(capture.nowMs() * traceMillisecond);
+    for (const QByteArray& key : keys) {
+        node.addSeed({ key, 0, KeyType::String });
+        node.applyReading({ 0, { key, token(int(keys.indexOf(key))), 100'000 }, true, true, 20 }, node.nowUs());
+    }
+    node.setClients(parseListedClients(clientList));
+    for (int step = 0; step < 60; ++step) {
+        int number = 100;
+        for (const auto& [client, key] : waiters)
+            capture.setNx(client, key, token(++number), 120'000);
+        capture.wait(100);
+    }
+    node.feed(capture.text());
+    node.finish();
+    return analysis.report();
+}
+
+QByteArray listed(const QByteArray& address, int age, int idle)
+{
+    return "addr=" + address + " age=" + QByteArray::number(age) + " idle=" + QByteArray::number(idle) + " cmd=set\n";
+}
+
 /// Correct clients of a simulated server: threads that share pooled or multiplexed connections.
 class HealthyWorkload {
 public:
@@ -232,6 +261,10 @@ private Q_SLOTS:
     void setNxThenExpire();
     void busyRetry();
     void silentHolder();
+    void idleHolderNeedsUnambiguousEvidence();
+    void overlapInACaptureThatBeginsLate();
+    void silentDeadlockGetsAHint();
+    void oneTimeTokensAreOnlyCounted();
     void cachesAndRateLimitersAreNotLocks();
     void healthyWorkloadsHaveNoProblems();
     void redlockNeedsAQuorum();
@@ -537,6 +570,101 @@ void TraceAnalysisTest::silentHolder()
     QCOMPARE(parties(analyse(capture.text()), invoice()), '<' + bob());
     capture.extend(alice(), invoice(), token(1));
     QCOMPARE(problems(capture), "");
+}
+
+void TraceAnalysisTest::idleHolderNeedsUnambiguousEvidence()
+{
+    const QByteArray idle = listed(alice(), 20, 20);
+    QCOMPARE(parties(traceOfOldLocks({ invoice() }, idle), invoice()), alice() + '<');
+    QCOMPARE(parties(traceOfOldLocks({ invoice() }, idle, { { bob(), invoice() } }), invoice()), alice() + '<' + bob());
+    QCOMPARE(parties(traceOfOldLocks({ invoice(), ledger() }, idle), invoice()), "<");
+    QCOMPARE(parties(traceOfOldLocks({ invoice() }, listed(alice(), 18, 19)), invoice()), "<");
+
+    // A client that waits for another lock could be the holder, unless it connected too late.
+    const auto withWaiterOfAge = [&idle](int age) {
+        return parties(
+            traceOfOldLocks({ invoice() }, idle + listed(bob(), age, 0), { { bob(), ledger() } }), invoice());
+    };
+    QCOMPARE(withWaiterOfAge(21), "<");
+    QCOMPARE(withWaiterOfAge(5), alice() + '<');
+}
+
+// Two workers with a TTL of 2 s and 3 s of work. No command ever reveals the state of the lock.
+void TraceAnalysisTest::overlapInACaptureThatBeginsLate()
+{
+    MonitorCapture capture;
+    const QByteArrayList workers { alice(), bob() };
+    for (int turn = 0; turn < 5; ++turn) {
+        for (int attempt = 0; attempt < 6; ++attempt) {
+            capture.wait(100);
+            capture.setNx(workers[turn % 2], invoice(), token(turn + 1), 2000);
+        }
+        capture.wait(950);
+        capture.release(workers[(turn + 1) % 2], invoice(), token(turn), false);
+        const TraceReport report = analyse(capture.text());
+        QVERIFY2(!problems(report).contains("silent_holder"), problems(report).constData());
+        if (turn > 0) {
+            QCOMPARE(parties(report, invoice()), workers[turn % 2] + '<');
+            QCOMPARE(report.findings.first().kind, TraceFinding::Kind::WorkOutlastsTtl);
+            QCOMPARE(report.findings.first().certainty, TraceCertainty::Probable);
+        }
+        capture.wait(500);
+    }
+
+    // A client that gives up and cleans up at once never held the lock.
+    MonitorCapture timeout;
+    for (int attempt = 0; attempt < 80; ++attempt) {
+        timeout.wait(100);
+        timeout.setNx(bob(), invoice(), token(1), 2000);
+    }
+    QCOMPARE(analyse(timeout.text()).findings.first().certainty, TraceCertainty::Probable);
+    timeout.release(bob(), invoice(), token(1), false);
+    timeout.wait(3000);
+    timeout.release(bob(), invoice(), token(1), false);
+    QCOMPARE(problems(timeout), "");
+}
+
+void TraceAnalysisTest::silentDeadlockGetsAHint()
+{
+    const auto run = [](int waiterAge) {
+        return traceOfOldLocks({ invoice(), ledger() },
+            listed(alice(), waiterAge, 0) + listed(bob(), waiterAge, 0) + listed(carol(), 20, 20),
+            { { alice(), ledger() }, { bob(), invoice() } });
+    };
+    const auto hints = [](const TraceReport& report) {
+        return int(std::ranges::count_if(report.findings, [](const TraceFinding& finding) {
+            return finding.evidence.toUtf8().contains(invoice()) && finding.evidence.toUtf8().contains(ledger());
+        }));
+    };
+    QCOMPARE(problems(run(20)), "silent_holder >" + alice() + "; silent_holder >" + bob());
+    QCOMPARE(hints(run(20)), 2);
+    QCOMPARE(hints(run(5)), 0);
+}
+
+void TraceAnalysisTest::oneTimeTokensAreOnlyCounted()
+{
+    MonitorCapture capture;
+    const auto use = [&capture](const QByteArray& key, int number, bool isContended) {
+        capture.command(alice(), { "SET", key, QByteArray::fromBase64(token(number)).toHex(), "NX", "EX", "600" });
+        if (isContended)
+            capture.setNx(bob(), key, token(number + 1));
+        capture.command(alice(), { "GET", key });
+        capture.command(alice(), { "DEL", key });
+    };
+    for (int i = 0; i < 17; ++i)
+        use("pwreset:SECRET" + QByteArray::number(i), i, false);
+    TraceReport report = analyse(capture.text());
+    QVERIFY(report.findings.isEmpty());
+    QVERIFY(!traceToJson(report).contains("SECRET"));
+    QVERIFY(report.notes.join(u' ').contains(u"17"));
+
+    use("payout-7", 50, true);
+    capture.setNx(carol(), "invoice-42", token(60));
+    capture.release(carol(), "invoice-42", token(60));
+    report = analyse(capture.text());
+    QCOMPARE(report.locks.size(), 2);
+    QCOMPARE(problems(report), "non_atomic_release " + alice() + '>');
+    QCOMPARE(report.findings.first().keys, QByteArrayList { "payout-7" });
 }
 
 void TraceAnalysisTest::cachesAndRateLimitersAreNotLocks()
