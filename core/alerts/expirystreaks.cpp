@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/expirystreaks.h"
 
+#include "families/familyregistry.h"
+#include "families/plainfamily.h"
 #include "locks/holdend.h"
 #include "locks/keypattern.h"
 
@@ -21,6 +23,16 @@ constexpr Milliseconds contendedWithin = 500ms;
 
 /// Expiries further apart than this are separate incidents.
 Milliseconds streakWindow(Milliseconds ttl) { return std::max<Milliseconds>(5min, 5 * ttl); }
+
+/// Whether the key belongs to a general-purpose mutex library, whose holders release their locks. Schedulers and
+/// unique-job libraries let keys expire by design, and a token as common as 32 hex digits identifies no library.
+bool isMeantToBeReleased(const LockEvent& event)
+{
+    static const QByteArrayList mutexes { "distributedlock", "pottery", "python-redis-lock", "redis-py", "redisson",
+        "redsync", "spring-integration" };
+    const QLatin1StringView library = FamilyRegistry::instance().name(event.family);
+    return mutexes.contains(QByteArray(library.data(), library.size())) && hasLockLikeName(event.key);
+}
 
 size_t expiredKeyOf(const LockEvent& event) { return qHash(event.key, size_t(event.database)); }
 
@@ -58,6 +70,9 @@ std::optional<ExpiryStreaks::Streak> ExpiryStreaks::noteExpiry(
     ++pattern.expiries;
     // Between 1 % and 80 % of the holds expire: neither a rare crash in a large fleet nor expiry by design.
     if (pattern.releases * 4 >= pattern.expiries && pattern.expiries * 100 >= pattern.releases)
+        return count(event, ttl, Evidence::UsuallyReleased, now);
+    // More than 80 % expire: the TTL is shorter than the work. A lock that was renewed has lost its holder instead.
+    if (pattern.releases * 4 < pattern.expiries && (!lock || lock->renewals == 0) && isMeantToBeReleased(event))
         return count(event, ttl, Evidence::UsuallyReleased, now);
     if (!event.hasToken || event.token.size() < shortestHolderToken)
         return {};

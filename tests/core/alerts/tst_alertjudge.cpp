@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/alertjudge.h"
+#include "families/familyregistry.h"
 #include "locks/holdend.h"
 #include "support/steppedclock.h"
 
@@ -118,6 +119,7 @@ public:
         event.atMs = moment().wallMs;
         event.loss = loss;
         event.kind = kind;
+        event.family = record.family;
         event.id = record.id;
         event.key = record.key;
         event.token = record.token;
@@ -228,6 +230,8 @@ private Q_SLOTS:
     void usualLockWithoutTtlIsOnlyRemarked();
     void repeatedExpiries_data();
     void repeatedExpiries();
+    void everyHoldExpires_data();
+    void everyHoldExpires();
     void stateOfTheFirstVersionIsNotSentAgain();
 };
 
@@ -1000,6 +1004,40 @@ void TestAlertJudge::usualLockWithoutTtlIsOnlyRemarked()
     const QStringList remarks = watch.judge().remarks(watch.moment()).lines;
     QVERIFY(remarks.value(0).contains(QStringLiteral("list --stuck")));
     QVERIFY(remarks.value(1).contains(QStringLiteral("trace leader")));
+}
+
+void TestAlertJudge::everyHoldExpires_data()
+{
+    QTest::addColumn<QByteArray>("library");
+    QTest::addColumn<QByteArray>("prefix");
+    QTest::addColumn<bool>("fires");
+    QTest::newRow("redis-py") << QByteArray("redis-py") << QByteArray("lock:invoice:") << true;
+    QTest::newRow("Redisson") << QByteArray("redisson") << QByteArray("lock:invoice:") << true;
+    QTest::newRow("not named as a lock") << QByteArray("redis-py") << QByteArray("seen:") << false;
+    for (const char* library : { "plain", "shedlock", "sidekiq-unique-jobs", "celery-once" })
+        QTest::newRow(library) << QByteArray(library) << QByteArray("lock:invoice:") << false;
+}
+
+void TestAlertJudge::everyHoldExpires()
+{
+    QFETCH(const QByteArray, library);
+    QFETCH(const QByteArray, prefix);
+    QFETCH(const bool, fires);
+    ToldWatch watch;
+    QList<Notice> told;
+    for (int round = 0; round < 5; ++round) {
+        LockRecord lock = watch.lock(prefix + QByteArray::number(1000 + round));
+        lock.family = FamilyRegistry::instance().byName(library);
+        QVERIFY(lock.family != FamilyId::None);
+        watch.tell(LockEventKind::Acquired, lock);
+        watch.change(lock);
+        told += watch.wait(30s);
+        watch.tell(LockEventKind::Expired, lock);
+        watch.remove(lock);
+        told += watch.wait(5s);
+        QVERIFY(round >= 2 || told.isEmpty());
+    }
+    QCOMPARE(told.value(0).rule, fires ? QStringLiteral("lease-expired") : QString());
 }
 
 void TestAlertJudge::repeatedExpiries_data()
