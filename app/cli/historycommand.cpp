@@ -117,6 +117,8 @@ void noteCoverage(Session& session, const LockHistory& history, const HistoryQue
         session.note(gapText(gap));
     for (const QString& limit : limits)
         session.note(limit);
+    if (!history.databases.isEmpty())
+        session.note(recordedDatabasesText(history.databases));
     if (history.firstMs == 0)
         return session.note(Cli::tr("nothing was recorded at that time"));
     if (history.intervals.empty() && history.gaps.empty() && limits.isEmpty() && query.holder.isEmpty())

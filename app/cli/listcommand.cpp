@@ -338,6 +338,8 @@ Result<int> ListCommand::tellPast(Session& session)
         session.note(Cli::tr("locks may be missing: the recorder had not read all keys at that time"));
     for (const RecordedFilter& filter : std::as_const(past.filters))
         session.note(filterText(filter));
+    if (const WatchStatus& status = past.snapshot.status; status.link == LinkState::Ready)
+        session.note(recordedDatabasesText(status.databases.isEmpty() ? QList { status.database } : status.databases));
     if (!past.gap || !past.snapshot.locks.empty())
         session.note(Cli::tr("%1 locks at %2").arg(lockCount(past.snapshot)).arg(wallTimeText(*m_at)));
     return 0;

@@ -20,6 +20,17 @@ QByteArray familyName(FamilyId family)
     return QByteArray::fromRawData(name.data(), name.size());
 }
 
+/// The start of the earliest gap that the delta reports, open or closed; 0 if there is none.
+qint64 gapStartOf(const LockDelta& delta)
+{
+    qint64 sinceMs = delta.status.gapOpen ? delta.status.gapSinceMs : 0;
+    for (const LockEvent& event : delta.events) {
+        if (event.kind == LockEventKind::Gap && (sinceMs == 0 || event.sinceMs < sinceMs))
+            sinceMs = event.sinceMs;
+    }
+    return sinceMs;
+}
+
 } // namespace
 
 DeltaWriter::DeltaWriter(TokenSource& tokens)
@@ -48,6 +59,16 @@ void DeltaWriter::followClock(const Instant& instant)
 
 void DeltaWriter::write(const LockDelta& delta, SteadyTime now, qint64 wallMs)
 {
+    // A gap is detected after it began. Readers stop at the time they ask for, so the status must stand at its start.
+    const qint64 gapMs = m_status.gapOpen ? 0 : gapStartOf(delta);
+    if (gapMs > 0 && m_segments && m_segment != 0 && m_segments->hasRoom()) {
+        const qint64 firstMs = delta.events.empty() ? wallMs : delta.events.front().atMs;
+        m_entries.setTime(recordedMs(now) - (wallMs - std::min({ gapMs, firstMs, wallMs })));
+        m_status.gapOpen = true;
+        m_status.gapSinceMs = gapMs;
+        m_status.completeness.complete = false;
+        m_entries.status(m_status);
+    }
     writeLocks(delta, now, wallMs);
     // Last: once it says that all was seen, whatever was not told of is gone.
     m_status = delta.status;

@@ -7,6 +7,26 @@
 
 namespace lockscope {
 
+namespace {
+
+void addRecordedDatabases(LockHistory& history, const QList<qint32>& databases)
+{
+    for (const qint32 database : databases) {
+        const auto place = std::lower_bound(history.databases.cbegin(), history.databases.cend(), database);
+        if (place == history.databases.cend() || *place != database)
+            history.databases.insert(place, database);
+    }
+}
+
+/// Whether only a scan after a gap found the holder, which may have acquired the lock at any time in the gap.
+bool isFoundAfterGap(const RecordedEvent& event, bool isGapOpen)
+{
+    const bool isAnnounced = event.source == LockEventSource::Notification || event.source == LockEventSource::Tracking;
+    return !isAnnounced && (isGapOpen || event.inGap);
+}
+
+} // namespace
+
 void HistoryMaker::fill(LockHistory& history)
 {
     m_history = &history;
@@ -82,6 +102,8 @@ void HistoryMaker::noteOutage(const WatchStatus& status)
 void HistoryMaker::onStatus(const WatchStatus& status)
 {
     noteOutage(status);
+    if (status.link == LinkState::Ready)
+        addRecordedDatabases(*m_history, status.databases.isEmpty() ? QList { status.database } : status.databases);
     m_history->wasPolled = m_history->wasPolled || status.listening == ListenMode::Polling;
     m_history->unreadableKeys = std::max(m_history->unreadableKeys, status.unreadable);
     for (qsizetype node = 0; node < status.nodes.size(); ++node) {
@@ -205,8 +227,10 @@ void HistoryMaker::noteAcquisition(quint32 lock, const RecordedEvent& event)
         return;
     if (m_present[lock].segment != m_segment)
         lose(lock);
-    HeldInterval& held = m_open[open(lock, token, event.kind == LockEventKind::Acquired)].held;
-    held.isUnread = held.isUncertain = event.unread;
+    const bool isLate = isFoundAfterGap(event, m_outage.has_value());
+    HeldInterval& held = m_open[open(lock, token, event.kind == LockEventKind::Acquired && !isLate)].held;
+    held.isUnread = event.unread;
+    held.isUncertain = event.unread || isLate;
     held.fromMs -= event.leadMs;
 }
 
@@ -237,8 +261,11 @@ void HistoryMaker::onEvent(const RecordedEvent& event)
         else if (!othersHoldOn)
             closeAll(lock, end, event.certain, event.loss);
         const TokenPrint token = event.token.value_or(0);
-        if (!othersHoldOn && openOf(lock, token) == none)
-            open(lock, token, true);
+        if (!othersHoldOn && openOf(lock, token) == none) {
+            const bool isLate = isFoundAfterGap(event, m_outage.has_value());
+            const quint32 next = open(lock, token, !isLate);
+            m_open[next].held.isUncertain = isLate;
+        }
         break;
     }
     case LockEventKind::LostTtl:
@@ -443,6 +470,7 @@ void HistoryMaker::append(const HistoryMaker& later)
         history.owners.insert(owner.key(), owner.value());
     history.tokenPrefixes.insert(more.tokenPrefixes);
     onScope({ more.filters, false });
+    addRecordedDatabases(history, more.databases);
     history.wasPolled = history.wasPolled || more.wasPolled;
     history.unreadableKeys = std::max(history.unreadableKeys, more.unreadableKeys);
     if (history.firstMs == 0)

@@ -129,6 +129,15 @@ QString coveredText(const LockHistory& history, qint64 sinceMs)
         .arg(stretchText(std::min(std::max(history.firstMs, sinceMs), history.lastMs), history.lastMs));
 }
 
+QString recordedDatabasesText(const QList<qint32>& databases)
+{
+    QStringList numbers;
+    for (const qint32 database : databases)
+        numbers += QString::number(database);
+    return RecordingText::tr("recorded databases: %1; locks in other databases are unknown")
+        .arg(numbers.join(QStringLiteral(", ")));
+}
+
 QString gapText(const RecordedGap& gap)
 {
     const QString when = gapTimeText(gap);

@@ -25,5 +25,7 @@ namespace lockscope {
 [[nodiscard]] QStringList limitTexts(const LockHistory& history);
 /// The time that the answer covers, clipped to `sinceMs`. Empty if nothing was recorded.
 [[nodiscard]] QString coveredText(const LockHistory& history, qint64 sinceMs);
+/// States that only these databases were recorded.
+[[nodiscard]] QString recordedDatabasesText(const QList<qint32>& databases);
 
 } // namespace lockscope

@@ -87,6 +87,7 @@ struct LockHistory {
     qint64 firstMs = 0; ///< what is told begins here; 0: nothing is known
     qint64 lastMs = 0;
     QList<RecordedFilter> filters; ///< of the recording; each may have left out locks that were asked for
+    QList<qint32> databases; ///< that were recorded at some time, in ascending order
     bool wasPolled = false; ///< changes were not announced at some time, so short holds may be missing
     quint64 unreadHolds = 0; ///< historyOf(): holds without a known holder, counted before HistoryQuery::holder applies
     quint64 unreadableKeys = 0; ///< the most keys at a time that the recorder was not permitted to read

@@ -14,6 +14,41 @@ constexpr auto tickInterval = 1000ms;
 constexpr auto reopenInterval = 5000ms;
 /// That wait for a slow disk: some 50 MB. The states of the locks are kept whatever comes.
 constexpr size_t mostQueuedEvents = 200'000;
+/// Longer than the stall at which the watch reports a gap.
+constexpr auto longestRecorderPause = 6s;
+
+/// Marks a period in which the process did not run, before a tick or an earlier delta can declare it recorded. The
+/// watch reports the same period, but possibly only after a new segment has begun.
+class RecorderPauses {
+public:
+    RecorderPauses(DeltaWriter& writer, const Clock& clock)
+        : m_writer(writer)
+        , m_ranAt(clock.now())
+    {
+    }
+
+    void noteStatus(const WatchStatus& status) { m_status = status; }
+    /// The process was running at `now`, which is `wallMs` on the wall clock.
+    void noteRunning(SteadyTime now, qint64 wallMs)
+    {
+        const SteadyTime before = std::exchange(m_ranAt, std::max(m_ranAt, now));
+        if (now - before <= longestRecorderPause || !m_status || m_status->gapOpen)
+            return;
+        LockDelta paused;
+        paused.status = *m_status;
+        paused.status.completeness.complete = false;
+        paused.status.gapOpen = true;
+        paused.status.gapSinceMs = wallMs - std::chrono::duration_cast<Milliseconds>(now - before).count();
+        m_writer.write(paused, before, paused.status.gapSinceMs);
+        paused.status = *m_status;
+        m_writer.write(paused, now, wallMs);
+    }
+
+private:
+    DeltaWriter& m_writer;
+    SteadyTime m_ranAt;
+    std::optional<WatchStatus> m_status;
+};
 
 } // namespace
 
@@ -78,6 +113,7 @@ void LockRecorder::run()
 {
     SteadyTime nextTick = steadyNow();
     SteadyTime nextTry = steadyNow() + reopenInterval;
+    RecorderPauses pauses(m_writer, m_clock);
     while (true) {
         std::vector<Taken> queue;
         bool isEnding = false;
@@ -88,8 +124,12 @@ void LockRecorder::run()
             m_queuedEvents = 0;
             isEnding = m_isEnding;
         }
-        for (const Taken& taken : queue)
+        for (const Taken& taken : queue) {
+            pauses.noteRunning(taken.now, taken.wallMs);
             m_writer.write(taken.delta, taken.now, taken.wallMs);
+            pauses.noteStatus(taken.delta.status);
+        }
+        pauses.noteRunning(m_clock.now(), m_clock.wallNow().toMSecsSinceEpoch());
         m_writer.flush();
         {
             const std::lock_guard guard(m_mutex);

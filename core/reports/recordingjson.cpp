@@ -61,6 +61,11 @@ QByteArray coverageToJson(const LockHistory& history)
     json.name("coverage");
     json.beginObject();
     writeFilters(json, "filters", history.filters);
+    json.name("dbs");
+    json.beginArray();
+    for (const qint32 database : history.databases)
+        json.integer(database);
+    json.endArray();
     json.name("polled");
     json.boolean(history.wasPolled);
     json.name("unreadable_keys");

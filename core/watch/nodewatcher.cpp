@@ -20,6 +20,8 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr auto pulseInterval = 1s;
+/// A longer time between two pulses is a stall (SIGSTOP, suspend, swapping), not a scheduling delay.
+constexpr auto longestPulseInterval = 4s;
 constexpr int pulsesPerCheck = 5;
 /// Of more, each is looked at the more rarely: what is asked of all of them together stays the same.
 constexpr int mostDatabasesAtFullPace = 16;
@@ -139,6 +141,7 @@ NodeWatcher::NodeWatcher(const ConnectionSpec& spec, const std::shared_ptr<const
 NodeWatcher::~NodeWatcher()
 {
     blockSignals(true);
+    m_pulseTimer.stop(); // nobody is left to read a gap
     stop();
 }
 
@@ -154,6 +157,7 @@ void NodeWatcher::start()
 
 void NodeWatcher::stop()
 {
+    openGapIfStalled();
     for (QTimer* timer : { &m_probeTimer, &m_passTimer, &m_subscribeTimer, &m_flushTimer, &m_pulseTimer })
         timer->stop();
     m_link = LinkState::Closed;
@@ -240,6 +244,7 @@ void NodeWatcher::watchHere(const ServerFacts& facts)
         return;
     }
     m_feed.begin(facts);
+    m_pulsedAt = steadyNow();
     m_pulseTimer.start(pulseInterval);
     if (m_feed.isWaiting())
         m_subscribeTimer.start(subscribePatience);
@@ -263,6 +268,7 @@ void NodeWatcher::handleLinkLost(const Error& error)
 {
     if (m_link == LinkState::Closed)
         return;
+    openGapIfStalled();
     const bool wasReady = m_link == LinkState::Ready;
     m_link = LinkState::Lost;
     m_linkError = error;
@@ -300,6 +306,7 @@ void NodeWatcher::handleDeafness(qint64 heardUntilMs)
 {
     if (m_link == LinkState::Closed)
         return;
+    openGapIfStalled();
     m_gap.open(heardUntilMs);
     m_awaitsLossCheck = false;
     m_passes.abort();
@@ -345,6 +352,7 @@ void NodeWatcher::handleOverload()
 {
     if (m_link != LinkState::Ready || (!m_gap.isWhole() && !m_passes.isRunning()))
         return; // a pass is to come anyway
+    openGapIfStalled();
     m_gap.open(m_clock.wallNow().toMSecsSinceEpoch());
     m_awaitsLossCheck = false;
     m_passes.abort();
@@ -510,6 +518,11 @@ void NodeWatcher::fillStatus(WatchStatus& status) const
         status.scan = m_replica.source();
     status.gapOpen = m_gap.isOpen();
     status.gapSinceMs = m_gap.sinceMs();
+    if (const std::optional<qint64> sinceMs = stalledSinceMs(); sinceMs && m_gap.isWhole()) {
+        status.completeness.complete = false;
+        status.gapOpen = true; // the next pulse opens it
+        status.gapSinceMs = *sinceMs;
+    }
     if (m_isSilent)
         status.silentSince = m_connection.silentSince(answerPatience);
     const ServerFacts& facts = m_roleCheck.facts();
@@ -553,7 +566,7 @@ TrafficCounters NodeWatcher::traffic() const
 void NodeWatcher::handleEvent(const KeyEvent& event)
 {
     ++m_eventsTotal;
-    if (m_probed)
+    if (m_probed && !stalledSinceMs())
         m_verifier.handleEvent(event, m_gap.isWhole());
 }
 
@@ -584,8 +597,43 @@ void NodeWatcher::noteSilence()
         Q_EMIT statusChanged();
 }
 
+std::optional<qint64> NodeWatcher::stalledSinceMs() const
+{
+    const auto elapsed = std::chrono::duration_cast<Milliseconds>(steadyNow() - m_pulsedAt);
+    if (!m_pulseTimer.isActive() || elapsed <= longestPulseInterval)
+        return {};
+    return m_clock.wallNow().toMSecsSinceEpoch() - elapsed.count();
+}
+
+void NodeWatcher::openGapIfStalled()
+{
+    if (const std::optional<qint64> sinceMs = stalledSinceMs())
+        m_gap.open(*sinceMs);
+}
+
+/// Notifications carry no time, so those that were buffered during the stall would all be dated now. A new
+/// subscription discards them, and a scan closes the gap.
+void NodeWatcher::recoverFromStall()
+{
+    openGapIfStalled();
+    for (QTimer* timer : { &m_probeTimer, &m_passTimer, &m_subscribeTimer, &m_flushTimer, &m_pulseTimer })
+        timer->stop();
+    m_probed = m_isSilent = m_awaitsLossCheck = false;
+    m_roleCheck.end();
+    m_passes.abort();
+    m_search.stop();
+    m_feed.stop();
+    probe();
+    Q_EMIT statusChanged();
+}
+
 void NodeWatcher::pulse()
 {
+    if (stalledSinceMs()) {
+        recoverFromStall();
+        return;
+    }
+    m_pulsedAt = steadyNow();
     updateReadEffect(); // the eviction policy can change
     noteSilence();
     m_connection.send({ "DBSIZE" }, [this](const Result<ReplyView>& reply) {

@@ -75,6 +75,10 @@ private:
     void schedulePass(Milliseconds wait);
     [[nodiscard]] Milliseconds passInterval() const;
     void pulse();
+    /// If this thread has not run for several seconds: the wall clock, in ms, of the last time that it did.
+    [[nodiscard]] std::optional<qint64> stalledSinceMs() const;
+    void openGapIfStalled();
+    void recoverFromStall();
     void noteSilence();
     void readClock();
     void readFingerprints();
@@ -116,6 +120,7 @@ private:
     quint64 m_deferredBefore = 0; ///< LockVerifier::deferred() after the last pass
     bool m_awaitsLossCheck = false; ///< a pass has ended, and some of its readings are deferred
     SteadyTime m_flushPassAt {}; ///< when a flush last made us look
+    SteadyTime m_pulsedAt {}; ///< steadyNow(); valid while m_pulseTimer is active
     quint64 m_eventsTotal = 0;
     qint64 m_keyCount = -1;
     QByteArray m_sought; ///< lookFor()

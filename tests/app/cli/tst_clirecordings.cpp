@@ -4,6 +4,7 @@
 #include "support/testsupport.h"
 
 #include <QJsonArray>
+#include <QScopeGuard>
 
 #include <csignal>
 
@@ -26,6 +27,8 @@ private Q_SLOTS:
     void wrongUsageIsStatusTwo();
     void aForceReleaseIsMarkedEverywhere();
     void nothingAbortsWithoutThreads();
+    void aStoppedProcessReportsAGap();
+    void answersNameTheRecordedDatabases();
 
 private:
     CliResult run(const QString& arguments) { return m_cli->run(arguments.split(QLatin1Char(' '))); }
@@ -86,6 +89,67 @@ void CliRecordingsTest::aForceReleaseIsMarkedEverywhere()
     QVERIFY(QFile::remove(m_cli->auditFile()));
     QCOMPARE(held().value(QLatin1StringView("ended")).toString(), QStringLiteral("forced"));
     QCOMPARE(held().value(QLatin1StringView("token_prefix")).toString(), QStringLiteral("7f9c2ba4"));
+}
+
+void CliRecordingsTest::aStoppedProcessReportsAGap()
+{
+    const auto recorder = record();
+    const auto watcher = m_cli->start({ QStringLiteral("watch"), QStringLiteral("--json") });
+    QByteArray events;
+    QTRY_VERIFY_WITH_TIMEOUT((events += watcher->readAll()).contains("lock:there"), 20000);
+    const auto signalBoth = [&](int number) {
+        ::kill(pid_t(recorder->processId()), number);
+        ::kill(pid_t(watcher->processId()), number);
+    };
+    QString during;
+    {
+        signalBoth(SIGSTOP);
+        const auto resume = qScopeGuard([&] { signalBoth(SIGCONT); });
+        QTest::qWait(1000); // the length of the stop is the input of this test
+        m_cli->ask({ "SET", "lock:kept", "web-2:2:main", "PX", "600000" });
+        m_cli->ask({ "SET", "lock:brief", "web-3:3:main", "PX", "600000" });
+        during = rfc3339(QDateTime::currentDateTimeUtc());
+        QTest::qWait(5500);
+        m_cli->ask({ "DEL", "lock:brief", "lock:there" });
+    }
+    QTRY_VERIFY_WITH_TIMEOUT((events += watcher->readAll()).contains(R"("event":"gap")"), 20000);
+    QTRY_VERIFY_WITH_TIMEOUT(isRecorded("lock:kept"), 20000);
+    m_cli->ask({ "SET", "lock:later", "web-4:4:main", "PX", "600000" });
+    QTRY_VERIFY_WITH_TIMEOUT(isRecorded("lock:later"), 20000);
+    stop(*watcher);
+    stop(*recorder);
+
+    const QJsonObject past = run(QStringLiteral("list --json --at %1 --in %2").arg(during, m_file)).json();
+    QCOMPARE(past.value(u"complete").toBool(true), false);
+    QVERIFY(past.value(u"gap").isObject());
+    const QList<QJsonObject> lines = run(QStringLiteral("history --json --in ") + m_file).lines();
+    const QJsonObject gap = lines.value(0).value(u"gap").toObject();
+    QVERIFY(gap.value(u"since").toString() < during && during < gap.value(u"until").toString());
+    QMap<QString, bool> uncertain;
+    for (const QJsonObject& line : lines) {
+        if (line.contains(u"key"))
+            uncertain.insert(line.value(u"key").toString(), line.value(u"uncertain").toBool());
+    }
+    const QMap<QString, bool> expected { { QStringLiteral("lock:there"), true }, { QStringLiteral("lock:kept"), true },
+        { QStringLiteral("lock:later"), false } };
+    QCOMPARE(uncertain, expected);
+}
+
+void CliRecordingsTest::answersNameTheRecordedDatabases()
+{
+    const auto recorder = record(QStringLiteral("--db 0,2 --out ") + m_file);
+    QTRY_VERIFY_WITH_TIMEOUT(isRecorded("lock:there"), 20000);
+    const QJsonArray recorded { 0, 2 };
+    const QJsonObject past = run(QStringLiteral("list --json --at now --in ") + m_file).json();
+    QCOMPARE(past.value(u"server").toObject().value(u"dbs").toArray(), recorded);
+    QVERIFY(run(QStringLiteral("list --at now --in ") + m_file).err.contains("0, 2"));
+    stop(*recorder);
+    const CliResult history = run(QStringLiteral("history lock:db1 --in ") + m_file);
+    QVERIFY2(history.err.contains("0, 2"), history.err.constData());
+    const QString part = m_cli->path(QStringLiteral("part.lockrec"));
+    QCOMPARE(run(QStringLiteral("history lock:there --in %1 --out %2").arg(m_file, part)).status, 0);
+    const QJsonObject coverage = run(QStringLiteral("history lock:db1 --json --in ") + part).lines().value(0);
+    QCOMPARE(coverage.value(u"coverage").toObject().value(u"dbs").toArray(), recorded);
 }
 
 /// A thread's stack is as large as the stack limit, so no thread fits into this address space.
