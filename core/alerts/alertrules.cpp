@@ -93,9 +93,9 @@ QList<AlertRule> shippedAlertRules()
         QT_TRANSLATE_NOOP("lockscope::Alerts", "has no TTL and has been held for five minutes"), AlertCondition::NoTtl);
     noTtl.wait = 4min;
     rules += noTtl;
-    AlertRule expired
-        = shippedRule("lease-expired", QT_TRANSLATE_NOOP("lockscope::Alerts", "repeatedly expires while still in use"),
-            AlertCondition::LeaseExpired, 3);
+    AlertRule expired = shippedRule("lease-expired",
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "repeatedly expires without being released"),
+        AlertCondition::LeaseExpired, 3);
     expired.keep = 10min;
     rules += expired;
     return rules;

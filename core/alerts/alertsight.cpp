@@ -46,13 +46,14 @@ QString upheavalText(LossCause cause, const QString& server)
 
 QString expiryEvidence(const ExpiryStreaks::Streak& streak)
 {
-    QString why = AlertText::tr("Similar locks are normally released before they expire.");
+    QString why = AlertText::tr("Locks of this kind are normally released before they expire.");
     if (streak.evidence == ExpiryStreaks::Evidence::SameToken)
         why = AlertText::tr("The holder then acquired the lock again with the same token.");
     else if (streak.evidence == ExpiryStreaks::Evidence::Contended)
-        why = AlertText::tr("A waiting client acquired the lock immediately.");
-    return AlertText::tr("The TTL of %1 expired before the lock was released (occurrences: %2). %3 Increase the TTL or "
-                         "renew the lock earlier.")
+        why = AlertText::tr("Another client acquired the lock immediately.");
+    return AlertText::tr("The TTL of %1 expired before the lock was released (occurrences: %2). %3 The holder may "
+                         "still have been working. If so, increase the TTL or renew the lock earlier. If the key is a "
+                         "throttle that expires by design, exclude it with a filter in this rule.")
         .arg(durationText(streak.ttl), QString::number(streak.expiries), why);
 }
 

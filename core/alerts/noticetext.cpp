@@ -47,8 +47,8 @@ constexpr ConditionWords conditionWords[] = {
         QT_TRANSLATE_NOOP("lockscope::Alerts", "too few locks: %1") },
     { QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 has no TTL and has been held for a long time"),
         QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks have no TTL and have been held for a long time") },
-    { QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 repeatedly expires while still in use"),
-        QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks repeatedly expire while still in use") },
+    { QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 repeatedly expires without being released"),
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks repeatedly expire without being released") },
 };
 static_assert(std::size(conditionWords) == size_t(alertConditionCount));
 
