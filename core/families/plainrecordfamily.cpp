@@ -27,6 +27,7 @@ constexpr QByteArrayView recordDetailFields
     = " acquired acquiredat acquiretime at count created createdat deadline depth expire expireat expires expiresat "
       "expiry heartbeat host hostname lease locked lockedat locktime mode reason renewedat since startedat thread "
       "threadid time timeout timestamp ts ttl until updatedat ";
+constexpr QByteArrayView recordRetryFields = " attempts attemptsmade failures maxattempts ";
 
 // ARGV[3] and ARGV[4] are the two lists. The key is deleted only if it contains nothing but the lock.
 constexpr const char* recordReleaseBody = R"(if redis.call('HLEN', KEYS[1]) > 1000 then return {'changed', ''} end
@@ -111,13 +112,18 @@ public:
         const KeyElement* holder = holderFieldOf(sample);
         if (!holder || holder->value.size() > maximumTokenBytes || everyElement(sample, isLockField) == m_hasData)
             return {};
+        const ValueSense value = valueSenseOf(holder->value);
+        // Login lockouts and one-time codes also count attempts, but they do not name a process or a unique owner.
+        const bool mayCountAttempts
+            = value.kind == ValueKind::Holder || (value.isUnique() && listedFormOf(holder->name) != " token ");
         RecordFields fields;
-        for (const KeyElement& field : sample.elements)
-            fields.add(field.name);
+        for (const KeyElement& field : sample.elements) {
+            if (!mayCountAttempts || !recordRetryFields.contains(listedFormOf(field.name)))
+                fields.add(field.name);
+        }
         const NameSense name = nameSenseOf(sample.key);
         if (fields.namesOtherData || name.ofMeasure || name.ofDescription || name.ofOtherLock)
             return {};
-        const ValueSense value = valueSenseOf(holder->value);
         const bool isHolder = value.isUnique() || value.kind == ValueKind::Holder
             || ((value.kind == ValueKind::Word || value.kind == ValueKind::Number)
                 && (fields.namesContext || sample.ttlMs >= 0));

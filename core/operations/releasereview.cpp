@@ -62,6 +62,20 @@ QString clientsText(const ReleaseCandidate& candidate)
         .arg(names.join(QStringLiteral(", ")));
 }
 
+/// A named key that is neither a string nor a known kind of lock has no holder to compare a token with.
+std::optional<Error> unknownStructureError(const ReleaseCandidate& candidate)
+{
+    const LockInspection& found = candidate.found;
+    if (!candidate.isNamed || candidate.family() != FamilyId::None || found.type.isEmpty() || found.type == "string")
+        return std::nullopt;
+    Error error = wrongTypeError(found.type);
+    error.detail
+        = ReviewText::tr("Lockscope does not recognize this %1 as a lock and cannot identify its holder. If it "
+                         "is a lock, declare its layout in families.conf")
+              .arg(displayText(found.type));
+    return error;
+}
+
 /// Of one lock whose holders were released one by one.
 ForceReleaseResult summedUp(const QList<ForceReleaseResult>& results)
 {
@@ -413,6 +427,8 @@ ReleaseForecast ReleaseReview::forecast(const ReleaseCandidate& candidate) const
         return { ReleaseOutcome::NotSent };
     if (std::optional<Error> obstacle = obstacleFor(candidate, m_act.act))
         return { ReleaseOutcome::Refused, std::move(obstacle) };
+    if (std::optional<Error> unknown = unknownStructureError(candidate))
+        return { ReleaseOutcome::Refused, std::move(unknown) };
     if (candidate.chosen && candidate.chosen->isEmpty())
         return { ReleaseOutcome::Refused, makeError(ErrorKind::Usage, ReviewText::tr("No holder is selected.")) };
     if (lacksConnection())
