@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/savedholder.h"
 
+#include "operations/actanswer.h"
 #include "redis/luascript.h"
 
 #include <QCryptographicHash>
@@ -97,6 +98,18 @@ bool isHolderRestorable(const SavedHolder& holder, const HolderContext& context)
         [&holder](const KeyElement& element) { return holder.otherDigests.contains(elementDigest(element.name)); });
 }
 
+/// Only a refusal by the server counts: a connection that does not allow writes never sends the probe.
+void checkRestoreScript(Connection& connection, HolderRestoreHandler handler)
+{
+    connection.send(
+        { "EVAL", "return 0", "0" }, [handler = std::move(handler)](const Result<ReplyView>& reply) mutable {
+            if (!reply && isScriptRefusal(reply.error()))
+                handler(RestoreOutcome::Refused, reply.error());
+            else
+                handler(RestoreOutcome::Possible, std::nullopt);
+        });
+}
+
 } // namespace
 
 QByteArray elementDigest(const QByteArray& name)
@@ -147,13 +160,14 @@ void checkHolderRestore(
     HolderStorage storage { {}, holder.sharing, {}, holder.blocker };
     for (const KeyElement& element : holder.elements)
         storage.names.append(element.name);
-    readHolderContext(
-        connection, key, storage, [holder, handler = std::move(handler)](const Result<HolderContext>& context) mutable {
+    readHolderContext(connection, key, storage,
+        [&connection, holder, handler = std::move(handler)](const Result<HolderContext>& context) mutable {
             if (!context)
                 handler(RestoreOutcome::Refused, context.error());
+            else if (!isHolderRestorable(holder, *context))
+                handler(RestoreOutcome::KeyExists, std::nullopt);
             else
-                handler(isHolderRestorable(holder, *context) ? RestoreOutcome::Possible : RestoreOutcome::KeyExists,
-                    std::nullopt);
+                checkRestoreScript(connection, std::move(handler));
         });
 }
 
