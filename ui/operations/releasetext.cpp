@@ -122,6 +122,9 @@ QString releaseResultText(const ForceReleaseResult& result)
         if (result.next)
             return QCoreApplication::translate("lockscope::ReleaseReview", "Released. %1")
                 .arg(nextHolderText(*result.next));
+        if (result.target.isOneOfSeveral)
+            return QCoreApplication::translate(
+                "lockscope::ReleaseReview", "Released. The row remains as long as the lock has other holders.");
         return QCoreApplication::translate(
             "lockscope::ReleaseReview", "Released. The row disappears when the server confirms the change.");
     case ReleaseOutcome::AlreadyGone:
