@@ -62,11 +62,11 @@ QString clientsText(const ReleaseCandidate& candidate)
         .arg(names.join(QStringLiteral(", ")));
 }
 
-/// A named key that is neither a string nor a known kind of lock has no holder to compare a token with.
+/// A key that is neither a string nor a known kind of lock has no holder to compare a token with.
 std::optional<Error> unknownStructureError(const ReleaseCandidate& candidate)
 {
     const LockInspection& found = candidate.found;
-    if (!candidate.isNamed || candidate.family() != FamilyId::None || found.type.isEmpty() || found.type == "string")
+    if (candidate.family() != FamilyId::None || found.type.isEmpty() || found.type == "string")
         return std::nullopt;
     Error error = wrongTypeError(found.type);
     error.detail
