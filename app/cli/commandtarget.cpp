@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commandtarget.h"
 
+#include "base/bytetext.h"
+
 #include <QFileInfo>
 
 namespace lockscope::cli {
@@ -27,6 +29,13 @@ CommandTarget commandTarget(const Invocation& invocation)
     target.matches = invocation.deployment.watch.matches;
     target.families = typed.families;
     return target;
+}
+
+Error withReadOnlySource(Error error, const Invocation& invocation)
+{
+    if (error.kind == ErrorKind::ReadOnly && invocation.typed.connection && !invocation.typed.readOnly)
+        error.elsewhere = displayText(invocation.typed.connection->toUtf8());
+    return error;
 }
 
 } // namespace lockscope::cli

@@ -9,4 +9,7 @@ namespace lockscope::cli {
 /// The target for commands that this invocation suggests. Call it after settleTargets().
 [[nodiscard]] CommandTarget commandTarget(const Invocation& invocation);
 
+/// Makes a read-only refusal name the saved connection if its setting, and not `--read-only`, is the cause.
+[[nodiscard]] Error withReadOnlySource(Error error, const Invocation& invocation);
+
 } // namespace lockscope::cli

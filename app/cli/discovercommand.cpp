@@ -88,12 +88,13 @@ QString sampleText(const DiscoveryReport& report)
         .arg(durationText(whole.passTime));
 }
 
-QString nothingText(const DiscoveryReport& report)
+QString nothingText(const DiscoveryReport& report, const CommandTarget& target)
 {
     if (report.server.completeness.keysScanned == 0)
         return Cli::tr("This database has no keys. Try another database: redis://HOST/1");
     return Cli::tr("No lock patterns were found. Try again while locks are held, try another database "
-                   "(redis://HOST/1), or specify the keys: lockscope-cli list --match GLOB");
+                   "(redis://HOST/1), or specify the keys: %1")
+        .arg(SuggestedCommand("list").match("GLOB").text(target));
 }
 
 class DiscoverCommand final : public Command {
@@ -128,7 +129,7 @@ Result<int> DiscoverCommand::run(Session& session)
         return 0;
     }
     if (report->proposals.isEmpty()) {
-        session.writeLine(nothingText(*report));
+        session.writeLine(nothingText(*report, commandTarget(invocation())));
     } else {
         session.write(patternTable(report->proposals).toUtf8());
         session.writeLine(QLatin1Char('\n') + nextCommand(report->proposals, invocation()));

@@ -3,6 +3,7 @@
 #include "base/errortext.h"
 #include "base/savefile.h"
 #include "cli/commands.h"
+#include "cli/commandtarget.h"
 #include "cli/releaseplan.h"
 #include "cli/session.h"
 #include "cli/sharedoptions.h"
@@ -19,7 +20,10 @@
 #include "operations/safetysettings.h"
 #include "reports/csvfield.h"
 #include "reports/releasereport.h"
+#include "table/filterremarks.h"
+#include "table/filtersyntax.h"
 #include "table/holdermatch.h"
+#include "table/unknownage.h"
 
 #include <algorithm>
 #include <memory>
@@ -33,6 +37,8 @@ namespace {
 struct Selection {
     std::unique_ptr<LockRelease> release;
     LeftOut possible = 0;
+    QByteArrayList unproven {}; ///< the keys that were skipped because their age may or may not match
+    bool usesIdleTime = false; ///< to prove the age of a selected lock
 };
 
 /// Runs until `isDone`; false where a signal came before.
@@ -75,17 +81,6 @@ void chooseClient(LockRelease& release, qint64 wanted)
 /// Data that is only called as the pattern wants it is not even doubtful: no option takes it.
 bool mayBeLock(const LockRecord& lock) { return verdictOf(lock) != Verdict::None || !isPossible(lock); }
 
-/// Whether the filter means it whatever one look cannot tell: since when a lock is held often stands nowhere, and must
-/// count neither as a moment nor as an age.
-bool isSurelyMeant(const std::optional<LockFilter>& filter, const LockRecord& lock, SteadyTime now)
-{
-    if (!filter || !filter->accepts(lock, now))
-        return !filter;
-    LockRecord old = lock;
-    old.firstSeen = now - Milliseconds(maximumTtlMs);
-    return filter->accepts(old, now);
-}
-
 /// A list has only a sample of the holders of a large lock, and the selected holder can be any of them.
 Status readAllHolders(Session& session, LockRecord& lock)
 {
@@ -106,15 +101,63 @@ Status readAllHolders(Session& session, LockRecord& lock)
 }
 
 /// A lock's record has the owner of its first holder only, so the filter is also applied to each holder.
-bool isSelected(const std::optional<LockFilter>& filter, const LockRecord& lock, SteadyTime now)
+bool isSelected(const LockFilter& filter, const LockRecord& lock, SteadyTime now)
 {
-    if (isSurelyMeant(filter, lock, now))
+    if (filter.accepts(lock, now))
         return true;
     const std::vector<LockHolder> holders = listedHolders(lock);
     return std::any_of(holders.begin(), holders.end(), [&](const LockHolder& holder) {
         const LockRecord alone = withOnlyHolder(lock, holder);
-        return isSurelyMeant(filter, alone, now) && dependsOnHolder(*filter, alone, now);
+        return filter.accepts(alone, now) && dependsOnHolder(filter, alone, now);
     });
+}
+
+/// An age is often known only as a range. A bulk release requires the filter to match in the whole range.
+bool isSelectedAtEveryAge(const LockFilter& filter, const LockRecord& lock, SteadyTime now)
+{
+    return std::ranges::all_of(
+        atAgeLimits(lock, now), [&](const LockRecord& limit) { return isSelected(filter, limit, now); });
+}
+
+/// The ages at which the result of a filter can change.
+QList<Milliseconds> ageThresholdsOf(const QString& filter)
+{
+    QList<Milliseconds> ages;
+    for (const FilterClause& clause : parseFilterClauses(filter)) {
+        if (clause.field == FilterField::Held)
+            ages << Milliseconds(clause.number - 1) << Milliseconds(clause.number) << Milliseconds(clause.number + 1);
+    }
+    return ages;
+}
+
+bool isSelectedAtSomeAge(
+    const LockFilter& filter, const QList<Milliseconds>& thresholds, const LockRecord& lock, SteadyTime now)
+{
+    const std::array<LockRecord, 2> limits = atAgeLimits(lock, now);
+    return std::ranges::any_of(thresholds, [&](Milliseconds threshold) {
+        const Milliseconds age = std::max(limits[0].heldFor(now), std::min(threshold, limits[1].heldFor(now)));
+        return isSelected(filter, withExactAge(lock, age, now), now);
+    });
+}
+
+/// Without these notes, "no lock matches" would pass for proof that no lock is old.
+void noteAges(Session& session, const Selection& selection)
+{
+    constexpr qsizetype mostNamed = 5;
+    QStringList names;
+    for (const QByteArray& key : selection.unproven.mid(0, mostNamed))
+        names += displayText(key);
+    if (selection.unproven.size() > mostNamed)
+        names += QStringLiteral("...");
+    if (!names.isEmpty())
+        session.note(unknownAgeText(quint64(selection.unproven.size())) + QLatin1Char(' ')
+            + Cli::tr("Skipped because the age is not proven: %1. To release such a lock, pass its KEY and "
+                      "--expect-token TOKEN.")
+                  .arg(names.join(QStringLiteral(", "))));
+    if (selection.usesIdleTime && session.invocation().dryRun)
+        session.note(Cli::tr("this dry run used the idle time of keys to prove their age. Before Redis 7.2, or without "
+                             "the permission +client|no-touch, the dry run resets that time and the real run may skip "
+                             "these locks. In that case, pass each KEY and --expect-token TOKEN."));
 }
 
 /// A lock that was selected by its holder is never released from another holder, not even with --any-token.
@@ -191,6 +234,7 @@ private:
     void writeReport(Session& session, const QList<ForceReleaseResult>& results) const;
 
     std::optional<LockFilter> m_filter;
+    QString m_typedFilter;
     std::optional<QByteArray> m_expectToken;
     bool m_anyToken = false;
     bool m_possible = false; ///< takes what may be a lock, too
@@ -213,7 +257,7 @@ ForceReleaseCommand::ForceReleaseCommand()
             { QStringLiteral("lockscope-cli force-release --filter 'holder:=web-3:*' --reason 'web-3 is gone' --yes"),
                 Cli::tr("release all locks of a failed host") } } })
 {
-    add(filterOption(m_filter));
+    add(filterOption(m_filter, m_typedFilter));
     add({ "possible", "", Cli::tr("include possible locks, and show why each may not be a lock"), flag(m_possible) });
     add({ "expect-token", "TOKEN", Cli::tr("release only if this token still holds the lock"), bytes(m_expectToken) });
     add({ "any-token", "", Cli::tr("release regardless of the holder"), flag(m_anyToken) });
@@ -287,6 +331,10 @@ Status ForceReleaseCommand::check()
 {
     if (const Status selection = checkSelection(); !selection)
         return selection;
+    // As negated text, a misspelled field would select every lock.
+    if (const QString remark = misspelledFieldRemark(m_typedFilter); !remark.isEmpty())
+        return usage(QStringLiteral("--filter: ") + remark);
+    invocation().remarks += filterRemarks(m_typedFilter);
     if (invocation().reason.isEmpty() && !invocation().dryRun)
         return usage(Cli::tr("force-release requires --reason TEXT"));
     return checkAct();
@@ -343,17 +391,25 @@ Result<Selection> ForceReleaseCommand::selectMany(Session& session)
         return fail(snapshot.error());
     Selection many;
     QList<LockRecord> locks;
+    const LockFilter filter = m_filter.value_or(LockFilter());
+    const QList<Milliseconds> thresholds = ageThresholdsOf(m_typedFilter);
+    const SteadyTime now = snapshot->takenAt;
     for (LockRecord lock : snapshot->locks) {
         if (!mayBeLock(lock))
             continue;
         if (const Status read = readAllHolders(session, lock); !read)
             return fail(read.error());
-        if (!isSelected(m_filter, lock, snapshot->takenAt))
-            continue;
-        if (m_possible || verdictOf(lock) == Verdict::Lock)
+        const bool isEligible = m_possible || verdictOf(lock) == Verdict::Lock;
+        if (!isSelectedAtEveryAge(filter, lock, now)) {
+            if (isEligible && isSelectedAtSomeAge(filter, thresholds, lock, now))
+                many.unproven.append(lock.key);
+        } else if (isEligible) {
             locks.append(lock);
-        else
+            if (lock.idleSeconds() > 0 && !isSelected(filter, withExactAge(lock, Milliseconds(0), now), now))
+                many.usesIdleTime = true;
+        } else {
             ++many.possible;
+        }
     }
     // That nothing is there means nothing where the server has not got its locks.
     const Error* hiding = snapshot->status.hidingTrouble();
@@ -364,7 +420,7 @@ Result<Selection> ForceReleaseCommand::selectMany(Session& session)
     });
     ReleaseReview review(locks, locks.size(), snapshot->status.databases.size() > 1);
     const bool isMuch = locks.size() > LockRelease::mostWeighed;
-    chooseHolders(review, m_filter.value_or(LockFilter()), snapshot->takenAt);
+    chooseHolders(review, filter, now);
     if (isMuch)
         useListedLocks(session, review, *snapshot);
     many.release = releaseOf(session, std::move(review));
@@ -419,7 +475,8 @@ void ForceReleaseCommand::writeReport(Session& session, const QList<ForceRelease
 
 int ForceReleaseCommand::conclude(Session& session, const QList<ForceReleaseResult>& results, LeftOut possible) const
 {
-    session.write(invocation().json ? resultsJson(results, possible) : resultsText(results));
+    session.write(
+        invocation().json ? resultsJson(results, possible) : resultsText(results, commandTarget(invocation())));
     writeReport(session, results);
     const bool stopped = std::any_of(results.begin(), results.end(),
         [](const ForceReleaseResult& result) { return result.outcome == ReleaseOutcome::NotSent; });
@@ -430,7 +487,7 @@ Status ForceReleaseCommand::checkWritable() const
 {
     const Invocation& typed = invocation();
     if (typed.deployment.readOnly)
-        return fail(ErrorKind::ReadOnly);
+        return fail(withReadOnlySource(makeError(ErrorKind::ReadOnly), typed));
     if (typed.deployment.environment == Environment::Production && !typed.arm)
         return fail(ErrorKind::NotArmed);
     return {};
@@ -474,6 +531,7 @@ Result<int> ForceReleaseCommand::run(Session& session)
     LockRelease& release = *selection->release;
     if (selection->possible > 0)
         session.note(leftOutText(selection->possible));
+    noteAges(session, *selection);
     if (invocation().dryRun)
         return showPlan(session, *selection);
     if (const Status count = checkCount(release.review()); !count)

@@ -15,6 +15,7 @@
 #include "locks/omissiontext.h"
 #include "locks/suspicion.h"
 #include "reports/lockjson.h"
+#include "table/filterremarks.h"
 #include "table/unknownage.h"
 
 #include <algorithm>
@@ -224,6 +225,7 @@ ListCommand::ListCommand()
 
 Status ListCommand::check()
 {
+    invocation().remarks += filterRemarks(m_choice.typedFilter);
     if (!m_recording.isEmpty() && !m_at)
         return usage(Cli::tr("--in requires --at with a time in the recording"));
     if (m_at && isWatched())

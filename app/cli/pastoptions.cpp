@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/pastoptions.h"
 
+#include "cli/commandtarget.h"
 #include "deployment/recordingplace.h"
 
 #include <QFileInfo>
@@ -17,9 +18,8 @@ Result<Recording> openRecording(Session& session, const QString& file)
     const QString path = file.isEmpty() ? standardRecording(session.invocation().deployment.specs) : file;
     if (file.isEmpty() && !QFileInfo::exists(path))
         return fail(ErrorKind::Unreadable,
-            Cli::tr("there is no recording for this server yet: run lockscope-cli record, or watch the server in the "
-                    "window (%1)")
-                .arg(path));
+            Cli::tr("there is no recording for this server yet: run %1, or watch the server in the window (%2)")
+                .arg(SuggestedCommand("record").text(commandTarget(session.invocation())), path));
     Result<Recording> recording = Recording::open(path);
     if (recording)
         recording->readWhile([&session] { return !session.hearsSignal(); });

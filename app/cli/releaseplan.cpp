@@ -173,6 +173,15 @@ void writeTarget(JsonWriter& json, const ReleaseReview& review, qsizetype index,
     json.endObject();
 }
 
+QString undoCommand(const ForceReleaseResult& result, const CommandTarget& target)
+{
+    const int database = result.target.place.database;
+    return SuggestedCommand("restore")
+        .argument(QByteArray::number(result.auditId))
+        .database(database < 0 ? target.database : database)
+        .text(target);
+}
+
 QString restoredTtlText(qint64 ttlMs) { return ttlMs < 0 ? Cli::tr("no TTL") : durationText(Milliseconds(ttlMs)); }
 
 QString restoreOutcomeText(const RestoreResult& result)
@@ -267,7 +276,7 @@ Confirmation confirmationOf(const ReleaseReview& review, Environment environment
     return { question, fingerprint.right(confirmationLength).toLatin1() };
 }
 
-QByteArray resultsText(const QList<ForceReleaseResult>& results)
+QByteArray resultsText(const QList<ForceReleaseResult>& results, const CommandTarget& target)
 {
     QString text;
     for (const ForceReleaseResult& result : results) {
@@ -288,8 +297,7 @@ QByteArray resultsText(const QList<ForceReleaseResult>& results)
         for (const QByteArray& key : result.left)
             text += QStringLiteral("; ") + Cli::tr("left alone: %1").arg(displayText(key));
         if (result.canRestore && result.auditId > 0)
-            text += QStringLiteral(" (") + Cli::tr("to undo: lockscope-cli restore %1").arg(result.auditId)
-                + QLatin1Char(')');
+            text += QStringLiteral(" (") + Cli::tr("to undo: %1").arg(undoCommand(result, target)) + QLatin1Char(')');
         if (!result.noWayBack.isEmpty())
             text += QStringLiteral("; ") + Cli::tr("the lock cannot be restored: %1").arg(result.noWayBack);
         if (result.next)

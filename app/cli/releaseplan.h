@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cli/releaseimpact.h"
+#include "connections/suggestedcommand.h"
 #include "operations/releasereview.h"
 #include "operations/restorerequest.h"
 #include "redis/environment.h"
@@ -28,7 +29,7 @@ struct Confirmation {
 [[nodiscard]] Confirmation confirmationOf(const ReleaseReview& review, Environment environment);
 
 /// A line a lock, with what `restore` takes.
-[[nodiscard]] QByteArray resultsText(const QList<ForceReleaseResult>& results);
+[[nodiscard]] QByteArray resultsText(const QList<ForceReleaseResult>& results, const CommandTarget& target);
 /// What came of putting a lock back, in a line.
 [[nodiscard]] QByteArray restoreText(const RestoreResult& result);
 /// `{"results":[…],"possible":…}`

@@ -5,6 +5,7 @@
 #include "base/bytetext.h"
 #include "base/diagnosis.h"
 #include "base/errortext.h"
+#include "cli/commandtarget.h"
 #include "deployment/followedaddress.h"
 #include "reports/lockjson.h"
 
@@ -227,7 +228,7 @@ int Session::report(const Error& error)
 {
     if (error.kind == ErrorKind::Cancelled && interrupted())
         return exitStatus(0);
-    m_streams.err->write(errorText(error, m_invocation.command, m_invocation.json));
+    m_streams.err->write(errorText(withReadOnlySource(error, m_invocation), m_invocation.command, m_invocation.json));
     return exitStatus(lockscope::exitStatus(error.kind));
 }
 

@@ -205,6 +205,9 @@ Status checkConsent(const Invocation& invocation)
     if (watch.listen == ListenChoice::Tracking || watch.listen == ListenChoice::Poll)
         return usage(Cli::tr("--enable-notifications and --listen %1 cannot be used together")
                          .arg(listenChoiceName(watch.listen)));
+    if (invocation.deployment.readOnly && !invocation.typed.readOnly)
+        return usage(Cli::tr("--enable-notifications changes the server's configuration, but the saved connection is "
+                             "read-only: remove the option, or change the connection's read_only setting"));
     if (invocation.deployment.readOnly)
         return usage(Cli::tr("--enable-notifications changes the server's configuration, which --read-only does not "
                              "allow: remove one of the two options"));

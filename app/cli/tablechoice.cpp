@@ -66,15 +66,16 @@ bool TableChoice::isBefore(const LockRecord& one, const LockRecord& other) const
     return std::is_neq(order) ? std::is_lt(order) : one.key < other.key;
 }
 
-Option filterOption(std::optional<LockFilter>& filter)
+Option filterOption(std::optional<LockFilter>& filter, QString& typedFilter)
 {
-    const auto read = [&filter](const QString& typed) -> Status {
+    const auto read = [&filter, &typedFilter](const QString& typed) -> Status {
         const LockFilter parsed = LockFilter::parse(typed);
         if (parsed.isEmpty())
             return usage(Cli::tr("expected a filter such as 'holder:web-3 ttl<5m'"));
         if (!parsed.errors().isEmpty())
             return usage(parsed.errors().first());
         filter = parsed;
+        typedFilter = typed;
         return {};
     };
     Option option { "filter", "TEXT", Cli::tr("only locks that match a filter, such as 'holder:web-3 held>10m'"),
@@ -85,12 +86,7 @@ Option filterOption(std::optional<LockFilter>& filter)
 
 std::vector<Option> tableOptions(TableChoice& choice)
 {
-    Option filter = filterOption(choice.filter);
-    filter.read = [read = filter.read, &choice](const QString& typed) -> Status {
-        choice.typedFilter = typed;
-        return read(typed);
-    };
-    return { std::move(filter),
+    return { filterOption(choice.filter, choice.typedFilter),
         { "sort", "[-]COLUMN", Cli::tr("sort by this column; prefix it with - for descending order"),
             [&choice](const QString& typed) -> Status { return readSort(typed, choice.sort); } },
         { "columns", "A,B,...",

@@ -26,7 +26,7 @@ struct TableChoice {
 };
 
 /// `--filter TEXT`; an empty one is refused, for it would mean all.
-[[nodiscard]] Option filterOption(std::optional<LockFilter>& filter);
+[[nodiscard]] Option filterOption(std::optional<LockFilter>& filter, QString& typedFilter);
 /// `--filter`, `--sort` and `--columns`.
 [[nodiscard]] std::vector<Option> tableOptions(TableChoice& choice);
 

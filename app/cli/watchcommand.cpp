@@ -6,6 +6,7 @@
 #include "cli/board/lockboard.h"
 #include "cli/board/pastplayer.h"
 #include "cli/commands.h"
+#include "cli/commandtarget.h"
 #include "cli/eventfilter.h"
 #include "cli/pastoptions.h"
 #include "cli/session.h"
@@ -15,6 +16,7 @@
 #include "locks/scantext.h"
 #include "recording/replay.h"
 #include "reports/lockjson.h"
+#include "table/filterremarks.h"
 
 #include <QSet>
 #include <QTimer>
@@ -119,6 +121,7 @@ private:
     void look(const WatchStatus& status);
     void lookAtSilence(const WatchStatus& status);
     void lookAtScan(const WatchStatus& status);
+    [[nodiscard]] bool reportRefusedLinks(const WatchStatus& status);
     void lookAtOmissions(const WatchStatus& status);
     void lookAtTroubles(const WatchStatus& status);
     void writeEvents(const LockDelta& delta);
@@ -140,6 +143,7 @@ private:
     bool m_saidSampling = false;
     quint64 m_leftOut = 0; ///< events that were not written
     QSet<QString> m_saidTroubles;
+    QSet<QString> m_saidRefusals; ///< during the current outage
     std::optional<Error> m_blindness; ///< why nothing could be read yet
     bool m_isBlindnessSaid = false; ///< in the same words as at the end
 };
@@ -207,6 +211,7 @@ void Watch::openBoard()
 {
     m_session.signalWatcher().catchStops();
     m_board = std::make_unique<LockBoard>(m_wishes.choice, m_session.deployment());
+    m_board->setCommandTarget(commandTarget(m_session.invocation()));
     followTerminal(m_session, *m_board);
     connect(m_board.get(), &LockBoard::endWanted, this, [this] { end(); });
 }
@@ -258,6 +263,28 @@ void Watch::look(const WatchStatus& status)
         m_session.note(listenNote(status));
 }
 
+/// Reports why servers refuse a reconnect, once per cause and outage. Returns whether any server does.
+bool Watch::reportRefusedLinks(const WatchStatus& status)
+{
+    bool isRefused = false;
+    for (const NodeStatus& node : status.nodes) {
+        if (!node.isMember || node.isUp() || !node.error)
+            continue;
+        // A rejected password is a connect error for as long as the password command may supply a new one.
+        if (isNoAnswer(*node.error) && troubleOf(*node.error) != Trouble::PasswordRejected)
+            continue;
+        isRefused = true;
+        const QString cause = errorMessage(*node.error);
+        if (m_saidRefusals.contains(cause))
+            continue;
+        m_saidRefusals += cause;
+        m_session.streams().err->write(errorText(*node.error, {}, m_session.invocation().json));
+    }
+    if (std::ranges::all_of(status.nodes, [](const NodeStatus& node) { return !node.isMember || node.isUp(); }))
+        m_saidRefusals.clear();
+    return isRefused;
+}
+
 /// No events are no news then. On the screen the board tells it.
 void Watch::lookAtSilence(const WatchStatus& status)
 {
@@ -266,6 +293,7 @@ void Watch::lookAtSilence(const WatchStatus& status)
         && std::any_of(status.nodes.begin(), status.nodes.end(),
             [](const NodeStatus& node) { return node.isMember && node.link == LinkState::Lost; });
     const bool isSilent = m_wasReady && (isOneLost || !status.isAnswering());
+    const bool isRefused = !m_onScreen && m_wasReady && reportRefusedLinks(status);
     if (m_onScreen || std::exchange(m_wasSilent, isSilent) == isSilent)
         return;
     if (!isSilent)
@@ -274,8 +302,10 @@ void Watch::lookAtSilence(const WatchStatus& status)
     const QDateTime since = status.silentSince ? wallTimeOf(*status.silentSince, clock)
         : status.gapSinceMs > 0                ? QDateTime::fromMSecsSinceEpoch(status.gapSinceMs)
                                                : clock.wallNow();
-    m_session.note(Cli::tr("the server has not replied since %1: lock changes since then are unknown")
-                       .arg(since.toLocalTime().toString(QStringLiteral("HH:mm:ss"))));
+    const QString text = isRefused
+        ? Cli::tr("Lockscope has been disconnected since %1: lock changes since then are unknown")
+        : Cli::tr("the server has not replied since %1: lock changes since then are unknown");
+    m_session.note(text.arg(since.toLocalTime().toString(QStringLiteral("HH:mm:ss"))));
 }
 
 /// What cannot be seen, as soon as that is known, and again when it changes.
@@ -430,6 +460,7 @@ public:
     [[nodiscard]] Status check() override
     {
         const TableChoice& choice = m_wishes.choice;
+        invocation().remarks += filterRemarks(choice.typedFilter);
         return invocation().json && (choice.sort || !choice.columns.empty())
             ? usage(Cli::tr("--sort and --columns apply only to the table, but --json prints events"))
             : Status();

@@ -206,6 +206,14 @@ QString hintOfKind(ErrorKind kind)
 
 QString errorHint(const Error& error)
 {
+    // For a read-only refusal, `elsewhere` names the saved connection whose setting caused it.
+    if (error.kind == ErrorKind::ReadOnly && !error.elsewhere.isEmpty())
+        return translated(
+            QT_TRANSLATE_NOOP("lockscope::ErrorText",
+                "nothing was sent; the saved connection %1 is read-only, and --arm does not override that setting. To "
+                "write, "
+                "clear Read-only in the connection dialog, or set \"read_only\": false in connections.json"))
+            .arg(error.elsewhere);
     // The BUSY reply names the command that applies. SCRIPT KILL does not stop a function.
     if (error.kind == ErrorKind::Busy && error.detail.contains(QLatin1StringView("FUNCTION KILL")))
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",

@@ -2,10 +2,12 @@
 #include "table/filterremarks.h"
 
 #include "base/bytetext.h"
+#include "base/closestword.h"
 #include "locks/lockrecord.h"
 #include "table/filtersyntax.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 
 namespace lockscope {
 
@@ -25,6 +27,39 @@ QStringList stateNames()
     return names;
 }
 
+bool isMisspellingOf(const QString& word, const QString& field)
+{
+    for (qsizetype i = 1; i < word.size(); ++i) {
+        QString swapped = word;
+        std::swap(swapped[i - 1], swapped[i]);
+        if (swapped == field)
+            return true;
+    }
+    const int allowed = field.size() >= 6 && word.size() >= 5 && word.front() == field.front() ? 2 : 1;
+    return wordDistance(QStringView(word), QStringView(field)) <= allowed;
+}
+
+QString remarkOnFieldName(const FilterClause& clause)
+{
+    static const QRegularExpression head(QStringLiteral(R"(\A([A-Za-z]{2,10}):)"));
+    static const QStringList fields
+        = QStringLiteral("key holder owner token host state family mode type stuck").split(u' ');
+    // These words are common in key names and happen to resemble a field.
+    static const QStringList ordinary = QStringLiteral("code cost folder header helper hold holiday hot lost mod model "
+                                                       "most move node post stack stage stake stats stock")
+                                            .split(u' ');
+    const QString word = clause.field == FilterField::Text ? head.match(clause.value).captured(1).toLower() : QString();
+    if (word.isEmpty() || !clause.error.isEmpty() || ordinary.contains(word))
+        return {};
+    for (const QString& field : fields) {
+        if (isMisspellingOf(word, field))
+            return RemarkText::tr(
+                "%1: is not a field. Did you mean %2:? To search for the text, put it in double quotes.")
+                .arg(word, field);
+    }
+    return {};
+}
+
 QString remarkOn(const FilterClause& clause)
 {
     if (!clause.error.isEmpty())
@@ -40,10 +75,19 @@ QString remarkOn(const FilterClause& clause)
     if (states.contains(name))
         return RemarkText::tr("%1 is matched as text against keys and holders. To filter by state, use state:%1")
             .arg(shown);
-    return {};
+    return remarkOnFieldName(clause);
 }
 
 } // namespace
+
+QString misspelledFieldRemark(const QString& text)
+{
+    for (const FilterClause& clause : parseFilterClauses(text)) {
+        if (QString remark = remarkOnFieldName(clause); !remark.isEmpty())
+            return remark;
+    }
+    return {};
+}
 
 QStringList filterRemarks(const QString& text)
 {

@@ -14,6 +14,19 @@ bool isExcludedByUnknownAge(const LockFilter& filter, const LockRecord& lock, St
     return filter.accepts(older, now);
 }
 
+std::array<LockRecord, 2> atAgeLimits(const LockRecord& lock, SteadyTime now)
+{
+    const Milliseconds greatest = lock.mayBeHeldLonger(now) ? Milliseconds(maximumTtlMs) : lock.heldFor(now);
+    return { withExactAge(lock, lock.surelyHeldFor(now), now), withExactAge(lock, greatest, now) };
+}
+
+LockRecord withExactAge(LockRecord lock, Milliseconds age, SteadyTime now)
+{
+    lock.acquiredAt = now - age;
+    lock.isAcquiredAtEarliest = false;
+    return lock;
+}
+
 QString unknownAgeText(quint64 locks)
 {
     if (locks == 0)

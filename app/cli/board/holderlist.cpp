@@ -40,13 +40,14 @@ QList<LockAnswer> HolderList::lines(const ReleaseReview& review) const
     const qsizetype cursor = cursorIn(holders, selected);
     const auto count = std::count_if(
         holders.begin(), holders.end(), [&selected](const QByteArray& token) { return selected.contains(token); });
-    QList<LockAnswer> rows { { Cli::tr("Release"),
-        Cli::tr("%1 of %2 holders (Tab next, Space select, a all or none)").arg(count).arg(holders.size()) } };
+    const QString summary = m_hasFocus ? Cli::tr("%1 of %2 holders (Tab next, Space select, a all or none)")
+                                       : Cli::tr("%1 of %2 holders (press Esc to change the selection)");
+    QList<LockAnswer> rows { { Cli::tr("Release"), summary.arg(count).arg(holders.size()) } };
     const qsizetype first = cursor / mostRows * mostRows;
     for (qsizetype i = first; i < std::min(holders.size(), first + mostRows); ++i) {
         const bool isSelected = selected.contains(holders.at(i));
         const QString mark = QLatin1StringView(isSelected ? "[x] " : "[ ] ");
-        rows.append({ i == cursor ? QStringLiteral(">") : QString(), mark + displayText(holders.at(i)),
+        rows.append({ m_hasFocus && i == cursor ? QStringLiteral(">") : QString(), mark + displayText(holders.at(i)),
             isSelected ? TextStyle::Strong : TextStyle::Faint });
     }
     return rows;

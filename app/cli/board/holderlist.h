@@ -14,12 +14,15 @@ public:
     /// after the key, or no value if the key is not one of these.
     [[nodiscard]] std::optional<QByteArrayList> take(const TerminalInput& input, const ReleaseReview& review);
     [[nodiscard]] QList<LockAnswer> lines(const ReleaseReview& review) const;
+    /// While a question has the focus, the keys go into its answer, and lines() does not offer them.
+    void setHasFocus(bool hasFocus) { m_hasFocus = hasFocus; }
 
 private:
     /// The first selected holder until the operator moves the cursor.
     [[nodiscard]] qsizetype cursorIn(const QByteArrayList& holders, const QByteArrayList& selected) const;
 
     std::optional<QByteArray> m_cursor; ///< a token, because the list changes when holders come and go
+    bool m_hasFocus = true;
 };
 
 } // namespace lockscope::cli

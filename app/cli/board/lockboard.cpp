@@ -264,6 +264,7 @@ void LockBoard::openPage()
         return;
     connect(m_page.get(), &LockPage::changed, this, &LockBoard::draw);
     connect(m_page.get(), &LockPage::changed, this, &LockBoard::changed);
+    m_page->setCommandTarget(m_commandTarget);
 }
 
 /// What was sent goes on until its outcome is known.

@@ -27,6 +27,8 @@ public:
     LockBoard(const TableChoice& choice, PastPlayer& player, QString title);
     ~LockBoard() override;
 
+    /// The connection that printed commands, such as the undo command, refer to.
+    void setCommandTarget(const CommandTarget& target) { m_commandTarget = target; }
     void take(LockDelta&& delta);
     void fitSize();
     void stopProcess(); ///< after a running trace has disconnected
@@ -91,6 +93,7 @@ private:
     TraceFlow m_trace;
     std::optional<TraceScreen> m_traceScreen; // covers the table and the page
     QByteArray m_results; // of pages that are closed
+    CommandTarget m_commandTarget;
     std::vector<LockId> m_visible;
     QTimer m_soon; // after changes
     QTimer m_tick; // for countdowns

@@ -72,7 +72,7 @@ bool LockPage::isSending() const { return m_release && m_release->step() == Lock
 QByteArray LockPage::results() const
 {
     return m_release && m_release->step() == LockRelease::Step::Done
-        ? QByteArray(resultsText(m_release->review().outcomes()) + m_undone)
+        ? QByteArray(resultsText(m_release->review().outcomes(), m_commandTarget) + m_undone)
         : QByteArray();
 }
 
@@ -117,6 +117,9 @@ QString LockPage::whyNot() const
 {
     if (!m_release)
         return Cli::tr("This is the past: nothing can be ended in it.");
+    if (m_deployment->writeAccess().readOnly && !m_commandTarget.savedName.isEmpty())
+        return Cli::tr("This connection is read-only. To release locks, turn off the saved connection's read_only "
+                       "setting and do not pass --read-only.");
     if (m_deployment->writeAccess().readOnly)
         return Cli::tr("This connection is read-only: watch without --read-only to end locks.");
     const ReleaseReview& review = m_release->review();
@@ -375,6 +378,7 @@ void LockPage::draw(Terminal& terminal, SteadyTime now, qint64 nowMs)
     terminal.write(0, 0, width, displayText(m_key) + QStringLiteral("  ") + FamilyRegistry::instance().name(family),
         TextStyle::Bar);
     const int room = terminal.size().height() - 2 - drawBottom(terminal);
+    m_holders.setHasFocus(m_question == Question::None);
     QList<LockAnswer> lines;
     for (const LockAnswer& answer : answers(now, nowMs)) {
         QString question = answer.question;

@@ -4,6 +4,7 @@
 #include "cli/board/holderlist.h"
 #include "cli/board/lineeditor.h"
 #include "cli/board/lockanswers.h"
+#include "connections/suggestedcommand.h"
 #include "deployment/lockrelease.h"
 #include "reports/locktraces.h"
 #include "table/lockfilter.h"
@@ -32,6 +33,7 @@ public:
     [[nodiscard]] bool isSending() const;
     /// What came of each act, as the command line tells it; empty: nothing was done.
     [[nodiscard]] QByteArray results() const;
+    void setCommandTarget(const CommandTarget& target) { m_commandTarget = target; }
 
 Q_SIGNALS:
     void changed();
@@ -58,6 +60,7 @@ private:
     std::unique_ptr<LockRelease> m_release; // null: the past
     std::optional<LockRecord> m_lock;
     QByteArray m_key;
+    CommandTarget m_commandTarget;
     bool m_isGone = false;
     bool m_isWanted = false; ///< its end, as soon as it is read
     Question m_question = Question::None;

@@ -25,6 +25,8 @@ private Q_SLOTS:
     void stressSurvivesRotation();
     void sentinelsHaveTheirOwnCredentials();
     void unescapedPasswordIsExplained();
+    void watchReportsARejectedPassword();
+    void readOnlyRefusalNamesTheSavedConnection();
     void savedScopeApplies();
     void savedPatternsNeverSelectForRelease();
 
@@ -87,6 +89,40 @@ void CliCredentialsTest::checkWatch(const QList<ConnectionSpec>& specs, GroupFix
     const CliResult result = CliFixture::finish(*watch);
     QCOMPARE(result.status, 130);
     QVERIFY(!QByteArray(output + result.out + result.err).contains("token-"));
+}
+
+void CliCredentialsTest::watchReportsARejectedPassword()
+{
+    for (const bool isJson : { false, true }) {
+        GroupFixture servers(1);
+        RotatingPassword password(servers);
+        servers.run(0, { "SET", "lock:first", token, "EX", "600" });
+        const auto watch = m_cli->start(login(servers.specs(), password)
+            + words(isJson ? QStringLiteral("watch --json") : QStringLiteral("watch")));
+        QByteArray output;
+        QTRY_VERIFY_WITH_TIMEOUT((output += watch->readAllStandardOutput()).contains("lock:first"), patience);
+        password.rotate();
+        password.setOutput("outdated");
+        password.disconnectClients();
+        QByteArray errors;
+        const QByteArray cause = isJson ? R"("trouble":"password_rejected")" : "rejected the password";
+        QTRY_VERIFY2_WITH_TIMEOUT(
+            (errors += watch->readAllStandardError()).contains(cause), errors.constData(), patience);
+        watch->terminate();
+        QCOMPARE(CliFixture::finish(*watch).status, 130);
+    }
+}
+
+void CliCredentialsTest::readOnlyRefusalNamesTheSavedConnection()
+{
+    saveConnection(R"("environment": "production", "uris": [")" + m_cli->uri().toUtf8() + "\"]");
+    for (const char* command : { "force-release lock:a --any-token --yes --reason test", "restore 1 --yes",
+             "force-release lock:a --any-token --dry-run", "acquire lock:a --ttl 1s --json" }) {
+        const CliResult result
+            = m_cli->run(words(QStringLiteral("--connection saved --arm ") + QString::fromLatin1(command)));
+        QVERIFY2(
+            result.err.contains("connections.json") && !result.err.contains("--read-only"), result.err.constData());
+    }
 }
 
 void CliCredentialsTest::watchSurvivesRotationOnQuorum()

@@ -7,6 +7,7 @@
 
 #include <QDateTime>
 #include <QJsonArray>
+#include <QRegularExpression>
 
 namespace lockscope {
 
@@ -26,6 +27,12 @@ private Q_SLOTS:
     void storedHolderFormatStillOpens();
     void lockFieldLeavesItsHash();
     void dryRunOfAHashIsRefused();
+    void bulkReleaseRequiresAProvenAge();
+    void dryRunReportsItsUseOfIdleTime();
+    void misspelledFieldIsRefused();
+    void undoCommandKeepsItsTarget();
+    void restoreWithoutScriptsIsPredicted();
+    void hashWithAttemptsIsALock();
     void dryRunOnAReplicaIsRefused();
     void stringsAreReleasedWithoutScripts_data();
     void stringsAreReleasedWithoutScripts();
@@ -262,7 +269,87 @@ void CliHoldersTest::dryRunOfAHashIsRefused()
 {
     m_cli->ask({ "HSET", "zmq:server:test", "state", "up", "since", "1633430000" });
     QCOMPARE(release("zmq:server:test --any-token"), QByteArray("refused, exit 3"));
+    QCOMPARE(release("zmq:server:test --expect-token up"), QByteArray("refused, exit 3"));
+    QVERIFY(holderField(m_plan.first(), "reason").toString().contains(QLatin1StringView("families.conf")));
     QCOMPARE(m_cli->ask({ "HLEN", "zmq:server:test" }), QByteArray("2"));
+}
+
+void CliHoldersTest::bulkReleaseRequiresAProvenAge()
+{
+    // A redis-py token (a version 1 UUID) that was created an hour before the lock was acquired.
+    constexpr qint64 uuidEpochMs = 12'219'292'800'000;
+    const QByteArray time
+        = QByteArray::number((QDateTime::currentMSecsSinceEpoch() - 3'600'000 + uuidEpochMs) * 10'000, 16);
+    const QByteArray token = time.right(8) + time.mid(3, 4) + '1' + time.left(3) + "9c080242ac110002";
+    m_cli->ask({ "SET", "lock:waited", token, "PX", "600000" });
+    QVERIFY(run("list --filter held>10m").out.contains("lock:waited"));
+    for (const QByteArray filter : { "held>10m", "held<10m", "!held<10m", "held>10m\theld<20m" }) {
+        const CliResult result = run("force-release --yes --reason test --filter " + filter);
+        QVERIFY2(result.err.contains("unknown age") && result.err.contains("lock:waited"), result.err.constData());
+        QCOMPARE(m_cli->ask({ "EXISTS", "lock:waited" }), QByteArray("1"));
+    }
+    QVERIFY(!run("force-release --dry-run --filter held>2h").err.contains("unknown age"));
+    QCOMPARE(release("--filter held<2h"), QByteArray("released, exit 0"));
+}
+
+void CliHoldersTest::dryRunReportsItsUseOfIdleTime()
+{
+    m_cli->ask({ "SET", "lock:old", "web-3:2231:1", "PX", "600000" });
+    const QByteArray payload = BlockingClient(m_cli->server().socketPath()).run({ "DUMP", "lock:old" }).text;
+    QCOMPARE(m_cli->ask({ "RESTORE", "lock:old", "600000", payload, "REPLACE", "IDLETIME", "3600" }), QByteArray("OK"));
+    const CliResult dry = run("force-release --dry-run --filter held>10m");
+    QVERIFY2(dry.out.contains("lock:old") && dry.err.contains("idle time"), dry.err.constData());
+    m_cli->ask({ "GET", "lock:old" });
+    QVERIFY(run("force-release --yes --reason test --filter held>10m").err.contains("unknown age"));
+}
+
+void CliHoldersTest::misspelledFieldIsRefused()
+{
+    m_cli->ask({ "SET", "lock:orders", "web-3:2231:1", "PX", "600000" });
+    const CliResult refused = run("force-release --yes --reason test --filter !hodler:web-3");
+    QCOMPARE(refused.status, 2);
+    QVERIFY(refused.err.contains("holder:"));
+    QCOMPARE(run("force-release --dry-run --filter \"hodler:web-3\"").status, 0);
+    QVERIFY(run("list --filter held>5").err.contains("held>5m"));
+    QVERIFY(run("force-release --dry-run --filter stuck").err.contains("stuck:"));
+    QCOMPARE(release("--filter lock:orders"), QByteArray("released, exit 0"));
+}
+
+void CliHoldersTest::undoCommandKeepsItsTarget()
+{
+    m_cli->ask({ "SELECT", "3" });
+    m_cli->ask({ "SET", "lock:a", "web-3:2231:1", "PX", "600000" });
+    const CliResult result
+        = run("force-release lock:a --any-token --yes --reason test --db 3 --environment staging --watch-after 0");
+    const QString undo = QRegularExpression(QStringLiteral("lockscope-cli (restore .*)\\)"))
+                             .match(QString::fromUtf8(result.out))
+                             .captured(1)
+                             .remove(u'\'');
+    QVERIFY2(undo.contains(QLatin1StringView("--environment staging")), result.out.constData());
+    m_cli->clearEnvironment(QStringLiteral("LOCKSCOPE_URI"));
+    QVERIFY(undo.contains(QLatin1StringView("--uri ")));
+    QCOMPARE(run(undo.toUtf8() + " --yes").status, 0);
+    QCOMPARE(m_cli->ask({ "EXISTS", "lock:a" }), QByteArray("1"));
+}
+
+void CliHoldersTest::restoreWithoutScriptsIsPredicted()
+{
+    m_cli->ask({ "SADD", "pool:a", "a", "b" });
+    QCOMPARE(release("pool:a --expect-token b"), QByteArray("released, exit 0"));
+    const QByteArray entry = QByteArray::number(holderField(m_results.first(), "audit_id").toInteger());
+    QCOMPARE(run("restore --dry-run --read-only " + entry).status, 0);
+    m_cli->ask({ "ACL", "SETUSER", "default", "-@scripting" });
+    QCOMPARE(run("restore --dry-run " + entry).status, 3);
+    QCOMPARE(run("restore --yes " + entry).status, 3);
+}
+
+void CliHoldersTest::hashWithAttemptsIsALock()
+{
+    m_cli->ask({ "HSET", "lock:v:2", "owner", "web-3:4711", "attempts", "3" });
+    m_cli->ask({ "HSET", "lock:login:7", "token", "1b9f0c52-7d3e-4a61-9c08-5e2f7a4d6b13", "attempts", "3" });
+    QCOMPARE(release("lock:v:2 --expect-token web-3:4711"), QByteArray("released, exit 0"));
+    QCOMPARE(m_cli->ask({ "HKEYS", "lock:v:2" }), QByteArray("attempts"));
+    QCOMPARE(release("lock:login:7 --any-token"), QByteArray("refused, exit 3"));
 }
 
 void CliHoldersTest::dryRunOnAReplicaIsRefused()

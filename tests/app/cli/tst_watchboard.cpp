@@ -251,7 +251,7 @@ void WatchBoardTest::aLockIsEndedAndPutBack()
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("restored;")));
     QCOMPARE(m_cli->ask({ "GET", "lock:orders:42" }), QByteArray("web-3:2231:1"));
     const QByteArray left = leave(*board);
-    QVERIFY2(left.contains("lock:orders:42: released (to undo: lockscope-cli restore 1)"), left.constData());
+    QVERIFY2(left.contains("lock:orders:42: released (to undo: lockscope-cli restore 1 --uri "), left.constData());
 }
 
 void WatchBoardTest::selectedHoldersAreReleased()
@@ -265,7 +265,9 @@ void WatchBoardTest::selectedHoldersAreReleased()
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("[ ] shop.lock.a")));
     board->terminal.type("\t ");
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("[x] shop.lock.c")));
-    board->terminal.type("rthe worker died\ryes\r");
+    board->terminal.type("r");
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("press Esc to change the selection")));
+    board->terminal.type("the worker died\ryes\r");
     QTRY_COMPARE_WITH_TIMEOUT(m_cli->ask({ "HKEYS", key }), QByteArray("shop.lock.a result"), 30'000);
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("released")));
     board->terminal.type("uyes\r");

@@ -28,6 +28,11 @@ void FilterRemarksTest::saysWhatCouldMeanTwoThings_data()
     row("stuck", "stuck:");
     row("stale", "state:stale");
     row("stuck:no_ttl", "");
+    row("!hodler:web-3", "holder:");
+    row("Onwer:=web-*", "owner:");
+    row("famly:redisson", "family:");
+    row("\"hodler:web-3\"", "");
+    row("lock:orders order:17 node:3 stock:9 job:1 user:4 db:migrate", "");
 }
 
 void FilterRemarksTest::saysWhatCouldMeanTwoThings()
