@@ -25,7 +25,8 @@ const QMap<QByteArray, QList<QByteArray>>& completeArguments()
         { "LPOP", { key } }, { "LPUSH", { key, "v" } }, { "ZSCORE", { key, "m" } }, { "ZREM", { key, "m" } },
         { "ZADD", { key, "1", "m" } }, { "ZRANGE", { key, "0", "0" } }, { "ZREVRANGE", { key, "0", "0" } },
         { "ZREMRANGEBYSCORE", { key, "0", "1" } }, { "SISMEMBER", { key, "m" } }, { "SREM", { key, "m" } },
-        { "SADD", { key, "m" } }, { "SCARD", { key } }, { "SRANDMEMBER", { key } }, { "PUBLISH", { channel, "m" } } };
+        { "SADD", { key, "m" } }, { "SCARD", { key } }, { "SMEMBERS", { key } }, { "SRANDMEMBER", { key } },
+        { "PUBLISH", { channel, "m" } } };
     return table;
 }
 

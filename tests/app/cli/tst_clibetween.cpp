@@ -187,7 +187,7 @@ void CliBetweenTest::aCommandThatIsNeededIsNamed()
     QVERIFY(refused.status != 0);
     const QByteArray told = refused.out + refused.err;
     QVERIFY2(
-        told.contains(QByteArray(commands.last() + " is not available: the connection is closed")), told.constData());
+        told.contains(QByteArray(commands.first() + " is not available: the connection is closed")), told.constData());
     QCOMPARE(m_cli->ask({ "EXISTS", "lock:a" }), QByteArray("1"));
 }
 
