@@ -81,7 +81,8 @@ public:
         add(tokenOptions(invocation(), m_token));
         add({ "conflict-exit", "N", Cli::tr("exit code if the lock is held (default: 1)"),
             number(m_conflictStatus, 0, 255) });
-        add({ "fence", "", Cli::tr("also issue a fencing token from a counter next to the lock"), flag(m_fence) });
+        add({ "fence", "", Cli::tr("also issue a fencing token from a counter stored alongside the lock"),
+            flag(m_fence) });
         add(reasonOption(invocation()));
         add(oneDatabaseOption(invocation()));
         add(armOption(invocation()));

@@ -58,7 +58,8 @@ AlertsCommand::AlertsCommand()
                 Cli::tr("silence alerts for these locks for two hours") } } })
 {
     add({ "check", "", Cli::tr("check the rules for errors"), flag(m_checks) });
-    add({ "test-hook", "NAME", Cli::tr("send a test alert through this hook, and resolve it"), text(m_testedHook) });
+    add({ "test-hook", "NAME", Cli::tr("send a test alert through this hook, then resolve the alert"),
+        text(m_testedHook) });
     add({ "rehearse", "", Cli::tr("evaluate the rules against a recording instead of the server"), flag(m_rehearses) });
     add(rulesOption(m_rulesFile));
     add(recordingOption(m_recording));
@@ -167,8 +168,8 @@ Result<int> AlertsCommand::show(Session& session) const
             session.complain(hookText(run));
     }
     if (notices.isEmpty() && state->remarks.isPartial)
-        session.note(
-            Cli::tr("The rules were evaluated for only some locks on %1, and no alert is firing.").arg(state->server));
+        session.note(Cli::tr("No alert is firing, but the rules were evaluated for only some of the locks on %1.")
+                         .arg(state->server));
     else if (notices.isEmpty())
         session.note(Cli::tr("No alerts for %1 as of %2.").arg(state->server, wallTimeText(state->savedMs)));
     return 0;
@@ -227,7 +228,7 @@ Result<int> AlertsCommand::rehearse(Session& session) const
     if (!hasBegun)
         session.note(Cli::tr("nothing was recorded at that time"));
     else
-        session.note(Cli::tr("alerts that would have fired up to %1: %2").arg(wallTimeText(knownMs)).arg(told));
+        session.note(Cli::tr("alerts that would have fired by %1: %2").arg(wallTimeText(knownMs)).arg(told));
     return session.exitStatus(0);
 }
 

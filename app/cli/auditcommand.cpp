@@ -148,7 +148,8 @@ AuditCommand::AuditCommand()
     add({ "action", "NAME", Cli::tr("only these actions: force_release, restore, write_armed…"),
         loggedWord(actionWords(), m_query.action) });
     add({ "outcome", "NAME",
-        Cli::tr("only these outcomes: released, outcome_unknown…; unfinished means no outcome was recorded"),
+        Cli::tr(
+            "only these outcomes: released, outcome_unknown… (use unfinished for entries with no recorded outcome)"),
         loggedWord(outcomeWords(), m_query.outcome) });
     add({ "limit", "N", Cli::tr("only the newest N entries"), number(m_query.limit, 1) });
     add({ "verify", "", Cli::tr("verify the hash chain; exit with 1 if it is broken"), flag(m_verify) });
@@ -194,7 +195,7 @@ Result<int> AuditCommand::exportAll(Session& session, const AuditBook& book) con
     if (!written)
         return fail(written.error());
     if (*written == 0)
-        session.complain(Cli::tr("no entries match: %1 contains none").arg(m_exportFile));
+        session.complain(Cli::tr("no entries match: %1 has no entries").arg(m_exportFile));
     if (!invocation().json) {
         session.writeLine(Cli::tr("%1 entries written to %2").arg(*written).arg(m_exportFile));
         return 0;

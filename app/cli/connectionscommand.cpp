@@ -85,8 +85,8 @@ Result<int> importConnections(Session& session, const QString& file)
             session.complain(imported.connection.name + QStringLiteral(": ") + note);
     }
     if (hasPasswords)
-        session.note(Cli::tr("passwords were not imported, and you will be prompted for them; delete the export file "
-                             "when you are done"));
+        session.note(Cli::tr(
+            "passwords were not imported, so you will be prompted for them; delete the export file when you are done"));
     if (session.invocation().json)
         session.write(connectionListJson(added) + '\n');
     else

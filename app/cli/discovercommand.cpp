@@ -100,11 +100,10 @@ QString nothingText(const DiscoveryReport& report, const CommandTarget& target)
 class DiscoverCommand final : public Command {
 public:
     DiscoverCommand()
-        : Command(
-            { "discover", CommandGroup::Look, Argument::None, "", Cli::tr("find the key patterns that hold locks"),
-                { { QStringLiteral("lockscope-cli discover"), Cli::tr("explore an unfamiliar server") },
-                    { QStringLiteral("lockscope-cli discover --db all --match 'orders:*'"),
-                        Cli::tr("search only these keys, in every database") } } })
+        : Command({ "discover", CommandGroup::Look, Argument::None, "", Cli::tr("find the key patterns used for locks"),
+            { { QStringLiteral("lockscope-cli discover"), Cli::tr("explore an unfamiliar server") },
+                { QStringLiteral("lockscope-cli discover --db all --match 'orders:*'"),
+                    Cli::tr("search only these keys, in every database") } } })
     {
         add(databasesOption(invocation()));
         add(budgetOption(invocation()));

@@ -266,7 +266,8 @@ ForceReleaseCommand::ForceReleaseCommand()
     add(confirmationOptions(invocation()));
     add({ "rate", "N", Cli::tr("rate limit: at most N locks per second; Ctrl+C stops after the current lock"),
         rate(m_rate) });
-    add({ "report", "FILE", Cli::tr("write each lock's result as CSV, or as JSON for FILE.json"), text(m_reportFile) });
+    add({ "report", "FILE", Cli::tr("write the result for each lock as CSV, or as JSON if the file name ends in .json"),
+        text(m_reportFile) });
     add({ "watch-after", "TIME", Cli::tr("how long to watch for the next holder (default: 500ms)"),
         duration(m_watchAfter) });
     addActs();

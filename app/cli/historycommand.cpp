@@ -128,7 +128,8 @@ void noteCoverage(Session& session, const LockHistory& history, const HistoryQue
     if (history.intervals.empty())
         session.note(Cli::tr("no matching holds in the recorded period"));
     if (history.intervals.empty() && !query.holder.isEmpty() && history.tokenPrefixes.isEmpty())
-        session.note(Cli::tr("--holder can match part of a token only in a recording made with record --token-prefix"));
+        session.note(
+            Cli::tr("--holder can match part of a token only if the recording was made with record --token-prefix"));
     session.note(coveredText(history, query.sinceMs));
 }
 

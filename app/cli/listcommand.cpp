@@ -138,8 +138,8 @@ QStringList nothingFoundTexts(const LockSnapshot& snapshot, const Invocation& in
     if (const QString elsewhere = elsewhereText(snapshot.status); !elsewhere.isEmpty())
         texts += elsewhere + QStringLiteral(" (--db all)");
     texts += snapshot.status.completeness.keysScanned > 0
-        ? Cli::tr("short-lived locks are easier to see with watch. If you know a lock's name, run show NAME to inspect "
-                  "the key, or families --mark NAME lock to always list it")
+        ? Cli::tr("short-lived locks are easier to see with the watch command. If you know a lock's name, run show "
+                  "NAME to inspect the key, or run families --mark NAME lock to always list the key as a lock")
         : Cli::tr("there were no keys to scan");
     return texts;
 }
@@ -215,7 +215,7 @@ ListCommand::ListCommand()
     add({ "duration", "TIME", Cli::tr("how long to watch before listing; a number without a unit means seconds"),
         duration(m_duration, { Milliseconds(1000) }) });
     add({ "at", "WHEN",
-        Cli::tr("list the locks at a past time from the recording, such as 03:12, 2h or 2026-03-01T12:00:00Z"),
+        Cli::tr("list the locks that were recorded at a past time, such as 03:12, 2h or 2026-03-01T12:00:00Z"),
         moment(m_at) });
     add(recordingOption(m_recording));
     add(databasesOption(invocation()));
@@ -293,7 +293,7 @@ QString ListCommand::summary(const LockSnapshot& snapshot, qsizetype locks) cons
     const QString all = completenessText(snapshot.status, locks);
     if (!m_choice.filter)
         return all;
-    return Cli::tr("%1 matching, of %2").arg(lockCount(snapshot)).arg(all);
+    return Cli::tr("%1 matching (total: %2)").arg(lockCount(snapshot)).arg(all);
 }
 
 void ListCommand::tell(Session& session, const LockSnapshot& snapshot, qsizetype locks) const
@@ -303,7 +303,7 @@ void ListCommand::tell(Session& session, const LockSnapshot& snapshot, qsizetype
     for (const QString& omission : omissionTexts(snapshot.status, invocation().deployment.specs.first().user))
         session.note(omission);
     if (snapshot.status.sampledOut > 0)
-        session.note(Cli::tr("%1 (--deep reads them)").arg(sampledOutText(snapshot.status)));
+        session.note(Cli::tr("%1 (use --deep to read these keys)").arg(sampledOutText(snapshot.status)));
     for (const QString& text : locks == 0 ? nothingFoundTexts(snapshot, invocation()) : QStringList())
         session.note(text);
     for (const Error& trouble : snapshot.status.troubles)
@@ -365,8 +365,8 @@ Result<int> ListCommand::run(Session& session)
         return 0;
     }
     if (writeLocks(session, *snapshot))
-        session.note(Cli::tr("values with … are shortened: show KEY and list --json print them in full, and commands "
-                             "accept the shortened form"));
+        session.note(Cli::tr("values that contain … are shortened; use show KEY or list --json to see the full values. "
+                             "Commands also accept the shortened form"));
     tell(session, *snapshot, locks);
     return 0;
 }

@@ -166,7 +166,7 @@ QString completenessText(const WatchStatus& status, qsizetype locks)
     const Completeness& whole = status.completeness;
     const QString count = foundText(status, locks);
     if (status.hidingTrouble() && whole.completedAt)
-        return Cli::tr("PARTIAL: %1 here, and possibly more on other servers; %2 keys scanned in %3")
+        return Cli::tr("PARTIAL: %1 on this server, and possibly more on other servers; %2 keys scanned in %3")
             .arg(count)
             .arg(whole.keysScanned)
             .arg(durationText(whole.passTime));
@@ -178,7 +178,7 @@ QString completenessText(const WatchStatus& status, qsizetype locks)
     }
     return Cli::tr(status.tellsAll()
             ? QT_TRANSLATE_NOOP("lockscope::Cli", "%1, complete: %2 keys scanned in %3")
-            : QT_TRANSLATE_NOOP("lockscope::Cli", "PARTIAL: %1, %2 keys scanned in %3, and some could not be read"))
+            : QT_TRANSLATE_NOOP("lockscope::Cli", "PARTIAL: %1; %2 keys scanned in %3; some keys could not be read"))
         .arg(count)
         .arg(whole.keysScanned)
         .arg(durationText(whole.passTime));

@@ -54,7 +54,7 @@ RecordCommand::RecordCommand()
         { { QStringLiteral("lockscope-cli record"),
               Cli::tr("record until stopped; history and the window can read the recording at the same time") },
             { QStringLiteral("lockscope-cli record --out night.lockrec --duration 8h"),
-                Cli::tr("record one night to a separate file") },
+                Cli::tr("record overnight to a separate file") },
             { QStringLiteral("lockscope-cli record --alerts"),
                 Cli::tr("also evaluate alert rules and run the hooks in alerts.conf") },
             { QStringLiteral("lockscope-cli record --metrics 9717"),
@@ -66,7 +66,8 @@ RecordCommand::RecordCommand()
     add({ "max-age", "TIME", Cli::tr("retention time (default: 7d); a number without a unit means seconds"),
         duration(m_options.limits.age, { Milliseconds(1000), Milliseconds(1000) }) });
     add({ "token-prefix", "N",
-        Cli::tr("record the first N bytes of each token (typically 8) for searching application logs"),
+        Cli::tr("record the first N bytes (typically 8) of each token so that you can search for the token in "
+                "application logs"),
         number(m_tokenPrefix, 0, longestTokenPrefix) });
     add({ "duration", "TIME", Cli::tr("stop after this time; a number without a unit means seconds"),
         duration(m_duration, { Milliseconds(1000) }) });
@@ -224,8 +225,8 @@ Result<int> RecordCommand::run(Session& session)
             m_watch.reset();
             return fail(served.error());
         }
-        session.complain(
-            Cli::tr("%1. Recording continues; metrics start when the port is free.").arg(errorMessage(served.error())));
+        session.complain(Cli::tr("%1. Recording continues, and metrics will be served when the port becomes available.")
+                             .arg(errorMessage(served.error())));
         retryMetrics(session, loop);
     }
     if (m_duration)

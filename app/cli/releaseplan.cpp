@@ -31,9 +31,9 @@ QString outcomeText(ReleaseOutcome outcome)
     case ReleaseOutcome::Done:
         return Cli::tr("done");
     case ReleaseOutcome::Unneeded:
-        return Cli::tr("nothing to be done: the TTL already meets the request");
+        return Cli::tr("no change needed: the TTL already satisfies the request");
     case ReleaseOutcome::NotSent:
-        return Cli::tr("not sent: the batch was stopped first");
+        return Cli::tr("not sent: the batch was stopped before it reached this lock");
     case ReleaseOutcome::AlreadyGone:
         return Cli::tr("already gone");
     case ReleaseOutcome::HolderChanged:
@@ -197,7 +197,7 @@ QString restoreOutcomeText(const RestoreResult& result)
             return Cli::tr("not restored: the lock has been acquired since the release");
         return Cli::tr("left alone: the key exists and has a holder");
     case RestoreOutcome::Expired:
-        return Cli::tr("left alone: its TTL would already have expired");
+        return Cli::tr("left alone: the lock would already have expired");
     case RestoreOutcome::Refused:
         return Cli::tr("nothing was done");
     case RestoreOutcome::OutcomeUnknown:

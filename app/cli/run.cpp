@@ -37,8 +37,8 @@ Error withKeychainNote(Error error, const Invocation& invocation)
     if (!isWanted || invocation.keychainConnection.isEmpty())
         return error;
     error.detail += QStringLiteral("; ")
-        + Cli::tr("the password for %1 is stored in the desktop keychain, which lockscope-cli does not read: configure "
-                  "a password command (secret-tool, pass), which also works in the window")
+        + Cli::tr("the password for %1 is stored in the desktop keychain, which lockscope-cli does not read. Configure "
+                  "a password command (such as secret-tool or pass) instead; password commands also work in the window")
               .arg(invocation.keychainConnection);
     return error;
 }

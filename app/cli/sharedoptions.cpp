@@ -42,7 +42,8 @@ Status checkOwnFamily(const QStringList& names, const QList<ConnectionSpec>& spe
         masters += spec.topology == Topology::Sandbox ? spec.sandbox.masters : 1;
     for (const QString& name : names) {
         if (name == QLatin1StringView("plain") && masters > 1)
-            return usage(Cli::tr("several masters form a Redlock: --family plain requires a single --uri"));
+            return usage(
+                Cli::tr("multiple masters are treated as a Redlock, so --family plain requires a single --uri"));
         if (name == QLatin1StringView("redlock") && masters == 1)
             return usage(Cli::tr("--family redlock requires several independent masters: repeat --uri"));
         if (name != QLatin1StringView("plain") && name != QLatin1StringView("redlock"))
@@ -240,7 +241,7 @@ std::vector<Option> sharedOptions(Invocation& invocation)
         { "password-file", "FILE", Cli::tr("read the password from the first line of a file"),
             texts(typed.credentials.passwordFiles), true },
         { "password-command", "COMMAND",
-            Cli::tr("run this command to get the password; it runs again if the password is rejected"),
+            Cli::tr("run this command to get the password; the command is rerun if the password is rejected"),
             text(typed.credentials.passwordCommand) },
         { "password-refresh", "TIME", Cli::tr("how often to rerun the password command, or off (default: 4m)"),
             readRefresh },
@@ -314,7 +315,7 @@ Option ttlOption(Invocation& invocation, std::optional<Milliseconds>& ttl, const
             return fail(lease.error());
         ttl = *lease;
         if (*lease < hardlyMeant && typed.back().isDigit())
-            invocation.remarks += Cli::tr("--ttl %1 means %1 milliseconds; for %1 seconds, use %1s").arg(typed);
+            invocation.remarks += Cli::tr("--ttl %1 means %1 milliseconds; to specify %1 seconds, use %1s").arg(typed);
         return {};
     };
     return { "ttl", "TIME", summary, read };
@@ -342,7 +343,7 @@ std::vector<Option> tokenOptions(Invocation& invocation, std::optional<QByteArra
     };
     return { { "token", "TOKEN", Cli::tr("the token; visible in the process list, so prefer --token-file"),
                  [take](const QString& typed) -> Status { return take(argumentBytes(typed)); } },
-        { "token-file", "FILE", Cli::tr("read the token from a file, or from standard input with -"), readFile } };
+        { "token-file", "FILE", Cli::tr("read the token from a file (use - for standard input)"), readFile } };
 }
 
 std::vector<Option> confirmationOptions(Invocation& invocation)

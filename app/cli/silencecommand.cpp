@@ -48,7 +48,7 @@ Status resolveSilence(Session& session, Silence& silence, const QList<AlertRule>
     silence.selector = *selector;
     if (!snapshot) {
         session.note(Cli::tr("Cannot show which locks the silence matches: %1")
-                         .arg(snapshot.error().kind == ErrorKind::Cancelled ? Cli::tr("the scan takes too long")
+                         .arg(snapshot.error().kind == ErrorKind::Cancelled ? Cli::tr("the scan is taking too long")
                                                                             : errorMessage(snapshot.error())));
         return {};
     }

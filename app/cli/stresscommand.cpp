@@ -240,11 +240,12 @@ void StressCommand::addLoad()
         duration(m_duration, { Milliseconds(1000) }) });
     add({ "sections", "N", Cli::tr("stop after this many critical sections"), number(m_config.sections) });
     add({ "rate", "N", Cli::tr("schedule this many sections per second, regardless of latency"), rate(m_config.rate) });
-    add({ "connections", "N", Cli::tr("number of connections; set it to --clients for one connection per client"),
+    add({ "connections", "N",
+        Cli::tr("number of connections; use the same value as --clients to give each client its own connection"),
         number(m_config.connections) });
     add({ "threads", "N", Cli::tr("number of client threads"), number(m_config.threads) });
     add({ "fault", "NAME[:P=V,...]",
-        Cli::tr("inject a fault, with at=5s, for=2s, every=10s and fault-specific parameters; repeatable"),
+        Cli::tr("inject a fault; accepts at=5s, for=2s, every=10s and fault-specific parameters; repeatable"),
         [this](const QString& typed) -> Status {
             const Result<FaultSpec> fault = parseFault(typed.toUtf8());
             if (!fault)
@@ -314,7 +315,7 @@ QString StressCommand::moreHelp() const
     for (const StressChoice& choice : stressFaults()) {
         line(QString::fromLatin1(choice.name), choice.summary);
         if (choice.needsSandbox)
-            line({}, Cli::tr("only on --uri sandbox:"));
+            line({}, Cli::tr("requires --uri sandbox:"));
     }
     return text;
 }

@@ -79,7 +79,7 @@ private:
             if (finding.severity != TraceSeverity::Info && !m_shown.contains(line))
                 text += *m_shown.insert(line);
         }
-        text += Cli::tr("Tracing: %1 of %2, locks: %3. Press Ctrl+C to stop.")
+        text += Cli::tr("Tracing: %1 of %2 elapsed; locks: %3. Press Ctrl+C to stop.")
                     .arg(durationText(Milliseconds(report.durationMs)), durationText(duration),
                         QString::number(report.locks.size()));
         m_session.streams().err->write(text.toUtf8());
@@ -272,7 +272,8 @@ void TraceCommand::offerLocks(Session& session, const TraceReport& report)
                                     .argument("lock")
                                     .database(lock.database)
                                     .text(commandTarget(invocation()));
-        session.note(Cli::tr("%1 is used as a lock, but scans do not recognize it. To list it, run: %2")
+        session.note(Cli::tr(
+            "%1 is used as a lock, but scans do not recognize it. To include this key in the lock list, run: %2")
                          .arg(displayText(lock.key, 120), command));
     }
 }

@@ -90,7 +90,7 @@ int WaitCommand::conclude(Session& session, const LockInspection& seen) const
         session.note(Cli::tr("%1: free after %2").arg(displayText(seen.key), durationText(waited())));
     } else {
         session.complain(
-            Cli::tr("%1: still held after %2, by %3")
+            Cli::tr("%1: still held by %3 after %2")
                 .arg(displayText(seen.key), durationText(waited()),
                     seen.hasToken ? displayText(signatureOf(withoutFence(seen.token))) : QStringLiteral("-")));
     }

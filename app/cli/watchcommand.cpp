@@ -173,8 +173,8 @@ Result<int> Watch::run()
     if (m_onScreen)
         openBoard();
     else if (m_wishes.choice.sort || !m_wishes.choice.columns.empty())
-        m_session.note(Cli::tr(
-            "--sort and --columns apply only to the table on a terminal; events are printed in the order they occur"));
+        m_session.note(Cli::tr("--sort and --columns apply only to the table shown in a terminal; events are printed "
+                               "in the order they occur"));
     m_session.run(m_loop);
     if (m_board)
         closeBoard(m_session, std::exchange(m_board, nullptr));
@@ -304,7 +304,7 @@ void Watch::lookAtSilence(const WatchStatus& status)
                                                : clock.wallNow();
     const QString text = isRefused
         ? Cli::tr("Lockscope has been disconnected since %1: lock changes since then are unknown")
-        : Cli::tr("the server has not replied since %1: lock changes since then are unknown");
+        : Cli::tr("the server has not replied since %1: any later changes to locks are unknown");
     m_session.note(text.arg(since.toLocalTime().toString(QStringLiteral("HH:mm:ss"))));
 }
 
@@ -314,7 +314,7 @@ void Watch::lookAtOmissions(const WatchStatus& status)
     if (m_onScreen || !status.completeness.complete)
         return;
     if (status.sampledOut > 0 && !std::exchange(m_saidSampling, true))
-        m_session.note(Cli::tr("%1 (--deep reads them)").arg(sampledOutText(status)));
+        m_session.note(Cli::tr("%1 (use --deep to read these keys)").arg(sampledOutText(status)));
     const QStringList omissions = omissionTexts(status, m_session.invocation().deployment.specs.first().user);
     if (omissions == m_saidOmissions)
         return;
@@ -482,7 +482,7 @@ WatchCommand::WatchCommand()
         { { QStringLiteral("lockscope-cli watch --filter family:redisson"),
               Cli::tr("open the terminal UI; ? shows the keys, q quits") },
             { QStringLiteral("lockscope-cli watch --json --duration 60s --snapshot-at-end locks.json"),
-                Cli::tr("print events for one minute, then save the remaining locks") } } })
+                Cli::tr("print events for one minute, then save the locks that are still held") } } })
 {
     WatchOptions& watch = invocation().deployment.watch;
     add(tableOptions(m_wishes.choice));

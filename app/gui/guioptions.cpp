@@ -40,8 +40,8 @@ void addOptions(QCommandLineParser& parser)
     add("read-only", QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Refuse all writes before they are sent."));
     add("environment",
         QT_TRANSLATE_NOOP("lockscope::GuiOptions",
-            "production, staging or development (default: $LOCKSCOPE_ENVIRONMENT, then the last setting). Production "
-            "is read-only unless you enable writes."),
+            "production, staging or development (default: $LOCKSCOPE_ENVIRONMENT, or the last used setting if the "
+            "variable is not set). Production is read-only unless you enable writes."),
         "NAME");
     add("match",
         QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Treat only keys that match this pattern as locks; repeatable."),
@@ -55,8 +55,8 @@ void addOptions(QCommandLineParser& parser)
         "MODE");
     add("budget",
         QT_TRANSLATE_NOOP("lockscope::GuiOptions",
-            "Maximum keys read per second for verification (default: the last setting; if there is none, adapts to "
-            "server load)."),
+            "Maximum number of keys read per second for verification (default: the last used setting). If no limit has "
+            "been set, the rate adapts to server load."),
         "KEYS_PER_S");
     add("timeout", QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Command timeout in milliseconds."), "MS");
     add("enable-notifications",
@@ -65,7 +65,7 @@ void addOptions(QCommandLineParser& parser)
         QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Read the password from the first line of this file."), "FILE");
     add("password-command",
         QT_TRANSLATE_NOOP("lockscope::GuiOptions",
-            "Run this command to get the password. It runs again if the server rejects the password."),
+            "Run this command to get the password. The command is rerun if the server rejects the password."),
         "COMMAND");
     add("password-refresh",
         QT_TRANSLATE_NOOP("lockscope::GuiOptions", "How often to rerun the password command, or off. Default: 4m."),
@@ -75,7 +75,8 @@ void addOptions(QCommandLineParser& parser)
         "FILE");
     add("families-file",
         QT_TRANSLATE_NOOP("lockscope::GuiOptions",
-            "File with your own lock families (default: $LOCKSCOPE_FAMILIES_FILE, then lockscope/families.conf)."),
+            "File that declares your own lock families (default: $LOCKSCOPE_FAMILIES_FILE, or lockscope/families.conf "
+            "if the variable is not set)."),
         "FILE");
     add("theme", QT_TRANSLATE_NOOP("lockscope::GuiOptions", "light, dark or system."), "THEME");
     add("screenshot",

@@ -36,7 +36,8 @@ AlertRemarks AlertJudge::remarks(const AlertMoment& moment) const
     });
     const CommandTarget target = m_setting.target.orNode(status.nodeName(0));
     if (stuck > 0)
-        found.lines += AlertText::tr("Possibly stuck locks that match no alert rule yet: %1. List them with: %2")
+        found.lines += AlertText::tr(
+            "Possibly stuck locks that do not yet match any alert rule: %1. To list these locks, run: %2")
                            .arg(QString::number(stuck), SuggestedCommand("list").flag("stuck").inScope().text(target));
     if (oldest)
         found.lines

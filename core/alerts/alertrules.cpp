@@ -85,7 +85,8 @@ QList<AlertRule> shippedAlertRules()
     waiters.wait = 1min;
     rules += waiters;
     AlertRule held = shippedRule("held-long",
-        QT_TRANSLATE_NOOP("lockscope::Alerts", "is held far longer than similar locks, or than its TTL suggests"),
+        QT_TRANSLATE_NOOP(
+            "lockscope::Alerts", "has been held much longer than similar locks or much longer than its TTL suggests"),
         AlertCondition::HeldLong);
     held.wait = 1min;
     rules += held;

@@ -215,7 +215,7 @@ QList<Notice> presentNotices(const AlertState& state, qint64 nowMs, const Comman
             ? AlertText::tr(
                 "The recorder cannot save the alert state. Check the free disk space and the recorder's log.")
             : AlertText::tr(
-                "The recorder has stopped updating the alert state. Check whether its process is suspended.");
+                "The recorder has stopped updating the alert state. Check whether the recorder process is suspended.");
         blind.look.clear();
         blind.mend.clear();
     } else if (state.isWatched) {

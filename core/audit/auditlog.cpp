@@ -113,9 +113,10 @@ Result<AuditVerdict> AuditLog::inspect() const
         return verdict;
     if (noted.size() != 2) {
         verdict->whole = false;
-        verdict->fault = HistoryText::tr("%1, which records the end of the log, is damaged, so truncation cannot be "
-                                         "detected. The next entry recreates the file")
-                             .arg(head.fileName());
+        verdict->fault
+            = HistoryText::tr("truncation cannot be detected because %1, the file that records where the log ends, is "
+                              "damaged. This file will be recreated when the next entry is written")
+                  .arg(head.fileName());
         return verdict;
     }
     const qint64 row = noted.first().toLongLong();
@@ -127,8 +128,11 @@ Result<AuditVerdict> AuditLog::inspect() const
         verdict->whole = false;
         verdict->badRow = qMin(row, verdict->rows + 1);
         verdict->fault = hash->isEmpty()
-            ? HistoryText::tr("the rows after %1 were removed; there were %2").arg(verdict->rows).arg(row)
-            : HistoryText::tr("the log has been replaced: entry %1 differs from the one written here").arg(row);
+            ? HistoryText::tr("the rows after row %1 were removed; the log previously had %2 rows")
+                  .arg(verdict->rows)
+                  .arg(row)
+            : HistoryText::tr("the log has been replaced: entry %1 differs from the entry originally written here")
+                  .arg(row);
     }
     return verdict;
 }

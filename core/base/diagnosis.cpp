@@ -40,7 +40,8 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
             "this replica is disconnected from its master, so it shows outdated locks and misses new ones"),
         nullptr,
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "check that its master, %2, is running, and connect to it") },
+        QT_TRANSLATE_NOOP(
+            "lockscope::Diagnosis", "check that the master, %2, is running, and connect to that master") },
     { "several_servers",
         QT_TRANSLATE_NOOP(
             "lockscope::Diagnosis", "connections to this address reach different servers, each with its own locks"),
@@ -48,12 +49,12 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "bypass the load balancer and connect to each server directly") },
     { "data_lost",
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "the server restarted and lost locks that were held: they are free, but their holders may still be "
-            "running"),
+            "the server restarted and lost locks that were held: these locks are now free, but their holders may still "
+            "be running"),
         nullptr,
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "check whether those holders are still running, because work may be duplicated; run doctor to see what is "
-            "lost on restart") },
+            "check whether those holders are still running, because work may be duplicated; run doctor to see which "
+            "data is lost when the server restarts") },
     { "read_only_replica",
         QT_TRANSLATE_NOOP(
             "lockscope::Diagnosis", "this server is a replica: locks are acquired and released on its master"),
@@ -63,13 +64,15 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the server refuses writes because it cannot save its snapshot"),
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "locks can still be read, and they still expire after their TTL"),
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "free disk space on the server and save again; to allow writes until then, run this command"),
+            "free up disk space on the server and save the snapshot again; to allow writes in the meantime, run this "
+            "command"),
         "CONFIG SET stop-writes-on-bgsave-error no\nBGSAVE" },
     { "appending_fails",
         QT_TRANSLATE_NOOP(
             "lockscope::Diagnosis", "the server refuses writes because it cannot write its append-only file"),
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "locks can still be read, and they still expire after their TTL"),
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "free disk space on the server; writes resume automatically") },
+        QT_TRANSLATE_NOOP(
+            "lockscope::Diagnosis", "free up disk space on the server; writes will resume automatically") },
     { "too_few_replicas",
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the server refuses writes because it has too few healthy replicas"),
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "locks can still be read, and they still expire after their TTL"),
@@ -78,7 +81,8 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
     { "out_of_memory",
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the server's memory is full, so no lock can be acquired"),
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "locks can still be released, and they still expire after their TTL"),
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "free memory or raise the limit; this command shows memory usage"),
+        QT_TRANSLATE_NOOP(
+            "lockscope::Diagnosis", "free up memory or raise the memory limit; this command shows memory usage"),
         "INFO memory" },
     { "writes_paused",
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
@@ -92,13 +96,15 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
         QT_TRANSLATE_NOOP(
             "lockscope::Diagnosis", "this replica is disconnected from its master and does not serve stale data"),
         nullptr,
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "check that its master, %2, is running, and connect to it") },
+        QT_TRANSLATE_NOOP(
+            "lockscope::Diagnosis", "check that the master, %2, is running, and connect to that master") },
     { "cluster_down", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the cluster does not serve this key's slot"), nullptr,
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "restore the failed nodes; this command lists them"),
         "CLUSTER NODES" },
     { "too_many_clients", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the server has reached its client limit"), nullptr,
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "retrying adds load: use an existing connection to close unused clients or raise the limit"),
+            "retrying increases the load; use an existing connection to disconnect unused clients or to raise the "
+            "client limit"),
         "CLIENT LIST\nCONFIG SET maxclients NUMBER" },
     { "protected_mode",
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the server accepts only local connections (protected mode)"),
@@ -110,7 +116,8 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
     { "closed_at_once", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the connection was closed before the first reply"),
         nullptr,
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "the port may require TLS (try rediss://), or belong to a load balancer with no server behind it") },
+            "the port may require TLS (try rediss://), or it may belong to a load balancer that has no backend "
+            "server") },
     { "told_out_of_reach",
         QT_TRANSLATE_NOOP(
             "lockscope::Diagnosis", "the servers announced an address that is unreachable from this machine"),
@@ -121,8 +128,8 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
     { "password_rejected",
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the server rejected the password from the password command"),
         nullptr,
-        QT_TRANSLATE_NOOP(
-            "lockscope::Diagnosis", "check the user name, and that the command prints a valid password") },
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis",
+            "check that the username is correct and that the command prints a valid password") },
     { "sentinel_credentials", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "authentication with the Sentinel failed"),
         nullptr,
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
@@ -195,7 +202,7 @@ constexpr Loss losses[] = {
     { " EVAL EVALSHA SCRIPT LOAD ",
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "locks can still be read, and they still expire after their TTL"),
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "renewing a lock requires scripts, and so does releasing most locks: bypass the proxy and connect to the "
+            "scripts are required to renew any lock and to release most locks: bypass the proxy and connect to the "
             "server directly") },
     { " PSUBSCRIBE SUBSCRIBE CLIENT TRACKING CLIENT ID ",
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "Lockscope polls the keys instead"),
@@ -203,7 +210,7 @@ constexpr Loss losses[] = {
             "lockscope::Diagnosis", "for immediate updates, bypass the proxy and connect to the server directly") },
 };
 constexpr const char* anyLoss = QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-    "a proxy blocks the command, or it was renamed: connect to the server directly, or allow the command");
+    "the command is blocked by a proxy or has been renamed: connect to the server directly, or allow the command");
 
 void addLoss(Diagnosis& diagnosis, const QByteArray& command)
 {

@@ -106,7 +106,7 @@ QString windowHintOfKind(ErrorKind kind)
         return translated(
             QT_TRANSLATE_NOOP("lockscope::ErrorText", "nothing was sent; enable writes first (Ctrl+Shift+W)"));
     case ErrorKind::NotSupported:
-        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "this version does not support it"));
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "this version does not support the operation"));
     case ErrorKind::Taken:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "wait for the lock, or contact the holder"));
     default:
@@ -124,7 +124,8 @@ QString hintOfKind(ErrorKind kind)
     case ErrorKind::Usage:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "see --help"));
     case ErrorKind::Resolve:
-        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "check the host name in the URI, and DNS"));
+        return translated(
+            QT_TRANSLATE_NOOP("lockscope::ErrorText", "check the host name in the URI and your DNS settings"));
     case ErrorKind::Connect:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
             "check that the server is running, listens on this address, and is not blocked by a firewall"));
@@ -169,16 +170,16 @@ QString hintOfKind(ErrorKind kind)
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
             "a script is blocking the server; SCRIPT KILL stops a script that has not written anything"));
     case ErrorKind::OutOfMemory:
-        return translated(
-            QT_TRANSLATE_NOOP("lockscope::ErrorText", "locks can still be released; acquiring requires free memory"));
+        return translated(QT_TRANSLATE_NOOP(
+            "lockscope::ErrorText", "locks can still be released, but acquiring a lock requires free memory"));
     case ErrorKind::NotSupported:
-        return translated(
-            QT_TRANSLATE_NOOP("lockscope::ErrorText", "this requires a different server, file, program or setting"));
+        return translated(QT_TRANSLATE_NOOP(
+            "lockscope::ErrorText", "this operation requires a different server, file, program or setting"));
     case ErrorKind::NotHeld:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "check the current holder before you continue"));
     case ErrorKind::NoSuchKey:
-        return translated(QT_TRANSLATE_NOOP(
-            "lockscope::ErrorText", "the lock was released, has expired, or has a different name or database"));
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
+            "the lock was released or has expired, or it has a different name or is in a different database"));
     case ErrorKind::Taken:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "use --wait, or contact the holder"));
     case ErrorKind::Expired:
@@ -217,7 +218,7 @@ QString errorHint(const Error& error)
     // The BUSY reply names the command that applies. SCRIPT KILL does not stop a function.
     if (error.kind == ErrorKind::Busy && error.detail.contains(QLatin1StringView("FUNCTION KILL")))
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
-            "a function is blocking the server; FUNCTION KILL stops it unless it has already written data"));
+            "a function is blocking the server; FUNCTION KILL stops a function that has not written any data"));
     if (error.kind == ErrorKind::Busy && !error.detail.isEmpty() && error.serverCode == "BUSY"
         && !error.detail.contains(QLatin1StringView("script"), Qt::CaseInsensitive))
         return translated(QT_TRANSLATE_NOOP(

@@ -50,7 +50,8 @@ QString secretDoubt(const Secret& secret)
     else if (!unseenIn(bytes).isEmpty())
         what = QT_TRANSLATE_NOOP("lockscope::SecretFile", "%1 contains an invisible character");
     else if (bytes.size() > 1 && bytes.front() == bytes.back() && (isAtAnEnd('"') || isAtAnEnd('\'')))
-        what = QT_TRANSLATE_NOOP("lockscope::SecretFile", "%1 is enclosed in quotes, which were sent as part of it");
+        what = QT_TRANSLATE_NOOP(
+            "lockscope::SecretFile", "%1 is enclosed in quotes, and the quotes were sent as part of the value");
     if (!what)
         return {};
     const QString which = secret.origin().isEmpty() ? SecretFileText::tr("the password")

@@ -240,7 +240,7 @@ QString typedDoubt(QByteArrayView text)
     if (text.isEmpty())
         return {};
     if (const QString unseen = unseenIn(text); !unseen.isEmpty())
-        return ReadingText::tr("it contains an invisible character: %1").arg(unseen);
+        return ReadingText::tr("the text contains an invisible character: %1").arg(unseen);
     const auto isAtAnEnd = [text](const char* sign) { return text.startsWith(sign) || text.endsWith(sign); };
     for (const char* quote : curlyQuotes) {
         if (isAtAnEnd(quote))

@@ -187,10 +187,10 @@ void ImportedEntryReader::readTls()
         || m_fields.answer({ "ssl_ignore_all_errors", "ssl.allowInsecure" }) == Answer::Yes;
     if (checksNot)
         m_result.notes.append(ConnectionText::tr("The original connection accepted any certificate. Lockscope verifies "
-                                                 "the certificate unless you turn this off."));
+                                                 "the certificate unless you turn off certificate verification."));
     if (!m_textsOfFiles.isEmpty())
         m_result.notes.append(ConnectionText::tr(
-            "These items are embedded in the export. Save each one to a file and select that file: %1.")
+            "The following items are embedded in the export: %1. Save each item to a file, and then select that file.")
                                   .arg(m_textsOfFiles.join(QStringLiteral(", "))));
     if (m_spec.tls.certificateFile.isEmpty() != m_spec.tls.keyFile.isEmpty()) {
         m_spec.tls.certificateFile.clear();
@@ -250,7 +250,7 @@ void ImportedEntryReader::readGuards()
         return;
     connection.readOnly = true;
     m_result.notes.append(
-        ConnectionText::tr("Some settings were not recognized, so the connection is read-only until you review it: %1.")
+        ConnectionText::tr("Some settings were not recognized: %1. The connection is read-only until you review it.")
             .arg(m_fields.unclear().join(QStringLiteral(", "))));
 }
 

@@ -252,8 +252,8 @@ void ConnectionProbe::serverLost(const Error& error)
     const bool isOwnDoor = m_server.part == ProbePart::Sentinel && error.serverCode == "WRONGPASS";
     if (isOwnDoor && hadCredentials && !m_first.hasSentinelCredentials()) {
         end(StepState::Warned, errorMessage(error),
-            ConnectionText::tr(
-                "The credentials are assumed to be for the master. Reconnecting to the Sentinel without them."));
+            ConnectionText::tr("Lockscope assumes that the credentials are for the master and is reconnecting to the "
+                               "Sentinel without credentials."));
         Server again = m_server;
         again.spec.user.clear();
         again.spec.password = Secret();

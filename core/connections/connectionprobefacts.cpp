@@ -84,7 +84,7 @@ void ConnectionProbe::showReading(const ServerFacts& facts)
         end(FactState::Failed, ConnectionText::tr("the user is not permitted to run %1").arg(m_refused.join(comma)),
             grantAdvice(m_server.spec, m_refused));
     else if (facts.mode == "cluster" && !isOfCluster(m_server.part))
-        end(FactState::Warned, ConnectionText::tr("only this node's share of the cluster"),
+        end(FactState::Warned, ConnectionText::tr("only this node's part of the cluster is visible"),
             ConnectionText::tr(
                 "This server is a cluster node. Select Cluster as the connection type to see all locks."));
     else
@@ -104,7 +104,7 @@ void ConnectionProbe::showCapabilities(const ServerFacts& facts)
     else if (!facts.notifyFlags.contains('K') && !facts.notifyFlags.contains('E'))
         end(FactState::Warned, ConnectionText::tr("keyspace notifications are off"),
             ConnectionText::tr(
-                "Client tracking is used instead. It does not report whether a lock was released or expired."));
+                "Client tracking is used instead, but it cannot distinguish a released lock from an expired one."));
     else
         end(FactState::Passed,
             ConnectionText::tr("keyspace notifications %1, %2 keys")

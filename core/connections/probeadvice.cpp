@@ -35,14 +35,15 @@ QString sshAdvice(const Error& error, const ConnectionSpec& spec)
         return ConnectionText::tr("Check the SSH host name, or its entry in ~/.ssh/config.");
     if (error.detail.contains(QLatin1StringView("Host key verification failed")))
         return ConnectionText::tr("The host key is unknown or has changed. Run %1 in a terminal, and accept the key "
-                                  "only if its fingerprint matches the one from the administrator.")
+                                  "only if its fingerprint matches the fingerprint provided by the administrator.")
             .arg(sshCommand(spec));
     if (error.kind == ErrorKind::Ssh)
-        return ConnectionText::tr("%1 must connect without prompting. Add your key to the agent (ssh-add) or to "
-                                  "~/.ssh/config, and authorize it on the SSH host.")
+        return ConnectionText::tr("%1 must connect without prompting. Add your key to the SSH agent (ssh-add) or to "
+                                  "~/.ssh/config, and authorize the key on the SSH host.")
             .arg(sshCommand(spec));
-    return ConnectionText::tr("Run %1 in a terminal. If it connects, the SSH host cannot reach the server: check the "
-                              "server's address as seen from that host, and that sshd allows forwarding.")
+    return ConnectionText::tr(
+        "Run %1 in a terminal. If the command connects, the problem is that the SSH host cannot reach the server. "
+        "Check that the server address is valid from the SSH host and that sshd allows forwarding.")
         .arg(sshCommand(spec));
 }
 
@@ -54,14 +55,16 @@ QString tlsAdvice(const Error& error, const TlsOptions& options)
     }
     const std::optional<CertificateFault> fault = certificateFaultIn(error.detail);
     if (!fault)
-        return ConnectionText::tr("Check that this port uses TLS. If it does, the server may require a client "
-                                  "certificate and key, or may have rejected the one provided.");
+        return ConnectionText::tr(
+            "Check that this port uses TLS. If it does, the server may require a client certificate and key, or it may "
+            "have rejected the client certificate that you provided.");
     switch (*fault) {
     case CertificateFault::Authority:
         return ConnectionText::tr("Select the CA certificate provided by the server's administrator.");
     case CertificateFault::Name:
-        return ConnectionText::tr("Use the host name from the certificate, or enter it under Server name (SNI). If you "
-                                  "do not recognize the name, the connection may be intercepted.");
+        return ConnectionText::tr(
+            "Use the host name from the certificate, or enter that name in the Server name (SNI) field. If you do not "
+            "recognize the name, someone may be intercepting the connection.");
     case CertificateFault::Time:
         return ConnectionText::tr("Renew the certificate, and check this machine's clock.");
     case CertificateFault::Other:
@@ -76,8 +79,8 @@ QString passwordAdvice(const Error& error, const ConnectionSpec& spec, ProbePart
         return ConnectionText::tr("The server accepts only local connections (protected mode). Set a password on the "
                                   "server, or connect through SSH.");
     if (part == ProbePart::SentinelMaster)
-        return ConnectionText::tr(
-            "This connection's username and password are for the master, not the Sentinels. Check them on the master.");
+        return ConnectionText::tr("This connection's username and password are for the master, not the Sentinels. "
+                                  "Check that the master accepts these credentials.");
     if (part == ProbePart::Sentinel)
         return ConnectionText::tr("The Sentinel requires its own credentials. Check the Sentinel user and the Sentinel "
                                   "password of this connection.");
@@ -98,23 +101,24 @@ QString databaseAdvice(const Error& error, const ConnectionSpec& spec)
     if (error.detail.contains(QLatin1StringView("cluster mode")))
         return ConnectionText::tr("This server is a cluster node. Select Cluster as the connection type.");
     if (error.detail.contains(QLatin1StringView("out of range")))
-        return ConnectionText::tr("The database number is out of range (servers have 16 by default). Select a lower "
-                                  "number, or select Cluster as the connection type if the server is a cluster node.");
+        return ConnectionText::tr(
+            "The database number is out of range (servers have 16 databases by default). Select a lower number. If the "
+            "server is a cluster node, select Cluster as the connection type instead.");
     return {};
 }
 
 QString connectAdvice(const Error& error, const ConnectionSpec& spec, ProbePart part)
 {
     if (spec.link == LinkKind::Unix)
-        return ConnectionText::tr(
-            "Check the path, that the server is running, and that you have read and write access to the socket.");
+        return ConnectionText::tr("Check that the path is correct, that the server is running, and that you have read "
+                                  "and write access to the socket.");
     if (part == ProbePart::SentinelMaster || part == ProbePart::ClusterMaster)
         return ConnectionText::tr(
-            "The servers announce this address, and it must be reachable from this machine. If the address is "
-            "internal, connect through SSH or configure the servers to announce a different one.");
+            "The servers announce this address, so it must be reachable from this machine. If the address is internal, "
+            "connect through SSH or configure the servers to announce a different address.");
     if (error.kind == ErrorKind::Timeout)
         return ConnectionText::tr(
-            "There is no reply. Check the address, and whether a firewall is dropping the connection.");
+            "There is no reply. Check that the address is correct and that no firewall is dropping the connection.");
     return ConnectionText::tr(
         "Check that the server is running, listens on this address and port, and is not blocked by a firewall.");
 }
@@ -135,8 +139,8 @@ QString refusedCommand(const Error& error)
 QString grantAdvice(const ConnectionSpec& spec, const QStringList& commands)
 {
     const QString user = spec.user.isEmpty() ? QStringLiteral("default") : spec.user;
-    return ConnectionText::tr("To grant the permission, run ACL SETUSER %1 +%2. docs/access-rights.md lists the "
-                              "permissions for observers and operators.")
+    return ConnectionText::tr("To grant the permission, run ACL SETUSER %1 +%2. For the permissions that observers and "
+                              "operators need, see docs/access-rights.md.")
         .arg(displayText(user.toUtf8(), longestWord), commands.join(QLatin1StringView(" +")));
 }
 
@@ -151,7 +155,7 @@ QString standInAdvice(ProbePart part)
         return ConnectionText::tr("Other nodes can also provide the cluster layout. If this node was removed "
                                   "permanently, remove it from the list.");
     case ProbePart::ClusterMaster:
-        return ConnectionText::tr("Locks in this node's slots are not visible until it is reachable.");
+        return ConnectionText::tr("Locks in this node's slots are not visible until the node is reachable.");
     case ProbePart::Only:
     case ProbePart::SentinelMaster:
         break;
@@ -184,8 +188,8 @@ QString probeAdvice(ProbeStep::Kind step, const Error& error, const ConnectionSp
     if (step == AdvisedStep::Connect)
         return connectAdvice(error, spec, part);
     if (error.kind == ErrorKind::Timeout)
-        return ConnectionText::tr("The connection is open, but there is no reply. The server may be blocked by a slow "
-                                  "script or stopped, or this may not be a Redis port.");
+        return ConnectionText::tr("The connection is open, but there is no reply. The server may be stopped or blocked "
+                                  "by a slow script, or this port may not be a Redis port.");
     return errorHint(error);
 }
 

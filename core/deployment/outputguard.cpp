@@ -97,7 +97,7 @@ QString refusalOfOutput(const QString& resolved, const QStringList& inputs, Outp
     if (isStored && (resolved.endsWith(u".alerts.json") || resolved.endsWith(u".silences.json")))
         return OutputGuardText::tr("%1 stores alerts or silences. Choose another file");
     if (use == OutputUse::Replace && isLiveRecording(resolved))
-        return OutputGuardText::tr("%1 is being recorded. Choose another file");
+        return OutputGuardText::tr("%1 is in use by an active recording. Choose another file");
     if (use == OutputUse::Replace && isStored && QFileInfo::exists(resolved))
         return OutputGuardText::tr("%1 is a connection's recording file. Choose another file");
     if (QFileInfo(resolved).isFile() && isOneOfFiles(resolved, inputs))

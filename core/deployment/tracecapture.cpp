@@ -35,7 +35,8 @@ QString foreignCaptureText(const QByteArray& head, bool isCutShort)
         return TraceCaptureText::tr("the file is UTF-16; convert it with: iconv -f UTF-16 -t UTF-8");
     for (const char* error : { "NOPERM", "NOAUTH", "ERR", "(error)" }) {
         if (text.startsWith(error))
-            return TraceCaptureText::tr("the file contains a Redis error, so the server refused MONITOR");
+            return TraceCaptureText::tr(
+                "the file contains a Redis error, which indicates that the server refused MONITOR");
     }
     if (isCutShort && text.contains(" [") && text.contains("] \""))
         return TraceCaptureText::tr("the capture is truncated before the end of its first command");

@@ -260,8 +260,8 @@ void TraceRun::stop(TraceStop reason, const QString& detail)
         m_stopDetail = detail;
     }
     if (detail.isEmpty() && reason == TraceStop::Suspended)
-        m_stopDetail
-            = tr("Lockscope disconnected before being suspended, so that the server does not buffer MONITOR output.");
+        m_stopDetail = tr(
+            "Lockscope disconnected before it was suspended, to prevent the server from buffering MONITOR output.");
     else if (detail.isEmpty() && reason == TraceStop::Cancelled)
         m_stopDetail = tr("The trace was canceled.");
     // A server that is in trouble gets no further commands.
@@ -293,7 +293,8 @@ TraceReport TraceRun::report(bool isFinal)
         missing += node.tracer->missingPermissions();
     missing.removeDuplicates();
     if (!missing.isEmpty())
-        report.notes += tr("Missing ACL permissions that limit this report: %1").arg(missing.join(u' '));
+        report.notes += tr("This report is limited because the following ACL permissions are missing: %1")
+                            .arg(missing.join(u' '));
     return report;
 }
 

@@ -186,7 +186,7 @@ void addActing(Capabilities& list, const NodeAnswers& node)
     list.add("set", QStringLiteral("SET"), judged(node, setCommand(node)), DoctorText::tr("locks cannot be acquired"),
         node.scope().mayEverWrite);
     list.add("publish", QStringLiteral("PUBLISH"), publishingOf(node),
-        DoctorText::tr("waiters cannot be notified, so locks of libraries that use Pub/Sub cannot be force-released"));
+        DoctorText::tr("waiters cannot be notified, so locks cannot be force-released if their library uses Pub/Sub"));
     list.add("dump", QStringLiteral("DUMP"), judged(node, dumpCommand(node)),
         DoctorText::tr("the audit log cannot save the deleted value, so a force-release cannot be undone"));
     list.add("restore", QStringLiteral("RESTORE"), judged(node, restoreCommand(node)),
@@ -198,8 +198,8 @@ void addActing(Capabilities& list, const NodeAnswers& node)
     list.add("acl_dryrun", QStringLiteral("ACL DRYRUN"),
         dry.isEmpty() ? CapabilityVerdict { CapabilityState::Unknown, DoctorText::tr("the user is unknown") }
                       : tried(node, dry),
-        DoctorText::tr(
-            "missing permissions are detected only when a command fails, so actions are not disabled in advance"));
+        DoctorText::tr("missing permissions are detected only when a command fails, so actions that are not permitted "
+                       "cannot be disabled in advance"));
 }
 
 } // namespace

@@ -22,13 +22,13 @@ constexpr const char* bullInQueue
     = QT_TRANSLATE_NOOP("lockscope::Waiters", "Jobs wait in their queue, not for this lock.");
 constexpr const char* bullExplanation = QT_TRANSLATE_NOOP("lockscope::Recipes",
     "Deletes the job's lock if it still has this token. The queue's stalled-job check then requeues the job within two "
-    "intervals (30 s each). If the worker is still running, the job runs twice.");
+    "check intervals (30 s each). If the worker is still running, the job runs twice.");
 
 constexpr const char* bullAfterwards = QT_TRANSLATE_NOOP("lockscope::Afterwards",
     "the worker keeps running and fails at the end of the job; the stalled-job check requeues the job");
 constexpr const char* bullDanger = QT_TRANSLATE_NOOP("lockscope::Afterwards",
-    "A release stalls the job, and a job that stalls twice fails permanently (`maxStalledCount` is 1 by default). If "
-    "the worker is dead, the lock expires within its TTL");
+    "Releasing the lock stalls the job, and a job that stalls twice fails permanently (`maxStalledCount` is 1 by "
+    "default). If the worker is dead, the lock expires within its TTL");
 
 constexpr QByteArrayView bullSuffix = ":lock";
 

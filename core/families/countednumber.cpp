@@ -16,8 +16,8 @@ namespace {
 constexpr const char* freePermits = QT_TRANSLATE_NOOP("lockscope::Counts",
     "not a lock: this counter holds the free permits of a semaphore. Without it, no client can get a permit");
 constexpr const char* semaphoreMark = QT_TRANSLATE_NOOP("lockscope::Counts",
-    "not a lock: this key marks a semaphore as initialized. Without it, the next client recreates the semaphore and "
-    "allows an extra holder");
+    "not a lock: this key marks a semaphore as initialized. Without it, the next client recreates the semaphore, which "
+    "allows one holder too many");
 constexpr const char* runningJobs = QT_TRANSLATE_NOOP("lockscope::Counts",
     "not a lock: this counter holds the number of running jobs. Without it, the concurrency limit can be exceeded");
 constexpr const char* limitOrSize = QT_TRANSLATE_NOOP(

@@ -38,8 +38,8 @@ constexpr const char* undeclaredWaiters
     = QT_TRANSLATE_NOOP("lockscope::Waiters", "This family's declaration specifies no queue or channel.");
 
 constexpr const char* deletesLock = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "Deletes the lock and its auxiliary keys if it still has this token, and wakes waiters as declared in the families "
-    "file. The holder is not notified.");
+    "Deletes the lock and its auxiliary keys if the lock still has this token, and wakes waiters as declared in the "
+    "families file. The holder is not notified.");
 constexpr const char* deletesField = QT_TRANSLATE_NOOP("lockscope::Recipes",
     "Deletes the lock's field if it still contains this token, and wakes waiters as declared in the families file. The "
     "other fields of the hash are kept. The holder is not notified.");

@@ -13,10 +13,10 @@ namespace lockscope {
 
 namespace {
 
-constexpr const char* distributedLockTokenRule
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "a machine, process and GUID in DistributedLock's format, and a TTL");
+constexpr const char* distributedLockTokenRule = QT_TRANSLATE_NOOP(
+    "lockscope::Rules", "a machine name, process ID and GUID in DistributedLock's format, and a TTL");
 constexpr const char* distributedLockBareRule
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "a machine, process and GUID in DistributedLock's format");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a machine name, process ID and GUID in DistributedLock's format");
 constexpr const char* readersRole = QT_TRANSLATE_NOOP("lockscope::Roles", "readers");
 constexpr const char* distributedLockExplanation = QT_TRANSLATE_NOOP("lockscope::Recipes",
     "Deletes the key if it still holds this token. The holder detects the loss at its next renewal.");

@@ -9,10 +9,10 @@ namespace lockscope {
 
 namespace {
 
-constexpr const char* readersAndTtl
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "a set named NAME.readers of MACHINE_PID_GUID, and a TTL");
-constexpr const char* readersWithoutTtl
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "a set named NAME.readers of MACHINE_PID_GUID, but no TTL");
+constexpr const char* readersAndTtl = QT_TRANSLATE_NOOP(
+    "lockscope::Rules", "a set, NAME.readers, that contains MACHINE_PID_GUID members and has a TTL");
+constexpr const char* readersWithoutTtl = QT_TRANSLATE_NOOP(
+    "lockscope::Rules", "a set, NAME.readers, that contains MACHINE_PID_GUID members but has no TTL");
 constexpr const char* writerRole
     = QT_TRANSLATE_NOOP("lockscope::Roles", "the writer, or the marker of a waiting writer");
 
@@ -32,7 +32,8 @@ if redis.call('SISMEMBER', KEYS[1], shown) == 0 then return {'changed', redis.ca
 if redis.call('SCARD', KEYS[1]) > 1 then return {'shared', redis.call('SCARD', KEYS[1])} end
 )";
 constexpr const char* onlyReaders = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "Taking over a reader blocks only writers, so other readers could still enter. Take over the writer instead.");
+    "Taking over a read lock blocks only writers, so other readers could still acquire the lock. Take over the write "
+    "lock instead.");
 
 class DistributedLockReaders final : public LockFamily {
 public:
@@ -82,7 +83,7 @@ public:
     {
         return { WaiterSource::Kind::None, {},
             QT_TRANSLATE_NOOP("lockscope::Waiters",
-                "Waiters poll. Only one waiting writer leaves a marker, in the key NAME.writer.") };
+                "Waiters poll the lock. Only one waiting writer is recorded, as a marker in the key NAME.writer.") };
     }
 
     [[nodiscard]] EventMeaning meaningOf(QByteArrayView event) const override { return elementEventMeaning(event); }
@@ -92,8 +93,8 @@ public:
         static const QByteArray source = recipeFor(KeyType::Set, distributedLockReadersReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Removes this reader and keeps the others. A waiting writer notices at its next attempt. The reader "
-                "detects the loss at its next renewal.") };
+                "Removes this reader and keeps the others. A waiting writer detects the change on its next attempt. "
+                "The removed reader detects the loss at its next renewal.") };
     }
 
     [[nodiscard]] ActRecipe actRecipe(LockAct act) const override

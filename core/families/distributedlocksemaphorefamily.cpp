@@ -57,8 +57,8 @@ public:
         static const QByteArray source = sortedSetMemberRecipe();
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Removes this holder and keeps the others. Waiters notice at their next attempt. The holder detects "
-                "the loss at its next renewal.") };
+                "Removes this holder and keeps the others. Waiters detect the change on their next attempt. The "
+                "removed holder detects the loss at its next renewal.") };
     }
 
     [[nodiscard]] ActRecipe actRecipe(LockAct act) const override

@@ -15,7 +15,7 @@ namespace {
 
 constexpr qsizetype guidLength = 32;
 constexpr const char* machineRule
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "a machine and process in DistributedLock's format");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a machine name and process ID in DistributedLock's format");
 
 } // namespace
 

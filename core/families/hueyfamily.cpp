@@ -89,8 +89,8 @@ public:
         static const QByteArray source = recipeFor(KeyType::Hash, hueyReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Removes this lock's field and keeps the task results. Tasks that found the lock held have already "
-                "failed and are not woken.") };
+                "Removes this lock's field and keeps the task results. Tasks that could not acquire the lock have "
+                "already failed and are not woken.") };
     }
     [[nodiscard]] ActRecipe actRecipe(LockAct act) const override
     {

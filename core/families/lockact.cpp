@@ -42,13 +42,13 @@ const char* leaseActExplanation(LockAct act)
             "lock, the full TTL is set again.");
     case LockAct::AddTtl:
         return QT_TRANSLATE_NOOP("lockscope::Recipes",
-            "Sets a TTL if this token still holds the lock and the lock has none. The lock then expires "
+            "Sets a TTL if the lock is still held with this token and has no TTL. The lock then expires "
             "automatically.");
     case LockAct::TakeOver:
         return QT_TRANSLATE_NOOP("lockscope::Recipes",
             "Replaces the holder's token with yours, so that no other client acquires the lock while you investigate. "
             "The lock expires after the time you set, and you can hand it back earlier. The old holder keeps running "
-            "and notices only when it renews or releases.");
+            "and detects the change only when it tries to renew or release the lock.");
     case LockAct::HandBack:
         return QT_TRANSLATE_NOOP("lockscope::Recipes",
             "Restores the previous token and its remaining TTL if the lock still has your token. A holder that has "

@@ -13,9 +13,9 @@ namespace lockscope {
 namespace {
 
 constexpr const char* mlanettRedisLockNameAndToken
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "host and process under lock:owner:, without a TTL");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a host and process in a key prefixed with lock:owner: that has no TTL");
 constexpr const char* mlanettRedisLockNameTokenTtl
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "host and process under lock:owner:");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a host and process in a key prefixed with lock:owner:");
 constexpr const char* expiryRole = QT_TRANSLATE_NOOP("lockscope::Roles", "expiry time");
 constexpr const char* mlanettRedisLockExplanation = QT_TRANSLATE_NOOP("lockscope::Recipes",
     "Deletes the key if it still holds this token, along with its expiry key. In a cluster, the expiry key is deleted "
@@ -33,7 +33,7 @@ Recognition recogniseMlanettRedisLock(const KeySample& sample)
 }
 
 constexpr const char* endBeside = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "This lock has no TTL by design: a second key stores its expiry time. Use Shorten the TTL instead.");
+    "This lock has no TTL by design: a second key stores its expiry time. Use the 'Shorten the TTL' action instead.");
 
 constexpr const char* mlanettRedisLockCompare = R"(local shown = redis.call('GETRANGE', KEYS[1], 0, 1024)
 if shown ~= ARGV[1] then return {'changed', shown} end

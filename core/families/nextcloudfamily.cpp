@@ -9,8 +9,8 @@ namespace lockscope {
 
 namespace {
 
-constexpr const char* fileLock = QT_TRANSLATE_NOOP(
-    "lockscope::Rules", "a reader count or 'exclusive' under PREFIX/lockfiles/HASH, in Nextcloud's format");
+constexpr const char* fileLock = QT_TRANSLATE_NOOP("lockscope::Rules",
+    "a key named PREFIX/lockfiles/HASH that stores a reader count or 'exclusive', in Nextcloud's format");
 constexpr const char* onlyShared = QT_TRANSLATE_NOOP(
     "lockscope::Recipes", "The value is a reader count or an exclusive marker, so it cannot be replaced with a token.");
 
@@ -65,7 +65,8 @@ std::unique_ptr<LockFamily> makeNextcloudFamily()
         .facts = { "Nextcloud and ownCloud file locks (PHP)", "`PREFIX/lockfiles/HASH`: string",
             "none: the number of readers, or `exclusive`", "1 h, reset on every acquisition",
             QT_TRANSLATE_NOOP("lockscope::Afterwards",
-                "the holder keeps using the file; its later unlock removes another holder's lock, if there is one") },
+                "the holder keeps using the file; when it later unlocks the file, it removes another holder's lock if "
+                "one exists") },
         .recognise = recogniseNextcloud,
         .sizes = { 1, 11 },
         .ownerHints = noOwnerHints,

@@ -12,7 +12,7 @@ namespace lockscope {
 namespace {
 
 constexpr const char* npmRedisLockNameAndToken
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "13 digits under lock., and a TTL");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a key prefixed with 'lock.' that has a 13-digit value and a TTL");
 constexpr const char* npmRedisLockOwnDeadline
     = QT_TRANSLATE_NOOP("lockscope::Rules", "13 digits under lock. that match the key's expiry time");
 
@@ -37,8 +37,8 @@ std::unique_ptr<LockFamily> makeNpmRedisLockFamily()
         .facts = { "redis-lock (Node.js)", "`lock.NAME`: string", "the expiry time in Unix milliseconds",
             "5 s by default, not renewed",
             QT_TRANSLATE_NOOP("lockscope::Afterwards",
-                "the holder keeps running; when it finishes, it deletes the key even if another client holds the lock, "
-                "unless its own clock shows that the lock has expired") },
+                "the holder keeps running; when it finishes, it deletes the key even if another client holds the lock. "
+                "It skips the deletion only if its own clock shows that the lock has expired") },
         .recognise = recogniseNpmRedisLock,
         .sizes = { 13, 13 },
         .ownerHints = noOwnerHints,

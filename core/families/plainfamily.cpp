@@ -19,7 +19,8 @@ namespace lockscope {
 namespace {
 
 constexpr const char* namedByOperator = QT_TRANSLATE_NOOP("lockscope::Rules", "specified by the operator");
-constexpr const char* namedWithTtl = QT_TRANSLATE_NOOP("lockscope::Rules", "specified by the operator, and has a TTL");
+constexpr const char* namedWithTtl
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "the key was specified by the operator and has a TTL");
 constexpr const char* namedWithToken
     = QT_TRANSLATE_NOOP("lockscope::Rules", "specified by the operator, with a TTL and a token-like value");
 constexpr const char* lockLikeName = QT_TRANSLATE_NOOP("lockscope::Rules", "a lock-like name");
@@ -388,9 +389,9 @@ ReleaseRecipe PlainFamily::releaseRecipe() const
     static const QByteArray source = sharedFormReleaseScript();
     return { source,
         QT_TRANSLATE_NOOP("lockscope::Recipes",
-            "Deletes the key if it still holds this token, and wakes any Spring Integration or python-redis-lock "
-            "waiters, because their locks can look the same. The holder is not notified and may continue as if it held "
-            "the lock.") };
+            "Deletes the key if it still holds this token. Also wakes any Spring Integration or python-redis-lock "
+            "waiters, because the locks of those libraries can look the same as this one. The holder is not notified "
+            "and may continue as if it held the lock.") };
 }
 
 ActRecipe PlainFamily::actRecipe(LockAct act) const

@@ -147,8 +147,8 @@ public:
         static const QByteArray source = recipeFor(KeyType::Hash, recordReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Deletes the hash if it still names this holder and contains only lock details. If it contains other "
-                "data, only the holder's field is deleted. The holder is not notified.") };
+                "Deletes the hash if it still names this holder and contains only lock details. If the hash contains "
+                "other data, only the holder's field is deleted. The holder is not notified.") };
     }
     [[nodiscard]] QList<QByteArray> releaseArguments(const QByteArray& /*key*/) const override
     {

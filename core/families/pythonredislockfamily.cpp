@@ -11,9 +11,9 @@ namespace lockscope {
 namespace {
 
 constexpr const char* pythonRedisLockNameAndToken
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "18 random bytes in base64 under lock:");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a key prefixed with 'lock:' that stores 18 random bytes in base64");
 constexpr const char* ownIdUnderLock = QT_TRANSLATE_NOOP(
-    "lockscope::Rules", "a string under lock:, on a server that has cached the python-redis-lock scripts");
+    "lockscope::Rules", "a string key prefixed with 'lock:' on a server that has cached the python-redis-lock scripts");
 constexpr const char* signalRole = QT_TRANSLATE_NOOP("lockscope::Roles", "signal list");
 constexpr const char* blocked = QT_TRANSLATE_NOOP("lockscope::Waiters",
     "Waiters block on the signal list, and Redis does not report which list a client is blocked on.");

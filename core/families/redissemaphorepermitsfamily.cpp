@@ -10,7 +10,7 @@ namespace lockscope {
 namespace {
 
 constexpr const char* prefixAndTimes = QT_TRANSLATE_NOOP(
-    "lockscope::Rules", "a sorted set named semaphore:NAME of UUIDs with their acquisition times, and a TTL");
+    "lockscope::Rules", "a sorted set, semaphore:NAME, that has a TTL and contains UUIDs with their acquisition times");
 constexpr const char* prefixInside = QT_TRANSLATE_NOOP(
     "lockscope::Rules", "a sorted set of UUIDs and their acquisition times, with semaphore: in its name and a TTL");
 
@@ -18,8 +18,8 @@ constexpr qsizetype redisSemaphorePermitsUuidLength = 36;
 constexpr double clockTolerance = 60'000; // ms by which a client's clock may be ahead of the server's
 
 constexpr const char* timeOfArrival = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "The key stores when each holder acquired or renewed. Only the application knows the lease length, so an expiry "
-    "cannot be set.");
+    "The key stores the time at which each holder acquired or renewed its permit. Only the application knows the lease "
+    "length, so an expiry time cannot be set.");
 
 /// `UUID`, `UUID-suffix`, `UUID_0` or `UUID-suffix_0`.
 bool isPermit(QByteArrayView member)
@@ -132,8 +132,8 @@ public:
         static const QByteArray source = recipeFor(KeyType::SortedSet, redisSemaphorePermitsReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Removes this holder and all its permits, and keeps the other holders. Waiters notice at their next "
-                "attempt. The holder detects the loss at its next renewal.") };
+                "Removes this holder and all its permits, and keeps the other holders. Waiters detect the change on "
+                "their next attempt. The removed holder detects the loss at its next renewal.") };
     }
 
     [[nodiscard]] ActRecipe actRecipe(LockAct act) const override

@@ -8,8 +8,8 @@ namespace lockscope {
 
 namespace {
 
-constexpr const char* latchName
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "a number without a TTL under a latch-like name, in Redisson's format");
+constexpr const char* latchName = QT_TRANSLATE_NOOP(
+    "lockscope::Rules", "a key that has a latch-like name and no TTL, and stores a number in Redisson's format");
 
 // It is opened, not passed on: 1 instead of 0, as delete() publishes it, would close it again for those who wait.
 constexpr const char* redissonLatchReleaseBody = R"(local count = redis.call('GETRANGE', KEYS[1], 0, 1024)

@@ -11,9 +11,9 @@ namespace lockscope {
 namespace {
 
 constexpr const char* valuesAndTtl = QT_TRANSLATE_NOOP(
-    "lockscope::Rules", "a hash with a holder, an expire_time and a lock_count for each locked value, and a TTL");
+    "lockscope::Rules", "a hash that has a TTL and stores a holder, expire_time and lock_count for each locked value");
 constexpr const char* valuesWithoutTtl = QT_TRANSLATE_NOOP("lockscope::Rules",
-    "a hash with a holder, an expire_time and a lock_count for each locked value, but without the TTL that Redisson "
+    "a hash that stores a holder, expire_time and lock_count for each locked value, but lacks the TTL that Redisson "
     "sets");
 
 constexpr qsizetype valueHashLength = 22; // 128 bits in base64 without padding
@@ -170,9 +170,8 @@ public:
         static const QByteArray source = wakingRecipeFor(KeyType::Hash, redissonMultilockReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Removes one value's lock from the group, if it still has this holder, and wakes the waiters as "
-                "Redisson "
-                "does. Other values of the group stay locked.") };
+                "Removes the lock on one value in the group if that lock still has this holder, and wakes the waiters "
+                "as Redisson does. The other values in the group remain locked.") };
     }
 
     [[nodiscard]] QList<QByteArray> releaseArguments(const QByteArray& key) const override

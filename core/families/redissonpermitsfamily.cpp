@@ -12,7 +12,7 @@ namespace lockscope {
 namespace {
 
 constexpr const char* permitsInTimeout = QT_TRANSLATE_NOOP(
-    "lockscope::Rules", "a sorted set named {NAME}:timeout of 16-byte permits with their deadlines");
+    "lockscope::Rules", "a sorted set, {NAME}:timeout, that holds 16-byte permits and their deadlines");
 constexpr const char* counterRole = QT_TRANSLATE_NOOP("lockscope::Roles", "number of free permits");
 
 constexpr QByteArrayView timeoutSuffix = ":timeout";
@@ -148,7 +148,7 @@ public:
     [[nodiscard]] const char* restoreObstacle() const override
     {
         return QT_TRANSLATE_NOOP("lockscope::Restore",
-            "its permit was returned to the free pool, so restoring it would create an extra permit");
+            "the permit was returned to the free pool, so restoring it would create an extra permit");
     }
 };
 

@@ -10,9 +10,10 @@ namespace lockscope {
 namespace {
 
 constexpr const char* modeAndHolders = QT_TRANSLATE_NOOP(
-    "lockscope::Rules", "a hash with the field mode (read or write) and fields CLIENT_UUID:THREAD, and a TTL");
+    "lockscope::Rules", "a hash that has a TTL, a 'mode' field (read or write) and CLIENT_UUID:THREAD fields");
 constexpr const char* modeWithoutTtl = QT_TRANSLATE_NOOP("lockscope::Rules",
-    "a hash with the field mode (read or write) and fields CLIENT_UUID:THREAD, but without the TTL that Redisson sets");
+    "a hash that has a 'mode' field (read or write) and CLIENT_UUID:THREAD fields, but lacks the TTL that Redisson "
+    "sets");
 
 // A writer takes everything with it, also what its own thread reads. Of readers only one goes: then the lock lives as
 // long as the longest hold of those who stay, and where no hold is left, they are dead and the lock ends.
@@ -166,9 +167,9 @@ public:
         static const QByteArray source = wakingRecipeFor(KeyType::Hash, redissonRwlockReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Removes this reader and its holds, or the writer and its thread's read locks. When no holder remains, "
-                "the lock is deleted and waiters are woken, as Redisson does. The holder keeps running, and its "
-                "unlock() will fail.") };
+                "Removes this reader and its holds, or removes the writer and any read locks held by the same thread. "
+                "When no holder remains, the lock is deleted and waiters are woken, as in Redisson. The holder keeps "
+                "running, and its unlock() will fail.") };
     }
 
     [[nodiscard]] QList<QByteArray> releaseArguments(const QByteArray& key) const override

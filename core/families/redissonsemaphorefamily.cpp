@@ -12,9 +12,10 @@ namespace {
 
 constexpr const char* semaphoreName = QT_TRANSLATE_NOOP(
     "lockscope::Rules", "a number in a key named HASH:semaphore, Redisson's format for map semaphores");
-constexpr const char* sayingSemaphore = QT_TRANSLATE_NOOP("lockscope::Rules", "a number under a semaphore-like name");
-constexpr const char* namedNumber
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "specified by the operator, and a number without a TTL, like a semaphore");
+constexpr const char* sayingSemaphore
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a number in a key with a semaphore-like name");
+constexpr const char* namedNumber = QT_TRANSLATE_NOOP(
+    "lockscope::Rules", "the key was specified by the operator and, like a semaphore, stores a number and has no TTL");
 
 // Nobody's permit is known, so what is compared is the number of free ones that was shown.
 constexpr const char* redissonSemaphoreReleaseBody = R"(local free = redis.call('GETRANGE', KEYS[1], 0, 1024)
@@ -53,7 +54,7 @@ public:
         return { "Redisson RSemaphore (Java)", "`NAME`: string, the number of free permits",
             "none: no holder is stored", "none: a permit that is never returned is lost",
             QT_TRANSLATE_NOOP(
-                "lockscope::Afterwards", "the holder later returns its permit too, which creates an extra permit") };
+                "lockscope::Afterwards", "the holder also returns its permit later, which creates an extra permit") };
     }
 
     // A number in a string may be anything. Below the plain family's own guess unless Redisson's scripts are on the

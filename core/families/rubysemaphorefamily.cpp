@@ -9,7 +9,7 @@ namespace lockscope {
 namespace {
 
 constexpr const char* grabbedTokens
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "a hash named NAME:GRABBED of tokens with their acquisition times");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a hash, NAME:GRABBED, that stores tokens and their acquisition times");
 constexpr const char* freeTokensRole = QT_TRANSLATE_NOOP("lockscope::Roles", "free tokens");
 constexpr const char* existsRole = QT_TRANSLATE_NOOP("lockscope::Roles", "initialization marker of the semaphore");
 
@@ -51,8 +51,8 @@ public:
             "one number per permit, with its acquisition time as the value; the job ID for sidekiq-unique-jobs",
             "none: a killed client keeps its token unless `stale_client_timeout` is set",
             QT_TRANSLATE_NOOP("lockscope::Afterwards",
-                "the holder keeps running; if another client has taken the same token, the holder's `unlock` returns "
-                "it too, which allows an extra holder") };
+                "the holder keeps running; if another client has acquired the same token, the old holder's `unlock` "
+                "still returns that token, which allows one holder too many") };
     }
 
     [[nodiscard]] Recognition recognise(const KeySample& sample) const override
@@ -106,8 +106,8 @@ public:
         static const QByteArray source = recipeFor(KeyType::Hash, rubySemaphoreReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Returns this token to the free list, where a waiter can take it, as the gem does. The other holders "
-                "and the semaphore are kept.") };
+                "Returns this token to the free list, as the gem does, so that a waiter can acquire it. The other "
+                "holders and the semaphore are kept.") };
     }
 
     [[nodiscard]] QList<QByteArray> releaseKeys(const QByteArray& key) const override

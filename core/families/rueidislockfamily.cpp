@@ -12,14 +12,14 @@ namespace lockscope {
 namespace {
 
 constexpr const char* rueidislockNameAndToken
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "24 bytes under rueidislock:, and a TTL");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a key prefixed with 'rueidislock:' that has a 24-byte value and a TTL");
 constexpr const char* siblingRole = QT_TRANSLATE_NOOP(
     "lockscope::Roles", "another copy of the same lock; holding the lock requires a majority of the copies");
 constexpr const char* invalidation = QT_TRANSLATE_NOOP("lockscope::Waiters",
     "Waiters are notified through client-side caching, and Redis does not report which key they track.");
 constexpr const char* rueidislockExplanation = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "Deletes the key and its sibling keys if they still hold this token. Once the majority is gone, the holder's "
-    "context is canceled immediately. In a cluster, the siblings are in other slots and must be released "
+    "Deletes the key and its sibling keys if they still hold this token. Once a majority of the keys are deleted, the "
+    "holder's context is canceled immediately. In a cluster, the sibling keys are in other slots and must be released "
     "individually.");
 
 constexpr const char* rueidislockVersion = "rueidislock 1.0.76";
@@ -114,8 +114,8 @@ std::unique_ptr<LockFamily> makeRueidislockFamily()
         .facts
         = { "rueidislock (Go)", "`rueidislock:I:NAME`, strings; by default I is 0 to 2, and two keys form a majority",
             "24 random bytes", "5 s by default, renewed every 2.5 s",
-            QT_TRANSLATE_NOOP(
-                "lockscope::Afterwards", "the holder's context is canceled as soon as it loses the majority") },
+            QT_TRANSLATE_NOOP("lockscope::Afterwards",
+                "the holder's context is canceled as soon as the holder no longer has a majority of the keys") },
         .recognise = recogniseRueidislock,
         .sizes = { 24, 24 },
         .fingerprints = { { "3875d208d9e377969d2022550302cc83ad17b584", "acquire (PXAT)", rueidislockVersion },

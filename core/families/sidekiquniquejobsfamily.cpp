@@ -14,9 +14,9 @@ namespace lockscope {
 namespace {
 
 constexpr const char* digestAndLocked
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "a hash named uniquejobs:DIGEST:LOCKED of job IDs");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a hash, uniquejobs:DIGEST:LOCKED, that stores job IDs");
 constexpr const char* prefixedAndLocked = QT_TRANSLATE_NOOP(
-    "lockscope::Rules", "a hash named PREFIX:DIGEST:LOCKED of Sidekiq job IDs, each with a time or description");
+    "lockscope::Rules", "a hash, PREFIX:DIGEST:LOCKED, that stores Sidekiq job IDs, each with a time or description");
 constexpr const char* jobRule = QT_TRANSLATE_NOOP("lockscope::Rules", "Sidekiq job ID");
 constexpr const char* digestRole = QT_TRANSLATE_NOOP("lockscope::Roles", "digest of the job");
 constexpr const char* queuedRole = QT_TRANSLATE_NOOP("lockscope::Roles", "jobs queued for the lock");
@@ -61,7 +61,8 @@ constexpr const char* digestKeys = R"(for _, i in ipairs({ 2, 4, 5 }) do
 end
 )";
 constexpr const char* reaped = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "Every 600 s, the gem reaps locks without a matching job, which would include a lock with an operator's token.");
+    "Every 600 s, the gem removes locks that have no matching job, so it would also remove a lock held with an "
+    "operator's token.");
 
 /// Where `uniquejobs:` begins, at the start of the key or behind a colon; -1: nowhere, or no digest follows.
 qsizetype digestStart(QByteArrayView key)
@@ -193,8 +194,9 @@ public:
         static const QByteArray source = recipeFor(KeyType::Hash, sidekiqUniqueJobsReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Removes this job from the lock. If no other job holds the lock, its digest, description and index "
-                "entries are deleted too. A waiting version 8 job is woken. The job itself keeps running.") };
+                "Removes this job from the lock. If no other job holds the lock, the lock's digest, description and "
+                "index entries are also deleted. In version 8 of the gem, a waiting job is woken. The removed job "
+                "keeps running.") };
     }
 
     [[nodiscard]] QList<QByteArray> releaseKeys(const QByteArray& key) const override
@@ -220,8 +222,8 @@ public:
 
     [[nodiscard]] const char* restoreObstacle() const override
     {
-        return QT_TRANSLATE_NOOP(
-            "lockscope::Restore", "the lock's digest and index entry were not saved, so the gem would never reap it");
+        return QT_TRANSLATE_NOOP("lockscope::Restore",
+            "the lock's digest and index entry were not saved, so the gem would never clean up the restored lock");
     }
 
 private:

@@ -15,17 +15,17 @@ namespace lockscope {
 namespace {
 
 constexpr const char* springIntegrationNameTokenTtl = QT_TRANSLATE_NOOP(
-    "lockscope::Rules", "a random UUID under REGISTRY:PATH, a lock-like name, and a TTL of at most 60 s");
+    "lockscope::Rules", "a REGISTRY:PATH key with a random UUID value, a lock-like name, and a TTL of at most 60 s");
 constexpr const char* springIntegrationNameAndToken
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "a random UUID under REGISTRY:PATH, and a lock-like name");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a REGISTRY:PATH key with a random UUID value and a lock-like name");
 constexpr const char* springIntegrationTokenOnly
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "a random UUID under REGISTRY:PATH");
-constexpr const char* byPattern = QT_TRANSLATE_NOOP(
-    "lockscope::Waiters", "Waiters poll or subscribe to a whole registry, so they cannot be counted per lock.");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a REGISTRY:PATH key with a random UUID value");
+constexpr const char* byPattern = QT_TRANSLATE_NOOP("lockscope::Waiters",
+    "Waiters cannot be counted per lock because they either poll or subscribe to the entire registry.");
 constexpr const char* springIntegrationExplanation = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "Deletes the key if it still holds this token, and publishes its name on the registry's channel to wake waiters. "
-    "If the name has several colons, every possible registry channel is used. The holder detects the loss at its next "
-    "renewal.");
+    "Deletes the key if it still holds this token, and publishes the key name on the registry's channel to wake "
+    "waiters. If the name contains several colons, it is published on every possible registry channel. The holder "
+    "detects the loss at its next renewal.");
 
 // pcall for the channels of older versions: an ACL user that has only `&REGISTRY-channel:*` can still release.
 constexpr const char* springPublish = R"(local perKey = (#ARGV - 2) / 2

@@ -40,8 +40,8 @@ ReleaseRecipe StringFamily::togetherRecipe()
     static const QByteArray source = releaseTogetherScript();
     return { source,
         QT_TRANSLATE_NOOP("lockscope::Recipes",
-            "Deletes the key if it still holds this token, along with the lock's other keys that hold the same token. "
-            "The holder is not notified and may continue as if it held the lock.") };
+            "Deletes the key if it still holds this token. Also deletes the lock's other keys that hold the same "
+            "token. The holder is not notified and may continue as if it held the lock.") };
 }
 
 ActRecipe StringFamily::actRecipe(LockAct act) const

@@ -104,8 +104,8 @@ public:
         static const QByteArray source = recipeFor(KeyType::SortedSet, symfonyReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Removes this token and the exclusive marker. Other readers are kept, and the key gets the longest "
-                "remaining TTL. Waiters notice at their next attempt.") };
+                "Removes this token and the exclusive marker. Other readers are kept, and the key's TTL is set to the "
+                "longest TTL remaining among them. Waiters detect the change on their next attempt.") };
     }
 
     [[nodiscard]] ActRecipe actRecipe(LockAct act) const override

@@ -193,7 +193,8 @@ Status checkFault(const StressConfig& config, const FaultSpec& spec)
 Status checkFaultNode(const FaultSpec& spec, int nodes)
 {
     if (spec.parameters.value("node", "0").toInt() >= nodes)
-        return usage(StressText::tr("%1: there are %2 servers, numbered from node=0").arg(text(spec.name)).arg(nodes));
+        return usage(
+            StressText::tr("%1: there are %2 servers, and numbering starts at node=0").arg(text(spec.name)).arg(nodes));
     return {};
 }
 

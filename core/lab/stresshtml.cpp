@@ -73,7 +73,7 @@ QString figures(const StressReport& report)
             .arg(report.oracle.staleWritesBlocked)
             .arg(report.oracle.lostUpdates));
     html += pair(StressText::tr("Orphans"),
-        StressText::tr("%1, of which %2 outlived their lease; longest time until free: %3 ms")
+        StressText::tr("%1, of which %2 outlived their lease; longest time until the lock became available: %3 ms")
             .arg(report.oracle.orphans)
             .arg(report.oracle.stuckOrphans)
             .arg(milliseconds(report.oracle.orphanWorst / 1000)));
@@ -149,7 +149,7 @@ QString orderText(const StressReport& report)
         text = StressText::tr("All %1 operations are linearizable.").arg(verdict.operations);
         break;
     case LinearizabilityVerdict::Kind::Violated:
-        text = StressText::tr("No valid order of these operations explains the replies:");
+        text = StressText::tr("No valid ordering of these operations is consistent with the replies:");
         break;
     case LinearizabilityVerdict::Kind::Undecided:
         text = StressText::tr("The check was inconclusive.");

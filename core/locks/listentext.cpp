@@ -31,8 +31,8 @@ QString blindSpotText(BlindSpot spot, const WatchStatus& status)
     }
     if (status.listening != ListenMode::Polling)
         return QCoreApplication::translate("lockscope::Listening",
-            "Keys are changing faster than the read budget allows. Short-lived locks without a lock-like name may be "
-            "missed. Specify them with --match, or declare their family.");
+            "Keys are changing faster than they can be read within the read budget. Short-lived locks without a "
+            "lock-like name may be missed. Specify these locks with --match, or declare their family.");
     return status.pollInterval.count() > 0
         ? QCoreApplication::translate("lockscope::Listening", "Locks held for less than %1 may be missed.")
               .arg(durationText(status.pollInterval))

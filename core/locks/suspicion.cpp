@@ -142,7 +142,7 @@ QString linkText(const LockRecord& record, SteadyTime now)
                   .arg(ago(record.extras->rhythm->lastBeat, now));
     else
         result += QLatin1Char(' ')
-            + SuspicionText::tr("A client that reconnects under a different name would look the same.");
+            + SuspicionText::tr("The same evidence would appear if the client had reconnected under a different name.");
     return result;
 }
 
@@ -216,7 +216,7 @@ QString rhythmText(const LockRecord& record, SteadyTime now)
     if (rhythm.periodMs == 0)
         return SuspicionText::tr("renewed %1 ago; too few renewals to determine an interval")
             .arg(ago(rhythm.lastBeat, now));
-    QString result = SuspicionText::tr("renews every %1, last %2 ago")
+    QString result = SuspicionText::tr("renewed every %1, most recently %2 ago")
                          .arg(durationText(Milliseconds(rhythm.periodMs)), ago(rhythm.lastBeat, now));
     if (rhythm.missed > 0)
         result += SuspicionText::tr(", %1 missed").arg(rhythm.missed);

@@ -51,8 +51,8 @@ Error scriptRequiredError()
 
 QString partOfLockText()
 {
-    return OperationText::tr("this is an auxiliary key of a lock, not the lock itself: release the lock, and its "
-                             "auxiliary keys are handled as the library would");
+    return OperationText::tr("this is an auxiliary key of a lock, not the lock itself: release the lock instead. "
+                             "Lockscope then handles the auxiliary keys in the same way as the library");
 }
 
 ActCall actCall(const LockFamily& family, const ForceReleaseTarget& target, bool otherSlots)

@@ -188,8 +188,8 @@ QList<ImpactLine> impactLines(const ReleaseImpact& impact)
             ImpactText::tr("%1. Safer alternative: %2").arg(danger, actTitle(*gentlerAct(impact.seen.family))), true });
     if (!impact.seen.together.isEmpty())
         lines.append({ ImpactText::tr("Together"),
-            ImpactText::tr(
-                "The same token also holds these keys as part of one lock: %1. Releasing the lock removes all of them.")
+            ImpactText::tr("These keys belong to the same lock and hold the same token: %1. Releasing the lock removes "
+                           "all of them.")
                 .arg(listed(impact.seen.together)) });
     if (!impact.otherSlots.isEmpty())
         lines.append({ ImpactText::tr("Cluster"),
@@ -271,7 +271,7 @@ QString missingRightsText(const ReleaseImpact& impact, LockAct act)
     QStringList rules;
     for (const QString& right : missing)
         rules += QLatin1Char('\'') + right + QLatin1Char('\'');
-    return ImpactText::tr("This user lacks a permission: %1 (to grant it: ACL SETUSER %2 %3)")
+    return ImpactText::tr("This user lacks the required access rights: %1 (to grant them: ACL SETUSER %2 %3)")
         .arg(missing.join(QLatin1Char(' ')), displayText(impact.user, maximumTokenCharacters),
             rules.join(QLatin1Char(' ')));
 }
@@ -288,7 +288,7 @@ QString nextHolderText(const NextHolder& next)
         who += QStringLiteral(" (") + hints.join(QStringLiteral(", ")) + QLatin1Char(')');
     switch (next.kind) {
     case NextHolder::Kind::Other:
-        return ImpactText::tr("Next holder after %1: %2").arg(after, who);
+        return ImpactText::tr("Acquired by %2 after %1").arg(after, who);
     case NextHolder::Kind::SameAgain:
         return ImpactText::tr("The old holder reacquired the lock after %1, so it is still running.").arg(after);
     case NextHolder::Kind::Nobody:

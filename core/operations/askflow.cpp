@@ -94,7 +94,7 @@ QString listenersText(const AskReport& report)
     QString text = report.listeners == 0
         ? OperationText::tr("No client is subscribed to %1, so the holder is unlikely to receive the request.")
               .arg(channel)
-        : OperationText::tr("Subscribers on %2: %1. The holder may or may not be among them.")
+        : OperationText::tr("Number of subscribers to %2: %1. The holder may or may not be among them.")
               .arg(report.listeners)
               .arg(channel);
     if (report.nodesCounted < report.nodes)

@@ -273,7 +273,7 @@ std::optional<Error> ForceReleaseBatch::lossOf(qsizetype index) const
         return {};
     return makeError(ErrorKind::NotSupported,
         QCoreApplication::translate("lockscope::Restore",
-            "this release could not be undone later: %1. Release the lock individually and confirm the warning")
+            "this release would be irreversible: %1. Release the lock individually and confirm the warning")
             .arg(restoreObstacle(m_request.targets.at(index), state)));
 }
 

@@ -68,8 +68,9 @@ std::optional<Error> refusalWithoutScripts(
     if (!impact.transactionsDisabled)
         return std::nullopt;
     return makeError(ErrorKind::Permission,
-        OperationText::tr("the server allows neither EVAL nor WATCH, MULTI and EXEC, so the token cannot be checked "
-                          "atomically. Enable one of them, or release the lock from its application"));
+        OperationText::tr(
+            "the server allows neither scripts (EVAL) nor transactions (WATCH, MULTI and EXEC), so the token cannot be "
+            "checked atomically. Enable scripts or transactions, or release the lock from its application"));
 }
 
 } // namespace lockscope

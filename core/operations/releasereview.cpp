@@ -133,7 +133,7 @@ QString doubtOf(const ReleaseCandidate& candidate)
     return !candidate.found.doubt.isEmpty()
         ? candidate.found.doubt
         : ReviewText::tr(
-            "neither its name nor its value suggests a lock; it is treated as one because you specified it");
+            "neither its name nor its value suggests a lock; the key is treated as a lock because you specified it");
 }
 
 } // namespace

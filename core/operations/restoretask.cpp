@@ -99,13 +99,13 @@ void RestoreTask::onCompared(bool isOurs)
     if (entry.server == m_result.server && entry.database == m_result.database)
         return finish(fail(ErrorKind::Usage,
             RestoreText::tr("the server at %1 has been replaced or restarted since entry %2 was written (run_id and "
-                            "replication ID differ), so the lock may never have existed there. To restore it anyway, "
-                            "allow restoring on another server (--on-other-server)")
+                            "replication ID differ), so the lock may never have existed there. To restore the lock "
+                            "anyway, allow restoring on another server (--on-other-server)")
                 .arg(entry.server)
                 .arg(entry.id)));
     finish(fail(ErrorKind::Usage,
-        RestoreText::tr("entry %1 is for %2, database %3, but this is %4, database %5: connect to the original server, "
-                        "or allow restoring on another server (--on-other-server)")
+        RestoreText::tr("entry %1 is for %2, database %3, but you are connected to %4, database %5: connect to the "
+                        "original server, or allow restoring on another server (--on-other-server)")
             .arg(QString::number(entry.id), entry.server, QString::number(entry.database), m_result.server,
                 QString::number(m_result.database))));
 }

@@ -137,8 +137,8 @@ Status readSurroundings(const QStringList& before, AddressParts& parts)
     if (others.isEmpty())
         return {};
     return wrongCommand(RedisText::tr("this redis-cli command runs in a container or on another machine, so its "
-                                      "address is valid only there: use redis://HOST:PORT with an address that is "
-                                      "reachable from this machine, and add ?ssh=USER@MACHINE if you need SSH"));
+                                      "address is valid only there. Use redis://HOST:PORT with an address that is "
+                                      "reachable from this machine. If you need SSH, add ?ssh=USER@MACHINE"));
 }
 
 /// `--cluster check 10.0.0.1:7000 --cluster-timeout 5`: the words up to the next option; `at` goes to the last of them.
@@ -181,8 +181,8 @@ Result<QString> uriOfClientCommand(const QString& text)
         if (option->hasValue && ++at == words.size())
             return wrongCommand(RedisText::tr("the last option of the redis-cli command has no value"));
         if (option->take && words[at].contains(shellVariable))
-            return wrongCommand(RedisText::tr("the redis-cli command contains a shell variable: replace it with its "
-                                              "value, or omit the password to be prompted for it"));
+            return wrongCommand(RedisText::tr("the redis-cli command contains a shell variable: replace the variable "
+                                              "with its value, or omit the password and enter it when prompted"));
         if (option->take)
             option->take(parts, words[at]);
     }

@@ -451,7 +451,7 @@ Status UriReader::readVerification(const QString& name, const QString& value)
         QStringLiteral("ca"), QStringLiteral("2") };
     if (m_spec.tls.insecure || checked.contains(word) || truthOf(word) == true)
         return {};
-    return wrong(RedisText::tr("%1 must be required or none; instead of none, use insecure=true").arg(name));
+    return wrong(RedisText::tr("%1 must be 'required' or 'none'; use insecure=true instead of 'none'").arg(name));
 }
 
 Status UriReader::readTlsText(const QString& name, const QString& value, QString& target)

@@ -106,7 +106,7 @@ QString nextLine(const AuditAftermath& next)
 {
     if (next.nextFingerprint.isEmpty())
         return NoteText::tr("No client acquired the lock within %1.").arg(durationText(Milliseconds(next.watchedMs)));
-    return NoteText::tr("The next holder acquired the lock after %1: token %2.")
+    return NoteText::tr("The next holder (token %2) acquired the lock after %1.")
         .arg(durationText(Milliseconds(next.afterMs)), fingerprintText(next.nextFingerprint));
 }
 

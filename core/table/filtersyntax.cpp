@@ -216,7 +216,7 @@ void FilterParser::readName(FilterClause& clause, const QString& name)
         clause.isUnknownName = std::ranges::none_of(
             names, [&clause](const QString& one) { return one.startsWith(clause.value, Qt::CaseInsensitive); });
         if (clause.isUnknownName && names.size() > mostListedNames)
-            clause.error = FilterSyntaxText::tr("unknown family; lockscope-cli families lists the names");
+            clause.error = FilterSyntaxText::tr("unknown family; run 'lockscope-cli families' to list the valid names");
         else if (clause.isUnknownName)
             clause.error = FilterSyntaxText::tr("expected one of %1").arg(names.join(QStringLiteral(", ")));
     }

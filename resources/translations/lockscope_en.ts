@@ -312,10 +312,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>An export from %1 with %Ln connections.</source>
+        <source>This file was exported from %1 and contains %Ln connections.</source>
         <translation>
-            <numerusform>An export from %1 with %Ln connection.</numerusform>
-            <numerusform>An export from %1 with %Ln connections.</numerusform>
+            <numerusform>This file was exported from %1 and contains %Ln connection.</numerusform>
+            <numerusform>This file was exported from %1 and contains %Ln connections.</numerusform>
         </translation>
     </message>
 </context>

@@ -106,24 +106,12 @@
         <translation>这不是可读取的 RedisInsight、RESP.app、Another Redis Desktop Manager 或 Tiny RDM 的导出文件，也不是 Lockscope 的列表</translation>
     </message>
     <message>
-        <source>The original connection accepted any certificate. Lockscope verifies the certificate unless you turn this off.</source>
-        <translation>它原先接受任何证书；在这里证书会被校验，除非您另行指定。</translation>
-    </message>
-    <message>
-        <source>These items are embedded in the export. Save each one to a file and select that file: %1.</source>
-        <translation>不是文件，请保存为文件后再选择：%1。</translation>
-    </message>
-    <message>
         <source>The connection uses SSH (%1) with your own keys. Keys in the export are not imported.</source>
         <translation>它经由 SSH（%1）连接，使用您自己的密钥；导出文件中的密钥不会被导入。</translation>
     </message>
     <message>
         <source>The SSH settings (%1) cannot be imported. Enter them manually.</source>
         <translation>它经由 SSH（%1）连接，无法导入：请自行填写 SSH 目标。</translation>
-    </message>
-    <message>
-        <source>Some settings were not recognized, so the connection is read-only until you review it: %1.</source>
-        <translation>有内容未被理解，因此在您查看之前保持只读：%1。</translation>
     </message>
     <message>
         <source>a field has unexpected content, such as a username in the host field</source>
@@ -190,10 +178,6 @@
         <translation>请填写 CA 证书，并启用证书校验。</translation>
     </message>
     <message>
-        <source>The credentials are assumed to be for the master. Reconnecting to the Sentinel without them.</source>
-        <translation>那么它们属于主节点。将不带用户和密码再次尝试该 Sentinel。</translation>
-    </message>
-    <message>
         <source>the user is not permitted to run INFO</source>
         <translation>该用户无权执行 INFO</translation>
     </message>
@@ -222,10 +206,6 @@
         <translation>该用户无权运行 %1</translation>
     </message>
     <message>
-        <source>only this node&apos;s share of the cluster</source>
-        <translation>只是集群中它自己的那一部分</translation>
-    </message>
-    <message>
         <source>This server is a cluster node. Select Cluster as the connection type to see all locks.</source>
         <translation>此服务器是集群的一个节点：请将类型选为“集群”，以查看全部内容。</translation>
     </message>
@@ -236,10 +216,6 @@
     <message>
         <source>Changes are detected by client tracking or polling instead.</source>
         <translation>变更将通过客户端跟踪或轮询获知。</translation>
-    </message>
-    <message>
-        <source>Client tracking is used instead. It does not report whether a lock was released or expired.</source>
-        <translation>改用客户端跟踪；它不说明锁是如何结束的。</translation>
     </message>
     <message>
         <source>the server is not a Sentinel</source>
@@ -318,32 +294,12 @@
         <translation>请检查 ssh 目标主机的名称，或其在 ~/.ssh/config 中的条目。</translation>
     </message>
     <message>
-        <source>The host key is unknown or has changed. Run %1 in a terminal, and accept the key only if its fingerprint matches the one from the administrator.</source>
-        <translation>此处不认识该主机的密钥，或密钥已改变。请在终端运行 %1，将指纹与其管理员提供的指纹比对，不要接受其他指纹。</translation>
-    </message>
-    <message>
-        <source>%1 must connect without prompting. Add your key to the agent (ssh-add) or to ~/.ssh/config, and authorize it on the SSH host.</source>
-        <translation>%1 必须无需询问即可登录：请将密钥载入代理（ssh-add），或写入 ~/.ssh/config，并让远端允许它。</translation>
-    </message>
-    <message>
-        <source>Run %1 in a terminal. If it connects, the SSH host cannot reach the server: check the server&apos;s address as seen from that host, and that sshd allows forwarding.</source>
-        <translation>请在终端运行 %1。如果能够登录，则说明从那里无法到达服务器：请检查该主机所见的地址，以及其 sshd 是否允许转发。</translation>
-    </message>
-    <message>
         <source>Check that the file exists, is readable, and is in PEM format.</source>
         <translation>请检查文件是否存在、您是否可以读取，以及其中是否为 PEM 文本。</translation>
     </message>
     <message>
-        <source>Check that this port uses TLS. If it does, the server may require a client certificate and key, or may have rejected the one provided.</source>
-        <translation>此端口是否支持 TLS？如果支持，它可能要求客户端证书及其密钥，或拒绝了所提供的证书。</translation>
-    </message>
-    <message>
         <source>Select the CA certificate provided by the server&apos;s administrator.</source>
         <translation>请填写服务器运维人员提供的 CA 证书。</translation>
-    </message>
-    <message>
-        <source>Use the host name from the certificate, or enter it under Server name (SNI). If you do not recognize the name, the connection may be intercepted.</source>
-        <translation>请按证书中的名称填写主机，或将该名称填入“服务器名称（SNI）”。如果是陌生的名称，中间可能有人冒充。</translation>
     </message>
     <message>
         <source>Renew the certificate, and check this machine&apos;s clock.</source>
@@ -356,10 +312,6 @@
     <message>
         <source>The server accepts only local connections (protected mode). Set a password on the server, or connect through SSH.</source>
         <translation>服务器只接受来自其本机的连接（保护模式）：请在服务器上设置密码，或经由 SSH 连接。</translation>
-    </message>
-    <message>
-        <source>This connection&apos;s username and password are for the master, not the Sentinels. Check them on the master.</source>
-        <translation>此连接的用户和密码是主节点的，而不是 Sentinel 的：请在主节点上核对。</translation>
     </message>
     <message>
         <source>The Sentinel requires its own credentials. Check the Sentinel user and the Sentinel password of this connection.</source>
@@ -386,28 +338,8 @@
         <translation>此服务器是集群的一个节点：请将类型选为“集群”。</translation>
     </message>
     <message>
-        <source>The database number is out of range (servers have 16 by default). Select a lower number, or select Cluster as the connection type if the server is a cluster node.</source>
-        <translation>服务器的数据库没有这么多（除非另有设置，共 16 个）：请选择较小的编号。如果它是集群的节点，请将类型选为“集群”。</translation>
-    </message>
-    <message>
-        <source>Check the path, that the server is running, and that you have read and write access to the socket.</source>
-        <translation>请检查路径、服务器是否在运行，以及您是否可以读写其套接字。</translation>
-    </message>
-    <message>
-        <source>The servers announce this address, and it must be reachable from this machine. If the address is internal, connect through SSH or configure the servers to announce a different one.</source>
-        <translation>此地址由服务器自己告知，必须能从这里到达。如果它只在远端可用，请经由 SSH 连接，或让服务器公布另一个地址。</translation>
-    </message>
-    <message>
-        <source>There is no reply. Check the address, and whether a firewall is dropping the connection.</source>
-        <translation>那里毫无响应：地址是否正确，还是被防火墙丢弃了？</translation>
-    </message>
-    <message>
         <source>Check that the server is running, listens on this address and port, and is not blocked by a firewall.</source>
         <translation>请检查服务器是否在运行、是否监听此地址和端口，以及中间是否有防火墙。</translation>
-    </message>
-    <message>
-        <source>To grant the permission, run ACL SETUSER %1 +%2. docs/access-rights.md lists the permissions for observers and operators.</source>
-        <translation>请让其授予：ACL SETUSER %1 +%2。docs/access-rights.md 列出了观察者和操作员所需的权限。</translation>
     </message>
     <message>
         <source>A majority of the masters must be reachable to acquire a lock.</source>
@@ -422,20 +354,12 @@
         <translation>其他节点也能提供集群的信息；如果此节点已永久移除，请将其从列表中删除。</translation>
     </message>
     <message>
-        <source>Locks in this node&apos;s slots are not visible until it is reachable.</source>
-        <translation>在此之前，其槽位中的锁无法看到。</translation>
-    </message>
-    <message>
         <source>Check the host name. If the name resolves only on another machine, connect through SSH.</source>
         <translation>请检查主机名称。只有另一台机器才认识的主机，可经由 SSH 到达。</translation>
     </message>
     <message>
         <source>Check that this is a Redis port. If the port requires TLS, turn TLS on.</source>
         <translation>这是 Redis 端口吗？要求 TLS 的端口会断开明文连接：请启用 TLS。</translation>
-    </message>
-    <message>
-        <source>The connection is open, but there is no reply. The server may be blocked by a slow script or stopped, or this may not be a Redis port.</source>
-        <translation>已连接但没有任何响应：服务器被阻塞（慢脚本、被停止的进程），或这不是 Redis 端口。</translation>
     </message>
     <message>
         <source>the connection has no URI</source>
@@ -500,6 +424,82 @@
     <message>
         <source>duplicate connection ID</source>
         <translation>它的标识出现了两次</translation>
+    </message>
+    <message>
+        <source>The original connection accepted any certificate. Lockscope verifies the certificate unless you turn off certificate verification.</source>
+        <translation>它原先接受任何证书；在这里证书会被校验，除非您另行指定。</translation>
+    </message>
+    <message>
+        <source>The following items are embedded in the export: %1. Save each item to a file, and then select that file.</source>
+        <translation>不是文件，请保存为文件后再选择：%1。</translation>
+    </message>
+    <message>
+        <source>Some settings were not recognized: %1. The connection is read-only until you review it.</source>
+        <translation>有内容未被理解，因此在您查看之前保持只读：%1。</translation>
+    </message>
+    <message>
+        <source>Lockscope assumes that the credentials are for the master and is reconnecting to the Sentinel without credentials.</source>
+        <translation>那么它们属于主节点。将不带用户和密码再次尝试该 Sentinel。</translation>
+    </message>
+    <message>
+        <source>only this node&apos;s part of the cluster is visible</source>
+        <translation>只是集群中它自己的那一部分</translation>
+    </message>
+    <message>
+        <source>Client tracking is used instead, but it cannot distinguish a released lock from an expired one.</source>
+        <translation>改用客户端跟踪；它不说明锁是如何结束的。</translation>
+    </message>
+    <message>
+        <source>The host key is unknown or has changed. Run %1 in a terminal, and accept the key only if its fingerprint matches the fingerprint provided by the administrator.</source>
+        <translation>此处不认识该主机的密钥，或密钥已改变。请在终端运行 %1，将指纹与其管理员提供的指纹比对，不要接受其他指纹。</translation>
+    </message>
+    <message>
+        <source>%1 must connect without prompting. Add your key to the SSH agent (ssh-add) or to ~/.ssh/config, and authorize the key on the SSH host.</source>
+        <translation>%1 必须无需询问即可登录：请将密钥载入代理（ssh-add），或写入 ~/.ssh/config，并让远端允许它。</translation>
+    </message>
+    <message>
+        <source>Run %1 in a terminal. If the command connects, the problem is that the SSH host cannot reach the server. Check that the server address is valid from the SSH host and that sshd allows forwarding.</source>
+        <translation>请在终端运行 %1。如果能够登录，则说明从那里无法到达服务器：请检查该主机所见的地址，以及其 sshd 是否允许转发。</translation>
+    </message>
+    <message>
+        <source>Check that this port uses TLS. If it does, the server may require a client certificate and key, or it may have rejected the client certificate that you provided.</source>
+        <translation>此端口是否支持 TLS？如果支持，它可能要求客户端证书及其密钥，或拒绝了所提供的证书。</translation>
+    </message>
+    <message>
+        <source>Use the host name from the certificate, or enter that name in the Server name (SNI) field. If you do not recognize the name, someone may be intercepting the connection.</source>
+        <translation>请按证书中的名称填写主机，或将该名称填入“服务器名称（SNI）”。如果是陌生的名称，中间可能有人冒充。</translation>
+    </message>
+    <message>
+        <source>This connection&apos;s username and password are for the master, not the Sentinels. Check that the master accepts these credentials.</source>
+        <translation>此连接的用户和密码是主节点的，而不是 Sentinel 的：请在主节点上核对。</translation>
+    </message>
+    <message>
+        <source>The database number is out of range (servers have 16 databases by default). Select a lower number. If the server is a cluster node, select Cluster as the connection type instead.</source>
+        <translation>服务器的数据库没有这么多（除非另有设置，共 16 个）：请选择较小的编号。如果它是集群的节点，请将类型选为“集群”。</translation>
+    </message>
+    <message>
+        <source>Check that the path is correct, that the server is running, and that you have read and write access to the socket.</source>
+        <translation>请检查路径、服务器是否在运行，以及您是否可以读写其套接字。</translation>
+    </message>
+    <message>
+        <source>The servers announce this address, so it must be reachable from this machine. If the address is internal, connect through SSH or configure the servers to announce a different address.</source>
+        <translation>此地址由服务器自己告知，必须能从这里到达。如果它只在远端可用，请经由 SSH 连接，或让服务器公布另一个地址。</translation>
+    </message>
+    <message>
+        <source>There is no reply. Check that the address is correct and that no firewall is dropping the connection.</source>
+        <translation>那里毫无响应：地址是否正确，还是被防火墙丢弃了？</translation>
+    </message>
+    <message>
+        <source>To grant the permission, run ACL SETUSER %1 +%2. For the permissions that observers and operators need, see docs/access-rights.md.</source>
+        <translation>请让其授予：ACL SETUSER %1 +%2。docs/access-rights.md 列出了观察者和操作员所需的权限。</translation>
+    </message>
+    <message>
+        <source>Locks in this node&apos;s slots are not visible until the node is reachable.</source>
+        <translation>在此之前，其槽位中的锁无法看到。</translation>
+    </message>
+    <message>
+        <source>The connection is open, but there is no reply. The server may be stopped or blocked by a slow script, or this port may not be a Redis port.</source>
+        <translation>已连接但没有任何响应：服务器被阻塞（慢脚本、被停止的进程），或这不是 Redis 端口。</translation>
     </message>
 </context>
 <context>
@@ -569,10 +569,6 @@
         <translation>来自锁旁计数器的编号，大于此前每个持有者的编号：资源的守护方可据此拒绝迟到者。</translation>
     </message>
     <message>
-        <source>Renews the lock at intervals of one third of the TTL while this window is open. Without renewal, the lock expires after its TTL.</source>
-        <translation>窗口打开期间，每过 TTL 的三分之一续期一次。不勾选则锁随 TTL 过期。</translation>
-    </message>
-    <message>
         <source>&amp;Maximum wait:</source>
         <translation>最多等待(&amp;M)：</translation>
     </message>
@@ -591,6 +587,10 @@
     <message>
         <source>Another client holds the lock. Waited %1 of at most %2.</source>
         <translation>已被他人持有；已等待 %1，最多 %2</translation>
+    </message>
+    <message>
+        <source>Renews the lock each time one third of the TTL elapses, as long as this window is open. Without renewal, the lock expires after its TTL.</source>
+        <translation>窗口打开期间，每过 TTL 的三分之一续期一次。不勾选则锁随 TTL 过期。</translation>
     </message>
 </context>
 <context>
@@ -803,10 +803,6 @@
         <translation>分组(&amp;G)</translation>
     </message>
     <message>
-        <source>Show or hide the locks by holder or by key prefix</source>
-        <translation>显示或隐藏按持有者或键前缀分组的锁</translation>
-    </message>
-    <message>
         <source>&amp;Ended locks</source>
         <translation>已结束的锁(&amp;E)</translation>
     </message>
@@ -1007,10 +1003,6 @@
         <translation>折叠短暂的锁（&amp;O）</translation>
     </message>
     <message>
-        <source>Show similar short-lived locks as one row, except those with problems</source>
-        <translation>几秒内来去的锁按名称模式合为一行；有问题的锁从不折叠</translation>
-    </message>
-    <message>
         <source>Save the current filter, sort order and columns</source>
         <translation>以名称保存当前的筛选、排序和列选择</translation>
     </message>
@@ -1111,10 +1103,6 @@
         <translation>追踪(&amp;R)…</translation>
     </message>
     <message>
-        <source>Find the holder, waiters and locking bugs of the selected lock, or of all locks</source>
-        <translation>查找所选锁或所有锁的持有者、等待者和加锁缺陷</translation>
-    </message>
-    <message>
         <source>Re&amp;load lock</source>
         <translation>刷新锁(&amp;L)</translation>
     </message>
@@ -1137,6 +1125,18 @@
     <message>
         <source>Help</source>
         <translation>帮助</translation>
+    </message>
+    <message>
+        <source>Find holders, waiters and locking bugs for the selected lock or for all locks</source>
+        <translation>查找所选锁或所有锁的持有者、等待者和加锁缺陷</translation>
+    </message>
+    <message>
+        <source>Group similar short-lived locks into one row, excluding locks that have problems</source>
+        <translation>几秒内来去的锁按名称模式合为一行；有问题的锁从不折叠</translation>
+    </message>
+    <message>
+        <source>Show or hide the panel that groups locks by holder or key prefix</source>
+        <translation>显示或隐藏按持有者或键前缀分组的锁</translation>
     </message>
 </context>
 <context>
@@ -1168,10 +1168,6 @@
     <message>
         <source>Reported by client tracking, then confirmed by reading the key</source>
         <translation>客户端跟踪报出了该键，随后读取了它</translation>
-    </message>
-    <message>
-        <source>Detected by a scan; the change happened earlier</source>
-        <translation>由一轮键空间扫描发现；实际发生在此之前</translation>
     </message>
     <message>
         <source>The hold ended before its holder could be read</source>
@@ -1213,6 +1209,10 @@
         <source>Time</source>
         <translation>时间</translation>
     </message>
+    <message>
+        <source>Detected by a scan; the change occurred before the time shown</source>
+        <translation>由一轮键空间扫描发现；实际发生在此之前</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ActivityPanel</name>
@@ -1252,10 +1252,6 @@
         <translation>工作进程继续运行，在作业结束时失败；停滞检查会把作业恢复队列</translation>
     </message>
     <message>
-        <source>A release stalls the job, and a job that stalls twice fails permanently (`maxStalledCount` is 1 by default). If the worker is dead, the lock expires within its TTL</source>
-        <translation>第二次停滞的任务会永久失败（`maxStalledCount` 默认为 1），而释放会使它停滞。如果工作进程已死，其锁会在租约内自动过期</translation>
-    </message>
-    <message>
         <source>the holder keeps running and later logs that it held the lock too long</source>
         <translation>它继续运行；结束时会记录持锁时间过长</translation>
     </message>
@@ -1276,20 +1272,8 @@
         <translation>它继续运行；再次获取时可能重新取得该键</translation>
     </message>
     <message>
-        <source>the holder keeps running, and its `refresh` fails; before 13.24, a unique job deletes the key when it finishes, even if another client holds the lock</source>
-        <translation>它继续运行，其 `refresh` 会失败；13.24 之前，唯一任务结束时无论由谁持有都会删除该键</translation>
-    </message>
-    <message>
         <source>the holder keeps running, and cannot extend or release the lock</source>
         <translation>它继续运行；延长和释放都会失败</translation>
-    </message>
-    <message>
-        <source>the holder keeps using the file; its later unlock removes another holder&apos;s lock, if there is one</source>
-        <translation>它继续处理文件；归还自己的锁时，会从届时的持有者那里减去一个</translation>
-    </message>
-    <message>
-        <source>the holder keeps running; when it finishes, it deletes the key even if another client holds the lock, unless its own clock shows that the lock has expired</source>
-        <translation>它继续运行；结束时若其自身时钟认为尚未过期，则无论谁持有都会删除该键</translation>
     </message>
     <message>
         <source>the holder is not notified and keeps running</source>
@@ -1332,20 +1316,8 @@
         <translation>继续运行；其 `unlock()` 抛出异常。只要其他读者续期，崩溃读者的字段就会保留</translation>
     </message>
     <message>
-        <source>the holder later returns its permit too, which creates an extra permit</source>
-        <translation>它也会归还许可：于是会多出一个</translation>
-    </message>
-    <message>
         <source>the holder keeps running; extend and unlock then fail to reach a quorum</source>
         <translation>它继续运行；延长和解锁得不到多数</translation>
-    </message>
-    <message>
-        <source>the holder keeps running; if another client has taken the same token, the holder&apos;s `unlock` returns it too, which allows an extra holder</source>
-        <translation>继续运行；如果届时别人取得了相同的令牌，它的 `unlock` 也会归还那个令牌：多出一个持有者</translation>
-    </message>
-    <message>
-        <source>the holder&apos;s context is canceled as soon as it loses the majority</source>
-        <translation>一旦失去多数，其上下文立即被取消</translation>
     </message>
     <message>
         <source>the job keeps running. Locks without a job are reaped every 600 s</source>
@@ -1380,20 +1352,12 @@
         <translation>它继续调度，其心跳会延长下一个持有者的锁；结束时无论谁持有都会删除该键</translation>
     </message>
     <message>
-        <source>the holder keeps running; its release then reports a different owner</source>
-        <translation>它继续运行；之后释放时报告另一个所有者</translation>
-    </message>
-    <message>
         <source>the holder keeps running; its renewal fails</source>
         <translation>它继续运行；续期会失败</translation>
     </message>
     <message>
         <source>the holder keeps running; its release then throws `LockReleaseException`</source>
         <translation>它继续运行；之后释放时抛出 `LockReleaseException`</translation>
-    </message>
-    <message>
-        <source>the holder detects the loss at its next renewal, which throws by default</source>
-        <translation>它在下次续期时得知，默认会抛出异常</translation>
     </message>
     <message>
         <source>a slow holder may delete the next holder&apos;s lock when it finishes</source>
@@ -1434,10 +1398,6 @@
     <message>
         <source>the holder keeps running; `extend` and `release` then fail to reach a quorum</source>
         <translation>它继续运行；之后 `extend` 和 `release` 得不到多数</translation>
-    </message>
-    <message>
-        <source>the holder keeps running; waiters notice within 3 s</source>
-        <translation>它继续运行；等待者在 3 秒内察觉</translation>
     </message>
     <message>
         <source>the holder keeps running; by default, extending the lock recreates a missing key</source>
@@ -1536,12 +1496,52 @@
         <translation>获取继续进行，但其结果不会保存</translation>
     </message>
     <message>
-        <source>the job keeps running, and another job of the queue can start</source>
-        <translation>作业继续运行，队列中的另一个作业可以启动</translation>
-    </message>
-    <message>
         <source>In versions 1.9.4 to 1.12, the worker then retries the renewal tens of thousands of times per second until it exits. Close its connection, or let the lock expire</source>
         <translation>在 1.9.4 到 1.12 版本中，工作进程随后会不停地续期已不存在的锁，每秒数万次，直到程序结束。请关闭其连接，或让租约自行到期</translation>
+    </message>
+    <message>
+        <source>Releasing the lock stalls the job, and a job that stalls twice fails permanently (`maxStalledCount` is 1 by default). If the worker is dead, the lock expires within its TTL</source>
+        <translation>第二次停滞的任务会永久失败（`maxStalledCount` 默认为 1），而释放会使它停滞。如果工作进程已死，其锁会在租约内自动过期</translation>
+    </message>
+    <message>
+        <source>the holder keeps running, and its `refresh` fails; before Laravel 13.24, a unique job deletes the key on completion, even if another client holds the lock</source>
+        <translation>它继续运行，其 `refresh` 会失败；13.24 之前，唯一任务结束时无论由谁持有都会删除该键</translation>
+    </message>
+    <message>
+        <source>the holder keeps using the file; when it later unlocks the file, it removes another holder&apos;s lock if one exists</source>
+        <translation>它继续处理文件；归还自己的锁时，会从届时的持有者那里减去一个</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; when it finishes, it deletes the key even if another client holds the lock. It skips the deletion only if its own clock shows that the lock has expired</source>
+        <translation>它继续运行；结束时若其自身时钟认为尚未过期，则无论谁持有都会删除该键</translation>
+    </message>
+    <message>
+        <source>the holder also returns its permit later, which creates an extra permit</source>
+        <translation>它也会归还许可：于是会多出一个</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; if another client has acquired the same token, the old holder&apos;s `unlock` still returns that token, which allows one holder too many</source>
+        <translation>继续运行；如果届时别人取得了相同的令牌，它的 `unlock` 也会归还那个令牌：多出一个持有者</translation>
+    </message>
+    <message>
+        <source>the holder&apos;s context is canceled as soon as the holder no longer has a majority of the keys</source>
+        <translation>一旦失去多数，其上下文立即被取消</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; its attempt to release the lock then reports a different holder</source>
+        <translation>它继续运行；之后释放时报告另一个所有者</translation>
+    </message>
+    <message>
+        <source>the holder detects the loss at its next renewal, which throws an exception by default</source>
+        <translation>它在下次续期时得知，默认会抛出异常</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; waiters detect the release within 3 s</source>
+        <translation>它继续运行；等待者在 3 秒内察觉</translation>
+    </message>
+    <message>
+        <source>the job keeps running, and another job from the same queue can start</source>
+        <translation>作业继续运行，队列中的另一个作业可以启动</translation>
     </message>
 </context>
 <context>
@@ -1784,10 +1784,6 @@
         <translation>尚未读完所有锁</translation>
     </message>
     <message>
-        <source>Possibly stuck locks that match no alert rule yet: %1. List them with: %2</source>
-        <translation>尚未匹配任何告警规则的可能卡住的锁：%1。列出命令：%2</translation>
-    </message>
-    <message>
         <source>Locks held for more than a minute: %1. Passive watching cannot distinguish a stuck holder from a busy one. Trace the oldest lock with: %2</source>
         <translation>持有超过一分钟的锁：%1。被动监视无法区分卡住的持有者和繁忙的持有者。追踪最早的锁：%2</translation>
     </message>
@@ -1812,16 +1808,8 @@
         <translation>的等待者越来越多，却没有一个得到它</translation>
     </message>
     <message>
-        <source>is held far longer than similar locks, or than its TTL suggests</source>
-        <translation>持有时间远超同类锁或其 TTL 所示的时间</translation>
-    </message>
-    <message>
         <source>has no TTL and has been held for five minutes</source>
         <translation>没有 TTL，且已持有五分钟</translation>
-    </message>
-    <message>
-        <source>repeatedly expires while still in use</source>
-        <translation>在使用期间反复过期</translation>
     </message>
     <message>
         <source>The lock was %1. Its holder may still be working while another client acquires the lock.</source>
@@ -1844,20 +1832,8 @@
         <translation>%1 被重新启动或替换</translation>
     </message>
     <message>
-        <source>Similar locks are normally released before they expire.</source>
-        <translation>同类锁通常在过期前被释放。</translation>
-    </message>
-    <message>
         <source>The holder then acquired the lock again with the same token.</source>
         <translation>随后持有者使用同一令牌再次获取了锁。</translation>
-    </message>
-    <message>
-        <source>A waiting client acquired the lock immediately.</source>
-        <translation>等待的客户端立即获取了锁。</translation>
-    </message>
-    <message>
-        <source>The TTL of %1 expired before the lock was released (occurrences: %2). %3 Increase the TTL or renew the lock earlier.</source>
-        <translation>%1 的 TTL 在锁释放前过期（次数：%2）。%3 请增大 TTL 或提前续期。</translation>
     </message>
     <message>
         <source>no connection to %1: %2</source>
@@ -1898,10 +1874,6 @@
     <message>
         <source>The recorder cannot save the alert state. Check the free disk space and the recorder&apos;s log.</source>
         <translation>记录器无法保存告警状态。请检查磁盘剩余空间和记录器日志。</translation>
-    </message>
-    <message>
-        <source>The recorder has stopped updating the alert state. Check whether its process is suspended.</source>
-        <translation>记录器已停止更新告警状态。请检查其进程是否被挂起。</translation>
     </message>
     <message>
         <source>hook %1: the program %2 is not executable</source>
@@ -2000,14 +1972,6 @@
         <translation>%1 把锁没有 TTL，且已持有很长时间</translation>
     </message>
     <message>
-        <source>%1 repeatedly expires while still in use</source>
-        <translation>%1 在使用期间反复过期</translation>
-    </message>
-    <message>
-        <source>%1 locks repeatedly expire while still in use</source>
-        <translation>%1 把锁在使用期间反复过期</translation>
-    </message>
-    <message>
         <source>Waiters: %1.</source>
         <translation>%1 个在等待它。</translation>
     </message>
@@ -2030,6 +1994,42 @@
     <message>
         <source>Locks that currently match the silence (%1): %2</source>
         <translation>当前匹配此静默的锁（%1）：%2</translation>
+    </message>
+    <message>
+        <source>Possibly stuck locks that do not yet match any alert rule: %1. To list these locks, run: %2</source>
+        <translation>尚未匹配任何告警规则的可能卡住的锁：%1。列出命令：%2</translation>
+    </message>
+    <message>
+        <source>has been held much longer than similar locks or much longer than its TTL suggests</source>
+        <translation>持有时间远超同类锁或其 TTL 所示的时间</translation>
+    </message>
+    <message>
+        <source>repeatedly expires without being released</source>
+        <translation>多次未经释放即过期</translation>
+    </message>
+    <message>
+        <source>Locks of this kind are normally released before they expire.</source>
+        <translation>此类锁通常会在过期前释放。</translation>
+    </message>
+    <message>
+        <source>Another client acquired the lock immediately.</source>
+        <translation>另一个客户端立即获取了该锁。</translation>
+    </message>
+    <message>
+        <source>The TTL of %1 expired before the lock was released (occurrences: %2). %3 The holder may still have been working. If so, increase the TTL or renew the lock earlier. If the key is a throttle that expires by design, exclude it with a filter in this rule.</source>
+        <translation>锁在释放前，其 %1 的 TTL 已到期（次数：%2）。%3持有者当时可能仍在工作。如果是这样，请增大 TTL 或提前续期。如果该键是按设计过期的限流键，请在此规则中用过滤器将其排除。</translation>
+    </message>
+    <message>
+        <source>The recorder has stopped updating the alert state. Check whether the recorder process is suspended.</source>
+        <translation>记录器已停止更新告警状态。请检查其进程是否被挂起。</translation>
+    </message>
+    <message>
+        <source>%1 repeatedly expires without being released</source>
+        <translation>%1 多次未经释放即过期</translation>
+    </message>
+    <message>
+        <source>%1 locks repeatedly expire without being released</source>
+        <translation>%1 个锁多次未经释放即过期</translation>
     </message>
 </context>
 <context>
@@ -2127,10 +2127,6 @@
         <translation>没有告警</translation>
     </message>
     <message>
-        <source>No alert is firing</source>
-        <translation>没有触发的告警</translation>
-    </message>
-    <message>
         <source>Alert on this &amp;filter…</source>
         <translation>为此筛选条件创建告警(&amp;F)…</translation>
     </message>
@@ -2163,7 +2159,11 @@
         <translation>复制可结束它的命令</translation>
     </message>
     <message>
-        <source>The alert rules or silences have errors. The last valid ones stay in use.</source>
+        <source>No alerts are firing</source>
+        <translation>没有触发的告警</translation>
+    </message>
+    <message>
+        <source>The alert rules or silences have errors. The last valid rules and silences remain in effect.</source>
         <translation>告警规则或静默有错误。继续使用最后一次有效的配置。</translation>
     </message>
 </context>
@@ -2544,10 +2544,6 @@
         <translation>相关：</translation>
     </message>
     <message>
-        <source>%1 remaining at the time</source>
-        <translation>当时剩余 %1</translation>
-    </message>
-    <message>
         <source>saved for restore</source>
         <translation>已保留，可恢复</translation>
     </message>
@@ -2570,6 +2566,10 @@
     <message>
         <source>Library:</source>
         <translation>锁库：</translation>
+    </message>
+    <message>
+        <source>%1 remaining at the time of the action</source>
+        <translation>当时剩余 %1</translation>
     </message>
 </context>
 <context>
@@ -2750,16 +2750,16 @@ are recorded here before anything is sent to a server.</source>
         </translation>
     </message>
     <message>
-        <source>%1 rows. Store the last hash elsewhere so that you can detect truncation later: %2</source>
-        <translation>%1 行；请把最后的散列记在别处，以便日后证明没有被截断：%2</translation>
-    </message>
-    <message>
         <source>Problem: %1. The preceding %2 rows are intact. Preserve the file and find out who had access to it.</source>
         <translation>发现：%1。其前的 %2 行与写入时一致。请原样保留该文件，并查明谁能访问它。</translation>
     </message>
     <message>
         <source>Time</source>
         <translation>时间</translation>
+    </message>
+    <message>
+        <source>The log has %1 rows. To detect truncation later, store the last hash elsewhere: %2</source>
+        <translation>%1 行；请把最后的散列记在别处，以便日后证明没有被截断：%2</translation>
     </message>
 </context>
 <context>
@@ -2807,10 +2807,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Times are relative to the end of the trace.</source>
         <translation>时间相对于追踪结束的时刻。</translation>
-    </message>
-    <message>
-        <source>More rows are omitted. Save the report as JSON to see all.</source>
-        <translation>其余行已省略。将报告保存为 JSON 可查看全部。</translation>
     </message>
     <message>
         <source>Waiters in total: %1</source>
@@ -2875,6 +2871,10 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>waiting ≥ %1, %2</source>
         <translation>已等待 ≥ %1，%2</translation>
+    </message>
+    <message>
+        <source>Some rows are omitted. Save the report as JSON to see all rows.</source>
+        <translation>其余行已省略。将报告保存为 JSON 可查看全部。</translation>
     </message>
 </context>
 <context>
@@ -3282,10 +3282,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>故障：</translation>
     </message>
     <message>
-        <source>only on --uri sandbox:</source>
-        <translation>仅用于 --uri sandbox:</translation>
-    </message>
-    <message>
         <source>state</source>
         <translation>状态</translation>
     </message>
@@ -3452,10 +3448,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>state, key, family, token, owner, remaining, held, renewals, database, node, rhythm, waiters, suspicion</source>
         <translation>state、key、family、token、owner、remaining、held、renewals、database、node、rhythm、waiters、suspicion</translation>
-    </message>
-    <message>
-        <source>%1: still held after %2, by %3</source>
-        <translation>%1：%2 后仍被 %3 持有</translation>
     </message>
     <message>
         <source>held by %1</source>
@@ -3758,10 +3750,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>他人持有锁时的退出状态 (1)</translation>
     </message>
     <message>
-        <source>also issue a fencing token from a counter next to the lock</source>
-        <translation>附带防护令牌，取自锁旁的计数器</translation>
-    </message>
-    <message>
         <source>the command after -- is not valid UTF-8</source>
         <translation>-- 之后的命令不是 UTF-8</translation>
     </message>
@@ -3788,10 +3776,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>check the rules for errors</source>
         <translation>说明规则中的错误</translation>
-    </message>
-    <message>
-        <source>send a test alert through this hook, and resolve it</source>
-        <translation>通过此钩子发送测试告警，然后将其解除</translation>
     </message>
     <message>
         <source>evaluate the rules against a recording instead of the server</source>
@@ -3842,16 +3826,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>没有记录器在运行；打开的 Lockscope 窗口会评估规则，但不运行钩子</translation>
     </message>
     <message>
-        <source>The rules were evaluated for only some locks on %1, and no alert is firing.</source>
-        <translation>仅对 %1 上的部分锁评估了规则，没有触发的告警。</translation>
-    </message>
-    <message>
         <source>No alerts for %1 as of %2.</source>
         <translation>截至 %2，%1 没有告警。</translation>
-    </message>
-    <message>
-        <source>alerts that would have fired up to %1: %2</source>
-        <translation>截至 %1：会发出 %2 条告警</translation>
     </message>
     <message>
         <source>alert rules file (default: alerts.conf in the configuration folder)</source>
@@ -3946,10 +3922,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>只列出这类操作：force_release、restore、write_armed…</translation>
     </message>
     <message>
-        <source>only these outcomes: released, outcome_unknown…; unfinished means no outcome was recorded</source>
-        <translation>只列出结果如此的操作：released、outcome_unknown…；unfinished：没有结果</translation>
-    </message>
-    <message>
         <source>only the newest N entries</source>
         <translation>最新的 N 个</translation>
     </message>
@@ -3968,10 +3940,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>--verify and --export cannot be used together</source>
         <translation>--verify 和 --export 互相排斥</translation>
-    </message>
-    <message>
-        <source>no entries match: %1 contains none</source>
-        <translation>没有符合的条目：%1 没有任何条目</translation>
     </message>
     <message>
         <source>lost</source>
@@ -4098,10 +4066,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>不会自行结束：它没有 TTL</translation>
     </message>
     <message>
-        <source>%1 matching, of %2</source>
-        <translation>%1 把符合过滤器，共 %2</translation>
-    </message>
-    <message>
         <source>Release it anyway? Type yes: </source>
         <translation>仍要释放它吗？请输入 yes：</translation>
     </message>
@@ -4132,10 +4096,6 @@ are recorded here before anything is sent to a server.</source>
 </translation>
     </message>
     <message>
-        <source>passwords were not imported, and you will be prompted for them; delete the export file when you are done</source>
-        <translation>导出文件中的密码未被采用：将会询问密码；完成后请删除该文件</translation>
-    </message>
-    <message>
         <source>export from %1: %2 connections saved, %3 already present, %4 unusable</source>
         <translation>%1 的导出文件：保存了 %2 个连接，%3 个已存在，%4 个无法使用</translation>
     </message>
@@ -4164,14 +4124,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>该数据库中没有键。锁可能在另一个数据库中：redis://HOST/1</translation>
     </message>
     <message>
-        <source>No lock patterns were found. Try again while locks are held, try another database (redis://HOST/1), or specify the keys: lockscope-cli list --match GLOB</source>
-        <translation>没有发现像锁的键名。请在有锁被持有时重试，或换一个数据库（redis://HOST/1），或自行指定键：lockscope-cli list --match GLOB</translation>
-    </message>
-    <message>
-        <source>find the key patterns that hold locks</source>
-        <translation>这里哪些名称是锁，该用怎样的 --match</translation>
-    </message>
-    <message>
         <source>explore an unfamiliar server</source>
         <translation>用于还不熟悉的服务器</translation>
     </message>
@@ -4198,10 +4150,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>extend a lock using its token</source>
         <translation>延长您持有其令牌的锁</translation>
-    </message>
-    <message>
-        <source>extend to five minutes from now, using the output of acquire</source>
-        <translation>从现在起五分钟，使用 acquire 输出的内容</translation>
     </message>
     <message>
         <source>read the token from standard input</source>
@@ -4310,10 +4258,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>rate limit: at most N locks per second; Ctrl+C stops after the current lock</source>
         <translation>每秒最多 N 把锁；Ctrl+C 在两把之间停止</translation>
-    </message>
-    <message>
-        <source>write each lock&apos;s result as CSV, or as JSON for FILE.json</source>
-        <translation>写出每个锁的结果：CSV；FILE.json 则为 JSON</translation>
     </message>
     <message>
         <source>how long to watch for the next holder (default: 500ms)</source>
@@ -4476,10 +4420,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>记录的时间段内没有匹配的持有</translation>
     </message>
     <message>
-        <source>--holder can match part of a token only in a recording made with record --token-prefix</source>
-        <translation>只有在使用 record --token-prefix 生成的记录中，--holder 才能匹配部分令牌</translation>
-    </message>
-    <message>
         <source>show who held a lock, when, and how each hold ended</source>
         <translation>谁持有过锁、何时以及如何结束</translation>
     </message>
@@ -4560,10 +4500,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>--possible 显示可能是锁的键，以及它可能不是锁的原因</translation>
     </message>
     <message>
-        <source>short-lived locks are easier to see with watch. If you know a lock&apos;s name, run show NAME to inspect the key, or families --mark NAME lock to always list it</source>
-        <translation>锁时有时无：watch 可跟踪它们。如果您知道某个锁的名称，show NAME 会说明它是什么，families --mark NAME lock 可将其从现在起列出</translation>
-    </message>
-    <message>
         <source>there were no keys to scan</source>
         <translation>没有可查看的键</translation>
     </message>
@@ -4596,10 +4532,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>列出之前先观察这么久；只写数字时以秒计</translation>
     </message>
     <message>
-        <source>list the locks at a past time from the recording, such as 03:12, 2h or 2026-03-01T12:00:00Z</source>
-        <translation>录制中那一刻的锁：03:12、2h、2026-03-01T12:00:00Z</translation>
-    </message>
-    <message>
         <source>--in requires --at with a time in the recording</source>
         <translation>--in 需要 --at：录制中的一个时刻</translation>
     </message>
@@ -4612,16 +4544,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>--columns 只用于表格；--json 总是包含锁的全部内容</translation>
     </message>
     <message>
-        <source>%1 (--deep reads them)</source>
-        <translation>%1（--deep 可读取它们）</translation>
-    </message>
-    <message>
         <source>locks may be missing: the recorder had not read all keys at that time</source>
         <translation>可能缺少锁：当时记录器尚未读取所有键</translation>
-    </message>
-    <message>
-        <source>values with … are shortened: show KEY and list --json print them in full, and commands accept the shortened form</source>
-        <translation>带 … 的内容已缩短：show KEY 和 list --json 有完整内容，命令也接受此处显示的形式</translation>
     </message>
     <message>
         <source>the lock was lost while the command was running; sending SIGTERM, then SIGKILL after five seconds</source>
@@ -4640,20 +4564,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>该锁留待 TTL 到期，将在 %1 后自动过期</translation>
     </message>
     <message>
-        <source>PARTIAL: %1 here, and possibly more on other servers; %2 keys scanned in %3</source>
-        <translation>不完整：此处 %1，其他地方可能还有；%3 内查看了 %2 个键</translation>
-    </message>
-    <message>
         <source>PARTIAL: %1 so far, %2 of about %3 keys scanned</source>
         <translation>不完整：目前 %1，约 %3 个键中已查看 %2 个</translation>
     </message>
     <message>
         <source>%1, complete: %2 keys scanned in %3</source>
         <translation>%1，完整：在 %3 内查看了 %2 个键</translation>
-    </message>
-    <message>
-        <source>PARTIAL: %1, %2 keys scanned in %3, and some could not be read</source>
-        <translation>不完整：%1，%3 内查看了 %2 个键，且并非全部可读</translation>
     </message>
     <message>
         <source>expected a port, such as 9717 or 0.0.0.0:9717</source>
@@ -4668,10 +4584,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>需要一个整数，%1 到 %2</translation>
     </message>
     <message>
-        <source>expected a rate per second above 0 and up to %1</source>
-        <translation>需要每秒的数量，大于 0，至多 %1</translation>
-    </message>
-    <message>
         <source>&apos;%1&apos; is unknown. Valid values: %2</source>
         <translation>“%1”未知。已知：%2</translation>
     </message>
@@ -4684,20 +4596,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>使用此录制，而不是连接自己的录制</translation>
     </message>
     <message>
-        <source>there is no recording for this server yet: run lockscope-cli record, or watch the server in the window (%1)</source>
-        <translation>此服务器尚无录制：lockscope-cli record 会录制，窗口在观察时也会 (%1)</translation>
-    </message>
-    <message>
         <source>record lock events for later analysis</source>
         <translation>记录锁上发生的事情，供以后查询</translation>
     </message>
     <message>
         <source>record until stopped; history and the window can read the recording at the same time</source>
         <translation>直到被停止；history 和窗口可同时读取</translation>
-    </message>
-    <message>
-        <source>record one night to a separate file</source>
-        <translation>一个夜晚，写入单独的文件</translation>
     </message>
     <message>
         <source>also evaluate alert rules and run the hooks in alerts.conf</source>
@@ -4718,10 +4622,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>retention time (default: 7d); a number without a unit means seconds</source>
         <translation>保留这么长时间 (7d)；纯数字以秒计</translation>
-    </message>
-    <message>
-        <source>record the first N bytes of each token (typically 8) for searching application logs</source>
-        <translation>记录每个令牌的前 N 个字节（通常为 8），用于搜索应用日志</translation>
     </message>
     <message>
         <source>stop after this time; a number without a unit means seconds</source>
@@ -4760,10 +4660,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>%2 内 %1 个事件，保存在 %3</translation>
     </message>
     <message>
-        <source>%1. Recording continues; metrics start when the port is free.</source>
-        <translation>%1。记录继续进行；端口空闲后开始提供指标。</translation>
-    </message>
-    <message>
         <source>the shortened key matches several locks; history --json prints full keys</source>
         <translation>缩写的键匹配多把锁；history --json 会输出完整的键</translation>
     </message>
@@ -4772,20 +4668,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>释放您持有其令牌的锁</translation>
     </message>
     <message>
-        <source>release using the output of acquire</source>
-        <translation>使用 acquire 输出的内容</translation>
-    </message>
-    <message>
         <source>also record the release in the audit log</source>
         <translation>并记入审计日志</translation>
-    </message>
-    <message>
-        <source>nothing to be done: the TTL already meets the request</source>
-        <translation>无需操作：租约已是如此</translation>
-    </message>
-    <message>
-        <source>not sent: the batch was stopped first</source>
-        <translation>未发送：轮到之前已停止</translation>
     </message>
     <message>
         <source>outcome unknown, not retried</source>
@@ -4824,10 +4708,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>未动：键已存在，有人持有</translation>
     </message>
     <message>
-        <source>left alone: its TTL would already have expired</source>
-        <translation>未动：其租约在此期间本来也会自动过期</translation>
-    </message>
-    <message>
         <source>%1: 1 lock. The holder is not notified and keeps running.</source>
         <translation>%1：1 个锁。其持有者不会得到通知，并会继续工作。</translation>
     </message>
@@ -4842,10 +4722,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>selected holder %1</source>
         <translation>已选择的持有者 %1</translation>
-    </message>
-    <message>
-        <source>to undo: lockscope-cli restore %1</source>
-        <translation>lockscope-cli restore %1 可恢复它</translation>
     </message>
     <message>
         <source>the lock cannot be restored: %1</source>
@@ -4898,16 +4774,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>没有恢复任何内容</translation>
     </message>
     <message>
-        <source>the password for %1 is stored in the desktop keychain, which lockscope-cli does not read: configure a password command (secret-tool, pass), which also works in the window</source>
-        <translation>%1 的密码保存在桌面的密钥服务中，lockscope-cli 不读取该服务：请让此连接由命令（secret-tool、pass）获取密码，窗口程序也可使用</translation>
-    </message>
-    <message>
         <source>insecure=true: the server&apos;s certificate is not verified, so traffic can be intercepted and modified</source>
         <translation>insecure=true：没有检查服务器的证书，中间的任何人都能读取和更改一切</translation>
-    </message>
-    <message>
-        <source>several masters form a Redlock: --family plain requires a single --uri</source>
-        <translation>多台主节点构成 Redlock：--family plain 只能用一个 --uri</translation>
     </message>
     <message>
         <source>--family redlock requires several independent masters: repeat --uri</source>
@@ -4948,10 +4816,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>read the password from the first line of a file</source>
         <translation>从文件的第一行读取密码</translation>
-    </message>
-    <message>
-        <source>run this command to get the password; it runs again if the password is rejected</source>
-        <translation>运行此命令获取密码；密码被拒绝时会再次运行</translation>
     </message>
     <message>
         <source>how often to rerun the password command, or off (default: 4m)</source>
@@ -5030,10 +4894,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>原因；记入审计日志</translation>
     </message>
     <message>
-        <source>--ttl %1 means %1 milliseconds; for %1 seconds, use %1s</source>
-        <translation>--ttl %1 是 %1 毫秒；%1 秒写作 %1s</translation>
-    </message>
-    <message>
         <source>--token and --token-file cannot be used together</source>
         <translation>--token 与 --token-file 不能同时使用</translation>
     </message>
@@ -5044,10 +4904,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>the token; visible in the process list, so prefer --token-file</source>
         <translation>令牌；他人可在进程列表中看到：宜用 --token-file</translation>
-    </message>
-    <message>
-        <source>read the token from a file, or from standard input with -</source>
-        <translation>从文件读取令牌，用 - 则从标准输入读取</translation>
     </message>
     <message>
         <source>show what would be done without doing it</source>
@@ -5108,10 +4964,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Cannot show which locks the silence matches: %1</source>
         <translation>无法显示静默匹配的锁：%1</translation>
-    </message>
-    <message>
-        <source>the scan takes too long</source>
-        <translation>扫描耗时过长</translation>
     </message>
     <message>
         <source>Dry run: nothing was saved.</source>
@@ -5180,16 +5032,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>每秒计划这么多临界区，不论响应多慢</translation>
     </message>
     <message>
-        <source>number of connections; set it to --clients for one connection per client</source>
-        <translation>承载客户端的套接字数；与客户端数相同则每个客户端各一个</translation>
-    </message>
-    <message>
         <source>number of client threads</source>
         <translation>承载客户端的线程数</translation>
-    </message>
-    <message>
-        <source>inject a fault, with at=5s, for=2s, every=10s and fault-specific parameters; repeatable</source>
-        <translation>制造故障：at=5s、for=2s、every=10s 及其自身参数；可重复</translation>
     </message>
     <message>
         <source>stop at the first violation</source>
@@ -5292,10 +5136,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>追踪被拒绝：%1（%2）</translation>
     </message>
     <message>
-        <source>Tracing: %1 of %2, locks: %3. Press Ctrl+C to stop.</source>
-        <translation>正在追踪：%1 / %2，锁：%3。按 Ctrl+C 停止。</translation>
-    </message>
-    <message>
         <source>find holders, waiters and locking bugs with MONITOR</source>
         <translation>使用 MONITOR 查找持有者、等待者和加锁缺陷</translation>
     </message>
@@ -5358,10 +5198,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>the trace was not started</source>
         <translation>追踪未开始</translation>
-    </message>
-    <message>
-        <source>%1 is used as a lock, but scans do not recognize it. To list it, run: %2</source>
-        <translation>%1 被用作锁，但扫描无法识别。要列出它，请运行：%2</translation>
     </message>
     <message>
         <source>the shortened key matches %1 locks: use list --json to see the full keys</source>
@@ -5428,10 +5264,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>服务器不发送键空间事件：%1（--enable-notifications 可打开它们）</translation>
     </message>
     <message>
-        <source>--sort and --columns apply only to the table on a terminal; events are printed in the order they occur</source>
-        <translation>--sort 和 --columns 用于终端上的表格：这里按发生顺序输出事件</translation>
-    </message>
-    <message>
         <source>%1 was reloaded: %2 families declared</source>
         <translation>已重新读取 %1：声明了 %2 个锁库</translation>
     </message>
@@ -5442,10 +5274,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>the server is responding again</source>
         <translation>服务器恢复响应</translation>
-    </message>
-    <message>
-        <source>the server has not replied since %1: lock changes since then are unknown</source>
-        <translation>服务器自 %1 起没有响应：其间锁的变化无从得知</translation>
     </message>
     <message>
         <source>%1 events were dropped because the buffer was full</source>
@@ -5462,10 +5290,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>open the terminal UI; ? shows the keys, q quits</source>
         <translation>看板；? 列出按键，q 结束</translation>
-    </message>
-    <message>
-        <source>print events for one minute, then save the remaining locks</source>
-        <translation>一分钟的事件，最后是当时的锁</translation>
     </message>
     <message>
         <source>on exit, write the current locks in the format of list --json</source>
@@ -5492,144 +5316,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>追踪此锁或所有锁：持有者、等待者和缺陷</translation>
     </message>
     <message>
-        <source>Sort by (the same once more: the other way round)</source>
-        <translation>排序方式（再选一次则反向）</translation>
-    </message>
-    <message>
-        <source>any key goes back</source>
-        <translation>按任意键返回</translation>
-    </message>
-    <message>
-        <source>Enter sorts   Esc back</source>
-        <translation>Enter 排序   Esc 返回</translation>
-    </message>
-    <message>
-        <source>Enter shows them   Tab by holder or name   Esc back</source>
-        <translation>Enter 显示   Tab 按持有者或名称   Esc 返回</translation>
-    </message>
-    <message>
-        <source>as fast as it happened</source>
-        <translation>与发生时同速</translation>
-    </message>
-    <message>
-        <source>%1 times as fast</source>
-        <translation>%1 倍速</translation>
-    </message>
-    <message>
-        <source>PAUSED, %1 changes wait (Space goes on)</source>
-        <translation>已暂停，%1 个变化在等待（空格继续）</translation>
-    </message>
-    <message>
-        <source>%1 fit the filter, of %2</source>
-        <translation>%1 把符合过滤器，共 %2</translation>
-    </message>
-    <message>
-        <source>%1 may be stuck (!)</source>
-        <translation>%1 个可能卡住 (!)</translation>
-    </message>
-    <message>
-        <source>THE PAST  %1</source>
-        <translation>过去  %1</translation>
-    </message>
-    <message>
-        <source>Nothing looks stuck.</source>
-        <translation>没有看起来卡住的锁。</translation>
-    </message>
-    <message>
-        <source>No lock is held now. Those that come appear here.</source>
-        <translation>现在没有锁被持有。新的锁会显示在这里。</translation>
-    </message>
-    <message>
-        <source>No lock here fits. Enter asks the server for the key &apos;%1&apos;</source>
-        <translation>这里没有符合的锁。按 Enter 向服务器询问键“%1”</translation>
-    </message>
-    <message>
-        <source>No lock fits so far: not all keys have been read yet</source>
-        <translation>目前没有符合的锁：尚未读完所有键</translation>
-    </message>
-    <message>
-        <source>Enter look</source>
-        <translation>Enter 查看</translation>
-    </message>
-    <message>
         <source>t trace</source>
         <translation>t 追踪</translation>
     </message>
     <message>
-        <source>Somebody else holds it now: nothing was ended. This is the new holder.</source>
-        <translation>现在由他人持有：没有结束任何锁。这是新的持有者。</translation>
-    </message>
-    <message>
-        <source>It has ended by itself: nothing is left to do.</source>
-        <translation>它已自行结束：无需再做什么。</translation>
-    </message>
-    <message>
-        <source>Nothing was sent: it is no longer as it was when you said yes.</source>
-        <translation>没有发送任何命令：情况与您确认时不同了。</translation>
-    </message>
-    <message>
-        <source>This is the past: nothing can be ended in it.</source>
-        <translation>这是过去：不能结束任何锁。</translation>
-    </message>
-    <message>
-        <source>This connection is read-only: watch without --read-only to end locks.</source>
-        <translation>此连接是只读的：不带 --read-only 运行 watch 才能结束锁。</translation>
-    </message>
-    <message>
-        <source>That is done. Esc goes back.</source>
-        <translation>已完成。按 Esc 返回。</translation>
-    </message>
-    <message>
-        <source>Still reading: a moment.</source>
-        <translation>仍在读取：请稍候。</translation>
-    </message>
-    <message>
-        <source>Why is it ended? It goes into the audit log: </source>
-        <translation>为什么结束它？原因会写入审计日志： </translation>
-    </message>
-    <message>
-        <source>End it all the same? Type yes: </source>
-        <translation>仍要结束它吗？请输入 yes：</translation>
-    </message>
-    <message>
-        <source>PRODUCTION is read-only. Open it for writes for one minute? Type yes: </source>
-        <translation>生产环境是只读的。开放写入一分钟？输入 yes： </translation>
-    </message>
-    <message>
-        <source>Put it back, with its old value and what was left of its lease? Type yes: </source>
-        <translation>恢复它，包括旧值和剩余的租约？输入 yes： </translation>
-    </message>
-    <message>
-        <source>Opening the writes…</source>
-        <translation>正在开放写入…</translation>
-    </message>
-    <message>
-        <source>Nothing was done: the answer was not %1.</source>
-        <translation>没有执行任何操作：回答不是 %1。</translation>
-    </message>
-    <message>
-        <source>Nothing was done.</source>
-        <translation>没有执行任何操作。</translation>
-    </message>
-    <message>
-        <source>nobody holds it at this moment of the past</source>
-        <translation>在过去的这一刻没有人持有它</translation>
-    </message>
-    <message>
         <source>Trace</source>
         <translation>追踪</translation>
-    </message>
-    <message>
-        <source>Looking once more before it is sent…</source>
-        <translation>发送之前再看一次…</translation>
-    </message>
-    <message>
-        <source>Sent: waiting for the server…</source>
-        <translation>已发送：正在等待服务器…</translation>
-    </message>
-    <message>
-        <source>u put it back</source>
-        <translation>u 恢复它</translation>
     </message>
     <message>
         <source>Measuring the server&apos;s traffic and free memory…</source>
@@ -5683,6 +5375,330 @@ are recorded here before anything is sent to a server.</source>
         <source>Trace of all locks</source>
         <translation>所有锁的追踪</translation>
     </message>
+    <message>
+        <source>also issue a fencing token from a counter stored alongside the lock</source>
+        <translation>附带防护令牌，取自锁旁的计数器</translation>
+    </message>
+    <message>
+        <source>send a test alert through this hook, then resolve the alert</source>
+        <translation>通过此钩子发送测试告警，然后将其解除</translation>
+    </message>
+    <message>
+        <source>No alert is firing, but the rules were evaluated for only some of the locks on %1.</source>
+        <translation>仅对 %1 上的部分锁评估了规则，没有触发的告警。</translation>
+    </message>
+    <message>
+        <source>alerts that would have fired by %1: %2</source>
+        <translation>截至 %1：会发出 %2 条告警</translation>
+    </message>
+    <message>
+        <source>only these outcomes: released, outcome_unknown… (use unfinished for entries with no recorded outcome)</source>
+        <translation>只列出结果如此的操作：released、outcome_unknown…；unfinished：没有结果</translation>
+    </message>
+    <message>
+        <source>no entries match: %1 has no entries</source>
+        <translation>没有符合的条目：%1 没有任何条目</translation>
+    </message>
+    <message>
+        <source>%1 of %2 holders (press Esc to change the selection)</source>
+        <translation>%1 个持有者，共 %2 个（按 Esc 更改选择）</translation>
+    </message>
+    <message>
+        <source>Sort by (select the same column again to reverse)</source>
+        <translation>排序方式（再选一次则反向）</translation>
+    </message>
+    <message>
+        <source>press any key to go back</source>
+        <translation>按任意键返回</translation>
+    </message>
+    <message>
+        <source>Enter sort   Esc back</source>
+        <translation>Enter 排序   Esc 返回</translation>
+    </message>
+    <message>
+        <source>Enter open   Tab by holder or name   Esc back</source>
+        <translation>Enter 显示   Tab 按持有者或名称   Esc 返回</translation>
+    </message>
+    <message>
+        <source>real time</source>
+        <translation>与发生时同速</translation>
+    </message>
+    <message>
+        <source>%1× speed</source>
+        <translation>%1 倍速</translation>
+    </message>
+    <message>
+        <source>PAUSED, %1 changes pending (Space resumes)</source>
+        <translation>已暂停，%1 个变化在等待（空格继续）</translation>
+    </message>
+    <message>
+        <source>%1 matching (total: %2)</source>
+        <translation>%1 把符合过滤器，共 %2</translation>
+    </message>
+    <message>
+        <source>%1 possibly stuck (!)</source>
+        <translation>%1 个可能卡住 (!)</translation>
+    </message>
+    <message>
+        <source>HISTORY  %1</source>
+        <translation>历史  %1</translation>
+    </message>
+    <message>
+        <source>No locks appear to be stuck.</source>
+        <translation>没有看起来卡住的锁。</translation>
+    </message>
+    <message>
+        <source>No locks are held. New locks appear here.</source>
+        <translation>现在没有锁被持有。新的锁会显示在这里。</translation>
+    </message>
+    <message>
+        <source>No locks match. Press Enter to look up the key &apos;%1&apos; on the server</source>
+        <translation>这里没有符合的锁。按 Enter 向服务器询问键“%1”</translation>
+    </message>
+    <message>
+        <source>No locks match so far: the scan is not complete</source>
+        <translation>目前没有符合的锁：尚未读完所有键</translation>
+    </message>
+    <message>
+        <source>Enter details</source>
+        <translation>Enter 查看</translation>
+    </message>
+    <message>
+        <source>The holder has changed, so nothing was released. The new holder is shown.</source>
+        <translation>现在由他人持有：没有释放任何锁。这是新的持有者。</translation>
+    </message>
+    <message>
+        <source>The lock is already gone. There is nothing to release.</source>
+        <translation>它已自行释放：无需再做什么。</translation>
+    </message>
+    <message>
+        <source>Nothing was sent: the lock changed after you confirmed the action.</source>
+        <translation>没有发送任何命令：情况与您确认时不同了。</translation>
+    </message>
+    <message>
+        <source>History is read-only: locks cannot be released here.</source>
+        <translation>这是过去：不能释放任何锁。</translation>
+    </message>
+    <message>
+        <source>This connection is read-only. To release locks, turn off the saved connection&apos;s read_only setting and do not pass --read-only.</source>
+        <translation>此连接为只读。如需释放锁，请关闭已保存连接的 read_only 设置，并且不要指定 --read-only。</translation>
+    </message>
+    <message>
+        <source>This connection is read-only. To release locks, run watch without --read-only.</source>
+        <translation>此连接是只读的：不带 --read-only 运行 watch 才能释放锁。</translation>
+    </message>
+    <message>
+        <source>Done. Press Esc to go back.</source>
+        <translation>已完成。按 Esc 返回。</translation>
+    </message>
+    <message>
+        <source>Still reading the lock…</source>
+        <translation>仍在读取：请稍候。</translation>
+    </message>
+    <message>
+        <source>Reason for the release (recorded in the audit log): </source>
+        <translation>为什么释放它？原因会写入审计日志： </translation>
+    </message>
+    <message>
+        <source>PRODUCTION is read-only. Enable writes for one minute? Type yes: </source>
+        <translation>生产环境是只读的。开放写入一分钟？输入 yes： </translation>
+    </message>
+    <message>
+        <source>Restore the lock with its previous value and remaining TTL? Type yes: </source>
+        <translation>恢复它，包括旧值和剩余的租约？输入 yes： </translation>
+    </message>
+    <message>
+        <source>Enabling writes…</source>
+        <translation>正在开放写入…</translation>
+    </message>
+    <message>
+        <source>Canceled: you did not type %1.</source>
+        <translation>没有执行任何操作：回答不是 %1。</translation>
+    </message>
+    <message>
+        <source>Canceled. Nothing was changed.</source>
+        <translation>没有执行任何操作。</translation>
+    </message>
+    <message>
+        <source>the lock was not held at this time</source>
+        <translation>在过去的这一刻没有人持有它</translation>
+    </message>
+    <message>
+        <source>Checking the lock again before sending…</source>
+        <translation>发送之前再看一次…</translation>
+    </message>
+    <message>
+        <source>Sent. Waiting for the server…</source>
+        <translation>已发送：正在等待服务器…</translation>
+    </message>
+    <message>
+        <source>u restore</source>
+        <translation>u 恢复它</translation>
+    </message>
+    <message>
+        <source>passwords were not imported, so you will be prompted for them; delete the export file when you are done</source>
+        <translation>导出文件中的密码未被采用：将会询问密码；完成后请删除该文件</translation>
+    </message>
+    <message>
+        <source>No lock patterns were found. Try again while locks are held, try another database (redis://HOST/1), or specify the keys: %1</source>
+        <translation>未找到锁模式。请在有锁被持有时重试、尝试其他数据库（redis://HOST/1），或指定键：%1</translation>
+    </message>
+    <message>
+        <source>find the key patterns used for locks</source>
+        <translation>这里哪些名称是锁，该用怎样的 --match</translation>
+    </message>
+    <message>
+        <source>set the lock to expire five minutes from now, using the output of acquire</source>
+        <translation>从现在起五分钟，使用 acquire 输出的内容</translation>
+    </message>
+    <message>
+        <source>Skipped because the age is not proven: %1. To release such a lock, pass its KEY and --expect-token TOKEN.</source>
+        <translation>因持有时长未经证实而跳过：%1。如需释放此类锁，请指定其 KEY 和 --expect-token TOKEN。</translation>
+    </message>
+    <message>
+        <source>this dry run used the idle time of keys to prove their age. Before Redis 7.2, or without the permission +client|no-touch, the dry run resets that time and the real run may skip these locks. In that case, pass each KEY and --expect-token TOKEN.</source>
+        <translation>本次试运行使用键的空闲时间来证实其持有时长。在 Redis 7.2 之前的版本中，或缺少 +client|no-touch 权限时，试运行会重置该时间，实际运行可能会跳过这些锁。此时请逐个指定 KEY 和 --expect-token TOKEN。</translation>
+    </message>
+    <message>
+        <source>write the result for each lock as CSV, or as JSON if the file name ends in .json</source>
+        <translation>写出每个锁的结果：CSV；FILE.json 则为 JSON</translation>
+    </message>
+    <message>
+        <source>--holder can match part of a token only if the recording was made with record --token-prefix</source>
+        <translation>只有在使用 record --token-prefix 生成的记录中，--holder 才能匹配部分令牌</translation>
+    </message>
+    <message>
+        <source>short-lived locks are easier to see with the watch command. If you know a lock&apos;s name, run show NAME to inspect the key, or run families --mark NAME lock to always list the key as a lock</source>
+        <translation>锁时有时无：watch 可跟踪它们。如果您知道某个锁的名称，show NAME 会说明它是什么，families --mark NAME lock 可将其从现在起列出</translation>
+    </message>
+    <message>
+        <source>list the locks that were recorded at a past time, such as 03:12, 2h or 2026-03-01T12:00:00Z</source>
+        <translation>录制中那一刻的锁：03:12、2h、2026-03-01T12:00:00Z</translation>
+    </message>
+    <message>
+        <source>%1 (use --deep to read these keys)</source>
+        <translation>%1（--deep 可读取它们）</translation>
+    </message>
+    <message>
+        <source>values that contain … are shortened; use show KEY or list --json to see the full values. Commands also accept the shortened form</source>
+        <translation>带 … 的内容已缩短：show KEY 和 list --json 有完整内容，命令也接受此处显示的形式</translation>
+    </message>
+    <message>
+        <source>PARTIAL: %1 on this server, and possibly more on other servers; %2 keys scanned in %3</source>
+        <translation>不完整：此处 %1，其他地方可能还有；%3 内查看了 %2 个键</translation>
+    </message>
+    <message>
+        <source>PARTIAL: %1; %2 keys scanned in %3; some keys could not be read</source>
+        <translation>不完整：%1，%3 内查看了 %2 个键，且并非全部可读</translation>
+    </message>
+    <message>
+        <source>expected a per-second rate greater than 0 and at most %1</source>
+        <translation>需要每秒的数量，大于 0，至多 %1</translation>
+    </message>
+    <message>
+        <source>there is no recording for this server yet: run %1, or watch the server in the window (%2)</source>
+        <translation>此服务器尚无录制文件：请运行 %1，或在窗口中监视该服务器（%2）</translation>
+    </message>
+    <message>
+        <source>record overnight to a separate file</source>
+        <translation>一个夜晚，写入单独的文件</translation>
+    </message>
+    <message>
+        <source>record the first N bytes (typically 8) of each token so that you can search for the token in application logs</source>
+        <translation>记录每个令牌的前 N 个字节（通常为 8），用于搜索应用日志</translation>
+    </message>
+    <message>
+        <source>%1. Recording continues, and metrics will be served when the port becomes available.</source>
+        <translation>%1。记录继续进行；端口空闲后开始提供指标。</translation>
+    </message>
+    <message>
+        <source>release a lock using the output of the acquire command</source>
+        <translation>使用 acquire 输出的内容</translation>
+    </message>
+    <message>
+        <source>no change needed: the TTL already satisfies the request</source>
+        <translation>无需操作：租约已是如此</translation>
+    </message>
+    <message>
+        <source>not sent: the batch was stopped before it reached this lock</source>
+        <translation>未发送：轮到之前已停止</translation>
+    </message>
+    <message>
+        <source>left alone: the lock would already have expired</source>
+        <translation>未动：其租约在此期间本来也会自动过期</translation>
+    </message>
+    <message>
+        <source>to undo: %1</source>
+        <translation>如需撤销：%1</translation>
+    </message>
+    <message>
+        <source>the password for %1 is stored in the desktop keychain, which lockscope-cli does not read. Configure a password command (such as secret-tool or pass) instead; password commands also work in the window</source>
+        <translation>%1 的密码保存在桌面的密钥服务中，lockscope-cli 不读取该服务：请让此连接由命令（secret-tool、pass）获取密码，窗口程序也可使用</translation>
+    </message>
+    <message>
+        <source>multiple masters are treated as a Redlock, so --family plain requires a single --uri</source>
+        <translation>多台主节点构成 Redlock：--family plain 只能用一个 --uri</translation>
+    </message>
+    <message>
+        <source>--enable-notifications changes the server&apos;s configuration, but the saved connection is read-only: remove the option, or change the connection&apos;s read_only setting</source>
+        <translation>--enable-notifications 会更改服务器配置，但已保存的连接为只读：请去掉该选项，或更改该连接的 read_only 设置</translation>
+    </message>
+    <message>
+        <source>run this command to get the password; the command is rerun if the password is rejected</source>
+        <translation>运行此命令获取密码；密码被拒绝时会再次运行</translation>
+    </message>
+    <message>
+        <source>--ttl %1 means %1 milliseconds; to specify %1 seconds, use %1s</source>
+        <translation>--ttl %1 是 %1 毫秒；%1 秒写作 %1s</translation>
+    </message>
+    <message>
+        <source>read the token from a file (use - for standard input)</source>
+        <translation>从文件读取令牌，用 - 则从标准输入读取</translation>
+    </message>
+    <message>
+        <source>the scan is taking too long</source>
+        <translation>扫描耗时过长</translation>
+    </message>
+    <message>
+        <source>number of connections; use the same value as --clients to give each client its own connection</source>
+        <translation>承载客户端的套接字数；与客户端数相同则每个客户端各一个</translation>
+    </message>
+    <message>
+        <source>inject a fault; accepts at=5s, for=2s, every=10s and fault-specific parameters; repeatable</source>
+        <translation>制造故障：at=5s、for=2s、every=10s 及其自身参数；可重复</translation>
+    </message>
+    <message>
+        <source>requires --uri sandbox:</source>
+        <translation>仅用于 --uri sandbox:</translation>
+    </message>
+    <message>
+        <source>Tracing: %1 of %2 elapsed; locks: %3. Press Ctrl+C to stop.</source>
+        <translation>正在追踪：%1 / %2，锁：%3。按 Ctrl+C 停止。</translation>
+    </message>
+    <message>
+        <source>%1 is used as a lock, but scans do not recognize it. To include this key in the lock list, run: %2</source>
+        <translation>%1 被用作锁，但扫描无法识别。要列出它，请运行：%2</translation>
+    </message>
+    <message>
+        <source>%1: still held by %3 after %2</source>
+        <translation>%1：%2 后仍被 %3 持有</translation>
+    </message>
+    <message>
+        <source>--sort and --columns apply only to the table shown in a terminal; events are printed in the order they occur</source>
+        <translation>--sort 和 --columns 用于终端上的表格：这里按发生顺序输出事件</translation>
+    </message>
+    <message>
+        <source>Lockscope has been disconnected since %1: lock changes since then are unknown</source>
+        <translation>Lockscope 自 %1 起已断开连接：此后的锁变化未知</translation>
+    </message>
+    <message>
+        <source>the server has not replied since %1: any later changes to locks are unknown</source>
+        <translation>服务器自 %1 起没有响应：其间锁的变化无从得知</translation>
+    </message>
+    <message>
+        <source>print events for one minute, then save the locks that are still held</source>
+        <translation>一分钟的事件，最后是当时的锁</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::CompareModel</name>
@@ -5701,10 +5717,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>TTL %1</source>
         <translation>TTL %1</translation>
-    </message>
-    <message>
-        <source>hold %1 to %2</source>
-        <translation>持有 %1 至 %2</translation>
     </message>
     <message numerus="yes">
         <source>%Ln faults</source>
@@ -5770,6 +5782,10 @@ are recorded here before anything is sent to a server.</source>
         <source>From</source>
         <translation>来源</translation>
     </message>
+    <message>
+        <source>hold time %1 to %2</source>
+        <translation>持有 %1 至 %2</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ComparePage</name>
@@ -5801,10 +5817,6 @@ are recorded here before anything is sent to a server.</source>
         <source>Strategies and runs</source>
         <translation>策略与运行</translation>
     </message>
-    <message>
-        <source>Comparison and runs of this session</source>
-        <translation>比较结果与本次会话的运行</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln runs</source>
         <translation>
@@ -5832,16 +5844,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>每种次数：</translation>
     </message>
     <message>
-        <source>All strategies use the load and faults on the left. Runs are interleaved so that changes in machine load affect them equally. Single-server strategies use one master.</source>
-        <translation>全部使用左侧的负载和故障；轮流进行，使机器上的变化同样影响每一种。用于单个服务器的策略只得到一个主节点。</translation>
-    </message>
-    <message>
         <source>Metric to plot</source>
         <translation>图中的指标</translation>
-    </message>
-    <message>
-        <source>Means with 95% confidence intervals (Student&apos;s t). Select rows to plot only those.</source>
-        <translation>均值及 95 % 置信区间（Student t）；选中若干行则只画这些行。</translation>
     </message>
     <message>
         <source>Not available during a run or with invalid settings</source>
@@ -5866,6 +5870,18 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>The comparison was exported.</source>
         <translation>比较结果已写出。</translation>
+    </message>
+    <message>
+        <source>All strategies use the load and fault settings on the left. Runs are interleaved so that changes in machine load affect all strategies equally. Single-server strategies use one master.</source>
+        <translation>全部使用左侧的负载和故障；轮流进行，使机器上的变化同样影响每一种。用于单个服务器的策略只得到一个主节点。</translation>
+    </message>
+    <message>
+        <source>Mean values with 95% confidence intervals (Student&apos;s t-distribution). Select rows to limit the plot to those rows.</source>
+        <translation>均值及 95 % 置信区间（Student t）；选中若干行则只画这些行。</translation>
+    </message>
+    <message>
+        <source>Comparison and runs in this session</source>
+        <translation>比较结果与本次会话的运行</translation>
     </message>
 </context>
 <context>
@@ -6055,10 +6071,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>自动</translation>
     </message>
     <message>
-        <source>Uses keyspace notifications if they are enabled, then client tracking, then polling.</source>
-        <translation>服务器发布得足够时用键空间通知，否则用客户端跟踪，再否则轮询。</translation>
-    </message>
-    <message>
         <source>Reports whether each lock was released or expired. Falls back to polling if notifications are off.</source>
         <translation>会说明每把锁是怎样结束的。没有通知时轮询。</translation>
     </message>
@@ -6113,10 +6125,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>按惯例</translation>
     </message>
     <message>
-        <source>only if it differs from the master&apos;s; never stored</source>
-        <translation>仅在与主节点不同时填写；不会保存</translation>
-    </message>
-    <message>
         <source>Sentinel user:</source>
         <translation>Sentinel 用户：</translation>
     </message>
@@ -6127,6 +6135,14 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Remembered for this server. Production is read-only unless you enable writes.</source>
         <translation>会为该服务器记住。生产环境在您启用写入之前为只读。</translation>
+    </message>
+    <message>
+        <source>Uses keyspace notifications if they are enabled. Otherwise, falls back to client tracking and then to polling.</source>
+        <translation>服务器发布得足够时用键空间通知，否则用客户端跟踪，再否则轮询。</translation>
+    </message>
+    <message>
+        <source>needed only if different from the master&apos;s password; never stored</source>
+        <translation>仅在与主节点不同时填写；不会保存</translation>
     </message>
 </context>
 <context>
@@ -6211,10 +6227,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>只读：拒绝一切写入命令（&amp;R）</translation>
     </message>
     <message>
-        <source>optional; use Europe/Shops for nested groups</source>
-        <translation>无；Europe/Shops 表示文件夹中的文件夹</translation>
-    </message>
-    <message>
         <source>Stored in the system keychain</source>
         <translation>保存在系统密钥环中</translation>
     </message>
@@ -6237,10 +6249,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>for example: 10m, or off</source>
         <translation>例如：10m 或 off</translation>
-    </message>
-    <message>
-        <source>How often the command runs again. Open connections authenticate with the new password.</source>
-        <translation>重新运行命令的间隔。已打开的连接会使用新密码认证。</translation>
     </message>
     <message>
         <source>for example: 0,3-5 or all; default: the database above</source>
@@ -6279,10 +6287,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>已保存；在此输入可替换</translation>
     </message>
     <message>
-        <source>The password is not stored in the connections file. lockscope-cli cannot read the keychain, so use a password command if you need both programs.</source>
-        <translation>连接列表中绝不包含密码。lockscope-cli 无法从那里读取：若两个程序都要使用，请选择命令。</translation>
-    </message>
-    <message>
         <source>The password is not stored. Lockscope asks for it when the server requires one.</source>
         <translation>不保存任何内容。服务器需要密码时窗口会询问。</translation>
     </message>
@@ -6309,6 +6313,18 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Select another password source and save again.</source>
         <translation>请选择询问或命令，然后再次保存。</translation>
+    </message>
+    <message>
+        <source>optional; use a slash to nest groups, as in Europe/Shops</source>
+        <translation>无；Europe/Shops 表示文件夹中的文件夹</translation>
+    </message>
+    <message>
+        <source>How often the password command is rerun. Open connections reauthenticate with the new password.</source>
+        <translation>重新运行命令的间隔。已打开的连接会使用新密码认证。</translation>
+    </message>
+    <message>
+        <source>The password is not stored in the connections file. lockscope-cli cannot read the keychain, so use a password command if you also use this connection with lockscope-cli.</source>
+        <translation>连接列表中绝不包含密码。lockscope-cli 无法从那里读取：若两个程序都要使用，请选择命令。</translation>
     </message>
 </context>
 <context>
@@ -6450,10 +6466,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>粘贴地址：redis://user:password@host:port/db、host:port 或 redis-cli 命令行</translation>
     </message>
     <message>
-        <source>the name known to Sentinel, for example mymaster</source>
-        <translation>Sentinel 使用的名称，例如 mymaster</translation>
-    </message>
-    <message>
         <source>user@host or an alias from your SSH configuration; default: no SSH</source>
         <translation>user@host，或 ssh 配置中的别名；留空：直接连接</translation>
     </message>
@@ -6504,6 +6516,10 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>a Unix socket path must begin with /</source>
         <translation>Unix 套接字的路径以 / 开头</translation>
+    </message>
+    <message>
+        <source>the master name configured in Sentinel, for example mymaster</source>
+        <translation>Sentinel 使用的名称，例如 mymaster</translation>
     </message>
 </context>
 <context>
@@ -6762,10 +6778,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>所有文件 (*)</translation>
     </message>
     <message>
-        <source>The copy has no password.</source>
-        <translation>副本没有密码。</translation>
-    </message>
-    <message>
         <source>Exports (*.json *.ano *.yaml *.yml *.zip)</source>
         <translation>导出文件 (*.json *.ano *.yaml *.yml *.zip)</translation>
     </message>
@@ -6805,10 +6817,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
             <numerusform>已删除 %Ln 个连接。</numerusform>
         </translation>
     </message>
-    <message>
-        <source>Its password will be removed when this window closes.</source>
-        <translation>关闭此窗口时会忘记它的密码。</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln connections were imported.</source>
         <translation>
@@ -6823,13 +6831,17 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <source>The damaged file was backed up.</source>
         <translation>已保留损坏的文件。</translation>
     </message>
+    <message>
+        <source>The copied connection has no password.</source>
+        <translation>副本没有密码。</translation>
+    </message>
+    <message>
+        <source>The connection&apos;s password will be removed when this window closes.</source>
+        <translation>关闭此窗口时会忘记它的密码。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Connector</name>
-    <message>
-        <source>The marked keys could not be read, so your marks are not applied.</source>
-        <translation>无法读取已标记的键，对它们的标记不生效。</translation>
-    </message>
     <message>
         <source>The %1 setting could not be saved for this server and will be lost on restart.</source>
         <translation>无法保存此服务器是 %1：下次启动时将不记得。</translation>
@@ -6838,16 +6850,16 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <source>The password for this connection could not be retrieved.</source>
         <translation>无法取得此连接的密码。</translation>
     </message>
+    <message>
+        <source>The list of marked keys could not be read, so your marks are not applied.</source>
+        <translation>无法读取已标记的键，对它们的标记不生效。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Counts</name>
     <message>
         <source>not a lock: this counter holds the free permits of a semaphore. Without it, no client can get a permit</source>
         <translation>不是锁，而是数字：信号量的空闲许可数量。没有它，谁也无法再取得许可</translation>
-    </message>
-    <message>
-        <source>not a lock: this key marks a semaphore as initialized. Without it, the next client recreates the semaphore and allows an extra holder</source>
-        <translation>不是锁，而是信号量已建立的标记。没有它，下一个程序会重新建立，多出一个持有者</translation>
     </message>
     <message>
         <source>not a lock: this counter holds the number of running jobs. Without it, the concurrency limit can be exceeded</source>
@@ -6864,6 +6876,10 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>not a lock: this number is a counter</source>
         <translation>不是锁，而是数字：它在计数</translation>
+    </message>
+    <message>
+        <source>not a lock: this key marks a semaphore as initialized. Without it, the next client recreates the semaphore, which allows one holder too many</source>
+        <translation>不是锁，而是信号量已建立的标记。没有它，下一个程序会重新建立，多出一个持有者</translation>
     </message>
 </context>
 <context>
@@ -7030,24 +7046,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>这是失去主节点的副本：它显示旧的锁，缺少新的锁</translation>
     </message>
     <message>
-        <source>check that its master, %2, is running, and connect to it</source>
-        <translation>请查看其主节点 %2 是否在运行，并询问那一台</translation>
-    </message>
-    <message>
         <source>connections to this address reach different servers, each with its own locks</source>
         <translation>到此地址的连接会到达不同的服务器：每台只显示自己的锁</translation>
     </message>
     <message>
         <source>bypass the load balancer and connect to each server directly</source>
         <translation>请绕过负载均衡器，用各自的地址连接每台服务器</translation>
-    </message>
-    <message>
-        <source>the server restarted and lost locks that were held: they are free, but their holders may still be running</source>
-        <translation>服务器恢复后丢失了曾被持有的锁：它们已空闲，而其持有者可能仍在工作</translation>
-    </message>
-    <message>
-        <source>check whether those holders are still running, because work may be duplicated; run doctor to see what is lost on restart</source>
-        <translation>请先照管那些持有者的工作，再让别人开始同样的工作；doctor 会说明重新启动会遗忘什么</translation>
     </message>
     <message>
         <source>this server is a replica: locks are acquired and released on its master</source>
@@ -7066,14 +7070,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>可以查看锁，它们随 TTL 过期</translation>
     </message>
     <message>
-        <source>free disk space on the server and save again; to allow writes until then, run this command</source>
-        <translation>请在其磁盘上腾出空间并再次保存；在此之前，此命令可放行写入</translation>
-    </message>
-    <message>
-        <source>free disk space on the server; writes resume automatically</source>
-        <translation>请在其磁盘上腾出空间：能够写入后它会自行继续</translation>
-    </message>
-    <message>
         <source>the server refuses writes because it has too few healthy replicas</source>
         <translation>服务器拒绝写入，因为状态良好的副本太少</translation>
     </message>
@@ -7088,10 +7084,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>locks can still be released, and they still expire after their TTL</source>
         <translation>仍可释放锁，它们也会随 TTL 结束</translation>
-    </message>
-    <message>
-        <source>free memory or raise the limit; this command shows memory usage</source>
-        <translation>请释放内存，或在机器允许的范围内提高上限；此命令说明已用多少</translation>
     </message>
     <message>
         <source>writes are paused, for example for a failover: no lock can be acquired or released until the pause ends</source>
@@ -7122,10 +7114,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>服务器不再接受客户端</translation>
     </message>
     <message>
-        <source>retrying adds load: use an existing connection to close unused clients or raise the limit</source>
-        <translation>反复尝试只会更糟：请在已打开的连接上结束无用的客户端，或提高上限</translation>
-    </message>
-    <message>
         <source>the server accepts only local connections (protected mode)</source>
         <translation>服务器只接受来自本机的连接（保护模式）</translation>
     </message>
@@ -7146,10 +7134,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>连接在第一次响应之前就被关闭</translation>
     </message>
     <message>
-        <source>the port may require TLS (try rediss://), or belong to a load balancer with no server behind it</source>
-        <translation>要求 TLS 的端口会如此：请尝试 rediss://；或者那里是负载均衡器，后面没有服务器</translation>
-    </message>
-    <message>
         <source>the servers announced an address that is unreachable from this machine</source>
         <translation>服务器给出的地址从此处无法到达</translation>
     </message>
@@ -7160,10 +7144,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>the server rejected the password from the password command</source>
         <translation>服务器拒绝了密码命令给出的密码</translation>
-    </message>
-    <message>
-        <source>check the user name, and that the command prints a valid password</source>
-        <translation>请检查用户名，并确认命令输出的是有效密码</translation>
     </message>
     <message>
         <source>authentication with the Sentinel failed</source>
@@ -7190,10 +7170,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>没有它就无法搜索锁：请绕过中间环节直接连接服务器</translation>
     </message>
     <message>
-        <source>renewing a lock requires scripts, and so does releasing most locks: bypass the proxy and connect to the server directly</source>
-        <translation>为锁续期以及释放大多数锁都需要脚本：请绕过代理，直接连接服务器</translation>
-    </message>
-    <message>
         <source>Lockscope polls the keys instead</source>
         <translation>改为反复读取这些键</translation>
     </message>
@@ -7202,12 +7178,52 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>要立即得知更改，请绕过中间环节直接连接服务器</translation>
     </message>
     <message>
-        <source>a proxy blocks the command, or it was renamed: connect to the server directly, or allow the command</source>
-        <translation>代理拒绝了它，或者它已被重命名：请直接连接服务器，或让其允许该命令</translation>
-    </message>
-    <message>
         <source>shown by INFO replication</source>
         <translation>由 INFO replication 给出</translation>
+    </message>
+    <message>
+        <source>check that the master, %2, is running, and connect to that master</source>
+        <translation>请查看其主节点 %2 是否在运行，并询问那一台</translation>
+    </message>
+    <message>
+        <source>the server restarted and lost locks that were held: these locks are now free, but their holders may still be running</source>
+        <translation>服务器恢复后丢失了曾被持有的锁：它们已空闲，而其持有者可能仍在工作</translation>
+    </message>
+    <message>
+        <source>check whether those holders are still running, because work may be duplicated; run doctor to see which data is lost when the server restarts</source>
+        <translation>请先照管那些持有者的工作，再让别人开始同样的工作；doctor 会说明重新启动会遗忘什么</translation>
+    </message>
+    <message>
+        <source>free up disk space on the server and save the snapshot again; to allow writes in the meantime, run this command</source>
+        <translation>请在其磁盘上腾出空间并再次保存；在此之前，此命令可放行写入</translation>
+    </message>
+    <message>
+        <source>free up disk space on the server; writes will resume automatically</source>
+        <translation>请在其磁盘上腾出空间：能够写入后它会自行继续</translation>
+    </message>
+    <message>
+        <source>free up memory or raise the memory limit; this command shows memory usage</source>
+        <translation>请释放内存，或在机器允许的范围内提高上限；此命令说明已用多少</translation>
+    </message>
+    <message>
+        <source>retrying increases the load; use an existing connection to disconnect unused clients or to raise the client limit</source>
+        <translation>反复尝试只会更糟：请在已打开的连接上结束无用的客户端，或提高上限</translation>
+    </message>
+    <message>
+        <source>the port may require TLS (try rediss://), or it may belong to a load balancer that has no backend server</source>
+        <translation>要求 TLS 的端口会如此：请尝试 rediss://；或者那里是负载均衡器，后面没有服务器</translation>
+    </message>
+    <message>
+        <source>check that the username is correct and that the command prints a valid password</source>
+        <translation>请检查用户名，并确认命令输出的是有效密码</translation>
+    </message>
+    <message>
+        <source>scripts are required to renew any lock and to release most locks: bypass the proxy and connect to the server directly</source>
+        <translation>为锁续期以及释放大多数锁都需要脚本：请绕过代理，直接连接服务器</translation>
+    </message>
+    <message>
+        <source>the command is blocked by a proxy or has been renamed: connect to the server directly, or allow the command</source>
+        <translation>代理拒绝了它，或者它已被重命名：请直接连接服务器，或让其允许该命令</translation>
     </message>
 </context>
 <context>
@@ -7405,10 +7421,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>被隔离的主节点会停止授予锁</translation>
     </message>
     <message>
-        <source>%1: %2, %3 s and %4 behind</source>
-        <translation>%1：%2，落后 %3 秒、%4</translation>
-    </message>
-    <message>
         <source>online</source>
         <translation>在线</translation>
     </message>
@@ -7423,10 +7435,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>%1 locks in %2</source>
         <translation>%1 个锁；%2</translation>
-    </message>
-    <message>
-        <source>%1 of %2 locks: %3; in %4</source>
-        <translation>%2 个锁中的 %1 个：%3；%4</translation>
     </message>
     <message>
         <source>The Sentinels can agree on a failover</source>
@@ -7509,10 +7517,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>无法获取锁</translation>
     </message>
     <message>
-        <source>waiters cannot be notified, so locks of libraries that use Pub/Sub cannot be force-released</source>
-        <translation>无法唤醒靠消息唤醒的等待者：那些库的锁无法强制释放</translation>
-    </message>
-    <message>
         <source>the audit log cannot save the deleted value, so a force-release cannot be undone</source>
         <translation>审计日志无法保留强制释放所删除的内容，因此无法恢复</translation>
     </message>
@@ -7527,10 +7531,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>the user is unknown</source>
         <translation>不知道用户是谁</translation>
-    </message>
-    <message>
-        <source>missing permissions are detected only when a command fails, so actions are not disabled in advance</source>
-        <translation>只有尝试时才知道不允许什么：不会预先变灰</translation>
     </message>
     <message>
         <source>This setting could not be verified and may be unsafe.</source>
@@ -7593,10 +7593,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>%1 毫秒 ± %2 毫秒（TIME）</translation>
     </message>
     <message>
-        <source>Expiry uses the server&apos;s clock. If that clock is adjusted, locks expire early or late. Libraries that store timestamps in locks compare different clocks.</source>
-        <translation>过期使用服务器的时钟：一旦有人校正它，租约就会提前或推迟过期。在锁中保存时间的库会比较不同的时钟。</translation>
-    </message>
-    <message>
         <source>Configure NTP to slew both clocks instead of stepping them.</source>
         <translation>让 NTP 平缓地校正两台机器的时钟，不要跳变。</translation>
     </message>
@@ -7611,10 +7607,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Replicas store expiry times as absolute timestamps. After a failover to a replica with a different clock, locks expire early or late by that difference.</source>
         <translation>副本以钟表时间保存租约：如果接管的副本时钟不同，租约会提前或推迟相应的差值过期。</translation>
-    </message>
-    <message>
-        <source>Quorum leases do not depend on synchronized clocks. However, libraries that store timestamps in locks compare different clocks, and adjusting a clock shifts expiry times.</source>
-        <translation>法定人数组的租约不依赖于此，但在锁中保存时间的库会比较不同的时钟，而且校正时钟会移动其租约的过期时间。</translation>
     </message>
     <message>
         <source>Synchronize all servers with NTP, using slewing instead of steps.</source>
@@ -7737,10 +7729,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>%1（%2 次，最长 %3 ms）</translation>
     </message>
     <message>
-        <source>Slow commands are in the slow log</source>
-        <translation>慢日志中有慢命令</translation>
-    </message>
-    <message>
         <source>The server runs one command at a time, so a slow command delays every lock operation.</source>
         <translation>服务器一次只执行一条命令，因此慢命令会延迟所有锁操作。</translation>
     </message>
@@ -7809,10 +7797,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>没有记录停顿</translation>
     </message>
     <message>
-        <source>TTLs keep running while the server is stalled. Renewals arrive late, and locks expire while still in use.</source>
-        <translation>服务器停顿时租约仍在流逝：续期来迟，锁在持有者手中过期。</translation>
-    </message>
-    <message>
         <source>Monitor stalls longer than 100 ms.</source>
         <translation>请记录耗时超过 100 毫秒的事件。</translation>
     </message>
@@ -7841,10 +7825,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>凭自己的时钟判断锁是否仍属于自己，然后不经比较就删除</translation>
     </message>
     <message>
-        <source>uses no TTL and no token, so any client can release the lock, and a crashed holder leaves it locked forever</source>
-        <translation>没有 TTL 也没有令牌：谁释放都会释放任何人的锁，持有者死亡后锁永远留下</translation>
-    </message>
-    <message>
         <source>stores the expiry time in a second key without a TTL, so a crashed holder&apos;s keys remain until the next client acquires the lock</source>
         <translation>将租约的过期时间放在另一个没有 TTL 的键中：死亡的持有者留下的锁会一直留到下一个到来</translation>
     </message>
@@ -7861,10 +7841,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>Redlock 续期会在丢失锁的主节点上重新设置：只要法定人数仍有，强制释放的锁就会回来</translation>
     </message>
     <message>
-        <source>has locks here, but none of its safeUpdate scripts are cached; it probably releases with a plain DEL, so a holder whose lock has expired can delete the next holder&apos;s lock</source>
-        <translation>这里有它的锁，但没有 safeUpdate 的脚本：它很可能用单纯的 DEL 释放，迟到的持有者会删除后继者的锁</translation>
-    </message>
-    <message>
         <source>Lock libraries identified by their scripts</source>
         <translation>凭脚本识别锁库</translation>
     </message>
@@ -7875,10 +7851,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>locks in its format were found</source>
         <translation>这里有看起来属于它的锁</translation>
-    </message>
-    <message>
-        <source>Keep the work well within the TTL, and switch to a library or mode that checks the token in a script.</source>
-        <translation>让工作时间远小于 TTL，并改用在脚本中比较令牌的库或模式。</translation>
     </message>
     <message>
         <source>Without notifications, Lockscope uses tracking or polling and must infer whether a lock was released or expired.</source>
@@ -7921,10 +7893,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>断电可能丢失最新的锁</translation>
     </message>
     <message>
-        <source>The operating system decides when to write to disk, usually within 30 seconds. A lost lock is free while its holder is still running.</source>
-        <translation>系统自行决定何时写入磁盘，通常在半分钟之内：丢失的锁会空闲，而其持有者仍在工作。</translation>
-    </message>
-    <message>
         <source>Sync to disk every second.</source>
         <translation>请每秒写入一次。</translation>
     </message>
@@ -7953,10 +7921,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>appendonly no，快照未告知</translation>
     </message>
     <message>
-        <source>After a crash, the lock is immediately free while its holder is still running, which allows two holders.</source>
-        <translation>崩溃后锁立即空闲，而持有者仍在工作：出现两个持有者。</translation>
-    </message>
-    <message>
         <source>Enable the append-only file, or delay restarting a crashed server for longer than the longest TTL.</source>
         <translation>打开追加日志文件，或让崩溃的服务器停止的时间超过最长的 TTL 后再启动。</translation>
     </message>
@@ -7977,10 +7941,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>恢复主节点，直到过半数响应。</translation>
     </message>
     <message>
-        <source>%1 masters tolerate no more failures than %2, and votes can be tied.</source>
-        <translation>%1 个主节点所能承受的故障并不比 %2 个多，而且票数可能对半分。</translation>
-    </message>
-    <message>
         <source>same run_id at %1</source>
         <translation>%1 的 run_id 相同</translation>
     </message>
@@ -7991,10 +7951,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Specify each independent server once.</source>
         <translation>每台独立的服务器只写一次。</translation>
-    </message>
-    <message>
-        <source>These masters fail together. If that machine restarts, a majority loses its locks at once.</source>
-        <translation>它们会一起失效：那台机器重启时，多数会同时忘记。</translation>
     </message>
     <message>
         <source>Run the masters on machines that fail independently.</source>
@@ -8049,10 +8005,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>角色 %1，master_link_status %2，主节点上次的消息在 %3 秒前</translation>
     </message>
     <message>
-        <source>A replica cannot grant locks, shows them with a delay, and relies on its master to expire them.</source>
-        <translation>副本不接受锁，显示有延迟，也从不自行使锁过期。</translation>
-    </message>
-    <message>
         <source>If this server fails, no lock can be acquired or released, and there is no failover.</source>
         <translation>此服务器不在时，无法获取或释放任何锁，也没有接管者。</translation>
     </message>
@@ -8081,10 +8033,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>不要让法定人数组的主节点自动故障转移。</translation>
     </message>
     <message>
-        <source>After acquiring a critical lock, wait for a replica and release the lock if none acknowledges it. Alternatively, use fencing tokens or a quorum of independent masters.</source>
-        <translation>获取重要的锁之后等待副本确认，无响应则归还锁；或用栅栏令牌保护资源；或使用由独立主节点组成的法定人数组。</translation>
-    </message>
-    <message>
         <source>min-replicas-to-write %1, healthy replicas %2</source>
         <translation>min-replicas-to-write %1，正常的副本 %2</translation>
     </message>
@@ -8103,10 +8051,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>An isolated master and its replacement can both grant the same lock until the old master learns that it was replaced.</source>
         <translation>被切断的主节点在得知自己被取代之前仍会授予锁，而其后继者也在授予同样的锁。</translation>
-    </message>
-    <message>
-        <source>Configure the master to refuse writes without a replica. Locks then cannot be acquired or released while no replica is connected.</source>
-        <translation>让它在没有副本时拒绝写入。代价：没有副本时锁既不能获取也不能释放。</translation>
     </message>
     <message>
         <source>Replicas are lagging</source>
@@ -8131,10 +8075,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>user %1, checked with ACL DRYRUN</source>
         <translation>用户 %1（ACL DRYRUN）</translation>
-    </message>
-    <message>
-        <source>This user lacks permissions for watching</source>
-        <translation>此用户无法看到锁的全部</translation>
     </message>
     <message>
         <source>user %1 lacks %2</source>
@@ -8181,10 +8121,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>授予所缺的权限，仅限操作者。</translation>
     </message>
     <message>
-        <source>This user has more permissions than locks require</source>
-        <translation>此用户的权限超出锁的需要</translation>
-    </message>
-    <message>
         <source>user %1 can run FLUSHALL</source>
         <translation>用户 %1 可以 FLUSHALL</translation>
     </message>
@@ -8213,14 +8149,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>脚本可能挂起很久才能终止</translation>
     </message>
     <message>
-        <source>Until the limit is reached, the server responds to no client and ignores SCRIPT KILL. Locks expire in the meantime.</source>
-        <translation>在限制时间之前，服务器不响应任何人，也听不到 SCRIPT KILL：其间锁会过期。</translation>
-    </message>
-    <message>
-        <source>Set the limit to the default of five seconds or less.</source>
-        <translation>设置通常的五秒或更短。</translation>
-    </message>
-    <message>
         <source>Sentinel quorum</source>
         <translation>各 Sentinel 能否就故障转移达成一致</translation>
     </message>
@@ -8241,16 +8169,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>它既不会发起故障转移，也不会确认主节点已下线。如果主节点现在宕机，副本可能晚半分钟才接管，在此之前无法获取任何锁。</translation>
     </message>
     <message>
-        <source>The Sentinel recovers automatically after 30 seconds. Its clock jumped, or it stalled for two seconds. Investigate if this happens again.</source>
-        <translation>平稳 30 秒后它会自行恢复。原因是其所在机器的时钟发生跳变，或进程停顿了两秒；如果反复出现，请查找原因。</translation>
-    </message>
-    <message>
         <source>A Sentinel in the URI is unreachable</source>
         <translation>URI 中有一个 Sentinel 无法到达</translation>
-    </message>
-    <message>
-        <source>Clients with the same addresses must rely on the other Sentinels, and a failover has one fewer vote.</source>
-        <translation>配置了相同地址的客户端只能通过其他 Sentinel 找到主节点，故障转移也少了一票。</translation>
     </message>
     <message>
         <source>Restore the Sentinel, or correct the address.</source>
@@ -8259,10 +8179,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>%1 keys, all scanned</source>
         <translation>%1 个键，全部看过</translation>
-    </message>
-    <message>
-        <source>a sample of %1 out of about %2 keys, %3 of them read</source>
-        <translation>样本：约 %2 个键中的 %1 个，其中读取了 %3 个</translation>
     </message>
     <message>
         <source>No locks were found</source>
@@ -8353,10 +8269,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>Lua 脚本可能读取他处内存或使服务器崩溃</translation>
     </message>
     <message>
-        <source>a Lua script could forge replies to other users of its connection</source>
-        <translation>Lua 脚本可能向共用同一连接的其他人伪造响应</translation>
-    </message>
-    <message>
         <source>an unauthenticated client could crash the server</source>
         <translation>任何能连到服务器的人无需密码就可能使其崩溃</translation>
     </message>
@@ -8375,6 +8287,110 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>with TLS, any client that can reach the server could execute arbitrary code on it</source>
         <translation>使用 TLS 时，能连到服务器的任何人可能在其上运行代码</translation>
+    </message>
+    <message>
+        <source>waiters cannot be notified, so locks cannot be force-released if their library uses Pub/Sub</source>
+        <translation>无法唤醒靠消息唤醒的等待者：那些库的锁无法强制释放</translation>
+    </message>
+    <message>
+        <source>missing permissions are detected only when a command fails, so actions that are not permitted cannot be disabled in advance</source>
+        <translation>只有尝试时才知道不允许什么：不会预先变灰</translation>
+    </message>
+    <message>
+        <source>Expiry uses the server&apos;s clock. If that clock is adjusted, locks expire early or late. Libraries that store timestamps in locks compare times from different clocks.</source>
+        <translation>过期使用服务器的时钟：一旦有人校正它，租约就会提前或推迟过期。在锁中保存时间的库会比较不同的时钟。</translation>
+    </message>
+    <message>
+        <source>Quorum leases do not depend on synchronized clocks. However, libraries that store timestamps in locks compare times from different clocks, and adjusting a clock shifts expiry times.</source>
+        <translation>法定人数组的租约不依赖于此，但在锁中保存时间的库会比较不同的时钟，而且校正时钟会移动其租约的过期时间。</translation>
+    </message>
+    <message>
+        <source>The slow log contains slow commands</source>
+        <translation>慢日志中有慢命令</translation>
+    </message>
+    <message>
+        <source>TTLs keep counting down while the server is stalled. Renewals arrive late, and locks expire while still in use.</source>
+        <translation>服务器停顿时租约仍在流逝：续期来迟，锁在持有者手中过期。</translation>
+    </message>
+    <message>
+        <source>uses no TTL and no token, so any client can release the lock, and the lock is held forever if its holder crashes</source>
+        <translation>没有 TTL 也没有令牌：谁释放都会释放任何人的锁，持有者死亡后锁永远留下</translation>
+    </message>
+    <message>
+        <source>has locks on this server, but none of its safeUpdate scripts are cached. The library probably releases locks with a plain DEL, so a holder whose lock has expired can delete the next holder&apos;s lock</source>
+        <translation>这里有它的锁，但没有 safeUpdate 的脚本：它很可能用单纯的 DEL 释放，迟到的持有者会删除后继者的锁</translation>
+    </message>
+    <message>
+        <source>Make sure that the work finishes well within the TTL, and switch to a library or mode that checks the token in a script.</source>
+        <translation>让工作时间远小于 TTL，并改用在脚本中比较令牌的库或模式。</translation>
+    </message>
+    <message>
+        <source>The operating system decides when to write to disk, usually within 30 seconds. If a lock is lost, another client can acquire it while the original holder is still running.</source>
+        <translation>系统自行决定何时写入磁盘，通常在半分钟之内：丢失的锁会空闲，而其持有者仍在工作。</translation>
+    </message>
+    <message>
+        <source>After a server crash, the lock becomes available immediately while its holder is still running, so two clients can hold it at once.</source>
+        <translation>崩溃后锁立即空闲，而持有者仍在工作：出现两个持有者。</translation>
+    </message>
+    <message>
+        <source>A quorum of %1 masters tolerates no more failures than a quorum of %2, and votes can be tied.</source>
+        <translation>%1 个主节点所能承受的故障并不比 %2 个多，而且票数可能对半分。</translation>
+    </message>
+    <message>
+        <source>These masters fail together. If that machine restarts, a majority of the masters lose their locks at once.</source>
+        <translation>它们会一起失效：那台机器重启时，多数会同时忘记。</translation>
+    </message>
+    <message>
+        <source>A replica cannot grant locks. It shows locks with a delay and relies on its master to expire them.</source>
+        <translation>副本不接受锁，显示有延迟，也从不自行使锁过期。</translation>
+    </message>
+    <message>
+        <source>After acquiring a critical lock, wait for a replica to acknowledge the write. If no replica does, release the lock. Alternatively, use fencing tokens or a quorum of independent masters.</source>
+        <translation>获取重要的锁之后等待副本确认，无响应则归还锁；或用栅栏令牌保护资源；或使用由独立主节点组成的法定人数组。</translation>
+    </message>
+    <message>
+        <source>Configure the master to refuse writes when no replica is connected. Locks then cannot be acquired or released until a replica connects.</source>
+        <translation>让它在没有副本时拒绝写入。代价：没有副本时锁既不能获取也不能释放。</translation>
+    </message>
+    <message>
+        <source>%1: %2, behind by %3 s and %4</source>
+        <translation>%1：%2，落后 %3 秒、%4</translation>
+    </message>
+    <message>
+        <source>This user lacks the permissions needed to watch locks</source>
+        <translation>此用户无法看到锁的全部</translation>
+    </message>
+    <message>
+        <source>This user has more permissions than lock operations require</source>
+        <translation>此用户的权限超出锁的需要</translation>
+    </message>
+    <message>
+        <source>Until the limit is reached, the server does not respond to any client and ignores SCRIPT KILL. Locks expire in the meantime.</source>
+        <translation>在限制时间之前，服务器不响应任何人，也听不到 SCRIPT KILL：其间锁会过期。</translation>
+    </message>
+    <message>
+        <source>Set the limit to five seconds (the default) or less.</source>
+        <translation>设置通常的五秒或更短。</translation>
+    </message>
+    <message>
+        <source>The Sentinel&apos;s clock jumped, or the Sentinel stalled for two seconds. It recovers automatically after 30 seconds. Investigate if this happens again.</source>
+        <translation>平稳 30 秒后它会自行恢复。原因是其所在机器的时钟发生跳变，或进程停顿了两秒；如果反复出现，请查找原因。</translation>
+    </message>
+    <message>
+        <source>Clients configured with the same addresses must rely on the other Sentinels, and one fewer Sentinel can vote on a failover.</source>
+        <translation>配置了相同地址的客户端只能通过其他 Sentinel 找到主节点，故障转移也少了一票。</translation>
+    </message>
+    <message>
+        <source>a sample of %1 out of about %2 keys (%3 sampled keys were read)</source>
+        <translation>样本：约 %2 个键中的 %1 个，其中读取了 %3 个</translation>
+    </message>
+    <message>
+        <source>%1 of %2 locks (%3), found in %4</source>
+        <translation>%2 个锁中的 %1 个：%3；%4</translation>
+    </message>
+    <message>
+        <source>a Lua script could send forged replies to other users who share its connection</source>
+        <translation>Lua 脚本可能向共用同一连接的其他人伪造响应</translation>
     </message>
 </context>
 <context>
@@ -8452,16 +8468,16 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>尚未检查。检查只读取，需要几秒钟。</translation>
     </message>
     <message>
-        <source>The server is not responding. The checks will run when it does.</source>
-        <translation>服务器目前没有响应。一旦响应，就会进行检查。</translation>
-    </message>
-    <message>
         <source>Connect to a server to run the checks.</source>
         <translation>没有可检查的连接。</translation>
     </message>
     <message>
         <source>%1. Checked at %2.</source>
         <translation>%1。检查于 %2。</translation>
+    </message>
+    <message>
+        <source>The server is not responding. The checks will run when the server responds.</source>
+        <translation>服务器目前没有响应。一旦响应，就会进行检查。</translation>
     </message>
 </context>
 <context>
@@ -8602,16 +8618,16 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>这些元素可能是被锁定的资源，而不是持有者</translation>
     </message>
     <message>
-        <source>the key is renewed regularly like a lock, but its name and value do not indicate one</source>
-        <translation>该键像锁一样定期续期，但其名称和值未表明这是锁</translation>
-    </message>
-    <message>
         <source>similar keys live longer than locks usually do, so they probably store identifiers</source>
         <translation>其他同类名称的键比锁存活得更久：它们似乎保存的是标识符</translation>
     </message>
     <message>
         <source>it matches this lock format, but other data can look the same</source>
         <translation>它具有这种锁的形式，但其他数据也有这种形式</translation>
+    </message>
+    <message>
+        <source>the key is renewed regularly like a lock, but its name and value do not suggest a lock</source>
+        <translation>该键像锁一样定期续期，但其名称和值未表明这是锁</translation>
     </message>
 </context>
 <context>
@@ -8728,10 +8744,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>深度扫描（Shift+F5）还会读取抽样时跳过的键。</translation>
     </message>
     <message>
-        <source>This sandbox is private to the window. Use Acquire (Ctrl+N) to create a lock.</source>
-        <translation>沙箱只属于此窗口：可用“获取”（Ctrl+N）自己取得一把锁。</translation>
-    </message>
-    <message>
         <source>The scan is complete. Use Find my locks to search for locks with unusual names.</source>
         <translation>已读取整个键空间。“查找我的锁”可找出名称特殊的锁。</translation>
     </message>
@@ -8744,10 +8756,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>此处什么也没有，只有 %1。</translation>
     </message>
     <message>
-        <source>Lockscope is polling, so short holds between two scans can be missed.</source>
-        <translation>听不到变化，因此两次扫描之间可能错过短暂的持有。</translation>
-    </message>
-    <message>
         <source>To try Lockscope with demo locks, open the sandbox from Connect (Ctrl+O).</source>
         <translation>想看看效果，可打开沙箱：“连接”（Ctrl+O）中有相应按钮。</translation>
     </message>
@@ -8758,6 +8766,14 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>No locks were held at that time</source>
         <translation>那一刻没有锁</translation>
+    </message>
+    <message>
+        <source>This sandbox is available only in this window. Use Acquire (Ctrl+N) to create a lock.</source>
+        <translation>沙箱只属于此窗口：可用“获取”（Ctrl+N）自己取得一把锁。</translation>
+    </message>
+    <message>
+        <source>Lockscope is polling, so it can miss locks that are held briefly between scans.</source>
+        <translation>听不到变化，因此两次扫描之间可能错过短暂的持有。</translation>
     </message>
 </context>
 <context>
@@ -8926,16 +8942,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>没有发送任何命令；请先开放写入 (Ctrl+Shift+W)</translation>
     </message>
     <message>
-        <source>this version does not support it</source>
-        <translation>此版本无法做到</translation>
-    </message>
-    <message>
         <source>wait for the lock, or contact the holder</source>
         <translation>等待它，或请求持有者</translation>
-    </message>
-    <message>
-        <source>check the host name in the URI, and DNS</source>
-        <translation>请检查 URI 中的主机名和域名解析</translation>
     </message>
     <message>
         <source>check that the server is running, listens on this address, and is not blocked by a firewall</source>
@@ -8986,20 +8994,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>有脚本阻塞了服务器；SCRIPT KILL 可以结束尚未写入的脚本</translation>
     </message>
     <message>
-        <source>locks can still be released; acquiring requires free memory</source>
-        <translation>仍可释放锁；获取锁需要空闲内存</translation>
-    </message>
-    <message>
-        <source>this requires a different server, file, program or setting</source>
-        <translation>需要另换服务器、文件、程序或设置</translation>
-    </message>
-    <message>
         <source>check the current holder before you continue</source>
         <translation>操作之前请先查看它现在由谁持有</translation>
-    </message>
-    <message>
-        <source>the lock was released, has expired, or has a different name or database</source>
-        <translation>无人持有：已释放、已过期，或名称或数据库不同</translation>
     </message>
     <message>
         <source>use --wait, or contact the holder</source>
@@ -9030,12 +9026,36 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>请附上日志报告此问题</translation>
     </message>
     <message>
-        <source>a function is blocking the server; FUNCTION KILL stops it unless it has already written data</source>
-        <translation>有函数正在阻塞服务器；若其尚未写入数据，可用 FUNCTION KILL 停止</translation>
-    </message>
-    <message>
         <source>a long-running command is blocking the server; wait until it finishes</source>
         <translation>有长时间运行的命令正在阻塞服务器；请等待其完成</translation>
+    </message>
+    <message>
+        <source>this version does not support the operation</source>
+        <translation>此版本无法做到</translation>
+    </message>
+    <message>
+        <source>check the host name in the URI and your DNS settings</source>
+        <translation>请检查 URI 中的主机名和域名解析</translation>
+    </message>
+    <message>
+        <source>locks can still be released, but acquiring a lock requires free memory</source>
+        <translation>仍可释放锁；获取锁需要空闲内存</translation>
+    </message>
+    <message>
+        <source>this operation requires a different server, file, program or setting</source>
+        <translation>需要另换服务器、文件、程序或设置</translation>
+    </message>
+    <message>
+        <source>the lock was released or has expired, or it has a different name or is in a different database</source>
+        <translation>无人持有：已释放、已过期，或名称或数据库不同</translation>
+    </message>
+    <message>
+        <source>nothing was sent; the saved connection %1 is read-only, and --arm does not override that setting. To write, clear Read-only in the connection dialog, or set &quot;read_only&quot;: false in connections.json</source>
+        <translation>未发送任何内容；已保存的连接 %1 为只读，--arm 不会覆盖该设置。如需写入，请在连接对话框中取消勾选“只读”，或在 connections.json 中设置 &quot;read_only&quot;: false</translation>
+    </message>
+    <message>
+        <source>a function is blocking the server; FUNCTION KILL stops a function that has not written any data</source>
+        <translation>有函数正在阻塞服务器；若其尚未写入数据，可用 FUNCTION KILL 停止</translation>
     </message>
 </context>
 <context>
@@ -9135,10 +9155,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>文件已被他人更改。</translation>
     </message>
     <message>
-        <source>Save overwrites those changes. Revert loads them.</source>
-        <translation>“保存”会以此处内容替换文件；“还原”会显示文件内容。</translation>
-    </message>
-    <message>
         <source>Fix the errors first: a file with errors cannot be loaded</source>
         <translation>请先改正错误：有错误的文件不会被使用</translation>
     </message>
@@ -9157,6 +9173,10 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Family</source>
         <translation>锁库</translation>
+    </message>
+    <message>
+        <source>Click Save to overwrite those changes, or Revert to load them.</source>
+        <translation>“保存”会以此处内容替换文件；“还原”会显示文件内容。</translation>
     </message>
 </context>
 <context>
@@ -9283,10 +9303,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>自启动以来声明过的锁库名称太多，已无可用编号：请重新启动</translation>
     </message>
     <message>
-        <source>the line contains an invisible character: %1. Remove it, or write its bytes as \xHH if it is part of the name</source>
-        <translation>存在看不见的内容：%1。请去掉它；若它属于名称，请将其字节写作 \xHH</translation>
-    </message>
-    <message>
         <source>the line contains %1: save the file as UTF-8, or write the byte as \xHH if it is part of the name</source>
         <translation>存在 %1：请将文件保存为 UTF-8；若它属于名称，请写作 \xHH</translation>
     </message>
@@ -9369,6 +9385,10 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>the placeholder &lt;%1&gt; does not appear in every key pattern of this family; &lt;key&gt; is always available</source>
         <translation>占位符 &lt;%1&gt; 并非出现在此锁库的每个键模式中；&lt;key&gt; 总是可用</translation>
+    </message>
+    <message>
+        <source>the line contains an invisible character: %1. Remove the character or, if it is part of the name, write its bytes as \xHH</source>
+        <translation>存在看不见的内容：%1。请去掉它；若它属于名称，请将其字节写作 \xHH</translation>
     </message>
 </context>
 <context>
@@ -9686,6 +9706,10 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <source>%1 is matched as text against keys and holders. To filter by state, use state:%1</source>
         <translation>在键和持有者中查找 %1。状态写作 state:%1</translation>
     </message>
+    <message>
+        <source>%1: is not a field. Did you mean %2:? To search for the text, put it in double quotes.</source>
+        <translation>%1: 不是字段。是否要输入 %2:？如需搜索该文本，请用双引号将其括起来。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::FilterSyntax</name>
@@ -9714,10 +9738,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>缺少值</translation>
     </message>
     <message>
-        <source>unknown family; lockscope-cli families lists the names</source>
-        <translation>未知的锁库；lockscope-cli families 可列出名称</translation>
-    </message>
-    <message>
         <source>expected one of %1</source>
         <translation>应为以下之一：%1</translation>
     </message>
@@ -9740,6 +9760,10 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>separate terms with spaces only</source>
         <translation>只能用空格分隔各项</translation>
+    </message>
+    <message>
+        <source>unknown family; run &apos;lockscope-cli families&apos; to list the valid names</source>
+        <translation>未知的锁库；lockscope-cli families 可列出名称</translation>
     </message>
 </context>
 <context>
@@ -10020,10 +10044,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>即使届时由别人持有也释放（&amp;E）</translation>
     </message>
     <message>
-        <source>The token is not checked. A client that acquires the lock just before the release also loses it.</source>
-        <translation>不比较令牌：在下一刻取得此锁的持有者也会失去它。</translation>
-    </message>
-    <message>
         <source>The lock has changed since you selected it. Nothing was sent.</source>
         <translation>自您查看以来它已改变。未发送任何内容。</translation>
     </message>
@@ -10092,10 +10112,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>原样复制，可直接在 shell 中运行</translation>
     </message>
     <message>
-        <source>for example worker-3 crashed</source>
-        <translation>例如 worker-3 已崩溃</translation>
-    </message>
-    <message>
         <source>optional, for example INC-118</source>
         <translation>可选，例如 INC-118</translation>
     </message>
@@ -10114,6 +10130,14 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Restores the previous token if the lock still has your token</source>
         <translation>若您的令牌仍在，则恢复旧令牌</translation>
+    </message>
+    <message>
+        <source>The token is not checked. If another client acquires the lock just before the release, that client loses the lock.</source>
+        <translation>不比较令牌：在下一刻取得此锁的持有者也会失去它。</translation>
+    </message>
+    <message>
+        <source>for example: worker-3 crashed</source>
+        <translation>例如 worker-3 已崩溃</translation>
     </message>
 </context>
 <context>
@@ -10333,10 +10357,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>在发送任何内容之前拒绝一切写入命令。</translation>
     </message>
     <message>
-        <source>production, staging or development (default: $LOCKSCOPE_ENVIRONMENT, then the last setting). Production is read-only unless you enable writes.</source>
-        <translation>production、staging 或 development；否则取 $LOCKSCOPE_ENVIRONMENT，再否则按记住的。生产环境在启用写入之前为只读。</translation>
-    </message>
-    <message>
         <source>Treat only keys that match this pattern as locks; repeatable.</source>
         <translation>哪些键算作锁；可多次给出。</translation>
     </message>
@@ -10349,10 +10369,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>如何得知变化：auto、notifications、tracking 或 poll；不给出时沿用上次的选择。</translation>
     </message>
     <message>
-        <source>Maximum keys read per second for verification (default: the last setting; if there is none, adapts to server load).</source>
-        <translation>每秒最多读取多少个仅用于核对的键；不指定时沿用上次的选择，最初以服务器所能承受为准。</translation>
-    </message>
-    <message>
         <source>Command timeout in milliseconds.</source>
         <translation>单条命令的截止时间，以毫秒为单位。</translation>
     </message>
@@ -10361,20 +10377,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>同意打开最小的一组键空间事件类别。</translation>
     </message>
     <message>
-        <source>Run this command to get the password. It runs again if the server rejects the password.</source>
-        <translation>运行此命令获取密码。服务器拒绝密码时会再次运行。</translation>
-    </message>
-    <message>
         <source>How often to rerun the password command, or off. Default: 4m.</source>
         <translation>重新运行密码命令的间隔，或 off。默认：4m。</translation>
     </message>
     <message>
         <source>Read the Sentinels&apos; password from the first line of this file.</source>
         <translation>从此文件的第一行读取 Sentinel 的密码。</translation>
-    </message>
-    <message>
-        <source>File with your own lock families (default: $LOCKSCOPE_FAMILIES_FILE, then lockscope/families.conf).</source>
-        <translation>您自己的锁库；未给出时用 $LOCKSCOPE_FAMILIES_FILE，再否则用 lockscope/families.conf。</translation>
     </message>
     <message>
         <source>Save the window as a PNG after the first complete scan, then exit.</source>
@@ -10439,6 +10447,22 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>--pace must be auto, gentle or full</source>
         <translation>--pace 只能是 auto、gentle 或 full</translation>
+    </message>
+    <message>
+        <source>production, staging or development (default: $LOCKSCOPE_ENVIRONMENT, or the last used setting if the variable is not set). Production is read-only unless you enable writes.</source>
+        <translation>production、staging 或 development；否则取 $LOCKSCOPE_ENVIRONMENT，再否则按记住的。生产环境在启用写入之前为只读。</translation>
+    </message>
+    <message>
+        <source>Maximum number of keys read per second for verification (default: the last used setting). If no limit has been set, the rate adapts to server load.</source>
+        <translation>每秒最多读取多少个仅用于核对的键；不指定时沿用上次的选择，最初以服务器所能承受为准。</translation>
+    </message>
+    <message>
+        <source>Run this command to get the password. The command is rerun if the server rejects the password.</source>
+        <translation>运行此命令获取密码。服务器拒绝密码时会再次运行。</translation>
+    </message>
+    <message>
+        <source>File that declares your own lock families (default: $LOCKSCOPE_FAMILIES_FILE, or lockscope/families.conf if the variable is not set).</source>
+        <translation>您自己的锁库；未给出时用 $LOCKSCOPE_FAMILIES_FILE，再否则用 lockscope/families.conf。</translation>
     </message>
 </context>
 <context>
@@ -10515,7 +10539,7 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>请重试，或予以保留：它们会随 TTL 过期。</translation>
     </message>
     <message>
-        <source>If you release the locks, other clients can acquire them immediately. If you keep them, they are no longer renewed and expire within %1.</source>
+        <source>If you release the locks, other clients can acquire them immediately. If you keep the locks, renewal stops and they expire within %1.</source>
         <translation>释放后，他人可立即获取。保留则不再续期：它们将在 %1 内结束。</translation>
     </message>
 </context>
@@ -10613,15 +10637,15 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>文件不见了；它曾有 %1 行</translation>
     </message>
     <message>
-        <source>%1, which records the end of the log, is damaged, so truncation cannot be detected. The next entry recreates the file</source>
+        <source>truncation cannot be detected because %1, the file that records where the log ends, is damaged. This file will be recreated when the next entry is written</source>
         <translation>%1 记录日志进行到哪里，它已损坏：无法判断末尾是否有条目被截掉。下一个条目会重新写入它</translation>
     </message>
     <message>
-        <source>the rows after %1 were removed; there were %2</source>
+        <source>the rows after row %1 were removed; the log previously had %2 rows</source>
         <translation>第 %1 行之后被截断；原有 %2 行</translation>
     </message>
     <message>
-        <source>the log has been replaced: entry %1 differs from the one written here</source>
+        <source>the log has been replaced: entry %1 differs from the entry originally written here</source>
         <translation>这不是在此写入的日志：条目 %1 不同</translation>
     </message>
 </context>
@@ -10753,10 +10777,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>键：其中一部分，或 orders:*</translation>
     </message>
     <message>
-        <source>Holder: a token, a host, #fingerprint</source>
-        <translation>持有者：令牌、主机或 #指纹</translation>
-    </message>
-    <message>
         <source>Entire recording</source>
         <translation>全部录制内容</translation>
     </message>
@@ -10823,6 +10843,10 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Time</source>
         <translation>时间</translation>
+    </message>
+    <message>
+        <source>Holder: a token, a host or #fingerprint</source>
+        <translation>持有者：令牌、主机或 #指纹</translation>
     </message>
 </context>
 <context>
@@ -10976,10 +11000,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>集群</translation>
     </message>
     <message>
-        <source>Next holder after %1: %2</source>
-        <translation>%1 后的下一个持有者：%2</translation>
-    </message>
-    <message>
         <source>released</source>
         <translation>已释放</translation>
     </message>
@@ -11084,10 +11104,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>%1。更温和的做法：%2</translation>
     </message>
     <message>
-        <source>The same token also holds these keys as part of one lock: %1. Releasing the lock removes all of them.</source>
-        <translation>同一令牌还持有以下键，它们同属一个锁：%1。释放会将它们全部释放。</translation>
-    </message>
-    <message>
         <source>These related keys are in other slots, which one script cannot reach: %1. They are left unchanged, and their waiters are not notified.</source>
         <translation>锁的这些键位于其他槽，没有单个脚本能全部触及：%1。它们不会被动，在那里等待者不会被唤醒。</translation>
     </message>
@@ -11108,10 +11124,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>%1（无法询问）</translation>
     </message>
     <message>
-        <source>This user lacks a permission: %1 (to grant it: ACL SETUSER %2 %3)</source>
-        <translation>此用户缺少权限：%1（授予方式：ACL SETUSER %2 %3）</translation>
-    </message>
-    <message>
         <source>The old holder reacquired the lock after %1, so it is still running.</source>
         <translation>旧持有者在 %1 后又取得了它：它仍在运行。</translation>
     </message>
@@ -11122,6 +11134,18 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>The next holder is unknown because the lock could not be read.</source>
         <translation>不知道谁接着取得：无法读取该锁。</translation>
+    </message>
+    <message>
+        <source>These keys belong to the same lock and hold the same token: %1. Releasing the lock removes all of them.</source>
+        <translation>同一令牌还持有以下键，它们同属一个锁：%1。释放会将它们全部释放。</translation>
+    </message>
+    <message>
+        <source>This user lacks the required access rights: %1 (to grant them: ACL SETUSER %2 %3)</source>
+        <translation>此用户缺少权限：%1（授予方式：ACL SETUSER %2 %3）</translation>
+    </message>
+    <message>
+        <source>Acquired by %2 after %1</source>
+        <translation>%1 后的下一个持有者：%2</translation>
     </message>
 </context>
 <context>
@@ -11173,10 +11197,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>环境</translation>
     </message>
     <message>
-        <source>Store their &amp;passwords in the system keychain (otherwise they are discarded)</source>
-        <translation>将它们的密码保存在桌面的密钥服务中(&amp;P)；否则丢弃</translation>
-    </message>
-    <message>
         <source>Status</source>
         <translation>状态</translation>
     </message>
@@ -11187,12 +11207,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Connections in the export</source>
         <translation>导出文件中的连接</translation>
-    </message>
-    <message numerus="yes">
-        <source>An export from %1 with %Ln connections.</source>
-        <translation>
-            <numerusform>%1 的导出文件，含 %Ln 个连接。</numerusform>
-        </translation>
     </message>
     <message>
         <source>The file contains passwords in plain text. Delete it when you are done.</source>
@@ -11205,6 +11219,16 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>The passwords were discarded, so Lockscope asks for them when you connect (%1).</source>
         <translation>密码已丢弃；窗口会询问（%1）。</translation>
+    </message>
+    <message>
+        <source>Store imported &amp;passwords in the system keychain (otherwise they are discarded)</source>
+        <translation>将它们的密码保存在桌面的密钥服务中(&amp;P)；否则丢弃</translation>
+    </message>
+    <message numerus="yes">
+        <source>This file was exported from %1 and contains %Ln connections.</source>
+        <translation>
+            <numerusform>%1 的导出文件，含 %Ln 个连接。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -11322,10 +11346,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>%1 内无人取得。</translation>
     </message>
     <message>
-        <source>The next holder acquired the lock after %1: token %2.</source>
-        <translation>下一个持有者在 %1 后出现：令牌 %2。</translation>
-    </message>
-    <message>
         <source>Holder at the time: token %1.</source>
         <translation>当时的持有者：令牌 %1。</translation>
     </message>
@@ -11400,6 +11420,10 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Fix:</source>
         <translation>修复：</translation>
+    </message>
+    <message>
+        <source>The next holder (token %2) acquired the lock after %1.</source>
+        <translation>下一个持有者在 %1 后出现：令牌 %2。</translation>
     </message>
 </context>
 <context>
@@ -11541,35 +11565,35 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>本次运行的数据</translation>
     </message>
     <message>
-        <source>Measured over the last second, or over the whole run when it ends</source>
-        <translation>最近一秒；结束时为整次运行</translation>
-    </message>
-    <message>
-        <source>Median and p99 latency of the successful attempt</source>
-        <translation>获准的那次尝试用时：一半比这快，以及百分之九十九比这快</translation>
-    </message>
-    <message>
         <source>Total time spent waiting for a lock</source>
         <translation>从想要锁到拿到锁</translation>
-    </message>
-    <message>
-        <source>Acquisition attempts per section; the minimum is 1</source>
-        <translation>每个临界区请求的次数：最少为 1</translation>
     </message>
     <message>
         <source>Leases that were lost before their release</source>
         <translation>在释放之前就已释放的租约</translation>
     </message>
     <message>
-        <source>Jain&apos;s index of sections per client; 1 means that all clients got an equal share</source>
-        <translation>各客户端临界区数的 Jain 指数：完全相同时为 1</translation>
-    </message>
-    <message>
         <source>Locks left behind by clients that crashed or lost a reply</source>
         <translation>客户端死亡或丢失响应后遗留的锁</translation>
     </message>
     <message>
-        <source>Failed commands / writes with a lost reply, which may or may not have run</source>
+        <source>Measured over the last second while the run is in progress, and over the whole run after it ends</source>
+        <translation>最近一秒；结束时为整次运行</translation>
+    </message>
+    <message>
+        <source>Median and p99 latency of successful acquisition attempts</source>
+        <translation>获准的那次尝试用时：一半比这快，以及百分之九十九比这快</translation>
+    </message>
+    <message>
+        <source>Acquisition attempts per critical section; the minimum is 1</source>
+        <translation>每个临界区请求的次数：最少为 1</translation>
+    </message>
+    <message>
+        <source>Jain&apos;s fairness index for critical sections per client; 1 means that all clients had an equal share</source>
+        <translation>各客户端临界区数的 Jain 指数：完全相同时为 1</translation>
+    </message>
+    <message>
+        <source>Failed commands / writes that may or may not have run because the reply was lost</source>
         <translation>失败的命令 / 响应丢失的写操作：可能发生了，也可能没有</translation>
     </message>
 </context>
@@ -11774,20 +11798,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>结束于：</translation>
     </message>
     <message>
-        <source>Scheduled starts per second, regardless of latency. In a closed loop, each client starts a section when its previous one ends.</source>
-        <translation>每秒计划开始的次数，不管响应多慢；闭环：每个客户端在上一个临界区结束后开始下一个</translation>
-    </message>
-    <message>
         <source>random</source>
         <translation>随机</translation>
     </message>
     <message>
         <source>The same seed produces the same schedule</source>
         <translation>同样的种子产生同样的日程</translation>
-    </message>
-    <message>
-        <source>Adds a proxy between clients and server, and a replica in a sandbox. The run is slower, but you can inject delays, disconnections and failovers during it.</source>
-        <translation>在客户端与服务器之间放一个代理，并给沙箱一个副本：较慢，但运行中可以触发延迟、断线和故障转移</translation>
     </message>
     <message>
         <source>Leases and rate</source>
@@ -11804,10 +11820,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>deliberately unsafe</source>
         <translation>故意有缺陷</translation>
-    </message>
-    <message>
-        <source>Runs on this machine for the duration of the test.</source>
-        <translation>为本次运行在本机启动，并随之结束。</translation>
     </message>
     <message>
         <source>Writes only keys that begin with lockscope-lab:, and removes them afterwards. Faults that disrupt the server require a sandbox.</source>
@@ -11828,6 +11840,18 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Faults</source>
         <translation>故障</translation>
+    </message>
+    <message>
+        <source>The number of critical sections scheduled to start per second, regardless of latency. In a closed loop, each client starts a new section when its previous section ends.</source>
+        <translation>每秒计划开始的次数，不管响应多慢；闭环：每个客户端在上一个临界区结束后开始下一个</translation>
+    </message>
+    <message>
+        <source>Adds a proxy between the clients and the server. In a sandbox, also adds a replica. The run is slower, but you can inject delays, disconnections and failovers while it is in progress.</source>
+        <translation>在客户端与服务器之间放一个代理，并给沙箱一个副本：较慢，但运行中可以触发延迟、断线和故障转移</translation>
+    </message>
+    <message>
+        <source>The sandbox runs on this machine for the duration of the test.</source>
+        <translation>为本次运行在本机启动，并随之结束。</translation>
     </message>
 </context>
 <context>
@@ -11857,10 +11881,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Client %1 at %2</source>
         <translation>客户端 %1，%2</translation>
-    </message>
-    <message>
-        <source>%1 for %2, from %3</source>
-        <translation>%1 %2，从 %3 起</translation>
     </message>
     <message>
         <source>%1 s</source>
@@ -11909,6 +11929,10 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>lease expiry</source>
         <translation>租约过期</translation>
+    </message>
+    <message>
+        <source>%1 for %2, starting at %3</source>
+        <translation>%1 %2，从 %3 起</translation>
     </message>
 </context>
 <context>
@@ -11984,10 +12008,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>在两次读取同一个键之间来去的持有者不会被看到。</translation>
     </message>
     <message>
-        <source>Keys are changing faster than the read budget allows. Short-lived locks without a lock-like name may be missed. Specify them with --match, or declare their family.</source>
-        <translation>变化的键多于可立即读取的数量：名称看不出是锁的键，若只被短暂持有，可能永远不会出现。请用 --match 指明它们，或声明其锁库。</translation>
-    </message>
-    <message>
         <source>Locks held for less than %1 may be missed.</source>
         <translation>持有不到 %1 的锁可能永远不会出现。</translation>
     </message>
@@ -12014,6 +12034,10 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Client tracking is not supported by the server, or not permitted for this user.</source>
         <translation>客户端跟踪被服务器拒绝，或此用户未获许可。</translation>
+    </message>
+    <message>
+        <source>Keys are changing faster than they can be read within the read budget. Short-lived locks without a lock-like name may be missed. Specify these locks with --match, or declare their family.</source>
+        <translation>变化的键多于可立即读取的数量：名称看不出是锁的键，若只被短暂持有，可能永远不会出现。请用 --match 指明它们，或声明其锁库。</translation>
     </message>
 </context>
 <context>
@@ -12047,10 +12071,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>以服务器所能承受为准</translation>
     </message>
     <message>
-        <source>The maximum number of keys read per second for scans and verification. Changes and deadlines are read immediately and count against this budget. The rate drops while the server is slow.</source>
-        <translation>每秒至多读取这么多键来核实已知内容和进行扫描。变化和到期的锁会立即读取，并计入其中。服务器响应缓慢时会更少。</translation>
-    </message>
-    <message>
         <source>Current:</source>
         <translation>当前：</translation>
     </message>
@@ -12061,6 +12081,10 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Current budget: %1. Click to change it.</source>
         <translation>目前的预算：%1。点击可更改。</translation>
+    </message>
+    <message>
+        <source>The maximum number of keys read per second for scans and verification. Keys that change or reach their expiry time are read immediately, and these reads count against the budget. The rate is reduced while the server is slow.</source>
+        <translation>每秒至多读取这么多键来核实已知内容和进行扫描。变化和到期的锁会立即读取，并计入其中。服务器响应缓慢时会更少。</translation>
     </message>
 </context>
 <context>
@@ -12132,10 +12156,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>forced</source>
         <translation>已强制释放</translation>
-    </message>
-    <message>
-        <source>lock %1, %2 %3 ago, last %4</source>
-        <translation>锁 %1，%3 前%2，最后的%4</translation>
     </message>
     <message>
         <source>Rhythm</source>
@@ -12210,16 +12230,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>持有者用来证明此锁归其所有的值。</translation>
     </message>
     <message>
-        <source>The host, process or name in the token, or else the token itself.</source>
-        <translation>令牌中可读出的主机、进程或名称；否则为令牌本身。</translation>
-    </message>
-    <message>
         <source>The remaining TTL. Sorts by deadline, with locks that have no TTL last.</source>
         <translation>租约的剩余时间。按截止时间排序；无 TTL 的锁排在最后。</translation>
-    </message>
-    <message>
-        <source>Time since the lock was acquired. ≥ means that it was already held when watching started.</source>
-        <translation>自取得以来的时间；开始观察时已被持有的，以 ≥ 标示。</translation>
     </message>
     <message>
         <source>Renewals observed for the current holder.</source>
@@ -12236,10 +12248,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>The renewal interval and the number of missed renewals. Sorts overdue locks first.</source>
         <translation>持有者多久续期一次，以及有多少次续期没有到来。按逾期次数排序。</translation>
-    </message>
-    <message>
-        <source>The number of waiters, if the library exposes it.</source>
-        <translation>有多少在等待（若其锁库能说明）；只统计屏幕上的锁。</translation>
     </message>
     <message>
         <source>The strength of the evidence that the lock is stuck, from 0 to 100. Sorts by score.</source>
@@ -12262,12 +12270,28 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>持有 %1，每秒 %2</translation>
     </message>
     <message>
-        <source>Locks like %1 are held for only a few seconds: %2. Press Enter or double-click to show them individually.</source>
-        <translation>类似 %1 的锁几秒内来去：%2。按 Enter 或双击可逐个查看。</translation>
-    </message>
-    <message>
         <source>ended</source>
         <translation>已结束</translation>
+    </message>
+    <message>
+        <source>The host, process or name found in the token. If none is found, the token itself is shown.</source>
+        <translation>令牌中可读出的主机、进程或名称；否则为令牌本身。</translation>
+    </message>
+    <message>
+        <source>Time since the lock was acquired. ≥ means that the lock was already held when watching started.</source>
+        <translation>自取得以来的时间；开始观察时已被持有的，以 ≥ 标示。</translation>
+    </message>
+    <message>
+        <source>The number of waiters, if the library makes this information available.</source>
+        <translation>有多少在等待（若其锁库能说明）；只统计屏幕上的锁。</translation>
+    </message>
+    <message>
+        <source>lock %1, %2 %3 ago, last holder %4</source>
+        <translation>锁 %1，%3 前%2，最后的%4</translation>
+    </message>
+    <message>
+        <source>Locks that match %1 are held for only a few seconds (%2). Press Enter or double-click to show the individual locks.</source>
+        <translation>类似 %1 的锁几秒内来去：%2。按 Enter 或双击可逐个查看。</translation>
     </message>
 </context>
 <context>
@@ -12353,10 +12377,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>可能卡住？</translation>
     </message>
     <message>
-        <source>None since watching started.</source>
-        <translation>观察以来没有事件。</translation>
-    </message>
-    <message>
         <source>This is a fingerprint. Recordings do not store full tokens.</source>
         <translation>指纹：录制中不含令牌。</translation>
     </message>
@@ -12379,6 +12399,10 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>This hold has ended, and the lock was acquired again (%1). Select the new row to see the holder.</source>
         <translation>此次持有已结束，锁又被重新获取（%1）。选择它的新行即可查看持有者。</translation>
+    </message>
+    <message>
+        <source>No events since watching started.</source>
+        <translation>观察以来没有事件。</translation>
     </message>
 </context>
 <context>
@@ -12665,14 +12689,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>不必处理：若持有者死亡，它会在 %1 内自动过期。</translation>
     </message>
     <message>
-        <source>This lock never expires. Check whether the holder is still running, and force-release the lock if it is not.</source>
-        <translation>它不会自动过期。请询问持有者的负责人；若已死亡，再强制释放。</translation>
-    </message>
-    <message>
-        <source>The lock expires in %1 unless it is renewed. Check whether the holder is still running before you release it.</source>
-        <translation>若不续期，它将在 %1 后自动过期。结束它之前请询问持有者的负责人。</translation>
-    </message>
-    <message>
         <source>Holder status</source>
         <translation>持有者状态</translation>
     </message>
@@ -12691,6 +12707,14 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>No longer held</source>
         <translation>已无人持有</translation>
+    </message>
+    <message>
+        <source>This lock never expires. Check whether the holder is still running. If the holder has stopped, force-release the lock.</source>
+        <translation>它不会自动过期。请询问持有者的负责人；若已死亡，再强制释放。</translation>
+    </message>
+    <message>
+        <source>The lock expires in %1 unless it is renewed. Before you release the lock, check whether the holder is still running.</source>
+        <translation>若不续期，它将在 %1 后自动过期。结束它之前请询问持有者的负责人。</translation>
     </message>
 </context>
 <context>
@@ -12801,10 +12825,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>看到同一持有者续期 %1 次，随后停止。</translation>
     </message>
     <message>
-        <source>Renewals by this holder: %1, so the holder or its watchdog is alive.</source>
-        <translation>此持有者的续期次数：%1，说明持有者或其看门狗仍在运行。</translation>
-    </message>
-    <message>
         <source>No renewal was observed. If the holder is dead, the lock will expire.</source>
         <translation>没有看到续期：如果持有者已死，锁会自动过期。</translation>
     </message>
@@ -12853,16 +12873,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>不像锁的理由：%1。</translation>
     </message>
     <message>
-        <source>This is inferred from the name and value. To confirm it, choose Mark as › A lock in the row&apos;s menu.</source>
-        <translation>这是根据名称和值的猜测。其菜单中的“标记为 › 锁”可以确定。</translation>
-    </message>
-    <message>
         <source>There is no evidence that this lock is stuck.</source>
         <translation>没有迹象表明它卡住了。</translation>
-    </message>
-    <message>
-        <source>This is not proof. Contact the team that runs the holder before you release the lock.</source>
-        <translation>这不是证明：释放它之前请先询问持有者的负责人。</translation>
     </message>
     <message>
         <source>The server confirmed the token and TTL %1 ago.</source>
@@ -12891,6 +12903,18 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Lost by the server</source>
         <translation>已被服务器遗忘</translation>
+    </message>
+    <message>
+        <source>Renewals by this holder: %1. The holder or its watchdog is alive.</source>
+        <translation>此持有者的续期次数：%1，说明持有者或其看门狗仍在运行。</translation>
+    </message>
+    <message>
+        <source>This is inferred from the key&apos;s name and value. To confirm that the key is a lock, choose Mark as › A lock in the row&apos;s menu.</source>
+        <translation>这是根据名称和值的猜测。其菜单中的“标记为 › 锁”可以确定。</translation>
+    </message>
+    <message>
+        <source>This evidence is not conclusive. Before you release the lock, contact the team responsible for the holder.</source>
+        <translation>这不是证明：释放它之前请先询问持有者的负责人。</translation>
     </message>
 </context>
 <context>
@@ -12950,7 +12974,7 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>它由更新的版本写入</translation>
     </message>
     <message>
-        <source>entry %1 is invalid: it requires server, db, key, and a mark of lock or none</source>
+        <source>entry %1 is invalid: an entry requires server, db, key and mark fields, and the mark must be lock or none</source>
         <translation>无法理解第 %1 项：需要 server、db、key,且 mark 为 lock 或 none</translation>
     </message>
 </context>
@@ -13018,7 +13042,7 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>要打开键空间通知吗？</translation>
     </message>
     <message>
-        <source>notify-keyspace-events will change from “%1” to “%2”. This setting affects the whole server: changes to all keys are published to subscribers, which adds a small cost to each write. The setting remains after Lockscope exits, until it is changed or the server restarts.</source>
+        <source>notify-keyspace-events will change from “%1” to “%2”. This setting affects the whole server: changes to all keys are published to subscribers, which adds a small cost to each write. After Lockscope exits, the setting remains in effect until it is changed or the server restarts.</source>
         <translation>notify-keyspace-events 将从“%1”改为“%2”。这是整个服务器的设置：此后服务器会把每个键的这些变化发布给订阅者，每次写入因此要多花一点时间。Lockscope 退出后它仍然有效，直到有人改回或服务器重启。</translation>
     </message>
 </context>
@@ -13149,10 +13173,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>此操作需要 Lua 脚本，但服务器不允许 EVAL。没有脚本时，Lockscope 只能释放将令牌保存在字符串键中的锁。请启用 EVAL（ACL 用户为 +eval），或从应用中释放锁</translation>
     </message>
     <message>
-        <source>this is an auxiliary key of a lock, not the lock itself: release the lock, and its auxiliary keys are handled as the library would</source>
-        <translation>不是锁，而是库放在锁旁边的键：请释放锁本身，它会按该库的意愿消失或保留</translation>
-    </message>
-    <message>
         <source>this is not a lock: its name or related keys show that the number %1 is a counter. Deleting or changing it would affect clients that depend on it</source>
         <translation>这不是锁：如其名称或旁边的键所示，其中的数字 %1 在计数。删除或更改它会夺走别人等待的东西</translation>
     </message>
@@ -13183,10 +13203,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>No client is subscribed to %1, so the holder is unlikely to receive the request.</source>
         <translation>没有人订阅 %1：其持有者很可能听不到您。</translation>
-    </message>
-    <message>
-        <source>Subscribers on %2: %1. The holder may or may not be among them.</source>
-        <translation>%2 上有 %1 个在监听。持有者是否在其中，无从得知。</translation>
     </message>
     <message>
         <source>Subscribers could be counted on only %1 of %2 masters.</source>
@@ -13237,10 +13253,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>启用写入需要填写原因</translation>
     </message>
     <message>
-        <source>the server allows neither EVAL nor WATCH, MULTI and EXEC, so the token cannot be checked atomically. Enable one of them, or release the lock from its application</source>
-        <translation>服务器既不允许 EVAL，也不允许 WATCH、MULTI 和 EXEC，因此无法原子地检查令牌。请启用其中之一，或从应用中释放锁</translation>
-    </message>
-    <message>
         <source>%1 of %2 masters agreed, but %3 are required; these failed: %4</source>
         <translation>%2 台主节点中有 %1 台同意，需要 %3 台；以下失败：%4</translation>
     </message>
@@ -13284,6 +13296,18 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <source>%1 (continue only if the value is %2)</source>
         <translation>%1（仅当值为 %2 时继续）</translation>
     </message>
+    <message>
+        <source>this is an auxiliary key of a lock, not the lock itself: release the lock instead. Lockscope then handles the auxiliary keys in the same way as the library</source>
+        <translation>不是锁，而是库放在锁旁边的键：请释放锁本身，它会按该库的意愿消失或保留</translation>
+    </message>
+    <message>
+        <source>Number of subscribers to %2: %1. The holder may or may not be among them.</source>
+        <translation>%2 上有 %1 个在监听。持有者是否在其中，无从得知。</translation>
+    </message>
+    <message>
+        <source>the server allows neither scripts (EVAL) nor transactions (WATCH, MULTI and EXEC), so the token cannot be checked atomically. Enable scripts or transactions, or release the lock from its application</source>
+        <translation>服务器既不允许 EVAL，也不允许 WATCH、MULTI 和 EXEC，因此无法原子地检查令牌。请启用其中之一，或从应用中释放锁</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::OutputGuard</name>
@@ -13300,16 +13324,16 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>%1 保存着告警或静默。请选择其他文件</translation>
     </message>
     <message>
-        <source>%1 is being recorded. Choose another file</source>
-        <translation>%1 正在被记录。请选择其他文件</translation>
-    </message>
-    <message>
         <source>%1 is a connection&apos;s recording file. Choose another file</source>
         <translation>%1 是某个连接的记录文件。请选择其他文件</translation>
     </message>
     <message>
         <source>%1 is also an input of this operation. Choose another file</source>
         <translation>%1 同时是此操作的输入。请选择其他文件</translation>
+    </message>
+    <message>
+        <source>%1 is in use by an active recording. Choose another file</source>
+        <translation>%1 正在被记录。请选择其他文件</translation>
     </message>
 </context>
 <context>
@@ -13361,10 +13385,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>上一处违例(&amp;O)</translation>
     </message>
     <message>
-        <source>Show where an exclusive lock had several holders at once</source>
-        <translation>显示只允许一个持有者的锁在何处同时有多个持有者</translation>
-    </message>
-    <message>
         <source>Nothing has been recorded yet.</source>
         <translation>尚未录制任何内容。</translation>
     </message>
@@ -13387,6 +13407,10 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>History: %1, %2 ago.</source>
         <translation>历史：%1，%2 前。</translation>
+    </message>
+    <message>
+        <source>Show periods when an exclusive lock had several holders at once</source>
+        <translation>显示只允许一个持有者的锁在何处同时有多个持有者</translation>
     </message>
 </context>
 <context>
@@ -13439,20 +13463,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
 <context>
     <name>lockscope::Recipes</name>
     <message>
-        <source>Removes one value&apos;s lock from the group, if it still has this holder, and wakes the waiters as Redisson does. Other values of the group stay locked.</source>
-        <translation>如果该值的锁仍由此持有者持有，则将其从组中移除，并像 Redisson 那样唤醒等待者。组中其他值仍被锁定。</translation>
-    </message>
-    <message>
-        <source>Deletes the job&apos;s lock if it still has this token. The queue&apos;s stalled-job check then requeues the job within two intervals (30 s each). If the worker is still running, the job runs twice.</source>
-        <translation>如果作业的锁仍持有此令牌，则删除该锁。这并不会释放作业：队列的停滞检查最多在两个间隔（每个 30 秒）之后将其恢复。如果工作进程仍在运行，该作业会运行两次。</translation>
-    </message>
-    <message>
         <source>A lock of a declared family can be modified only if it is a string that holds the token. Other locks can only be released.</source>
         <translation>在自行声明的锁库中，只有键为字符串且其值为令牌的锁可以更改；其他的只能释放。</translation>
-    </message>
-    <message>
-        <source>Deletes the lock and its auxiliary keys if it still has this token, and wakes waiters as declared in the families file. The holder is not notified.</source>
-        <translation>如果锁仍是此令牌，则删除它及其辅助键，并按锁库文件的声明唤醒等待者。持有者不会得到通知。</translation>
     </message>
     <message>
         <source>Deletes the lock&apos;s field if it still contains this token, and wakes waiters as declared in the families file. The other fields of the hash are kept. The holder is not notified.</source>
@@ -13467,40 +13479,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>如果键仍持有此令牌，则删除它。持有者会在下一次续期时得知。</translation>
     </message>
     <message>
-        <source>Taking over a reader blocks only writers, so other readers could still enter. Take over the writer instead.</source>
-        <translation>读者的位置只能挡住写者：其他读者仍会进入。请改为占据写者的位置。</translation>
-    </message>
-    <message>
-        <source>Removes this reader and keeps the others. A waiting writer notices at its next attempt. The reader detects the loss at its next renewal.</source>
-        <translation>只移除这一个读取者，其他读取者保留。等待中的写入者在下次询问时得知。该读取者在下次续期时得知。</translation>
-    </message>
-    <message>
-        <source>Removes this holder and keeps the others. Waiters notice at their next attempt. The holder detects the loss at its next renewal.</source>
-        <translation>只移除这一个持有者，其他持有者保留。等待者在下次询问时得知。该持有者在下次续期时得知。</translation>
-    </message>
-    <message>
-        <source>The library is unknown, so Lockscope cannot change the TTL or the holder of this lock. It can only release it.</source>
-        <translation>锁库未知，因此 Lockscope 无法更改此锁的 TTL 或持有者，只能将其释放。</translation>
-    </message>
-    <message>
         <source>The lock is one field of a hash that also stores results. It has no TTL, and its value is never compared.</source>
         <translation>该锁是一个同时存放结果的哈希中的一个字段：它没有租约，也没有谁比较其值。</translation>
     </message>
     <message>
-        <source>Removes this lock&apos;s field and keeps the task results. Tasks that found the lock held have already failed and are not woken.</source>
-        <translation>移除这一把锁的字段；任务的结果保留。发现它被锁定的任务已经失败，不会被唤醒。</translation>
-    </message>
-    <message>
         <source>Shortens the TTL if this token still holds the lock. The TTL is never extended. If the holder renews the lock, the full TTL is set again.</source>
         <translation>若该令牌仍持有锁，则租约提前结束；绝不会比现在更晚。会续期的持有者在下次续期时会恢复其完整长度。</translation>
-    </message>
-    <message>
-        <source>Sets a TTL if this token still holds the lock and the lock has none. The lock then expires automatically.</source>
-        <translation>若该令牌仍持有锁且锁没有 TTL，则加上 TTL。此后它会自动过期。</translation>
-    </message>
-    <message>
-        <source>Replaces the holder&apos;s token with yours, so that no other client acquires the lock while you investigate. The lock expires after the time you set, and you can hand it back earlier. The old holder keeps running and notices only when it renews or releases.</source>
-        <translation>您的令牌取代持有者的令牌，使您调查期间无人能进入。它在您给定的时间自动过期，也可提前归还。旧持有者继续运行，只有在续期或释放时才会得知。</translation>
     </message>
     <message>
         <source>Restores the previous token and its remaining TTL if the lock still has your token. A holder that has already noticed the loss stops renewing, so the lock then expires.</source>
@@ -13519,10 +13503,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>如果键仍持有此令牌，则删除它以及存有到期时间的键；在集群中，后者仅在两个键位于同一槽时才删除。持有者不会得到通知。</translation>
     </message>
     <message>
-        <source>This lock has no TTL by design: a second key stores its expiry time. Use Shorten the TTL instead.</source>
-        <translation>该锁按设计没有 TTL：由另一个键说明何时过期。请改为缩短租约。</translation>
-    </message>
-    <message>
         <source>The value is a reader count or an exclusive marker, so it cannot be replaced with a token.</source>
         <translation>该值表示有多少人在读取文件，或有人在写入：换成令牌就不再有此含义。</translation>
     </message>
@@ -13531,16 +13511,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>如果值仍与所示相同，则减去文件的一个读者或唯一的写者。其他读者保留。无法得知该锁属于谁。</translation>
     </message>
     <message>
-        <source>Deletes the key if it still holds this token, and wakes any Spring Integration or python-redis-lock waiters, because their locks can look the same. The holder is not notified and may continue as if it held the lock.</source>
-        <translation>如果该键仍持有此令牌，则将其删除，并像 Spring Integration 和 python-redis-lock 那样唤醒等待者，因为它们的锁看起来可能相同。持有者不会收到通知：它可能仍以为自己持有该锁。</translation>
-    </message>
-    <message>
         <source>Removes this holder if it is still there. All other elements are kept. The holder is not notified.</source>
         <translation>若此持有者仍存在，则将其移除。其他元素保持不变。不会通知持有者。</translation>
-    </message>
-    <message>
-        <source>Deletes the hash if it still names this holder and contains only lock details. If it contains other data, only the holder&apos;s field is deleted. The holder is not notified.</source>
-        <translation>若哈希仍指向此持有者且只包含锁信息，则删除该哈希。若包含其他数据，则只删除持有者字段。不会通知持有者。</translation>
     </message>
     <message>
         <source>Deletes the key if it still holds this token, and pushes to the signal list to wake a waiter. In a cluster, the waiter is woken only if both keys are in the same slot. The holder is not notified.</source>
@@ -13553,14 +13525,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Empties the queue and deletes the lock if it still has this holder, as the library does when it releases a lock by name. Waiters rejoin the queue automatically, possibly in a different order.</source>
         <translation>如果锁仍由此持有者持有，则清空队列并删除锁，与该库按名称释放锁的做法相同。等待者会自行重新排队，顺序可能不同。</translation>
-    </message>
-    <message>
-        <source>The key stores when each holder acquired or renewed. Only the application knows the lease length, so an expiry cannot be set.</source>
-        <translation>该键保存持有者到来或续期的时间；租约多长只有程序知道。因此无法设置过期时间。</translation>
-    </message>
-    <message>
-        <source>Removes this holder and all its permits, and keeps the other holders. Waiters notice at their next attempt. The holder detects the loss at its next renewal.</source>
-        <translation>移除此持有者及其拥有的全部许可；其他持有者保留。等待者在下次询问时得知。持有者在下一次续期时得知。</translation>
     </message>
     <message>
         <source>Deletes the lock if it still has this holder, regardless of the reentrancy count. Removes dead waiters from a fair lock&apos;s queue and wakes the next waiter, as Redisson does. The fencing counter is kept. The holder keeps running, and its unlock() will fail.</source>
@@ -13591,10 +13555,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>将第一个等待者移出队列，若为任意令牌则移出全部，并逐一通知：仍存活的会重新排队，已死的不再阻挡别人。如果届时有人持有该锁，则什么也不做。</translation>
     </message>
     <message>
-        <source>Removes this reader and its holds, or the writer and its thread&apos;s read locks. When no holder remains, the lock is deleted and waiters are woken, as Redisson does. The holder keeps running, and its unlock() will fail.</source>
-        <translation>移除这一个读取者及其持有记录，或移除写入者及其线程的全部读锁。当不再有任何持有者时，删除锁并像 Redisson 那样唤醒等待者。持有者继续运行，其 unlock() 将失败。</translation>
-    </message>
-    <message>
         <source>The key stores only the number of free permits. It has no holders, TTL or token.</source>
         <translation>该键只保存空闲许可数，不记录其余许可归谁：既无租约也无令牌。</translation>
     </message>
@@ -13607,36 +13567,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>该键保存已取出的令牌及取出时间：没有租约；若信号量的键到期，它会在令牌仍被使用时重新建立。</translation>
     </message>
     <message>
-        <source>Returns this token to the free list, where a waiter can take it, as the gem does. The other holders and the semaphore are kept.</source>
-        <translation>收回这一个令牌并恢复空闲令牌中，由等待者取得，与该 gem 自身的做法相同。其他持有者和信号量保留。</translation>
-    </message>
-    <message>
-        <source>Deletes the key and its sibling keys if they still hold this token. Once the majority is gone, the holder&apos;s context is canceled immediately. In a cluster, the siblings are in other slots and must be released individually.</source>
-        <translation>如果键仍持有此令牌，则删除它以及同样持有该令牌的兄弟键：多数键消失后，持有者的上下文会立即取消。在集群中，兄弟键位于其他槽，需要逐个释放。</translation>
-    </message>
-    <message>
-        <source>Every 600 s, the gem reaps locks without a matching job, which would include a lock with an operator&apos;s token.</source>
-        <translation>该 gem 每 600 秒回收找不到作业的锁：操作者的令牌会被当成这样的锁。</translation>
-    </message>
-    <message>
-        <source>Removes this job from the lock. If no other job holds the lock, its digest, description and index entries are deleted too. A waiting version 8 job is woken. The job itself keeps running.</source>
-        <translation>将此任务从锁中移除。如果没有其他任务持有该锁，其摘要、描述以及索引中的条目也一并删除。等待中的版本 8 任务将获准进入。任务本身继续运行。</translation>
-    </message>
-    <message>
-        <source>Deletes the key if it still holds this token, and publishes its name on the registry&apos;s channel to wake waiters. If the name has several colons, every possible registry channel is used. The holder detects the loss at its next renewal.</source>
-        <translation>如果键仍持有此令牌则将其删除，并在注册表的通道上发布其名称以唤醒等待者：名称中有多个冒号时，在注册表可能使用的每个通道上发布。持有者在下一次续期之前不会得知。</translation>
-    </message>
-    <message>
-        <source>Deletes the key if it still holds this token, along with the lock&apos;s other keys that hold the same token. The holder is not notified and may continue as if it held the lock.</source>
-        <translation>如果键仍持有此令牌则将其删除，并一同删除同一个锁的其他键，它们持有相同的令牌。持有者不会得知：它可能仍以为自己持有该锁。</translation>
-    </message>
-    <message>
         <source>The value is the lock&apos;s expiry time. An operator&apos;s token would be interpreted as a timestamp, which would let other clients acquire the lock.</source>
         <translation>该值是锁的过期时间：换成操作者的令牌会被当作时间读取，从而让他人进入。</translation>
-    </message>
-    <message>
-        <source>Removes this token and the exclusive marker. Other readers are kept, and the key gets the longest remaining TTL. Waiters notice at their next attempt.</source>
-        <translation>移除此令牌和独占标记；其他读取者保留，租约取其中最长者。等待者在下次询问时得知。</translation>
     </message>
     <message>
         <source>Deletes the key if it still holds this token, so that the same task can be queued again. The task itself is not affected.</source>
@@ -13669,6 +13601,98 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Deletes the fields `lockOwner` and `lockUntil` if this token still holds the lock. The cached value is kept.</source>
         <translation>若此令牌仍持有锁，则删除字段 `lockOwner` 和 `lockUntil`。缓存的值保持不变。</translation>
+    </message>
+    <message>
+        <source>Deletes the job&apos;s lock if it still has this token. The queue&apos;s stalled-job check then requeues the job within two check intervals (30 s each). If the worker is still running, the job runs twice.</source>
+        <translation>如果作业的锁仍持有此令牌，则删除该锁。这并不会释放作业：队列的停滞检查最多在两个间隔（每个 30 秒）之后将其恢复。如果工作进程仍在运行，该作业会运行两次。</translation>
+    </message>
+    <message>
+        <source>Deletes the lock and its auxiliary keys if the lock still has this token, and wakes waiters as declared in the families file. The holder is not notified.</source>
+        <translation>如果锁仍是此令牌，则删除它及其辅助键，并按锁库文件的声明唤醒等待者。持有者不会得到通知。</translation>
+    </message>
+    <message>
+        <source>Taking over a read lock blocks only writers, so other readers could still acquire the lock. Take over the write lock instead.</source>
+        <translation>读者的位置只能挡住写者：其他读者仍会进入。请改为占据写者的位置。</translation>
+    </message>
+    <message>
+        <source>Removes this reader and keeps the others. A waiting writer detects the change on its next attempt. The removed reader detects the loss at its next renewal.</source>
+        <translation>只移除这一个读取者，其他读取者保留。等待中的写入者在下次询问时得知。该读取者在下次续期时得知。</translation>
+    </message>
+    <message>
+        <source>Removes this holder and keeps the others. Waiters detect the change on their next attempt. The removed holder detects the loss at its next renewal.</source>
+        <translation>只移除这一个持有者，其他持有者保留。等待者在下次询问时得知。该持有者在下次续期时得知。</translation>
+    </message>
+    <message>
+        <source>The library is unknown, so Lockscope can only release this lock and cannot change its TTL or holder.</source>
+        <translation>锁库未知，因此 Lockscope 无法更改此锁的 TTL 或持有者，只能将其释放。</translation>
+    </message>
+    <message>
+        <source>Removes this lock&apos;s field and keeps the task results. Tasks that could not acquire the lock have already failed and are not woken.</source>
+        <translation>移除这一把锁的字段；任务的结果保留。发现它被锁定的任务已经失败，不会被唤醒。</translation>
+    </message>
+    <message>
+        <source>Sets a TTL if the lock is still held with this token and has no TTL. The lock then expires automatically.</source>
+        <translation>若该令牌仍持有锁且锁没有 TTL，则加上 TTL。此后它会自动过期。</translation>
+    </message>
+    <message>
+        <source>Replaces the holder&apos;s token with yours, so that no other client acquires the lock while you investigate. The lock expires after the time you set, and you can hand it back earlier. The old holder keeps running and detects the change only when it tries to renew or release the lock.</source>
+        <translation>您的令牌取代持有者的令牌，使您调查期间无人能进入。它在您给定的时间自动过期，也可提前归还。旧持有者继续运行，只有在续期或释放时才会得知。</translation>
+    </message>
+    <message>
+        <source>This lock has no TTL by design: a second key stores its expiry time. Use the &apos;Shorten the TTL&apos; action instead.</source>
+        <translation>该锁按设计没有 TTL：由另一个键说明何时过期。请改为缩短租约。</translation>
+    </message>
+    <message>
+        <source>Deletes the key if it still holds this token. Also wakes any Spring Integration or python-redis-lock waiters, because the locks of those libraries can look the same as this one. The holder is not notified and may continue as if it held the lock.</source>
+        <translation>如果该键仍持有此令牌，则将其删除，并像 Spring Integration 和 python-redis-lock 那样唤醒等待者，因为它们的锁看起来可能相同。持有者不会收到通知：它可能仍以为自己持有该锁。</translation>
+    </message>
+    <message>
+        <source>Deletes the hash if it still names this holder and contains only lock details. If the hash contains other data, only the holder&apos;s field is deleted. The holder is not notified.</source>
+        <translation>若哈希仍指向此持有者且只包含锁信息，则删除该哈希。若包含其他数据，则只删除持有者字段。不会通知持有者。</translation>
+    </message>
+    <message>
+        <source>The key stores the time at which each holder acquired or renewed its permit. Only the application knows the lease length, so an expiry time cannot be set.</source>
+        <translation>该键保存持有者到来或续期的时间；租约多长只有程序知道。因此无法设置过期时间。</translation>
+    </message>
+    <message>
+        <source>Removes this holder and all its permits, and keeps the other holders. Waiters detect the change on their next attempt. The removed holder detects the loss at its next renewal.</source>
+        <translation>移除此持有者及其拥有的全部许可；其他持有者保留。等待者在下次询问时得知。持有者在下一次续期时得知。</translation>
+    </message>
+    <message>
+        <source>Removes the lock on one value in the group if that lock still has this holder, and wakes the waiters as Redisson does. The other values in the group remain locked.</source>
+        <translation>如果该值的锁仍由此持有者持有，则将其从组中移除，并像 Redisson 那样唤醒等待者。组中其他值仍被锁定。</translation>
+    </message>
+    <message>
+        <source>Removes this reader and its holds, or removes the writer and any read locks held by the same thread. When no holder remains, the lock is deleted and waiters are woken, as in Redisson. The holder keeps running, and its unlock() will fail.</source>
+        <translation>移除这一个读取者及其持有记录，或移除写入者及其线程的全部读锁。当不再有任何持有者时，删除锁并像 Redisson 那样唤醒等待者。持有者继续运行，其 unlock() 将失败。</translation>
+    </message>
+    <message>
+        <source>Returns this token to the free list, as the gem does, so that a waiter can acquire it. The other holders and the semaphore are kept.</source>
+        <translation>收回这一个令牌并恢复空闲令牌中，由等待者取得，与该 gem 自身的做法相同。其他持有者和信号量保留。</translation>
+    </message>
+    <message>
+        <source>Deletes the key and its sibling keys if they still hold this token. Once a majority of the keys are deleted, the holder&apos;s context is canceled immediately. In a cluster, the sibling keys are in other slots and must be released individually.</source>
+        <translation>如果键仍持有此令牌，则删除它以及同样持有该令牌的兄弟键：多数键消失后，持有者的上下文会立即取消。在集群中，兄弟键位于其他槽，需要逐个释放。</translation>
+    </message>
+    <message>
+        <source>Every 600 s, the gem removes locks that have no matching job, so it would also remove a lock held with an operator&apos;s token.</source>
+        <translation>该 gem 每 600 秒回收找不到作业的锁：操作者的令牌会被当成这样的锁。</translation>
+    </message>
+    <message>
+        <source>Removes this job from the lock. If no other job holds the lock, the lock&apos;s digest, description and index entries are also deleted. In version 8 of the gem, a waiting job is woken. The removed job keeps running.</source>
+        <translation>将此任务从锁中移除。如果没有其他任务持有该锁，其摘要、描述以及索引中的条目也一并删除。等待中的版本 8 任务将获准进入。任务本身继续运行。</translation>
+    </message>
+    <message>
+        <source>Deletes the key if it still holds this token, and publishes the key name on the registry&apos;s channel to wake waiters. If the name contains several colons, it is published on every possible registry channel. The holder detects the loss at its next renewal.</source>
+        <translation>如果键仍持有此令牌则将其删除，并在注册表的通道上发布其名称以唤醒等待者：名称中有多个冒号时，在注册表可能使用的每个通道上发布。持有者在下一次续期之前不会得知。</translation>
+    </message>
+    <message>
+        <source>Deletes the key if it still holds this token. Also deletes the lock&apos;s other keys that hold the same token. The holder is not notified and may continue as if it held the lock.</source>
+        <translation>如果键仍持有此令牌则将其删除，并一同删除同一个锁的其他键，它们持有相同的令牌。持有者不会得知：它可能仍以为自己持有该锁。</translation>
+    </message>
+    <message>
+        <source>Removes this token and the exclusive marker. Other readers are kept, and the key&apos;s TTL is set to the longest TTL remaining among them. Waiters detect the change on their next attempt.</source>
+        <translation>移除此令牌和独占标记；其他读取者保留，租约取其中最长者。等待者在下次询问时得知。</translation>
     </message>
 </context>
 <context>
@@ -13845,6 +13869,10 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <source>the file was deleted</source>
         <translation>有人删除了它</translation>
     </message>
+    <message>
+        <source>recorded databases: %1; locks in other databases are unknown</source>
+        <translation>已记录的数据库：%1；其他数据库中的锁未知</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::RecordingSign</name>
@@ -13883,10 +13911,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>锁上发生的事情会保留，供查询过去；自 %1 起由此窗口录制。</translation>
     </message>
     <message>
-        <source>Another window or program is recording this connection. This window reads that recording.</source>
-        <translation>另一个窗口或程序在录制此连接。此窗口读取它写入的内容。</translation>
-    </message>
-    <message>
         <source>Recording failed</source>
         <translation>录制失败</translation>
     </message>
@@ -13914,6 +13938,10 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <source>&amp;Copy file path</source>
         <translation>复制文件名(&amp;C)</translation>
     </message>
+    <message>
+        <source>Another window or program is recording this connection. This window shows history from that recording.</source>
+        <translation>另一个窗口或程序在录制此连接。此窗口读取它写入的内容。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Redis</name>
@@ -13930,20 +13958,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>master_link_status:down 已持续 %1 秒</translation>
     </message>
     <message>
-        <source>this redis-cli command runs in a container or on another machine, so its address is valid only there: use redis://HOST:PORT with an address that is reachable from this machine, and add ?ssh=USER@MACHINE if you need SSH</source>
-        <translation>此 redis-cli 在容器或另一台机器上运行，其地址只在那里有效：请写从本机看到的 redis://HOST:PORT,若经 ssh 到达则加 ?ssh=USER@MACHINE</translation>
-    </message>
-    <message>
         <source>the redis-cli command has an unknown option</source>
         <translation>这行 redis-cli 命令含有 redis-cli 不认识的选项</translation>
     </message>
     <message>
         <source>the last option of the redis-cli command has no value</source>
         <translation>redis-cli 命令行的最后一个选项没有值</translation>
-    </message>
-    <message>
-        <source>the redis-cli command contains a shell variable: replace it with its value, or omit the password to be prompted for it</source>
-        <translation>这行 redis-cli 命令含有此处未知的 shell 变量：请写出它的值；密码可以省略，届时会询问</translation>
     </message>
     <message>
         <source>enabling writes applies only to production connections</source>
@@ -14028,10 +14048,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>%1 must be true or false</source>
         <translation>%1 为 true 或 false</translation>
-    </message>
-    <message>
-        <source>%1 must be required or none; instead of none, use insecure=true</source>
-        <translation>%1 为 required 或 none；此处 none 写作 insecure=true</translation>
     </message>
     <message>
         <source>masters must be a number from 1 to %1</source>
@@ -14148,6 +14164,18 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>no server was specified</source>
         <translation>缺少服务器</translation>
+    </message>
+    <message>
+        <source>this redis-cli command runs in a container or on another machine, so its address is valid only there. Use redis://HOST:PORT with an address that is reachable from this machine. If you need SSH, add ?ssh=USER@MACHINE</source>
+        <translation>此 redis-cli 在容器或另一台机器上运行，其地址只在那里有效：请写从本机看到的 redis://HOST:PORT,若经 ssh 到达则加 ?ssh=USER@MACHINE</translation>
+    </message>
+    <message>
+        <source>the redis-cli command contains a shell variable: replace the variable with its value, or omit the password and enter it when prompted</source>
+        <translation>这行 redis-cli 命令含有此处未知的 shell 变量：请写出它的值；密码可以省略，届时会询问</translation>
+    </message>
+    <message>
+        <source>%1 must be &apos;required&apos; or &apos;none&apos;; use insecure=true instead of &apos;none&apos;</source>
+        <translation>%1 为 required 或 none；此处 none 写作 insecure=true</translation>
     </message>
 </context>
 <context>
@@ -14288,10 +14316,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>有人已将其标记为“非锁”</translation>
     </message>
     <message>
-        <source>neither its name nor its value suggests a lock; it is treated as one because you specified it</source>
-        <translation>其名称和值都没有表明；因为您指定了它，才视为锁</translation>
-    </message>
-    <message>
         <source>This action applies to one holder. Select only one.</source>
         <translation>此操作只适用于一个持有者。请只选择一个。</translation>
     </message>
@@ -14320,10 +14344,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>没有令牌说明由谁持有：只能不论持有者是谁都释放</translation>
     </message>
     <message>
-        <source>This key may not be a lock: %1.</source>
-        <translation>这可能不是锁：%1。</translation>
-    </message>
-    <message>
         <source>This release cannot be undone: %1.</source>
         <translation>之后无法恢复：%1。</translation>
     </message>
@@ -14338,10 +14358,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>You hold the lock for %1 with the token %2. You can hand it back before it expires.</source>
         <translation>您持有它 %1，令牌为 %2。它会自动过期，也可提前归还。</translation>
-    </message>
-    <message>
-        <source>The lock was handed back to the previous token.</source>
-        <translation>已归还给旧令牌。</translation>
     </message>
     <message>
         <source>The connection %1 was closed. The lock is unchanged, and the client may reconnect.</source>
@@ -14372,20 +14388,40 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>之后查看发现另一持有者：%1。</translation>
     </message>
     <message>
-        <source>No change was needed: the lock already has a TTL, or a shorter one.</source>
-        <translation>无需操作：租约已足够短，或已有 TTL。</translation>
-    </message>
-    <message>
-        <source>Not sent: the batch was stopped first.</source>
-        <translation>未发送：轮到之前已停止。</translation>
-    </message>
-    <message>
         <source>Released. The row disappears when the server confirms the change.</source>
         <translation>已释放。服务器报告后该行就会消失。</translation>
     </message>
     <message>
         <source>Not released: the lock is now held with another token, %1.</source>
         <translation>未释放：现由另一令牌 %1 持有。</translation>
+    </message>
+    <message>
+        <source>Lockscope does not recognize this %1 as a lock and cannot identify its holder. If it is a lock, declare its layout in families.conf</source>
+        <translation>Lockscope 未将此 %1 识别为锁，无法确定其持有者。如果它是锁，请在 families.conf 中声明其结构</translation>
+    </message>
+    <message>
+        <source>neither its name nor its value suggests a lock; the key is treated as a lock because you specified it</source>
+        <translation>其名称和值都没有表明；因为您指定了它，才视为锁</translation>
+    </message>
+    <message>
+        <source>The lock was returned to its previous holder.</source>
+        <translation>已归还给旧令牌。</translation>
+    </message>
+    <message>
+        <source>No change was needed: the lock already has a TTL or, if you were shortening the TTL, it is already short enough.</source>
+        <translation>无需操作：租约已足够短，或已有 TTL。</translation>
+    </message>
+    <message>
+        <source>Not sent: the batch was stopped before it reached this lock.</source>
+        <translation>未发送：轮到之前已停止。</translation>
+    </message>
+    <message>
+        <source>Released. The row remains as long as the lock has other holders.</source>
+        <translation>已释放。只要该锁还有其他持有者，此行就会保留。</translation>
+    </message>
+    <message>
+        <source>Possibly not a lock: %1.</source>
+        <translation>此键可能不是锁：%1。</translation>
     </message>
 </context>
 <context>
@@ -14441,10 +14477,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>哈希还包含其他数据，恢复操作会将其覆盖</translation>
     </message>
     <message>
-        <source>its permit was returned to the free pool, so restoring it would create an extra permit</source>
-        <translation>它的许可已重新计入空闲许可：若恢复旧的，就会多出一个</translation>
-    </message>
-    <message>
         <source>the waiters have rejoined the queue since then</source>
         <translation>等待者已在此期间重新排队</translation>
     </message>
@@ -14459,14 +14491,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>this lock consists of several keys, and the single saved key is not a majority</source>
         <translation>此锁由多个键构成，而只保存了其中一个的值：不足多数</translation>
-    </message>
-    <message>
-        <source>the lock&apos;s digest and index entry were not saved, so the gem would never reap it</source>
-        <translation>锁的摘要及其在索引中的条目未被保存：该 gem 永远不会清理它</translation>
-    </message>
-    <message>
-        <source>this release could not be undone later: %1. Release the lock individually and confirm the warning</source>
-        <translation>之后无法恢复：%1。请单独释放它，并确认这一点</translation>
     </message>
     <message>
         <source>its value was too large to save</source>
@@ -14493,16 +14517,28 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>条目 %1 无法恢复：%2</translation>
     </message>
     <message>
-        <source>the server at %1 has been replaced or restarted since entry %2 was written (run_id and replication ID differ), so the lock may never have existed there. To restore it anyway, allow restoring on another server (--on-other-server)</source>
+        <source>the lock spans several keys, so the release also deletes %1, and only one key&apos;s value can be saved</source>
+        <translation>此锁跨多个键，因此释放时还会删除 %1，且只能保存一个键的值</translation>
+    </message>
+    <message>
+        <source>the permit was returned to the free pool, so restoring it would create an extra permit</source>
+        <translation>它的许可已重新计入空闲许可：若恢复旧的，就会多出一个</translation>
+    </message>
+    <message>
+        <source>the lock&apos;s digest and index entry were not saved, so the gem would never clean up the restored lock</source>
+        <translation>锁的摘要及其在索引中的条目未被保存：该 gem 永远不会清理它</translation>
+    </message>
+    <message>
+        <source>this release would be irreversible: %1. Release the lock individually and confirm the warning</source>
+        <translation>之后无法恢复：%1。请单独释放它，并确认这一点</translation>
+    </message>
+    <message>
+        <source>the server at %1 has been replaced or restarted since entry %2 was written (run_id and replication ID differ), so the lock may never have existed there. To restore the lock anyway, allow restoring on another server (--on-other-server)</source>
         <translation>%1 处响应的服务器与条目 %2 生成时不同（run_id 和复制标识不同），或者它已重新启动：该锁可能从未存在于此。如果它属于那里，请选择恢复到另一台服务器（--on-other-server）</translation>
     </message>
     <message>
-        <source>entry %1 is for %2, database %3, but this is %4, database %5: connect to the original server, or allow restoring on another server (--on-other-server)</source>
+        <source>entry %1 is for %2, database %3, but you are connected to %4, database %5: connect to the original server, or allow restoring on another server (--on-other-server)</source>
         <translation>条目 %1 属于 %2 的数据库 %3，而此处是 %4 的数据库 %5：请连接到那里，或选择恢复到另一台服务器（--on-other-server）</translation>
-    </message>
-    <message>
-        <source>the lock spans several keys, so the release also deletes %1, and only one key&apos;s value can be saved</source>
-        <translation>此锁跨多个键，因此释放时还会删除 %1，且只能保存一个键的值</translation>
     </message>
 </context>
 <context>
@@ -14560,10 +14596,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>以旧值和剩余的 TTL 恢复该键，且仅当键空闲时。不会通知其持有者；它可能已经放弃。</translation>
     </message>
     <message>
-        <source>for example the worker was still running</source>
-        <translation>例如 worker 仍在运行</translation>
-    </message>
-    <message>
         <source>Released:</source>
         <translation>释放于：</translation>
     </message>
@@ -14582,6 +14614,10 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Production is read-only. Enable writes first.</source>
         <translation>生产环境：请先启用写入</translation>
+    </message>
+    <message>
+        <source>for example: the worker was still running</source>
+        <translation>例如 worker 仍在运行</translation>
     </message>
 </context>
 <context>
@@ -14621,16 +14657,16 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>距上一次 %1。</translation>
     </message>
     <message>
-        <source>The lock was not watched from %1 to %2, so its state then is unknown.</source>
-        <translation>从 %1 到 %2 无人观察：期间发生了什么未知。</translation>
-    </message>
-    <message>
         <source>The lock expires at %1 unless it is renewed.</source>
         <translation>若不续期，租约将于 %1 过期。</translation>
     </message>
     <message>
         <source>The TTL decreased from %1 to %2.</source>
         <translation>租约从 %1 减少到 %2。</translation>
+    </message>
+    <message>
+        <source>The lock was not watched from %1 to %2, so its state during that period is unknown.</source>
+        <translation>从 %1 到 %2 无人观察：期间发生了什么未知。</translation>
     </message>
 </context>
 <context>
@@ -14754,14 +14790,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>JSON 令牌中的字段</translation>
     </message>
     <message>
-        <source>a set named NAME.readers of MACHINE_PID_GUID, and a TTL</source>
-        <translation>名为 NAME.readers 的集合，成员为 MACHINE_PID_GUID，并且有 TTL</translation>
-    </message>
-    <message>
-        <source>a set named NAME.readers of MACHINE_PID_GUID, but no TTL</source>
-        <translation>名为 NAME.readers 的集合，成员为 MACHINE_PID_GUID，但没有 TTL</translation>
-    </message>
-    <message>
         <source>a sorted set of MACHINE_PID_GUID with deadlines, and a TTL</source>
         <translation>有序集合，成员为 MACHINE_PID_GUID，分数为截止时间，并且有 TTL</translation>
     </message>
@@ -14778,44 +14806,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>哈希，只有一个字段 CLIENT_UUID:THREAD 及其计数，并且有 TTL</translation>
     </message>
     <message>
-        <source>a hash with a holder, an expire_time and a lock_count for each locked value, and a TTL</source>
-        <translation>哈希，每个被锁的值都有持有者、expire_time 和 lock_count，并且有 TTL</translation>
-    </message>
-    <message>
-        <source>a sorted set named {NAME}:timeout of 16-byte permits with their deadlines</source>
-        <translation>名为 {NAME}:timeout 的有序集合，成员为 16 字节的许可，分数为截止时间</translation>
-    </message>
-    <message>
-        <source>a hash with the field mode (read or write) and fields CLIENT_UUID:THREAD, and a TTL</source>
-        <translation>哈希，含字段 mode（read 或 write）和字段 CLIENT_UUID:THREAD，并且有 TTL</translation>
-    </message>
-    <message>
         <source>a sorted set of base64 tokens of 32 bytes (and __write__) with deadlines, and a TTL</source>
         <translation>有序集合，成员为 32 字节的 base64 令牌（以及 __write__），分数为截止时间，并且有 TTL</translation>
     </message>
     <message>
         <source>16 letters and a TTL</source>
         <translation>16 个字母，有 TTL</translation>
-    </message>
-    <message>
-        <source>16 letters and digits and a TTL</source>
-        <translation>16 个字母和数字，有 TTL</translation>
-    </message>
-    <message>
-        <source>host and process under lock:owner:, without a TTL</source>
-        <translation>lock:owner: 之下的主机和进程，没有 TTL</translation>
-    </message>
-    <message>
-        <source>host and process under lock:owner:</source>
-        <translation>lock:owner: 之下的主机和进程</translation>
-    </message>
-    <message>
-        <source>13 digits under lock., and a TTL</source>
-        <translation>lock. 之下的 13 位数字，有 TTL</translation>
-    </message>
-    <message>
-        <source>18 random bytes in base64 under lock:</source>
-        <translation>lock: 之下 base64 编码的 18 个随机字节</translation>
     </message>
     <message>
         <source>16 random bytes in base64url and a TTL</source>
@@ -14826,14 +14822,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>20 个随机字节，有 TTL</translation>
     </message>
     <message>
-        <source>24 bytes under rueidislock:, and a TTL</source>
-        <translation>rueidislock: 之下的 24 个字节，有 TTL</translation>
-    </message>
-    <message>
-        <source>a random UUID under REGISTRY:PATH</source>
-        <translation>REGISTRY:PATH 之下的随机 UUID</translation>
-    </message>
-    <message>
         <source>a sorted set of base64 tokens of 32 bytes (and __write__) with deadlines, but no TTL</source>
         <translation>有序集合，成员为 32 字节的 base64 令牌（以及 __write__），分数为截止时间，但没有 TTL</translation>
     </message>
@@ -14842,52 +14830,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>名为 rql:lock:NAME 的哈希，含 acq_id、ts 和 ini_ttl</translation>
     </message>
     <message>
-        <source>a UUID version 4 as 32 hexadecimal digits under l:, and a TTL</source>
-        <translation>l: 之下 32 位十六进制的 UUID 版本 4，有 TTL</translation>
-    </message>
-    <message>
-        <source>a random UUID under gitlab:exclusive_lease:, and a TTL</source>
-        <translation>gitlab:exclusive_lease: 之下的随机 UUID，有 TTL</translation>
-    </message>
-    <message>
-        <source>64 hexadecimal digits under php-malkusch-lock:</source>
-        <translation>php-malkusch-lock: 之下的 64 位十六进制数</translation>
-    </message>
-    <message>
-        <source>a random UUID under mutex:, and a TTL</source>
-        <translation>mutex: 之下的随机 UUID，有 TTL</translation>
-    </message>
-    <message>
-        <source>an empty value, and a name that ends in _lock</source>
-        <translation>值为空，名称以 _lock 结尾</translation>
-    </message>
-    <message>
-        <source>16 random bytes in padded base64, and a TTL</source>
-        <translation>带填充的 base64 编码的 16 个随机字节，有 TTL</translation>
-    </message>
-    <message>
-        <source>a UUID version 1 as 32 hexadecimal digits</source>
-        <translation>32 位十六进制的 UUID 版本 1</translation>
-    </message>
-    <message>
-        <source>a random UUID under redlock: RedLock.net or pottery</source>
-        <translation>redlock: 之下的随机 UUID；RedLock.net 或 pottery</translation>
-    </message>
-    <message>
-        <source>a random UUID under redlock: pottery or RedLock.net</source>
-        <translation>redlock: 之下的随机 UUID；pottery 或 RedLock.net</translation>
-    </message>
-    <message>
         <source>32 hexadecimal digits and a TTL</source>
         <translation>32 位十六进制数，有 TTL</translation>
     </message>
     <message>
         <source>a random UUID and a TTL</source>
         <translation>随机 UUID，有 TTL</translation>
-    </message>
-    <message>
-        <source>20 letters and digits and a TTL</source>
-        <translation>20 个字母和数字，有 TTL</translation>
     </message>
     <message>
         <source>a random UUID in a Bull job key</source>
@@ -14908,18 +14856,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>the value is the key&apos;s expiry time in seconds</source>
         <translation>值是该键的到期时间（秒）</translation>
-    </message>
-    <message>
-        <source>a machine, process and GUID in DistributedLock&apos;s format, and a TTL</source>
-        <translation>DistributedLock 写入的机器、进程和 GUID，有 TTL</translation>
-    </message>
-    <message>
-        <source>a machine, process and GUID in DistributedLock&apos;s format</source>
-        <translation>DistributedLock 写入的机器、进程和 GUID</translation>
-    </message>
-    <message>
-        <source>a machine and process in DistributedLock&apos;s format</source>
-        <translation>DistributedLock 写入的机器名和进程号</translation>
     </message>
     <message>
         <source>the content of a serialized value</source>
@@ -14950,20 +14886,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>Laravel 所用名称下的 16 个字母和数字</translation>
     </message>
     <message>
-        <source>16 letters and digits under a Laravel prefix</source>
-        <translation>Laravel 前缀下的 16 个字母和数字</translation>
-    </message>
-    <message>
-        <source>20 letters and digits under a Laravel prefix, and a TTL: Redis::funnel</source>
-        <translation>Laravel 前缀下的 20 个字母和数字，并有 TTL：Redis::funnel</translation>
-    </message>
-    <message>
         <source>16 letters and digits, a TTL, and a lock-like name</source>
         <translation>16 个字母和数字，有 TTL，且名称表明是锁</translation>
-    </message>
-    <message>
-        <source>a reader count or &apos;exclusive&apos; under PREFIX/lockfiles/HASH, in Nextcloud&apos;s format</source>
-        <translation>PREFIX/lockfiles/HASH 下的读者数量或独占标记，与 Nextcloud 的做法相同</translation>
     </message>
     <message>
         <source>13 digits under lock. that match the key&apos;s expiry time</source>
@@ -14984,10 +14908,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>specified by the operator</source>
         <translation>由操作者指定</translation>
-    </message>
-    <message>
-        <source>specified by the operator, and has a TTL</source>
-        <translation>由操作者指定，并且有 TTL</translation>
     </message>
     <message>
         <source>specified by the operator, with a TTL and a token-like value</source>
@@ -15050,10 +14970,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>名称表明这是锁，且哈希的某个字段指明了持有者</translation>
     </message>
     <message>
-        <source>a string under lock:, on a server that has cached the python-redis-lock scripts</source>
-        <translation>lock: 下的文本，且服务器认识 python-redis-lock 的脚本</translation>
-    </message>
-    <message>
         <source>16 random bytes in base64url, a TTL, and a lock-like name</source>
         <translation>base64url 编码的 16 个随机字节，有 TTL，且名称表明是锁</translation>
     </message>
@@ -15070,24 +14986,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>获取者标识中的进程、线程和纤程</translation>
     </message>
     <message>
-        <source>a sorted set named semaphore:NAME of UUIDs with their acquisition times, and a TTL</source>
-        <translation>名为 semaphore:NAME 的有序集合，成员为 UUID，分数为到达时间，并且有 TTL</translation>
-    </message>
-    <message>
         <source>a sorted set of UUIDs and their acquisition times, with semaphore: in its name and a TTL</source>
         <translation>名称中含 semaphore: 的有序集合，成员为 UUID，分数为到达时间，并且有 TTL</translation>
     </message>
     <message>
         <source>a hash with one field CLIENT_UUID:THREAD and its count, but without the TTL that Redisson sets</source>
         <translation>哈希，只有一个字段 CLIENT_UUID:THREAD 及其计数；Redisson 本应设置 TTL</translation>
-    </message>
-    <message>
-        <source>a number without a TTL under a latch-like name, in Redisson&apos;s format</source>
-        <translation>名称表明是闭锁且没有 TTL 的数字，如 Redisson 倒计数所写</translation>
-    </message>
-    <message>
-        <source>a hash with a holder, an expire_time and a lock_count for each locked value, but without the TTL that Redisson sets</source>
-        <translation>哈希，每个被锁的值都有持有者、expire_time 和 lock_count；Redisson 本应设置 TTL</translation>
     </message>
     <message>
         <source>Redisson&apos;s client ID, shared by all locks of one process</source>
@@ -15106,151 +15010,283 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>无人持有的公平锁的等待队列：第一个等待者阻挡了所有其他等待者</translation>
     </message>
     <message>
-        <source>a hash with the field mode (read or write) and fields CLIENT_UUID:THREAD, but without the TTL that Redisson sets</source>
-        <translation>哈希，含字段 mode（read 或 write）和字段 CLIENT_UUID:THREAD；Redisson 本应设置 TTL</translation>
-    </message>
-    <message>
         <source>a number in a key named HASH:semaphore, Redisson&apos;s format for map semaphores</source>
         <translation>名为 HASH:semaphore 的键中的数字，Redisson 为映射如此命名</translation>
-    </message>
-    <message>
-        <source>a number under a semaphore-like name</source>
-        <translation>一个数字，且名称表明是信号量</translation>
-    </message>
-    <message>
-        <source>specified by the operator, and a number without a TTL, like a semaphore</source>
-        <translation>由操作者指定，并且是没有 TTL 的数字，与信号量留下的相同</translation>
     </message>
     <message>
         <source>20 random bytes, a TTL, and a lock-like name</source>
         <translation>20 个随机字节，有 TTL，且名称表明是锁</translation>
     </message>
     <message>
-        <source>a hash named NAME:GRABBED of tokens with their acquisition times</source>
-        <translation>名为 NAME:GRABBED 的哈希，保存令牌及其取出时间</translation>
-    </message>
-    <message>
-        <source>a hash named uniquejobs:DIGEST:LOCKED of job IDs</source>
-        <translation>名为 uniquejobs:DIGEST:LOCKED 的哈希，字段为任务号</translation>
-    </message>
-    <message>
-        <source>a hash named PREFIX:DIGEST:LOCKED of Sidekiq job IDs, each with a time or description</source>
-        <translation>名为 PREFIX:DIGEST:LOCKED 的哈希，保存 Sidekiq 的任务标识，各带时间或说明</translation>
-    </message>
-    <message>
         <source>Sidekiq job ID</source>
         <translation>Sidekiq 的任务号</translation>
-    </message>
-    <message>
-        <source>a random UUID under REGISTRY:PATH, a lock-like name, and a TTL of at most 60 s</source>
-        <translation>REGISTRY:PATH 之下的随机 UUID，名称表明是锁，不超过 60 秒</translation>
-    </message>
-    <message>
-        <source>a random UUID under REGISTRY:PATH, and a lock-like name</source>
-        <translation>REGISTRY:PATH 之下的随机 UUID，且名称表明是锁</translation>
-    </message>
-    <message>
-        <source>Kombu&apos;s key and a UUID</source>
-        <translation>Kombu 的键，值为 UUID</translation>
-    </message>
-    <message>
-        <source>RedBeat&apos;s key and a version 1 UUID</source>
-        <translation>RedBeat 的键，值为 UUID 版本 1</translation>
-    </message>
-    <message>
-        <source>a celery-once key and a version 1 UUID</source>
-        <translation>celery-once 的键，值为 UUID 版本 1</translation>
-    </message>
-    <message>
-        <source>a dogpile.cache key and a version 1 UUID</source>
-        <translation>dogpile.cache 的键，值为 UUID 版本 1</translation>
-    </message>
-    <message>
-        <source>a process ID under rq:scheduler-lock:</source>
-        <translation>rq:scheduler-lock: 之下的进程号</translation>
-    </message>
-    <message>
-        <source>a random UUID in a key whose name contains quartz and ends in lock</source>
-        <translation>名称含 quartz 且以 lock 结尾，值为随机 UUID</translation>
-    </message>
-    <message>
-        <source>a UUID under Hangfire&apos;s prefix, and a TTL</source>
-        <translation>Hangfire 前缀下的 UUID，并有 TTL</translation>
-    </message>
-    <message>
-        <source>an asynq unique-task key and a TTL</source>
-        <translation>asynq 唯一任务的键，有 TTL</translation>
-    </message>
-    <message>
-        <source>a process and time in php-redis-lock&apos;s format</source>
-        <translation>php-redis-lock 写入的进程和时间</translation>
     </message>
     <message>
         <source>16 letters and digits under lock:, with Foundatio&apos;s default TTL of 20 min</source>
         <translation>lock: 下的 16 个字母和数字，保留 20 分钟，与 Foundatio 的做法相同</translation>
     </message>
     <message>
-        <source>a session hash whose field `lock` is positive, with host and process in `pid`</source>
-        <translation>会话哈希，其字段 `lock` 为正数，`pid` 中包含主机和进程</translation>
-    </message>
-    <message>
         <source>a cache record named `LOCKED_RECORD_INFO_`</source>
         <translation>名为 `LOCKED_RECORD_INFO_` 的缓存记录</translation>
-    </message>
-    <message>
-        <source>the name of a Pulp worker under a task or resource key, without a TTL</source>
-        <translation>任务键或资源键下的 Pulp worker 名称，没有 TTL</translation>
-    </message>
-    <message>
-        <source>a set of workers under `pulp:resource_lock:`</source>
-        <translation>`pulp:resource_lock:` 下的 worker 集合</translation>
-    </message>
-    <message>
-        <source>a job ID under `query_hash_job:`</source>
-        <translation>`query_hash_job:` 下的作业 ID</translation>
-    </message>
-    <message>
-        <source>a record of project, pull request and user under `pr/`</source>
-        <translation>`pr/` 下包含项目、拉取请求和用户的记录</translation>
-    </message>
-    <message>
-        <source>a global transaction ID in the field `xid` under `SEATA_ROW_LOCK_`</source>
-        <translation>`SEATA_ROW_LOCK_` 下字段 `xid` 中的全局事务 ID</translation>
-    </message>
-    <message>
-        <source>the address of a Seata server under the name of a coordinator task</source>
-        <translation>协调器任务名称下的 Seata 服务器地址</translation>
-    </message>
-    <message>
-        <source>session and lock owner as fields under `lockf` or `lockp` and an inode</source>
-        <translation>`lockf` 或 `lockp` 加 inode 之下，以会话和锁持有者作为字段</translation>
-    </message>
-    <message>
-        <source>fields `EX:SESSION` or `SH:SESSION`, and a TTL</source>
-        <translation>字段 `EX:SESSION` 或 `SH:SESSION`，且有 TTL</translation>
-    </message>
-    <message>
-        <source>only fields `SH:SESSION`, and a TTL</source>
-        <translation>只有字段 `SH:SESSION`，且有 TTL</translation>
-    </message>
-    <message>
-        <source>a name that ends in `_#RL#`, and a TTL</source>
-        <translation>名称以 `_#RL#` 结尾，且有 TTL</translation>
     </message>
     <message>
         <source>the name of a task under `framework/crontab-`, and a TTL</source>
         <translation>`framework/crontab-` 下的任务名称，且有 TTL</translation>
     </message>
     <message>
-        <source>process IDs in a list under `limit_fetch:probed:`, one for each permit</source>
-        <translation>`limit_fetch:probed:` 下列表中的进程 ID，每个许可一个</translation>
-    </message>
-    <message>
         <source>the fields `lockOwner` and `lockUntil` in a cache entry</source>
         <translation>缓存项中的字段 `lockOwner` 和 `lockUntil`</translation>
     </message>
     <message>
-        <source>an expiry time under `lonely_job:`</source>
+        <source>a machine name, process ID and GUID in DistributedLock&apos;s format, and a TTL</source>
+        <translation>DistributedLock 写入的机器、进程和 GUID，有 TTL</translation>
+    </message>
+    <message>
+        <source>a machine name, process ID and GUID in DistributedLock&apos;s format</source>
+        <translation>DistributedLock 写入的机器、进程和 GUID</translation>
+    </message>
+    <message>
+        <source>a set, NAME.readers, that contains MACHINE_PID_GUID members and has a TTL</source>
+        <translation>名为 NAME.readers 的集合，成员为 MACHINE_PID_GUID，并且有 TTL</translation>
+    </message>
+    <message>
+        <source>a set, NAME.readers, that contains MACHINE_PID_GUID members but has no TTL</source>
+        <translation>名为 NAME.readers 的集合，成员为 MACHINE_PID_GUID，但没有 TTL</translation>
+    </message>
+    <message>
+        <source>a machine name and process ID in DistributedLock&apos;s format</source>
+        <translation>DistributedLock 写入的机器名和进程号</translation>
+    </message>
+    <message>
+        <source>a value of 16 letters and digits in a key with a Laravel prefix</source>
+        <translation>Laravel 前缀下的 16 个字母和数字</translation>
+    </message>
+    <message>
+        <source>a value of 20 letters and digits in a key with a Laravel prefix and a TTL (Redis::funnel)</source>
+        <translation>Laravel 前缀下的 20 个字母和数字，并有 TTL：Redis::funnel</translation>
+    </message>
+    <message>
+        <source>a value of 16 letters and digits, and a TTL</source>
+        <translation>16 个字母和数字，有 TTL</translation>
+    </message>
+    <message>
+        <source>a host and process in a key prefixed with lock:owner: that has no TTL</source>
+        <translation>lock:owner: 之下的主机和进程，没有 TTL</translation>
+    </message>
+    <message>
+        <source>a host and process in a key prefixed with lock:owner:</source>
+        <translation>lock:owner: 之下的主机和进程</translation>
+    </message>
+    <message>
+        <source>a key named PREFIX/lockfiles/HASH that stores a reader count or &apos;exclusive&apos;, in Nextcloud&apos;s format</source>
+        <translation>PREFIX/lockfiles/HASH 下的读者数量或独占标记，与 Nextcloud 的做法相同</translation>
+    </message>
+    <message>
+        <source>a key prefixed with &apos;lock.&apos; that has a 13-digit value and a TTL</source>
+        <translation>lock. 之下的 13 位数字，有 TTL</translation>
+    </message>
+    <message>
+        <source>the key was specified by the operator and has a TTL</source>
+        <translation>由操作者指定，并且有 TTL</translation>
+    </message>
+    <message>
+        <source>a key prefixed with &apos;lock:&apos; that stores 18 random bytes in base64</source>
+        <translation>lock: 之下 base64 编码的 18 个随机字节</translation>
+    </message>
+    <message>
+        <source>a string key prefixed with &apos;lock:&apos; on a server that has cached the python-redis-lock scripts</source>
+        <translation>lock: 下的文本，且服务器认识 python-redis-lock 的脚本</translation>
+    </message>
+    <message>
+        <source>a sorted set, semaphore:NAME, that has a TTL and contains UUIDs with their acquisition times</source>
+        <translation>名为 semaphore:NAME 的有序集合，成员为 UUID，分数为到达时间，并且有 TTL</translation>
+    </message>
+    <message>
+        <source>a key that has a latch-like name and no TTL, and stores a number in Redisson&apos;s format</source>
+        <translation>名称表明是闭锁且没有 TTL 的数字，如 Redisson 倒计数所写</translation>
+    </message>
+    <message>
+        <source>a hash that has a TTL and stores a holder, expire_time and lock_count for each locked value</source>
+        <translation>哈希，每个被锁的值都有持有者、expire_time 和 lock_count，并且有 TTL</translation>
+    </message>
+    <message>
+        <source>a hash that stores a holder, expire_time and lock_count for each locked value, but lacks the TTL that Redisson sets</source>
+        <translation>哈希，每个被锁的值都有持有者、expire_time 和 lock_count；Redisson 本应设置 TTL</translation>
+    </message>
+    <message>
+        <source>a sorted set, {NAME}:timeout, that holds 16-byte permits and their deadlines</source>
+        <translation>名为 {NAME}:timeout 的有序集合，成员为 16 字节的许可，分数为截止时间</translation>
+    </message>
+    <message>
+        <source>a hash that has a TTL, a &apos;mode&apos; field (read or write) and CLIENT_UUID:THREAD fields</source>
+        <translation>哈希，含字段 mode（read 或 write）和字段 CLIENT_UUID:THREAD，并且有 TTL</translation>
+    </message>
+    <message>
+        <source>a hash that has a &apos;mode&apos; field (read or write) and CLIENT_UUID:THREAD fields, but lacks the TTL that Redisson sets</source>
+        <translation>哈希，含字段 mode（read 或 write）和字段 CLIENT_UUID:THREAD；Redisson 本应设置 TTL</translation>
+    </message>
+    <message>
+        <source>a number in a key with a semaphore-like name</source>
+        <translation>一个数字，且名称表明是信号量</translation>
+    </message>
+    <message>
+        <source>the key was specified by the operator and, like a semaphore, stores a number and has no TTL</source>
+        <translation>由操作者指定，并且是没有 TTL 的数字，与信号量留下的相同</translation>
+    </message>
+    <message>
+        <source>a hash, NAME:GRABBED, that stores tokens and their acquisition times</source>
+        <translation>名为 NAME:GRABBED 的哈希，保存令牌及其取出时间</translation>
+    </message>
+    <message>
+        <source>a key prefixed with &apos;rueidislock:&apos; that has a 24-byte value and a TTL</source>
+        <translation>rueidislock: 之下的 24 个字节，有 TTL</translation>
+    </message>
+    <message>
+        <source>a hash, uniquejobs:DIGEST:LOCKED, that stores job IDs</source>
+        <translation>名为 uniquejobs:DIGEST:LOCKED 的哈希，字段为任务号</translation>
+    </message>
+    <message>
+        <source>a hash, PREFIX:DIGEST:LOCKED, that stores Sidekiq job IDs, each with a time or description</source>
+        <translation>名为 PREFIX:DIGEST:LOCKED 的哈希，保存 Sidekiq 的任务标识，各带时间或说明</translation>
+    </message>
+    <message>
+        <source>a REGISTRY:PATH key with a random UUID value, a lock-like name, and a TTL of at most 60 s</source>
+        <translation>REGISTRY:PATH 之下的随机 UUID，名称表明是锁，不超过 60 秒</translation>
+    </message>
+    <message>
+        <source>a REGISTRY:PATH key with a random UUID value and a lock-like name</source>
+        <translation>REGISTRY:PATH 之下的随机 UUID，且名称表明是锁</translation>
+    </message>
+    <message>
+        <source>a REGISTRY:PATH key with a random UUID value</source>
+        <translation>REGISTRY:PATH 之下的随机 UUID</translation>
+    </message>
+    <message>
+        <source>a Kombu key that contains a UUID</source>
+        <translation>Kombu 的键，值为 UUID</translation>
+    </message>
+    <message>
+        <source>a RedBeat key that contains a version 1 UUID</source>
+        <translation>RedBeat 的键，值为 UUID 版本 1</translation>
+    </message>
+    <message>
+        <source>a celery-once key that contains a version 1 UUID</source>
+        <translation>celery-once 的键，值为 UUID 版本 1</translation>
+    </message>
+    <message>
+        <source>a dogpile.cache key that contains a version 1 UUID</source>
+        <translation>dogpile.cache 的键，值为 UUID 版本 1</translation>
+    </message>
+    <message>
+        <source>a key prefixed with &quot;rq:scheduler-lock:&quot; that contains a process ID</source>
+        <translation>rq:scheduler-lock: 之下的进程号</translation>
+    </message>
+    <message>
+        <source>a key prefixed with &quot;l:&quot; that has a TTL and contains a version 4 UUID written as 32 hexadecimal digits</source>
+        <translation>l: 之下 32 位十六进制的 UUID 版本 4，有 TTL</translation>
+    </message>
+    <message>
+        <source>a key prefixed with &quot;gitlab:exclusive_lease:&quot; that has a TTL and contains a random UUID</source>
+        <translation>gitlab:exclusive_lease: 之下的随机 UUID，有 TTL</translation>
+    </message>
+    <message>
+        <source>a key prefixed with &quot;php-malkusch-lock:&quot; that contains 64 hexadecimal digits</source>
+        <translation>php-malkusch-lock: 之下的 64 位十六进制数</translation>
+    </message>
+    <message>
+        <source>a key prefixed with &quot;mutex:&quot; that has a TTL and contains a random UUID</source>
+        <translation>mutex: 之下的随机 UUID，有 TTL</translation>
+    </message>
+    <message>
+        <source>a random UUID in a key whose name contains &quot;quartz&quot; and ends in &quot;lock&quot;</source>
+        <translation>名称含 quartz 且以 lock 结尾，值为随机 UUID</translation>
+    </message>
+    <message>
+        <source>a key with the Hangfire prefix that has a TTL and contains a UUID</source>
+        <translation>Hangfire 前缀下的 UUID，并有 TTL</translation>
+    </message>
+    <message>
+        <source>an asynq unique-task key with a TTL</source>
+        <translation>asynq 唯一任务的键，有 TTL</translation>
+    </message>
+    <message>
+        <source>an empty value in a key whose name ends in &quot;_lock&quot;</source>
+        <translation>值为空，名称以 _lock 结尾</translation>
+    </message>
+    <message>
+        <source>a key that has a TTL and contains 16 random bytes encoded as padded base64</source>
+        <translation>带填充的 base64 编码的 16 个随机字节，有 TTL</translation>
+    </message>
+    <message>
+        <source>a version 1 UUID written as 32 hexadecimal digits</source>
+        <translation>32 位十六进制的 UUID 版本 1</translation>
+    </message>
+    <message>
+        <source>a process ID and a timestamp in the php-redis-lock format</source>
+        <translation>php-redis-lock 写入的进程和时间</translation>
+    </message>
+    <message>
+        <source>a key prefixed with &quot;redlock:&quot; that contains a random UUID (RedLock.net or pottery)</source>
+        <translation>redlock: 之下的随机 UUID；RedLock.net 或 pottery</translation>
+    </message>
+    <message>
+        <source>a key prefixed with &quot;redlock:&quot; that contains a random UUID (pottery or RedLock.net)</source>
+        <translation>redlock: 之下的随机 UUID；pottery 或 RedLock.net</translation>
+    </message>
+    <message>
+        <source>a key that has a TTL and contains 20 alphanumeric characters</source>
+        <translation>20 个字母和数字，有 TTL</translation>
+    </message>
+    <message>
+        <source>a session hash with a positive `lock` field and a `pid` field that identifies the host and process</source>
+        <translation>会话哈希，其字段 `lock` 为正数，`pid` 中包含主机和进程</translation>
+    </message>
+    <message>
+        <source>a task or resource key that has no TTL and contains the name of a Pulp worker</source>
+        <translation>任务键或资源键下的 Pulp worker 名称，没有 TTL</translation>
+    </message>
+    <message>
+        <source>a set of workers in a key prefixed with `pulp:resource_lock:`</source>
+        <translation>`pulp:resource_lock:` 下的 worker 集合</translation>
+    </message>
+    <message>
+        <source>a key prefixed with `query_hash_job:` that contains a job ID</source>
+        <translation>`query_hash_job:` 下的作业 ID</translation>
+    </message>
+    <message>
+        <source>a key prefixed with `pr/` that records a project, pull request and user</source>
+        <translation>`pr/` 下包含项目、拉取请求和用户的记录</translation>
+    </message>
+    <message>
+        <source>a hash prefixed with `SEATA_ROW_LOCK_` whose `xid` field contains a global transaction ID</source>
+        <translation>`SEATA_ROW_LOCK_` 下字段 `xid` 中的全局事务 ID</translation>
+    </message>
+    <message>
+        <source>a key that is named after a coordinator task and contains the address of a Seata server</source>
+        <translation>协调器任务名称下的 Seata 服务器地址</translation>
+    </message>
+    <message>
+        <source>a hash whose name is `lockf` or `lockp` followed by an inode number, and whose fields identify the session and lock owner</source>
+        <translation>`lockf` 或 `lockp` 加 inode 之下，以会话和锁持有者作为字段</translation>
+    </message>
+    <message>
+        <source>a hash that has a TTL and fields of the form `EX:SESSION` or `SH:SESSION`</source>
+        <translation>字段 `EX:SESSION` 或 `SH:SESSION`，且有 TTL</translation>
+    </message>
+    <message>
+        <source>a hash that has a TTL and contains only fields of the form `SH:SESSION`</source>
+        <translation>只有字段 `SH:SESSION`，且有 TTL</translation>
+    </message>
+    <message>
+        <source>a key that has a TTL and a name ending in `_#RL#`</source>
+        <translation>名称以 `_#RL#` 结尾，且有 TTL</translation>
+    </message>
+    <message>
+        <source>a list prefixed with `limit_fetch:probed:` that contains one process ID per permit</source>
+        <translation>`limit_fetch:probed:` 下列表中的进程 ID，每个许可一个</translation>
+    </message>
+    <message>
+        <source>a key in the `lonely_job:` namespace that contains an expiry time</source>
         <translation>`lonely_job:` 下的过期时间</translation>
     </message>
 </context>
@@ -15325,10 +15361,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>%1 个临界区</translation>
     </message>
     <message>
-        <source>Violated: %1 in %2.</source>
-        <translation>被破坏：%1，共 %2。</translation>
-    </message>
-    <message>
         <source>Fencing blocked %1 stale writes.</source>
         <translation>防护令牌挡住了 %1 次过期写入。</translation>
     </message>
@@ -15345,20 +15377,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>%1 守住了：%2中没有破坏。</translation>
     </message>
     <message>
-        <source>%1 was violated: %2 in %3.</source>
-        <translation>%1 被破坏：%2，共 %3。</translation>
-    </message>
-    <message>
         <source>Critical sections entered per second</source>
         <translation>每秒进入的临界区</translation>
-    </message>
-    <message>
-        <source>Median and p99 latency of the successful attempt</source>
-        <translation>获准的那次尝试用时：一半比这快，以及百分之九十九比这快</translation>
-    </message>
-    <message>
-        <source>Waiting clients, and attempts per second that were refused because the lock was held</source>
-        <translation>等待锁的客户端数，以及每秒因锁被占用而遭拒的尝试数</translation>
     </message>
     <message>
         <source>Follow the latest data (Home)</source>
@@ -15401,10 +15421,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>%2 个客户端中 %1 个在等待，%3 个持有锁。</translation>
     </message>
     <message>
-        <source>No violation so far in %1.</source>
-        <translation>目前守住：%1中没有破坏。</translation>
-    </message>
-    <message>
         <source>No valid order of operations explains the replies of the lock service: %1.</source>
         <translation>没有任何操作顺序能解释锁服务的响应：%1。</translation>
     </message>
@@ -15419,6 +15435,26 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>linearizability</source>
         <translation>线性一致性</translation>
+    </message>
+    <message>
+        <source>Median and p99 latency of successful acquisition attempts</source>
+        <translation>获准的那次尝试用时：一半比这快，以及百分之九十九比这快</translation>
+    </message>
+    <message>
+        <source>The number of waiting clients, and the number of attempts refused per second because the lock was held</source>
+        <translation>等待锁的客户端数，以及每秒因锁被占用而遭拒的尝试数</translation>
+    </message>
+    <message>
+        <source>No violations so far in %1.</source>
+        <translation>目前守住：%1中没有破坏。</translation>
+    </message>
+    <message>
+        <source>Safety was violated: %1 in %2.</source>
+        <translation>被破坏：%1，共 %2。</translation>
+    </message>
+    <message>
+        <source>The %1 strategy violated safety: %2 in %3.</source>
+        <translation>%1 被破坏：%2，共 %3。</translation>
     </message>
 </context>
 <context>
@@ -15524,16 +15560,16 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>无 TTL</translation>
     </message>
     <message>
-        <source>Held over 10 minutes</source>
-        <translation>持有超过 10 分钟</translation>
-    </message>
-    <message>
         <source>Expires within 5 s</source>
         <translation>5 秒内过期</translation>
     </message>
     <message>
         <source>Possibly stuck</source>
         <translation>可能卡住？</translation>
+    </message>
+    <message>
+        <source>Held for over 10 minutes</source>
+        <translation>持有超过 10 分钟</translation>
     </message>
 </context>
 <context>
@@ -15636,7 +15672,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>%1 含有看不见的字符</translation>
     </message>
     <message>
-        <source>%1 is enclosed in quotes, which were sent as part of it</source>
+        <source>%1 is enclosed in quotes, and the quotes were sent as part of the value</source>
         <translation>%1 带有引号，引号也一同发送了</translation>
     </message>
 </context>
@@ -15897,10 +15933,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>每隔几秒列出一次以寻找持有者</translation>
     </message>
     <message>
-        <source>too many to list without blocking the server</source>
-        <translation>太多，列出会拖慢它们</translation>
-    </message>
-    <message>
         <source>not checked yet</source>
         <translation>尚未查看</translation>
     </message>
@@ -16007,6 +16039,10 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>No known lock scripts were found.</source>
         <translation>没有留下 Lockscope 所知脚本的锁库。</translation>
+    </message>
+    <message>
+        <source>too many clients to list without blocking the server</source>
+        <translation>太多，列出会拖慢它们</translation>
     </message>
 </context>
 <context>
@@ -16126,10 +16162,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>已暂停，%1</translation>
     </message>
     <message>
-        <source>Changes to watched keys reported by client tracking</source>
-        <translation>客户端跟踪报出有变化的被观察键</translation>
-    </message>
-    <message>
         <source>Notifications for watched keys</source>
         <translation>与所观察的键有关的通知</translation>
     </message>
@@ -16152,6 +16184,10 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>Time since the displayed data was last updated</source>
         <translation>显示的状态最近一次更新距今多久</translation>
+    </message>
+    <message>
+        <source>Changes to watched keys, as reported by client tracking</source>
+        <translation>客户端跟踪报出有变化的被观察键</translation>
     </message>
 </context>
 <context>
@@ -16295,10 +16331,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>a majority of independent masters, one --uri each</source>
         <translation>多数独立主节点，各用一个 --uri</translation>
-    </message>
-    <message>
-        <source>never more holders than permits, within their leases</source>
-        <translation>在各自租约内，持有者不会多于许可数</translation>
     </message>
     <message>
         <source>SET NX PX, released by compare-and-delete</source>
@@ -16485,24 +16517,12 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>阻止两个客户端同时工作，也经不起服务器忘掉计数器</translation>
     </message>
     <message>
-        <source>acquired by a script that returns the holder&apos;s TTL</source>
-        <translation>由脚本加锁，脚本会告知持有者的 TTL</translation>
-    </message>
-    <message>
         <source>the same as set-nx; waiters also learn the remaining TTL</source>
         <translation>与 set-nx 相同；等待者知道租约还有多久</translation>
     </message>
     <message>
-        <source>guarantee more than set-nx: a script makes steps atomic, but does not make leases safe</source>
-        <translation>超出 set-nx：脚本让步骤成为原子操作，但不会让租约变得安全</translation>
-    </message>
-    <message>
         <source>many readers or one writer; each reader has its own lease</source>
         <translation>多个读者或一个写者；每个读者有自己的租约</translation>
-    </message>
-    <message>
-        <source>that a writer never runs alongside a reader or another writer, within their leases</source>
-        <translation>在各自租约内，写者不会与读者或另一写者同时工作</translation>
     </message>
     <message>
         <source>prevent writer starvation: new readers can enter while others read</source>
@@ -16517,16 +16537,8 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>与 set-nx 相同；等待者在两次往返内取得锁，而不必轮询</translation>
     </message>
     <message>
-        <source>preserve the order of waiters; after a lost message, they sleep until the holder&apos;s lease expires</source>
-        <translation>保持等待者的次序；消息丢失后它们会睡到持有者的租约过期</translation>
-    </message>
-    <message>
         <source>one holder at a time even if a minority of masters fails, as long as clock drift and pauses stay within bounds</source>
         <translation>少数主节点失效时仍只有一个持有者，前提是时钟和停顿不越界</translation>
-    </message>
-    <message>
-        <source>stop a client that was paused past the lock&apos;s validity time, or survive masters that restart empty; it has no fencing token</source>
-        <translation>拦住停顿超过有效期的客户端，主节点空着回来时也守不住；它没有防护令牌</translation>
     </message>
     <message>
         <source>a fixed number of permits, each with its own lease</source>
@@ -16543,10 +16555,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>stop a holder that was paused past its lease, or survive the loss of the key</source>
         <translation>拦住停顿超过租约的持有者，也经不起服务器忘掉这个键</translation>
-    </message>
-    <message>
-        <source>renews with PEXPIRE without checking the token, and once more after the release</source>
-        <translation>用 PEXPIRE 续期而不看令牌，并在释放后又续一次</translation>
     </message>
     <message>
         <source>one holder at a time as long as no renewal is late</source>
@@ -16645,10 +16653,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>%1 会触及服务器：只允许用于沙箱（--uri sandbox:）</translation>
     </message>
     <message>
-        <source>%1: there are %2 servers, numbered from node=0</source>
-        <translation>%1：共有 %2 台服务器，第一台是 node=0</translation>
-    </message>
-    <message>
         <source>this connection is marked as production, so stress tests are not allowed</source>
         <translation>此连接被标记为生产环境：实验室不对它施加负载</translation>
     </message>
@@ -16685,10 +16689,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>%1 次落地，%2 次被防护令牌拦下，%3 次更新丢失</translation>
     </message>
     <message>
-        <source>%1, of which %2 outlived their lease; longest time until free: %3 ms</source>
-        <translation>%1 个，其中 %2 个超过了租约；最久 %3 毫秒后重新可用</translation>
-    </message>
-    <message>
         <source>Jain&apos;s index %1, longest wait %2 ms, %3 clients never acquired a lock</source>
         <translation>Jain 指数 %1，最长等待 %2 毫秒，%3 个客户端从未取得锁</translation>
     </message>
@@ -16721,10 +16721,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>%1 个操作可线性化：锁服务信守了承诺。</translation>
     </message>
     <message>
-        <source>No valid order of these operations explains the replies:</source>
-        <translation>这些操作的响应无法用任何次序解释：</translation>
-    </message>
-    <message>
         <source>The check was inconclusive.</source>
         <translation>检查没有得出结论。</translation>
     </message>
@@ -16755,6 +16751,46 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>%1 requires the proxy to be enabled before the run starts</source>
         <translation>%1 需要从一开始就有代理</translation>
+    </message>
+    <message>
+        <source>acquires the lock with a script that returns the current holder&apos;s TTL</source>
+        <translation>由脚本加锁，脚本会告知持有者的 TTL</translation>
+    </message>
+    <message>
+        <source>provide stronger guarantees than set-nx: a script makes the steps atomic, but does not make leases safe</source>
+        <translation>超出 set-nx：脚本让步骤成为原子操作，但不会让租约变得安全</translation>
+    </message>
+    <message>
+        <source>that a writer never runs alongside a reader or another writer, as long as all holders finish within their leases</source>
+        <translation>在各自租约内，写者不会与读者或另一写者同时工作</translation>
+    </message>
+    <message>
+        <source>preserve the order of waiters; if a message is lost, waiters sleep until the holder&apos;s lease expires</source>
+        <translation>保持等待者的次序；消息丢失后它们会睡到持有者的租约过期</translation>
+    </message>
+    <message>
+        <source>stop a client that was paused past the lock&apos;s validity time, or survive masters that restart without their data; this strategy has no fencing token</source>
+        <translation>拦住停顿超过有效期的客户端，主节点空着回来时也守不住；它没有防护令牌</translation>
+    </message>
+    <message>
+        <source>that there are never more holders than permits, as long as all holders finish within their leases</source>
+        <translation>在各自租约内，持有者不会多于许可数</translation>
+    </message>
+    <message>
+        <source>renews the lock with PEXPIRE without checking the token, and renews it once more after releasing it</source>
+        <translation>用 PEXPIRE 续期而不看令牌，并在释放后又续一次</translation>
+    </message>
+    <message>
+        <source>%1: there are %2 servers, and numbering starts at node=0</source>
+        <translation>%1：共有 %2 台服务器，第一台是 node=0</translation>
+    </message>
+    <message>
+        <source>%1, of which %2 outlived their lease; longest time until the lock became available: %3 ms</source>
+        <translation>%1 个，其中 %2 个超过了租约；最久 %3 毫秒后重新可用</translation>
+    </message>
+    <message>
+        <source>No valid ordering of these operations is consistent with the replies:</source>
+        <translation>这些操作的响应无法用任何次序解释：</translation>
     </message>
 </context>
 <context>
@@ -16880,14 +16916,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>第二个客户端延长了已不属于它的锁。</translation>
     </message>
     <message>
-        <source>A fencing token was not greater than one issued earlier.</source>
-        <translation>出现了不大于此前的防护令牌。</translation>
-    </message>
-    <message>
-        <source>A lock without a holder did not expire with its lease.</source>
-        <translation>没有持有者的锁没有随租约过期。</translation>
-    </message>
-    <message>
         <source>Deleted by another client</source>
         <translation>被他人删除</translation>
     </message>
@@ -16920,10 +16948,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>没有比较令牌的续期维持了错误的锁。</translation>
     </message>
     <message>
-        <source>The server restarted empty, or a replica without the lock was promoted.</source>
-        <translation>服务器重启后为空，或由没有该锁的副本接替。</translation>
-    </message>
-    <message>
         <source>The lock was acquired without a TTL, so it never expires.</source>
         <translation>加锁时没有 TTL：没有什么能过期它。</translation>
     </message>
@@ -16948,6 +16972,18 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>
             <numerusform>%Ln 个倒退的防护令牌</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>A new fencing token was not greater than a previously issued token.</source>
+        <translation>出现了不大于此前的防护令牌。</translation>
+    </message>
+    <message>
+        <source>A lock without a holder did not expire when its lease ended.</source>
+        <translation>没有持有者的锁没有随租约过期。</translation>
+    </message>
+    <message>
+        <source>The server restarted without its data, or a replica that did not have the lock was promoted.</source>
+        <translation>服务器重启后为空，或由没有该锁的副本接替。</translation>
     </message>
 </context>
 <context>
@@ -17028,10 +17064,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>，缺 %1 次</translation>
     </message>
     <message>
-        <source>renews every %1, last %2 ago</source>
-        <translation>每 %1 续期一次，最近一次在 %2 前</translation>
-    </message>
-    <message>
         <source>The lock has no TTL and never expires if its holder dies. Held for at least %1.</source>
         <translation>此锁没有 TTL，持有者崩溃后永不过期。已持有至少 %1。</translation>
     </message>
@@ -17064,16 +17096,20 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>但它在 %1前被续期：有什么在续期它，也许在另一个连接上。</translation>
     </message>
     <message>
-        <source>A client that reconnects under a different name would look the same.</source>
-        <translation>以其他名称重新连接的程序看起来也是如此。</translation>
-    </message>
-    <message>
         <source>no renewal observed</source>
         <translation>未见续期</translation>
     </message>
     <message>
         <source>renewed %1 ago; too few renewals to determine an interval</source>
         <translation>%1 前续期；次数太少，看不出节奏</translation>
+    </message>
+    <message>
+        <source>The same evidence would appear if the client had reconnected under a different name.</source>
+        <translation>以其他名称重新连接的程序看起来也是如此。</translation>
+    </message>
+    <message>
+        <source>renewed every %1, most recently %2 ago</source>
+        <translation>每 %1 续期一次，最近一次在 %2 前</translation>
     </message>
 </context>
 <context>
@@ -17254,10 +17290,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>该值不是令牌；只能不论由谁持有都释放。</translation>
     </message>
     <message>
-        <source>The lock lost its TTL after you selected it. It will never expire.</source>
-        <translation>自您查看后它失去了 TTL：它不会自动过期。</translation>
-    </message>
-    <message>
         <source>The lock was given a TTL after you selected it. It will expire automatically.</source>
         <translation>自您查看后它有了 TTL：它会自动过期。</translation>
     </message>
@@ -17286,10 +17318,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>未变化</translation>
     </message>
     <message>
-        <source>This holder acquired the lock after you selected it. The release will apply to this holder.</source>
-        <translation>此持有者是在您查看期间出现的。将被释放的是它。</translation>
-    </message>
-    <message>
         <source>The lock is still held.</source>
         <translation>锁仍被持有。</translation>
     </message>
@@ -17312,6 +17340,14 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>The command was sent, but the reply was lost. The command is not retried. Lockscope checks the lock as soon as the server responds.</source>
         <translation>命令发出后，回答丢失了。不会再次发送。服务器一响应，就会查看该锁。</translation>
+    </message>
+    <message>
+        <source>The lock&apos;s TTL was removed after you selected the lock. The lock will never expire.</source>
+        <translation>自您查看后它失去了 TTL：它不会自动过期。</translation>
+    </message>
+    <message>
+        <source>This holder acquired the lock after you selected the lock. The release will apply to the new holder.</source>
+        <translation>此持有者是在您查看期间出现的。将被释放的是它。</translation>
     </message>
 </context>
 <context>
@@ -17365,10 +17401,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>字节 0x%1，它不是 UTF-8</translation>
     </message>
     <message>
-        <source>it contains an invisible character: %1</source>
-        <translation>存在看不见的内容：%1</translation>
-    </message>
-    <message>
         <source>the curly quote %1 is treated as part of the name: remove it</source>
         <translation>弯引号 %1 会被当作名称的一部分：请去掉它</translation>
     </message>
@@ -17379,6 +17411,10 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>the trailing space is treated as part of the name</source>
         <translation>末尾的空格会被当作名称的一部分</translation>
+    </message>
+    <message>
+        <source>the text contains an invisible character: %1</source>
+        <translation>存在看不见的内容：%1</translation>
     </message>
 </context>
 <context>
@@ -17394,10 +17430,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>visible: %1 to %2</source>
         <translation>可见：%1 到 %2</translation>
-    </message>
-    <message>
-        <source>%1, held for %2 from %3: %4</source>
-        <translation>%1，自 %3 起持有 %2：%4</translation>
     </message>
     <message>
         <source>master: %1</source>
@@ -17445,6 +17477,10 @@ The lab runs virtual clients against the lock, injects the faults that you selec
             <numerusform>最多 %Ln 个在等待</numerusform>
         </translation>
     </message>
+    <message>
+        <source>%1, held for %2 starting at %3: %4</source>
+        <translation>%1，自 %3 起持有 %2：%4</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Trace</name>
@@ -17459,10 +17495,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>the file is UTF-16; convert it with: iconv -f UTF-16 -t UTF-8</source>
         <translation>文件为 UTF-16；请这样转换：iconv -f UTF-16 -t UTF-8</translation>
-    </message>
-    <message>
-        <source>the file contains a Redis error, so the server refused MONITOR</source>
-        <translation>文件包含 Redis 错误，说明服务器拒绝了 MONITOR</translation>
     </message>
     <message>
         <source>the capture is truncated before the end of its first command</source>
@@ -17761,10 +17793,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>未观察到锁。</translation>
     </message>
     <message>
-        <source>Clients blocked since before the trace: %1. Redis does not report which key they wait for.</source>
-        <translation>追踪开始前就已阻塞的客户端：%1。Redis 不报告它们在等待哪个键。</translation>
-    </message>
-    <message>
         <source>All clients on a Unix socket share one address, so they can be distinguished only by their tokens.</source>
         <translation>Unix 套接字上的所有客户端共用一个地址，因此只能通过令牌区分。</translation>
     </message>
@@ -17779,10 +17807,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>Restart one of these clients or force-release one of the locks. To prevent the deadlock, acquire locks in one fixed order and limit the wait time.</source>
         <translation>请重启其中一个客户端，或强制释放其中一把锁。为避免死锁，请按固定顺序获取锁，并限制等待时间。</translation>
-    </message>
-    <message>
-        <source>Give each acquisition a unique token, and release the lock only after acquiring it, with a script that compares the token before it deletes the key.</source>
-        <translation>请为每次获取使用唯一令牌，只在获取成功后释放，并使用先比较令牌再删除键的脚本。</translation>
     </message>
     <message>
         <source>Set a TTL longer than the slowest run, or renew the lock during the work. Use a fencing token if overlapping work can corrupt data.</source>
@@ -17801,40 +17825,20 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>两次尝试之间至少等待 10 ms，并使用指数退避和抖动。</translation>
     </message>
     <message>
-        <source>Check whether the holder is still running before you force-release the lock. A longer trace can catch a holder that renews rarely.</source>
-        <translation>强制释放锁之前，请检查持有者是否仍在运行。更长的追踪可以发现很少续期的持有者。</translation>
-    </message>
-    <message>
         <source>If the waits are too long, shorten the critical section or use finer-grained locks.</source>
         <translation>如果等待过久，请缩短临界区或使用粒度更细的锁。</translation>
-    </message>
-    <message>
-        <source>%1 deleted %2, which %3 had acquired. The application may hand this lock over on purpose, as job queues do.</source>
-        <translation>%1 删除了 %3 获取的 %2。应用可能是有意移交此锁，例如作业队列。</translation>
     </message>
     <message>
         <source>%1 deleted %2 without an atomic token check while %3 held it.</source>
         <translation>在 %3 持有期间，%1 未经原子的令牌检查就删除了 %2。</translation>
     </message>
     <message>
-        <source>%1 tried to renew or release %2 up to %3 after its TTL had expired.</source>
-        <translation>%1 在 %2 的 TTL 过期后最长 %3 才尝试续期或释放。</translation>
-    </message>
-    <message>
         <source>%1 acquired the lock in the meantime.</source>
         <translation>其间 %1 获取了锁。</translation>
     </message>
     <message>
-        <source>%1 sent GET and then DEL for %2, up to %3 apart. If the lock expires in between, the DEL removes the next holder&apos;s lock.</source>
-        <translation>%1 对 %2 先发送 GET 再发送 DEL，间隔最长 %3。如果锁在其间过期，DEL 会删除下一个持有者的锁。</translation>
-    </message>
-    <message>
         <source>%1 acquired %2 without a TTL and set the TTL with a second command. If the client crashes in between, the lock never expires.</source>
         <translation>%1 获取 %2 时未设置 TTL，而是用第二条命令设置。如果客户端在其间崩溃，锁将永不过期。</translation>
-    </message>
-    <message>
-        <source>%1 retried %2 about %3 times per second.</source>
-        <translation>%1 每秒重试 %2 约 %3 次。</translation>
     </message>
     <message>
         <source>%1 holds %2 and waits for %3.</source>
@@ -17859,18 +17863,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>Clients competed for %1. Failed attempts: %2. Acquisitions: %3. Still waiting: %4.</source>
         <translation>客户端竞争 %1。失败的尝试：%2。获取次数：%3。仍在等待：%4。</translation>
-    </message>
-    <message>
-        <source>%1 already uses %2% of a CPU core, and MONITOR adds to that.</source>
-        <translation>%1 已占用一个 CPU 核心的 %2%，MONITOR 会进一步增加负载。</translation>
-    </message>
-    <message>
-        <source>%1 receives %2 commands per second (%3 per second). MONITOR could saturate its CPU.</source>
-        <translation>%1 每秒收到 %2 条命令（每秒 %3）。MONITOR 可能使其 CPU 饱和。</translation>
-    </message>
-    <message>
-        <source>%1 has %2 of free memory, but a stalled trace could make it buffer %3. The server would then evict keys, including locks, or reject writes.</source>
-        <translation>%1 有 %2 可用内存，但停滞的追踪可能使其缓冲 %3。届时服务器会淘汰键（包括锁）或拒绝写入。</translation>
     </message>
     <message>
         <source>less than 1 s</source>
@@ -17924,6 +17916,58 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <source>The trace ended %1 ago and does not show later activity.</source>
         <translation>追踪已于 %1 前结束，不包含之后的活动。</translation>
     </message>
+    <message>
+        <source>the file contains a Redis error, which indicates that the server refused MONITOR</source>
+        <translation>文件包含 Redis 错误，说明服务器拒绝了 MONITOR</translation>
+    </message>
+    <message>
+        <source>Keys omitted because they may be one-time tokens rather than locks: %1. Clients created and deleted them without contention, renewal or a token check. To include such a key, trace it by name.</source>
+        <translation>因可能是一次性令牌而非锁而省略的键：%1 个。客户端创建并删除了这些键，期间没有争用、续期或令牌校验。如需包含此类键，请指定键名进行跟踪。</translation>
+    </message>
+    <message>
+        <source>Clients that were already blocked when the trace started: %1. Redis does not report which keys they are waiting for.</source>
+        <translation>追踪开始前就已阻塞的客户端：%1。Redis 不报告它们在等待哪个键。</translation>
+    </message>
+    <message>
+        <source>Give each acquisition a unique token, and release the lock only if it was acquired. Use a script that compares the token before deleting the key.</source>
+        <translation>请为每次获取使用唯一令牌，只在获取成功后释放，并使用先比较令牌再删除键的脚本。</translation>
+    </message>
+    <message>
+        <source>Check whether the holder is still running before you force-release the lock. A longer trace can detect a holder that renews the lock infrequently.</source>
+        <translation>强制释放锁之前，请检查持有者是否仍在运行。更长的追踪可以发现很少续期的持有者。</translation>
+    </message>
+    <message>
+        <source>%1 deleted %2, which %3 had acquired. The application may be transferring this lock intentionally, as job queues do.</source>
+        <translation>%1 删除了 %3 获取的 %2。应用可能是有意移交此锁，例如作业队列。</translation>
+    </message>
+    <message>
+        <source>%1 tried to renew or release %2 after its TTL had expired (up to %3 late).</source>
+        <translation>%1 在 %2 的 TTL 过期后最长 %3 才尝试续期或释放。</translation>
+    </message>
+    <message>
+        <source>%1 sent GET and then DEL for %2, with up to %3 between the commands. If the lock expires in that interval, the DEL removes the next holder&apos;s lock.</source>
+        <translation>%1 对 %2 先发送 GET 再发送 DEL，间隔最长 %3。如果锁在其间过期，DEL 会删除下一个持有者的锁。</translation>
+    </message>
+    <message>
+        <source>%1 retried acquiring %2 about %3 times per second.</source>
+        <translation>%1 每秒重试 %2 约 %3 次。</translation>
+    </message>
+    <message>
+        <source>The holder of %1 is also silent, and the waiters of each lock could hold the other. A trace cannot confirm such a deadlock unless the holders renew their locks. Take thread dumps of the waiters to check.</source>
+        <translation>%1 的持有者同样处于静默状态，且两个锁的等待者可能各自持有另一个锁。除非持有者续期，否则跟踪无法确认此类死锁。请获取等待者的线程转储进行核实。</translation>
+    </message>
+    <message>
+        <source>%1 already uses %2% of a CPU core, and MONITOR would increase the load.</source>
+        <translation>%1 已占用一个 CPU 核心的 %2%，MONITOR 会进一步增加负载。</translation>
+    </message>
+    <message>
+        <source>%1 receives %2 commands per second (incoming traffic: %3 per second). MONITOR could saturate the server&apos;s CPU.</source>
+        <translation>%1 每秒收到 %2 条命令（每秒 %3）。MONITOR 可能使其 CPU 饱和。</translation>
+    </message>
+    <message>
+        <source>%1 has %2 of free memory, but a stalled trace could force the server to buffer %3. The server would then reject writes or evict keys, including locks.</source>
+        <translation>%1 有 %2 可用内存，但停滞的追踪可能使其缓冲 %3。届时服务器会淘汰键（包括锁）或拒绝写入。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::TraceConsent</name>
@@ -17956,10 +18000,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>正在测量服务器的流量和可用内存…</translation>
     </message>
     <message>
-        <source>A trace is risky now.</source>
-        <translation>现在追踪有风险。</translation>
-    </message>
-    <message>
         <source>Trace despite the risk</source>
         <translation>不顾风险进行追踪</translation>
     </message>
@@ -17970,6 +18010,10 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>Tracing: %1 of %2 s</source>
         <translation>正在追踪：%1 / %2 秒</translation>
+    </message>
+    <message>
+        <source>Running a trace now is risky.</source>
+        <translation>现在追踪有风险。</translation>
     </message>
 </context>
 <context>
@@ -18022,10 +18066,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>要追踪的锁</translation>
     </message>
     <message>
-        <source>Show host or pod names from a file in hosts format</source>
-        <translation>从 hosts 格式的文件读取并显示主机名或 Pod 名</translation>
-    </message>
-    <message>
         <source>As &amp;HTML…</source>
         <translation>保存为 HTML(&amp;H)…</translation>
     </message>
@@ -18058,16 +18098,8 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>%1 及其等待链</translation>
     </message>
     <message>
-        <source>A trace shows who holds each lock, who is waiting, and locking bugs such as deadlocks.</source>
-        <translation>追踪会显示每把锁的持有者、等待者，以及死锁等加锁缺陷。</translation>
-    </message>
-    <message>
         <source>The report is incomplete. %1</source>
         <translation>报告不完整。%1</translation>
-    </message>
-    <message>
-        <source>More findings: %1. Save the report to see all.</source>
-        <translation>其他发现：%1。保存报告可查看全部。</translation>
     </message>
     <message>
         <source>The table now lists %1 whenever the key exists.</source>
@@ -18105,6 +18137,18 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <source>Loaded host names from %1.</source>
         <translation>已从 %1 加载主机名。</translation>
     </message>
+    <message>
+        <source>Show host or pod names from a file in /etc/hosts format</source>
+        <translation>从 hosts 格式的文件读取并显示主机名或 Pod 名</translation>
+    </message>
+    <message>
+        <source>A trace shows the holder and waiters of each lock, and detects locking bugs such as deadlocks.</source>
+        <translation>追踪会显示每把锁的持有者、等待者，以及死锁等加锁缺陷。</translation>
+    </message>
+    <message>
+        <source>Additional findings: %1. Save the report to see all findings.</source>
+        <translation>其他发现：%1。保存报告可查看全部。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::TraceRun</name>
@@ -18137,15 +18181,15 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>没有 MONITOR 时，报告仅基于空闲时间和 CLIENT LIST。无法检测轮询的等待者和加锁缺陷。</translation>
     </message>
     <message>
-        <source>Lockscope disconnected before being suspended, so that the server does not buffer MONITOR output.</source>
-        <translation>Lockscope 在挂起前已断开连接，以免服务器缓冲 MONITOR 输出。</translation>
-    </message>
-    <message>
         <source>The trace was canceled.</source>
         <translation>追踪已取消。</translation>
     </message>
     <message>
-        <source>Missing ACL permissions that limit this report: %1</source>
+        <source>Lockscope disconnected before it was suspended, to prevent the server from buffering MONITOR output.</source>
+        <translation>Lockscope 在挂起前已断开连接，以免服务器缓冲 MONITOR 输出。</translation>
+    </message>
+    <message>
+        <source>This report is limited because the following ACL permissions are missing: %1</source>
         <translation>使此报告受限的缺失 ACL 权限：%1</translation>
     </message>
 </context>
@@ -18333,10 +18377,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>后一部分</translation>
     </message>
     <message>
-        <source>Copy the displayed part or the selected elements</source>
-        <translation>复制显示的部分或所选元素</translation>
-    </message>
-    <message>
         <source>Checking the size…</source>
         <translation>正在询问大小…</translation>
     </message>
@@ -18359,6 +18399,10 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>%1 of server memory</source>
         <translation>占服务器内存 %1</translation>
+    </message>
+    <message>
+        <source>Copy the visible content or the selected elements</source>
+        <translation>复制显示的部分或所选元素</translation>
     </message>
 </context>
 <context>
@@ -18513,10 +18557,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>此锁库的声明没有写明队列和频道。</translation>
     </message>
     <message>
-        <source>Waiters poll. Only one waiting writer leaves a marker, in the key NAME.writer.</source>
-        <translation>等待者反复询问；只有一个等待中的写入者会在键 NAME.writer 中留下标记。</translation>
-    </message>
-    <message>
         <source>this type of lock has no waiter queue</source>
         <translation>这种锁不保存队列</translation>
     </message>
@@ -18537,10 +18577,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>版本 8 的任务在 BLMOVE 中等待：CLIENT LIST 会显示这些客户端，但不显示键；版本 9 不存储它们的任何信息。</translation>
     </message>
     <message>
-        <source>Waiters poll or subscribe to a whole registry, so they cannot be counted per lock.</source>
-        <translation>等待的程序用一个模式订阅注册表的所有频道，或者反复询问：无法按单个锁计数。</translation>
-    </message>
-    <message>
         <source>There are no waiters: duplicate tasks are rejected while the key exists.</source>
         <translation>无人等待：键存在期间，相同的任务会被拒绝。</translation>
     </message>
@@ -18549,20 +18585,28 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>无人等待：锁被占用的作业本次不运行。</translation>
     </message>
     <message>
-        <source>Waiting requests poll the field `lock` and count themselves in the field `wait`.</source>
-        <translation>等待的请求轮询字段 `lock`，并在字段 `wait` 中计数。</translation>
-    </message>
-    <message>
-        <source>There are no waiters: a request for the same query receives the running job.</source>
-        <translation>没有等待者：对同一查询的请求会得到锁所指的作业。</translation>
-    </message>
-    <message>
         <source>There are no waiters: Atlantis refuses to plan the project for another pull request.</source>
         <translation>没有等待者：Atlantis 会拒绝为其他拉取请求规划该项目。</translation>
     </message>
     <message>
         <source>There are no waiters: a task is skipped if its lock is held.</source>
         <translation>没有等待者：锁被持有时任务会被跳过。</translation>
+    </message>
+    <message>
+        <source>Waiters poll the lock. Only one waiting writer is recorded, as a marker in the key NAME.writer.</source>
+        <translation>等待者反复询问；只有一个等待中的写入者会在键 NAME.writer 中留下标记。</translation>
+    </message>
+    <message>
+        <source>Waiters cannot be counted per lock because they either poll or subscribe to the entire registry.</source>
+        <translation>等待的程序用一个模式订阅注册表的所有频道，或者反复询问：无法按单个锁计数。</translation>
+    </message>
+    <message>
+        <source>Waiting requests poll the `lock` field and increment the `wait` field.</source>
+        <translation>等待的请求轮询字段 `lock`，并在字段 `wait` 中计数。</translation>
+    </message>
+    <message>
+        <source>There are no waiters: a request for the same query returns the job that is already running.</source>
+        <translation>没有等待者：对同一查询的请求会得到锁所指的作业。</translation>
     </message>
 </context>
 <context>
@@ -18616,10 +18660,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>可能卡住？</translation>
     </message>
     <message>
-        <source>where waiters can be counted</source>
-        <translation>就所能统计的而言</translation>
-    </message>
-    <message>
         <source>not available for these locks</source>
         <translation>这些锁不会说明</translation>
     </message>
@@ -18650,6 +18690,10 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>the list is complete</source>
         <translation>列表是完整的</translation>
+    </message>
+    <message>
+        <source>only for locks whose waiters can be counted</source>
+        <translation>就所能统计的而言</translation>
     </message>
 </context>
 <context>

@@ -60,7 +60,7 @@ QString sourceText(LockEventSource source)
     case LockEventSource::Pass:
         break;
     }
-    return ActivityModel::tr("Detected by a scan; the change happened earlier");
+    return ActivityModel::tr("Detected by a scan; the change occurred before the time shown");
 }
 
 QString doubtText(const LockEvent& event)

@@ -90,7 +90,7 @@ QString alertSummary(const AlertWatch& alerts)
         return AlertsPanel::tr("Alerts are pending");
     if (has(NoticeState::Firing))
         return AlertsPanel::tr("All firing alerts are silenced");
-    return alerts.remarks().lines.isEmpty() ? AlertsPanel::tr("No alerts") : AlertsPanel::tr("No alert is firing");
+    return alerts.remarks().lines.isEmpty() ? AlertsPanel::tr("No alerts") : AlertsPanel::tr("No alerts are firing");
 }
 
 QLabel* selectableLabel(QWidget* parent)
@@ -292,7 +292,8 @@ void AlertsPanel::fill()
         m_trouble->clear();
     else
         m_trouble->showMessage(Tone::Warning,
-            tr("The alert rules or silences have errors. The last valid ones stay in use."), m_alerts.trouble());
+            tr("The alert rules or silences have errors. The last valid rules and silences remain in effect."),
+            m_alerts.trouble());
     showNotice();
 }
 

@@ -306,7 +306,7 @@ void AuditWindow::showVerdict(const Result<AuditVerdict>& verdict)
             tr("The chain is intact: %Ln entries.", nullptr, int(verdict->entries)),
             verdict->rows == 0
                 ? QString()
-                : tr("%1 rows. Store the last hash elsewhere so that you can detect truncation later: %2")
+                : tr("The log has %1 rows. To detect truncation later, store the last hash elsewhere: %2")
                       .arg(verdict->rows)
                       .arg(QString::fromLatin1(verdict->head)));
     m_message->showMessage(Tone::Danger,

@@ -72,7 +72,7 @@ void RestoreDialog::build(const AuditEntry& entry)
         this);
     explanation->setWordWrap(true);
     m_reason->setAccessibleName(tr("Reason"));
-    m_reason->setPlaceholderText(tr("for example the worker was still running"));
+    m_reason->setPlaceholderText(tr("for example: the worker was still running"));
     m_elsewhere->hide();
     m_restore->setAutoDefault(false);
     m_close->setDefault(true);

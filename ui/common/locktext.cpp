@@ -36,7 +36,7 @@ QString heldReason(const LockRecord& record, SteadyTime now)
     } else if (record.renewals > 0) {
         reason += QLatin1Char(' ')
             + QCoreApplication::translate(
-                "lockscope::LockText", "Renewals by this holder: %1, so the holder or its watchdog is alive.")
+                "lockscope::LockText", "Renewals by this holder: %1. The holder or its watchdog is alive.")
                   .arg(record.renewals);
     } else {
         reason += QLatin1Char(' ')
@@ -165,7 +165,8 @@ QString lockConfidenceText(const LockRecord& record)
         return sure;
     return sure + QLatin1Char(' ')
         + QCoreApplication::translate("lockscope::LockText",
-            "This is inferred from the name and value. To confirm it, choose Mark as › A lock in the row's menu.");
+            "This is inferred from the key's name and value. To confirm that the key is a lock, choose Mark as › A "
+            "lock in the row's menu.");
 }
 
 QString suspicionTitle(SuspicionKind kind)
@@ -192,8 +193,8 @@ QString suspicionText(const LockRecord& record, SteadyTime now)
         lines += suspicionEvidence(record, suspicion.kind, now);
     if (lines.isEmpty())
         return QCoreApplication::translate("lockscope::LockText", "There is no evidence that this lock is stuck.");
-    lines += QCoreApplication::translate(
-        "lockscope::LockText", "This is not proof. Contact the team that runs the holder before you release the lock.");
+    lines += QCoreApplication::translate("lockscope::LockText",
+        "This evidence is not conclusive. Before you release the lock, contact the team responsible for the holder.");
     return lines.join(QLatin1Char('\n'));
 }
 

@@ -71,7 +71,8 @@ void addListenChoices(QComboBox* box, ListenChoice current)
         box->setItemData(box->count() - 1, tip, Qt::ToolTipRole);
     };
     add(ListenChoice::Auto, ConnectDialog::tr("Automatic"),
-        ConnectDialog::tr("Uses keyspace notifications if they are enabled, then client tracking, then polling."));
+        ConnectDialog::tr("Uses keyspace notifications if they are enabled. Otherwise, falls back to client tracking "
+                          "and then to polling."));
     add(ListenChoice::Notifications, ConnectDialog::tr("Keyspace notifications"),
         ConnectDialog::tr(
             "Reports whether each lock was released or expired. Falls back to polling if notifications are off."));
@@ -202,7 +203,7 @@ void ConnectDialog::addSentinelRows()
     m_sentinelUser->setPlaceholderText(tr("default"));
     m_sentinelPassword->setObjectName(QStringLiteral("sentinelPassword"));
     m_sentinelPassword->setEchoMode(QLineEdit::Password);
-    m_sentinelPassword->setPlaceholderText(tr("only if it differs from the master's; never stored"));
+    m_sentinelPassword->setPlaceholderText(tr("needed only if different from the master's password; never stored"));
     m_form->addRow(tr("Sentinel user:"), m_sentinelUser);
     m_form->addRow(tr("Sentinel password:"), m_sentinelPassword);
 }

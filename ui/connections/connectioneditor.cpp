@@ -110,7 +110,7 @@ void ConnectionEditor::build(const QStringList& groups)
     m_group->setEditable(true);
     m_group->addItem(QString());
     m_group->addItems(groups);
-    m_group->lineEdit()->setPlaceholderText(tr("optional; use Europe/Shops for nested groups"));
+    m_group->lineEdit()->setPlaceholderText(tr("optional; use a slash to nest groups, as in Europe/Shops"));
     const QList<std::pair<QString, Environment>> environments { { tr("Not specified"), Environment::Unspecified },
         { tr("Development"), Environment::Development }, { tr("Staging"), Environment::Staging },
         { tr("Production"), Environment::Production } };
@@ -129,7 +129,8 @@ void ConnectionEditor::build(const QStringList& groups)
     m_name->setObjectName(QStringLiteral("name"));
     m_refresh->setObjectName(QStringLiteral("passwordRefresh"));
     m_refresh->setPlaceholderText(tr("for example: 10m, or off"));
-    m_refresh->setToolTip(tr("How often the command runs again. Open connections authenticate with the new password."));
+    m_refresh->setToolTip(
+        tr("How often the password command is rerun. Open connections reauthenticate with the new password."));
     m_databases->setObjectName(QStringLiteral("databases"));
     m_databases->setPlaceholderText(tr("for example: 0,3-5 or all; default: the database above"));
     m_matches->setObjectName(QStringLiteral("matches"));
@@ -326,8 +327,9 @@ void ConnectionEditor::showPasswordRows()
                                                                  : QString());
     switch (chosen) {
     case PasswordSource::Keychain:
-        m_sourceNote->setText(tr("The password is not stored in the connections file. lockscope-cli cannot read the "
-                                 "keychain, so use a password command if you need both programs."));
+        m_sourceNote->setText(
+            tr("The password is not stored in the connections file. lockscope-cli cannot read the keychain, so use a "
+               "password command if you also use this connection with lockscope-cli."));
         break;
     case PasswordSource::Ask:
         m_sourceNote->setText(tr("The password is not stored. Lockscope asks for it when the server requires one."));

@@ -134,7 +134,7 @@ void ConnectionFields::build()
     m_database->setRange(0, highestDatabase);
     m_nodes->setPlaceholderText(tr("host:port, host:port"));
     m_nodes->setObjectName(QStringLiteral("nodes"));
-    m_master->setPlaceholderText(tr("the name known to Sentinel, for example mymaster"));
+    m_master->setPlaceholderText(tr("the master name configured in Sentinel, for example mymaster"));
     m_user->setPlaceholderText(tr("default"));
     m_user->setObjectName(QStringLiteral("user"));
     m_ssh->setPlaceholderText(tr("user@host or an alias from your SSH configuration; default: no SSH"));

@@ -344,7 +344,7 @@ void ConnectionsDialog::copySecret(const QString& from, const QString& to)
 {
     const auto complain = [this](const Error& error) {
         m_undoButton->hide();
-        m_notice->showMessage(Tone::Warning, tr("The copy has no password."), error.detail);
+        m_notice->showMessage(Tone::Warning, tr("The copied connection has no password."), error.detail);
     };
     m_secrets.read(from, this, [this, to, complain](const Result<Secret>& secret) {
         if (!secret) {
@@ -387,7 +387,7 @@ void ConnectionsDialog::offerUndo(const QList<Removed>& removed)
     m_notice->showMessage(Tone::Info,
         removed.size() == 1 ? tr("%1 was deleted.").arg(removed.first().connection.name)
                             : tr("%Ln connections were deleted.", nullptr, int(removed.size())),
-        tr("Its password will be removed when this window closes."));
+        tr("The connection's password will be removed when this window closes."));
     m_undoButton->setFocus();
 }
 

@@ -65,8 +65,8 @@ void Connector::connectTo(const ConnectionChoice& choice)
     m_choice.readOnly = choice.readOnly || m_options.alwaysReadOnly;
     m_notice.clear();
     if (const auto marks = MarkFile().load(); !marks)
-        m_notice.showMessage(Tone::Warning, tr("The marked keys could not be read, so your marks are not applied."),
-            marks.error().detail);
+        m_notice.showMessage(Tone::Warning,
+            tr("The list of marked keys could not be read, so your marks are not applied."), marks.error().detail);
     Q_EMIT aboutToConnect();
     Result<std::unique_ptr<Deployment>> made = m_factory(m_choice);
     if (!made) {

@@ -32,7 +32,7 @@ ImportDialog::ImportDialog(const QString& file, const SavedConnections& book, Se
     , m_message(new MessageStrip(this))
     , m_list(new QTreeWidget(this))
     , m_withPasswords(
-          new QCheckBox(tr("Store their &passwords in the system keychain (otherwise they are discarded)"), this))
+          new QCheckBox(tr("Store imported &passwords in the system keychain (otherwise they are discarded)"), this))
 {
     setWindowTitle(tr("Import connections"));
     m_list->setHeaderLabels({ tr("Name"), tr("Status"), tr("Environment"), tr("Server"), tr("Notes") });
@@ -84,7 +84,8 @@ void ImportDialog::read(const QString& path, const SavedConnections& book)
     }
     m_list->setColumnHidden(EnvironmentColumn, !hasEnvironments); // the remarks need the room
     m_message->showMessage(Tone::Info,
-        tr("An export from %1 with %Ln connections.", nullptr, int(m_import.connections.size())).arg(m_import.program),
+        tr("This file was exported from %1 and contains %Ln connections.", nullptr, int(m_import.connections.size()))
+            .arg(m_import.program),
         hasPasswords ? tr("The file contains passwords in plain text. Delete it when you are done.") : QString());
     m_withPasswords->setVisible(hasPasswords);
     m_withPasswords->setChecked(hasPasswords);

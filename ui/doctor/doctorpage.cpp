@@ -293,7 +293,7 @@ void DoctorPage::updateState()
     m_verdict->setVisible(m_report.has_value());
     m_emptyText->setText(m_running ? tr("Checking the server and sampling its keys…")
             : isReady              ? tr("The checks have not run yet. They are read-only and take a few seconds.")
-            : isAwaited            ? tr("The server is not responding. The checks will run when it does.")
+            : isAwaited            ? tr("The server is not responding. The checks will run when the server responds.")
                                    : tr("Connect to a server to run the checks."));
     if (!m_report)
         return;

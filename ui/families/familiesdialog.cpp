@@ -326,7 +326,7 @@ void FamiliesDialog::onFileLoaded()
         return readFile();
     m_changedOutside = true;
     m_message->showMessage(Tone::Warning, tr("The file was changed by another program."),
-        tr("Save overwrites those changes. Revert loads them."));
+        tr("Click Save to overwrite those changes, or Revert to load them."));
     updateButtons();
 }
 

@@ -260,7 +260,7 @@ QWidget* LockDetailsPanel::buildHistory()
     view->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_noHistory = textLabel({}, this);
     m_noHistory->setForegroundRole(QPalette::PlaceholderText);
-    m_noHistory->setText(tr("None since watching started."));
+    m_noHistory->setText(tr("No events since watching started."));
     auto* box = new QWidget;
     auto* layout = new QVBoxLayout(box);
     layout->setContentsMargins(0, 0, 0, 0);

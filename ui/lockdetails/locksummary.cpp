@@ -83,10 +83,10 @@ QString lockAdvice(const LockRecord& lock, SteadyTime now)
             : LockSummary::tr("No action is needed. If the holder crashes, the lock expires within %1.")
                   .arg(calmDurationText(lock.remaining(now)));
     if (!lock.hasDeadline())
-        return LockSummary::tr("This lock never expires. Check whether the holder is still running, and force-release "
-                               "the lock if it is not.");
-    return LockSummary::tr(
-        "The lock expires in %1 unless it is renewed. Check whether the holder is still running before you release it.")
+        return LockSummary::tr("This lock never expires. Check whether the holder is still running. If the holder has "
+                               "stopped, force-release the lock.");
+    return LockSummary::tr("The lock expires in %1 unless it is renewed. Before you release the lock, check whether "
+                           "the holder is still running.")
         .arg(calmDurationText(lock.remaining(now)));
 }
 

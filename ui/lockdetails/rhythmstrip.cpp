@@ -181,7 +181,7 @@ QString RhythmStrip::tipAt(const QPoint& position) const
         if (position.x() < xOf(stretch.from) || position.x() > xOf(stretch.to))
             continue;
         if (stretch.kind == RhythmPicture::Kind::Gap)
-            return tr("The lock was not watched from %1 to %2, so its state then is unknown.")
+            return tr("The lock was not watched from %1 to %2, so its state during that period is unknown.")
                 .arg(clockText(stretch.from, m_clock), clockText(stretch.to, m_clock));
         if (stretch.kind == RhythmPicture::Kind::Ahead)
             return tr("The lock expires at %1 unless it is renewed.").arg(clockText(stretch.to, m_clock));

@@ -149,7 +149,7 @@ QWidget* ValueViewer::buildButtons()
     auto* close = new QPushButton(tr("Close"), row);
     m_back->setToolTip(tr("Previous part"));
     m_forward->setToolTip(tr("Next part"));
-    m_copy->setToolTip(tr("Copy the displayed part or the selected elements"));
+    m_copy->setToolTip(tr("Copy the visible content or the selected elements"));
     layout->addWidget(m_place, 1);
     for (QPushButton* button : { m_fetch, m_back, m_forward, m_copy, again, close }) {
         button->setAutoDefault(false);

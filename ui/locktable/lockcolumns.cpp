@@ -35,8 +35,8 @@ constexpr std::array<LockColumnInfo, lockColumnCount> columns { {
         QT_TRANSLATE_NOOP("lockscope::LockColumns", "The value that identifies the lock's holder."), leading, 22, 12, 6,
         true },
     { LockColumn::Owner, "owner", QT_TRANSLATE_NOOP("lockscope::LockColumns", "Holder"),
-        QT_TRANSLATE_NOOP(
-            "lockscope::LockColumns", "The host, process or name in the token, or else the token itself."),
+        QT_TRANSLATE_NOOP("lockscope::LockColumns",
+            "The host, process or name found in the token. If none is found, the token itself is shown."),
         leading, 32, 16, 2, false },
     { LockColumn::Remaining, "remaining", QT_TRANSLATE_NOOP("lockscope::LockColumns", "Remaining"),
         QT_TRANSLATE_NOOP(
@@ -44,7 +44,7 @@ constexpr std::array<LockColumnInfo, lockColumnCount> columns { {
         leading, 20, 13, 4, false },
     { LockColumn::Held, "held", QT_TRANSLATE_NOOP("lockscope::LockColumns", "Held for"),
         QT_TRANSLATE_NOOP("lockscope::LockColumns",
-            "Time since the lock was acquired. ≥ means that it was already held when watching started."),
+            "Time since the lock was acquired. ≥ means that the lock was already held when watching started."),
         trailing, 15, 14, 3, false },
     { LockColumn::Renewals, "renewals", QT_TRANSLATE_NOOP("lockscope::LockColumns", "Renewals"),
         QT_TRANSLATE_NOOP("lockscope::LockColumns", "Renewals observed for the current holder."), trailing, 10, 9, 7,
@@ -58,8 +58,9 @@ constexpr std::array<LockColumnInfo, lockColumnCount> columns { {
             "The renewal interval and the number of missed renewals. Sorts overdue locks first."),
         leading, 20, 14, 10, true },
     { LockColumn::Waiters, "waiters", QT_TRANSLATE_NOOP("lockscope::LockColumns", "Waiters"),
-        QT_TRANSLATE_NOOP("lockscope::LockColumns", "The number of waiters, if the library exposes it."), trailing, 8,
-        8, 11, true },
+        QT_TRANSLATE_NOOP(
+            "lockscope::LockColumns", "The number of waiters, if the library makes this information available."),
+        trailing, 8, 8, 11, true },
     { LockColumn::Suspicion, "suspicion", QT_TRANSLATE_NOOP("lockscope::LockColumns", "Suspicion"),
         QT_TRANSLATE_NOOP("lockscope::LockColumns",
             "The strength of the evidence that the lock is stuck, from 0 to 100. Sorts by score."),
@@ -196,7 +197,7 @@ QString lockEndText(const LockEnding& ending)
 QString lockEndSentence(const LockEnding& ending, SteadyTime now)
 {
     const auto age = std::chrono::duration_cast<Milliseconds>(now - ending.at);
-    return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "lock %1, %2 %3 ago, last %4"))
+    return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "lock %1, %2 %3 ago, last holder %4"))
         .arg(displayText(ending.last.key, 128), lockEndText(ending), durationText(age),
             holderText(presentable(ending.last)));
 }
@@ -267,8 +268,8 @@ QString briefCellText(const BriefLocks::Group& group, LockColumn column)
 QString briefSentence(const BriefLocks::Group& group)
 {
     return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns",
-                          "Locks like %1 are held for only a few seconds: %2. Press Enter or double-click to show them "
-                          "individually."))
+                          "Locks that match %1 are held for only a few seconds (%2). Press Enter or double-click to "
+                          "show the individual locks."))
         .arg(displayText(group.pattern, 128), briefCellText(group, LockColumn::Owner));
 }
 

@@ -18,7 +18,7 @@ QList<SavedView> builtInViews()
     return {
         { SavedViews::tr("No TTL"), QStringLiteral("state:no_ttl"), {}, true },
         { SavedViews::tr("Expires within 5 s"), QStringLiteral("ttl<5s"), {}, true },
-        { SavedViews::tr("Held over 10 minutes"), QStringLiteral("held>10m"), {}, true },
+        { SavedViews::tr("Held for over 10 minutes"), QStringLiteral("held>10m"), {}, true },
         { SavedViews::tr("Possibly stuck"), QStringLiteral("stuck:"), {}, true, LockColumn::Suspicion },
     };
 }

@@ -70,7 +70,7 @@ constexpr ActionEntry actionTable[actionCount] = {
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Review and force-release the selected locks") },
     { ActionId::Trace, Group::Lock, "trace", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "T&race…"), "trace", "F6",
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry",
-            "Find the holder, waiters and locking bugs of the selected lock, or of all locks") },
+            "Find holders, waiters and locking bugs for the selected lock or for all locks") },
     { ActionId::Look, Group::Lock, "look", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Re&load lock"), "refresh",
         "Ctrl+R", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Read the selected lock from the server again") },
     { ActionId::Why, Group::Lock, "why", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Why this state?"), "help",
@@ -108,8 +108,8 @@ constexpr ActionEntry actionTable[actionCount] = {
         true },
     { ActionId::FoldBrief, Group::Table, "foldBrief",
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Gr&oup short-lived locks"), "", "Ctrl+B",
-        QT_TRANSLATE_NOOP(
-            "lockscope::ActionRegistry", "Show similar short-lived locks as one row, except those with problems"),
+        QT_TRANSLATE_NOOP("lockscope::ActionRegistry",
+            "Group similar short-lived locks into one row, excluding locks that have problems"),
         true },
     { ActionId::OpenViews, Group::Table, "openViews", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Saved &views"),
         "star", "Ctrl+Shift+V", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Choose a saved view") },
@@ -134,7 +134,9 @@ constexpr ActionEntry actionTable[actionCount] = {
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Show or hide the stream of recent events"), true },
     { ActionId::ShowGroups, Group::View, "showGroups", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Groups"),
         "groups", "Ctrl+G",
-        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Show or hide the locks by holder or by key prefix"), true },
+        QT_TRANSLATE_NOOP(
+            "lockscope::ActionRegistry", "Show or hide the panel that groups locks by holder or key prefix"),
+        true },
     { ActionId::ShowServer, Group::View, "showServer", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Ser&ver"),
         "server", "Ctrl+Shift+I",
         QT_TRANSLATE_NOOP(

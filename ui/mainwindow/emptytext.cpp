@@ -60,7 +60,7 @@ EmptyText emptyText(const WatchStatus& status, EmptyReason reason, bool sandbox,
     if (sandbox)
         return { QCoreApplication::translate("lockscope::EmptyText", "No locks at the moment"),
             QCoreApplication::translate("lockscope::EmptyText",
-                "This sandbox is private to the window. Use Acquire (Ctrl+N) to create a lock.") };
+                "This sandbox is available only in this window. Use Acquire (Ctrl+N) to create a lock.") };
     QString detail = QCoreApplication::translate(
         "lockscope::EmptyText", "The scan is complete. Use Find my locks to search for locks with unusual names.");
     if (status.possible > 0)
@@ -72,8 +72,8 @@ EmptyText emptyText(const WatchStatus& status, EmptyReason reason, bool sandbox,
             + QCoreApplication::translate("lockscope::EmptyText", "This database has no locks, but %1.").arg(elsewhere);
     if (status.listening == ListenMode::Polling)
         detail += QLatin1Char('\n')
-            + QCoreApplication::translate(
-                "lockscope::EmptyText", "Lockscope is polling, so short holds between two scans can be missed.");
+            + QCoreApplication::translate("lockscope::EmptyText",
+                "Lockscope is polling, so it can miss locks that are held briefly between scans.");
     detail += QLatin1Char('\n')
         + QCoreApplication::translate(
             "lockscope::EmptyText", "To try Lockscope with demo locks, open the sandbox from Connect (Ctrl+O).");

@@ -66,10 +66,10 @@ QWidget* LoadMeter::makePanel()
     m_spin->setKeyboardTracking(false);
     m_spin->setSuffix(QLatin1Char(' ') + tr("keys/s"));
     m_present = new QLabel(panel);
-    auto* explanation
-        = new QLabel(tr("The maximum number of keys read per second for scans and verification. Changes and deadlines "
-                        "are read immediately and count against this budget. The rate drops while the server is slow."),
-            panel);
+    auto* explanation = new QLabel(tr("The maximum number of keys read per second for scans and verification. Keys "
+                                      "that change or reach their expiry time are read immediately, and these reads "
+                                      "count against the budget. The rate is reduced while the server is slow."),
+        panel);
     explanation->setWordWrap(true);
     explanation->setMinimumWidth(panelWidth); // not the panel's: its height would still be that of a narrower one
     explanation->setForegroundRole(QPalette::PlaceholderText);

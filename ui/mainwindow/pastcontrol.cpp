@@ -49,7 +49,7 @@ PastControl::PastControl(
 {
     m_strip->setObjectName(QStringLiteral("pastStrip"));
     for (QPushButton* button : { m_previousOverlap, m_nextOverlap }) {
-        button->setToolTip(tr("Show where an exclusive lock had several holders at once"));
+        button->setToolTip(tr("Show periods when an exclusive lock had several holders at once"));
         button->hide();
         connect(button, &QPushButton::clicked, this, [this, button] { goToOverlap(button == m_nextOverlap); });
     }

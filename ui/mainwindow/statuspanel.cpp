@@ -23,7 +23,7 @@ QString eventsTip(const WatchStatus& status)
 {
     const QLocale locale;
     QStringList lines { status.listening == ListenMode::Tracking
-            ? StatusPanel::tr("Changes to watched keys reported by client tracking")
+            ? StatusPanel::tr("Changes to watched keys, as reported by client tracking")
             : StatusPanel::tr("Notifications for watched keys") };
     lines += StatusPanel::tr("Total: %1").arg(locale.toString(status.eventsTotal));
     lines += StatusPanel::tr("Merged with a pending read: %1").arg(locale.toString(status.eventsMerged));

@@ -113,8 +113,8 @@ void AcquireDialog::buildForm(const Start& start)
     explanation->setWordWrap(true);
     m_fence->setToolTip(tr("A fencing token is a number that increases with every holder. The protected resource can "
                            "use it to reject writes from an earlier holder."));
-    m_renew->setToolTip(tr("Renews the lock at intervals of one third of the TTL while this window is open. Without "
-                           "renewal, the lock expires after its TTL."));
+    m_renew->setToolTip(tr("Renews the lock each time one third of the TTL elapses, as long as this window is open. "
+                           "Without renewal, the lock expires after its TTL."));
     m_renew->setChecked(true);
     for (const qint32 database : start.databases)
         m_database->addItem(QString::number(database), database);

@@ -213,7 +213,8 @@ void ForceReleaseDialog::refreshWarning()
 {
     if (!review().finished() && review().anyToken() && !areAllHoldersChosen(review()))
         m_anyWarning->showMessage(Tone::Danger,
-            tr("The token is not checked. A client that acquires the lock just before the release also loses it."));
+            tr("The token is not checked. If another client acquires the lock just before the release, that client "
+               "loses the lock."));
     else if (m_release.differs())
         m_anyWarning->showMessage(Tone::Warning, tr("The lock has changed since you selected it. Nothing was sent."),
             review().targetCount() > 0 ? tr("Review the change and confirm again.") : QString());

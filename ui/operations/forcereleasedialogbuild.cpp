@@ -137,7 +137,7 @@ QWidget* ForceReleaseDialog::buildCommand()
 
 QLayout* ForceReleaseDialog::buildForm()
 {
-    m_reason->setPlaceholderText(tr("for example worker-3 crashed"));
+    m_reason->setPlaceholderText(tr("for example: worker-3 crashed"));
     m_reason->setAccessibleName(tr("Reason"));
     m_ticket->setPlaceholderText(tr("optional, for example INC-118"));
     m_ticket->setAccessibleName(tr("Ticket"));

@@ -33,7 +33,7 @@ QString doneText(const ForceReleaseResult& result)
             .arg(durationText(Milliseconds(result.target.ttlMs)),
                 tokenText(result.target.newToken, maximumTokenCharacters));
     case LockAct::HandBack:
-        return text(QT_TRANSLATE_NOOP("lockscope::ReleaseReview", "The lock was handed back to the previous token."));
+        return text(QT_TRANSLATE_NOOP("lockscope::ReleaseReview", "The lock was returned to its previous holder."));
     case LockAct::KillConnection:
         return text(QT_TRANSLATE_NOOP("lockscope::ReleaseReview",
                         "The connection %1 was closed. The lock is unchanged, and the client may reconnect."))
@@ -114,10 +114,12 @@ QString releaseResultText(const ForceReleaseResult& result)
     case ReleaseOutcome::Done:
         return doneText(result);
     case ReleaseOutcome::Unneeded:
-        return QCoreApplication::translate(
-            "lockscope::ReleaseReview", "No change was needed: the lock already has a TTL, or a shorter one.");
+        return QCoreApplication::translate("lockscope::ReleaseReview",
+            "No change was needed: the lock already has a TTL or, if you were shortening the TTL, it is already short "
+            "enough.");
     case ReleaseOutcome::NotSent:
-        return QCoreApplication::translate("lockscope::ReleaseReview", "Not sent: the batch was stopped first.");
+        return QCoreApplication::translate(
+            "lockscope::ReleaseReview", "Not sent: the batch was stopped before it reached this lock.");
     case ReleaseOutcome::Released:
         if (result.next)
             return QCoreApplication::translate("lockscope::ReleaseReview", "Released. %1")

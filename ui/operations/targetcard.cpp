@@ -257,7 +257,7 @@ void TargetCard::showDifference(const ReleaseCandidate& candidate)
     QStringList changes;
     const bool same = candidate.look == ReleaseCandidate::Look::Same && !candidate.result;
     if (same && candidate.seen.hasDeadline() && candidate.found.ttlMs < 0)
-        changes.append(tr("The lock lost its TTL after you selected it. It will never expire."));
+        changes.append(tr("The lock's TTL was removed after you selected the lock. The lock will never expire."));
     if (same && !candidate.seen.hasDeadline() && candidate.found.ttlMs >= 0)
         changes.append(tr("The lock was given a TTL after you selected it. It will expire automatically."));
     if (same && isRenewed(candidate))
@@ -316,8 +316,9 @@ void TargetCard::showLook()
         }
         m_badge->setState(
             Tone::Positive, QStringLiteral("check"), m_candidate.adopted ? tr("New holder") : tr("Unchanged"));
-        m_note->setText(m_candidate.adopted
-                ? tr("This holder acquired the lock after you selected it. The release will apply to this holder.")
+        m_note->setText(
+            m_candidate.adopted ? tr(
+                "This holder acquired the lock after you selected the lock. The release will apply to the new holder.")
                 : concernsOneHolder(m_candidate) ? tr("Still held with this token.")
                                                  : tr("The lock is still held."));
         return;

@@ -103,7 +103,7 @@ QWidget* HistoryPage::buildFilters()
 {
     m_key->setPlaceholderText(tr("Key: text, or a pattern such as orders:*"));
     m_key->setAccessibleName(tr("Key"));
-    m_holder->setPlaceholderText(tr("Holder: a token, a host, #fingerprint"));
+    m_holder->setPlaceholderText(tr("Holder: a token, a host or #fingerprint"));
     m_holder->setAccessibleName(tr("Holder"));
     m_onlyLock->setObjectName(QStringLiteral("onlySelectedLock"));
     m_since->setAccessibleName(tr("Time"));

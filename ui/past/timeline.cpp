@@ -510,7 +510,7 @@ QString Timeline::textAt(const QPoint& at) const
     const QString who = m_lanes.grouping() == LaneGrouping::Lock
         ? holderText(history.holderOf(held))
         : displayText(history.locks[held.lock].key, longestLaneName);
-    lines += tr("%1, held for %2 from %3: %4")
+    lines += tr("%1, held for %2 starting at %3: %4")
                  .arg(who.isEmpty() ? tr("unknown holder") : who, heldForText(held.untilMs - held.fromMs),
                      wallTimeText(held.fromMs), holdEndText(history, held));
     if (held.isUncertain)

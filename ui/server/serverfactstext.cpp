@@ -118,7 +118,7 @@ QString clientEvidenceText(ClientEvidence evidence)
     case ClientEvidence::Refused:
         return ServerText::tr("the server does not permit CLIENT LIST");
     case ClientEvidence::TooMany:
-        return ServerText::tr("too many to list without blocking the server");
+        return ServerText::tr("too many clients to list without blocking the server");
     case ClientEvidence::Unknown:
         break;
     }

@@ -90,8 +90,8 @@ QWidget* ComparePage::buildChoice()
     labparts::addRow(form, tr("Runs per strategy:"), { m_repeats });
     layout->addLayout(form);
     QLabel* note = labparts::note();
-    note->setText(tr("All strategies use the load and faults on the left. Runs are interleaved so that changes in "
-                     "machine load affect them equally. Single-server strategies use one master."));
+    note->setText(tr("All strategies use the load and fault settings on the left. Runs are interleaved so that changes "
+                     "in machine load affect all strategies equally. Single-server strategies use one master."));
     layout->addWidget(note);
     layout->addWidget(m_progress);
     for (QPushButton* button : { m_start, m_stop, m_export }) {
@@ -129,10 +129,11 @@ QWidget* ComparePage::buildResult()
     auto* top = new QHBoxLayout;
     top->addWidget(m_figure);
     QLabel* note = labparts::note();
-    note->setText(tr("Means with 95% confidence intervals (Student's t). Select rows to plot only those."));
+    note->setText(tr("Mean values with 95% confidence intervals (Student's t-distribution). Select rows to limit the "
+                     "plot to those rows."));
     top->addWidget(note, 1);
     auto* box = new QWidget(this);
-    auto* layout = labparts::section(box, tr("Comparison and runs of this session"));
+    auto* layout = labparts::section(box, tr("Comparison and runs in this session"));
     layout->addWidget(m_table, 2);
     layout->addSpacing(6);
     layout->addLayout(top);

@@ -28,12 +28,13 @@ LabFigures::LabFigures(QWidget* parent)
         tr("Wait p50 / p99"), tr("Attempts/section"), tr("Leases lost"), tr("Fairness"), tr("Orphans"),
         tr("Errors / unknown") };
     const std::array<QString, figureCount> tips { tr("Critical sections entered"),
-        tr("Measured over the last second, or over the whole run when it ends"),
-        tr("Median and p99 latency of the successful attempt"), tr("Total time spent waiting for a lock"),
-        tr("Acquisition attempts per section; the minimum is 1"), tr("Leases that were lost before their release"),
-        tr("Jain's index of sections per client; 1 means that all clients got an equal share"),
+        tr("Measured over the last second while the run is in progress, and over the whole run after it ends"),
+        tr("Median and p99 latency of successful acquisition attempts"), tr("Total time spent waiting for a lock"),
+        tr("Acquisition attempts per critical section; the minimum is 1"),
+        tr("Leases that were lost before their release"),
+        tr("Jain's fairness index for critical sections per client; 1 means that all clients had an equal share"),
         tr("Locks left behind by clients that crashed or lost a reply"),
-        tr("Failed commands / writes with a lost reply, which may or may not have run") };
+        tr("Failed commands / writes that may or may not have run because the reply was lost") };
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 4, 0, 4);
     layout->setSpacing(18);

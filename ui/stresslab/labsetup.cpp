@@ -202,15 +202,16 @@ QWidget* LabSetup::buildDetails()
     m_rate->setSingleStep(100);
     m_rate->setSuffix(tr(" sections/s"));
     m_rate->setSpecialValueText(tr("closed loop"));
-    m_rate->setToolTip(tr("Scheduled starts per second, regardless of latency. In a closed loop, each client starts a "
-                          "section when its previous one ends."));
+    m_rate->setToolTip(tr("The number of critical sections scheduled to start per second, regardless of latency. In a "
+                          "closed loop, each client starts a new section when its previous section ends."));
     m_connections->setSpecialValueText(tr("automatic"));
     m_readers->setSuffix(QStringLiteral(" %"));
     m_seed->setAccessibleName(tr("Seed"));
     m_seed->setPlaceholderText(tr("random"));
     m_seed->setToolTip(tr("The same seed produces the same schedule"));
-    m_proxied->setToolTip(tr("Adds a proxy between clients and server, and a replica in a sandbox. The run is slower, "
-                             "but you can inject delays, disconnections and failovers during it."));
+    m_proxied->setToolTip(
+        tr("Adds a proxy between the clients and the server. In a sandbox, also adds a replica. The run is slower, but "
+           "you can inject delays, disconnections and failovers while it is in progress."));
     auto* section = new QWidget;
     auto* layout = labparts::section(section, tr("Leases and rate"));
     QFormLayout* form = makeForm();
@@ -312,7 +313,7 @@ void LabSetup::setConnection(const LabConnection& connection)
 void LabSetup::showServer()
 {
     const bool isSandbox = m_server->currentData().toInt() != currentConnection;
-    m_serverNote->setText(isSandbox ? tr("Runs on this machine for the duration of the test.")
+    m_serverNote->setText(isSandbox ? tr("The sandbox runs on this machine for the duration of the test.")
                                     : tr("Writes only keys that begin with lockscope-lab:, and removes them "
                                          "afterwards. Faults that disrupt the server require a sandbox."));
     m_faults->setSandbox(isSandbox);

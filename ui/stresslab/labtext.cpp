@@ -31,8 +31,8 @@ constexpr std::array violationSentences {
     QT_TRANSLATE_NOOP("lockscope::StressLab", "The second client overwrote an update that it had not read."),
     QT_TRANSLATE_NOOP("lockscope::StressLab", "The second client deleted a lock held by the first client."),
     QT_TRANSLATE_NOOP("lockscope::StressLab", "The second client extended a lock that it no longer held."),
-    QT_TRANSLATE_NOOP("lockscope::StressLab", "A fencing token was not greater than one issued earlier."),
-    QT_TRANSLATE_NOOP("lockscope::StressLab", "A lock without a holder did not expire with its lease."),
+    QT_TRANSLATE_NOOP("lockscope::StressLab", "A new fencing token was not greater than a previously issued token."),
+    QT_TRANSLATE_NOOP("lockscope::StressLab", "A lock without a holder did not expire when its lease ended."),
 };
 
 constexpr std::array causeTitles {
@@ -56,8 +56,8 @@ constexpr std::array causeSentences {
     QT_TRANSLATE_NOOP("lockscope::StressLab", "The client relied on a clock that had jumped."),
     QT_TRANSLATE_NOOP("lockscope::StressLab", "An earlier deletion removed the lock without checking the token."),
     QT_TRANSLATE_NOOP("lockscope::StressLab", "A renewal extended the wrong lock because it did not check the token."),
-    QT_TRANSLATE_NOOP(
-        "lockscope::StressLab", "The server restarted empty, or a replica without the lock was promoted."),
+    QT_TRANSLATE_NOOP("lockscope::StressLab",
+        "The server restarted without its data, or a replica that did not have the lock was promoted."),
     QT_TRANSLATE_NOOP("lockscope::StressLab", "The lock was acquired without a TTL, so it never expires."),
     QT_TRANSLATE_NOOP("lockscope::StressLab", "The lock service granted the lock to both clients."),
 };

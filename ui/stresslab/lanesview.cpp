@@ -343,7 +343,7 @@ void LanesView::showTip(const QPoint& at, const QPoint& global)
     for (const LaneSpan& span : visibleSpans(m_clients[size_t(lane)])) {
         if (span.from <= time && span.until >= time)
             text += QLatin1Char('\n')
-                + tr("%1 for %2, from %3")
+                + tr("%1 for %2, starting at %3")
                       .arg(tr(kinds[size_t(span.kind)]), lengthText(span.until - span.from), runTimeText(span.from));
     }
     QToolTip::showText(global, plainTip(text), viewport());

@@ -61,10 +61,10 @@ RunView::RunView(QWidget* parent)
     , m_buttons(new FaultButtons(this))
     , m_throughput(new LabPlot(tr("Throughput"), tr("Critical sections entered per second"), LabPlot::Scale::Linear,
           { tr("sections/s") }, this))
-    , m_latency(new LabPlot(tr("Acquire, ms"), tr("Median and p99 latency of the successful attempt"),
+    , m_latency(new LabPlot(tr("Acquire, ms"), tr("Median and p99 latency of successful acquisition attempts"),
           LabPlot::Scale::Logarithmic, { tr("p50"), tr("p99") }, this))
     , m_contention(new LabPlot(tr("Contention"),
-          tr("Waiting clients, and attempts per second that were refused because the lock was held"),
+          tr("The number of waiting clients, and the number of attempts refused per second because the lock was held"),
           LabPlot::Scale::TwoLinear, { tr("waiting"), tr("refused/s") }, this))
     , m_lanes(new LanesView(this))
     , m_model(new ViolationModel(this))
@@ -316,10 +316,10 @@ void RunView::showVerdict(const StressProgress& progress)
         : tr("%1 of %2 clients are waiting, and %3 hold a lock.")
               .arg(countText(progress.waiting), countText(progress.clients), countText(progress.holding));
     if (progress.oracle.violations() == 0)
-        m_verdict->showMessage(Tone::Info, tr("No violation so far in %1.").arg(sections), stage);
+        m_verdict->showMessage(Tone::Info, tr("No violations so far in %1.").arg(sections), stage);
     else
         m_verdict->showMessage(
-            Tone::Danger, tr("Violated: %1 in %2.").arg(oracleText(progress.oracle), sections), stage);
+            Tone::Danger, tr("Safety was violated: %1 in %2.").arg(oracleText(progress.oracle), sections), stage);
 }
 
 void RunView::showVerdict(const StressReport& report)
@@ -347,7 +347,8 @@ void RunView::showVerdict(const StressReport& report)
     }
     const QString what = report.oracle.violations() > 0 ? oracleText(report.oracle) : tr("linearizability");
     m_verdict->showMessage(Tone::Danger,
-        tr("%1 was violated: %2 in %3.").arg(QString::fromLatin1(report.config.strategy), what, sections),
+        tr("The %1 strategy violated safety: %2 in %3.")
+            .arg(QString::fromLatin1(report.config.strategy), what, sections),
         details.join(QLatin1Char(' ')));
 }
 

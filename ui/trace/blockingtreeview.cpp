@@ -108,7 +108,8 @@ void BlockingTreeView::fill(const TraceReport& report)
     const QList<BlockingRow> rows = blockingTree(report);
     for (const BlockingRow& row : rows) {
         if (shown >= mostBlockingRows)
-            return addRemark(invisibleRootItem(), tr("More rows are omitted. Save the report as JSON to see all."));
+            return addRemark(
+                invisibleRootItem(), tr("Some rows are omitted. Save the report as JSON to see all rows."));
         const TracedLock& lock = report.locks[row.lock];
         parents.resize(row.depth + 1);
         QTreeWidgetItem* above = parents.constLast();

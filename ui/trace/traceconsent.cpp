@@ -86,7 +86,7 @@ void TraceConsent::refresh()
     else if (m_load->isHidden()) // otherwise the previous figures stay, so that the controls do not move
         m_load->showMessage(Tone::Neutral, tr("Measuring the server's traffic and free memory…"));
     if (isAsking && m_flow.needsForce())
-        m_risks->showMessage(Tone::Danger, tr("A trace is risky now."), m_flow.preflight().risks.join(u'\n'));
+        m_risks->showMessage(Tone::Danger, tr("Running a trace now is risky."), m_flow.preflight().risks.join(u'\n'));
     else
         m_risks->clear();
 

@@ -108,7 +108,7 @@ QLayout* TracePage::buildHeader()
 {
     m_scope->setAccessibleName(tr("Locks to trace"));
     limitToCharacters(m_scope, 24);
-    m_names->setToolTip(tr("Show host or pod names from a file in hosts format"));
+    m_names->setToolTip(tr("Show host or pod names from a file in /etc/hosts format"));
     auto* formats = new QMenu(m_save);
     formats->addAction(tr("As &HTML…"), this, [this] { askForFile(true); });
     formats->addAction(tr("As &JSON…"), this, [this] { askForFile(false); });
@@ -215,7 +215,7 @@ void TracePage::refreshControls()
     m_new->setToolTip(refusal);
     m_save->setEnabled(shownReport() && shownReport()->isFinal);
     m_empty->setText(refusal.isEmpty()
-            ? tr("A trace shows who holds each lock, who is waiting, and locking bugs such as deadlocks.")
+            ? tr("A trace shows the holder and waiters of each lock, and detects locking bugs such as deadlocks.")
             : refusal);
 }
 
@@ -264,7 +264,8 @@ void TracePage::showFindings(const TraceReport& report)
         }
         m_cards.at(i)->showFinding(*findings.at(i));
     }
-    m_moreFindings->setText(tr("More findings: %1. Save the report to see all.").arg(findings.size() - count));
+    m_moreFindings->setText(
+        tr("Additional findings: %1. Save the report to see all findings.").arg(findings.size() - count));
     m_moreFindings->setVisible(findings.size() > count);
     m_findings->setVisible(count > 0);
     QTimer::singleShot(0, this, &TracePage::fitFindings); // after the layouts

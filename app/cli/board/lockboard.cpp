@@ -306,7 +306,7 @@ void LockBoard::openSort()
     for (int i = 0; i < lockColumnCount; ++i)
         titles += columnTitle(LockColumn(i));
     m_menuKind = MenuKind::Sort;
-    m_menu.emplace(Cli::tr("Sort by (the same once more: the other way round)"), titles, int(m_sort.column));
+    m_menu.emplace(Cli::tr("Sort by (select the same column again to reverse)"), titles, int(m_sort.column));
 }
 
 void LockBoard::openGroups(LockGrouping grouping)
@@ -377,9 +377,9 @@ void LockBoard::draw()
     m_terminal.setCursor({});
     if (m_menu) {
         m_menu->draw(m_terminal,
-            m_menuKind == MenuKind::Help       ? Cli::tr("any key goes back")
-                : m_menuKind == MenuKind::Sort ? Cli::tr("Enter sorts   Esc back")
-                                               : Cli::tr("Enter shows them   Tab by holder or name   Esc back"));
+            m_menuKind == MenuKind::Help       ? Cli::tr("press any key to go back")
+                : m_menuKind == MenuKind::Sort ? Cli::tr("Enter sort   Esc back")
+                                               : Cli::tr("Enter open   Tab by holder or name   Esc back"));
     } else if (m_traceScreen) {
         m_traceScreen->draw(m_terminal, m_deployment->writeAccess().environment == Environment::Production);
     } else if (m_page) {
@@ -454,12 +454,12 @@ QString LockBoard::stateText() const
     if (m_player) {
         const QString pace = m_player->isAtEnd() ? Cli::tr("end of the recording")
             : m_player->isPaused()               ? Cli::tr("paused")
-            : m_player->speed() == 1             ? Cli::tr("as fast as it happened")
-                                                 : Cli::tr("%1 times as fast").arg(m_player->speed());
+            : m_player->speed() == 1             ? Cli::tr("real time")
+                                                 : Cli::tr("%1× speed").arg(m_player->speed());
         return wallTimeText(m_player->nowMs()) + QStringLiteral(" - ") + pace;
     }
     const QString still = m_table.isStill()
-        ? QString(Cli::tr("PAUSED, %1 changes wait (Space goes on)").arg(m_table.heldBack()) + QStringLiteral(" - "))
+        ? QString(Cli::tr("PAUSED, %1 changes pending (Space resumes)").arg(m_table.heldBack()) + QStringLiteral(" - "))
         : QString();
     return still + linkText(m_status);
 }
@@ -469,16 +469,16 @@ QString LockBoard::countText() const
     const LockView& view = m_table.view();
     QString text = m_player ? foundText(m_status, view.totalCount()) : completenessText(m_status, view.totalCount());
     if (!view.filter().isEmpty())
-        text = Cli::tr("%1 fit the filter, of %2").arg(view.rowCount() - view.ghostCount()).arg(text);
+        text = Cli::tr("%1 matching (total: %2)").arg(view.rowCount() - view.ghostCount()).arg(text);
     if (view.stuckCount() > 0 && !m_isStuckOnly)
-        text = Cli::tr("%1 may be stuck (!)").arg(view.stuckCount()) + QStringLiteral(" - ") + text;
+        text = Cli::tr("%1 possibly stuck (!)").arg(view.stuckCount()) + QStringLiteral(" - ") + text;
     return m_player ? text : QString(text + scanSourceText(m_status));
 }
 
 void LockBoard::drawTop(int width)
 {
     if (m_player) {
-        m_terminal.write(0, 0, width, Cli::tr("THE PAST  %1").arg(m_title), TextStyle::Marked);
+        m_terminal.write(0, 0, width, Cli::tr("HISTORY  %1").arg(m_title), TextStyle::Marked);
     } else {
         const WriteAccess access = m_deployment->writeAccess();
         // Until a server has taken it for a user, a word before the @ may be a password.
@@ -506,15 +506,15 @@ void LockBoard::drawBottom(const RowRun& rows)
     const bool isNothing = all == 0 && m_deployment;
     if (isNothing && m_filter.trimmed().isEmpty() && m_status.completeness.complete)
         m_terminal.write(topLines + 1, 0, size.width(),
-            m_isStuckOnly ? Cli::tr("Nothing looks stuck.")
-                          : Cli::tr("No lock is held now. Those that come appear here."));
+            m_isStuckOnly ? Cli::tr("No locks appear to be stuck.")
+                          : Cli::tr("No locks are held. New locks appear here."));
     else if (const QStringList errors = LockFilter::parse(m_filter).errors(); !errors.isEmpty())
         m_terminal.write(topLines + 1, 0, size.width(), errors.first(), TextStyle::Warning);
     else if (isNothing && !m_filter.trimmed().isEmpty())
         m_terminal.write(topLines + 1, 0, size.width(),
             m_status.completeness.complete
-                ? Cli::tr("No lock here fits. Enter asks the server for the key '%1'").arg(m_filter.trimmed())
-                : Cli::tr("No lock fits so far: not all keys have been read yet"));
+                ? Cli::tr("No locks match. Press Enter to look up the key '%1' on the server").arg(m_filter.trimmed())
+                : Cli::tr("No locks match so far: the scan is not complete"));
     if (m_filterLine) {
         const auto [text, cursor] = m_filterLine->window(width - 2);
         m_terminal.write(line, 0, width, QLatin1Char('/') + text);
@@ -525,8 +525,8 @@ void LockBoard::drawBottom(const RowRun& rows)
             = chosen.trimmed().isEmpty() ? QString() : Cli::tr("[%1] Esc all   ").arg(chosen.trimmed());
         const QStringList keys = m_player
             ? QStringList { Cli::tr("Space pause"), Cli::tr(". next"), Cli::tr("Left Right 10 s"), Cli::tr("+ - speed"),
-                  Cli::tr("Enter look"), Cli::tr("/ filter"), Cli::tr("? help"), Cli::tr("q quit") }
-            : QStringList { Cli::tr("Enter look"), Cli::tr("r release"), Cli::tr("t trace"), Cli::tr("/ filter"),
+                  Cli::tr("Enter details"), Cli::tr("/ filter"), Cli::tr("? help"), Cli::tr("q quit") }
+            : QStringList { Cli::tr("Enter details"), Cli::tr("r release"), Cli::tr("t trace"), Cli::tr("/ filter"),
                   Cli::tr("! stuck"), Cli::tr("s sort"), Cli::tr("g groups"), Cli::tr("Space pause"), Cli::tr("? help"),
                   Cli::tr("q quit") };
         m_terminal.write(line, 0, width, filter + keysText(keys, width - cellWidth(filter)), TextStyle::Bar);

@@ -82,7 +82,7 @@ void LockPage::onChanged()
     const bool isDeciding = m_release->step() == LockRelease::Step::Deciding;
     // Another holder is another case: everything is read anew, and wants its own reason.
     if (isDeciding && candidate.look == ReleaseCandidate::Look::HolderChanged) {
-        const QString message = Cli::tr("Somebody else holds it now: nothing was ended. This is the new holder.");
+        const QString message = Cli::tr("The holder has changed, so nothing was released. The new holder is shown.");
         // An `r` that was pressed in the list was meant for the previous holder.
         if (std::exchange(m_isWanted, false))
             m_message = message;
@@ -90,13 +90,13 @@ void LockPage::onChanged()
         return stopAsking(message);
     }
     if (isDeciding && candidate.look == ReleaseCandidate::Look::Gone && m_question != Question::None)
-        stopAsking(Cli::tr("It has ended by itself: nothing is left to do."));
+        stopAsking(Cli::tr("The lock is already gone. There is nothing to release."));
     if (m_isWanted && m_release->review().allLooked())
         begin();
     if (m_question == Question::Caution && !nextCaution())
         ask(); // a later look has settled it
     if (isDeciding && m_release->differs() && m_question == Question::None)
-        m_message = Cli::tr("Nothing was sent: it is no longer as it was when you said yes.");
+        m_message = Cli::tr("Nothing was sent: the lock changed after you confirmed the action.");
     Q_EMIT changed();
 }
 
@@ -116,17 +116,17 @@ void LockPage::stopAsking(const QString& why)
 QString LockPage::whyNot() const
 {
     if (!m_release)
-        return Cli::tr("This is the past: nothing can be ended in it.");
+        return Cli::tr("History is read-only: locks cannot be released here.");
     if (m_deployment->writeAccess().readOnly && !m_commandTarget.savedName.isEmpty())
         return Cli::tr("This connection is read-only. To release locks, turn off the saved connection's read_only "
                        "setting and do not pass --read-only.");
     if (m_deployment->writeAccess().readOnly)
-        return Cli::tr("This connection is read-only: watch without --read-only to end locks.");
+        return Cli::tr("This connection is read-only. To release locks, run watch without --read-only.");
     const ReleaseReview& review = m_release->review();
     if (m_release->step() != LockRelease::Step::Deciding)
-        return Cli::tr("That is done. Esc goes back.");
+        return Cli::tr("Done. Press Esc to go back.");
     if (!review.allLooked())
-        return Cli::tr("Still reading: a moment.");
+        return Cli::tr("Still reading the lock…");
     const ReleaseForecast forecast = review.forecast(0);
     if (forecast.isSent())
         return {};
@@ -208,16 +208,16 @@ QString LockPage::questionText() const
     case Question::None:
         break;
     case Question::Reason:
-        return Cli::tr("Why is it ended? It goes into the audit log: ");
+        return Cli::tr("Reason for the release (recorded in the audit log): ");
     case Question::Caution:
         return cautionText(*nextCaution(), review.cautions(*nextCaution())) + QLatin1Char(' ')
-            + Cli::tr("End it all the same? Type yes: ");
+            + Cli::tr("Release it anyway? Type yes: ");
     case Question::Arm:
-        return Cli::tr("PRODUCTION is read-only. Open it for writes for one minute? Type yes: ");
+        return Cli::tr("PRODUCTION is read-only. Enable writes for one minute? Type yes: ");
     case Question::Confirm:
         return confirmationOf(review, m_deployment->writeAccess().environment).question;
     case Question::Restore:
-        return Cli::tr("Put it back, with its old value and what was left of its lease? Type yes: ");
+        return Cli::tr("Restore the lock with its previous value and remaining TTL? Type yes: ");
     }
     return {};
 }
@@ -225,7 +225,7 @@ QString LockPage::questionText() const
 void LockPage::arm()
 {
     m_question = Question::None;
-    m_message = Cli::tr("Opening the writes\u2026");
+    m_message = Cli::tr("Enabling writes…");
     onFinished(m_deployment->arm({ m_reason, armedFor }), this, [this](const Result<WriteAccess>& access) {
         if (access)
             ask();
@@ -248,7 +248,7 @@ void LockPage::answer(const QString& text)
         ? confirmationOf(m_release->review(), m_deployment->writeAccess().environment).expected
         : QByteArray("yes");
     if (typed.toUtf8() != expected)
-        return stopAsking(Cli::tr("Nothing was done: the answer was not %1.").arg(QString::fromUtf8(expected)));
+        return stopAsking(Cli::tr("Canceled: you did not type %1.").arg(QString::fromUtf8(expected)));
     if (m_question == Question::Arm)
         return arm();
     if (m_question == Question::Restore) {
@@ -270,7 +270,7 @@ bool LockPage::take(const TerminalInput& input)
     using Kind = TerminalInput::Kind;
     if (m_question != Question::None) {
         if (input.kind == Kind::Escape)
-            stopAsking(Cli::tr("Nothing was done."));
+            stopAsking(Cli::tr("Canceled. Nothing was changed."));
         else if (input.kind == Kind::Enter)
             answer(m_line.text());
         else
@@ -279,7 +279,7 @@ bool LockPage::take(const TerminalInput& input)
     }
     if (input.kind == Kind::Escape && m_release && m_release->step() == LockRelease::Step::Checking) {
         m_release->stop();
-        m_message = Cli::tr("Nothing was done.");
+        m_message = Cli::tr("Canceled. Nothing was changed.");
         return true;
     }
     if (selectHolders(input))
@@ -307,7 +307,7 @@ QList<LockAnswer> LockPage::answers(SteadyTime now, qint64 nowMs) const
     if (!m_release) {
         QList<LockAnswer> answers = lockAnswers(&*m_lock, nullptr, now, nowMs);
         if (m_isGone)
-            answers.prepend({ Cli::tr("Ended"), Cli::tr("nobody holds it at this moment of the past") });
+            answers.prepend({ Cli::tr("Ended"), Cli::tr("the lock was not held at this time") });
         return answers;
     }
     const ReleaseCandidate& candidate = m_release->review().at(0);
@@ -345,9 +345,9 @@ int LockPage::drawBottom(Terminal& terminal)
     else if (const QByteArray done = results(); !done.isEmpty())
         lines = wrapped(QString::fromUtf8(done.trimmed()).replace(QLatin1Char('\n'), QLatin1Char(' ')), width);
     else if (m_release && m_release->step() == LockRelease::Step::Checking)
-        lines += Cli::tr("Looking once more before it is sent\u2026");
+        lines += Cli::tr("Checking the lock again before sending…");
     else if (isSending())
-        lines += Cli::tr("Sent: waiting for the server\u2026");
+        lines += Cli::tr("Sent. Waiting for the server…");
     else if (!m_message.isEmpty())
         lines = wrapped(m_message, width);
     const int first = height - 1 - int(lines.size());
@@ -363,7 +363,7 @@ int LockPage::drawBottom(Terminal& terminal)
         if (m_release)
             keys.prepend(Cli::tr("t trace"));
         if (!restorable().isEmpty())
-            keys.prepend(Cli::tr("u put it back"));
+            keys.prepend(Cli::tr("u restore"));
         else if (m_release && m_release->step() == LockRelease::Step::Deciding)
             keys.prepend(Cli::tr("r release"));
         terminal.write(height - 1, 0, width, keysText(keys, width), TextStyle::Bar);

@@ -34,8 +34,9 @@ public:
                 .arg(offsetText(node.clock->offsetUs), offsetText(node.clock->uncertaintyUs)));
         if (!isOff)
             return;
-        finding.why = DoctorText::tr("Expiry uses the server's clock. If that clock is adjusted, locks expire early or "
-                                     "late. Libraries that store timestamps in locks compare different clocks.");
+        finding.why
+            = DoctorText::tr("Expiry uses the server's clock. If that clock is adjusted, locks expire early or late. "
+                             "Libraries that store timestamps in locks compare times from different clocks.");
         finding.mend = DoctorText::tr("Configure NTP to slew both clocks instead of stepping them.");
     }
     void judgeAll(const DeploymentAnswers& all, FindingList findings) const override
@@ -77,7 +78,7 @@ private:
                              "different clock, locks expire early or late by that difference.")
             : DoctorText::tr(
                 "Quorum leases do not depend on synchronized clocks. However, libraries that store timestamps in locks "
-                "compare different clocks, and adjusting a clock shifts expiry times.");
+                "compare times from different clocks, and adjusting a clock shifts expiry times.");
         finding.mend = DoctorText::tr("Synchronize all servers with NTP, using slewing instead of steps.");
     }
 };

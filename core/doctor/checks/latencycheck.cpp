@@ -83,7 +83,7 @@ void judgeSlowCommands(const std::vector<SlowCommand>& commands, FindingList& fi
                      .arg(serverText(commands[i].name), QString::number(commands[i].count),
                          QString::number(double(commands[i].worstUs) / 1000, 'f', 1));
     Finding& finding = findings.add(commands.front().worstUs > slowScriptUs ? Severity::Warning : Severity::Info,
-        DoctorText::tr("Slow commands are in the slow log"), parts.join(QStringLiteral(", ")));
+        DoctorText::tr("The slow log contains slow commands"), parts.join(QStringLiteral(", ")));
     finding.why
         = DoctorText::tr("The server runs one command at a time, so a slow command delays every lock operation.");
     finding.mend = DoctorText::tr("Find the client in the slow log. Replace KEYS with SCAN, and read or delete large "
@@ -176,8 +176,8 @@ private:
         } else {
             Finding& finding = findings.add(Severity::Info, DoctorText::tr("Stall monitoring is disabled"),
                 QStringLiteral("latency-monitor-threshold 0"));
-            finding.why = DoctorText::tr("TTLs keep running while the server is stalled. Renewals arrive late, and "
-                                         "locks expire while still in use.");
+            finding.why = DoctorText::tr("TTLs keep counting down while the server is stalled. Renewals arrive late, "
+                                         "and locks expire while still in use.");
             finding.mend = DoctorText::tr("Monitor stalls longer than 100 ms.");
             finding.commands = { QStringLiteral("CONFIG SET latency-monitor-threshold 100") };
         }
@@ -197,8 +197,8 @@ private:
         Finding& finding = findings.add(worst > longStallMs ? Severity::Warning : Severity::Info,
             DoctorText::tr("The server has stalled"),
             DoctorText::tr("LATENCY LATEST: up to %1 ms (%2)").arg(worst).arg(serverText(worstEvent)));
-        finding.why = DoctorText::tr("TTLs keep running while the server is stalled. Renewals arrive late, and locks "
-                                     "expire while still in use.");
+        finding.why = DoctorText::tr("TTLs keep counting down while the server is stalled. Renewals arrive late, and "
+                                     "locks expire while still in use.");
         finding.mend = DoctorText::tr("Find the cause on the server, and keep TTLs above the longest stall.");
         finding.commands = { QStringLiteral("LATENCY DOCTOR") };
     }

@@ -39,8 +39,8 @@ constexpr std::array defects {
             "token") },
     LibraryDefect { "huey",
         QT_TRANSLATE_NOOP("lockscope::Doctor",
-            "uses no TTL and no token, so any client can release the lock, and a crashed holder leaves it locked "
-            "forever") },
+            "uses no TTL and no token, so any client can release the lock, and the lock is held forever if its holder "
+            "crashes") },
     LibraryDefect { "mlanett-redis-lock",
         QT_TRANSLATE_NOOP("lockscope::Doctor",
             "stores the expiry time in a second key without a TTL, so a crashed holder's keys remain until the next "
@@ -62,8 +62,8 @@ constexpr std::array defects {
 };
 
 constexpr const char* shedlockDefect = QT_TRANSLATE_NOOP("lockscope::Doctor",
-    "has locks here, but none of its safeUpdate scripts are cached; it probably releases with a plain DEL, so a holder "
-    "whose lock has expired can delete the next holder's lock");
+    "has locks on this server, but none of its safeUpdate scripts are cached. The library probably releases locks with "
+    "a plain DEL, so a holder whose lock has expired can delete the next holder's lock");
 
 /// Libraries that are seen by their scripts or their locks, and are known to release what is not their own.
 class LibrariesCheck final : public Check {
@@ -138,8 +138,8 @@ private:
             byScript ? DoctorText::tr("its script is in the server's script cache")
                      : DoctorText::tr("locks in its format were found"));
         finding.why = DoctorText::tr("%1 %2.").arg(name, DoctorText::tr(defect));
-        finding.mend = DoctorText::tr(
-            "Keep the work well within the TTL, and switch to a library or mode that checks the token in a script.");
+        finding.mend = DoctorText::tr("Make sure that the work finishes well within the TTL, and switch to a library "
+                                      "or mode that checks the token in a script.");
     }
 };
 

@@ -62,8 +62,9 @@ private:
         if (!isDangerous)
             return;
         if (!node.scope().isQuorumGroup) {
-            finding.why = DoctorText::tr("The operating system decides when to write to disk, usually within 30 "
-                                         "seconds. A lost lock is free while its holder is still running.");
+            finding.why = DoctorText::tr(
+                "The operating system decides when to write to disk, usually within 30 seconds. If a lock is lost, "
+                "another client can acquire it while the original holder is still running.");
             finding.mend = DoctorText::tr("Sync to disk every second.");
             finding.commands = { QStringLiteral("CONFIG SET appendfsync everysec"), QStringLiteral("CONFIG REWRITE") };
             return;
@@ -88,8 +89,8 @@ private:
         finding.why = node.scope().isQuorumGroup
             ? DoctorText::tr("If a master restarts without a lock that it granted, a second client can reach a quorum "
                              "while the first still holds the lock.")
-            : DoctorText::tr("After a crash, the lock is immediately free while its holder is still running, which "
-                             "allows two holders.");
+            : DoctorText::tr("After a server crash, the lock becomes available immediately while its holder is still "
+                             "running, so two clients can hold it at once.");
         finding.mend = DoctorText::tr(
             "Enable the append-only file, or delay restarting a crashed server for longer than the longest TTL.");
         finding.commands = { QStringLiteral("CONFIG SET appendonly yes"),

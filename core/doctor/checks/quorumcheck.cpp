@@ -39,7 +39,8 @@ private:
         } else if (masters % 2 == 0) {
             Finding& finding
                 = findings.add(Severity::Warning, DoctorText::tr("The quorum has an even number of masters"), evidence);
-            finding.why = DoctorText::tr("%1 masters tolerate no more failures than %2, and votes can be tied.")
+            finding.why = DoctorText::tr(
+                "A quorum of %1 masters tolerates no more failures than a quorum of %2, and votes can be tied.")
                               .arg(masters)
                               .arg(masters - 1);
             finding.mend = DoctorText::tr("Use an odd number of masters: three or five.");
@@ -82,8 +83,8 @@ private:
                 continue;
             Finding& finding = findings.add(Severity::Warning, DoctorText::tr("Most masters are on one machine"),
                 DoctorText::tr("%1 of %2 at %3").arg(host.value()).arg(all.nodes.size()).arg(host.key()));
-            finding.why = DoctorText::tr(
-                "These masters fail together. If that machine restarts, a majority loses its locks at once.");
+            finding.why = DoctorText::tr("These masters fail together. If that machine restarts, a majority of the "
+                                         "masters lose their locks at once.");
             finding.mend = DoctorText::tr("Run the masters on machines that fail independently.");
         }
     }

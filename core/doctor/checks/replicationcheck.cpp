@@ -63,8 +63,8 @@ private:
                 DoctorText::tr("role %1, master_link_status %2, last contact with the master %3 s ago")
                     .arg(serverText(node.info("role")), serverText(node.info("master_link_status")))
                     .arg(node.infoNumber("master_last_io_seconds_ago")),
-                DoctorText::tr(
-                    "A replica cannot grant locks, shows them with a delay, and relies on its master to expire them."));
+                DoctorText::tr("A replica cannot grant locks. It shows locks with a delay and relies on its master to "
+                               "expire them."));
         }
     }
     static void judgeMaster(const NodeAnswers& node, FindingList& findings)
@@ -106,8 +106,9 @@ private:
                              "promoted replica can grant the same lock to a second client.");
         finding.mend = node.scope().isQuorumGroup
             ? DoctorText::tr("Disable automatic failover for the masters of a quorum.")
-            : DoctorText::tr("After acquiring a critical lock, wait for a replica and release the lock if none "
-                             "acknowledges it. Alternatively, use fencing tokens or a quorum of independent masters.");
+            : DoctorText::tr(
+                "After acquiring a critical lock, wait for a replica to acknowledge the write. If no replica does, "
+                "release the lock. Alternatively, use fencing tokens or a quorum of independent masters.");
         if (!node.scope().isQuorumGroup)
             finding.commands = { QStringLiteral("WAIT 1 100") };
     }
@@ -142,8 +143,8 @@ private:
             = findings.add(Severity::Warning, DoctorText::tr("An isolated master keeps granting locks"), evidence);
         finding.why = DoctorText::tr("An isolated master and its replacement can both grant the same lock until the "
                                      "old master learns that it was replaced.");
-        finding.mend = DoctorText::tr("Configure the master to refuse writes without a replica. Locks then cannot be "
-                                      "acquired or released while no replica is connected.");
+        finding.mend = DoctorText::tr("Configure the master to refuse writes when no replica is connected. Locks then "
+                                      "cannot be acquired or released until a replica connects.");
         finding.commands = { QStringLiteral("CONFIG SET min-replicas-to-write 1"),
             QStringLiteral("CONFIG SET min-replicas-max-lag 10"), QStringLiteral("CONFIG REWRITE") };
     }
@@ -152,7 +153,7 @@ private:
         QStringList late;
         for (const Replica& replica : replicas) {
             if (replica.isLate())
-                late.append(DoctorText::tr("%1: %2, %3 s and %4 behind")
+                late.append(DoctorText::tr("%1: %2, behind by %3 s and %4")
                                 .arg(replica.address,
                                     replica.isOnline ? DoctorText::tr("online") : DoctorText::tr("not online"))
                                 .arg(replica.lagSeconds)

@@ -84,8 +84,9 @@ private:
                 DoctorText::tr("user %1, checked with ACL DRYRUN").arg(who));
             return;
         }
-        Finding& finding = findings.add(Severity::Warning, DoctorText::tr("This user lacks permissions for watching"),
-            DoctorText::tr("user %1 lacks %2").arg(who, missing.join(QLatin1Char(' '))));
+        Finding& finding
+            = findings.add(Severity::Warning, DoctorText::tr("This user lacks the permissions needed to watch locks"),
+                DoctorText::tr("user %1 lacks %2").arg(who, missing.join(QLatin1Char(' '))));
         finding.why
             = DoctorText::tr("Without these permissions, locks, holders or releases may be missing from the list.");
         finding.mend = DoctorText::tr("Grant the missing permissions.");
@@ -129,9 +130,9 @@ private:
     }
     static void tooPowerful(const QString& who, FindingList& findings)
     {
-        Finding& finding
-            = findings.add(Severity::Info, DoctorText::tr("This user has more permissions than locks require"),
-                DoctorText::tr("user %1 can run FLUSHALL").arg(who));
+        Finding& finding = findings.add(Severity::Info,
+            DoctorText::tr("This user has more permissions than lock operations require"),
+            DoctorText::tr("user %1 can run FLUSHALL").arg(who));
         finding.why = DoctorText::tr("A mistake or a stolen password can delete every lock.");
         finding.mend
             = DoctorText::tr("Use a dedicated user with observer or operator permissions. See docs/access-rights.md.");

@@ -61,16 +61,16 @@ private:
         finding.why
             = DoctorText::tr("This Sentinel does not start failovers or confirm that the master is down. If the master "
                              "fails now, failover can be delayed by 30 seconds, during which no lock can be acquired.");
-        finding.mend = DoctorText::tr("The Sentinel recovers automatically after 30 seconds. Its clock jumped, or it "
-                                      "stalled for two seconds. Investigate if this happens again.");
+        finding.mend = DoctorText::tr("The Sentinel's clock jumped, or the Sentinel stalled for two seconds. It "
+                                      "recovers automatically after 30 seconds. Investigate if this happens again.");
         finding.commands = { QStringLiteral("INFO sentinel") };
     }
     static void away(const SentinelAnswer& sentinel, FindingList& findings)
     {
         Finding& finding = findings.add(Severity::Warning, DoctorText::tr("A Sentinel in the URI is unreachable"),
             DoctorText::tr("%1: %2").arg(sentinel.name, refusalText(sentinel.words.error())));
-        finding.why = DoctorText::tr(
-            "Clients with the same addresses must rely on the other Sentinels, and a failover has one fewer vote.");
+        finding.why = DoctorText::tr("Clients configured with the same addresses must rely on the other Sentinels, and "
+                                     "one fewer Sentinel can vote on a failover.");
         finding.mend = DoctorText::tr("Restore the Sentinel, or correct the address.");
     }
 };

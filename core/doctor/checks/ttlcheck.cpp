@@ -13,8 +13,9 @@ constexpr qsizetype mostPatterns = 5;
 QString sampleText(const DiscoveryReport& sample)
 {
     const Completeness& whole = sample.server.completeness;
-    const QString text = whole.complete ? DoctorText::tr("%1 keys, all scanned")
-                                        : DoctorText::tr("a sample of %1 out of about %2 keys, %3 of them read");
+    const QString text = whole.complete
+        ? DoctorText::tr("%1 keys, all scanned")
+        : DoctorText::tr("a sample of %1 out of about %2 keys (%3 sampled keys were read)");
     return whole.complete ? text.arg(whole.keysScanned)
                           : text.arg(whole.keysScanned).arg(whole.keysExpected).arg(sample.keysRead);
 }
@@ -63,7 +64,7 @@ private:
         FindingList& findings)
     {
         Finding& finding = findings.add(Severity::Warning, DoctorText::tr("Locks without a TTL"),
-            DoctorText::tr("%1 of %2 locks: %3; in %4")
+            DoctorText::tr("%1 of %2 locks (%3), found in %4")
                 .arg(endless)
                 .arg(locks)
                 .arg(patterns.join(QStringLiteral(", ")), sampleText(sample)));

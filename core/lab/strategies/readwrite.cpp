@@ -99,8 +99,9 @@ std::unique_ptr<Strategy> makeReadWriteStrategy()
     StrategyFacts facts;
     facts.name = "read-write";
     facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "many readers or one writer; each reader has its own lease");
-    facts.promises = QT_TRANSLATE_NOOP(
-        "lockscope::Stress", "that a writer never runs alongside a reader or another writer, within their leases");
+    facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress",
+        "that a writer never runs alongside a reader or another writer, as long as all holders finish within their "
+        "leases");
     facts.doesNot
         = QT_TRANSLATE_NOOP("lockscope::Stress", "prevent writer starvation: new readers can enter while others read");
     facts.wake = WakeStyle::All;

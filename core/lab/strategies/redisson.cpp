@@ -73,7 +73,7 @@ std::unique_ptr<Strategy> makeRedissonStrategy()
     facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress",
         "the same as set-nx; a waiter gets the lock within two round trips instead of a polling interval");
     facts.doesNot = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "preserve the order of waiters; after a lost message, they sleep until the holder's lease expires");
+        "preserve the order of waiters; if a message is lost, waiters sleep until the holder's lease expires");
     facts.wake = WakeStyle::One;
     facts.demonstration = "--clients 64 --keys 1 --hold 0";
     return std::make_unique<RedissonStrategy>(facts);

@@ -110,8 +110,8 @@ std::unique_ptr<Strategy> makeRedlockStrategy()
         "one holder at a time even if a minority of masters fails, as long as clock drift and pauses stay within "
         "bounds");
     facts.doesNot = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "stop a client that was paused past the lock's validity time, or survive masters that restart empty; it has no "
-        "fencing token");
+        "stop a client that was paused past the lock's validity time, or survive masters that restart without their "
+        "data; this strategy has no fencing token");
     facts.usesQuorum = true;
     facts.heedsLease = true;
     facts.mayRefuseFreeLock = true;

@@ -80,7 +80,8 @@ std::unique_ptr<Strategy> makeSemaphoreStrategy()
     StrategyFacts facts;
     facts.name = "semaphore";
     facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "a fixed number of permits, each with its own lease");
-    facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress", "never more holders than permits, within their leases");
+    facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress",
+        "that there are never more holders than permits, as long as all holders finish within their leases");
     facts.doesNot
         = QT_TRANSLATE_NOOP("lockscope::Stress", "survive a server clock jump: leases use the server's wall clock");
     facts.wake = WakeStyle::One;

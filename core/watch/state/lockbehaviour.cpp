@@ -14,7 +14,7 @@ namespace lockscope {
 namespace {
 
 constexpr const char* onlyRenewed = QT_TRANSLATE_NOOP(
-    "lockscope::Doubts", "the key is renewed regularly like a lock, but its name and value do not indicate one");
+    "lockscope::Doubts", "the key is renewed regularly like a lock, but its name and value do not suggest a lock");
 
 constexpr float confidenceByBehaviour = 0.6F;
 constexpr float confidenceByRenewalOnly = 0.3F;

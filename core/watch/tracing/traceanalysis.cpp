@@ -124,7 +124,8 @@ void addTraceNotes(TraceReport& report, qint64 blockedClients, qint64 doubtfulKe
     }
     if (blockedClients > 0 && !report.locks.isEmpty()) {
         report.notes += QCoreApplication::translate("lockscope::Trace",
-            "Clients blocked since before the trace: %1. Redis does not report which key they wait for.")
+            "Clients that were already blocked when the trace started: %1. Redis does not report which keys they are "
+            "waiting for.")
                             .arg(blockedClients);
     }
     if (hasAnonymousClients) {

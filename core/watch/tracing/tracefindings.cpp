@@ -44,8 +44,8 @@ QString traceFixOf(FindingKind kind)
         return TraceFindingText::tr("Restart one of these clients or force-release one of the locks. To prevent the "
                                     "deadlock, acquire locks in one fixed order and limit the wait time.");
     case FindingKind::ForeignRelease:
-        return TraceFindingText::tr("Give each acquisition a unique token, and release the lock only after acquiring "
-                                    "it, with a script that compares the token before it deletes the key.");
+        return TraceFindingText::tr("Give each acquisition a unique token, and release the lock only if it was "
+                                    "acquired. Use a script that compares the token before deleting the key.");
     case FindingKind::WorkOutlastsTtl:
         return TraceFindingText::tr("Set a TTL longer than the slowest run, or renew the lock during the work. Use a "
                                     "fencing token if overlapping work can corrupt data.");
@@ -58,7 +58,7 @@ QString traceFixOf(FindingKind kind)
         return TraceFindingText::tr("Wait at least 10 ms between attempts, with exponential backoff and jitter.");
     case FindingKind::SilentHolder:
         return TraceFindingText::tr("Check whether the holder is still running before you force-release the lock. A "
-                                    "longer trace can catch a holder that renews rarely.");
+                                    "longer trace can detect a holder that renews the lock infrequently.");
     case FindingKind::Contention:
         break;
     }
@@ -73,29 +73,30 @@ QString incidentEvidence(const TraceFinding& finding, qint64 measureUs)
     switch (finding.kind) {
     case FindingKind::ForeignRelease:
         if (finding.severity == TraceSeverity::Info) {
-            return TraceFindingText::tr("%1 deleted %2, which %3 had acquired. The application may hand this lock over "
-                                        "on purpose, as job queues do.")
+            return TraceFindingText::tr("%1 deleted %2, which %3 had acquired. The application may be transferring "
+                                        "this lock intentionally, as job queues do.")
                 .arg(client, key, victim);
         }
         return TraceFindingText::tr("%1 deleted %2 without an atomic token check while %3 held it.")
             .arg(client, key, victim);
     case FindingKind::WorkOutlastsTtl: {
-        const QString late = TraceFindingText::tr("%1 tried to renew or release %2 up to %3 after its TTL had expired.")
-                                 .arg(client, key, tracedSpanText(measureUs));
+        const QString late
+            = TraceFindingText::tr("%1 tried to renew or release %2 after its TTL had expired (up to %3 late).")
+                  .arg(client, key, tracedSpanText(measureUs));
         return victim.isEmpty()
             ? late
             : late + u' ' + TraceFindingText::tr("%1 acquired the lock in the meantime.").arg(victim);
     }
     case FindingKind::NonAtomicRelease:
-        return TraceFindingText::tr("%1 sent GET and then DEL for %2, up to %3 apart. If the lock expires in between, "
-                                    "the DEL removes the next holder's lock.")
+        return TraceFindingText::tr("%1 sent GET and then DEL for %2, with up to %3 between the commands. If the lock "
+                                    "expires in that interval, the DEL removes the next holder's lock.")
             .arg(client, key, tracedSpanText(measureUs));
     case FindingKind::NonAtomicAcquire:
         return TraceFindingText::tr("%1 acquired %2 without a TTL and set the TTL with a second command. If the client "
                                     "crashes in between, the lock never expires.")
             .arg(client, key);
     default:
-        return TraceFindingText::tr("%1 retried %2 about %3 times per second.")
+        return TraceFindingText::tr("%1 retried acquiring %2 about %3 times per second.")
             .arg(client, key, QString::number(traceSecond / std::max<qint64>(measureUs, 1)));
     }
 }

@@ -88,12 +88,12 @@ QStringList traceRisksOf(const TraceNodeLoad& load, Milliseconds duration)
         * (double(std::max<qint64>(load.commandsPerSecond, 0)) * monitorSecondsPerCommand
             + double(std::max<qint64>(load.inputBytesPerSecond, 0)) * monitorSecondsPerByte);
     if (load.cpuPercent >= mostTracedCpuPercent) {
-        risks += TraceSafetyText::tr("%1 already uses %2% of a CPU core, and MONITOR adds to that.")
+        risks += TraceSafetyText::tr("%1 already uses %2% of a CPU core, and MONITOR would increase the load.")
                      .arg(load.node, QString::number(load.cpuPercent));
     } else if (load.commandsPerSecond >= mostTracedCommandsPerSecond
         || load.cpuPercent + addedCpu >= mostProjectedCpuPercent) {
-        risks += TraceSafetyText::tr(
-            "%1 receives %2 commands per second (%3 per second). MONITOR could saturate its CPU.")
+        risks += TraceSafetyText::tr("%1 receives %2 commands per second (incoming traffic: %3 per second). MONITOR "
+                                     "could saturate the server's CPU.")
                      .arg(load.node, QLocale().toString(load.commandsPerSecond),
                          QLocale().formattedDataSize(load.inputBytesPerSecond, 1));
     }
@@ -102,8 +102,8 @@ QStringList traceRisksOf(const TraceNodeLoad& load, Milliseconds duration)
     if (load.bufferLimitBytes > 0)
         needed = std::min(needed, 2 * load.bufferLimitBytes);
     if (load.freeBytes >= 0 && load.freeBytes < needed) {
-        risks += TraceSafetyText::tr("%1 has %2 of free memory, but a stalled trace could make it buffer %3. The "
-                                     "server would then evict keys, including locks, or reject writes.")
+        risks += TraceSafetyText::tr("%1 has %2 of free memory, but a stalled trace could force the server to buffer "
+                                     "%3. The server would then reject writes or evict keys, including locks.")
                      .arg(load.node, QLocale().formattedDataSize(load.freeBytes, 1),
                          QLocale().formattedDataSize(needed, 1));
     }

@@ -72,7 +72,7 @@ void TestLockText::doubtIsSaid()
 {
     LockRecord lock = sample(LockState::Held);
     QVERIFY(!isLockDoubtful(lock));
-    QVERIFY(!lockConfidenceText(lock).contains(QStringLiteral("may not be a lock")));
+    QVERIFY(!lockConfidenceText(lock).contains(QStringLiteral("Possibly not a lock")));
     lock.confidence = 0.6F;
     QVERIFY(isLockDoubtful(lock));
     QVERIFY(lockConfidenceText(lock).contains(QStringLiteral("plain lock (60%")));

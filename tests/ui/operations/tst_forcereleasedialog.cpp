@@ -220,7 +220,7 @@ void ForceReleaseDialogTest::dataNeedsAYesOfItsOwn()
     QTRY_VERIFY(m_dialog->review().allLooked());
     giveReason();
     QVERIFY(!button(QStringLiteral("Force-release"))->isEnabled());
-    QVERIFY(visibleText().contains(QStringLiteral("may not be a lock")));
+    QVERIFY(visibleText().contains(QStringLiteral("Possibly not a lock")));
     m_dialog->findChild<QWidget*>(QStringLiteral("cautionNoLock"))->findChild<QCheckBox*>()->click();
     QVERIFY(button(QStringLiteral("Force-release"))->isEnabled());
 }

@@ -120,7 +120,7 @@ void ReleaseActsTest::whatIsNotPermittedIsGreyAndNamed()
     QTRY_VERIFY(m_dialog->review().allLooked());
     giveReason();
     QVERIFY(!button(QStringLiteral("Force-release"))->isEnabled());
-    QVERIFY(visibleText().contains(QStringLiteral("lacks a permission: +publish")));
+    QVERIFY(visibleText().contains(QStringLiteral("lacks the required access rights: +publish")));
     const auto* model = qobject_cast<QStandardItemModel*>(acts()->model());
     QVERIFY(!model->item(int(LockAct::Shorten))->isEnabled());
     QVERIFY(acts()->itemText(int(LockAct::Shorten)).contains(QStringLiteral("+pexpire")));
