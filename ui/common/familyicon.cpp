@@ -19,13 +19,13 @@ constexpr std::array languages { Language { "Java", "java" }, Language { "Go)", 
 
 // Programs that are known by their own name.
 constexpr std::array products { Language { "sentry", "python" }, Language { "gitlab", "ruby" },
-    Language { "discourse", "ruby" } };
+    Language { "discourse", "ruby" }, Language { "magento-session", "php" }, Language { "magento-cache", "php" } };
 
 QString findIcon(FamilyId family)
 {
     const FamilyRegistry& registry = FamilyRegistry::instance();
     const QLatin1StringView name = registry.name(family);
-    if (name == QLatin1StringView("plain"))
+    if (name == QLatin1StringView("plain") || name.startsWith(QLatin1StringView("plain-")))
         return QStringLiteral("family-plain");
     for (const Language& product : products) {
         if (name == QLatin1StringView(product.word))

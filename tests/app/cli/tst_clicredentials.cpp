@@ -169,14 +169,16 @@ void CliCredentialsTest::savedCommandKeepsRecorderRunning()
         + R"("], "password": "command", "password_command": ["sh", "-c", ")" + password.commandText().toUtf8() + "\"]");
     const QString file = m_cli->path(QStringLiteral("night.lockrec"));
     const auto recorder = m_cli->start(words(QStringLiteral("--connection saved record --out ") + file));
-    QTRY_VERIFY_WITH_TIMEOUT(clientsOfApp(servers) >= 2, patience);
+    const auto isRecorded = [&](const char* key) {
+        return m_cli->run(words(QStringLiteral("history --since 5m --json --in ") + file)).out.contains(key);
+    };
+    // A recorder that is disconnected while it is still starting exits instead of reconnecting.
+    servers.run(0, { "SET", "lock:first", token, "EX", "600" });
+    QTRY_VERIFY_WITH_TIMEOUT(isRecorded("lock:first"), patience);
     password.rotate();
     password.disconnectClients();
     servers.run(0, { "SET", "lock:later", token, "EX", "600" });
-    const auto isRecorded = [&] {
-        return m_cli->run(words(QStringLiteral("history --since 5m --json --in ") + file)).out.contains("lock:later");
-    };
-    QTRY_VERIFY_WITH_TIMEOUT(isRecorded(), patience);
+    QTRY_VERIFY2_WITH_TIMEOUT(isRecorded("lock:later"), recorder->readAllStandardError().constData(), patience);
     QCOMPARE(recorder->state(), QProcess::Running);
     recorder->terminate();
     QVERIFY(CliFixture::finish(*recorder).status >= 0);

@@ -112,7 +112,7 @@ private Q_SLOTS:
     void fairWakesTheFirstLiveWaiterOnly();
     void writerWaitsForTheLastReader();
     void readersWaitForTheWriter();
-    void deadReadersDoNotKeepTheLock();
+    void aDeadReaderStaysUntilItIsNamed();
     void permitsTellTheNewNumber();
     void aNewLeaseIsToldToTheWaiters_data();
     void aNewLeaseIsToldToTheWaiters();
@@ -271,7 +271,7 @@ void TestRedissonWaiters::readersWaitForTheWriter()
     QVERIFY(reader.tryLock());
 }
 
-void TestRedissonWaiters::deadReadersDoNotKeepTheLock()
+void TestRedissonWaiters::aDeadReaderStaysUntilItIsNamed()
 {
     Waiter crashed(socket(), takeRead, holderA);
     Waiter alive(socket(), takeRead, holderB);
@@ -280,6 +280,8 @@ void TestRedissonWaiters::deadReadersDoNotKeepTheLock()
     Waiter writer(socket(), takeWrite, waiterA);
     writer.subscribe("redisson_rwlock:{orders}");
     QCOMPARE(release("redisson-rwlock", holderB), QByteArrayList({ "released", holderB }));
+    QCOMPARE(writer.heard(), nothing);
+    QCOMPARE(release("redisson-rwlock", holderA), QByteArrayList({ "released", holderA }));
     QCOMPARE(writer.heard(), wakeOne);
     QVERIFY(writer.tryLock());
 }

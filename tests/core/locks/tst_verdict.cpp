@@ -124,6 +124,7 @@ void VerdictTest::nameValueAndLeaseCountTogether_data()
     row("semaphore:downloads", "5", minute, Verdict::None);
     row("user:locked:7", "1", minute, Verdict::None);
     row("import:running", "etl-2:20117", 60 * minute, Verdict::Lock);
+    row("the:lock", "locked", -1, Verdict::Lock);
     row("import:running", "1", minute, Verdict::Lock);
     row("import:status", "running", minute, Verdict::None);
     row("report:7", uuid, minute, Verdict::Lock);
@@ -132,7 +133,9 @@ void VerdictTest::nameValueAndLeaseCountTogether_data()
     row("session:7", uuid, 60 * minute, Verdict::None);
     row("reset-token:7", uuid, minute, Verdict::Possible);
     row("report:7", "{\"a\":1}", minute, Verdict::None);
-    row("report:7", "s:36:\"" + uuid + "\";", minute, Verdict::None);
+    row("report:7", "s:36:\"" + uuid + "\";", minute, Verdict::Lock);
+    row("report:7", "s:36:\"" + uuid + "\";", 10 * minute, Verdict::Possible);
+    row("report:7", "s:36:\"" + uuid + "\";", -1, Verdict::None);
     row("report:7", "12", minute, Verdict::None);
 }
 
@@ -169,7 +172,7 @@ void VerdictTest::aPatternMakesNoLockOfData()
 
 void VerdictTest::everyDoubtIsSaid()
 {
-    for (const char* value : { "{\"a\":1}", "0", "17", "locked", "a b c" }) {
+    for (const char* value : { "{\"a\":1}", "0", "17", "a b c" }) {
         const Recognition seen = FamilyRegistry::builtIn().recognise({ "the:lock", value, -1 }).recognition;
         QCOMPARE(int(verdictAt(seen.confidence)), int(Verdict::Possible));
         QVERIFY2(*seen.doubt, value);

@@ -295,6 +295,7 @@ void WriteAccessTest::everyWayToTheServerHasAGate()
         QVERIFY2(name == QLatin1StringView("core/deployment/livedeployment.cpp")
                 || (readers.contains(name)
                     && readSource(root + QLatin1Char('/') + name).contains(QStringLiteral("const CommandGate>(true)")))
+                || name == QLatin1StringView("core/redis/link/monitorstream.cpp") // sends only CLIENT ID and MONITOR
                 || name == QLatin1StringView("core/demo/demoworkload.cpp")
                 || name == QLatin1StringView("core/demo/demofamilies.cpp")
                 || name.startsWith(QLatin1StringView("core/lab/")),

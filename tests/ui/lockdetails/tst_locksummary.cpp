@@ -63,7 +63,7 @@ void LockSummaryTest::theBestEvidenceCounts()
         holderLifeText(gone, m_now).startsWith(QStringLiteral("The holder may be dead: its connection was last seen")));
     // Whoever renews since then is alive, on whatever connection.
     gone.extras.set(&LockExtras::rhythm, renewed(0).extras->rhythm);
-    QVERIFY(holderLifeText(gone, m_now).startsWith(QStringLiteral("Alive")));
+    QVERIFY(holderLifeText(gone, m_now).startsWith(QStringLiteral("The holder is alive")));
 }
 
 void LockSummaryTest::onlyFaultsAreRed()

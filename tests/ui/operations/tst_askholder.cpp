@@ -55,7 +55,8 @@ void AskHolderTest::countsOnceTheServerIsBack()
     QTRY_VERIFY(text->text().contains(QStringLiteral("is unknown")));
     answer = AskReport { "lockscope:please-release:lock:a", 2, 1, 1, 0 };
     strip.setAllowed(true);
-    QTRY_VERIFY2(text->text().startsWith(QStringLiteral("2 listening")), qPrintable(text->text()));
+    QTRY_VERIFY2(text->text().startsWith(QStringLiteral("Subscribers on lockscope:please-release:lock:a: 2")),
+        qPrintable(text->text()));
 }
 
 } // namespace lockscope

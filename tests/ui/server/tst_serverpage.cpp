@@ -125,7 +125,7 @@ void TestServerPage::tellsWhatTheServerIs()
     QVERIFY(textOf(*page, QStringLiteral("Connections:")).contains(QStringLiteral("CLIENT LIST")));
     QVERIFY(textOf(*page, QStringLiteral("Change detection:")).contains(QStringLiteral("Kg$hszlxe")));
     QVERIFY(textOf(*page, QStringLiteral("Lock list:")).contains(QStringLiteral("complete")));
-    QVERIFY(textOf(*page, QStringLiteral("Allowed:")).contains(QStringLiteral("keys/s")));
+    QVERIFY(textOf(*page, QStringLiteral("Budget:")).contains(QStringLiteral("keys/s")));
     QVERIFY(textOf(*page, QStringLiteral("Lock libraries that have used this server"))
                 .contains(QStringLiteral("release, acquire")));
     fixture.fake->changeStatus([](WatchStatus& status) { status.completeness.complete = false; });
