@@ -85,7 +85,7 @@ void ForcedEndings::mark(LockDelta& delta)
 void ForcedEndings::mark(LockEvent& event, const WatchStatus& status)
 {
     const bool isHandover = event.kind == LockEventKind::HolderChanged;
-    for (auto entry = m_entries.find(event.key); entry != m_entries.end() && entry.key() == event.key; ++entry) {
+    for (auto entry = m_entries.constFind(event.key); entry != m_entries.cend() && entry.key() == event.key; ++entry) {
         const bool hasToken = isHandover ? event.hasPreviousToken : event.hasToken;
         const QString fingerprint
             = hasToken ? tokenFingerprint(isHandover ? event.previousToken : event.token) : QString();

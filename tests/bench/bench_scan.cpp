@@ -96,11 +96,11 @@ void addCache(BlockingClient& client, int count)
     for (const char* prefix : { "cache:page", "cache:api:v2:product", "user:profile", "feed" })
         client.run({ "DEBUG", "POPULATE", QByteArray::number(count / 5), prefix, "100" });
     constexpr int batch = 100'000;
+    const QByteArray script = "local v = string.rep('<p> ', 25) "
+                              "for i = ARGV[1], ARGV[2] do redis.call('SET', 'fragment:' .. redis.sha1hex(i), v) end";
     for (int first = 0; first < count / 5; first += batch)
-        client.run({ "EVAL",
-            "local v = string.rep('<p> ', 25) "
-            "for i = ARGV[1], ARGV[2] do redis.call('SET', 'fragment:' .. redis.sha1hex(i), v) end",
-            "0", QByteArray::number(first + 1), QByteArray::number(std::min(first + batch, count / 5)) });
+        client.run({ "EVAL", script, "0", QByteArray::number(first + 1),
+            QByteArray::number(std::min(first + batch, count / 5)) });
 }
 
 double commandsSoFar(BlockingClient& client)

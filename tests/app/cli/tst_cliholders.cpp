@@ -283,7 +283,7 @@ void CliHoldersTest::bulkReleaseRequiresAProvenAge()
     const QByteArray token = time.right(8) + time.mid(3, 4) + '1' + time.left(3) + "9c080242ac110002";
     m_cli->ask({ "SET", "lock:waited", token, "PX", "600000" });
     QVERIFY(run("list --filter held>10m").out.contains("lock:waited"));
-    for (const QByteArray filter : { "held>10m", "held<10m", "!held<10m", "held>10m\theld<20m" }) {
+    for (const QByteArray& filter : QByteArrayList { "held>10m", "held<10m", "!held<10m", "held>10m\theld<20m" }) {
         const CliResult result = run("force-release --yes --reason test --filter " + filter);
         QVERIFY2(result.err.contains("unknown age") && result.err.contains("lock:waited"), result.err.constData());
         QCOMPARE(m_cli->ask({ "EXISTS", "lock:waited" }), QByteArray("1"));
@@ -321,10 +321,8 @@ void CliHoldersTest::undoCommandKeepsItsTarget()
     m_cli->ask({ "SET", "lock:a", "web-3:2231:1", "PX", "600000" });
     const CliResult result
         = run("force-release lock:a --any-token --yes --reason test --db 3 --environment staging --watch-after 0");
-    const QString undo = QRegularExpression(QStringLiteral("lockscope-cli (restore .*)\\)"))
-                             .match(QString::fromUtf8(result.out))
-                             .captured(1)
-                             .remove(u'\'');
+    static const QRegularExpression undoCommand(QStringLiteral("lockscope-cli (restore .*)\\)"));
+    const QString undo = undoCommand.match(QString::fromUtf8(result.out)).captured(1).remove(u'\'');
     QVERIFY2(undo.contains(QLatin1StringView("--environment staging")), result.out.constData());
     m_cli->clearEnvironment(QStringLiteral("LOCKSCOPE_URI"));
     QVERIFY(undo.contains(QLatin1StringView("--uri ")));

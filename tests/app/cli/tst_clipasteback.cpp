@@ -107,8 +107,9 @@ void CliPasteBackTest::locksOfEveryFamily_data()
         QFile file(entry.filePath());
         QVERIFY(file.open(QIODevice::ReadOnly));
         const FixtureFile fixture = parseFixture(entry.fileName(), file.readAll());
-        for (FamilyCase example : fixture.cases) {
-            for (const ExpectedLock& lock : QList(example.locks)) {
+        for (const FamilyCase& whole : fixture.cases) {
+            for (const ExpectedLock& lock : whole.locks) {
+                FamilyCase example = whole;
                 example.locks = { lock };
                 if (!m_examples.contains(lock.family))
                     m_examples.insert(lock.family, example);
@@ -141,7 +142,7 @@ void CliPasteBackTest::locksOfEveryFamily()
     QVERIFY2(shown.lines().size() == 2, qPrintable(show + QString::fromUtf8(pastedKey + shown.err)));
     for (const QJsonObject& lock : shown.lines())
         QVERIFY2(bytesOf(lock, QStringLiteral("key")) == key && lock[u"exists"].toBool(), pastedKey.constData());
-    const QByteArray token = bytesOf(shown.lines().first(), QStringLiteral("token"));
+    const QByteArray token = bytesOf(shown.lines().constFirst(), QStringLiteral("token"));
     if (token.isEmpty())
         return; // the family keeps no holder
     const QByteArrayList forms { printed[1], displayText(token, 24).toUtf8(),
@@ -167,7 +168,7 @@ void CliPasteBackTest::historyAndAuditTakeTheirOwnOutput()
         const QByteArray token = displayText(QByteArray("worker\x01" + key.right(4))).toUtf8();
         const CliResult held = shell(line("history {} --holder {} --json", { printed, token }));
         QVERIFY2(held.lines().size() == 1, printed.constData());
-        QCOMPARE(bytesOf(held.lines().first(), QStringLiteral("key")), key);
+        QCOMPARE(bytesOf(held.lines().constFirst(), QStringLiteral("key")), key);
         QCOMPARE(shell(line("force-release {} --expect-token {} --reason test --yes", { printed, token })).status, 0);
         QVERIFY2(shell(line("audit --key {}", { printed })).out.contains("force_release"), printed.constData());
     }

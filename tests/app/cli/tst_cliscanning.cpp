@@ -8,7 +8,7 @@ using namespace lockscope;
 
 namespace {
 
-const QByteArray token = "7f9c2ba4e88f827d616045507605853e";
+QByteArray holderToken() { return "7f9c2ba4e88f827d616045507605853e"; }
 
 QStringList words(const char* line) { return QString::fromLatin1(line).split(u' '); }
 
@@ -21,10 +21,10 @@ QJsonValue field(const QJsonValue& object, const char* name)
 
 void setIdle(CliFixture& cli, const QByteArray& key, const QByteArray& value, const QByteArray& ttlMs = "0")
 {
-    cli.ask({ "EVAL",
-        "redis.call('SET', KEYS[1], ARGV[1]) "
-        "redis.call('RESTORE', KEYS[1], ARGV[2], redis.call('DUMP', KEYS[1]), 'REPLACE', 'IDLETIME', 82800)",
-        "1", key, value, ttlMs });
+    const QByteArray script
+        = "redis.call('SET', KEYS[1], ARGV[1]) "
+          "redis.call('RESTORE', KEYS[1], ARGV[2], redis.call('DUMP', KEYS[1]), 'REPLACE', 'IDLETIME', 82800)";
+    cli.ask({ "EVAL", script, "1", key, value, ttlMs });
 }
 
 /// Fills the server with cache keys, and turns the last one in SCAN order into a lock that no sample contains.
@@ -32,7 +32,7 @@ QByteArray hideLockInCache(CliFixture& cli)
 {
     cli.ask({ "DEBUG", "POPULATE", "21000", "item", "20" });
     QByteArray key = cli.ask({ "EVAL", "local all = redis.call('SCAN', 0, 'COUNT', 99999)[2] return all[#all]", "0" });
-    cli.ask({ "SET", key, token, "EX", "280" });
+    cli.ask({ "SET", key, holderToken(), "EX", "280" });
     return key;
 }
 
@@ -84,8 +84,9 @@ void CliScanningTest::oldestStuckLockComesFirst()
 void CliScanningTest::ageFilterReportsUnknownAges()
 {
     CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
-    cli.ask({ "MSET", "lock:a", token, "lock:b", token, "lock:c", token, "other-lock", token });
-    setIdle(cli, "lock:old", token);
+    cli.ask({ "MSET", "lock:a", holderToken(), "lock:b", holderToken(), "lock:c", holderToken(), "other-lock",
+        holderToken() });
+    setIdle(cli, "lock:old", holderToken());
     const CliResult result = cli.run(words("list --json --filter") << QStringLiteral("held>10m key:lock:*"));
     QCOMPARE(locksOf(result).size(), 1);
     QVERIFY2(result.err.contains("3 more"), result.err.constData());
@@ -96,7 +97,7 @@ void CliScanningTest::showReportsTheAgeAndLeavesOtherKeysAlone()
     CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
     const QByteArray multiKeyToken = "rQ7uY3Jt8m0fQ2xJ_v1bLg";
     setIdle(cli, "lock:shown", multiKeyToken, "600000");
-    setIdle(cli, "lock:other", token);
+    setIdle(cli, "lock:other", holderToken());
     setIdle(cli, "cache:page", "<p>", "3600000");
     const QJsonObject shown = cli.run(words("show lock:shown --json")).json();
     QCOMPARE(field(shown, "held_bound").toString(), QStringLiteral("at_least"));

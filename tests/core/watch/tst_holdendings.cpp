@@ -12,8 +12,8 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr int endingPatience = 30000;
-const QByteArray firstLockToken = "7f9c2ba4e88f827d616045507605853e";
-const QByteArray secondLockToken = "0b1d4c6e9a2f47b3815c7d0e3f6a9b24";
+QByteArray firstLockToken() { return "7f9c2ba4e88f827d616045507605853e"; }
+QByteArray secondLockToken() { return "0b1d4c6e9a2f47b3815c7d0e3f6a9b24"; }
 
 /// The event that ended the first hold of a key; a Gap event while there is none.
 LockEvent firstEnding(GroupFixture& servers, const QByteArray& key)
@@ -70,7 +70,7 @@ private Q_SLOTS:
 
 private:
     void watch(const ConnectionSpec& spec);
-    void take(const QByteArray& key, const QByteArray& token = firstLockToken, int server = 0)
+    void take(const QByteArray& key, const QByteArray& token = firstLockToken(), int server = 0)
     {
         m_servers->run(server, { "SET", key, token, "NX", "PX", "600000" });
     }
@@ -108,17 +108,17 @@ void HoldEndingsTest::watch(const ConnectionSpec& spec)
 
 void HoldEndingsTest::anExpiryIsReportedWhenAWaiterTakesOver()
 {
-    m_servers->run(0, { "SET", "lock:stock", firstLockToken, "PX", "1500" });
+    m_servers->run(0, { "SET", "lock:stock", firstLockToken(), "PX", "1500" });
     watch(m_servers->server(0).spec());
     if (!m_servers->lock("lock:stock"))
         QSKIP("the machine stalled for longer than the lease");
     // The event loop does not run here, so the watch never sees the key free.
-    while (m_servers->run(0, { "SET", "lock:stock", secondLockToken, "NX", "PX", "600000" }).text != "OK")
+    while (m_servers->run(0, { "SET", "lock:stock", secondLockToken(), "NX", "PX", "600000" }).text != "OK")
         QThread::msleep(5);
     QTRY_COMPARE_WITH_TIMEOUT(endingName(*m_servers, "lock:stock"), QStringLiteral("expired"), endingPatience);
     QVERIFY(isExpiryUnderHolder(firstEnding(*m_servers, "lock:stock")));
     QTRY_VERIFY_WITH_TIMEOUT(m_servers->lock("lock:stock"), endingPatience);
-    QCOMPARE(m_servers->lock("lock:stock")->token, secondLockToken);
+    QCOMPARE(m_servers->lock("lock:stock")->token, secondLockToken());
     QVERIFY(m_servers->isConsistent());
 }
 
@@ -133,7 +133,7 @@ void HoldEndingsTest::oneEvictedLockIsALoss()
 
 void HoldEndingsTest::aReleaseOnAnEvictingServerIsNoLoss()
 {
-    m_servers->run(0, { "SET", "lock:job", firstLockToken }); // without a TTL, volatile-lru spares it
+    m_servers->run(0, { "SET", "lock:job", firstLockToken() }); // without a TTL, volatile-lru spares it
     watch(m_servers->server(0).spec());
     m_servers->run(0, { "SET", "page:1", "<html>", "EX", "600" });
     evictEverything(*m_servers);
@@ -170,7 +170,7 @@ void HoldEndingsTest::aRestartLosesALockThatIsTakenAgain()
     watch(m_servers->server(0).spec());
     m_servers->server(0).kill();
     VERIFY_RESULT(m_servers->server(0).restart());
-    BlockingClient(m_servers->server(0).socketPath()).run({ "SET", "lock:again", secondLockToken, "PX", "600000" });
+    BlockingClient(m_servers->server(0).socketPath()).run({ "SET", "lock:again", secondLockToken(), "PX", "600000" });
     QTRY_COMPARE_WITH_TIMEOUT(endingName(*m_servers, "lock:again"), QStringLiteral("lost/restart"), endingPatience);
     QTRY_COMPARE_WITH_TIMEOUT(endingName(*m_servers, "lock:gone"), QStringLiteral("lost/restart"), endingPatience);
 }

@@ -12,7 +12,7 @@ namespace {
 
 constexpr int patienceMs = 30000;
 constexpr qint64 longIdleSeconds = 82800;
-const QByteArray randomToken = "7f9c2ba4e88f827d616045507605853e";
+QByteArray randomToken() { return "7f9c2ba4e88f827d616045507605853e"; }
 
 /// Makes an existing key look as if no client had accessed it for 23 hours.
 void makeIdle(WatchFixture& fixture, const QByteArray& key, const QByteArray& ttlMs = "0")
@@ -87,9 +87,9 @@ void LockAgeTest::packedIdleTimeNeverOverstates()
 void LockAgeTest::idleTimeIsReadBeforeTheValue()
 {
     WatchFixture fixture;
-    fixture.run({ "SET", "lock:string", randomToken });
+    fixture.run({ "SET", "lock:string", randomToken() });
     fixture.run({ "HSET", "report", "8743c9c0-0795-4907-87fd-6c719a6b4586:1", "1" });
-    fixture.run({ "SET", "orders:42", randomToken }); // read twice, because its name says nothing
+    fixture.run({ "SET", "orders:42", randomToken() }); // read twice, because its name says nothing
     makeIdle(fixture, "lock:string");
     makeIdle(fixture, "report", "200000");
     makeIdle(fixture, "orders:42", "200000");
@@ -105,7 +105,7 @@ void LockAgeTest::idleTimeIsReadBeforeTheValue()
 void LockAgeTest::newHolderDoesNotInheritTheAge()
 {
     WatchFixture fixture;
-    fixture.run({ "SET", "lock:a", randomToken });
+    fixture.run({ "SET", "lock:a", randomToken() });
     makeIdle(fixture, "lock:a");
     fixture.watch({});
     QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole(), patienceMs);
@@ -146,7 +146,7 @@ void LockAgeTest::lfuPolicyGivesNoAge()
 {
     WatchFixture fixture;
     fixture.run({ "CONFIG", "SET", "maxmemory-policy", "allkeys-lfu" });
-    fixture.run({ "SET", "lock:a", randomToken });
+    fixture.run({ "SET", "lock:a", randomToken() });
     fixture.watch({});
     QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole(), patienceMs);
     QVERIFY(fixture.lock("lock:a"));
@@ -157,7 +157,7 @@ void LockAgeTest::lfuPolicyGivesNoAge()
 void LockAgeTest::ageStopsWhileTheServerIsUnreachable()
 {
     WatchFixture fixture;
-    fixture.run({ "SET", "lock:a", randomToken });
+    fixture.run({ "SET", "lock:a", randomToken() });
     makeIdle(fixture, "lock:a");
     fixture.watch({});
     QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole(), patienceMs);

@@ -10,14 +10,14 @@ namespace {
 
 constexpr int patienceMs = 60000;
 constexpr int cacheKeys = 21'000;
-const QByteArray token = "7f9c2ba4e88f827d616045507605853e";
+QByteArray holderToken() { return "7f9c2ba4e88f827d616045507605853e"; }
 
 void fillCache(WatchFixture& fixture, int count, const QByteArray& value = "<p>cached</p>")
 {
-    fixture.run({ "EVAL",
-        "redis.call('SET', 'seed', ARGV[2]) local dump = redis.call('DUMP', 'seed') redis.call('DEL', 'seed') "
-        "for i = 1, ARGV[1] do redis.call('RESTORE', 'item:' .. i, 3600000, dump, 'IDLETIME', 5000) end",
-        "0", QByteArray::number(count), value });
+    const QByteArray script
+        = "redis.call('SET', 'seed', ARGV[2]) local dump = redis.call('DUMP', 'seed') redis.call('DEL', 'seed') "
+          "for i = 1, ARGV[1] do redis.call('RESTORE', 'item:' .. i, 3600000, dump, 'IDLETIME', 5000) end";
+    fixture.run({ "EVAL", script, "0", QByteArray::number(count), value });
 }
 
 /// Turns cache keys into locks whose names do not give them away. They stand side by side late in SCAN order, so a
@@ -79,7 +79,7 @@ void SampledWatchTest::smallDatabaseIsReadInFull()
 {
     WatchFixture fixture;
     fillCache(fixture, 5000);
-    const QByteArray hidden = hideLocks(fixture, 1).first();
+    const QByteArray hidden = hideLocks(fixture, 1).constFirst();
     fixture.watch(singleScan());
     QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole(), patienceMs);
     QVERIFY(fixture.lock(hidden));
@@ -90,9 +90,9 @@ void SampledWatchTest::largeGroupIsSampled()
 {
     WatchFixture fixture;
     fillCache(fixture, cacheKeys);
-    fixture.run({ "SET", "item:7:lock", token });
+    fixture.run({ "SET", "item:7:lock", holderToken() });
     for (int i = 0; i < 300; ++i)
-        fixture.run({ "SET", "order:" + QByteArray::number(i), i == 150 ? token : "paid", "EX", "250" });
+        fixture.run({ "SET", "order:" + QByteArray::number(i), i == 150 ? holderToken() : "paid", "EX", "250" });
     WatchOptions options = singleScan();
     const QByteArray marked = "item:19999";
     options.marks.set(0, marked, { KeyMark::Lock, {} });
@@ -162,8 +162,8 @@ void SampledWatchTest::evictionOrderIsKept()
     WatchFixture fixture;
     useLruWithoutNoTouch(fixture);
     fillCache(fixture, 1500, QByteArray("<p> ").repeated(valueBytes / 4));
-    fixture.run({ "SET", "lock:job", token, "EX", "600" });
-    fixture.run({ "SET", "order:42", token, "EX", "250" });
+    fixture.run({ "SET", "lock:job", holderToken(), "EX", "600" });
+    fixture.run({ "SET", "order:42", holderToken(), "EX", "250" });
     WatchOptions options;
     options.listen = ListenChoice::Poll; // every background scan considers every key again
     options.pace = Pace::Full;
