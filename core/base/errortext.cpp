@@ -160,7 +160,7 @@ QString hintOfKind(ErrorKind kind)
             QT_TRANSLATE_NOOP("lockscope::ErrorText", "nothing was sent; to write, run without --read-only"));
     case ErrorKind::NotArmed:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
-            "nothing was sent; enable writes first with --arm, or with Enable writes in the window"));
+            "nothing was sent because writes are disabled; use --arm, or click Enable writes in the window"));
     case ErrorKind::ServerReadOnly:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "connect to the master, or wait for its replicas"));
     case ErrorKind::Loading:

@@ -92,9 +92,9 @@ public:
         static const QByteArray source = wakingRecipeFor(KeyType::List, redissonQueueReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Removes the first waiter from the queue (all waiters if the token is not checked) and notifies the "
-                "removed waiters. Live waiters rejoin the queue, and dead ones stop blocking it. Nothing happens if "
-                "the lock has been acquired in the meantime.") };
+                "Removes the first waiter from the queue and notifies it. Without a token check, removes and notifies "
+                "all waiters. Live waiters rejoin the queue, and dead ones stop blocking it. Nothing happens if the "
+                "lock has been acquired in the meantime.") };
     }
 
     [[nodiscard]] QList<QByteArray> releaseKeys(const QByteArray& key) const override

@@ -101,7 +101,8 @@ QString noTtlText(const LockRecord& record, SteadyTime now)
         return SuspicionText::tr("The lock has no TTL and never expires if its holder dies. Held for at least %1.")
             .arg(held);
     case HeldBound::AtMost:
-        return SuspicionText::tr("The lock has no TTL and never expires if its holder dies. Held for at most %1.")
+        return SuspicionText::tr(
+            "The lock has no TTL and never expires if its holder dies. It was acquired no more than %1 ago.")
             .arg(held);
     case HeldBound::Exact:
         break;

@@ -8021,10 +8021,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>法定人数组的主节点有副本</translation>
     </message>
     <message>
-        <source>If a replica that lacks a lock is promoted, its vote is lost or cast twice. Redlock assumes that masters fail independently.</source>
-        <translation>若接管的副本缺少某个锁，这一票就会丢失或投两次；Redlock 依赖于各自独立失效的主节点。</translation>
-    </message>
-    <message>
         <source>A lock is granted before it is replicated. If the master fails at that moment, the promoted replica can grant the same lock to a second client.</source>
         <translation>锁在任何副本得到之前就已授予。若主节点此时失效，接管的副本会再次授予：出现两个持有者。</translation>
     </message>
@@ -8391,6 +8387,10 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>a Lua script could send forged replies to other users who share its connection</source>
         <translation>Lua 脚本可能向共用同一连接的其他人伪造响应</translation>
+    </message>
+    <message>
+        <source>If a replica is promoted before it receives a lock, the holder loses that node&apos;s vote, and another client can obtain it. Redlock assumes that masters fail independently.</source>
+        <translation>若接管的副本缺少某个锁，这一票就会丢失或投两次；Redlock 依赖于各自独立失效的主节点。</translation>
     </message>
 </context>
 <context>
@@ -8982,10 +8982,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>没有发送任何命令；需要写入时请不带 --read-only 启动</translation>
     </message>
     <message>
-        <source>nothing was sent; enable writes first with --arm, or with Enable writes in the window</source>
-        <translation>没有发送任何内容；请先启用写入：--arm，或窗口中的“启用写入”</translation>
-    </message>
-    <message>
         <source>wait until the server has loaded its data or reconnected to its master</source>
         <translation>请等待服务器载入数据或找到其主节点</translation>
     </message>
@@ -9056,6 +9052,10 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>a function is blocking the server; FUNCTION KILL stops a function that has not written any data</source>
         <translation>有函数正在阻塞服务器；若其尚未写入数据，可用 FUNCTION KILL 停止</translation>
+    </message>
+    <message>
+        <source>nothing was sent because writes are disabled; use --arm, or click Enable writes in the window</source>
+        <translation>没有发送任何内容；请先启用写入：--arm，或窗口中的“启用写入”</translation>
     </message>
 </context>
 <context>
@@ -11593,7 +11593,7 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>各客户端临界区数的 Jain 指数：完全相同时为 1</translation>
     </message>
     <message>
-        <source>Failed commands / writes that may or may not have run because the reply was lost</source>
+        <source>Failed commands / writes with an unknown outcome (reply lost)</source>
         <translation>失败的命令 / 响应丢失的写操作：可能发生了，也可能没有</translation>
     </message>
 </context>
@@ -13551,10 +13551,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>没有人持有此锁：只有一个队列，排在最前者没有租约，只有一个位置。</translation>
     </message>
     <message>
-        <source>Removes the first waiter from the queue (all waiters if the token is not checked) and notifies the removed waiters. Live waiters rejoin the queue, and dead ones stop blocking it. Nothing happens if the lock has been acquired in the meantime.</source>
-        <translation>将第一个等待者移出队列，若为任意令牌则移出全部，并逐一通知：仍存活的会重新排队，已死的不再阻挡别人。如果届时有人持有该锁，则什么也不做。</translation>
-    </message>
-    <message>
         <source>The key stores only the number of free permits. It has no holders, TTL or token.</source>
         <translation>该键只保存空闲许可数，不记录其余许可归谁：既无租约也无令牌。</translation>
     </message>
@@ -13693,6 +13689,10 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Removes this token and the exclusive marker. Other readers are kept, and the key&apos;s TTL is set to the longest TTL remaining among them. Waiters detect the change on their next attempt.</source>
         <translation>移除此令牌和独占标记；其他读取者保留，租约取其中最长者。等待者在下次询问时得知。</translation>
+    </message>
+    <message>
+        <source>Removes the first waiter from the queue and notifies it. Without a token check, removes and notifies all waiters. Live waiters rejoin the queue, and dead ones stop blocking it. Nothing happens if the lock has been acquired in the meantime.</source>
+        <translation>将第一个等待者移出队列，若为任意令牌则移出全部，并逐一通知：仍存活的会重新排队，已死的不再阻挡别人。如果届时有人持有该锁，则什么也不做。</translation>
     </message>
 </context>
 <context>
@@ -16461,10 +16461,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>断开所有连接并拒绝新连接（for：1s）</translation>
     </message>
     <message>
-        <source>pauses a server: how=stop (SIGSTOP), sleep (DEBUG SLEEP) or client (CLIENT PAUSE for writes) (for: 1s)</source>
-        <translation>停住一台服务器：how=stop（SIGSTOP）、sleep（DEBUG SLEEP）或 client（针对写入的 CLIENT PAUSE）（for：1s）</translation>
-    </message>
-    <message>
         <source>kills a server with SIGKILL; it restarts without its data (for: 1s)</source>
         <translation>用 SIGKILL 杀死一台服务器；它回来时没有数据（for：1s）</translation>
     </message>
@@ -16792,6 +16788,10 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <source>No valid ordering of these operations is consistent with the replies:</source>
         <translation>这些操作的响应无法用任何次序解释：</translation>
     </message>
+    <message>
+        <source>pauses a server (default: for=1s); how=stop sends SIGSTOP, how=sleep runs DEBUG SLEEP, how=client runs CLIENT PAUSE WRITE</source>
+        <translation>停住一台服务器：how=stop（SIGSTOP）、sleep（DEBUG SLEEP）或 client（针对写入的 CLIENT PAUSE）（for：1s）</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::StressLab</name>
@@ -17068,10 +17068,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>此锁没有 TTL，持有者崩溃后永不过期。已持有至少 %1。</translation>
     </message>
     <message>
-        <source>The lock has no TTL and never expires if its holder dies. Held for at most %1.</source>
-        <translation>此锁没有 TTL，持有者崩溃后永不过期。已持有最多 %1。</translation>
-    </message>
-    <message>
         <source>The lock has no TTL and never expires if its holder dies. Held for %1.</source>
         <translation>此锁没有 TTL，持有者崩溃后永不过期。已持有 %1。</translation>
     </message>
@@ -17110,6 +17106,10 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>renewed every %1, most recently %2 ago</source>
         <translation>每 %1 续期一次，最近一次在 %2 前</translation>
+    </message>
+    <message>
+        <source>The lock has no TTL and never expires if its holder dies. It was acquired no more than %1 ago.</source>
+        <translation>此锁没有 TTL，持有者崩溃后永不过期。已持有最多 %1。</translation>
     </message>
 </context>
 <context>

@@ -34,7 +34,7 @@ LabFigures::LabFigures(QWidget* parent)
         tr("Leases that were lost before their release"),
         tr("Jain's fairness index for critical sections per client; 1 means that all clients had an equal share"),
         tr("Locks left behind by clients that crashed or lost a reply"),
-        tr("Failed commands / writes that may or may not have run because the reply was lost") };
+        tr("Failed commands / writes with an unknown outcome (reply lost)") };
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 4, 0, 4);
     layout->setSpacing(18);

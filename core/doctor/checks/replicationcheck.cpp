@@ -100,8 +100,8 @@ private:
                                        : DoctorText::tr("A failover may lose the newest locks"),
             DoctorText::tr("%1 replicas, replication is asynchronous").arg(replicas.size()));
         finding.why = node.scope().isQuorumGroup
-            ? DoctorText::tr("If a replica that lacks a lock is promoted, its vote is lost or cast twice. Redlock "
-                             "assumes that masters fail independently.")
+            ? DoctorText::tr("If a replica is promoted before it receives a lock, the holder loses that node's vote, "
+                             "and another client can obtain it. Redlock assumes that masters fail independently.")
             : DoctorText::tr("A lock is granted before it is replicated. If the master fails at that moment, the "
                              "promoted replica can grant the same lock to a second client.");
         finding.mend = node.scope().isQuorumGroup

@@ -81,7 +81,8 @@ std::unique_ptr<Fault> makeServerPauseFault()
     FaultFacts facts;
     facts.name = "server-pause";
     facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "pauses a server: how=stop (SIGSTOP), sleep (DEBUG SLEEP) or client (CLIENT PAUSE for writes) (for: 1s)");
+        "pauses a server (default: for=1s); how=stop sends SIGSTOP, how=sleep runs DEBUG SLEEP, how=client runs CLIENT "
+        "PAUSE WRITE");
     facts.needsSandbox = true;
     facts.usualLength = 1s;
     facts.parameters = { { "node", false }, { "how", false, "stop sleep client" } };
