@@ -624,10 +624,6 @@
         <translation>它的作用</translation>
     </message>
     <message>
-        <source>Actio&amp;n to take:</source>
-        <translation>做什么（&amp;H）：</translation>
-    </message>
-    <message>
         <source>New TT&amp;L:</source>
         <translation>新的 TTL(&amp;L)：</translation>
     </message>
@@ -642,6 +638,10 @@
     <message>
         <source>Not available: %1</source>
         <translation>不可行：%1</translation>
+    </message>
+    <message>
+        <source>C&amp;hoose an action:</source>
+        <translation>操作(&amp;H)：</translation>
     </message>
 </context>
 <context>

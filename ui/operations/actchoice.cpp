@@ -65,7 +65,7 @@ void ActChoice::build()
     m_explanation->setTextFormat(Qt::PlainText);
     m_explanation->setAccessibleName(tr("Effect"));
     m_form->setContentsMargins(0, 0, 0, 0);
-    m_form->addRow(tr("Actio&n to take:"), m_acts);
+    m_form->addRow(tr("C&hoose an action:"), m_acts);
     m_form->addRow(tr("New TT&L:"), m_ttl);
     m_form->addRow(tr("C&onnection:"), m_clients);
     addBareRow(m_form, m_partly);
