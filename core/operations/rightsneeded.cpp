@@ -22,11 +22,11 @@ const QMap<QByteArray, QList<QByteArray>>& completeArguments()
         { "PERSIST", { key } }, { "INCRBY", { key, "1" } }, { "HGET", { key, "f" } }, { "HSET", { key, "f", "v" } },
         { "HDEL", { key, "f" } }, { "HKEYS", { key } }, { "HLEN", { key } }, { "HEXISTS", { key, "f" } },
         { "LINDEX", { key, "0" } }, { "LRANGE", { key, "0", "0" } }, { "LREM", { key, "0", "v" } }, { "DECR", { key } },
-        { "LPOP", { key } }, { "LPUSH", { key, "v" } }, { "ZSCORE", { key, "m" } }, { "ZREM", { key, "m" } },
-        { "ZADD", { key, "1", "m" } }, { "ZRANGE", { key, "0", "0" } }, { "ZREVRANGE", { key, "0", "0" } },
-        { "ZREMRANGEBYSCORE", { key, "0", "1" } }, { "SISMEMBER", { key, "m" } }, { "SREM", { key, "m" } },
-        { "SADD", { key, "m" } }, { "SCARD", { key } }, { "SMEMBERS", { key } }, { "SRANDMEMBER", { key } },
-        { "PUBLISH", { channel, "m" } } };
+        { "LPOP", { key } }, { "RPOP", { key } }, { "LLEN", { key } }, { "LPUSH", { key, "v" } },
+        { "ZSCORE", { key, "m" } }, { "ZREM", { key, "m" } }, { "ZADD", { key, "1", "m" } },
+        { "ZRANGE", { key, "0", "0" } }, { "ZREVRANGE", { key, "0", "0" } }, { "ZREMRANGEBYSCORE", { key, "0", "1" } },
+        { "SISMEMBER", { key, "m" } }, { "SREM", { key, "m" } }, { "SADD", { key, "m" } }, { "SCARD", { key } },
+        { "SMEMBERS", { key } }, { "SRANDMEMBER", { key } }, { "PUBLISH", { channel, "m" } } };
     return table;
 }
 

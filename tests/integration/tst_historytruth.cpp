@@ -97,7 +97,9 @@ public:
                     && std::abs(other.fromMs - hold.fromMs) < lateMs;
             };
             if (row && !isRight && !row->isUncertain && knowsItsEnding(hold))
-                score.misreported += name + QStringLiteral(" is reported as ") + row->ended;
+                score.misreported += QStringLiteral("%1 is reported as %2 for #%3, %4 ms later")
+                                         .arg(name, row->ended, row->fingerprint)
+                                         .arg(row->untilMs - hold.untilMs);
             if (!row && !isInGap(hold) && (m_countsAreExact || std::none_of(allRows.begin(), allRows.end(), isNear)))
                 score.unreported += name;
         }
@@ -111,10 +113,15 @@ private:
         auto found = std::find_if(m_rows.begin(), m_rows.end(),
             [&hold](const LoggedHold& row) { return row.key == hold.key && row.fingerprint == hold.fingerprint; });
         if (found == m_rows.end()) {
-            found = std::find_if(m_rows.begin(), m_rows.end(), [&hold](const LoggedHold& row) {
+            const auto fits = [&hold](const LoggedHold& row) {
                 return row.key == hold.key && row.fingerprint.isEmpty() && row.untilMs >= hold.fromMs - earlyMs
                     && row.fromMs <= hold.untilMs + lateMs;
-            });
+            };
+            // Several rows can fit in time, and only their endings distinguish them.
+            found = std::find_if(m_rows.begin(), m_rows.end(),
+                [&](const LoggedHold& row) { return fits(row) && isSameEnding(hold.ended, row.ended); });
+            if (found == m_rows.end())
+                found = std::find_if(m_rows.begin(), m_rows.end(), fits);
         }
         return found == m_rows.end() ? std::nullopt : std::optional(m_rows.takeAt(found - m_rows.begin()));
     }

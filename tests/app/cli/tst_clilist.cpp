@@ -149,7 +149,7 @@ void CliListTest::theFilterIsTheWindows()
     const CliResult table
         = m_cli->run({ QStringLiteral("list"), QStringLiteral("--filter"), QStringLiteral("ttl<2m") });
     QVERIFY2(table.out.contains("lock:a") && !table.out.contains("lock:forever"), table.out.constData());
-    QVERIFY2(table.err.contains("1 matching, of 2 locks"), table.err.constData());
+    QVERIFY2(table.err.contains("1 matching (total: 2 locks"), table.err.constData());
 }
 
 void CliListTest::columnsAndTheirOrderAreChosen()

@@ -148,7 +148,7 @@ void CliWatchTest::theScreenHasTheChosenColumns()
         { QStringLiteral("watch"), QStringLiteral("--columns"), QStringLiteral("key,family"), QStringLiteral("--sort"),
             QStringLiteral("-ttl"), QStringLiteral("--filter"), QStringLiteral("holder:web-3") },
         m_cli->environment());
-    QVERIFY(terminal.waitForScreen(QStringLiteral("2 matching, of 3 locks")));
+    QVERIFY(terminal.waitForScreen(QStringLiteral("2 matching (total: 3 locks")));
     QVERIFY(terminal.waitForScreen(QStringLiteral("lock:one")));
     QCOMPARE(terminal.picture().line(3).simplified(), QStringLiteral("KEY FAMILY"));
     const QString screen = terminal.picture().text();

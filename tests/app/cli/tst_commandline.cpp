@@ -142,8 +142,8 @@ void CommandLineTest::aNumberBeyondItsLimitNamesIt_data()
     row("watch --duration 1e12", "up to 365 d 00 h");
     row("watch --duration 400d", "up to 365 d 00 h");
     row("audit --limit 99999999999999", "1 to 2147483647");
-    row("force-release --match g --any-token --reason r --rate 1e18", "up to 1000000");
-    row("stress --rate 1e18", "up to 1000000");
+    row("force-release --match g --any-token --reason r --rate 1e18", "at most 1000000");
+    row("stress --rate 1e18", "at most 1000000");
     row("stress --hold 1s..2d", "up to 1 d 00 h");
     row("stress --retry 5m", "up to 1 m 00 s");
     row("stress --duration 0", "duration: 1 ms to one day");

@@ -132,7 +132,7 @@ void WatchBoardTest::itIsFilteredWhileOneTypes()
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("lock:orders:43")));
     board->terminal.type("/holder:web-3");
     QVERIFY(board->terminal.waitUntilGone(QStringLiteral("lock:orders:43")));
-    QVERIFY(board->terminal.waitForScreen(QStringLiteral("1 matching, of 3 locks")));
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("1 matching (total: 3 locks")));
     QVERIFY(board->terminal.picture().text().contains(QStringLiteral("lock:orders:42")));
     board->terminal.type("\r");
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("[holder:web-3] Esc all")));
@@ -164,7 +164,7 @@ void WatchBoardTest::itIsSortedGroupedAndNarrowed()
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("LOCKS    NO TTL  NAMES")));
     board->terminal.type("\x1bOB\r"); // below lock: the orders
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("[key==lock:orders:*]")));
-    QVERIFY(board->terminal.waitForScreen(QStringLiteral("2 matching, of")));
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("2 matching (total:")));
     leave(*board);
 }
 

@@ -136,7 +136,7 @@ void TestRhythmStrip::paintsAndTells()
     for (int x = 0; x < drawn.width(); ++x)
         colors.insert(drawn.pixel(x, drawn.height() / 2));
     QVERIFY2(colors.size() > 4, "a saw-tooth has edges");
-    QVERIFY(strip.accessibleDescription().contains(QStringLiteral("renews every 3.0 s")));
+    QVERIFY(strip.accessibleDescription().contains(QStringLiteral("renewed every 3.0 s")));
     QVERIFY(strip.accessibleDescription().contains(QStringLiteral("1 missed")));
     QStringList tips;
     for (int x = 0; x < 300; ++x)

@@ -22,7 +22,7 @@ void AskHolderTest::saysWhoWouldHearIt()
 {
     m_fake->setListeners(2);
     openFor({ "lock:a" });
-    QTRY_VERIFY(visibleText().contains(QStringLiteral("Subscribers on lockscope:please-release:lock:a: 2")));
+    QTRY_VERIFY(visibleText().contains(QStringLiteral("Number of subscribers to lockscope:please-release:lock:a: 2")));
     QVERIFY(visibleText().contains(QStringLiteral("may or may not be among them")));
     QVERIFY(m_fake->asks().isEmpty());
 }
@@ -55,7 +55,7 @@ void AskHolderTest::countsOnceTheServerIsBack()
     QTRY_VERIFY(text->text().contains(QStringLiteral("is unknown")));
     answer = AskReport { "lockscope:please-release:lock:a", 2, 1, 1, 0 };
     strip.setAllowed(true);
-    QTRY_VERIFY2(text->text().startsWith(QStringLiteral("Subscribers on lockscope:please-release:lock:a: 2")),
+    QTRY_VERIFY2(text->text().startsWith(QStringLiteral("Number of subscribers to lockscope:please-release:lock:a: 2")),
         qPrintable(text->text()));
 }
 

@@ -355,7 +355,7 @@ void ReleaseActsTest::theNextHolderIsShownAndReported()
     confirm();
     QTRY_VERIFY(m_dialog->review().finished());
     QTRY_VERIFY2(
-        visibleText().contains(QStringLiteral("Next holder after 41 ms: the-next-one")), qPrintable(visibleText()));
+        visibleText().contains(QStringLiteral("Acquired by the-next-one after 41 ms")), qPrintable(visibleText()));
     QCOMPARE(m_fake->follows().size(), 1);
     QCOMPARE(m_fake->follows().first().locks.first().released, QByteArray("token-a"));
     QTest::mouseClick(button(QStringLiteral("Copy report")), Qt::LeftButton);
