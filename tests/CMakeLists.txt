@@ -148,8 +148,10 @@ set_tests_properties(tst_watchload tst_overload tst_truth tst_corpus PROPERTIES 
 foreach(name tst_watchload tst_overload tst_truth tst_corpus)
     set_property(TEST ${name} APPEND PROPERTY LABELS alone)
 endforeach()
-# These assert rates that a stalled machine cannot reach. They are the only tests that test.sh retries.
+# The only tests that test.sh retries. The first two assert rates that a stalled machine cannot reach. The others race
+# against real failovers and slot migrations, whose order of events the test cannot control.
 set_property(TEST tst_watchload tst_overload APPEND PROPERTY LABELS timing)
+set_property(TEST tst_historytruth tst_stresstopologies APPEND PROPERTY LABELS timing alone)
 # The longest first, also where ctest has not yet seen how long they take.
 set_tests_properties(tst_clibetween tst_clialerts tst_connectionprobe tst_watchload tst_scanreplica tst_clisentinel tst_stressrun
     tst_outages tst_cliillserver tst_clilockedchild tst_changefeed tst_clusterwatch tst_stresstopologies tst_acl tst_labfaults PROPERTIES COST 30)
