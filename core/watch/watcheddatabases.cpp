@@ -438,6 +438,11 @@ void WatchedDatabases::route(const WatchedDatabase& from, const QByteArray& key,
     if (!redirect || !redirect->ask)
         m_topology.refresh();
     WatchedDatabase* place = redirect ? placeOnMaster(m_map.indexOf(redirect->to), from.database) : nullptr;
+    // A single listing gets no second chance. If this node has the key, it is importing the slot.
+    if (!m_options.follow && (!place || place->told) && hints.hops++ == 0) {
+        from.watcher->verifier().verifyMoved(key, hints, true);
+        return;
+    }
     if (!place)
         return; // the next map knows it, and its node will be read as a whole
     if (++hints.hops <= mostHops) {

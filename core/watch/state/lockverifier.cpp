@@ -68,6 +68,9 @@ void LockVerifier::start()
     m_queue.clear();
     m_bestRoundTrip = SteadyTime::duration::max();
     m_running = true;
+    const auto moved = std::exchange(m_movedEarly, {});
+    for (auto entry = moved.begin(); entry != moved.end(); ++entry)
+        verifyMoved(entry.key(), entry->first, entry->second);
     if (!m_follow)
         return;
     m_lossCheck.start();
@@ -181,6 +184,8 @@ void LockVerifier::verifyMoved(const QByteArray& key, const ChangeHints& hints, 
 {
     if (m_running)
         m_queue.request(key, VerifyQueue::Priority::Normal, hints, asking);
+    else if (size_t(m_movedEarly.size()) < m_backlogLimit)
+        m_movedEarly.insert(key, { hints, asking });
 }
 
 void LockVerifier::handleReading(const KeyReading& reading, const ChangeHints& hints)

@@ -37,6 +37,7 @@ public:
     [[nodiscard]] quint64 deferred() const { return m_deferred; }
     void verifyKeys(const QList<QByteArray>& keys);
     /// Reads a key that another node of the cluster has sent us here for. `asking`: it is only on its way here.
+    /// While the connection is not ready, the key waits for start(), because this node's own scan may not return it.
     void verifyMoved(const QByteArray& key, const ChangeHints& hints, bool asking);
     void setVisibleLocks(const std::vector<LockId>& ids);
     [[nodiscard]] ClientEvidence clientEvidence() const { return m_holders.evidence(); }
@@ -84,6 +85,7 @@ private:
     SteadyTime m_lookedAt {}; ///< when some key was read last, or asked for in turn
     quint32 m_nextSlot = 0; ///< where the round of re-reading known locks stands
     quint64 m_deferred = 0;
+    QHash<QByteArray, std::pair<ChangeHints, bool>> m_movedEarly; ///< arguments of verifyMoved() before start()
     bool m_running = false;
     bool m_hearsVerbs = false; ///< notifications tell how each lock ends
 };

@@ -14,6 +14,7 @@ private Q_SLOTS:
     void slotsMoveWhileWatched();
     void whatIsReleasedOnItsWayIsGone();
     void aSlotMovesToAnEmptyMaster();
+    void aRedirectWaitsForASlowOwner();
     void aFailoverIsFollowed();
     void whatNobodyServesIsNotKnown();
     void aLockOfAForgottenNodeEnds();
@@ -187,6 +188,23 @@ void ClusterWatchTest::aSlotMovesToAnEmptyMaster()
     QVERIFY(snapshot.status.completeness.complete);
     QCOMPARE(snapshot.locks.size(), size_t(1));
     QCOMPARE(snapshot.locks.front()->key, created);
+}
+
+void ClusterWatchTest::aRedirectWaitsForASlowOwner()
+{
+    ClusterFixture fixture(3, false);
+    GroupFixture& servers = fixture.servers();
+    QVERIFY(fixture.waitUntilOk());
+    const QByteArray key = fixture.keyOn(2, "lock:");
+    fixture.set(2, key, "t");
+    fixture.beginMove(clusterSlotOf(key), 2, 1);
+    fixture.moveKeys(clusterSlotOf(key), 2, 1);
+    // The importing node has the key, but redirects to the slot's owner, whose connection is not ready yet.
+    servers.run(2, { "CLIENT", "PAUSE", "500", "ALL" });
+    const LockSnapshot snapshot = servers.list({ fixture.spec() });
+    QVERIFY(snapshot.status.completeness.complete);
+    QCOMPARE(snapshot.locks.size(), size_t(1));
+    QCOMPARE(snapshot.locks.front()->key, key);
 }
 
 void ClusterWatchTest::aFailoverIsFollowed()
