@@ -104,7 +104,7 @@ QLatin1StringView traceCertaintyName(TraceCertainty certainty)
 QLatin1StringView traceStopName(TraceStop stop)
 {
     static constexpr std::array names { "", "cancelled", "suspended", "byte_limit", "output_buffer", "memory",
-        "latency", "connection_lost", "monitor_refused", "truncated_input", "malformed_input" };
+        "latency", "connection_lost", "monitor_refused", "truncated_input", "malformed_input", "check_refused" };
     return QLatin1StringView(names[size_t(stop)]);
 }
 

@@ -121,6 +121,7 @@ enum class TraceStop : quint8 {
     MonitorRefused, ///< MONITOR did not run; the report uses idle time and CLIENT LIST only
     TruncatedInput,
     MalformedInput,
+    CheckRefused, ///< the server rejected the PING that monitors its health
 };
 
 struct TraceReport {

@@ -179,9 +179,14 @@ void NodeTracer::beginRound()
     });
     readTracedKeys(
         m_control, m_control.spec().database, m_trace->takeReadRequests(keysPerTraceRound), m_round->readings);
-    m_control.send({ "PING", m_round->marker }, [this](const Result<ReplyView>&) {
+    m_control.send({ "PING", m_round->marker }, [this](const Result<ReplyView>& reply) {
         if (!m_isMonitoring || !m_round)
             return;
+        // MONITOR does not show a rejected command, so the marker would never arrive.
+        if (!reply && !reply.error().serverCode.isEmpty()) {
+            noteRefusal(reply, "+ping");
+            return stop(TraceStop::CheckRefused, errorMessage(reply.error()));
+        }
         m_round->answeredAt = steadyNow();
         completeRound();
     });

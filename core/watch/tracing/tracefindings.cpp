@@ -157,6 +157,10 @@ TraceFinding cycleFinding(const std::vector<TracedLockSummary>& locks, const Wai
                                           "prove a deadlock. Take thread dumps of the clients to confirm it.");
         finding.cycle.clear();
     } else {
+        if (cycle.link == WaitEdge::Link::Connection) {
+            sentences += TraceFindingText::tr("This assumes one thread per connection. If these clients multiplex "
+                                              "threads over one connection, confirm with thread dumps.");
+        }
         finding.kind = FindingKind::Deadlock;
         finding.severity = TraceSeverity::Critical;
     }

@@ -63,6 +63,7 @@ private Q_SLOTS:
     void capsTimeAndBytes();
     void stopsWhenTheServerBuffers();
     void stopsWhenTheServerStalls();
+    void namesARevokedPermission();
     void disconnectsBeforeBeingSuspended();
     void disconnectsBeforeSystemSleep();
     void reportsAfterCtrlC();
@@ -142,6 +143,18 @@ void CliTraceGuardsTest::stopsWhenTheServerStalls()
     QVERIFY(fixture.waitUntilMonitored());
     const CliResult result = finishWhile(*process, [&] { fixture.client.run({ "DEBUG", "SLEEP", "0.8" }); });
     QCOMPARE(stopReason(result), u"latency");
+}
+
+void CliTraceGuardsTest::namesARevokedPermission()
+{
+    TraceFixture fixture(program);
+    const auto process = fixture.startTrace(QStringLiteral("--duration 5m"));
+    QVERIFY(fixture.waitUntilMonitored());
+    fixture.client.run({ "ACL", "SETUSER", "default", "-ping" });
+    const CliResult result = finishWhile(*process, [] {});
+    QCOMPARE(stopReason(result), u"check_refused");
+    QVERIFY(result.json()[u"stop_detail"].toString().contains(u"ping", Qt::CaseInsensitive));
+    QVERIFY(fixture.waitUntilMonitored(false));
 }
 
 void CliTraceGuardsTest::disconnectsBeforeBeingSuspended()
