@@ -45,6 +45,7 @@ constexpr std::array<KindFacts, errorKindCount> facts { {
     { "cancelled", 130 },
     { "storage", 3 },
     { "unreadable", 3 },
+    { "adapter", 2 },
     { "internal", 3 },
 } };
 

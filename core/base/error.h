@@ -36,6 +36,7 @@ enum class ErrorKind : quint8 {
     Cancelled, ///< the caller or the shutdown ended it
     Storage, ///< a file or database of ours could not be written or used
     Unreadable, ///< a file that somebody named could not be read
+    Adapter, ///< a stress lab adapter did not start, exited, hung or broke the protocol
     Internal, ///< a fault of Lockscope itself
 };
 inline constexpr int errorKindCount = int(ErrorKind::Internal) + 1;

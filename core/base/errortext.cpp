@@ -70,6 +70,8 @@ QString errorTitle(ErrorKind kind)
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "cannot write the file"));
     case ErrorKind::Unreadable:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "cannot read the file"));
+    case ErrorKind::Adapter:
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "the adapter failed"));
     case ErrorKind::Internal:
         break;
     }
@@ -197,6 +199,9 @@ QString hintOfKind(ErrorKind kind)
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "check free space and permissions"));
     case ErrorKind::Unreadable:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "check the file's name, permissions and contents"));
+    case ErrorKind::Adapter:
+        return translated(
+            QT_TRANSLATE_NOOP("lockscope::ErrorText", "docs/test-your-own-lock.md describes the adapter protocol"));
     case ErrorKind::Internal:
         break;
     }

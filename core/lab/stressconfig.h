@@ -35,11 +35,14 @@ struct FaultSpec {
 /// `250`, `250ms`, `2s`, `1m`, with a sign where one makes sense. Errors: Usage.
 [[nodiscard]] Result<Milliseconds> parseDuration(const QByteArray& text);
 
+inline constexpr char adapterStrategyName[] = "adapter";
+
 /// Everything that a stress run is told. A value; the same config and seed make the same schedule.
 struct StressConfig {
     QList<ConnectionSpec>
         servers; ///< one of any kind, or the independent masters of a quorum; `sandbox:` starts its own
     QByteArray strategy = "set-nx"; ///< a name of the strategy registry
+    QStringList adapter; ///< program and arguments; used by the strategy `adapter` only
     int clients = 16; ///< virtual ones, 1 to 100 000
     int keys = 4; ///< 1 to 1 000 000
     Milliseconds ttl { 10'000 };
@@ -69,6 +72,8 @@ struct StressConfig {
     bool recording = true; ///< false: no oracles; for measuring what they cost
 
     [[nodiscard]] bool isSandbox() const;
+    /// Each client is a process that runs the `adapter` command.
+    [[nodiscard]] bool usesAdapter() const { return strategy == adapterStrategyName; }
     /// Sentinel or a cluster names the masters, others in the course of time.
     [[nodiscard]] bool isFollowed() const;
 };

@@ -74,6 +74,26 @@ void StressCounters::add(const StressCounters& other)
     overrunWorst = std::max(overrunWorst, other.overrunWorst);
 }
 
+QLatin1StringView stressVerdictName(StressVerdict verdict)
+{
+    switch (verdict) {
+    case StressVerdict::Held:
+        return QLatin1StringView("held");
+    case StressVerdict::Violated:
+        return QLatin1StringView("violated");
+    case StressVerdict::NotTested:
+        return QLatin1StringView("not_tested");
+    }
+    return {};
+}
+
+StressVerdict StressReport::verdict() const
+{
+    if (violationCount() > 0)
+        return StressVerdict::Violated;
+    return counters.sections > oracle.lateGrants ? StressVerdict::Held : StressVerdict::NotTested;
+}
+
 double StressReport::sectionsPerSecond() const
 {
     return elapsed > 0 ? double(counters.sections) * 1e9 / double(elapsed) : 0;

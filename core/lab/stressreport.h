@@ -156,6 +156,7 @@ struct OracleCounts {
     quint64 orphans = 0; ///< locks left behind by clients that died or lost an answer
     quint64 stuckOrphans = 0; ///< of these, locks that outlived their lease
     qint64 orphanWorst = 0; ///< ns from the loss of the holder to the next grant
+    quint64 lateGrants = 0; ///< an adapter reported them after their lease may have ended, so they were not checked
     [[nodiscard]] quint64 violations() const
     {
         return overlaps + lostUpdates + staleWritesLanded + foreignDeletes + foreignRenewals + fenceRegressions
@@ -198,6 +199,21 @@ struct LinearizabilityVerdict {
     QStringList counterExample; ///< the fewest operations that no order explains, one a line
 };
 
+enum class StressVerdict : quint8 {
+    Held,
+    Violated,
+    NotTested, ///< no critical section was checked; never a pass
+};
+/// Stable snake_case name for JSON.
+[[nodiscard]] QLatin1StringView stressVerdictName(StressVerdict verdict);
+
+/// A risky way of using Redis that an adapter showed. A habit does not change the verdict.
+struct LockHabit {
+    QByteArray kind; ///< `no_ttl`, or the name of a trace finding
+    QString evidence; ///< translated plain text
+    QString fix; ///< translated plain text
+};
+
 /// The end of a run. A value.
 struct StressReport {
     StressConfig config; ///< with the seed that was used
@@ -224,11 +240,14 @@ struct StressReport {
     qint64 keysLeft = 0; ///< keys of ours after the clean-up; -1: could not be checked
     bool interrupted = false; ///< stopped before its time
     QStringList notes; ///< what the reader of the figures has to know
+    QString adapterName; ///< the library, as the adapter named it; may be empty
+    QList<LockHabit> habits; ///< adapter runs only
 
     [[nodiscard]] quint64 violationCount() const
     {
         return oracle.violations() + (linearizability.kind == LinearizabilityVerdict::Kind::Violated ? 1 : 0);
     }
+    [[nodiscard]] StressVerdict verdict() const;
     [[nodiscard]] double sectionsPerSecond() const;
 };
 
