@@ -2,6 +2,7 @@
 #include "cli/commandtarget.h"
 
 #include "base/bytetext.h"
+#include "cli/clitext.h"
 
 #include <QFileInfo>
 
@@ -35,6 +36,18 @@ Error withReadOnlySource(Error error, const Invocation& invocation)
 {
     if (error.kind == ErrorKind::ReadOnly && invocation.typed.connection && !invocation.typed.readOnly)
         error.elsewhere = displayText(invocation.typed.connection->toUtf8());
+    return error;
+}
+
+Error withKeychainNote(Error error, const Invocation& invocation)
+{
+    const bool isWanted = error.kind == ErrorKind::Authentication && error.serverCode != "DENIED";
+    if (!isWanted || invocation.keychainConnection.isEmpty())
+        return error;
+    error.detail += QStringLiteral("; ")
+        + Cli::tr("the password for %1 is stored in the desktop keychain, which lockscope-cli does not read. Configure "
+                  "a password command (such as secret-tool or pass) instead; password commands also work in the window")
+              .arg(invocation.keychainConnection);
     return error;
 }
 

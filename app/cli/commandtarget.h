@@ -12,4 +12,7 @@ namespace lockscope::cli {
 /// Makes a read-only refusal name the saved connection if its setting, and not `--read-only`, is the cause.
 [[nodiscard]] Error withReadOnlySource(Error error, const Invocation& invocation);
 
+/// Adds that the password is in the keychain, which the CLI does not read, so that it does not look like a wrong one.
+[[nodiscard]] Error withKeychainNote(Error error, const Invocation& invocation);
+
 } // namespace lockscope::cli

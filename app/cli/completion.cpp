@@ -179,7 +179,7 @@ Proposals valuesOf(const OptionWord& option, const Place& place)
         proposals.kind = "files";
     } else if (option.value == QLatin1StringView("KEY")) {
         addLiveKeys(proposals, place, true);
-    } else if (option.name == QLatin1StringView("--connection")) {
+    } else if (option.name == QLatin1StringView("--connection") || option.name == QLatin1StringView("--deployment")) {
         addConnections(proposals);
     } else if (option.name == QLatin1StringView("--family")) {
         addFamilies(proposals, place);

@@ -17,6 +17,7 @@ namespace lockscope::cli {
 struct TypedTargets {
     QStringList uris;
     std::optional<QString> connection;
+    QStringList deployments; ///< saved connections that are each settled by settleDeployment()
     CredentialOptions credentials;
     std::optional<QString> environment;
     bool readOnly = false;

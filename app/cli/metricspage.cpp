@@ -32,28 +32,28 @@ Result<MetricsAddress> readMetricsAddress(const QString& typed)
     return address;
 }
 
-MetricsPage::MetricsPage(LockMeter& meter, LiveDeployment& deployment, const QString& auditFile)
-    : m_meter(meter)
-    , m_deployment(deployment)
-    , m_server("/metrics",
-          [this](const QByteArray& accept) -> PageServer::Page {
-              const MetricsForm form = metricsFormFor(accept);
-              return { metricsContentType(form),
-                  m_meter.text(form,
-                      { m_deployment.recorderStatus(), m_forcedEnds, m_alerts ? &m_alerts->judge() : nullptr,
-                          m_alerts ? m_alerts->hookCounts() : QList<HookCounts>() }) };
-          })
+MetricsPage::MetricsPage(const QList<RecordJob*>& jobs, const QString& auditFile)
+    : m_server("/metrics",
+        [this](const QByteArray& accept) -> PageServer::Page {
+            const MetricsForm form = metricsFormFor(accept);
+            MetricsWriter writer(form);
+            for (const Source& source : std::as_const(m_sources))
+                source.job->writeMetrics(writer, source.forcedEnds);
+            return { metricsContentType(form), writer.finish() };
+        })
     , m_book(auditFile)
     , m_forcedSinceMs(SystemClock::instance().wallNow().toMSecsSinceEpoch())
 {
+    for (const RecordJob* job : jobs)
+        m_sources.append({ job });
     connect(&m_timer, &QTimer::timeout, this, &MetricsPage::look);
     m_timer.start(auditLookInterval);
 }
 
 Result<std::unique_ptr<MetricsPage>> MetricsPage::open(
-    const MetricsAddress& address, LockMeter& meter, LiveDeployment& deployment, const QString& auditFile)
+    const MetricsAddress& address, const QList<RecordJob*>& jobs, const QString& auditFile)
 {
-    std::unique_ptr<MetricsPage> page(new MetricsPage(meter, deployment, auditFile));
+    std::unique_ptr<MetricsPage> page(new MetricsPage(jobs, auditFile));
     if (const Status opened = page->m_server.listen(address.host, address.port); !opened)
         return fail(opened.error());
     return page;
@@ -66,27 +66,29 @@ void MetricsPage::look()
     query.action = QString::fromLatin1(auditaction::forceRelease);
     query.outcome = QStringLiteral("released");
     m_book.entries(query, [this](const Result<QList<AuditEntry>>& entries) {
-        if (entries)
-            countForcedEnds(*entries);
+        if (!entries)
+            return;
+        const qint64 nowMs = SystemClock::instance().wallNow().toMSecsSinceEpoch();
+        m_forcedSinceMs = std::max(m_forcedSinceMs, nowMs - longestActMs);
+        for (Source& source : m_sources)
+            countForcedEnds(source, *entries);
     });
 }
 
-void MetricsPage::countForcedEnds(const QList<AuditEntry>& entries)
+void MetricsPage::countForcedEnds(Source& source, const QList<AuditEntry>& entries)
 {
-    const qint64 nowMs = SystemClock::instance().wallNow().toMSecsSinceEpoch();
-    m_forcedSinceMs = std::max(m_forcedSinceMs, nowMs - longestActMs);
     QSet<qint64> counted;
     for (const AuditEntry& entry : entries) {
         const QStringList servers = entry.server.split(QLatin1Char(','));
-        const QList<NodeStatus>& nodes = m_meter.status().nodes;
+        const QList<NodeStatus>& nodes = source.job->status().nodes;
         const bool isHere = std::any_of(
             nodes.begin(), nodes.end(), [&servers](const NodeStatus& node) { return servers.contains(node.name); });
-        if (!isHere)
+        if (!isHere && !source.counted.contains(entry.id))
             continue;
         counted.insert(entry.id);
-        m_forcedEnds += m_counted.contains(entry.id) ? 0 : 1;
+        source.forcedEnds += source.counted.contains(entry.id) ? 0 : 1;
     }
-    m_counted = counted;
+    source.counted = counted;
 }
 
 } // namespace lockscope::cli

@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "alerts/alertkeeper.h"
+#include "cli/recordjob.h"
 #include "deployment/auditbook.h"
-#include "deployment/livedeployment.h"
 #include "deployment/pageserver.h"
-#include "reports/lockmeter.h"
 
 #include <QSet>
 #include <QTimer>
@@ -20,30 +18,29 @@ struct MetricsAddress {
 /// `[HOST:]PORT`; an IPv6 address in brackets. Errors: Usage.
 [[nodiscard]] Result<MetricsAddress> readMetricsAddress(const QString& typed);
 
-/// The figures of one watch at `/metrics`. Asks the audit log now and then who was ended by force.
+/// Serves the metrics of all recorded deployments at `/metrics`. Polls the audit log for force-releases.
 class MetricsPage final : public QObject {
 public:
-    /// `meter` and `deployment` outlive it. Errors: as PageServer::listen.
+    /// `jobs` outlive it. Errors: as PageServer::listen.
     [[nodiscard]] static Result<std::unique_ptr<MetricsPage>> open(
-        const MetricsAddress& address, LockMeter& meter, LiveDeployment& deployment, const QString& auditFile);
+        const MetricsAddress& address, const QList<RecordJob*>& jobs, const QString& auditFile);
     [[nodiscard]] QString url() const { return m_server.url(); }
-    /// Who judges the same watch, as long as this lives; null: nobody.
-    void setAlerts(const AlertKeeper* alerts) { m_alerts = alerts; }
 
 private:
-    MetricsPage(LockMeter& meter, LiveDeployment& deployment, const QString& auditFile);
+    struct Source {
+        const RecordJob* job = nullptr;
+        QSet<qint64> counted {}; ///< audit entries since m_forcedSinceMs
+        quint64 forcedEnds = 0;
+    };
+    MetricsPage(const QList<RecordJob*>& jobs, const QString& auditFile);
     void look();
-    void countForcedEnds(const QList<AuditEntry>& entries);
+    static void countForcedEnds(Source& source, const QList<AuditEntry>& entries);
 
-    LockMeter& m_meter;
-    LiveDeployment& m_deployment;
+    QList<Source> m_sources;
     PageServer m_server;
     AuditBook m_book;
     QTimer m_timer;
     qint64 m_forcedSinceMs; // wall clock: entries before it are counted, or too old
-    QSet<qint64> m_counted; // of those since then
-    quint64 m_forcedEnds = 0;
-    const AlertKeeper* m_alerts = nullptr;
 };
 
 } // namespace lockscope::cli

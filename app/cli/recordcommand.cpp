@@ -1,17 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "alerts/hookcommand.h"
 #include "base/callat.h"
-#include "base/durationtext.h"
 #include "base/errortext.h"
-#include "base/jsonwriter.h"
 #include "cli/alerttexts.h"
 #include "cli/commands.h"
-#include "cli/commandtarget.h"
 #include "cli/metricspage.h"
-#include "cli/session.h"
+#include "cli/recordeddeployment.h"
 #include "cli/sharedoptions.h"
 #include "deployment/recordingplace.h"
-#include "deployment/watchsession.h"
+
+#include <algorithm>
 
 namespace lockscope::cli {
 
@@ -27,12 +24,12 @@ public:
     [[nodiscard]] Status check() override;
 
 private:
-    [[nodiscard]] Status watch(Session& session, QEventLoop& loop);
-    void reportAlerts(Session& session, AlertKeeper& alerts);
+    [[nodiscard]] Status recordOne(Session& session, QEventLoop& loop);
+    [[nodiscard]] Status recordNamed(Session& session, QEventLoop& loop);
+    [[nodiscard]] Status runJobs(Session& session, QEventLoop& loop);
+    [[nodiscard]] RecordJob::Plan planFor(const Invocation& target) const;
     [[nodiscard]] Status serveMetrics(Session& session);
     void retryMetrics(Session& session, QEventLoop& loop);
-    void tell(Session& session);
-    void conclude(Session& session, const RecorderStatus& status) const;
 
     RecordingOptions m_options;
     qint64 m_tokenPrefix = 0;
@@ -40,13 +37,12 @@ private:
     std::optional<Milliseconds> m_duration;
     std::optional<MetricsAddress> m_metricsAddress;
     bool m_waitsForPort = false;
-    std::unique_ptr<WatchSession> m_watch;
+    std::vector<NamedDeployment> m_named;
+    QList<RecordJob*> m_jobs; ///< while recording
     std::unique_ptr<MetricsPage> m_metrics; ///< null: not wanted
     bool m_judges = false;
     QString m_rulesFile;
     std::optional<Error> m_error; ///< that ends it
-    std::optional<Error> m_told; ///< why nothing is written at present
-    bool m_wasReady = false;
 };
 
 RecordCommand::RecordCommand()
@@ -58,8 +54,12 @@ RecordCommand::RecordCommand()
             { QStringLiteral("lockscope-cli record --alerts"),
                 Cli::tr("also evaluate alert rules and run the hooks in alerts.conf") },
             { QStringLiteral("lockscope-cli record --metrics 9717"),
-                Cli::tr("also serve Prometheus metrics at http://127.0.0.1:9717/metrics") } } })
+                Cli::tr("also serve Prometheus metrics at http://127.0.0.1:9717/metrics") },
+            { QStringLiteral("lockscope-cli record --deployment orders --deployment billing"),
+                Cli::tr("record two saved connections in one process") } } })
 {
+    add({ "deployment", "NAME", Cli::tr("record this saved connection, and retry if it is unreachable; repeatable"),
+        texts(invocation().typed.deployments), true });
     add({ "out", "FILE", Cli::tr("file to write (default: the connection's recording)"), text(m_options.file) });
     add({ "max-size", "MIB", Cli::tr("retention size in MiB; the oldest data is deleted first (default: 256)"),
         number(m_mebibytes, 1, 1024 * 1024) });
@@ -95,46 +95,31 @@ Status RecordCommand::check()
         return usage(Cli::tr("--rules requires --alerts"));
     if (m_waitsForPort && !m_metricsAddress)
         return usage(Cli::tr("--wait-for-port requires --metrics"));
-    return {};
+    const QStringList& names = invocation().typed.deployments;
+    if (names.isEmpty())
+        return {};
+    if (names.size() > 1 && !m_options.file.isEmpty())
+        return usage(Cli::tr("--out requires a single --deployment, because each deployment has its own recording"));
+    return namedDeployments(invocation()).map([this](std::vector<NamedDeployment> found) {
+        m_named = std::move(found);
+    });
 }
 
-/// Alerts go to standard output as well as to the hooks.
-void RecordCommand::reportAlerts(Session& session, AlertKeeper& alerts)
+RecordJob::Plan RecordCommand::planFor(const Invocation& target) const
 {
-    for (const QString& fault : alerts.faults() + ruleFilterErrors(rulesFile(m_rulesFile)))
-        session.complain(fault);
-    for (const AlertFileFault& missing : missingHookPrograms(alerts.hooks()))
-        session.complain(faultText(missing, rulesFile(m_rulesFile)));
-    QObject::connect(&alerts, &AlertKeeper::told, &session,
-        [this, &session](const Notice& notice) { session.write(noticeOutput(notice, invocation().json)); });
-    QObject::connect(&alerts, &AlertKeeper::hookFinished, &session, [&session](const HookRun& run) {
-        if (!run.hasSucceeded)
-            session.complain(hookText(run));
-    });
-    const auto complain = [&session](const Error& error) { session.complain(errorMessage(error)); };
-    QObject::connect(&alerts, &AlertKeeper::saveFailed, &session, complain);
-    const auto reportSilences = [&alerts, complain] {
-        if (alerts.silencesError())
-            complain(*alerts.silencesError());
-    };
-    reportSilences();
-    QObject::connect(&alerts, &AlertKeeper::silencesRead, &session, reportSilences);
-    QObject::connect(&alerts, &AlertKeeper::rulesRead, &session, [&alerts, &session] {
-        for (const QString& fault : alerts.faults())
-            session.complain(fault);
-        if (alerts.faults().isEmpty())
-            session.note(Cli::tr("the rules were reloaded"));
-    });
+    RecordJob::Plan plan { m_options, m_metricsAddress.has_value(), m_judges ? rulesFile(m_rulesFile) : QString() };
+    if (plan.recording.file.isEmpty())
+        plan.recording.file = standardRecording(target.deployment.specs);
+    return plan;
 }
 
 Status RecordCommand::serveMetrics(Session& session)
 {
-    Result<std::unique_ptr<MetricsPage>> page = MetricsPage::open(
-        *m_metricsAddress, m_watch->meter(), session.deployment(), invocation().deployment.auditFile);
+    const Invocation& any = m_named.empty() ? invocation() : m_named.front().invocation;
+    Result<std::unique_ptr<MetricsPage>> page = MetricsPage::open(*m_metricsAddress, m_jobs, any.deployment.auditFile);
     if (!page)
         return fail(page.error());
     m_metrics = std::move(*page);
-    m_metrics->setAlerts(m_watch->alerts());
     session.note(Cli::tr("metrics at %1").arg(m_metrics->url()));
     return {};
 }
@@ -147,99 +132,76 @@ void RecordCommand::retryMetrics(Session& session, QEventLoop& loop)
     });
 }
 
-/// Says when writing fails, and when it goes on.
-void RecordCommand::tell(Session& session)
+Status RecordCommand::runJobs(Session& session, QEventLoop& loop)
 {
-    const std::optional<RecorderStatus> status = session.deployment().recorderStatus();
-    if (!status || status->error == m_told)
-        return;
-    m_told = status->error;
-    session.complain(m_told ? errorMessage(*m_told) : Cli::tr("recording resumed"));
-}
-
-Status RecordCommand::watch(Session& session, QEventLoop& loop)
-{
-    LiveDeployment& deployment = session.deployment();
-    WatchSession::Options options { invocation().deployment.specs, commandTarget(invocation()) };
-    options.recording = m_options;
-    options.hasMetrics = m_metricsAddress.has_value();
-    options.rulesFile = m_judges ? rulesFile(m_rulesFile) : QString();
-    options.consumer = [this, &loop](const LockDelta& delta) {
-        const WatchStatus& status = delta.status;
-        m_wasReady = m_wasReady || status.link == LinkState::Ready;
-        // A server that was never there is an error; one that went away comes back, and the gap is recorded.
-        if (m_wasReady || status.link != LinkState::Lost || !status.error)
-            return;
-        m_error = status.error;
-        loop.quit();
-    };
-    Result<std::unique_ptr<WatchSession>> opened = WatchSession::open(deployment, std::move(options));
-    if (!opened)
-        return fail(opened.error());
-    m_watch = std::move(*opened);
-    if (m_watch->alerts())
-        reportAlerts(session, *m_watch->alerts());
-    QObject::connect(&deployment, &Deployment::failed, &loop, [this, &loop](const Error& error) {
-        m_error = error;
-        loop.quit();
-    });
-    QObject::connect(&deployment, &Deployment::recordingChanged, &loop, [this, &session] { tell(session); });
-    return {};
-}
-
-void RecordCommand::conclude(Session& session, const RecorderStatus& status) const
-{
-    const auto length = Milliseconds(SystemClock::instance().wallNow().toMSecsSinceEpoch() - status.sinceMs);
-    if (!invocation().json)
-        return session.note(
-            Cli::tr("%1 events in %2, saved in %3").arg(status.events).arg(durationText(length), status.file));
-    JsonWriter json;
-    json.beginObject();
-    json.name("file");
-    json.string(status.file);
-    json.name("events");
-    json.integer(qint64(status.events));
-    json.name("bytes");
-    json.integer(status.fileBytes);
-    json.name("since");
-    json.time(status.sinceMs);
-    json.endObject();
-    session.write(json.take() + '\n');
-}
-
-Result<int> RecordCommand::run(Session& session)
-{
-    WatchSession::configure(invocation().deployment.watch);
-    m_options.tokenPrefix = int(m_tokenPrefix);
-    m_options.limits.bytes = m_mebibytes * mebibyte;
-    if (m_options.file.isEmpty())
-        m_options.file = standardRecording(invocation().deployment.specs);
-    if (const Status opened = session.open(); !opened)
-        return fail(opened.error());
-    LiveDeployment& deployment = session.deployment();
-    QEventLoop loop;
-    if (const Status watched = watch(session, loop); !watched)
-        return fail(watched.error());
     if (const Status served = m_metricsAddress ? serveMetrics(session) : Status(); !served) {
-        if (!m_waitsForPort) {
-            m_watch.reset();
-            return fail(served.error());
-        }
+        if (!m_waitsForPort)
+            return served;
         session.complain(Cli::tr("%1. Recording continues, and metrics will be served when the port becomes available.")
                              .arg(errorMessage(served.error())));
         retryMetrics(session, loop);
     }
     if (m_duration)
         callAt(SystemClock::instance().now() + *m_duration, &loop, [&loop] { loop.quit(); });
-    session.note(Cli::tr("recording to %1").arg(m_options.file));
+    if (m_named.empty())
+        session.note(Cli::tr("recording to %1").arg(m_options.file));
     session.run(loop);
     m_metrics.reset();
-    m_watch.reset();
     if (m_error)
         return fail(*m_error);
-    const RecorderStatus status = deployment.recorderStatus().value_or(RecorderStatus());
-    (void)deployment.record(std::nullopt);
-    conclude(session, status);
+    for (RecordJob* job : std::as_const(m_jobs)) {
+        job->detach();
+        job->conclude();
+    }
+    return {};
+}
+
+Status RecordCommand::recordOne(Session& session, QEventLoop& loop)
+{
+    WatchSession::configure(invocation().deployment.watch);
+    const RecordJob::Plan plan = planFor(invocation());
+    m_options.file = plan.recording.file;
+    if (const Status opened = session.open(); !opened)
+        return opened;
+    RecordJob job(session, invocation(), {}, plan);
+    QObject::connect(&job, &RecordJob::failed, &loop, [this, &loop](const Error& error) {
+        m_error = error;
+        loop.quit();
+    });
+    m_jobs = { &job };
+    return job.attach(session.deployment()).and_then([&] { return runJobs(session, loop); });
+}
+
+Status RecordCommand::recordNamed(Session& session, QEventLoop& loop)
+{
+    std::vector<std::unique_ptr<RecordedDeployment>> all;
+    for (const NamedDeployment& named : m_named) {
+        RecordedDeployment* one
+            = all.emplace_back(std::make_unique<RecordedDeployment>(session, named, planFor(named.invocation))).get();
+        m_jobs += &one->job();
+        // Retrying does not fix an invalid rules file, and a recorder that can open nothing must not look healthy.
+        QObject::connect(one, &RecordedDeployment::startFailed, &loop, [this, &all, &loop, one] {
+            if (one->startError()->kind != ErrorKind::Usage
+                && !std::ranges::all_of(all, [](const auto& other) { return other->startError().has_value(); }))
+                return;
+            m_error = one->startError();
+            loop.quit();
+        });
+        one->start();
+    }
+    return runJobs(session, loop);
+}
+
+Result<int> RecordCommand::run(Session& session)
+{
+    m_options.tokenPrefix = int(m_tokenPrefix);
+    m_options.limits.bytes = m_mebibytes * mebibyte;
+    m_error.reset(); // the command runs again after a password prompt or a redirection
+    QEventLoop loop;
+    const Status recorded = m_named.empty() ? recordOne(session, loop) : recordNamed(session, loop);
+    m_jobs.clear();
+    if (!recorded)
+        return fail(recorded.error());
     return session.exitStatus(0);
 }
 

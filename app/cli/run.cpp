@@ -6,6 +6,7 @@
 #include "base/textfile.h"
 #include "cli/commandline.h"
 #include "cli/commands.h"
+#include "cli/commandtarget.h"
 #include "cli/help.h"
 #include "cli/manual.h"
 #include "cli/terminalprompt.h"
@@ -28,19 +29,6 @@ QByteArray misunderstoodText(const Error& error, const QStringList& arguments)
             page = QStringLiteral("lockscope-cli help ") + command->name();
     }
     return QStringLiteral("lockscope-cli: %1 (%2)\n").arg(errorMessage(error), Cli::tr("see %1").arg(page)).toUtf8();
-}
-
-/// A password that the window keeps is not found here: that must not look like a wrong one.
-Error withKeychainNote(Error error, const Invocation& invocation)
-{
-    const bool isWanted = error.kind == ErrorKind::Authentication && error.serverCode != "DENIED";
-    if (!isWanted || invocation.keychainConnection.isEmpty())
-        return error;
-    error.detail += QStringLiteral("; ")
-        + Cli::tr("the password for %1 is stored in the desktop keychain, which lockscope-cli does not read. Configure "
-                  "a password command (such as secret-tool or pass) instead; password commands also work in the window")
-              .arg(invocation.keychainConnection);
-    return error;
 }
 
 /// The server wants a password and there is somebody to ask. Masters of one quorum that have none share it.

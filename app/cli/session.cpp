@@ -51,6 +51,12 @@ QByteArray errorText(const Error& error, const QString& command, bool json)
     return (text + errorNote(error) + QLatin1Char('\n')).toUtf8();
 }
 
+QString insecureTlsText()
+{
+    return Cli::tr(
+        "insecure=true: the server's certificate is not verified, so traffic can be intercepted and modified");
+}
+
 bool isPassing(ErrorKind kind)
 {
     switch (kind) {
@@ -86,8 +92,7 @@ Status Session::open()
     m_deployment = std::move(*made);
     const QList<ConnectionSpec>& specs = m_invocation.deployment.specs;
     if (std::any_of(specs.cbegin(), specs.cend(), [](const ConnectionSpec& spec) { return spec.tls.insecure; }))
-        note(Cli::tr(
-            "insecure=true: the server's certificate is not verified, so traffic can be intercepted and modified"));
+        note(insecureTlsText());
     m_deployment->start();
     return armIfAsked();
 }

@@ -113,6 +113,8 @@ private:
     SteadyTime m_writeDeadline = SteadyTime::max();
 };
 
+/// The warning for a URI with `insecure=true`.
+[[nodiscard]] QString insecureTlsText();
 /// Whether asking again a little later can help. What the server refuses it refuses again.
 [[nodiscard]] bool isPassing(ErrorKind kind);
 /// `lockscope-cli: WHAT: WHY (what to do)`, or the JSON form; with a line end.

@@ -121,7 +121,7 @@ Status applySaved(const SavedConnection& connection, Invocation& invocation)
     invocation.savedMatches = connection.matches;
     if (connection.passwordSource == PasswordSource::Keychain)
         invocation.keychainConnection = displayText(connection.name.toUtf8());
-    if (connection.passwordSource != PasswordSource::Command)
+    if (connection.passwordSource != PasswordSource::Command || !invocation.typed.deployments.isEmpty())
         return {};
     return applyPasswordCommand(invocation.deployment.specs, connection.passwordCommand,
         invocation.typed.credentials.passwordRefresh.value_or(connection.passwordRefresh));
@@ -154,7 +154,11 @@ Status settleServers(Invocation& invocation)
     if (!specs)
         return fail(specs.error());
     deployment.specs = *specs;
-    if (const Status read = applyCredentials(deployment.specs, typed.credentials, qgetenv("REDISCLI_AUTH")); !read)
+    // One deployment's password must not be sent to another that has its own, or needs none.
+    const bool ignoresShell = typed.deployments.size() > 1 && *saved
+        && ((*saved)->passwordSource == PasswordSource::None || (*saved)->passwordSource == PasswordSource::Command);
+    const QByteArray shellPassword = ignoresShell ? QByteArray() : qgetenv("REDISCLI_AUTH");
+    if (const Status read = applyCredentials(deployment.specs, typed.credentials, shellPassword); !read)
         return read;
     if (const Status read = *saved ? applySaved(**saved, invocation) : Status(); !read)
         return read;
@@ -216,6 +220,18 @@ Status checkConsent(const Invocation& invocation)
         return usage(Cli::tr("--enable-notifications changes the server's configuration, which a production connection "
                              "does not allow: remove the option, or set notify-keyspace-events on the server"));
     return {};
+}
+
+Status settleConnection(Invocation& invocation)
+{
+    for (const auto step : { &settleServers, &settleFamilies, &settleDatabases }) {
+        if (const Status settled = step(invocation); !settled)
+            return settled;
+    }
+    if (invocation.scansDatabases)
+        applySavedPatterns(invocation);
+    invocation.deployment.auditFile = qEnvironmentVariable("LOCKSCOPE_AUDIT_FILE");
+    return checkConsent(invocation);
 }
 
 } // namespace
@@ -360,14 +376,17 @@ void applySavedPatterns(Invocation& invocation)
 
 Status settleTargets(Invocation& invocation)
 {
-    for (const auto step : { &loadFamilies, &settleServers, &settleFamilies, &settleDatabases }) {
-        if (const Status settled = step(invocation); !settled)
-            return settled;
-    }
-    if (invocation.scansDatabases)
-        applySavedPatterns(invocation);
-    invocation.deployment.auditFile = qEnvironmentVariable("LOCKSCOPE_AUDIT_FILE");
-    return checkConsent(invocation);
+    const Status loaded = loadFamilies(invocation);
+    return loaded && invocation.typed.deployments.isEmpty() ? settleConnection(invocation) : loaded;
+}
+
+Result<Invocation> settleDeployment(const Invocation& shared, const QString& name)
+{
+    Invocation invocation = shared;
+    invocation.typed.connection = name;
+    if (const Status settled = settleConnection(invocation); !settled)
+        return fail(settled.error());
+    return invocation;
 }
 
 } // namespace lockscope::cli

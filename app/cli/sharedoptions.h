@@ -27,6 +27,9 @@ namespace lockscope::cli {
 /// Once all options are read: looks up servers, passwords, families and databases. Also reads `$LOCKSCOPE_URI`,
 /// `$REDISCLI_AUTH`, `$LOCKSCOPE_AUDIT_FILE`, `$LOCKSCOPE_ENVIRONMENT`. Errors: Usage, Unreadable, Storage.
 [[nodiscard]] Status settleTargets(Invocation& invocation);
+/// A copy of `shared`, which has `--deployment` options, for the saved connection `name`. The connection's password
+/// command is not run. Errors: as settleTargets().
+[[nodiscard]] Result<Invocation> settleDeployment(const Invocation& shared, const QString& name);
 /// Uses the key patterns of the saved connection unless --match was given.
 void applySavedPatterns(Invocation& invocation);
 

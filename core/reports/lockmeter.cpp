@@ -195,6 +195,12 @@ void LockMeter::writeAlerts(MetricsWriter& writer, const AlertJudge& judge)
 QByteArray LockMeter::text(MetricsForm form, const Beside& beside)
 {
     MetricsWriter writer(form);
+    write(writer, beside);
+    return writer.finish();
+}
+
+void LockMeter::write(MetricsWriter& writer, const Beside& beside)
+{
     writer.begin(Kind::Gauge, "lockscope_build_info", "The version of Lockscope.");
     writer.sample(1, { { "version", LOCKSCOPE_VERSION } });
     writeWatch(writer);
@@ -214,7 +220,6 @@ QByteArray LockMeter::text(MetricsForm form, const Beside& beside)
         writer.begin(Kind::Counter, "lockscope_recorded_events", "Events that were recorded.");
         writer.sample(double(beside.recorder->events));
     }
-    return writer.finish();
 }
 
 } // namespace lockscope

@@ -35,6 +35,8 @@ public:
     void take(const LockDelta& delta);
     [[nodiscard]] const WatchStatus& status() const { return m_locks.status(); }
     [[nodiscard]] QByteArray text(MetricsForm form, const Beside& beside);
+    /// The same into a page that several deployments share.
+    void write(MetricsWriter& writer, const Beside& beside);
 
 private:
     /// Of one family since the meter was made.

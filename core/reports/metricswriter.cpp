@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/metricswriter.h"
 
+#include <algorithm>
+
 namespace lockscope {
 
 namespace {
@@ -27,36 +29,50 @@ MetricsForm metricsFormFor(const QByteArray& accept)
 void MetricsWriter::begin(Kind kind, const char* name, const char* help)
 {
     const QByteArray bare(name);
-    m_sampleName = kind == Kind::Counter ? QByteArray(bare + "_total") : bare;
+    const QByteArray sampleName = kind == Kind::Counter ? QByteArray(bare + "_total") : bare;
+    const auto found = std::ranges::find(m_metrics, sampleName, &Metric::sampleName);
+    m_current = found - m_metrics.begin();
+    if (found != m_metrics.end())
+        return;
     // OpenMetrics names a counter without its suffix, Prometheus with it.
-    const QByteArray family = m_form == MetricsForm::OpenMetrics ? bare : m_sampleName;
-    m_text += "# TYPE " + family + (kind == Kind::Counter ? " counter\n" : " gauge\n");
+    const QByteArray family = m_form == MetricsForm::OpenMetrics ? bare : sampleName;
+    QByteArray text = "# TYPE " + family + (kind == Kind::Counter ? " counter\n" : " gauge\n");
     for (const char* unit : { "seconds", "bytes" }) {
         if (m_form == MetricsForm::OpenMetrics && family.endsWith(QByteArray('_' + QByteArray(unit))))
-            m_text += "# UNIT " + family + ' ' + unit + '\n';
+            text += "# UNIT " + family + ' ' + unit + '\n';
     }
-    m_text += "# HELP " + family + ' ' + help + '\n';
+    text += "# HELP " + family + ' ' + help + '\n';
+    m_metrics.append({ sampleName, text });
 }
 
 void MetricsWriter::sample(double value, std::initializer_list<Label> labels)
 {
-    m_text += m_sampleName;
+    Metric& metric = m_metrics[m_current];
+    metric.text += metric.sampleName;
     char before = '{';
-    for (const Label& label : labels) {
-        m_text += before + QByteArray(label.name) + "=\"" + escapedLabel(label.value) + '"';
+    const auto write = [&metric, &before](const Label& label) {
+        metric.text += before + QByteArray(label.name) + "=\"" + escapedLabel(label.value) + '"';
         before = ',';
-    }
+    };
+    if (!m_deployment.isEmpty())
+        write({ "deployment", m_deployment });
+    for (const Label& label : labels)
+        write(label);
     if (before == ',')
-        m_text += '}';
+        metric.text += '}';
     constexpr int digits = 15; // whole numbers up to there stay whole
-    m_text += ' ' + QByteArray::number(value, 'g', digits) + '\n';
+    metric.text += ' ' + QByteArray::number(value, 'g', digits) + '\n';
 }
 
 QByteArray MetricsWriter::finish()
 {
+    QByteArray text;
+    for (const Metric& metric : std::as_const(m_metrics))
+        text += metric.text;
+    m_metrics.clear();
     if (m_form == MetricsForm::OpenMetrics)
-        m_text += "# EOF\n";
-    return std::exchange(m_text, QByteArray());
+        text += "# EOF\n";
+    return text;
 }
 
 } // namespace lockscope

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <QByteArray>
+#include <QList>
 
 #include <initializer_list>
 
@@ -14,7 +15,8 @@ enum class MetricsForm : quint8 { OpenMetrics, Prometheus };
 /// What a request with this header `Accept` gets.
 [[nodiscard]] MetricsForm metricsFormFor(const QByteArray& accept);
 
-/// Writes figures in one of these forms: one metric after the other, each with its samples behind it.
+/// Writes metrics in one of these formats. A metric that is begun again is continued, so that its header appears once
+/// and its samples stay together, as both formats require.
 class MetricsWriter {
 public:
     enum class Kind : quint8 { Gauge, Counter };
@@ -27,18 +29,25 @@ public:
         : m_form(form)
     {
     }
+    /// Adds the label `deployment` to all following samples; empty: no label.
+    void setDeployment(const QString& name) { m_deployment = name.toUtf8(); }
     /// A gauge's name may end in its unit (`_seconds`, `_bytes`); a counter's is given without `_total`.
     void begin(Kind kind, const char* name, const char* help);
     /// Of the metric that was begun last; finite.
     void sample(double value, std::initializer_list<Label> labels = {});
     /// All of it, and its end.
     [[nodiscard]] QByteArray finish();
-    [[nodiscard]] qsizetype size() const { return m_text.size(); }
 
 private:
+    struct Metric {
+        QByteArray sampleName;
+        QByteArray text;
+    };
+
     const MetricsForm m_form;
-    QByteArray m_text;
-    QByteArray m_sampleName;
+    QList<Metric> m_metrics;
+    qsizetype m_current = 0;
+    QByteArray m_deployment;
 };
 
 } // namespace lockscope

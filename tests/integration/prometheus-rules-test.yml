@@ -40,3 +40,15 @@ tests:
           - {labels: '{alertname="LockWithoutTtl"}', value: 1}
           - {labels: '{alertname="LockHeldLong"}', value: 1}
           - {labels: '{alertname="LocksLost"}', value: 1}
+  - interval: 1m
+    input_series:
+      - {series: 'lockscope_locks{instance="e",deployment="orders",family="plain",state="no_ttl"}', values: '2x30'}
+      - {series: 'lockscope_locks{instance="e",deployment="billing",family="plain",state="no_ttl"}', values: '0x30'}
+    alert_rule_test:
+      - eval_time: 29m
+        alertname: LockWithoutTtl
+        exp_alerts:
+          - exp_labels: {instance: e, deployment: orders, family: plain, severity: warning}
+            exp_annotations:
+              summary: "orders: 2 plain locks have no TTL"
+              description: 'If a holder crashes, other clients wait forever. Run: lockscope-cli list --connection "orders" --filter state:no_ttl'

@@ -49,6 +49,7 @@ QByteArrayList dashboardQueries()
                            .toString()
                            .toUtf8()
                            .replace("$instance", ".*")
+                           .replace("$deployment", ".*")
                            .replace("$__rate_interval", "1m");
     }
     return queries;
