@@ -57,7 +57,8 @@ Status checkScripts(Session& session, const QByteArray& key)
     refused.kind = ErrorKind::Permission;
     const QString words = refused.detail.section(QStringLiteral(", with args"), 0, 0); // without the script's text
     refused.detail = words.isEmpty() ? QString() : QString(words + QStringLiteral("; "));
-    refused.detail += Cli::tr("the lock was not acquired, because it cannot be renewed or released without scripts");
+    refused.detail += Cli::tr("the lock was not acquired, because renewing and releasing it would require Lua scripts, "
+                              "which are not allowed");
     return fail(refused);
 }
 
@@ -70,10 +71,11 @@ public:
         : Command({ "acquire", CommandGroup::OwnLocks, Argument::Key, "KEY [-- COMMAND ARGS…]",
             Cli::tr("acquire a lock, or hold one while a command runs"),
             { { QStringLiteral("lockscope-cli acquire lock:backup --wait 10m -- ./backup.sh"),
-                  Cli::tr("run one backup at a time; the lock is renewed, then released when the command exits") },
+                  Cli::tr("run one backup at a time; the lock is renewed while the command runs and released when it "
+                          "exits") },
                 { QStringLiteral("lockscope-cli acquire lock:deploy --ttl 5m > token.txt"),
-                    Cli::tr(
-                        "keep a lock after the command exits; pass the file to the extend and release commands") } } })
+                    Cli::tr("keep the lock after lockscope-cli exits, and save the token to a file for the extend and "
+                            "release commands") } } })
     {
         invocation().isForOwnLock = true;
         add(ttlOption(invocation(), m_ttl, Cli::tr("TTL of the lock (default: 30s; Redlock: 8s)")));
@@ -104,7 +106,7 @@ Status AcquireCommand::takeRest(const QStringList& rest)
     if (!std::all_of(rest.begin(), rest.end(), isText))
         return usage(Cli::tr("the command after -- is not valid UTF-8"));
     if (rest.isEmpty())
-        return usage(Cli::tr("the command after -- is missing"));
+        return usage(Cli::tr("a command is required after --"));
     m_child = rest;
     return {};
 }

@@ -58,16 +58,15 @@ AlertsCommand::AlertsCommand()
                 Cli::tr("silence alerts for these locks for two hours") } } })
 {
     add({ "check", "", Cli::tr("check the rules for errors"), flag(m_checks) });
-    add({ "test-hook", "NAME", Cli::tr("send a test alert through this hook, then resolve the alert"),
-        text(m_testedHook) });
+    add({ "test-hook", "NAME", Cli::tr("send a test alert and its resolution through this hook"), text(m_testedHook) });
     add({ "rehearse", "", Cli::tr("evaluate the rules against a recording instead of the server"), flag(m_rehearses) });
     add(rulesOption(m_rulesFile));
     add(recordingOption(m_recording));
     add({ "since", "WHEN", Cli::tr("with --rehearse: start time"), moment(m_since) });
     add({ "until", "WHEN", Cli::tr("with --rehearse: end time"), moment(m_until) });
-    add({ "for", "TIME", Cli::tr("duration of the silence; 0 removes it; a number without a unit means seconds"),
+    add({ "for", "TIME", Cli::tr("duration of the silence (in seconds if no unit is given); 0 removes the silence"),
         duration(m_for, { Milliseconds(1000) }) });
-    add({ "dry-run", "", Cli::tr("silence: show what the silence matches without saving it"),
+    add({ "dry-run", "", Cli::tr("with silence: show the matching locks without saving the silence"),
         flag(invocation().dryRun) });
     add(reasonOption(invocation()));
 }
@@ -121,7 +120,8 @@ Result<int> AlertsCommand::checkRules(Session& session) const
         return faultyRulesStatus;
     const auto on = std::count_if(
         contents->rules.begin(), contents->rules.end(), [](const AlertRule& rule) { return rule.isOn; });
-    session.note(Cli::tr("%1: no errors; enabled rules: %2, hooks: %3").arg(path).arg(on).arg(contents->hooks.size()));
+    session.note(
+        Cli::tr("%1 has no errors (enabled rules: %2, hooks: %3)").arg(path).arg(on).arg(contents->hooks.size()));
     return 0;
 }
 
@@ -144,8 +144,8 @@ Result<int> AlertsCommand::show(Session& session) const
         if (const Result<AlertState> window = readAlertState(alertFiles(invocation()).ofWindow());
             window && window->isWatched) {
             state = window;
-            session.note(
-                Cli::tr("no recorder is running; an open Lockscope window evaluates the rules but does not run hooks"));
+            session.note(Cli::tr(
+                "no recorder is running. An open Lockscope window is evaluating the rules, but it does not run hooks"));
         }
     }
     const qint64 nowMs = SystemClock::instance().wallNow().toMSecsSinceEpoch();
@@ -168,8 +168,8 @@ Result<int> AlertsCommand::show(Session& session) const
             session.complain(hookText(run));
     }
     if (notices.isEmpty() && state->remarks.isPartial)
-        session.note(Cli::tr("No alert is firing, but the rules were evaluated for only some of the locks on %1.")
-                         .arg(state->server));
+        session.note(
+            Cli::tr("No alerts are firing, but only some of the locks on %1 could be evaluated.").arg(state->server));
     else if (notices.isEmpty())
         session.note(Cli::tr("No alerts for %1 as of %2.").arg(state->server, wallTimeText(state->savedMs)));
     return 0;
@@ -228,7 +228,7 @@ Result<int> AlertsCommand::rehearse(Session& session) const
     if (!hasBegun)
         session.note(Cli::tr("nothing was recorded at that time"));
     else
-        session.note(Cli::tr("alerts that would have fired by %1: %2").arg(wallTimeText(knownMs)).arg(told));
+        session.note(Cli::tr("alerts that would have fired up to %1: %2").arg(wallTimeText(knownMs)).arg(told));
     return session.exitStatus(0);
 }
 

@@ -49,7 +49,7 @@ AskCommand::AskCommand()
             { { QStringLiteral("lockscope-cli ask lock:orders:42 --reason 'the shop is closed'"),
                   Cli::tr("send the request and show the number of subscribers") },
                 { QStringLiteral("lockscope-cli ask lock:orders:42 --wait 1s || lockscope-cli show lock:orders:42"),
-                    Cli::tr("exit with 1 if the same holder still has the lock") } } })
+                    Cli::tr("exit with code 1 if the same holder still has the lock") } } })
 {
     add({ "wait", "TIME", Cli::tr("how long to wait for the holder to release the lock"), duration(m_wait) });
     add(reasonOption(invocation()));

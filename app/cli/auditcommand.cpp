@@ -44,10 +44,11 @@ QString remarks(const AuditEntry& entry)
     if (entry.restoredBy > 0)
         parts += Cli::tr("(restored by entry %1)").arg(entry.restoredBy);
     if (entry.aftermath && entry.aftermath->afterMs >= 0)
-        parts += Cli::tr("(next holder %1 after %2)")
+        parts += Cli::tr("(acquired by %1 after %2)")
                      .arg(entry.aftermath->nextFingerprint, durationText(Milliseconds(entry.aftermath->afterMs)));
     else if (entry.aftermath)
-        parts += Cli::tr("(not acquired again within %1)").arg(durationText(Milliseconds(entry.aftermath->watchedMs)));
+        parts += Cli::tr("(no client acquired the lock within %1)")
+                     .arg(durationText(Milliseconds(entry.aftermath->watchedMs)));
     for (const AuditNodeResult& node : entry.nodes)
         parts += QStringLiteral("%1: %2").arg(shown(node.node), QString::fromUtf8(node.outcome));
     if (!entry.error.isEmpty())
@@ -145,14 +146,14 @@ AuditCommand::AuditCommand()
     add({ "until", "WHEN", Cli::tr("end time"), moment(m_query.untilMs) });
     add({ "key", "GLOB", Cli::tr("only keys that match this pattern"), bytes(m_key) });
     add({ "user", "NAME", Cli::tr("only actions by this account or Redis user"), text(m_query.user) });
-    add({ "action", "NAME", Cli::tr("only these actions: force_release, restore, write_armed…"),
+    add({ "action", "NAME", Cli::tr("only these actions, such as force_release, restore or write_armed"),
         loggedWord(actionWords(), m_query.action) });
     add({ "outcome", "NAME",
-        Cli::tr(
-            "only these outcomes: released, outcome_unknown… (use unfinished for entries with no recorded outcome)"),
+        Cli::tr("only these outcomes, such as released or outcome_unknown; use unfinished for entries with no recorded "
+                "outcome"),
         loggedWord(outcomeWords(), m_query.outcome) });
     add({ "limit", "N", Cli::tr("only the newest N entries"), number(m_query.limit, 1) });
-    add({ "verify", "", Cli::tr("verify the hash chain; exit with 1 if it is broken"), flag(m_verify) });
+    add({ "verify", "", Cli::tr("verify the hash chain; exit with code 1 if the chain is broken"), flag(m_verify) });
     add({ "export", "FILE", Cli::tr("export the entries to FILE.csv or FILE.json"),
         [this](const QString& file) -> Status {
             m_exportFile = file;
@@ -195,7 +196,7 @@ Result<int> AuditCommand::exportAll(Session& session, const AuditBook& book) con
     if (!written)
         return fail(written.error());
     if (*written == 0)
-        session.complain(Cli::tr("no entries match: %1 has no entries").arg(m_exportFile));
+        session.complain(Cli::tr("no entries match because %1 is empty").arg(m_exportFile));
     if (!invocation().json) {
         session.writeLine(Cli::tr("%1 entries written to %2").arg(*written).arg(m_exportFile));
         return 0;

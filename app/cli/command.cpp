@@ -20,7 +20,8 @@ Command::Command(Facts facts)
         m_invocation.isKeyExact = true;
         return {};
     };
-    add({ "key", "KEY", Cli::tr("the exact key, with \\xHH escapes; it may begin with a dash"), readKey });
+    add({ "key", "KEY", Cli::tr("the exact key, with \\xHH escapes; use this option for keys that begin with a dash"),
+        readKey });
 }
 
 void Command::add(std::vector<Option> options)

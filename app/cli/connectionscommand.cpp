@@ -85,12 +85,12 @@ Result<int> importConnections(Session& session, const QString& file)
             session.complain(imported.connection.name + QStringLiteral(": ") + note);
     }
     if (hasPasswords)
-        session.note(Cli::tr(
-            "passwords were not imported, so you will be prompted for them; delete the export file when you are done"));
+        session.note(Cli::tr("passwords were not imported, so you will be prompted for them. Delete the export file "
+                             "when you no longer need it"));
     if (session.invocation().json)
         session.write(connectionListJson(added) + '\n');
     else
-        session.writeLine(Cli::tr("export from %1: %2 connections saved, %3 already present, %4 unusable")
+        session.writeLine(Cli::tr("imported from %1: %2 connections saved, %3 already present, %4 unusable")
                               .arg(import->program)
                               .arg(added.connections.size())
                               .arg(known)
@@ -105,11 +105,11 @@ public:
             { "connections", CommandGroup::Deployment, Argument::None, "", Cli::tr("list or import saved connections"),
                 { { QStringLiteral("lockscope-cli connections"), Cli::tr("list the names that --connection accepts") },
                     { QStringLiteral("lockscope-cli connections --json > connections.json"),
-                        Cli::tr("export the connections for a colleague, without passwords") } } })
+                        Cli::tr("export the connections without passwords, to share them with a colleague") } } })
     {
         add({ "import", "FILE",
-            Cli::tr("import connections, without passwords, from RedisInsight, RESP.app, Another Redis Desktop "
-                    "Manager, Tiny RDM or connections --json"),
+            Cli::tr("import connections (without passwords) that were exported by RedisInsight, RESP.app, Another "
+                    "Redis Desktop Manager, Tiny RDM or connections --json"),
             text(m_importFile) });
     }
     [[nodiscard]] Result<int> run(Session& session) override;
@@ -130,7 +130,7 @@ Result<int> ConnectionsCommand::run(Session& session)
     if (invocation().json)
         session.write(connectionListJson(*book) + '\n');
     else if (book->connections.isEmpty())
-        session.note(Cli::tr("there are no saved connections; you can save them in the window"));
+        session.note(Cli::tr("there are no saved connections; you can create them in the Lockscope window"));
     else
         session.write(listText(*book).toUtf8());
     return session.exitStatus(0);

@@ -103,7 +103,7 @@ public:
         : Command({ "discover", CommandGroup::Look, Argument::None, "", Cli::tr("find the key patterns used for locks"),
             { { QStringLiteral("lockscope-cli discover"), Cli::tr("explore an unfamiliar server") },
                 { QStringLiteral("lockscope-cli discover --db all --match 'orders:*'"),
-                    Cli::tr("search only these keys, in every database") } } })
+                    Cli::tr("search every database, but only for keys that match a pattern") } } })
     {
         add(databasesOption(invocation()));
         add(budgetOption(invocation()));

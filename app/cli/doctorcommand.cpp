@@ -32,7 +32,8 @@ public:
             Cli::tr("check whether the deployment is safe for locks"),
             { { QStringLiteral("lockscope-cli doctor"), Cli::tr("show every finding and its fix") },
                 { QStringLiteral("lockscope-cli doctor --quiet"),
-                    Cli::tr("for cron: one line per finding; exit with 5 if a finding is serious") } } })
+                    Cli::tr("for cron jobs: print one line per finding, and exit with code 5 if any finding is "
+                            "serious") } } })
     {
         add(databasesOption(invocation()));
         add(budgetOption(invocation()));

@@ -14,7 +14,8 @@ public:
     ExtendCommand()
         : Command({ "extend", CommandGroup::OwnLocks, Argument::Key, "KEY", Cli::tr("extend a lock using its token"),
             { { QStringLiteral("lockscope-cli extend lock:deploy --token-file token.txt --ttl 5m"),
-                  Cli::tr("set the lock to expire five minutes from now, using the output of acquire") },
+                  Cli::tr(
+                      "set the lock to expire five minutes from now, using the token saved by the acquire command") },
                 { QStringLiteral("lockscope-cli extend lock:deploy --token-file - --ttl 5m < token.txt"),
                     Cli::tr("read the token from standard input") } } })
     {

@@ -154,15 +154,18 @@ private:
 
 FamiliesCommand::FamiliesCommand()
     : Command({ "families", CommandGroup::Deployment, Argument::None, "",
-        Cli::tr("list lock libraries, and check your own declarations"),
-        { { QStringLiteral("lockscope-cli families --check families.conf"), Cli::tr("check your file for errors") },
+        Cli::tr("list the supported lock libraries, and check your own family declarations"),
+        { { QStringLiteral("lockscope-cli families --check families.conf"),
+              Cli::tr("check your families file for errors") },
             { QStringLiteral("lockscope-cli families --mark lock:orders:42 lock"),
                 Cli::tr("always treat this key as a lock") } } })
 {
     invocation().needsGoodFamilies = false;
     add({ "check", "FILE", Cli::tr("check this families file for errors"), text(m_checkFile) });
     add({ "preview", "", Cli::tr("show which keys on the server match the declared families"), flag(m_preview) });
-    add({ "mark", "KEY", Cli::tr("mark a key as lock or none, or forget the mark; --db selects the database"),
+    add({ "mark", "KEY",
+        Cli::tr("mark a key as a lock (lock) or as not a lock (none), or remove the mark (forget); --db selects the "
+                "database"),
         bytes(m_markedKey) });
     add(databasesOption(invocation()));
 }
@@ -213,8 +216,8 @@ Result<int> FamiliesCommand::markKey(Session& session) const
     const Status marked = MarkFile().mark(server, database, *m_markedKey, m_mark);
     if (!marked)
         return fail(marked.error());
-    const char* text = !m_mark
-        ? QT_TRANSLATE_NOOP("lockscope::Cli", "%1 in db %2 of %3 is classified automatically again")
+    const char* text = !m_mark ? QT_TRANSLATE_NOOP("lockscope::Cli",
+                           "%1 in db %2 of %3 is no longer marked and will be classified automatically")
         : m_mark == KeyMark::Lock
         ? QT_TRANSLATE_NOOP("lockscope::Cli", "%1 in db %2 of %3 is now listed as a lock")
         : QT_TRANSLATE_NOOP("lockscope::Cli", "%1 in db %2 of %3 is no longer treated as a lock");

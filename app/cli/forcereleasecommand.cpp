@@ -95,7 +95,8 @@ Status readAllHolders(Session& session, LockRecord& lock)
     lock.extras.set(&LockExtras::holders, std::make_shared<const std::vector<LockHolder>>(seen->holders));
     if (seen->holderCount > seen->holders.size())
         session.complain(
-            Cli::tr("%1: only %2 of %3 holders were read. Select any other holder with KEY --expect-token TOKEN")
+            Cli::tr("%1: only %2 of %3 holders were read. To release a holder that is not listed, pass the KEY and "
+                    "--expect-token TOKEN")
                 .arg(displayText(lock.key), QString::number(seen->holders.size()), QString::number(seen->holderCount)));
     return {};
 }
@@ -151,13 +152,14 @@ void noteAges(Session& session, const Selection& selection)
         names += QStringLiteral("...");
     if (!names.isEmpty())
         session.note(unknownAgeText(quint64(selection.unproven.size())) + QLatin1Char(' ')
-            + Cli::tr("Skipped because the age is not proven: %1. To release such a lock, pass its KEY and "
-                      "--expect-token TOKEN.")
+            + Cli::tr("These locks were skipped because their age could not be verified: %1. To release one of them, "
+                      "pass its KEY and --expect-token TOKEN.")
                   .arg(names.join(QStringLiteral(", "))));
     if (selection.usesIdleTime && session.invocation().dryRun)
-        session.note(Cli::tr("this dry run used the idle time of keys to prove their age. Before Redis 7.2, or without "
-                             "the permission +client|no-touch, the dry run resets that time and the real run may skip "
-                             "these locks. In that case, pass each KEY and --expect-token TOKEN."));
+        session.note(
+            Cli::tr("this dry run determined the age of locks from their idle time. Reading a key resets its idle time "
+                    "if the server is older than Redis 7.2 or the user lacks the +client|no-touch permission, so the "
+                    "real run may skip these locks. If that happens, pass each KEY and --expect-token TOKEN."));
 }
 
 /// A lock that was selected by its holder is never released from another holder, not even with --any-token.
@@ -253,13 +255,14 @@ ForceReleaseCommand::ForceReleaseCommand()
     : Command({ "force-release", CommandGroup::OthersLocks, Argument::Own, "KEY | --match GLOB | --filter TEXT",
         Cli::tr("force-release another client's locks"),
         { { QStringLiteral("lockscope-cli force-release lock:orders:42 --any-token --dry-run"),
-              Cli::tr("preview the holder, its signs of life, and the effect of a release") },
+              Cli::tr("preview the holder, its recent activity, and the effect of a release") },
             { QStringLiteral("lockscope-cli force-release --filter 'holder:=web-3:*' --reason 'web-3 is gone' --yes"),
-                Cli::tr("release all locks of a failed host") } } })
+                Cli::tr("release all locks held by a failed host") } } })
 {
     add(filterOption(m_filter, m_typedFilter));
     add({ "possible", "", Cli::tr("include possible locks, and show why each may not be a lock"), flag(m_possible) });
-    add({ "expect-token", "TOKEN", Cli::tr("release only if this token still holds the lock"), bytes(m_expectToken) });
+    add({ "expect-token", "TOKEN", Cli::tr("release only if the lock is still held with this token"),
+        bytes(m_expectToken) });
     add({ "any-token", "", Cli::tr("release regardless of the holder"), flag(m_anyToken) });
     add(reasonOption(invocation()));
     add({ "ticket", "TEXT", Cli::tr("incident ticket, recorded in the audit log"), sentence(m_ticket) });
@@ -282,9 +285,10 @@ void ForceReleaseCommand::addActs()
     for (int i = 0; i < lockActCount; ++i)
         acts += QString(lockActName(LockAct(i)));
     add({ "act", "NAME",
-        Cli::tr("release (default), shorten, add-ttl, take-over, hand-back or kill-connection; see --ttl"),
+        Cli::tr("action to perform: release (default), shorten, add-ttl, take-over, hand-back or kill-connection; see "
+                "also --ttl"),
         oneOf(acts, m_act, [](const QString& name) { return lockActByName(name); }) });
-    add({ "ttl", "TIME", Cli::tr("TTL to set with the action"),
+    add({ "ttl", "TIME", Cli::tr("new TTL, for actions that set one"),
         duration(m_ttl, { Milliseconds(1), Milliseconds(1) }) });
     add({ "new-token", "TOKEN", Cli::tr("with hand-back: the token to restore"), bytes(m_newToken) });
     add({ "client", "ID", Cli::tr("with kill-connection: the ID of the client to disconnect"),
@@ -320,7 +324,8 @@ Status ForceReleaseCommand::checkSelection() const
     if (m_expectToken && m_anyToken)
         return usage(Cli::tr("--expect-token and --any-token cannot be used together"));
     if (takesMany() && m_expectToken)
-        return usage(Cli::tr("--expect-token requires a single KEY; --match checks the tokens found by the scan"));
+        return usage(Cli::tr("--expect-token requires a single KEY; with --match, each lock is checked against the "
+                             "token that the scan found"));
     if (!takesMany() && !m_expectToken && !m_anyToken)
         return usage(Cli::tr("force-release KEY requires --expect-token T or --any-token"));
     if (!takesMany() && m_possible)
@@ -500,7 +505,7 @@ Status ForceReleaseCommand::checkBefore() const
     if (const Status writable = checkWritable(); !writable && !typed.dryRun)
         return writable;
     if (!typed.dryRun && !typed.yes && !TerminalPrompt::isPossible())
-        return usage(Cli::tr("there is no terminal for confirmation: force-release requires --yes"));
+        return usage(Cli::tr("force-release requires --yes when there is no terminal to ask for confirmation"));
     return m_reportFile.isEmpty() ? Status() : canSaveFile(m_reportFile);
 }
 

@@ -97,7 +97,7 @@ QString introduction()
                 { QStringLiteral("lockscope-cli list --uri redis://HOST"),
                     Cli::tr("list the locks on another server") },
                 { QStringLiteral("lockscope-cli watch --uri 'sandbox:?workload=demo'"),
-                    Cli::tr("watch a private server with demo locks") },
+                    Cli::tr("watch demo locks on a temporary local server") },
                 { QStringLiteral("lockscope-cli help"), Cli::tr("show all commands") } }));
 }
 

@@ -128,8 +128,8 @@ void noteCoverage(Session& session, const LockHistory& history, const HistoryQue
     if (history.intervals.empty())
         session.note(Cli::tr("no matching holds in the recorded period"));
     if (history.intervals.empty() && !query.holder.isEmpty() && history.tokenPrefixes.isEmpty())
-        session.note(
-            Cli::tr("--holder can match part of a token only if the recording was made with record --token-prefix"));
+        session.note(Cli::tr(
+            "--holder can match part of a token only if the recording was made with the --token-prefix option"));
     session.note(coveredText(history, query.sinceMs));
 }
 
@@ -157,14 +157,16 @@ private:
 
 HistoryCommand::HistoryCommand()
     : Command({ "history", CommandGroup::Past, Argument::Own, "[KEY]",
-        Cli::tr("show who held a lock, when, and how each hold ended"),
-        { { QStringLiteral("lockscope-cli history orders:42 --since 03:00"), Cli::tr("show one lock since 03:00") },
+        Cli::tr("show who held a lock, when they held it, and how each hold ended"),
+        { { QStringLiteral("lockscope-cli history orders:42 --since 03:00"),
+              Cli::tr("show the history of one lock since 03:00") },
             { QStringLiteral("lockscope-cli history --stats --by prefix"),
-                Cli::tr("show which locks are held longest, and which expired while held") },
+                Cli::tr("show which locks were held the longest and which expired before they were released") },
             { QStringLiteral("lockscope-cli history --since 1h --out incident.lockrec"),
-                Cli::tr("export the last hour for a ticket") } } })
+                Cli::tr("export the last hour of history to attach to a ticket") } } })
 {
-    add({ "holder", "TEXT", Cli::tr("only this holder: a token, a recorded token prefix, a #fingerprint or a host"),
+    add({ "holder", "TEXT",
+        Cli::tr("show only this holder, identified by a token, a recorded token prefix, a #fingerprint or a host"),
         text(m_holder) });
     add({ "since", "WHEN", Cli::tr("start time, such as 03:12, 2h, 7d or 2026-03-01T12:00:00Z"), moment(m_since) });
     add({ "until", "WHEN", Cli::tr("end time"), moment(m_until) });
@@ -203,7 +205,7 @@ void HistoryCommand::noteForced(Session& session, LockHistory& history) const
     if (entries)
         noteForcedEnds(history, *entries);
     else
-        session.note(Cli::tr("cannot determine who force-released locks: %1").arg(entries.error().detail));
+        session.note(Cli::tr("cannot determine who force-released the locks: %1").arg(entries.error().detail));
 }
 
 void HistoryCommand::writeHolds(Session& session, const LockHistory& history) const

@@ -138,8 +138,8 @@ QStringList nothingFoundTexts(const LockSnapshot& snapshot, const Invocation& in
     if (const QString elsewhere = elsewhereText(snapshot.status); !elsewhere.isEmpty())
         texts += elsewhere + QStringLiteral(" (--db all)");
     texts += snapshot.status.completeness.keysScanned > 0
-        ? Cli::tr("short-lived locks are easier to see with the watch command. If you know a lock's name, run show "
-                  "NAME to inspect the key, or run families --mark NAME lock to always list the key as a lock")
+        ? Cli::tr("short-lived locks are easier to see with the watch command. If you know a lock's name, inspect the "
+                  "key with 'show NAME'. To always list the key as a lock, run 'families --mark NAME lock'")
         : Cli::tr("there were no keys to scan");
     return texts;
 }
@@ -171,8 +171,8 @@ QString suspectNote(const LockSnapshot& snapshot, qsizetype locks, bool isWatche
         = Cli::tr("%1 of %2 possibly stuck").arg(snapshot.locks.size()).arg(completenessText(snapshot.status, locks));
     if (!isWatched)
         text += QStringLiteral(" - ")
-            + Cli::tr("a single snapshot cannot observe renewals; use --duration 30 to watch renewals, holds and "
-                      "connections first");
+            + Cli::tr("renewals cannot be detected from a single snapshot; use --duration 30 to observe renewals, hold "
+                      "times and connections before listing");
     return text;
 }
 
@@ -208,11 +208,12 @@ ListCommand::ListCommand()
                 Cli::tr("list possibly stuck locks after watching for 30 seconds") } } })
 {
     add(tableOptions(m_choice));
-    add({ "stuck", "", Cli::tr("list only possibly stuck locks with their evidence, most suspicious first"),
+    add({ "stuck", "",
+        Cli::tr("list only possibly stuck locks and the evidence for each, starting with the most suspicious"),
         flag(m_stuck) });
     add({ "possible", "", Cli::tr("include possible locks, and show why each may not be a lock"),
         flag(invocation().deployment.watch.possible) });
-    add({ "duration", "TIME", Cli::tr("how long to watch before listing; a number without a unit means seconds"),
+    add({ "duration", "TIME", Cli::tr("how long to watch before listing (in seconds if no unit is given)"),
         duration(m_duration, { Milliseconds(1000) }) });
     add({ "at", "WHEN",
         Cli::tr("list the locks that were recorded at a past time, such as 03:12, 2h or 2026-03-01T12:00:00Z"),
@@ -227,7 +228,7 @@ Status ListCommand::check()
 {
     invocation().remarks += filterRemarks(m_choice.typedFilter);
     if (!m_recording.isEmpty() && !m_at)
-        return usage(Cli::tr("--in requires --at with a time in the recording"));
+        return usage(Cli::tr("--in requires --at to select a time within the recording"));
     if (m_at && isWatched())
         return usage(Cli::tr("--at and --duration cannot be used together"));
     return invocation().json && !m_choice.columns.empty()
@@ -365,8 +366,8 @@ Result<int> ListCommand::run(Session& session)
         return 0;
     }
     if (writeLocks(session, *snapshot))
-        session.note(Cli::tr("values that contain … are shortened; use show KEY or list --json to see the full values. "
-                             "Commands also accept the shortened form"));
+        session.note(Cli::tr("values that contain … are truncated; use show KEY or list --json to see the full values. "
+                             "You can also pass a truncated value to other commands"));
     tell(session, *snapshot, locks);
     return 0;
 }

@@ -127,7 +127,7 @@ void LockedChild::lose(const Error& error)
     m_renewal.stop();
     m_end.stop();
     Error lost = makeError(error.kind == ErrorKind::Expired ? ErrorKind::Expired : ErrorKind::NotHeld,
-        Cli::tr("the lock was lost while the command was running; sending SIGTERM, then SIGKILL after five seconds"));
+        Cli::tr("the lock was lost while the command was running; sending SIGTERM now and SIGKILL in five seconds"));
     if (const QString reason = error.kind == lost.kind ? error.detail : errorMessage(error); !reason.isEmpty())
         lost.detail += QStringLiteral(" (%1)").arg(reason);
     if (m_renewalError && error.kind == ErrorKind::Expired) {
@@ -221,7 +221,7 @@ void LockedChild::release()
     Error error = released.error();
     if (const Milliseconds left = untilNow(giveUpAt); left > 0ms && error.kind != ErrorKind::NotHeld)
         error.detail += (error.detail.isEmpty() ? QString() : QStringLiteral("; "))
-            + Cli::tr("the lock was not released and expires in %1").arg(durationText(left));
+            + Cli::tr("the lock was not released and will expire in %1").arg(durationText(left));
     m_session.streams().err->write(errorText(error, m_session.invocation().command, m_session.invocation().json));
     m_lost = released.error().kind == ErrorKind::NotHeld || released.error().kind == ErrorKind::Expired;
 }

@@ -34,7 +34,7 @@ Status resolveRecordedKey(Recording& recording, HistoryQuery& query)
         if (!isShortenedFrom(typed, name.key) || query.key == name.key)
             continue;
         if (query.key != typed)
-            return usage(Cli::tr("the shortened key matches several locks; history --json prints full keys"));
+            return usage(Cli::tr("the truncated key matches several locks; use history --json to see the full keys"));
         query.key = name.key;
     }
     return {};

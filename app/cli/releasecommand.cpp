@@ -14,7 +14,7 @@ public:
     ReleaseCommand()
         : Command({ "release", CommandGroup::OwnLocks, Argument::Key, "KEY", Cli::tr("release a lock using its token"),
             { { QStringLiteral("lockscope-cli release lock:deploy --token-file token.txt"),
-                  Cli::tr("release a lock using the output of the acquire command") },
+                  Cli::tr("release a lock using the token saved by the acquire command") },
                 { QStringLiteral("lockscope-cli release lock:deploy --token-file token.txt --reason 'deploy is done'"),
                     Cli::tr("also record the release in the audit log") } } })
     {

@@ -28,7 +28,7 @@ bool isRestoreConfirmed(Session& session)
 {
     TerminalPrompt prompt;
     const QString question = session.environmentPrefix()
-        + Cli::tr("Restore the lock? Waiters will stay blocked, and the holder may no longer be running. Type yes: ");
+        + Cli::tr("Restore the lock? Its holder may no longer be running, and waiters will remain blocked. Type yes: ");
     return prompt.ask(session, question, TerminalPrompt::Echo::On) == QByteArray("yes");
 }
 
@@ -68,7 +68,8 @@ Result<int> RestoreCommand::run(Session& session)
     if (invocation().deployment.environment == Environment::Production && !invocation().arm && !invocation().dryRun)
         return fail(ErrorKind::NotArmed);
     if (!invocation().dryRun && !invocation().yes && !TerminalPrompt::isPossible())
-        return fail(ErrorKind::Usage, Cli::tr("there is no terminal for confirmation: restore requires --yes"));
+        return fail(
+            ErrorKind::Usage, Cli::tr("restore requires --yes when there is no terminal to ask for confirmation"));
     if (const Status opened = session.open(); !opened)
         return fail(opened.error());
     RestoreRequest request { m_auditId, invocation().reason, m_onOtherServer, true };

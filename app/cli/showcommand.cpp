@@ -138,7 +138,7 @@ public:
         : Command({ "show", CommandGroup::Look, Argument::Key, "KEY", Cli::tr("show the details of one lock"),
             { { QStringLiteral("lockscope-cli show lock:orders:42"), Cli::tr("show the holder and expiry time") },
                 { QStringLiteral("lockscope-cli show lock:orders:42 --json | jq .owner"),
-                    Cli::tr("extract holder details from the token, for a script") },
+                    Cli::tr("extract the holder's details from the token for use in a script") },
                 { QStringLiteral("lockscope-cli show lock:orders:42 --note > ticket.md"),
                     Cli::tr("write an incident note with the holder, evidence and actions") } } })
     {

@@ -47,7 +47,7 @@ Status resolveSilence(Session& session, Silence& silence, const QList<AlertRule>
         return fail(selector.error());
     silence.selector = *selector;
     if (!snapshot) {
-        session.note(Cli::tr("Cannot show which locks the silence matches: %1")
+        session.note(Cli::tr("Cannot list the locks that match the silence: %1")
                          .arg(snapshot.error().kind == ErrorKind::Cancelled ? Cli::tr("the scan is taking too long")
                                                                             : errorMessage(snapshot.error())));
         return {};

@@ -30,7 +30,7 @@ constexpr Milliseconds longestScanBeforeTrace { 3000 };
 /// The safety check's refusal, in the form of an error.
 int refuseTrace(Session& session, const QString& risks)
 {
-    const QString hint = Cli::tr("trace when the load is lower, or accept the risk with --force");
+    const QString hint = Cli::tr("run the trace when the load is lower, or use --force to accept the risk");
     if (!session.invocation().json) {
         session.complain(Cli::tr("trace refused: %1 (%2)").arg(risks, hint));
         return traceRefusedStatus;
@@ -123,15 +123,17 @@ TraceCommand::TraceCommand()
 {
     add({ "duration", "DURATION", Cli::tr("how long to run MONITOR (default: 10s; at most 5m)"),
         duration(m_duration, { Milliseconds(1000), Milliseconds(100), longestTraceDuration }) });
-    add({ "max-size", "MIB", Cli::tr("stop after this much MONITOR output (default: 256)"),
+    add({ "max-size", "MIB", Cli::tr("stop after this many MiB of MONITOR output (default: 256)"),
         number(m_maxMebibytes, 1, 65'536) });
     add({ "yes", "", Cli::tr("start without asking for confirmation"), flag(invocation().yes) });
     add({ "force", "", Cli::tr("start even if traffic, CPU or memory usage makes MONITOR risky"),
         flag(m_request.force) });
-    add({ "in", "FILE", Cli::tr("analyze saved redis-cli MONITOR output instead of a server (- for standard input)"),
+    add({ "in", "FILE",
+        Cli::tr("analyze saved output of redis-cli MONITOR instead of tracing a server (use - for standard input)"),
         text(m_input) });
-    add({ "names", "FILE", Cli::tr("show host or pod names from a file in hosts format"), text(m_names) });
-    add({ "out", "FILE", Cli::tr("also save the report: as HTML if the name ends in .html, otherwise as JSON"),
+    add({ "names", "FILE", Cli::tr("look up host or pod names in this file, which uses the /etc/hosts format"),
+        text(m_names) });
+    add({ "out", "FILE", Cli::tr("also save the report to this file (HTML if the name ends in .html, otherwise JSON)"),
         text(m_output) });
     add({ "fail-on-findings", "", Cli::tr("exit with code 5 if there is a warning or a critical finding"),
         flag(m_failsOnFindings) });

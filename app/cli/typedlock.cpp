@@ -30,7 +30,7 @@ Status findShortenedKey(Session& session, const QByteArray& typed)
     }
     if (keys.size() > 1)
         return usage(
-            Cli::tr("the shortened key matches %1 locks: use list --json to see the full keys").arg(keys.size()));
+            Cli::tr("the truncated key matches %1 locks; use list --json to see the full keys").arg(keys.size()));
     if (keys.size() == 1)
         setKey(session, keys.first());
     return session.open();

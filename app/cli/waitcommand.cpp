@@ -45,11 +45,11 @@ WaitCommand::WaitCommand()
     : Command({ "wait", CommandGroup::OwnLocks, Argument::Key, "KEY",
         Cli::tr("wait until a lock is free, without acquiring it"),
         { { QStringLiteral("lockscope-cli wait lock:migration && ./start-workers.sh"),
-              Cli::tr("continue when the migration has finished") },
+              Cli::tr("wait for a migration to finish before continuing") },
             { QStringLiteral("lockscope-cli wait lock:migration --for 30s"),
-                Cli::tr("exit with 1 if the lock is still held after the timeout") } } })
+                Cli::tr("exit with code 1 if the lock is still held after the timeout") } } })
 {
-    add({ "for", "TIME", Cli::tr("maximum time to wait; a number without a unit means seconds"),
+    add({ "for", "TIME", Cli::tr("maximum time to wait (in seconds if no unit is given)"),
         duration(m_longest, { Milliseconds(1000) }) });
     add(oneDatabaseOption(invocation()));
 }

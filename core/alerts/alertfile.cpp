@@ -147,8 +147,8 @@ void AlertFileParser::beginSection(const QString& line)
         QRegularExpression::CaseInsensitiveOption);
     const QRegularExpressionMatch match = form.match(line);
     if (!match.hasMatch())
-        return fault(AlertText::tr(
-            "a section must be [rule NAME] or [hook NAME]; a name can have up to 40 letters, digits, -, _ and ."));
+        return fault(AlertText::tr("a section header must be [rule NAME] or [hook NAME], where NAME has up to 40 "
+                                   "letters, digits, hyphens, underscores or periods"));
     const QString kind = match.captured(1).toLower();
     const QString name = match.captured(2);
     const QString section = kind + QLatin1Char(' ') + name;
@@ -228,7 +228,7 @@ void AlertFileParser::readEntry(const QString& line)
     if (equals <= 0)
         return fault(AlertText::tr("expected KEY = VALUE, [SECTION] or a # comment"));
     if (m_section == Section::None)
-        return fault(AlertText::tr("this line must be inside a section: start with [rule NAME]"));
+        return fault(AlertText::tr("this line is outside any section; add a header such as [rule NAME] above it"));
     const QString key = line.left(equals).trimmed().toLower();
     const QByteArray written = line.mid(equals + 1).trimmed().toUtf8();
     const QByteArrayView plain = withoutComment(written);
@@ -352,8 +352,8 @@ void AlertFileParser::readCondition(const QString& value)
     if (words.size() > 2
         || (words.size() == 2 && (!isNumber || number < 0 || number > mostCounted || !(counts || mayCount)))
         || (words.size() == 1 && counts))
-        return fault(AlertText::tr("a condition is one word; renewals-missed, waiters, lease-expired, more-than and "
-                                   "fewer-than take a number"));
+        return fault(AlertText::tr("a condition must be a single word; only renewals-missed, waiters, lease-expired, "
+                                   "more-than and fewer-than can be followed by a number"));
     if (isNumber)
         m_rule.number = number;
 }

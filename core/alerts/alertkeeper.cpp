@@ -113,7 +113,8 @@ Status AlertKeeper::begin()
     Result<AlertState> state = readAlertState(m_options.files);
     if (!state && state.error().kind == ErrorKind::Unreadable && setAside(m_options.files.state)) {
         // Whoever watches at night must not stay away because of what he once knew.
-        m_faults = { AlertText::tr("previous alerts are unknown: %1 is damaged and was saved as %1.damaged")
+        m_faults = { AlertText::tr(
+            "earlier alerts could not be loaded because %1 is corrupt; the file was saved as %1.damaged")
                          .arg(m_options.files.state) };
         state = AlertState();
     }

@@ -36,15 +36,14 @@ AlertRemarks AlertJudge::remarks(const AlertMoment& moment) const
     });
     const CommandTarget target = m_setting.target.orNode(status.nodeName(0));
     if (stuck > 0)
-        found.lines += AlertText::tr(
-            "Possibly stuck locks that do not yet match any alert rule: %1. To list these locks, run: %2")
-                           .arg(QString::number(stuck), SuggestedCommand("list").flag("stuck").inScope().text(target));
-    if (oldest)
         found.lines
-            += AlertText::tr("Locks held for more than a minute: %1. Passive watching cannot distinguish a stuck "
-                             "holder from a busy one. Trace the oldest lock with: %2")
-                   .arg(QString::number(longHeld),
-                       SuggestedCommand("trace").key(oldest->key).database(oldest->database).text(target));
+            += AlertText::tr("Possibly stuck locks that do not match any alert rule yet: %1. To list them, run: %2")
+                   .arg(QString::number(stuck), SuggestedCommand("list").flag("stuck").inScope().text(target));
+    if (oldest)
+        found.lines += AlertText::tr("Locks held for more than a minute: %1. Without a trace, Lockscope cannot tell a "
+                                     "stuck holder from a busy one. To trace the oldest lock, run: %2")
+                           .arg(QString::number(longHeld),
+                               SuggestedCommand("trace").key(oldest->key).database(oldest->database).text(target));
     return found;
 }
 

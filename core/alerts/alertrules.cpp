@@ -70,7 +70,8 @@ QList<AlertRule> shippedAlertRules()
     lost.severity = AlertSeverity::Critical;
     rules += lost;
     AlertRule fence = shippedRule("fence-back",
-        QT_TRANSLATE_NOOP("lockscope::Alerts", "has a fencing token that decreased"), AlertCondition::FenceBack);
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "has a fencing token that is lower than an earlier one"),
+        AlertCondition::FenceBack);
     fence.keep = 10min;
     fence.severity = AlertSeverity::Critical;
     rules += fence;
@@ -80,13 +81,13 @@ QList<AlertRule> shippedAlertRules()
     missed.keep = 1min;
     rules += missed;
     AlertRule waiters = shippedRule("waiters",
-        QT_TRANSLATE_NOOP("lockscope::Alerts", "has a growing number of waiters, and none of them acquires the lock"),
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "has a growing number of waiters, none of which has acquired it"),
         AlertCondition::WaitersPile, 10);
     waiters.wait = 1min;
     rules += waiters;
     AlertRule held = shippedRule("held-long",
         QT_TRANSLATE_NOOP(
-            "lockscope::Alerts", "has been held much longer than similar locks or much longer than its TTL suggests"),
+            "lockscope::Alerts", "has been held much longer than similar locks, or much longer than its TTL"),
         AlertCondition::HeldLong);
     held.wait = 1min;
     rules += held;

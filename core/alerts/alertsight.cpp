@@ -38,7 +38,7 @@ QString upheavalText(LossCause cause, const QString& server)
     case LossCause::Flush:
         return AlertText::tr("%1 was flushed").arg(server);
     case LossCause::Failover:
-        return AlertText::tr("%1 took over in a failover").arg(server);
+        return AlertText::tr("%1 became the master after a failover").arg(server);
     default:
         return AlertText::tr("%1 was restarted or replaced").arg(server);
     }
@@ -51,9 +51,9 @@ QString expiryEvidence(const ExpiryStreaks::Streak& streak)
         why = AlertText::tr("The holder then acquired the lock again with the same token.");
     else if (streak.evidence == ExpiryStreaks::Evidence::Contended)
         why = AlertText::tr("Another client acquired the lock immediately.");
-    return AlertText::tr("The TTL of %1 expired before the lock was released (occurrences: %2). %3 The holder may "
-                         "still have been working. If so, increase the TTL or renew the lock earlier. If the key is a "
-                         "throttle that expires by design, exclude it with a filter in this rule.")
+    return AlertText::tr("The lock expired before it was released (TTL: %1; occurrences: %2). %3 If the holder was "
+                         "still working, increase the TTL or renew the lock earlier. If the key is a rate limiter that "
+                         "is meant to expire, add a filter to this rule to exclude the key.")
         .arg(durationText(streak.ttl), QString::number(streak.expiries), why);
 }
 
@@ -163,7 +163,7 @@ void AlertJudge::noteBlindness(const AlertMoment& moment)
             return node.silentSince.has_value();
         }));
     } else {
-        why = status.gapOpen ? AlertText::tr("changes were missed; rescanning all locks")
+        why = status.gapOpen ? AlertText::tr("some changes were missed; rescanning all locks")
                              : AlertText::tr("the scan is not complete yet");
     }
     if (!m_blindness) {
@@ -258,8 +258,8 @@ void AlertJudge::noteFence(const LockEvent& event, const AlertMoment& moment)
     }
     if (*number <= known->highest && event.token != known->token) {
         addIncident(AlertCondition::FenceBack, event,
-            AlertText::tr("The holder received fencing token %1 after %2 had already been issued. The protected "
-                          "resource may reject the new holder or accept writes from an old one.")
+            AlertText::tr("The holder received fencing token %1, but the higher token %2 had already been issued. The "
+                          "protected resource may reject the new holder or accept writes from a previous holder.")
                 .arg(*number)
                 .arg(known->highest),
             moment);

@@ -246,7 +246,7 @@ void NoticeWriter::writeCause()
     else if (m_cause.kind == AlertCause::Kind::Server)
         cause = m_cause.name;
     else if (m_cause.kind == AlertCause::Kind::Crowd)
-        cause = AlertText::tr("many holders at the same time");
+        cause = AlertText::tr("many holders at once");
     else if (m_cause.kind == AlertCause::Kind::Rule && countsLocks(leading().condition))
         cause = leading().name;
     m_notice.cause = cause.isEmpty() ? what : cause + QStringLiteral(": ") + what;
@@ -295,7 +295,7 @@ void NoticeWriter::writeCommands()
         m_notice.trace = command(SuggestedCommand("trace").key(worst.key).database(worst.database));
     if (needsTrace(condition))
         m_notice.evidence += QLatin1Char(' ')
-            + AlertText::tr("Passive watching cannot distinguish a stuck holder from a busy one. Run a trace before "
+            + AlertText::tr("Without a trace, Lockscope cannot tell a stuck holder from a busy one. Run a trace before "
                             "you release the lock.");
     if (finding.isOver())
         return;

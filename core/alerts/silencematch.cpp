@@ -78,9 +78,9 @@ void SilencePreview::examine(const LockRecord& lock, SteadyTime now)
 QString SilencePreview::text() const
 {
     if (const QString rule = m_matcher.onlyRule(); !rule.isEmpty())
-        return AlertText::tr("The silence covers every alert of the rule %1.").arg(rule);
+        return AlertText::tr("The silence applies to all alerts from the rule %1.").arg(rule);
     if (m_lockCount == 0)
-        return AlertText::tr("The silence matches no currently held locks.");
+        return AlertText::tr("The silence does not match any lock that is currently held.");
     QStringList keys;
     for (const QByteArray& key : m_keys)
         keys += displayText(key, longestPreviewedKey);

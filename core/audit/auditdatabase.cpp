@@ -269,7 +269,7 @@ Result<AuditVerdict> AuditDatabase::inspect()
         for (int i = 0; i < columns; ++i)
             fields[i] = query.value(i);
         if (query.value(columns).toByteArray() != previous)
-            return broken(id, HistoryText::tr("entry %1 does not follow the previous entry"));
+            return broken(id, HistoryText::tr("entry %1 is not linked to the previous entry in the hash chain"));
         const QByteArray hash = query.value(columns + 1).toByteArray();
         if (auditschema::hashOf(fields, previous) != hash)
             return broken(id, HistoryText::tr("entry %1 was altered"));

@@ -101,8 +101,8 @@ Result<AuditVerdict> AuditLog::inspect() const
         AuditVerdict verdict;
         verdict.whole = noted.isEmpty();
         if (!verdict.whole)
-            verdict.fault
-                = HistoryText::tr("the file is missing; it had %1 rows").arg(QString::fromUtf8(noted.first()));
+            verdict.fault = HistoryText::tr("the file is missing; it previously contained %1 rows")
+                                .arg(QString::fromUtf8(noted.first()));
         return verdict;
     }
     AuditDatabase database;
@@ -114,8 +114,8 @@ Result<AuditVerdict> AuditLog::inspect() const
     if (noted.size() != 2) {
         verdict->whole = false;
         verdict->fault
-            = HistoryText::tr("truncation cannot be detected because %1, the file that records where the log ends, is "
-                              "damaged. This file will be recreated when the next entry is written")
+            = HistoryText::tr("cannot check whether the log was truncated, because its checkpoint file %1 is corrupt. "
+                              "The checkpoint file will be recreated when the next entry is written")
                   .arg(head.fileName());
         return verdict;
     }
@@ -131,7 +131,7 @@ Result<AuditVerdict> AuditLog::inspect() const
             ? HistoryText::tr("the rows after row %1 were removed; the log previously had %2 rows")
                   .arg(verdict->rows)
                   .arg(row)
-            : HistoryText::tr("the log has been replaced: entry %1 differs from the entry originally written here")
+            : HistoryText::tr("the log has been replaced: entry %1 differs from the entry that was originally written")
                   .arg(row);
     }
     return verdict;

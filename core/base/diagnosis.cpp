@@ -49,12 +49,12 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "bypass the load balancer and connect to each server directly") },
     { "data_lost",
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "the server restarted and lost locks that were held: these locks are now free, but their holders may still "
-            "be running"),
+            "the server restarted and lost its locks. Other clients can now acquire them, although the original "
+            "holders may still be running"),
         nullptr,
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "check whether those holders are still running, because work may be duplicated; run doctor to see which "
-            "data is lost when the server restarts") },
+            "check whether those holders are still running, because work may be duplicated. Run the doctor command to "
+            "check the server's persistence settings") },
     { "read_only_replica",
         QT_TRANSLATE_NOOP(
             "lockscope::Diagnosis", "this server is a replica: locks are acquired and released on its master"),
@@ -64,7 +64,7 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the server refuses writes because it cannot save its snapshot"),
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "locks can still be read, and they still expire after their TTL"),
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "free up disk space on the server and save the snapshot again; to allow writes in the meantime, run this "
+            "free up disk space on the server and save the snapshot again. To allow writes in the meantime, run this "
             "command"),
         "CONFIG SET stop-writes-on-bgsave-error no\nBGSAVE" },
     { "appending_fails",
@@ -76,17 +76,19 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
     { "too_few_replicas",
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the server refuses writes because it has too few healthy replicas"),
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "locks can still be read, and they still expire after their TTL"),
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "restore the replicas; to allow writes until then, run this command"),
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis",
+            "bring the replicas back online. To allow writes in the meantime, run this command"),
         "CONFIG SET min-replicas-to-write 0" },
     { "out_of_memory",
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the server's memory is full, so no lock can be acquired"),
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "locks can still be released, and they still expire after their TTL"),
         QT_TRANSLATE_NOOP(
-            "lockscope::Diagnosis", "free up memory or raise the memory limit; this command shows memory usage"),
+            "lockscope::Diagnosis", "free up memory or raise the memory limit. To see memory usage, run this command"),
         "INFO memory" },
     { "writes_paused",
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "writes are paused, for example for a failover: no lock can be acquired or released until the pause ends"),
+            "writes are paused (for example, during a failover), so no lock can be acquired or released until the "
+            "pause ends"),
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "locks can still be read"),
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "wait, or cancel the pause"), "CLIENT UNPAUSE" },
     { "loading", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the server is loading its data"), nullptr,
@@ -99,12 +101,12 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
         QT_TRANSLATE_NOOP(
             "lockscope::Diagnosis", "check that the master, %2, is running, and connect to that master") },
     { "cluster_down", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the cluster does not serve this key's slot"), nullptr,
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "restore the failed nodes; this command lists them"),
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "bring the failed nodes back online. To list them, run this command"),
         "CLUSTER NODES" },
     { "too_many_clients", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the server has reached its client limit"), nullptr,
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "retrying increases the load; use an existing connection to disconnect unused clients or to raise the "
-            "client limit"),
+            "retrying only adds load. Use an existing connection to disconnect unused clients or raise the client "
+            "limit"),
         "CLIENT LIST\nCONFIG SET maxclients NUMBER" },
     { "protected_mode",
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the server accepts only local connections (protected mode)"),
@@ -123,10 +125,11 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
             "lockscope::Diagnosis", "the servers announced an address that is unreachable from this machine"),
         nullptr,
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "%2 announced the address: connect through SSH (ssh=HOST in the URI), or configure a reachable address "
-            "(cluster-announce-ip, replica-announce-ip)") },
+            "the address was announced by %2. Connect through SSH (ssh=HOST in the URI), or configure the servers to "
+            "announce a reachable address (cluster-announce-ip, replica-announce-ip)") },
     { "password_rejected",
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the server rejected the password from the password command"),
+        QT_TRANSLATE_NOOP(
+            "lockscope::Diagnosis", "the server rejected the password that the password command returned"),
         nullptr,
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
             "check that the username is correct and that the command prints a valid password") },
@@ -138,7 +141,8 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
     { "command_missing", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "%1 is not available on this server"), nullptr,
         nullptr },
     { "closed_at_command",
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "%1 is not available: the connection is closed when it is sent"),
+        QT_TRANSLATE_NOOP(
+            "lockscope::Diagnosis", "%1 is not available: sending this command causes the connection to be closed"),
         nullptr, nullptr },
 } };
 
@@ -198,19 +202,19 @@ struct Loss {
 constexpr Loss losses[] = {
     { " SCAN ", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "you can still inspect a lock by name with show KEY"),
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "locks cannot be listed without this command: bypass the proxy and connect to the server directly") },
+            "locks cannot be listed without this command. Bypass the proxy and connect to the server directly") },
     { " EVAL EVALSHA SCRIPT LOAD ",
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "locks can still be read, and they still expire after their TTL"),
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "scripts are required to renew any lock and to release most locks: bypass the proxy and connect to the "
-            "server directly") },
+            "scripts are required to renew locks and to release most types of lock. Bypass the proxy and connect to "
+            "the server directly") },
     { " PSUBSCRIBE SUBSCRIBE CLIENT TRACKING CLIENT ID ",
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "Lockscope polls the keys instead"),
         QT_TRANSLATE_NOOP(
             "lockscope::Diagnosis", "for immediate updates, bypass the proxy and connect to the server directly") },
 };
 constexpr const char* anyLoss = QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-    "the command is blocked by a proxy or has been renamed: connect to the server directly, or allow the command");
+    "the command has been renamed or is blocked by a proxy. Allow the command, or connect to the server directly");
 
 void addLoss(Diagnosis& diagnosis, const QByteArray& command)
 {
@@ -235,7 +239,7 @@ QString addressThatHelps(const Error& error, Trouble trouble)
         return QStringLiteral("redis-cluster://") + place;
     if (trouble == Trouble::Sentinel)
         return QStringLiteral("redis-sentinel://%1/?master=NAME").arg(place);
-    return diagnosisText(QT_TRANSLATE_NOOP("lockscope::Diagnosis", "shown by INFO replication"));
+    return diagnosisText(QT_TRANSLATE_NOOP("lockscope::Diagnosis", "whose address is shown by INFO replication"));
 }
 
 } // namespace

@@ -65,7 +65,7 @@ QString errorTitle(ErrorKind kind)
     case ErrorKind::OutcomeUnknown:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "outcome unknown"));
     case ErrorKind::Cancelled:
-        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "cancelled"));
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "canceled"));
     case ErrorKind::Storage:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "cannot write the file"));
     case ErrorKind::Unreadable:
@@ -103,7 +103,7 @@ QString windowHintOfKind(ErrorKind kind)
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "the server may be blocked or stopped"));
     case ErrorKind::ReadOnly:
         return translated(QT_TRANSLATE_NOOP(
-            "lockscope::ErrorText", "nothing was sent; to write, reconnect with Read-only turned off"));
+            "lockscope::ErrorText", "nothing was sent; to allow writes, turn off Read-only and reconnect"));
     case ErrorKind::NotArmed:
         return translated(
             QT_TRANSLATE_NOOP("lockscope::ErrorText", "nothing was sent; enable writes first (Ctrl+Shift+W)"));
@@ -133,12 +133,12 @@ QString hintOfKind(ErrorKind kind)
             "check that the server is running, listens on this address, and is not blocked by a firewall"));
     case ErrorKind::Tls:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
-            "check the certificate, cacert= and the host name; for a port without TLS, use redis:// instead of "
-            "rediss://"));
+            "check the certificate, the cacert option and the host name. If the port does not use TLS, use redis:// "
+            "instead of rediss://"));
     case ErrorKind::Ssh:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
-            "run ssh to the same host manually: it must connect without prompting (check the agent, key and known "
-            "hosts)"));
+            "check that you can connect to the host with ssh without being prompted (check the SSH agent, your key and "
+            "known_hosts)"));
     case ErrorKind::Authentication:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
             "provide the username and password in the URI, in $REDISCLI_AUTH or with --password-file"));
@@ -158,19 +158,21 @@ QString hintOfKind(ErrorKind kind)
     case ErrorKind::Server:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "check the key and the server's state"));
     case ErrorKind::ReadOnly:
-        return translated(
-            QT_TRANSLATE_NOOP("lockscope::ErrorText", "nothing was sent; to write, run without --read-only"));
+        return translated(QT_TRANSLATE_NOOP(
+            "lockscope::ErrorText", "nothing was sent; to allow writes, run the command without --read-only"));
     case ErrorKind::NotArmed:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
             "nothing was sent because writes are disabled; use --arm, or click Enable writes in the window"));
     case ErrorKind::ServerReadOnly:
-        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "connect to the master, or wait for its replicas"));
+        return translated(QT_TRANSLATE_NOOP(
+            "lockscope::ErrorText", "connect to the master, or wait until the master has enough replicas"));
     case ErrorKind::Loading:
         return translated(QT_TRANSLATE_NOOP(
             "lockscope::ErrorText", "wait until the server has loaded its data or reconnected to its master"));
     case ErrorKind::Busy:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
-            "a script is blocking the server; SCRIPT KILL stops a script that has not written anything"));
+            "a script is blocking the server; if the script has not written any data, you can stop it with SCRIPT "
+            "KILL"));
     case ErrorKind::OutOfMemory:
         return translated(QT_TRANSLATE_NOOP(
             "lockscope::ErrorText", "locks can still be released, but acquiring a lock requires free memory"));
@@ -181,15 +183,15 @@ QString hintOfKind(ErrorKind kind)
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "check the current holder before you continue"));
     case ErrorKind::NoSuchKey:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
-            "the lock was released or has expired, or it has a different name or is in a different database"));
+            "the lock may have expired or been released; also check the key name and the database"));
     case ErrorKind::Taken:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "use --wait, or contact the holder"));
     case ErrorKind::Expired:
         return translated(QT_TRANSLATE_NOOP(
             "lockscope::ErrorText", "another client may now hold the lock; use a longer TTL, or renew earlier"));
     case ErrorKind::NoQuorum:
-        return translated(
-            QT_TRANSLATE_NOOP("lockscope::ErrorText", "restore the failed masters; a majority must be reachable"));
+        return translated(QT_TRANSLATE_NOOP(
+            "lockscope::ErrorText", "bring the failed masters back online; a majority must be reachable"));
     case ErrorKind::OutcomeUnknown:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
             "the command may have run and was not retried; check the lock before you continue"));
@@ -214,16 +216,16 @@ QString errorHint(const Error& error)
 {
     // For a read-only refusal, `elsewhere` names the saved connection whose setting caused it.
     if (error.kind == ErrorKind::ReadOnly && !error.elsewhere.isEmpty())
-        return translated(
-            QT_TRANSLATE_NOOP("lockscope::ErrorText",
-                "nothing was sent; the saved connection %1 is read-only, and --arm does not override that setting. To "
-                "write, "
-                "clear Read-only in the connection dialog, or set \"read_only\": false in connections.json"))
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
+                              "nothing was sent because the saved connection %1 is read-only, and --arm does not "
+                              "override that setting. To allow writes, turn off Read-only in the connection dialog, or "
+                              "set \"read_only\": false in connections.json"))
             .arg(error.elsewhere);
     // The BUSY reply names the command that applies. SCRIPT KILL does not stop a function.
     if (error.kind == ErrorKind::Busy && error.detail.contains(QLatin1StringView("FUNCTION KILL")))
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
-            "a function is blocking the server; FUNCTION KILL stops a function that has not written any data"));
+            "a function is blocking the server; if the function has not written any data, you can stop it with "
+            "FUNCTION KILL"));
     if (error.kind == ErrorKind::Busy && !error.detail.isEmpty() && error.serverCode == "BUSY"
         && !error.detail.contains(QLatin1StringView("script"), Qt::CaseInsensitive))
         return translated(QT_TRANSLATE_NOOP(

@@ -30,7 +30,7 @@ Result<Secret> readSecretFile(const QString& path)
     if (line.isEmpty() && !text->trimmed().isEmpty())
         return fail(ErrorKind::Unreadable,
             path + QStringLiteral(": ")
-                + SecretFileText::tr("the first line is empty, and only the first line is used"));
+                + SecretFileText::tr("the first line is empty; the value must be on the first line"));
     return Secret(line, path);
 }
 
@@ -44,7 +44,7 @@ QString secretDoubt(const Secret& secret)
     if (bytes.isEmpty())
         what = QT_TRANSLATE_NOOP("lockscope::SecretFile", "%1 is empty");
     else if (!isUtf8(bytes))
-        what = QT_TRANSLATE_NOOP("lockscope::SecretFile", "%1 is not valid UTF-8: save it as UTF-8");
+        what = QT_TRANSLATE_NOOP("lockscope::SecretFile", "%1 is not valid UTF-8; save the file with UTF-8 encoding");
     else if (std::ranges::any_of(QByteArrayView(" \t\n\r"), isAtAnEnd))
         what = QT_TRANSLATE_NOOP("lockscope::SecretFile", "%1 begins or ends with a space");
     else if (!unseenIn(bytes).isEmpty())

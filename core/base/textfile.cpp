@@ -130,7 +130,8 @@ QString lookalikeWarning(const QString& text)
         const QString composed
             = text[i].isMark() ? text.sliced(i - 1, 2).normalized(QString::NormalizationForm_C) : text;
         if (composed.size() == 1)
-            return ReadingText::tr("%1 is written with a decomposed accent (%2) and does not match the usual form (%3)")
+            return ReadingText::tr(
+                "%1 contains a separate combining accent (%2), so it does not match the precomposed character (%3)")
                 .arg(composed, nameOf(text[i].unicode()), nameOf(composed.front().unicode()));
     }
     return {};
@@ -244,14 +245,14 @@ QString typedDoubt(QByteArrayView text)
     const auto isAtAnEnd = [text](const char* sign) { return text.startsWith(sign) || text.endsWith(sign); };
     for (const char* quote : curlyQuotes) {
         if (isAtAnEnd(quote))
-            return ReadingText::tr("the curly quote %1 is treated as part of the name: remove it")
+            return ReadingText::tr("the curly quote %1 is treated as part of the name; remove the quote")
                 .arg(QString::fromUtf8(quote));
     }
     for (const char* sign : { "\"", "'", "`", ",", ";" }) {
         const bool isEscaped = text.size() > 1 && text[text.size() - 2] == '\\';
         if ((text.endsWith(sign) && !isEscaped) || (text.startsWith(sign) && *sign != ',' && *sign != ';'))
-            return ReadingText::tr(
-                "the trailing %1 is treated as part of the name: remove it, or write \\%1 if it is intended")
+            return ReadingText::tr("the trailing %1 is treated as part of the name. Remove it, or write \\%1 if the "
+                                   "name really ends with it")
                 .arg(QString::fromUtf8(sign));
     }
     if (isAtAnEnd(" ") || isAtAnEnd("\t"))

@@ -203,7 +203,7 @@ Result<QDate> dateOf(QString text, QDate today)
             : QDate(year, yearLast.captured(1).toInt(), yearLast.captured(3).toInt());
         if (date.isValid() && monthFirst.isValid() && date != monthFirst)
             return fail(ErrorKind::Usage,
-                MomentText::tr("the date is ambiguous. Write %1 or %2")
+                MomentText::tr("the date is ambiguous. Use %1 or %2")
                     .arg(monthFirst.toString(Qt::ISODate), date.toString(Qt::ISODate)));
         date = date.isValid() ? date : monthFirst;
     }
@@ -218,15 +218,16 @@ Result<qint64> onlyInstant(const QList<qint64>& instants, const MomentZone& zone
         return instants.first();
     if (instants.isEmpty() && !zone.abbreviation.isEmpty())
         return fail(ErrorKind::Usage,
-            MomentText::tr("the time zone %1 is ambiguous or unknown. Write its offset, such as +0800")
+            MomentText::tr("the time zone %1 is ambiguous or unknown. Use a UTC offset instead, such as +0800")
                 .arg(zone.abbreviation));
     if (instants.isEmpty())
-        return fail(ErrorKind::Usage, MomentText::tr("this time does not exist, because the clocks were set forward"));
+        return fail(ErrorKind::Usage,
+            MomentText::tr("this local time does not exist because of a daylight saving time change"));
     const auto spelled = [&zone](qint64 ms) {
         return QDateTime::fromMSecsSinceEpoch(ms, QTimeZone(zone.offsetAt(ms))).toString(Qt::ISODate);
     };
     return fail(ErrorKind::Usage,
-        MomentText::tr("this time is ambiguous, because the clocks were set back. Write %1 or %2")
+        MomentText::tr("this local time is ambiguous because of a daylight saving time change. Use %1 or %2")
             .arg(spelled(instants.first()), spelled(instants.last())));
 }
 

@@ -186,11 +186,11 @@ void ImportedEntryReader::readTls()
     const bool checksNot = m_fields.answer({ "verifyServerCert", "sslOptions.rejectUnauthorized" }) == Answer::No
         || m_fields.answer({ "ssl_ignore_all_errors", "ssl.allowInsecure" }) == Answer::Yes;
     if (checksNot)
-        m_result.notes.append(ConnectionText::tr("The original connection accepted any certificate. Lockscope verifies "
-                                                 "the certificate unless you turn off certificate verification."));
+        m_result.notes.append(ConnectionText::tr("The original connection accepted any certificate. Lockscope will "
+                                                 "verify the certificate unless you turn verification off."));
     if (!m_textsOfFiles.isEmpty())
-        m_result.notes.append(ConnectionText::tr(
-            "The following items are embedded in the export: %1. Save each item to a file, and then select that file.")
+        m_result.notes.append(ConnectionText::tr("The export contains these embedded items: %1. Save each one to a "
+                                                 "file, and select the file in the connection settings.")
                                   .arg(m_textsOfFiles.join(QStringLiteral(", "))));
     if (m_spec.tls.certificateFile.isEmpty() != m_spec.tls.keyFile.isEmpty()) {
         m_spec.tls.certificateFile.clear();
@@ -229,7 +229,7 @@ void ImportedEntryReader::readSsh()
         = destination.host.isEmpty() ? QStringLiteral("?") : displayText(destination.text().toUtf8(), longestName);
     m_result.notes.append(
         (isGood ? ConnectionText::tr(
-             "The connection uses SSH (%1) with your own keys. Keys in the export are not imported.")
+             "The connection uses SSH (%1). Lockscope uses your own SSH keys and does not import keys from the export.")
                 : ConnectionText::tr("The SSH settings (%1) cannot be imported. Enter them manually."))
             .arg(shown));
 }
@@ -451,7 +451,7 @@ Result<ConnectionImport> parseConnectionExport(const QByteArray& bytes)
         return fail(ErrorKind::NotSupported,
             ConnectionText::tr("the file contains more than %1 connections").arg(mostConnections));
     if (import.connections.isEmpty())
-        return fail(ErrorKind::Usage, ConnectionText::tr("the groups contain no connections"));
+        return fail(ErrorKind::Usage, ConnectionText::tr("the groups in the file contain no connections"));
     return import;
 }
 

@@ -252,8 +252,8 @@ void ConnectionProbe::serverLost(const Error& error)
     const bool isOwnDoor = m_server.part == ProbePart::Sentinel && error.serverCode == "WRONGPASS";
     if (isOwnDoor && hadCredentials && !m_first.hasSentinelCredentials()) {
         end(StepState::Warned, errorMessage(error),
-            ConnectionText::tr("Lockscope assumes that the credentials are for the master and is reconnecting to the "
-                               "Sentinel without credentials."));
+            ConnectionText::tr("Lockscope assumes that the credentials are meant for the master, and is reconnecting "
+                               "to the Sentinel without them."));
         Server again = m_server;
         again.spec.user.clear();
         again.spec.password = Secret();

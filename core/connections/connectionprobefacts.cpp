@@ -107,7 +107,7 @@ void ConnectionProbe::showCapabilities(const ServerFacts& facts)
                 "Client tracking is used instead, but it cannot distinguish a released lock from an expired one."));
     else
         end(FactState::Passed,
-            ConnectionText::tr("keyspace notifications %1, %2 keys")
+            ConnectionText::tr("keyspace notification flags: %1; keys: %2")
                 .arg(QString::fromLatin1(facts.notifyFlags))
                 .arg(facts.keysInDatabase));
     serverDone(true);

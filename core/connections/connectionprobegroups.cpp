@@ -121,8 +121,7 @@ void ConnectionProbe::showNodes(ReplyView reply)
     const int missing = clusterSlotCount - shape.servedSlots;
     if (shape.masters.isEmpty()) {
         end(GroupState::Failed, ConnectionText::tr("no node has any slots assigned"),
-            ConnectionText::tr(
-                "The node has left its cluster or never joined one. Run CLUSTER NODES in redis-cli for details."));
+            ConnectionText::tr("The node does not belong to a cluster. Run CLUSTER NODES in redis-cli for details."));
         serverDone(false);
         return;
     }

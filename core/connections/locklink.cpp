@@ -109,7 +109,7 @@ Result<LockLink> parseLockLink(const QString& text)
         return badLink(LinkText::tr("this is not a Lockscope link (expected lockscope://open?uri=…&key=…)"));
     const QByteArray link = text.trimmed().toUtf8();
     if (!isWellEncoded(link))
-        return badLink(LinkText::tr("the link is damaged: copy it again"));
+        return badLink(LinkText::tr("the link is incomplete or corrupt; copy it again"));
     LockLink read;
     const qsizetype question = link.indexOf('?');
     for (const QByteArray& part : (question < 0 ? QByteArray() : link.sliced(question + 1)).split('&')) {

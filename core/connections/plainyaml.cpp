@@ -86,7 +86,8 @@ Result<QJsonValue> YamlReader::read()
     if (value && isOver())
         return *value;
     const int line = m_lines.isEmpty() ? 1 : m_lines[std::min(m_at, m_lines.size() - 1)].number;
-    return fail(ErrorKind::Unreadable, ConnectionText::tr("line %1 is not valid or supported YAML").arg(line));
+    return fail(
+        ErrorKind::Unreadable, ConnectionText::tr("line %1 is invalid or uses unsupported YAML syntax").arg(line));
 }
 
 bool YamlReader::isListItem() const

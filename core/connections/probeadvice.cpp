@@ -35,15 +35,14 @@ QString sshAdvice(const Error& error, const ConnectionSpec& spec)
         return ConnectionText::tr("Check the SSH host name, or its entry in ~/.ssh/config.");
     if (error.detail.contains(QLatin1StringView("Host key verification failed")))
         return ConnectionText::tr("The host key is unknown or has changed. Run %1 in a terminal, and accept the key "
-                                  "only if its fingerprint matches the fingerprint provided by the administrator.")
+                                  "only if its fingerprint matches the one from your administrator.")
             .arg(sshCommand(spec));
     if (error.kind == ErrorKind::Ssh)
-        return ConnectionText::tr("%1 must connect without prompting. Add your key to the SSH agent (ssh-add) or to "
-                                  "~/.ssh/config, and authorize the key on the SSH host.")
+        return ConnectionText::tr("%1 must be able to connect without prompting. Add your key to the SSH agent "
+                                  "(ssh-add) or to ~/.ssh/config, and authorize the key on the SSH host.")
             .arg(sshCommand(spec));
-    return ConnectionText::tr(
-        "Run %1 in a terminal. If the command connects, the problem is that the SSH host cannot reach the server. "
-        "Check that the server address is valid from the SSH host and that sshd allows forwarding.")
+    return ConnectionText::tr("Run %1 in a terminal. If that works, the SSH host cannot reach the Redis server. Check "
+                              "that the server address is reachable from the SSH host and that sshd allows forwarding.")
         .arg(sshCommand(spec));
 }
 
@@ -55,16 +54,15 @@ QString tlsAdvice(const Error& error, const TlsOptions& options)
     }
     const std::optional<CertificateFault> fault = certificateFaultIn(error.detail);
     if (!fault)
-        return ConnectionText::tr(
-            "Check that this port uses TLS. If it does, the server may require a client certificate and key, or it may "
-            "have rejected the client certificate that you provided.");
+        return ConnectionText::tr("Check that this port uses TLS. The server may also require a client certificate and "
+                                  "key, or may have rejected the certificate that you provided.");
     switch (*fault) {
     case CertificateFault::Authority:
         return ConnectionText::tr("Select the CA certificate provided by the server's administrator.");
     case CertificateFault::Name:
         return ConnectionText::tr(
             "Use the host name from the certificate, or enter that name in the Server name (SNI) field. If you do not "
-            "recognize the name, someone may be intercepting the connection.");
+            "recognize the name in the certificate, someone may be intercepting the connection.");
     case CertificateFault::Time:
         return ConnectionText::tr("Renew the certificate, and check this machine's clock.");
     case CertificateFault::Other:
@@ -82,8 +80,8 @@ QString passwordAdvice(const Error& error, const ConnectionSpec& spec, ProbePart
         return ConnectionText::tr("This connection's username and password are for the master, not the Sentinels. "
                                   "Check that the master accepts these credentials.");
     if (part == ProbePart::Sentinel)
-        return ConnectionText::tr("The Sentinel requires its own credentials. Check the Sentinel user and the Sentinel "
-                                  "password of this connection.");
+        return ConnectionText::tr(
+            "The Sentinel requires its own credentials. Check the Sentinel username and password for this connection.");
     if (spec.password.isEmpty())
         return ConnectionText::tr("No password was sent. Select a password source, or enter the password.");
     if (spec.user.isEmpty())
@@ -114,8 +112,8 @@ QString connectAdvice(const Error& error, const ConnectionSpec& spec, ProbePart 
                                   "and write access to the socket.");
     if (part == ProbePart::SentinelMaster || part == ProbePart::ClusterMaster)
         return ConnectionText::tr(
-            "The servers announce this address, so it must be reachable from this machine. If the address is internal, "
-            "connect through SSH or configure the servers to announce a different address.");
+            "The servers direct clients to this address, so it must be reachable from this machine. If the address is "
+            "internal, connect through SSH or configure the servers to announce a different address.");
     if (error.kind == ErrorKind::Timeout)
         return ConnectionText::tr(
             "There is no reply. Check that the address is correct and that no firewall is dropping the connection.");
@@ -152,8 +150,8 @@ QString standInAdvice(ProbePart part)
     case ProbePart::Sentinel:
         return ConnectionText::tr("Another Sentinel can be used instead.");
     case ProbePart::ClusterNode:
-        return ConnectionText::tr("Other nodes can also provide the cluster layout. If this node was removed "
-                                  "permanently, remove it from the list.");
+        return ConnectionText::tr("Lockscope can get the cluster layout from other nodes. If this node was removed "
+                                  "permanently, delete its address from the list.");
     case ProbePart::ClusterMaster:
         return ConnectionText::tr("Locks in this node's slots are not visible until the node is reachable.");
     case ProbePart::Only:
@@ -188,8 +186,8 @@ QString probeAdvice(ProbeStep::Kind step, const Error& error, const ConnectionSp
     if (step == AdvisedStep::Connect)
         return connectAdvice(error, spec, part);
     if (error.kind == ErrorKind::Timeout)
-        return ConnectionText::tr("The connection is open, but there is no reply. The server may be stopped or blocked "
-                                  "by a slow script, or this port may not be a Redis port.");
+        return ConnectionText::tr("The connection is open, but there is no reply. The server may be suspended or "
+                                  "blocked by a slow script, or the port may belong to another service.");
     return errorHint(error);
 }
 

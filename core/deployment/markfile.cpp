@@ -119,8 +119,8 @@ Result<QList<MarkedKey>> MarkFile::load() const
         // A key that was said to be none must not come back as a lock: nothing is left out in silence.
         if (!marked)
             return markFault(m_path,
-                MarkText::tr("entry %1 is invalid: an entry requires server, db, key and mark fields, and the mark "
-                             "must be lock or none")
+                MarkText::tr("entry %1 is invalid: the fields server, db, key and mark are required, and mark must be "
+                             "'lock' or 'none'")
                     .arg(keys.size() + 1),
                 ErrorKind::Unreadable);
         keys.append(*marked);

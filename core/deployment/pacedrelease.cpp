@@ -35,8 +35,8 @@ Status PacedRelease::checkCount(qsizetype count, int maximum)
     return fail(ErrorKind::Usage,
         (faults.isEmpty() ? QString() : faults + QStringLiteral("; "))
             + QCoreApplication::translate("lockscope::Deployment",
-                "%1 locks exceed the limit of %2 per action; select fewer, or set maximum-locks-per-act in the "
-                "[safety] section of %3")
+                "%1 locks are selected, but the limit is %2 per action. Select fewer locks, or raise "
+                "maximum-locks-per-act in the [safety] section of %3")
                   .arg(count)
                   .arg(maximum)
                   .arg(SafetySettings::standardFile()));

@@ -30,7 +30,7 @@ QString foreignCaptureText(const QByteArray& head, bool isCutShort)
     if (text.isEmpty() || text == "OK" || text == "+OK")
         return TraceCaptureText::tr("the capture contains no commands");
     if (head.startsWith("\x1f\x8b") || head.startsWith("\x28\xb5\x2f\xfd") || head.startsWith("PK"))
-        return TraceCaptureText::tr("the file is compressed; decompress it and pipe the text to --in -");
+        return TraceCaptureText::tr("the file is compressed; decompress it, or pipe the decompressed text to '--in -'");
     if (head.startsWith("\xff\xfe") || head.startsWith("\xfe\xff"))
         return TraceCaptureText::tr("the file is UTF-16; convert it with: iconv -f UTF-16 -t UTF-8");
     for (const char* error : { "NOPERM", "NOAUTH", "ERR", "(error)" }) {
@@ -39,7 +39,7 @@ QString foreignCaptureText(const QByteArray& head, bool isCutShort)
                 "the file contains a Redis error, which indicates that the server refused MONITOR");
     }
     if (isCutShort && text.contains(" [") && text.contains("] \""))
-        return TraceCaptureText::tr("the capture is truncated before the end of its first command");
+        return TraceCaptureText::tr("the capture ends in the middle of its first command");
     return TraceCaptureText::tr("the file is not MONITOR output; create a capture with: redis-cli MONITOR > FILE");
 }
 

@@ -224,7 +224,7 @@ void TraceRun::onRefused(const Error& error)
                  "+monitor +info +client|list")
                   .arg(m_setting.map.masters.first().spec.user.isEmpty() ? QStringLiteral("default")
                                                                          : m_setting.map.masters.first().spec.user)
-            : tr("The server does not accept MONITOR (%1). Managed services and proxies may disable it.")
+            : tr("The server rejected MONITOR (%1). Managed services and proxies may disable this command.")
                   .arg(error.detail));
 }
 
@@ -260,8 +260,8 @@ void TraceRun::stop(TraceStop reason, const QString& detail)
         m_stopDetail = detail;
     }
     if (detail.isEmpty() && reason == TraceStop::Suspended)
-        m_stopDetail = tr(
-            "Lockscope disconnected before it was suspended, to prevent the server from buffering MONITOR output.");
+        m_stopDetail = tr("The trace was stopped because Lockscope was being suspended. Otherwise, the server would "
+                          "have kept buffering MONITOR output.");
     else if (detail.isEmpty() && reason == TraceStop::Cancelled)
         m_stopDetail = tr("The trace was canceled.");
     // A server that is in trouble gets no further commands.

@@ -80,7 +80,7 @@ TraceSetting TraceService::setting() const
     }
     if (kept != locks.end() || !m_knownLocks->status.completeness.complete)
         setting.notes
-            += TraceServiceText::tr("Locks that no client used during the trace may be missing from the report.");
+            += TraceServiceText::tr("Locks that were not accessed during the trace may be missing from the report.");
     return setting;
 }
 
@@ -105,7 +105,7 @@ void TraceService::trace(
 {
     if (!request.hasConsent)
         return completion.finish(
-            fail(ErrorKind::Usage, TraceServiceText::tr("a trace requires the operator's consent")));
+            fail(ErrorKind::Usage, TraceServiceText::tr("a trace must be confirmed before it starts")));
     if (request.duration.count() <= 0 || request.duration > longestTraceDuration)
         return completion.finish(fail(ErrorKind::Usage, TraceServiceText::tr("a trace can last at most 5 minutes")));
     if (m_trace || m_waitingTrace)

@@ -132,7 +132,7 @@ private:
 QString nextEar(const CapabilityVerdict& tracking)
 {
     return tracking.state == CapabilityState::Available
-        ? DoctorText::tr("changes are detected by CLIENT TRACKING: release and expiry are inferred")
+        ? DoctorText::tr("changes are detected with CLIENT TRACKING, so releases and expirations are inferred")
         : DoctorText::tr("if CLIENT TRACKING is also refused, Lockscope polls and may miss short-lived locks");
 }
 
@@ -143,7 +143,8 @@ void addListening(Capabilities& list, const NodeAnswers& node)
     const CapabilityVerdict configSet
         = configGet.state == CapabilityState::Missing ? configGet : judged(node, configSetCommand());
     list.add("config_get", QStringLiteral("CONFIG GET"), configGet,
-        DoctorText::tr("the notification setting is unknown until an event arrives, and doctor runs fewer checks; %1")
+        DoctorText::tr("Lockscope cannot tell whether notifications are enabled until an event arrives, and doctor "
+                       "runs fewer checks; %1")
             .arg(nextEar(tracking)),
         true);
     list.add(
@@ -181,7 +182,8 @@ void addActing(Capabilities& list, const NodeAnswers& node)
 {
     const CapabilityVerdict eval = node.scope().mayWrite ? tried(node, scriptProbe()) : judged(node, scriptProbe());
     list.add("eval", QStringLiteral("EVAL"), eval,
-        DoctorText::tr("locks cannot be extended, and only string locks can be released (with WATCH and MULTI)"),
+        DoctorText::tr(
+            "locks cannot be extended, and only locks stored as strings can be released (using WATCH and MULTI)"),
         node.scope().mayEverWrite);
     list.add("set", QStringLiteral("SET"), judged(node, setCommand(node)), DoctorText::tr("locks cannot be acquired"),
         node.scope().mayEverWrite);
@@ -198,8 +200,8 @@ void addActing(Capabilities& list, const NodeAnswers& node)
     list.add("acl_dryrun", QStringLiteral("ACL DRYRUN"),
         dry.isEmpty() ? CapabilityVerdict { CapabilityState::Unknown, DoctorText::tr("the user is unknown") }
                       : tried(node, dry),
-        DoctorText::tr("missing permissions are detected only when a command fails, so actions that are not permitted "
-                       "cannot be disabled in advance"));
+        DoctorText::tr("missing permissions are detected only when a command fails, so Lockscope cannot disable "
+                       "unavailable actions in advance"));
 }
 
 } // namespace

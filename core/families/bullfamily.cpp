@@ -12,23 +12,23 @@ namespace {
 
 constexpr const char* bullNameAndToken = QT_TRANSLATE_NOOP("lockscope::Rules", "a random UUID in a Bull job key");
 constexpr const char* otherPrefix
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "a random UUID in a key with a Bull job key suffix");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a random UUID in a key whose name ends like that of a Bull job lock");
 constexpr const char* bullMqNameAndToken
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "a worker ID and counter in BullMQ's format, in a job key");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a job key that contains a worker ID and counter in BullMQ's format");
 constexpr const char* workerRule = QT_TRANSLATE_NOOP("lockscope::Rules", "the worker ID in the token");
 constexpr const char* bullJobRole = QT_TRANSLATE_NOOP("lockscope::Roles", "job");
 constexpr const char* bullStalledRole = QT_TRANSLATE_NOOP("lockscope::Roles", "jobs that may have stalled");
 constexpr const char* bullInQueue
     = QT_TRANSLATE_NOOP("lockscope::Waiters", "Jobs wait in their queue, not for this lock.");
 constexpr const char* bullExplanation = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "Deletes the job's lock if it still has this token. The queue's stalled-job check then requeues the job within two "
-    "check intervals (30 s each). If the worker is still running, the job runs twice.");
+    "Deletes the job's lock if it still has this token. Bull's stalled-job check, which runs every 30 s, then requeues "
+    "the job within two checks. If the worker is still running, the job runs twice.");
 
 constexpr const char* bullAfterwards = QT_TRANSLATE_NOOP("lockscope::Afterwards",
-    "the worker keeps running and fails at the end of the job; the stalled-job check requeues the job");
+    "the worker keeps running and reports an error when the job finishes; the stalled-job check requeues the job");
 constexpr const char* bullDanger = QT_TRANSLATE_NOOP("lockscope::Afterwards",
-    "Releasing the lock stalls the job, and a job that stalls twice fails permanently (`maxStalledCount` is 1 by "
-    "default). If the worker is dead, the lock expires within its TTL");
+    "Releasing the lock marks the job as stalled, and a job that stalls twice fails permanently (`maxStalledCount` is "
+    "1 by default). If the worker is dead, the lock expires when its TTL elapses");
 
 constexpr QByteArrayView bullSuffix = ":lock";
 

@@ -14,16 +14,16 @@ namespace lockscope {
 namespace {
 
 constexpr const char* freePermits = QT_TRANSLATE_NOOP("lockscope::Counts",
-    "not a lock: this counter holds the free permits of a semaphore. Without it, no client can get a permit");
+    "not a lock: this key counts the free permits of a semaphore. If it is deleted, no client can acquire a permit");
 constexpr const char* semaphoreMark = QT_TRANSLATE_NOOP("lockscope::Counts",
-    "not a lock: this key marks a semaphore as initialized. Without it, the next client recreates the semaphore, which "
-    "allows one holder too many");
+    "not a lock: this key marks a semaphore as initialized. If it is deleted, the next client recreates the semaphore, "
+    "which admits an extra holder");
 constexpr const char* runningJobs = QT_TRANSLATE_NOOP("lockscope::Counts",
-    "not a lock: this counter holds the number of running jobs. Without it, the concurrency limit can be exceeded");
+    "not a lock: this key counts running jobs. If it is deleted, the concurrency limit can be exceeded");
 constexpr const char* limitOrSize = QT_TRANSLATE_NOOP(
     "lockscope::Counts", "not a lock: this number is a limit, size or setting that applications read");
-constexpr const char* versionOrSequence = QT_TRANSLATE_NOOP(
-    "lockscope::Counts", "not a lock: this number is a version or sequence, which restarts if it is deleted");
+constexpr const char* versionOrSequence = QT_TRANSLATE_NOOP("lockscope::Counts",
+    "not a lock: this key stores a version or sequence number, which is reset if the key is deleted");
 constexpr const char* amount = QT_TRANSLATE_NOOP("lockscope::Counts", "not a lock: this number is a counter");
 
 struct CountWord {

@@ -21,10 +21,10 @@ constexpr const char* otherType = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "th
 constexpr const char* otherToken
     = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the token does not match the declared format");
 constexpr const char* onlyReleased = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "A lock of a declared family can be modified only if it is a string that holds the token. Other locks can only be "
+    "In a declared family, only locks that store their token in a string key can be modified. Other locks can only be "
     "released.");
 constexpr const char* declaredNoHolder
-    = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "no holder was found at the declared location");
+    = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "no holder was found in the part of the key that the family declares");
 constexpr const char* missingTtl = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the key has no TTL");
 constexpr const char* unwantedTtl = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the key has a TTL");
 constexpr const char* tooLong = QT_TRANSLATE_NOOP("lockscope::FamilyFile", "the value is too long for a token");
@@ -35,7 +35,7 @@ constexpr const char* declaredQueueRole = QT_TRANSLATE_NOOP("lockscope::Roles", 
 constexpr const char* wakeRole = QT_TRANSLATE_NOOP("lockscope::Roles", "list used to wake a waiter");
 constexpr const char* declaredFenceRole = QT_TRANSLATE_NOOP("lockscope::Roles", "fencing counter");
 constexpr const char* undeclaredWaiters
-    = QT_TRANSLATE_NOOP("lockscope::Waiters", "This family's declaration specifies no queue or channel.");
+    = QT_TRANSLATE_NOOP("lockscope::Waiters", "No waiter queue or channel is declared for this family.");
 
 constexpr const char* deletesLock = QT_TRANSLATE_NOOP("lockscope::Recipes",
     "Deletes the lock and its auxiliary keys if the lock still has this token, and wakes waiters as declared in the "

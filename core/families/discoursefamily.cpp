@@ -36,8 +36,8 @@ std::unique_ptr<LockFamily> makeDiscourseFamily()
         .facts = { "Discourse `DistributedMutex`", "`NAMESPACE:KEY`: string",
             "the expiry time in Unix seconds; clients that acquire in the same second share it",
             "60 s by default, plus 1 s; not renewed",
-            QT_TRANSLATE_NOOP(
-                "lockscope::Afterwards", "the holder keeps running and later logs that it held the lock too long") },
+            QT_TRANSLATE_NOOP("lockscope::Afterwards",
+                "the holder keeps running and later logs a warning that it held the lock too long") },
         .recognise = recogniseDiscourse,
         .sizes = { 10, 10 },
         .fingerprints = { { "bcec1d9b3bbcfb089dc0b7316771be9f011872b6", "lock", discourseVersion },

@@ -13,8 +13,8 @@ namespace lockscope {
 
 namespace {
 
-constexpr const char* distributedLockTokenRule = QT_TRANSLATE_NOOP(
-    "lockscope::Rules", "a machine name, process ID and GUID in DistributedLock's format, and a TTL");
+constexpr const char* distributedLockTokenRule = QT_TRANSLATE_NOOP("lockscope::Rules",
+    "a key that has a TTL and contains a machine name, process ID and GUID in DistributedLock's format");
 constexpr const char* distributedLockBareRule
     = QT_TRANSLATE_NOOP("lockscope::Rules", "a machine name, process ID and GUID in DistributedLock's format");
 constexpr const char* readersRole = QT_TRANSLATE_NOOP("lockscope::Roles", "readers");

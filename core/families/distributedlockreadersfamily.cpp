@@ -32,8 +32,8 @@ if redis.call('SISMEMBER', KEYS[1], shown) == 0 then return {'changed', redis.ca
 if redis.call('SCARD', KEYS[1]) > 1 then return {'shared', redis.call('SCARD', KEYS[1])} end
 )";
 constexpr const char* onlyReaders = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "Taking over a read lock blocks only writers, so other readers could still acquire the lock. Take over the write "
-    "lock instead.");
+    "Taking over a read lock would block only writers, and other readers could still acquire the lock. Take over the "
+    "write lock instead.");
 
 class DistributedLockReaders final : public LockFamily {
 public:
@@ -46,8 +46,8 @@ public:
             "`NAME.readers`: set; `NAME.writer`: string for the current or waiting writer",
             "`MACHINE_PID_GUID`: machine and process", "30 s, renewed every 9 s",
             QT_TRANSLATE_NOOP("lockscope::Afterwards",
-                "the holder is notified through HandleLostToken. A dead reader's ID remains while other readers keep "
-                "the set alive") };
+                "the holder is notified through HandleLostToken. A crashed reader's ID stays in the set as long as "
+                "other readers renew the lock") };
     }
 
     [[nodiscard]] Recognition recognise(const KeySample& sample) const override
@@ -83,7 +83,7 @@ public:
     {
         return { WaiterSource::Kind::None, {},
             QT_TRANSLATE_NOOP("lockscope::Waiters",
-                "Waiters poll the lock. Only one waiting writer is recorded, as a marker in the key NAME.writer.") };
+                "Waiters poll the lock. Only one waiting writer is recorded, in the key NAME.writer.") };
     }
 
     [[nodiscard]] EventMeaning meaningOf(QByteArrayView event) const override { return elementEventMeaning(event); }

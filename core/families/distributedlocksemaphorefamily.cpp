@@ -9,10 +9,10 @@ namespace lockscope {
 
 namespace {
 
-constexpr const char* ticketsAndTtl
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "a sorted set of MACHINE_PID_GUID with deadlines, and a TTL");
-constexpr const char* ticketsWithoutTtl
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "a sorted set of MACHINE_PID_GUID with deadlines, but no TTL");
+constexpr const char* ticketsAndTtl = QT_TRANSLATE_NOOP(
+    "lockscope::Rules", "a sorted set that has a TTL and contains MACHINE_PID_GUID members with expiry times");
+constexpr const char* ticketsWithoutTtl = QT_TRANSLATE_NOOP(
+    "lockscope::Rules", "a sorted set that contains MACHINE_PID_GUID members with expiry times, but has no TTL");
 
 class DistributedLockSemaphore final : public LockFamily {
 public:

@@ -114,8 +114,8 @@ void Parser::beginSection(QByteArrayView line)
     const QByteArray name = inside.sliced(blank + 1).trimmed().toByteArray();
     if (blank < 0 || (kind != QByteArrayView("family") && kind != QByteArrayView("owner")) || !isSectionName(name))
         return addFault(m_line,
-            FamilyFileText::tr("a section must be [family NAME] or [owner NAME]; a name can have up to 40 letters, "
-                               "digits, -, _ and ."));
+            FamilyFileText::tr("a section header must be [family NAME] or [owner NAME], where NAME has up to 40 "
+                               "letters, digits, hyphens, underscores or periods"));
     const bool isFamily = kind == QByteArrayView("family");
     const auto same = std::find_if(m_contents.families.begin(), m_contents.families.end(),
         [&](const FamilyDeclaration& family) { return family.name == name; });
@@ -154,7 +154,8 @@ void Parser::readEntry(QByteArrayView line)
     if (equals <= 0)
         return addFault(m_line, FamilyFileText::tr("expected KEY = VALUE, [SECTION] or a # comment"));
     if (!m_section)
-        return addFault(m_line, FamilyFileText::tr("this line must be inside a section: start with [family NAME]"));
+        return addFault(m_line,
+            FamilyFileText::tr("this line is outside any section; add a header such as [family NAME] above it"));
     m_section->readEntry(m_line, line.first(equals).trimmed(), line.sliced(equals + 1).trimmed());
 }
 

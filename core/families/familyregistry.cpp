@@ -209,7 +209,7 @@ Result<std::shared_ptr<const FamilyRegistry>> FamilyRegistry::withDeclared(
         if (index == mostFamilies)
             return fail(ErrorKind::Usage,
                 QCoreApplication::translate("lockscope::FamilyFile",
-                    "too many family names have been declared since startup: restart Lockscope"));
+                    "too many different family names have been declared since Lockscope started; restart Lockscope"));
         if (place == families.end())
             families.push_back(family);
         else

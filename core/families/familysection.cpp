@@ -336,7 +336,7 @@ void FamilySection::readToken(QByteArrayView value)
             QStringList all;
             for (const TokenWord& one : tokenWords)
                 all += QString::fromLatin1(one.word);
-            return addFault(FamilyFileText::tr("'token' must be one of: %1, or /a regular expression/")
+            return addFault(FamilyFileText::tr("'token' must be a regular expression between slashes, or one of: %1")
                                 .arg(all.join(QStringLiteral(", "))));
         }
         if (known->test)
@@ -449,7 +449,7 @@ void FamilySection::readScript(QByteArrayView value)
     const qsizetype comma = value.indexOf(',');
     const QByteArrayView sha1 = value.first(std::max<qsizetype>(blank, 0));
     if (!isHex40(sha1) || comma < blank)
-        return addFault(FamilyFileText::tr("'script' must be a SHA1, a description, a comma and a version"));
+        return addFault(FamilyFileText::tr("'script' must have the form: SHA1 DESCRIPTION, VERSION"));
     m_family.scripts.append({ sha1.toByteArray(), value.sliced(blank, comma - blank).trimmed().toByteArray(),
         value.sliced(comma + 1).trimmed().toByteArray() });
 }
@@ -516,7 +516,7 @@ std::optional<NameTemplate> FamilySection::templateOf(int line, QByteArrayView v
     std::optional<NameTemplate> result = NameTemplate::parse(value, commonPlaceholders(), fault);
     if (result && result->isKeyItself()) {
         result.reset();
-        fault = FamilyFileText::tr("this name refers to the lock itself");
+        fault = FamilyFileText::tr("this name refers to the lock's own key, but must refer to a different key");
     }
     if (!result)
         addFault(line, fault);
@@ -551,7 +551,7 @@ void FamilySection::finishFamily()
     const bool shaped = !m_family.token.tests.isEmpty() || m_family.token.expression;
     if (m_anyKeyLine > 0 && !shaped)
         addFault(
-            m_anyKeyLine, FamilyFileText::tr("this pattern matches every key: at least one character must be literal"));
+            m_anyKeyLine, FamilyFileText::tr("this pattern matches every key; include at least one literal character"));
     if (!m_lines.contains("confidence"))
         m_family.confidences = { { shaped ? 0.99F : 0.9F } };
     // A guess is only worth something where the library has been seen.

@@ -11,10 +11,10 @@ namespace lockscope {
 namespace {
 
 constexpr const char* goZeroNameAndToken
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "16 letters, a TTL, and a lock-like name");
-constexpr const char* halfSecond
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "16 letters, a TTL with an extra 500 ms, and a lock-like name");
-constexpr const char* goZeroTokenOnly = QT_TRANSLATE_NOOP("lockscope::Rules", "16 letters and a TTL");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a key with a 16-letter value, a TTL and a lock-like name");
+constexpr const char* halfSecond = QT_TRANSLATE_NOOP("lockscope::Rules",
+    "a key with a 16-letter value, a lock-like name, and a TTL that includes go-zero's extra 500 ms");
+constexpr const char* goZeroTokenOnly = QT_TRANSLATE_NOOP("lockscope::Rules", "a key with a 16-letter value and a TTL");
 
 constexpr const char* goZeroVersion = "go-zero";
 

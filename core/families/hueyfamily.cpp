@@ -10,7 +10,7 @@ namespace lockscope {
 namespace {
 
 constexpr const char* lockFields
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "NAME.lock.LOCK fields in Huey's results hash");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "fields named NAME.lock.LOCK in Huey's results hash");
 constexpr const char* lockRule = QT_TRANSLATE_NOOP("lockscope::Rules", "the Huey lock name in the field");
 
 // Results of tasks stand in the same hash, under the ids of their tasks, and there may be many of them. What a lock's
@@ -34,7 +34,8 @@ constexpr QByteArrayView mark = ".lock.";
 bool isLock(const KeyElement& field) { return field.name.indexOf(mark) > 0; }
 
 constexpr const char* onlyField = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "The lock is one field of a hash that also stores results. It has no TTL, and its value is never compared.");
+    "The lock is a single field in a hash that also stores task results. The field has no TTL, and Huey never checks "
+    "its value.");
 
 class HueyLocks final : public LockFamily {
 public:

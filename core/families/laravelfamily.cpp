@@ -12,16 +12,16 @@ namespace lockscope {
 
 namespace {
 
-constexpr const char* laravelNameAndToken
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "16 letters and digits in a key that follows Laravel's lock naming");
+constexpr const char* laravelNameAndToken = QT_TRANSLATE_NOOP(
+    "lockscope::Rules", "a key that is named like a Laravel lock and contains 16 alphanumeric characters");
 constexpr const char* prefixAndToken
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "a value of 16 letters and digits in a key with a Laravel prefix");
-constexpr const char* slotAndToken = QT_TRANSLATE_NOOP(
-    "lockscope::Rules", "a value of 20 letters and digits in a key with a Laravel prefix and a TTL (Redis::funnel)");
-constexpr const char* lockNameAndToken
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "16 letters and digits, a TTL, and a lock-like name");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a key that has a Laravel prefix and contains 16 alphanumeric characters");
+constexpr const char* slotAndToken = QT_TRANSLATE_NOOP("lockscope::Rules",
+    "a key that has a Laravel prefix and a TTL, and contains 20 alphanumeric characters (Redis::funnel)");
+constexpr const char* lockNameAndToken = QT_TRANSLATE_NOOP(
+    "lockscope::Rules", "a key that has a TTL and a lock-like name, and contains 16 alphanumeric characters");
 constexpr const char* laravelTokenOnly
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "a value of 16 letters and digits, and a TTL");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a key that has a TTL and contains 16 alphanumeric characters");
 
 constexpr const char* laravelVersion = "Laravel, and the script in the Redis documentation";
 
@@ -64,8 +64,8 @@ std::unique_ptr<LockFamily> makeLaravelFamily()
             "16 random letters and digits, 20 for a funnel slot, or a custom owner",
             "set by the application, none by default for unique jobs; `refresh` is available since 13.16",
             QT_TRANSLATE_NOOP("lockscope::Afterwards",
-                "the holder keeps running, and its `refresh` fails; before Laravel 13.24, a unique job deletes the key "
-                "on completion, even if another client holds the lock") },
+                "the holder keeps running, and its `refresh` call fails. Before Laravel 13.24, a unique job deletes "
+                "the key when it finishes, even if another client holds the lock") },
         .recognise = recogniseLaravel,
         .sizes = { 16, 20 },
         .fingerprints = { { "647c65a442733a1aa440f99908d249d13b4d6c4a", "release", laravelVersion } },

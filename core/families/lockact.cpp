@@ -38,21 +38,21 @@ const char* leaseActExplanation(LockAct act)
     switch (act) {
     case LockAct::Shorten:
         return QT_TRANSLATE_NOOP("lockscope::Recipes",
-            "Shortens the TTL if this token still holds the lock. The TTL is never extended. If the holder renews the "
-            "lock, the full TTL is set again.");
+            "Shortens the TTL if the lock is still held with this token. This action never extends the TTL. If the "
+            "holder renews the lock, the TTL returns to its full length.");
     case LockAct::AddTtl:
         return QT_TRANSLATE_NOOP("lockscope::Recipes",
             "Sets a TTL if the lock is still held with this token and has no TTL. The lock then expires "
             "automatically.");
     case LockAct::TakeOver:
         return QT_TRANSLATE_NOOP("lockscope::Recipes",
-            "Replaces the holder's token with yours, so that no other client acquires the lock while you investigate. "
-            "The lock expires after the time you set, and you can hand it back earlier. The old holder keeps running "
-            "and detects the change only when it tries to renew or release the lock.");
+            "Replaces the holder's token with yours, so that no other client can acquire the lock while you "
+            "investigate. The lock expires after the time that you set, unless you hand it back earlier. The original "
+            "holder keeps running and detects the change only when it tries to renew or release the lock.");
     case LockAct::HandBack:
         return QT_TRANSLATE_NOOP("lockscope::Recipes",
-            "Restores the previous token and its remaining TTL if the lock still has your token. A holder that has "
-            "already noticed the loss stops renewing, so the lock then expires.");
+            "Restores the previous token and its remaining TTL if the lock still has your token. If the original "
+            "holder has already detected the loss, it will not renew the lock, and the lock will expire.");
     case LockAct::KillConnection:
         return QT_TRANSLATE_NOOP("lockscope::Recipes",
             "Closes one client connection by ID and address. The lock remains until it expires. The client may "

@@ -12,13 +12,13 @@ namespace lockscope {
 
 namespace {
 
-constexpr const char* mlanettRedisLockNameAndToken
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "a host and process in a key prefixed with lock:owner: that has no TTL");
-constexpr const char* mlanettRedisLockNameTokenTtl
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "a host and process in a key prefixed with lock:owner:");
+constexpr const char* mlanettRedisLockNameAndToken = QT_TRANSLATE_NOOP(
+    "lockscope::Rules", "a key prefixed with 'lock:owner:' that contains a host name and process ID and has no TTL");
+constexpr const char* mlanettRedisLockNameTokenTtl = QT_TRANSLATE_NOOP(
+    "lockscope::Rules", "a key prefixed with 'lock:owner:' that contains a host name and process ID");
 constexpr const char* expiryRole = QT_TRANSLATE_NOOP("lockscope::Roles", "expiry time");
 constexpr const char* mlanettRedisLockExplanation = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "Deletes the key if it still holds this token, along with its expiry key. In a cluster, the expiry key is deleted "
+    "Deletes the lock and its expiry key if the lock still has this token. In a cluster, the expiry key is deleted "
     "only if both keys are in the same slot. The holder is not notified.");
 
 constexpr QByteArrayView ownerPrefix = "lock:owner:";

@@ -58,8 +58,8 @@ std::optional<QByteArray> placeholderName(QByteArrayView text, qsizetype& at, QS
     const qsizetype end = text.indexOf('>', at);
     const QByteArrayView name = end < 0 ? QByteArrayView() : text.sliced(at + 1, end - at - 1);
     if (name.isEmpty() || !std::all_of(name.begin(), name.end(), isNameByte)) {
-        fault = FamilyFileText::tr(
-            "'<' starts a placeholder such as <name>, made of letters, digits, - and _; write \\< for a literal '<'");
+        fault = FamilyFileText::tr("'<' starts a placeholder such as <name>, whose name can contain only letters, "
+                                   "digits, hyphens and underscores; write \\< for a literal '<'");
         return {};
     }
     at = end + 1;
@@ -268,8 +268,8 @@ std::optional<NameTemplate> NameTemplate::parse(QByteArrayView text, const QList
             if (!name)
                 return {};
             if (*name != "key" && !known.contains(*name)) {
-                fault = FamilyFileText::tr("the placeholder <%1> does not appear in every key pattern of this family; "
-                                           "<key> is always available")
+                fault = FamilyFileText::tr("the placeholder <%1> is missing from some of this family's key patterns; "
+                                           "use <key>, which is always available")
                             .arg(QString::fromLatin1(*name));
                 return {};
             }

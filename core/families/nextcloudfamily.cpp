@@ -10,7 +10,7 @@ namespace lockscope {
 namespace {
 
 constexpr const char* fileLock = QT_TRANSLATE_NOOP("lockscope::Rules",
-    "a key named PREFIX/lockfiles/HASH that stores a reader count or 'exclusive', in Nextcloud's format");
+    "a key named PREFIX/lockfiles/HASH that stores a reader count or the word 'exclusive', as Nextcloud does");
 constexpr const char* onlyShared = QT_TRANSLATE_NOOP(
     "lockscope::Recipes", "The value is a reader count or an exclusive marker, so it cannot be replaced with a token.");
 
@@ -51,8 +51,8 @@ public:
         static const QByteArray source = recipeFor(KeyType::String, nextcloudReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Removes one reader, or the writer, if the value is unchanged. Other readers remain. The removed "
-                "holder cannot be identified.") };
+                "Removes one reader or the writer if the value has not changed. Other readers keep the lock. Lockscope "
+                "cannot tell which client was removed.") };
     }
 };
 
@@ -65,8 +65,8 @@ std::unique_ptr<LockFamily> makeNextcloudFamily()
         .facts = { "Nextcloud and ownCloud file locks (PHP)", "`PREFIX/lockfiles/HASH`: string",
             "none: the number of readers, or `exclusive`", "1 h, reset on every acquisition",
             QT_TRANSLATE_NOOP("lockscope::Afterwards",
-                "the holder keeps using the file; when it later unlocks the file, it removes another holder's lock if "
-                "one exists") },
+                "the holder keeps using the file. When it later unlocks the file, it may remove another holder's "
+                "lock") },
         .recognise = recogniseNextcloud,
         .sizes = { 1, 11 },
         .ownerHints = noOwnerHints,

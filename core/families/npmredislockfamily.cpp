@@ -14,7 +14,7 @@ namespace {
 constexpr const char* npmRedisLockNameAndToken
     = QT_TRANSLATE_NOOP("lockscope::Rules", "a key prefixed with 'lock.' that has a 13-digit value and a TTL");
 constexpr const char* npmRedisLockOwnDeadline
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "13 digits under lock. that match the key's expiry time");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a key prefixed with 'lock.' whose 13-digit value matches its expiry time");
 
 Recognition recogniseNpmRedisLock(const KeySample& sample)
 {
@@ -37,8 +37,8 @@ std::unique_ptr<LockFamily> makeNpmRedisLockFamily()
         .facts = { "redis-lock (Node.js)", "`lock.NAME`: string", "the expiry time in Unix milliseconds",
             "5 s by default, not renewed",
             QT_TRANSLATE_NOOP("lockscope::Afterwards",
-                "the holder keeps running; when it finishes, it deletes the key even if another client holds the lock. "
-                "It skips the deletion only if its own clock shows that the lock has expired") },
+                "the holder keeps running. When it finishes, it deletes the key even if another client holds the lock, "
+                "unless the lock has already expired according to the holder's clock") },
         .recognise = recogniseNpmRedisLock,
         .sizes = { 13, 13 },
         .ownerHints = noOwnerHints,

@@ -16,11 +16,14 @@ namespace lockscope {
 
 namespace {
 
-constexpr const char* timeUuidRule = QT_TRANSLATE_NOOP("lockscope::Rules", "the time and node of a version 1 UUID");
-constexpr const char* hostAndPidRule = QT_TRANSLATE_NOOP("lockscope::Rules", "host and process in the token");
-constexpr const char* epochRule = QT_TRANSLATE_NOOP("lockscope::Rules", "a Unix time in milliseconds in the token");
+constexpr const char* timeUuidRule
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "the timestamp and node ID in a version 1 UUID");
+constexpr const char* hostAndPidRule = QT_TRANSLATE_NOOP("lockscope::Rules", "the host and process ID in the token");
+constexpr const char* epochRule
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a Unix timestamp (in milliseconds) in the token");
 constexpr const char* jsonRule = QT_TRANSLATE_NOOP("lockscope::Rules", "fields of the JSON token");
-constexpr const char* shedLockRule = QT_TRANSLATE_NOOP("lockscope::Rules", "a time and host in ShedLock's format");
+constexpr const char* shedLockRule
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a timestamp and host name in ShedLock's format");
 
 struct JsonField {
     const char* field;

@@ -13,8 +13,8 @@ namespace lockscope {
 
 namespace {
 
-constexpr const char* nameAndHolderField
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "the name indicates a lock, and a field of the hash names its holder");
+constexpr const char* nameAndHolderField = QT_TRANSLATE_NOOP(
+    "lockscope::Rules", "the key name indicates a lock, and one of the hash fields identifies the holder");
 
 constexpr size_t mostRecordFields = 24;
 
@@ -147,8 +147,8 @@ public:
         static const QByteArray source = recipeFor(KeyType::Hash, recordReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Deletes the hash if it still names this holder and contains only lock details. If the hash contains "
-                "other data, only the holder's field is deleted. The holder is not notified.") };
+                "Deletes the hash if it still belongs to this holder and contains only lock details. If the hash also "
+                "contains other data, only the holder's field is deleted. The holder is not notified.") };
     }
     [[nodiscard]] QList<QByteArray> releaseArguments(const QByteArray& /*key*/) const override
     {

@@ -21,7 +21,7 @@ constexpr const char* pythonRedisLockExplanation = QT_TRANSLATE_NOOP("lockscope:
     "Deletes the key if it still holds this token, and pushes to the signal list to wake a waiter. In a cluster, the "
     "waiter is woken only if both keys are in the same slot. The holder is not notified.");
 constexpr const char* asleep = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "Waiters sleep until a release wakes them, with no timeout by default. Expiry does not wake them.");
+    "By default, waiters block indefinitely until the lock is released. They are not woken when the lock expires.");
 
 constexpr const char* pythonRedisLockVersion = "python-redis-lock 4.0.1";
 

@@ -14,12 +14,12 @@ namespace lockscope {
 
 namespace {
 
-constexpr const char* redislockNameAndToken
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "16 random bytes in base64url, a TTL, and a lock-like name");
-constexpr const char* nameAndMetadata = QT_TRANSLATE_NOOP(
-    "lockscope::Rules", "16 random bytes in base64url followed by text, a TTL, and a lock-like name");
+constexpr const char* redislockNameAndToken = QT_TRANSLATE_NOOP(
+    "lockscope::Rules", "a key that has a TTL and a lock-like name, and contains 16 random bytes encoded as base64url");
+constexpr const char* nameAndMetadata = QT_TRANSLATE_NOOP("lockscope::Rules",
+    "a key that has a TTL and a lock-like name, and contains 16 random bytes encoded as base64url, followed by text");
 constexpr const char* redislockTokenOnly
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "16 random bytes in base64url and a TTL");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a key that has a TTL and contains 16 random bytes encoded as base64url");
 constexpr const char* metadataRule = QT_TRANSLATE_NOOP("lockscope::Rules", "metadata appended to the token");
 
 constexpr const char* redislockVersion = "redislock 0.10.0";

@@ -10,12 +10,12 @@ namespace lockscope {
 
 namespace {
 
-constexpr const char* prefixAndFields
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "a hash named rql:lock:NAME with acq_id, hst_id, ts and ini_ttl");
+constexpr const char* prefixAndFields = QT_TRANSLATE_NOOP(
+    "lockscope::Rules", "a hash named rql:lock:NAME with the fields acq_id, hst_id, ts and ini_ttl");
 constexpr const char* prefixAndOlderFields
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "a hash named rql:lock:NAME with acq_id, ts and ini_ttl");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a hash named rql:lock:NAME with the fields acq_id, ts and ini_ttl");
 constexpr const char* acquirerRule
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "process, thread and fiber in the acquirer ID");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "the process, thread and fiber IDs in the acquirer ID");
 constexpr const char* redisQueuedLocksQueueRole = QT_TRANSLATE_NOOP("lockscope::Roles", "waiter queue");
 
 constexpr QByteArrayView lockPrefix = "rql:lock:";
@@ -51,8 +51,8 @@ public:
     {
         return { "redis_queued_locks (Ruby)", "`rql:lock:NAME`: hash; `rql:lock_queue:NAME`: sorted set of waiters",
             "`rql:acq:PID/THREAD/FIBER/RACTOR/IDENT`: process and thread", "set by the application",
-            QT_TRANSLATE_NOOP(
-                "lockscope::Afterwards", "the old holder will not notice; waiters rejoin the queue automatically") };
+            QT_TRANSLATE_NOOP("lockscope::Afterwards",
+                "the holder does not detect the release; waiters rejoin the queue automatically") };
     }
 
     [[nodiscard]] Recognition recognise(const KeySample& sample) const override
@@ -111,8 +111,9 @@ public:
         static const QByteArray source = recipeFor(KeyType::Hash, redisQueuedLocksReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Empties the queue and deletes the lock if it still has this holder, as the library does when it "
-                "releases a lock by name. Waiters rejoin the queue automatically, possibly in a different order.") };
+                "Deletes the lock and empties its queue if the lock still has this holder. The library does the same "
+                "when it releases a lock by name. Waiters rejoin the queue automatically, possibly in a different "
+                "order.") };
     }
 
     [[nodiscard]] QList<QByteArray> releaseKeys(const QByteArray& key) const override

@@ -9,10 +9,10 @@ namespace lockscope {
 
 namespace {
 
-constexpr const char* prefixAndTimes = QT_TRANSLATE_NOOP(
-    "lockscope::Rules", "a sorted set, semaphore:NAME, that has a TTL and contains UUIDs with their acquisition times");
-constexpr const char* prefixInside = QT_TRANSLATE_NOOP(
-    "lockscope::Rules", "a sorted set of UUIDs and their acquisition times, with semaphore: in its name and a TTL");
+constexpr const char* prefixAndTimes = QT_TRANSLATE_NOOP("lockscope::Rules",
+    "a sorted set named semaphore:NAME that has a TTL and contains UUIDs with their acquisition times");
+constexpr const char* prefixInside = QT_TRANSLATE_NOOP("lockscope::Rules",
+    "a sorted set that has a TTL and 'semaphore:' in its name, and contains UUIDs with their acquisition times");
 
 constexpr qsizetype redisSemaphorePermitsUuidLength = 36;
 constexpr double clockTolerance = 60'000; // ms by which a client's clock may be ahead of the server's
@@ -66,8 +66,8 @@ public:
             "`semaphore:NAME`: sorted set of holders with their last acquisition or renewal time",
             "UUID, with the application's suffix if any", "10 s, renewed every 8 s",
             QT_TRANSLATE_NOOP("lockscope::Afterwards",
-                "the holder detects the loss at its next renewal; the redlock variants may reacquire the lock on nodes "
-                "that lost it") };
+                "the holder detects the loss at its next renewal; the library's Redlock variants may reacquire the "
+                "lock on nodes that lost it") };
     }
 
     [[nodiscard]] Recognition recognise(const KeySample& sample) const override

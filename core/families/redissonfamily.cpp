@@ -9,12 +9,13 @@ namespace lockscope {
 
 namespace {
 
-constexpr const char* holderAndTtl
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "a hash with one field CLIENT_UUID:THREAD and its count, and a TTL");
+constexpr const char* holderAndTtl = QT_TRANSLATE_NOOP(
+    "lockscope::Rules", "a hash that has a TTL and a single CLIENT_UUID:THREAD field with a hold count");
 constexpr const char* holderWithoutTtl = QT_TRANSLATE_NOOP("lockscope::Rules",
-    "a hash with one field CLIENT_UUID:THREAD and its count, but without the TTL that Redisson sets");
+    "a hash that has a single CLIENT_UUID:THREAD field with a hold count, but lacks the TTL that Redisson sets");
 constexpr const char* redissonQueueRole = QT_TRANSLATE_NOOP("lockscope::Roles", "waiter queue of a fair lock");
-constexpr const char* deadlineRole = QT_TRANSLATE_NOOP("lockscope::Roles", "deadlines of a fair lock's waiters");
+constexpr const char* deadlineRole
+    = QT_TRANSLATE_NOOP("lockscope::Roles", "timeouts of the clients waiting for a fair lock");
 constexpr const char* redissonFenceRole = QT_TRANSLATE_NOOP("lockscope::Roles", "fencing counter");
 
 // The fair lock differs from the others only by its queue: without one this is the unlock of the plain reentrant lock.
@@ -81,8 +82,8 @@ public:
             "field `CLIENT_UUID:THREAD_ID`, with the reentrancy count as its value; the UUID identifies the process",
             "30 s, renewed every 10 s; an explicit lease is never renewed",
             QT_TRANSLATE_NOOP("lockscope::Afterwards",
-                "the holder keeps running; its watchdog stops within 10 s and `unlock()` throws; the lock is not "
-                "recreated") };
+                "the holder keeps running, but its watchdog stops within 10 s and `unlock()` throws an exception. The "
+                "lock is not recreated") };
     }
 
     [[nodiscard]] Recognition recognise(const KeySample& sample) const override

@@ -9,7 +9,7 @@ namespace lockscope {
 namespace {
 
 constexpr const char* latchName = QT_TRANSLATE_NOOP(
-    "lockscope::Rules", "a key that has a latch-like name and no TTL, and stores a number in Redisson's format");
+    "lockscope::Rules", "a key that is named like a Redisson latch, stores a number and has no TTL");
 
 // It is opened, not passed on: 1 instead of 0, as delete() publishes it, would close it again for those who wait.
 constexpr const char* redissonLatchReleaseBody = R"(local count = redis.call('GETRANGE', KEYS[1], 0, 1024)
@@ -63,8 +63,9 @@ public:
         static const QByteArray source = wakingRecipeFor(KeyType::String, redissonLatchReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Opens the latch if its count is unchanged: deletes the key and notifies all waiters, like the final "
-                "countDown(). The waiters continue even though the work they waited for is unfinished.") };
+                "Opens the latch if its count has not changed. Like the final countDown() call, this deletes the key "
+                "and notifies all waiters. The waiters then continue, even though the work that they were waiting for "
+                "is unfinished.") };
     }
     [[nodiscard]] ActRecipe actRecipe(LockAct act) const override
     {

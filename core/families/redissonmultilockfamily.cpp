@@ -112,7 +112,8 @@ public:
         return { "Redisson faster multi-lock (Java)", "`GROUP`: hash with three fields for each locked value",
             "`VALUE_HASH:CLIENT_UUID:THREAD_ID`; separate fields store each expiry and count",
             "30 s, renewed every 10 s; an explicit lease is never renewed",
-            QT_TRANSLATE_NOOP("lockscope::Afterwards", "the holder keeps running; its `unlock()` throws") };
+            QT_TRANSLATE_NOOP(
+                "lockscope::Afterwards", "the holder keeps running; its `unlock()` call throws an exception") };
     }
 
     [[nodiscard]] Recognition recognise(const KeySample& sample) const override
@@ -170,8 +171,8 @@ public:
         static const QByteArray source = wakingRecipeFor(KeyType::Hash, redissonMultilockReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Removes the lock on one value in the group if that lock still has this holder, and wakes the waiters "
-                "as Redisson does. The other values in the group remain locked.") };
+                "Unlocks one value in the group if it still has this holder, and wakes the waiters as Redisson does. "
+                "The other values in the group remain locked.") };
     }
 
     [[nodiscard]] QList<QByteArray> releaseArguments(const QByteArray& key) const override

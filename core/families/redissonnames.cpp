@@ -13,12 +13,12 @@ namespace lockscope {
 namespace {
 
 constexpr qsizetype redissonNamesUuidLength = 36;
-constexpr const char* clientRule
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "Redisson's client ID, shared by all locks of one process");
+constexpr const char* clientRule = QT_TRANSLATE_NOOP(
+    "lockscope::Rules", "the Redisson client ID, which is the same for all locks held by one process");
 constexpr const char* threadRule
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "the Java thread ID after Redisson's client ID");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "the Java thread ID that follows the Redisson client ID");
 constexpr const char* transactionRule
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "the Redisson transaction ID after the thread ID");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "the Redisson transaction ID that follows the thread ID");
 
 } // namespace
 

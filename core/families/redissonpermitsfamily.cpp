@@ -12,7 +12,7 @@ namespace lockscope {
 namespace {
 
 constexpr const char* permitsInTimeout = QT_TRANSLATE_NOOP(
-    "lockscope::Rules", "a sorted set, {NAME}:timeout, that holds 16-byte permits and their deadlines");
+    "lockscope::Rules", "a sorted set named {NAME}:timeout that contains 16-byte permit IDs with their expiry times");
 constexpr const char* counterRole = QT_TRANSLATE_NOOP("lockscope::Roles", "number of free permits");
 
 constexpr QByteArrayView timeoutSuffix = ":timeout";

@@ -9,9 +9,9 @@ namespace lockscope {
 
 namespace {
 
-constexpr const char* queueWithoutLock = QT_TRANSLATE_NOOP(
-    "lockscope::Rules", "the waiter queue of a fair lock with no holder: the first waiter blocks all others");
-constexpr const char* waiterDeadlineRole = QT_TRANSLATE_NOOP("lockscope::Roles", "deadlines of the queued waiters");
+constexpr const char* queueWithoutLock = QT_TRANSLATE_NOOP("lockscope::Rules",
+    "the waiter queue of a fair lock that has no holder; the first waiter is blocking all the others");
+constexpr const char* waiterDeadlineRole = QT_TRANSLATE_NOOP("lockscope::Roles", "timeouts of the queued waiters");
 
 // Who of them is alive cannot be seen. Each that goes is told: who lives lines up again, and the dead stay away.
 constexpr const char* redissonQueueReleaseBody = R"(local waiters = redis.call('LRANGE', KEYS[1], 0, 9999)
@@ -30,8 +30,8 @@ end
 return {'released', waiters[1]}
 )";
 
-constexpr const char* onlyPlaces = QT_TRANSLATE_NOOP(
-    "lockscope::Recipes", "This lock has no holder. The first waiter has a queue position, but no TTL.");
+constexpr const char* onlyPlaces = QT_TRANSLATE_NOOP("lockscope::Recipes",
+    "This lock has no holder. The first waiter only has a position in the queue, so there is no TTL to change.");
 
 class RedissonQueue final : public LockFamily {
 public:
@@ -45,7 +45,8 @@ public:
             "`CLIENT_UUID:THREAD_ID` of the first waiter, which blocks all others",
             "none: each waiter keeps its place for 5 min by default, even if it is dead",
             QT_TRANSLATE_NOOP("lockscope::Afterwards",
-                "a live waiter is notified and rejoins the queue; if the waiter is dead, the next one gets the lock") };
+                "if the waiter is still running, it is notified and rejoins the queue; otherwise, the next waiter gets "
+                "the lock") };
     }
 
     [[nodiscard]] Recognition recognise(const KeySample& sample) const override
@@ -92,9 +93,9 @@ public:
         static const QByteArray source = wakingRecipeFor(KeyType::List, redissonQueueReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Removes the first waiter from the queue and notifies it. Without a token check, removes and notifies "
-                "all waiters. Live waiters rejoin the queue, and dead ones stop blocking it. Nothing happens if the "
-                "lock has been acquired in the meantime.") };
+                "Removes the first waiter from the queue and notifies it. If you skip the token check, all waiters are "
+                "removed and notified. Waiters that are still running rejoin the queue. Nothing is changed if a client "
+                "has acquired the lock in the meantime.") };
     }
 
     [[nodiscard]] QList<QByteArray> releaseKeys(const QByteArray& key) const override
@@ -115,7 +116,7 @@ public:
 
     [[nodiscard]] const char* restoreObstacle() const override
     {
-        return QT_TRANSLATE_NOOP("lockscope::Restore", "the waiters have rejoined the queue since then");
+        return QT_TRANSLATE_NOOP("lockscope::Restore", "the waiters have already rejoined the queue");
     }
 
 private:

@@ -101,8 +101,8 @@ public:
             "re-entries; field `mode`",
             "30 s, renewed every 10 s; an explicit lease is never renewed",
             QT_TRANSLATE_NOOP("lockscope::Afterwards",
-                "the holder keeps running; its `unlock()` throws. A crashed reader's field remains while others renew "
-                "the lock") };
+                "the holder keeps running; its `unlock()` call throws an exception. A crashed reader's field remains "
+                "as long as other readers renew the lock") };
     }
 
     [[nodiscard]] Recognition recognise(const KeySample& sample) const override
@@ -167,9 +167,9 @@ public:
         static const QByteArray source = wakingRecipeFor(KeyType::Hash, redissonRwlockReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Removes this reader and its holds, or removes the writer and any read locks held by the same thread. "
-                "When no holder remains, the lock is deleted and waiters are woken, as in Redisson. The holder keeps "
-                "running, and its unlock() will fail.") };
+                "Removes this reader and all its reentrant holds, or removes the writer and any read locks held by the "
+                "same thread. If no holders remain, the lock is deleted and waiters are woken, as Redisson does. The "
+                "holder keeps running, and its unlock() will fail.") };
     }
 
     [[nodiscard]] QList<QByteArray> releaseArguments(const QByteArray& key) const override
@@ -191,7 +191,7 @@ public:
     [[nodiscard]] const char* restoreObstacle() const override
     {
         return QT_TRANSLATE_NOOP(
-            "lockscope::Restore", "its readers' holds are stored in separate keys, which were not saved");
+            "lockscope::Restore", "each reader's holds are stored in separate keys, which were not saved");
     }
 
     [[nodiscard]] QByteArray operatorToken(const QByteArray& /*holder*/, const QByteArray& /*who*/) const override

@@ -11,11 +11,11 @@ namespace lockscope {
 namespace {
 
 constexpr const char* semaphoreName = QT_TRANSLATE_NOOP(
-    "lockscope::Rules", "a number in a key named HASH:semaphore, Redisson's format for map semaphores");
+    "lockscope::Rules", "a number in a key named HASH:semaphore, which is how Redisson stores the semaphores of a map");
 constexpr const char* sayingSemaphore
     = QT_TRANSLATE_NOOP("lockscope::Rules", "a number in a key with a semaphore-like name");
-constexpr const char* namedNumber = QT_TRANSLATE_NOOP(
-    "lockscope::Rules", "the key was specified by the operator and, like a semaphore, stores a number and has no TTL");
+constexpr const char* namedNumber = QT_TRANSLATE_NOOP("lockscope::Rules",
+    "the key was specified by the operator and looks like a semaphore: it stores a number and has no TTL");
 
 // Nobody's permit is known, so what is compared is the number of free ones that was shown.
 constexpr const char* redissonSemaphoreReleaseBody = R"(local free = redis.call('GETRANGE', KEYS[1], 0, 1024)
@@ -53,8 +53,8 @@ public:
     {
         return { "Redisson RSemaphore (Java)", "`NAME`: string, the number of free permits",
             "none: no holder is stored", "none: a permit that is never returned is lost",
-            QT_TRANSLATE_NOOP(
-                "lockscope::Afterwards", "the holder also returns its permit later, which creates an extra permit") };
+            QT_TRANSLATE_NOOP("lockscope::Afterwards",
+                "if the holder later returns its permit, the semaphore ends up with an extra permit") };
     }
 
     // A number in a string may be anything. Below the plain family's own guess unless Redisson's scripts are on the
@@ -95,9 +95,9 @@ public:
         static const QByteArray source = wakingRecipeFor(KeyType::String, redissonSemaphoreReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Adds one permit if the number of free permits is unchanged, and notifies waiters of the new count, as "
-                "Redisson does. The permit's holder cannot be identified. If that holder returns the permit later, "
-                "there will be one too many.") };
+                "Adds one permit if the number of free permits has not changed, and notifies waiters of the new count, "
+                "as Redisson does. Lockscope cannot tell which client holds the permit. If that client returns it "
+                "later, the semaphore will have an extra permit.") };
     }
 
     [[nodiscard]] QList<QByteArray> releaseArguments(const QByteArray& key) const override

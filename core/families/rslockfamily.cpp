@@ -12,8 +12,9 @@ namespace lockscope {
 namespace {
 
 constexpr const char* rslockNameAndToken
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "20 random bytes, a TTL, and a lock-like name");
-constexpr const char* rslockTokenOnly = QT_TRANSLATE_NOOP("lockscope::Rules", "20 random bytes and a TTL");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a key that has a TTL and a lock-like name, and contains 20 random bytes");
+constexpr const char* rslockTokenOnly
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a key that has a TTL and contains 20 random bytes");
 
 constexpr const char* rslockVersion = "rslock";
 
@@ -35,8 +36,8 @@ std::unique_ptr<LockFamily> makeRslockFamily()
         .facts
         = { "rslock (Rust), and others that follow the Redis documentation", "`NAME`: string, the same on every server",
             "20 random bytes", "set by the application; renewed only on request",
-            QT_TRANSLATE_NOOP(
-                "lockscope::Afterwards", "the holder keeps running; extend and unlock then fail to reach a quorum") },
+            QT_TRANSLATE_NOOP("lockscope::Afterwards",
+                "the holder keeps running; its attempts to extend or release the lock then fail to reach a quorum") },
         .recognise = recogniseRslock,
         .sizes = { 20, 20 },
         .fingerprints = { { "daf86bbf8740dd3ca86733367a016364b2110627", "unlock", rslockVersion },

@@ -9,9 +9,10 @@ namespace lockscope {
 namespace {
 
 constexpr const char* grabbedTokens
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "a hash, NAME:GRABBED, that stores tokens and their acquisition times");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a hash named NAME:GRABBED that stores tokens and their acquisition times");
 constexpr const char* freeTokensRole = QT_TRANSLATE_NOOP("lockscope::Roles", "free tokens");
-constexpr const char* existsRole = QT_TRANSLATE_NOOP("lockscope::Roles", "initialization marker of the semaphore");
+constexpr const char* existsRole
+    = QT_TRANSLATE_NOOP("lockscope::Roles", "marker that shows that the semaphore is initialized");
 
 constexpr QByteArrayView grabbedSuffix = ":GRABBED";
 
@@ -27,8 +28,8 @@ return {'released', token}
 )";
 
 constexpr const char* onlyTimeTaken = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "The key stores acquired tokens and their times, without a TTL. If the keys expired, the semaphore would be "
-    "recreated while its tokens are in use.");
+    "The key stores the tokens in use and must not have a TTL. If the semaphore's keys expired, the semaphore would be "
+    "recreated while its tokens are still in use.");
 
 /// Seconds since 1970, as Ruby's to_f writes them.
 bool isTimeTaken(const KeyElement& field)
@@ -51,8 +52,8 @@ public:
             "one number per permit, with its acquisition time as the value; the job ID for sidekiq-unique-jobs",
             "none: a killed client keeps its token unless `stale_client_timeout` is set",
             QT_TRANSLATE_NOOP("lockscope::Afterwards",
-                "the holder keeps running; if another client has acquired the same token, the old holder's `unlock` "
-                "still returns that token, which allows one holder too many") };
+                "the holder keeps running. If another client acquires the same token, the original holder's `unlock` "
+                "call still returns that token to the pool, which admits an extra holder") };
     }
 
     [[nodiscard]] Recognition recognise(const KeySample& sample) const override
@@ -106,8 +107,8 @@ public:
         static const QByteArray source = recipeFor(KeyType::Hash, rubySemaphoreReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Returns this token to the free list, as the gem does, so that a waiter can acquire it. The other "
-                "holders and the semaphore are kept.") };
+                "Returns this token to the list of free tokens, as the gem does, so that a waiter can acquire it. The "
+                "other holders are not affected.") };
     }
 
     [[nodiscard]] QList<QByteArray> releaseKeys(const QByteArray& key) const override
@@ -124,7 +125,7 @@ public:
     [[nodiscard]] const char* restoreObstacle() const override
     {
         return QT_TRANSLATE_NOOP("lockscope::Restore",
-            "its token was returned to the free list, so restoring it would create an extra token");
+            "the token was returned to the list of free tokens, so restoring it would create a duplicate");
     }
 };
 

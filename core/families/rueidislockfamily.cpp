@@ -14,7 +14,7 @@ namespace {
 constexpr const char* rueidislockNameAndToken
     = QT_TRANSLATE_NOOP("lockscope::Rules", "a key prefixed with 'rueidislock:' that has a 24-byte value and a TTL");
 constexpr const char* siblingRole = QT_TRANSLATE_NOOP(
-    "lockscope::Roles", "another copy of the same lock; holding the lock requires a majority of the copies");
+    "lockscope::Roles", "another copy of the same lock; a client must hold a majority of the copies");
 constexpr const char* invalidation = QT_TRANSLATE_NOOP("lockscope::Waiters",
     "Waiters are notified through client-side caching, and Redis does not report which key they track.");
 constexpr const char* rueidislockExplanation = QT_TRANSLATE_NOOP("lockscope::Recipes",
@@ -101,7 +101,7 @@ public:
     [[nodiscard]] const char* restoreObstacle() const override
     {
         return QT_TRANSLATE_NOOP(
-            "lockscope::Restore", "this lock consists of several keys, and the single saved key is not a majority");
+            "lockscope::Restore", "this lock requires a majority of several keys, but only one key was saved");
     }
 };
 
@@ -115,7 +115,7 @@ std::unique_ptr<LockFamily> makeRueidislockFamily()
         = { "rueidislock (Go)", "`rueidislock:I:NAME`, strings; by default I is 0 to 2, and two keys form a majority",
             "24 random bytes", "5 s by default, renewed every 2.5 s",
             QT_TRANSLATE_NOOP("lockscope::Afterwards",
-                "the holder's context is canceled as soon as the holder no longer has a majority of the keys") },
+                "the holder's context is canceled as soon as it loses a majority of the keys") },
         .recognise = recogniseRueidislock,
         .sizes = { 24, 24 },
         .fingerprints = { { "3875d208d9e377969d2022550302cc83ad17b584", "acquire (PXAT)", rueidislockVersion },

@@ -14,9 +14,9 @@ namespace lockscope {
 namespace {
 
 constexpr const char* digestAndLocked
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "a hash, uniquejobs:DIGEST:LOCKED, that stores job IDs");
-constexpr const char* prefixedAndLocked = QT_TRANSLATE_NOOP(
-    "lockscope::Rules", "a hash, PREFIX:DIGEST:LOCKED, that stores Sidekiq job IDs, each with a time or description");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a hash named uniquejobs:DIGEST:LOCKED that stores job IDs");
+constexpr const char* prefixedAndLocked = QT_TRANSLATE_NOOP("lockscope::Rules",
+    "a hash named PREFIX:DIGEST:LOCKED that stores Sidekiq job IDs, each with a timestamp or description");
 constexpr const char* jobRule = QT_TRANSLATE_NOOP("lockscope::Rules", "Sidekiq job ID");
 constexpr const char* digestRole = QT_TRANSLATE_NOOP("lockscope::Roles", "digest of the job");
 constexpr const char* queuedRole = QT_TRANSLATE_NOOP("lockscope::Roles", "jobs queued for the lock");
@@ -61,8 +61,8 @@ constexpr const char* digestKeys = R"(for _, i in ipairs({ 2, 4, 5 }) do
 end
 )";
 constexpr const char* reaped = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "Every 600 s, the gem removes locks that have no matching job, so it would also remove a lock held with an "
-    "operator's token.");
+    "Every 600 s, the gem removes locks that have no matching job. It would therefore remove a lock that you had taken "
+    "over.");
 
 /// Where `uniquejobs:` begins, at the start of the key or behind a colon; -1: nowhere, or no digest follows.
 qsizetype digestStart(QByteArrayView key)
@@ -114,8 +114,8 @@ public:
             "`uniquejobs:digests`",
             "the field is the job ID; version 9 also stores worker, queue, limit and time",
             "none unless `lock_ttl` is set",
-            QT_TRANSLATE_NOOP(
-                "lockscope::Afterwards", "the job keeps running. Locks without a job are reaped every 600 s") };
+            QT_TRANSLATE_NOOP("lockscope::Afterwards",
+                "the job keeps running. Every 600 s, the gem removes locks that have no matching job") };
     }
 
     [[nodiscard]] Recognition recognise(const KeySample& sample) const override
@@ -183,8 +183,8 @@ public:
     {
         return { WaiterSource::Kind::None, {},
             QT_TRANSLATE_NOOP("lockscope::Waiters",
-                "In version 8, jobs block in BLMOVE, and CLIENT LIST does not show which key they wait for. Version 9 "
-                "does not store waiters.") };
+                "In version 8 of the gem, jobs block in BLMOVE, and CLIENT LIST does not show which key they are "
+                "waiting for. Version 9 does not store waiters.") };
     }
 
     [[nodiscard]] EventMeaning meaningOf(QByteArrayView event) const override { return elementEventMeaning(event); }

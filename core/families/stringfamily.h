@@ -57,7 +57,7 @@ private:
 [[nodiscard]] inline QList<OwnerHint> noOwnerHints(const QByteArray& /*token*/) { return {}; }
 
 inline constexpr const char* expiryIsTheToken = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "The value is the lock's expiry time. An operator's token would be interpreted as a timestamp, which would let "
-    "other clients acquire the lock.");
+    "This lock stores its expiry time as its value. Other clients would misread your token as a timestamp and could "
+    "then acquire the lock.");
 
 } // namespace lockscope

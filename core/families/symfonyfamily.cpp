@@ -10,10 +10,10 @@ namespace lockscope {
 
 namespace {
 
-constexpr const char* tokensAndTtl = QT_TRANSLATE_NOOP(
-    "lockscope::Rules", "a sorted set of base64 tokens of 32 bytes (and __write__) with deadlines, and a TTL");
-constexpr const char* tokensWithoutTtl = QT_TRANSLATE_NOOP(
-    "lockscope::Rules", "a sorted set of base64 tokens of 32 bytes (and __write__) with deadlines, but no TTL");
+constexpr const char* tokensAndTtl = QT_TRANSLATE_NOOP("lockscope::Rules",
+    "a sorted set that has a TTL and contains 32-byte tokens in base64 (or the __write__ marker) with expiry times");
+constexpr const char* tokensWithoutTtl = QT_TRANSLATE_NOOP("lockscope::Rules",
+    "a sorted set that contains 32-byte tokens in base64 (or the __write__ marker) with expiry times, but has no TTL");
 
 constexpr QByteArrayView writeMark = "__write__";
 
@@ -104,8 +104,8 @@ public:
         static const QByteArray source = recipeFor(KeyType::SortedSet, symfonyReleaseBody);
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
-                "Removes this token and the exclusive marker. Other readers are kept, and the key's TTL is set to the "
-                "longest TTL remaining among them. Waiters detect the change on their next attempt.") };
+                "Removes this token and the exclusive marker. Other readers keep the lock, and the key's TTL is set to "
+                "the longest of their remaining TTLs. Waiters detect the change on their next attempt.") };
     }
 
     [[nodiscard]] ActRecipe actRecipe(LockAct act) const override

@@ -343,10 +343,9 @@ QString lanes(const StressReport& report)
     plot.text(left, height - 4, "start", StressText::tr("client"));
     plot.text(width - right, height - 4, "end", StressText::tr("ms since the start"));
     return plot.svg(report.violations.empty()
-            ? StressText::tr("Clients at the end: waiting (light), holding (dark)")
-            : StressText::tr(
-                "Clients around the first violation: waiting (light), holding (dark), paused (yellow), overlap "
-                "(framed)"));
+            ? StressText::tr("Clients at the end of the run: waiting (light), holding (dark)")
+            : StressText::tr("Clients around the time of the first violation: waiting (light), holding (dark), paused "
+                             "(yellow), overlapping (outlined)"));
 }
 
 } // namespace lockscope::plots

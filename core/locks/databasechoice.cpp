@@ -68,7 +68,7 @@ Result<DatabaseChoice> parseDatabaseChoice(const QString& text)
         if (last - first >= mostNamedDatabases || choice.numbers.size() + last - first >= mostNamedDatabases)
             return fail(ErrorKind::Usage,
                 QCoreApplication::translate(
-                    "lockscope::Databases", "at most %1 databases can be listed; use all instead")
+                    "lockscope::Databases", "you can specify at most %1 databases; to select every database, use 'all'")
                     .arg(mostNamedDatabases));
         for (int number = first; number <= last; ++number)
             choice.numbers.append(number);

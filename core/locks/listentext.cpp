@@ -14,25 +14,25 @@ QString blindSpotText(BlindSpot spot, const WatchStatus& status)
 {
     switch (spot) {
     case BlindSpot::Flush:
-        return QCoreApplication::translate(
-            "lockscope::Listening", "FLUSHDB and FLUSHALL send no notifications. The next scan detects them.");
+        return QCoreApplication::translate("lockscope::Listening",
+            "FLUSHDB and FLUSHALL send no notifications, so a flush is detected only by the next scan.");
     case BlindSpot::SwapDatabases:
         return QCoreApplication::translate(
-            "lockscope::Listening", "SWAPDB sends no notifications. The next scan detects it.");
+            "lockscope::Listening", "SWAPDB sends no notifications, so a swap is detected only by the next scan.");
     case BlindSpot::HowItEnded:
         return QCoreApplication::translate("lockscope::Listening",
-            "The server does not report why a lock disappeared. Release, expiry and eviction are inferred from the "
-            "lock's expiry time.");
+            "The server does not report why a lock disappeared. Lockscope uses the lock's expiry time to infer whether "
+            "it was released, expired or evicted.");
     case BlindSpot::BetweenReads:
         return QCoreApplication::translate(
-            "lockscope::Listening", "A hold that starts and ends between two reads can be missed.");
+            "lockscope::Listening", "A lock that is acquired and released between two reads can be missed.");
     case BlindSpot::ShortHolds:
         break;
     }
     if (status.listening != ListenMode::Polling)
         return QCoreApplication::translate("lockscope::Listening",
-            "Keys are changing faster than they can be read within the read budget. Short-lived locks without a "
-            "lock-like name may be missed. Specify these locks with --match, or declare their family.");
+            "Keys are changing faster than the read rate limit allows Lockscope to read them. Short-lived locks may be "
+            "missed unless they have a lock-like name. Select such locks with --match, or declare their family.");
     return status.pollInterval.count() > 0
         ? QCoreApplication::translate("lockscope::Listening", "Locks held for less than %1 may be missed.")
               .arg(durationText(status.pollInterval))
@@ -55,8 +55,7 @@ QString whyNoNotifications(const WatchStatus& status)
         return errorMessage(*status.notificationsRefusal) + QLatin1Char('.');
     if (status.notifications == NotificationSetting::Forbidden)
         return QCoreApplication::translate("lockscope::Listening",
-            "This user receives no keyspace notifications from the server, or the notification setting cannot be "
-            "read.");
+            "This user is not receiving keyspace notifications, or the server's notification setting cannot be read.");
     return QCoreApplication::translate(
         "lockscope::Listening", "Keyspace notifications are off, or do not include the required event classes.");
 }

@@ -82,8 +82,8 @@ QStringList omissionTexts(const WatchStatus& status, const QString& user)
     if (status.unreadable > 0) {
         const QString account = user.isEmpty() ? QStringLiteral("default") : user;
         texts += omissionText(QT_TRANSLATE_N_NOOP("lockscope::Omissions",
-                                  "%n keys could not be read and may include locks: %1. This user lacks a permission; "
-                                  "to grant it, run ACL SETUSER %2 '%3'"),
+                                  "%n keys could not be read and may include locks: %1. To grant this user the missing "
+                                  "permission, run ACL SETUSER %2 '%3'"),
             int(status.unreadable))
                      .arg(namesText(status), account,
                          rightToRead(status.refusal.value_or(Error()), status.unreadableKeys));

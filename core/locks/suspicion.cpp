@@ -124,7 +124,7 @@ QString heldLongText(const LockRecord& record, SteadyTime now)
     if (doubts.holdLength() == HoldLength::LongForItsTtl)
         return SuspicionText::tr("Held for %1 without a renewal. The lock expires in %2.")
             .arg(durationText(record.heldFor(now)), durationText(record.remaining(now)));
-    return SuspicionText::tr("Held for %1. Across %2 observed holds of %3, the p99 duration is %4.")
+    return SuspicionText::tr("Held for %1, compared with a p99 hold time of %4 for %3 (holds observed: %2).")
         .arg(durationText(record.heldFor(now)))
         .arg(doubts.usualHolds)
         .arg(displayText(doubts.pattern, identityCharacters), durationText(Milliseconds(doubts.usualHoldMs)));
@@ -143,7 +143,7 @@ QString linkText(const LockRecord& record, SteadyTime now)
                   .arg(ago(record.extras->rhythm->lastBeat, now));
     else
         result += QLatin1Char(' ')
-            + SuspicionText::tr("The same evidence would appear if the client had reconnected under a different name.");
+            + SuspicionText::tr("This can also happen if the client has reconnected under a different name.");
     return result;
 }
 

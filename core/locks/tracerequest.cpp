@@ -36,8 +36,8 @@ Result<HostNames> HostNames::parse(const QByteArray& text)
         const QString ip = normalizedIp(words.first());
         if (ip.isEmpty() || words.size() < 2) {
             return fail(ErrorKind::Usage,
-                QCoreApplication::translate(
-                    "lockscope::Trace", "line %1 is not an IP address followed by a name, such as: 10.0.3.7 billing-1")
+                QCoreApplication::translate("lockscope::Trace",
+                    "line %1 must contain an IP address followed by a name, such as: 10.0.3.7 billing-1")
                     .arg(i + 1));
         }
         if (!names.m_names.contains(ip))

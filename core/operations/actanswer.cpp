@@ -13,11 +13,11 @@ namespace lockscope {
 QString declinedText(QByteArrayView word, qint64 count)
 {
     if (word == QByteArrayView("shared"))
-        return OperationText::tr("%1 holders share the TTL of this key, so changing it would affect all of them")
+        return OperationText::tr("the TTL of this key is shared by %1 holders, so changing it would affect all of them")
             .arg(count);
     if (word == QByteArrayView("reader"))
         return OperationText::tr(
-            "this holder is a reader: taking its place would block writers, but not other readers");
+            "this holder is a reader, so taking over its lock would block writers but not other readers");
     if (word == QByteArrayView("split"))
         return OperationText::tr("the key that stores the lock's expiry time is in another cluster slot");
     return {};
@@ -26,7 +26,7 @@ QString declinedText(QByteArrayView word, qint64 count)
 Error wrongTypeError(const QByteArray& type)
 {
     Error error = makeError(ErrorKind::Server,
-        OperationText::tr("the key is a %1, a type that this library never uses").arg(displayText(type)));
+        OperationText::tr("the key has the type %1, which this library never uses").arg(displayText(type)));
     error.serverCode = "WRONGTYPE";
     return error;
 }
@@ -51,8 +51,8 @@ Error scriptRequiredError()
 
 QString partOfLockText()
 {
-    return OperationText::tr("this is an auxiliary key of a lock, not the lock itself: release the lock instead. "
-                             "Lockscope then handles the auxiliary keys in the same way as the library");
+    return OperationText::tr("this key only stores auxiliary data for a lock. Release the lock itself, and Lockscope "
+                             "will update the auxiliary keys as the library does");
 }
 
 ActCall actCall(const LockFamily& family, const ForceReleaseTarget& target, bool otherSlots)
@@ -85,8 +85,8 @@ void readActOutcome(ForceReleaseResult& result, const ReplyView& reply)
         result.outcome = ReleaseOutcome::HolderChanged;
     } else if (word == QByteArrayView("counts")) {
         refuseAct(result, ErrorKind::NotSupported,
-            OperationText::tr("this is not a lock: its name or related keys show that the number %1 is a counter. "
-                              "Deleting or changing it would affect clients that depend on it")
+            OperationText::tr("this key is not a lock: its name or related keys show that its value, %1, is a counter. "
+                              "Deleting or changing the key would affect the clients that depend on it")
                 .arg(displayText(result.token)));
         result.token.clear();
     } else if (const QString why = declinedText(word, reply.at(1).toInteger()); !why.isEmpty()) {
@@ -134,8 +134,8 @@ Status checkActTarget(const ForceReleaseTarget& target, const ActRecipe& recipe)
         return wrong(QT_TRANSLATE_NOOP("lockscope::Operations", "the TTL must be at least 1 ms"));
     const bool swaps = target.act == LockAct::TakeOver || target.act == LockAct::HandBack;
     if (swaps && (target.newToken.isEmpty() || target.newToken == target.expectedToken))
-        return wrong(
-            QT_TRANSLATE_NOOP("lockscope::Operations", "a take-over requires a token that differs from the holder's"));
+        return wrong(QT_TRANSLATE_NOOP(
+            "lockscope::Operations", "to take over a lock, you need a token that differs from the holder's token"));
     return {};
 }
 
@@ -145,9 +145,9 @@ Error splitError(const QList<QByteArray>& others)
     for (const QByteArray& key : others)
         names.append(displayText(key, 80));
     Error error = makeError(ErrorKind::NotSupported,
-        OperationText::tr("these related keys are in other cluster slots, so one script cannot update them all: %1. "
-                          "The action can be limited to the lock's own key, but then the related keys are left "
-                          "unchanged and waiters are not notified")
+        OperationText::tr("these related keys are in other cluster slots, so they cannot be updated atomically with "
+                          "the lock: %1. You can apply the action to the lock's own key only, but the related keys "
+                          "will be left unchanged and waiters will not be notified")
             .arg(names.join(QStringLiteral(", "))));
     error.serverCode = "CROSSSLOT";
     return error;

@@ -112,7 +112,9 @@ ImpactLine fencingLine(const LockInspection& seen)
     const QString subject = ImpactText::tr("Fencing");
     if (seen.fence)
         return { subject,
-            ImpactText::tr("The counter is at %1. Resources that check it reject the old holder.").arg(*seen.fence) };
+            ImpactText::tr(
+                "The fencing counter is at %1. Resources that check fencing tokens will reject the old holder.")
+                .arg(*seen.fence) };
     return { subject,
         ImpactText::tr("No protection: if the old holder is still running, two clients could write at once.") };
 }
@@ -193,8 +195,8 @@ QList<ImpactLine> impactLines(const ReleaseImpact& impact)
                 .arg(listed(impact.seen.together)) });
     if (!impact.otherSlots.isEmpty())
         lines.append({ ImpactText::tr("Cluster"),
-            ImpactText::tr("These related keys are in other slots, which one script cannot reach: %1. They are left "
-                           "unchanged, and their waiters are not notified.")
+            ImpactText::tr("These related keys are in other cluster slots and cannot be updated atomically with the "
+                           "lock: %1. They will be left unchanged, and their waiters will not be notified.")
                 .arg(listed(impact.otherSlots)),
             true });
     return lines;

@@ -72,12 +72,14 @@ int likeness(const Traits& traits, const ClientSeen& client, QString& why)
         return 3;
     }
     if (named) {
-        why = OperationText::tr("the client name contains the holder's host, which may run several programs");
+        why = OperationText::tr(
+            "the client name contains the holder's host name, but several programs may run on that host");
         return 2;
     }
     const qsizetype port = client.address.lastIndexOf(':');
     if (port > 0 && client.address.first(port) == traits.host) {
-        why = OperationText::tr("the client connects from the holder's address, which several programs may share");
+        why = OperationText::tr(
+            "the client is connected from the holder's address, but several programs may share that address");
         return 1;
     }
     return 0;

@@ -20,7 +20,7 @@ namespace lockscope {
 
 namespace {
 
-constexpr const char* tellingRole = QT_TRANSLATE_NOOP("lockscope::Roles", "explains what this key is");
+constexpr const char* tellingRole = QT_TRANSLATE_NOOP("lockscope::Roles", "identifies the purpose of this key");
 constexpr int waitersByName = 20;
 /// A counter has at most 20 digits.
 constexpr auto counterEnd = "31";

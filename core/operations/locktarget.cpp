@@ -245,7 +245,7 @@ void LockTarget::follow(const FollowRequest& request, UniqueFunction<void(QList<
 void LockTarget::acquire(const AcquireRequest& request, Handler<AcquireGrant> handler)
 {
     if (request.key.isEmpty() || request.ttl < 1ms)
-        return handler(fail(ErrorKind::Usage, OperationText::tr("a lock needs a key and a TTL of at least 1 ms")));
+        return handler(fail(ErrorKind::Usage, OperationText::tr("a lock requires a key and a TTL of at least 1 ms")));
     auto* flow = new AcquireFlow(m_masters, m_clock, request, std::move(handler), this);
     connect(flow, &AcquireFlow::finished, this, [this, flow] {
         flow->setParent(nullptr); // nobody counts it any more
@@ -355,7 +355,7 @@ void LockTarget::releaseSeen(const ReleaseRequest& request, const LockInspection
         return releasePlain(request, std::move(handler));
     if (!seen.hasToken)
         return handler(fail(
-            ErrorKind::NotSupported, OperationText::tr("the lock contains no token to compare: use force-release")));
+            ErrorKind::NotSupported, OperationText::tr("the lock has no token to check; use force-release instead")));
     ForceReleaseTarget target { request.key, seen.family, request.token };
     target.partly = true;
     auto ended = [self = QPointer(this), request, isString = seen.type == "string", handler = std::move(handler)](
@@ -383,7 +383,8 @@ void LockTarget::forceRelease(const ForceReleaseTarget& target, UniqueFunction<v
     round->whole.target = target;
     if (target.act == LockAct::KillConnection) {
         refuseAct(round->whole, ErrorKind::NotSupported,
-            OperationText::tr("a connection belongs to one server: connect to that master directly to close it"));
+            OperationText::tr(
+                "to close a client connection, connect directly to the master that the client is connected to"));
         return round->handler(std::move(round->whole));
     }
     round->whole.nodes.resize(m_masters.size());

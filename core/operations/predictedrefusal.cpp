@@ -33,7 +33,8 @@ std::optional<Error> predictedRefusal(
 {
     if (target.act == LockAct::KillConnection && !lock.nodes.isEmpty())
         return makeError(ErrorKind::NotSupported,
-            OperationText::tr("a connection belongs to one server: connect to that master directly to close it"));
+            OperationText::tr(
+                "to close a client connection, connect directly to the master that the client is connected to"));
     if (target.act == LockAct::KillConnection)
         return std::nullopt;
     const LockFamily& family = actingFamily(FamilyRegistry::instance(), target.family);

@@ -58,7 +58,7 @@ QString clientsText(const ReleaseCandidate& candidate)
     QStringList names;
     for (const ClientSeen& client : candidate.impact->evidence.clients)
         names.append(QString::number(client.id) + QLatin1Char(' ') + displayText(client.address));
-    return ReviewText::tr("several connections may belong to the holder, and none is selected: %1")
+    return ReviewText::tr("several connections may belong to the holder, so you must select one: %1")
         .arg(names.join(QStringLiteral(", ")));
 }
 
@@ -125,15 +125,14 @@ QList<ForceReleaseResult> resultsOfHolders(const ReleaseCandidate& candidate)
 QString doubtOf(const ReleaseCandidate& candidate)
 {
     if (candidate.mark == KeyMark::None)
-        return ReviewText::tr("it is marked as not a lock");
+        return ReviewText::tr("the key is marked as not a lock");
     if (candidate.mark == KeyMark::Lock || verdictOf(candidate.seen) == Verdict::Lock)
         return {};
     if (const QString doubt = doubtText(candidate.seen); !doubt.isEmpty())
         return doubt;
-    return !candidate.found.doubt.isEmpty()
-        ? candidate.found.doubt
-        : ReviewText::tr(
-            "neither its name nor its value suggests a lock; the key is treated as a lock because you specified it");
+    return !candidate.found.doubt.isEmpty() ? candidate.found.doubt
+                                            : ReviewText::tr("neither the name nor the value suggests a lock; the key "
+                                                             "is treated as a lock only because you specified it");
 }
 
 } // namespace

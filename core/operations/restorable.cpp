@@ -13,12 +13,12 @@ QString restoreObstacle(FamilyId family, OldValueState value)
     const auto text = [](const char* words) { return QCoreApplication::translate("lockscope::Restore", words); };
     switch (value) {
     case OldValueState::TooLarge:
-        return text(QT_TRANSLATE_NOOP("lockscope::Restore", "its value was too large to save"));
+        return text(QT_TRANSLATE_NOOP("lockscope::Restore", "the value was too large to save"));
     case OldValueState::Unreadable:
         return text(QT_TRANSLATE_NOOP("lockscope::Restore",
-            "its value could not be read before the action (for example, DUMP was not permitted)"));
+            "the value could not be read before the action (for example, because DUMP was not permitted)"));
     case OldValueState::None:
-        return text(QT_TRANSLATE_NOOP("lockscope::Restore", "it has no value to restore"));
+        return text(QT_TRANSLATE_NOOP("lockscope::Restore", "there is no value to restore"));
     case OldValueState::Kept:
         break;
     }
@@ -37,7 +37,7 @@ QString restoreObstacle(const ForceReleaseTarget& target, OldValueState value)
     if (target.together.size() > mostNamed)
         names += QStringLiteral("…");
     return QCoreApplication::translate("lockscope::Restore",
-        "the lock spans several keys, so the release also deletes %1, and only one key's value can be saved")
+        "the lock consists of several keys, and only one key's value can be saved. The release also deletes %1")
         .arg(names.join(QStringLiteral(", ")));
 }
 

@@ -63,8 +63,8 @@ Status RestoreTask::checkEntry() const
     QString why = restoreObstacle(FamilyRegistry::instance().byName(entry.family.toUtf8()),
         entry.oldValueState == OldValueState::Kept && !hasValue ? OldValueState::None : entry.oldValueState);
     if (why.isEmpty() && !takesLockAway(entry.action))
-        why = RestoreText::tr(
-            "the holder kept the lock and may have released it since; a restored lock would have no holder");
+        why = RestoreText::tr("this action did not remove the lock, and its holder may have released it since. "
+                              "Restoring it could leave a lock with no holder");
     if (!why.isEmpty())
         return fail(ErrorKind::Usage, RestoreText::tr("entry %1 cannot be restored: %2").arg(entry.id).arg(why));
     return {};
@@ -98,13 +98,13 @@ void RestoreTask::onCompared(bool isOurs)
     const AuditEntry& entry = m_old.entry;
     if (entry.server == m_result.server && entry.database == m_result.database)
         return finish(fail(ErrorKind::Usage,
-            RestoreText::tr("the server at %1 has been replaced or restarted since entry %2 was written (run_id and "
-                            "replication ID differ), so the lock may never have existed there. To restore the lock "
-                            "anyway, allow restoring on another server (--on-other-server)")
+            RestoreText::tr("the server at %1 has been replaced or restarted since entry %2 was written (its run_id "
+                            "and replication ID have changed), so the lock may never have existed there. To restore "
+                            "the lock anyway, allow restoring on another server (--on-other-server)")
                 .arg(entry.server)
                 .arg(entry.id)));
     finish(fail(ErrorKind::Usage,
-        RestoreText::tr("entry %1 is for %2, database %3, but you are connected to %4, database %5: connect to the "
+        RestoreText::tr("entry %1 is for %2, database %3, but you are connected to %4, database %5. Connect to the "
                         "original server, or allow restoring on another server (--on-other-server)")
             .arg(QString::number(entry.id), entry.server, QString::number(entry.database), m_result.server,
                 QString::number(m_result.database))));

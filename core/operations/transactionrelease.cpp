@@ -207,8 +207,8 @@ void TransactionQueue::wake()
         watch();
     } else if (!m_lock.isDeleted) {
         refuse(makeError(ErrorKind::Taken,
-            OperationText::tr("the lock was modified during each attempt to release it, so its holder is still "
-                              "running. Nothing was deleted")));
+            OperationText::tr("the lock changed during every attempt to release it, which means that its holder is "
+                              "still running. Nothing was deleted")));
     } else {
         if (job.transaction.isSharedForm)
             job.transaction.wakeUps += sharedFormWakeUps(job.target.key, m_lock.sample.value, m_lock.mayBeBlocked);

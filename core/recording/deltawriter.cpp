@@ -231,7 +231,7 @@ void DeltaWriter::beginSegment(SteadyTime now)
         if (m_segments->isAtStart())
             return giveUp(makeError(ErrorKind::Storage,
                 RecordingText::tr(
-                    "recording stopped: the size limit is too small for this many locks; increase the limit")));
+                    "recording stopped because the size limit is too small for this many locks; increase the limit")));
         if (const Status dropped = m_segments->dropSegment(); !dropped)
             return giveUp(dropped.error());
         wanted = std::numeric_limits<qint64>::max();

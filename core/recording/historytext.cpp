@@ -100,8 +100,9 @@ QString filterText(const RecordedFilter& filter)
     if (selection.database)
         parts += RecordingText::tr("database %1").arg(*selection.database);
     const QString what = parts.isEmpty() ? RecordingText::tr("selected locks") : parts.join(QStringLiteral("; "));
-    return filter.isExport ? RecordingText::tr("other locks are unknown: this export contains only %1").arg(what)
-                           : RecordingText::tr("other locks are unknown: the recorder watched only %1").arg(what);
+    return filter.isExport
+        ? RecordingText::tr("other locks are not shown because this export contains only %1").arg(what)
+        : RecordingText::tr("other locks are not shown because the recorder watched only %1").arg(what);
 }
 
 QStringList limitTexts(const LockHistory& history)
@@ -116,7 +117,7 @@ QStringList limitTexts(const LockHistory& history)
         texts += RecordingText::tr("locks may be missing: the recorder lacked permission to read some keys: %1")
                      .arg(history.unreadableKeys);
     if (history.unreadHolds > 0)
-        texts += RecordingText::tr("holds that ended before their holder could be read: at least %1")
+        texts += RecordingText::tr("holds that ended before their holder could be identified: at least %1")
                      .arg(history.unreadHolds);
     return texts;
 }
@@ -153,7 +154,7 @@ QString gapText(const RecordedGap& gap)
     case GapReason::Damaged:
         break;
     }
-    return RecordingText::tr("unknown: the file is damaged %1").arg(when);
+    return RecordingText::tr("unknown: the recording is corrupt %1").arg(when);
 }
 
 } // namespace lockscope

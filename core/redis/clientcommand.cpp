@@ -137,7 +137,7 @@ Status readSurroundings(const QStringList& before, AddressParts& parts)
     if (others.isEmpty())
         return {};
     return wrongCommand(RedisText::tr("this redis-cli command runs in a container or on another machine, so its "
-                                      "address is valid only there. Use redis://HOST:PORT with an address that is "
+                                      "address may not work here. Use redis://HOST:PORT with an address that is "
                                       "reachable from this machine. If you need SSH, add ?ssh=USER@MACHINE"));
 }
 
@@ -181,7 +181,7 @@ Result<QString> uriOfClientCommand(const QString& text)
         if (option->hasValue && ++at == words.size())
             return wrongCommand(RedisText::tr("the last option of the redis-cli command has no value"));
         if (option->take && words[at].contains(shellVariable))
-            return wrongCommand(RedisText::tr("the redis-cli command contains a shell variable: replace the variable "
+            return wrongCommand(RedisText::tr("the redis-cli command contains a shell variable. Replace the variable "
                                               "with its value, or omit the password and enter it when prompted"));
         if (option->take)
             option->take(parts, words[at]);

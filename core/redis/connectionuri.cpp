@@ -161,8 +161,8 @@ Result<ConnectionSpec> UriReader::read(const QString& text)
     }
     for (const auto& step : { readEndpoints(authority), readPath(path), readQuery(query), finish() }) {
         if (!step && m_spec.link != LinkKind::Unix && hasMisplacedAt(path, query))
-            return wrong(RedisText::tr("the user name or password seems to contain / or ?; write them as %2F and %3F, "
-                                       "or use --password-file"));
+            return wrong(RedisText::tr("the username or password appears to contain / or ?. Encode these characters as "
+                                       "%2F and %3F, or use --password-file"));
         if (!step)
             return fail(step.error());
     }
@@ -213,7 +213,7 @@ Status UriReader::readEndpoints(const QString& text)
         if (text.isEmpty())
             return {};
         return wrong(m_spec.topology == Topology::Sandbox
-                ? RedisText::tr("sandbox: can be followed only by ?NAME=VALUE")
+                ? RedisText::tr("only options in the form ?NAME=VALUE can follow 'sandbox:'")
                 : RedisText::tr("a Unix socket path must be absolute: unix:///run/redis.sock"));
     }
     const bool several = m_spec.topology != Topology::Standalone;
@@ -261,8 +261,8 @@ Result<Endpoint> UriReader::readEndpoint(const QString& text) const
         bool ok = false;
         endpoint.port = portText.toUShort(&ok);
         if (!ok || endpoint.port == 0)
-            return wrong(
-                RedisText::tr("the port must be a number from 1 to 65535; in a password, write / as %2F and ? as %3F"));
+            return wrong(RedisText::tr("the port must be a number from 1 to 65535. If the password contains / or ?, "
+                                       "encode them as %2F and %3F"));
     }
     return endpoint;
 }
@@ -270,7 +270,8 @@ Result<Endpoint> UriReader::readEndpoint(const QString& text) const
 Status UriReader::readPath(const QString& path)
 {
     if (m_spec.topology == Topology::Sandbox)
-        return path.isEmpty() ? Status() : wrong(RedisText::tr("sandbox: can be followed only by ?NAME=VALUE"));
+        return path.isEmpty() ? Status()
+                              : wrong(RedisText::tr("only options in the form ?NAME=VALUE can follow 'sandbox:'"));
     if (m_spec.link != LinkKind::Unix)
         return path.size() <= 1                     ? Status()
             : m_spec.topology == Topology::Sentinel ? readSentinelPath(path.mid(1))
@@ -299,7 +300,7 @@ Status UriReader::readDatabase(const QString& text)
     if (ok)
         m_spec.database = text.toInt(&ok);
     if (!ok || m_spec.database == std::numeric_limits<int>::max())
-        return wrong(RedisText::tr("the database must be a number of 0 or more"));
+        return wrong(RedisText::tr("the database must be a non-negative integer"));
     return {};
 }
 
@@ -314,7 +315,7 @@ Status UriReader::readQuery(const QString& query)
         const std::optional<UriOption> option = uriOptionByName(name);
         // The name is not quoted: behind a `?` in a password it would be a part of it.
         if (!option)
-            return wrong(RedisText::tr("the URI has an option that its scheme does not support"));
+            return wrong(RedisText::tr("the URI contains an option that is not supported for its scheme"));
         const bool mayRepeat = *option == UriOption::Node || *option == UriOption::OfTheirs;
         if (!mayRepeat && seen.contains(*option))
             return wrong(RedisText::tr("the option %1 appears twice in the URI").arg(name));
@@ -346,7 +347,7 @@ Status UriReader::readOption(UriOption option, const QString& name, const QStrin
     }
     if (m_spec.link != LinkKind::Unix)
         return readNetworkOption(option, name, value);
-    return wrong(RedisText::tr("the URI has an option that its scheme does not support"));
+    return wrong(RedisText::tr("the URI contains an option that is not supported for its scheme"));
 }
 
 Status UriReader::readNetworkOption(UriOption option, const QString& name, const QString& value)
@@ -384,7 +385,7 @@ Status UriReader::readNetworkOption(UriOption option, const QString& name, const
     case UriOption::Verification:
         return readVerification(name, value);
     default:
-        return wrong(RedisText::tr("the URI has an option that its scheme does not support"));
+        return wrong(RedisText::tr("the URI contains an option that is not supported for its scheme"));
     }
 }
 
@@ -412,21 +413,21 @@ Status UriReader::readScan(const QString& value)
     m_spec.scanOnReplica = value == QLatin1StringView("replica");
     if (m_spec.scanOnReplica || value == QLatin1StringView("master"))
         return {};
-    return wrong(RedisText::tr("scan must be master or replica"));
+    return wrong(RedisText::tr("the 'scan' option must be 'master' or 'replica'"));
 }
 
 Status UriReader::readFollow(const QString& value)
 {
     const std::optional<bool> isOn = truthOf(value);
     m_spec.staysThere = isOn == false;
-    return isOn ? Status() : wrong(RedisText::tr("follow must be yes or no"));
+    return isOn ? Status() : wrong(RedisText::tr("the 'follow' option must be 'yes' or 'no'"));
 }
 
 Status UriReader::readTls(const QString& value)
 {
     const std::optional<bool> isOn = truthOf(value);
     if (!isOn)
-        return wrong(RedisText::tr("ssl must be true or false"));
+        return wrong(RedisText::tr("the 'ssl' option must be 'true' or 'false'"));
     // A scheme that says TLS is not overruled: that would be the unsafe reading.
     if (*isOn)
         m_spec.link = LinkKind::Tls;
@@ -451,7 +452,7 @@ Status UriReader::readVerification(const QString& name, const QString& value)
         QStringLiteral("ca"), QStringLiteral("2") };
     if (m_spec.tls.insecure || checked.contains(word) || truthOf(word) == true)
         return {};
-    return wrong(RedisText::tr("%1 must be 'required' or 'none'; use insecure=true instead of 'none'").arg(name));
+    return wrong(RedisText::tr("%1 must be 'required' or 'none' (the equivalent of insecure=true)").arg(name));
 }
 
 Status UriReader::readTlsText(const QString& name, const QString& value, QString& target)
@@ -469,15 +470,15 @@ Status UriReader::readSandboxOption(UriOption option, const QString& value)
         m_spec.sandbox.masters = value.toInt(&ok);
         if (ok && m_spec.sandbox.masters >= 1 && m_spec.sandbox.masters <= mostSandboxMasters)
             return {};
-        return wrong(RedisText::tr("masters must be a number from 1 to %1").arg(mostSandboxMasters));
+        return wrong(RedisText::tr("the 'masters' option must be a number from 1 to %1").arg(mostSandboxMasters));
     }
     if (option == UriOption::Workload) {
         m_spec.sandbox.demoWorkload = value == QLatin1StringView("demo");
         if (m_spec.sandbox.demoWorkload || value == QLatin1StringView("none"))
             return {};
-        return wrong(RedisText::tr("workload must be demo or none"));
+        return wrong(RedisText::tr("the 'workload' option must be 'demo' or 'none'"));
     }
-    return wrong(RedisText::tr("the sandbox supports only the options masters and workload"));
+    return wrong(RedisText::tr("the sandbox supports only the 'masters' and 'workload' options"));
 }
 
 void UriReader::finishCredentials()
@@ -514,16 +515,16 @@ Status UriReader::finish()
     if (m_spec.sentinelMaster.isEmpty())
         m_spec.sentinelMaster = std::exchange(m_pathMaster, {});
     if (!m_pathMaster.isEmpty() && m_pathMaster != m_spec.sentinelMaster)
-        return wrong(RedisText::tr("the database must be a number of 0 or more"));
+        return wrong(RedisText::tr("the database must be a non-negative integer"));
     if (m_spec.topology == Topology::Sentinel && m_spec.sentinelMaster.isEmpty())
         return wrong(RedisText::tr("a Sentinel URI requires the master name: ?master=NAME"));
     if (m_spec.topology == Topology::Cluster && !m_spec.sentinelMaster.isEmpty())
-        return wrong(
-            RedisText::tr("a cluster does not use Sentinels: for Sentinel, use redis-sentinel://HOST?master=NAME"));
+        return wrong(RedisText::tr("Redis Cluster does not use Sentinels. To connect through Sentinel, use "
+                                   "redis-sentinel://HOST?master=NAME"));
     if (m_spec.link != LinkKind::Tls && m_spec.tls != TlsOptions())
-        return wrong(RedisText::tr("the URI has a TLS option: use rediss://"));
+        return wrong(RedisText::tr("TLS options require the rediss:// scheme"));
     if (m_spec.tls.certificateFile.isEmpty() != m_spec.tls.keyFile.isEmpty())
-        return wrong(RedisText::tr("cert and key must be used together"));
+        return wrong(RedisText::tr("the 'cert' and 'key' options must be used together"));
     return {};
 }
 

@@ -70,7 +70,7 @@ Result<QString> uriOfConfiguration(const QString& text)
         } else if (name == QLatin1StringView("ssl")) {
             const std::optional<bool> isOn = truthOf(value);
             if (!isOn)
-                return wrongPaste(RedisText::tr("ssl must be true or false"));
+                return wrongPaste(RedisText::tr("the 'ssl' option must be 'true' or 'false'"));
             parts.isTls = *isOn;
         } else if (name == QLatin1StringView("sslhost")) {
             parts.add("sni", value.trimmed());
@@ -84,8 +84,9 @@ Result<QString> uriOfConfiguration(const QString& text)
     if (places.isEmpty())
         return wrongPaste(RedisText::tr("the text contains no server address; use redis://HOST:PORT"));
     if (places.size() > 1 && parts.master.isEmpty())
-        return wrongPaste(RedisText::tr("the text contains several servers: use redis-cluster://HOST:PORT,HOST:PORT "
-                                        "for a cluster, or only the master's address for a server with replicas"));
+        return wrongPaste(
+            RedisText::tr("the text contains several servers. For a cluster, use redis-cluster://HOST:PORT,HOST:PORT. "
+                          "For a master with replicas, enter only the master's address"));
     parts.place = places.join(QLatin1Char(','));
     return parts.uri();
 }

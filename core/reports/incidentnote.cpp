@@ -71,7 +71,7 @@ QStringList holderLines(const LockInspection& seen)
             tokenFingerprint(holder.token), FamilyRegistry::instance().ownerHints(seen.family, holder.token));
     if (lines.isEmpty())
         lines += seen.hasToken ? holderLine(tokenFingerprint(seen.token), seen.owner)
-                               : NoteText::tr("the holder cannot be read");
+                               : NoteText::tr("the holder could not be read");
     if (const qsizetype others = std::max(lines.size(), qsizetype(seen.holderCount)) - mostNotedHolders; others > 0) {
         lines = lines.first(std::min(lines.size(), mostNotedHolders));
         lines += NoteText::tr("%1 more").arg(others);
@@ -84,11 +84,11 @@ QString sinceLine(const IncidentFacts& facts)
     const LockInspection& seen = facts.impact.seen;
     if (seen.heldMs >= 0 && seen.heldBound != HeldBound::AtLeast)
         return (seen.heldBound == HeldBound::Exact ? NoteText::tr("%1, for %2")
-                                                   : NoteText::tr("%1 or later, for at most %2"))
+                                                   : NoteText::tr("%1 or later (held for at most %2)"))
             .arg(instantText(facts.nowMs - seen.heldMs), durationText(Milliseconds(seen.heldMs)));
     const qint64 leastMs = std::max(seen.heldMs, facts.sinceMs > 0 ? facts.nowMs - facts.sinceMs : -1);
     if (leastMs >= 0)
-        return NoteText::tr("%1 or earlier, for at least %2")
+        return NoteText::tr("%1 or earlier (held for at least %2)")
             .arg(instantText(facts.nowMs - leastMs), durationText(Milliseconds(leastMs)));
     return NoteText::tr("not known");
 }
@@ -97,7 +97,7 @@ QString holdLine(const NotedHold& hold)
 {
     return NoteText::tr("%1, for %2: %3 (%4)")
         .arg(instantText(hold.fromMs), durationText(Milliseconds(hold.untilMs - hold.fromMs)),
-            hold.fingerprint.isEmpty() ? NoteText::tr("the holder cannot be read")
+            hold.fingerprint.isEmpty() ? NoteText::tr("the holder could not be read")
                                        : holderLine(hold.fingerprint, hold.owner),
             holdEndText(hold.ended));
 }
@@ -106,7 +106,7 @@ QString nextLine(const AuditAftermath& next)
 {
     if (next.nextFingerprint.isEmpty())
         return NoteText::tr("No client acquired the lock within %1.").arg(durationText(Milliseconds(next.watchedMs)));
-    return NoteText::tr("The next holder (token %2) acquired the lock after %1.")
+    return NoteText::tr("Another holder (token %2) acquired the lock %1 later.")
         .arg(durationText(Milliseconds(next.afterMs)), fingerprintText(next.nextFingerprint));
 }
 
@@ -228,7 +228,7 @@ QString incidentNote(const IncidentFacts& facts)
         line(NoteText::tr("Since:"), sinceLine(facts));
         line(NoteText::tr("Ends by itself:"),
             seen.ttlMs < 0 ? NoteText::tr("never, the lock has no TTL")
-                           : NoteText::tr("in %1 unless it is renewed").arg(durationText(Milliseconds(seen.ttlMs))));
+                           : NoteText::tr("in %1, unless it is renewed").arg(durationText(Milliseconds(seen.ttlMs))));
     }
     for (const ImpactLine& impact : impactLines(facts.impact))
         line(impact.subject.endsWith(QLatin1Char('?')) ? impact.subject : impact.subject + QLatin1Char(':'),

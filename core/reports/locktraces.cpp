@@ -235,7 +235,7 @@ QStringList tracedContextLines(const LockTrace& trace, qint64 nowMs)
     for (const TraceFinding& problem : trace.problems)
         lines += LockTraceText::tr("Finding: %1").arg(traceFindingHeading(problem));
     if (trace.isFinal && trace.seesWaiters) {
-        lines += LockTraceText::tr("The trace ended %1 ago and does not show later activity.")
+        lines += LockTraceText::tr("The trace ended %1 ago, so later activity is not shown.")
                      .arg(traceAgeText(trace.observedUntilMs, nowMs));
     }
     return lines;

@@ -40,9 +40,10 @@ QString traceLoadText(const TraceNodeLoad& load)
     if (load.freeBytes < 0)
         facts += TraceText::tr("free memory unknown");
     else if (load.hasMemoryLimit)
-        facts += TraceText::tr("%1 of memory free below maxmemory (%2)").arg(free, displayText(load.evictionPolicy));
+        facts += TraceText::tr("%1 of memory free before reaching maxmemory (policy: %2)")
+                     .arg(free, displayText(load.evictionPolicy));
     else
-        facts += TraceText::tr("at most %1 of memory free (no maxmemory)").arg(free);
+        facts += TraceText::tr("at most %1 of memory free (maxmemory is not set)").arg(free);
     return QStringLiteral("%1: %2").arg(load.node, tracedList(facts));
 }
 
@@ -140,15 +141,15 @@ QString tracedTreeText(const TraceReport& report, int mostLocks)
 
 QString tracePreflightText(const TracePreflight& preflight, const TraceRequest& request)
 {
-    QStringList lines { TraceText::tr("The trace runs MONITOR for %1. MONITOR slows the server down and sends every "
-                                      "command to this machine. Lockscope keeps lock keys and client addresses, and "
-                                      "discards all values.")
+    QStringList lines { TraceText::tr(
+        "The trace runs MONITOR for %1. MONITOR slows the server down and streams every command to this machine. "
+        "Lockscope keeps only lock keys and client addresses, and discards all values.")
                             .arg(durationText(request.duration)) };
     for (const TraceNodeLoad& load : preflight.nodes)
         lines += traceLoadText(load);
     if (std::ranges::any_of(preflight.nodes, [](const TraceNodeLoad& load) { return load.bufferLimitBytes <= 0; }))
-        lines += TraceText::tr(
-            "If this machine freezes or loses its network connection, the server may keep buffering the output.");
+        lines += TraceText::tr("If this machine freezes or loses its network connection, the server may keep buffering "
+                               "the MONITOR output.");
     return lines.join(u'\n');
 }
 

@@ -53,8 +53,8 @@ QString remarkOnFieldName(const FilterClause& clause)
         return {};
     for (const QString& field : fields) {
         if (isMisspellingOf(word, field))
-            return RemarkText::tr(
-                "%1: is not a field. Did you mean %2:? To search for the text, put it in double quotes.")
+            return RemarkText::tr("'%1:' is not a filter field. Did you mean '%2:'? To search for this text, enclose "
+                                  "it in double quotes.")
                 .arg(word, field);
     }
     return {};
@@ -69,11 +69,13 @@ QString remarkOn(const FilterClause& clause)
         return RemarkText::tr("%1 means seconds. For minutes, use %1m.").arg(shown);
     const QString name = clause.field == FilterField::Text ? clause.value.toLower() : QString();
     if (name == QLatin1StringView("stuck"))
-        return RemarkText::tr("%1 is matched as text against keys and holders. For possibly stuck locks, use stuck:")
+        return RemarkText::tr("'%1' is treated as text to search for in keys and holders. To show possibly stuck "
+                              "locks, use the filter stuck:")
             .arg(shown);
     const QStringList states = stateNames();
     if (states.contains(name))
-        return RemarkText::tr("%1 is matched as text against keys and holders. To filter by state, use state:%1")
+        return RemarkText::tr(
+            "'%1' is treated as text to search for in keys and holders. To filter by state, use state:%1")
             .arg(shown);
     return remarkOnFieldName(clause);
 }

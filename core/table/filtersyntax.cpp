@@ -208,7 +208,7 @@ void FilterParser::readName(FilterClause& clause, const QString& name)
     if (clause.op > (isFree ? FilterOperator::Exact : FilterOperator::Contains)) {
         clause.error = isFree
             ? FilterSyntaxText::tr("%1 supports the operators %2").arg(name, QStringLiteral(": := =="))
-            : FilterSyntaxText::tr("write %1:NAME").arg(name);
+            : FilterSyntaxText::tr("expected %1:NAME").arg(name);
     } else if (clause.value.isEmpty() && clause.field != FilterField::Stuck) {
         clause.error = FilterSyntaxText::tr("the value is missing");
     } else if (!isFree && clause.error.isEmpty()) {
@@ -266,8 +266,8 @@ void FilterParser::readText(FilterClause& clause, bool isFirst)
     if (const QRegularExpressionMatch match = matchHere(unknownField); match.hasMatch()) {
         m_at = match.capturedEnd();
         clause.value = readWord();
-        clause.error = FilterSyntaxText::tr("unknown field; comparisons support ttl, held, renewals, waiters, missed "
-                                            "or db. Put text in double quotes to search for it");
+        clause.error = FilterSyntaxText::tr("unknown field; you can compare ttl, held, renewals, waiters, missed or "
+                                            "db. To search for text, enclose it in double quotes");
         return;
     }
     clause.value = readValue(clause);
@@ -275,12 +275,12 @@ void FilterParser::readText(FilterClause& clause, bool isFirst)
         return;
     const bool isAlone = isFirst && !hasMore();
     if (!isAlone && isFilterOr(clause.value))
-        clause.error = FilterSyntaxText::tr("'or' is not supported: all terms of a filter must match");
+        clause.error = FilterSyntaxText::tr("'or' is not supported; a lock must match all terms of the filter");
     else if (isFilterNot(clause.value) && hasMore())
-        clause.error = FilterSyntaxText::tr("write ! directly before a term to negate it");
+        clause.error = FilterSyntaxText::tr("to negate a term, put ! directly in front of it");
     else if (clause.value.isEmpty() || clause.value.contains(joined) || (!isAlone && isFilterAnd(clause.value)))
         clause.error = FilterSyntaxText::tr(
-            "not a valid term. Separate terms with spaces, or put text in double quotes to search for it");
+            "not a valid term. Separate terms with spaces. To search for text, enclose it in double quotes");
 }
 
 FilterClause FilterParser::readClause(bool isFirst)

@@ -40,7 +40,7 @@ QList<LockAnswer> HolderList::lines(const ReleaseReview& review) const
     const qsizetype cursor = cursorIn(holders, selected);
     const auto count = std::count_if(
         holders.begin(), holders.end(), [&selected](const QByteArray& token) { return selected.contains(token); });
-    const QString summary = m_hasFocus ? Cli::tr("%1 of %2 holders (Tab next, Space select, a all or none)")
+    const QString summary = m_hasFocus ? Cli::tr("%1 of %2 holders (Tab: next, Space: select, a: select all or none)")
                                        : Cli::tr("%1 of %2 holders (press Esc to change the selection)");
     QList<LockAnswer> rows { { Cli::tr("Release"), summary.arg(count).arg(holders.size()) } };
     const qsizetype first = cursor / mostRows * mostRows;

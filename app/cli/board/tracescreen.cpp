@@ -106,7 +106,7 @@ QList<LockAnswer> TraceScreen::consentLines() const
         lines << LockAnswer { {}, risk, TextStyle::Bad } << LockAnswer {};
     QString question = Cli::tr("Press y to start the trace.");
     if (m_flow.needsForce())
-        question = Cli::tr("A trace is risky now. Press F to trace despite the risk.");
+        question = Cli::tr("The server's current load makes a trace risky. Press F to trace anyway.");
     else if (m_flow.offersForce())
         question = Cli::tr("Press y to continue without MONITOR, or F to run MONITOR without the load check.");
     return lines << LockAnswer { {}, question, TextStyle::Strong };

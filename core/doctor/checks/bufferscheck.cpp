@@ -74,11 +74,11 @@ private:
                 : isEndless ? DoctorText::tr("Stalled subscribers are never disconnected")
                             : DoctorText::tr("Clients were disconnected for reading too slowly"),
             evidence);
-        finding.why = isEndless
-            ? DoctorText::tr(
-                "A stalled subscriber can fill the server's memory, after which locks are refused or evicted.")
-            : DoctorText::tr("A disconnected subscriber misses messages. Waiters and watchers then miss releases.");
-        finding.mend = DoctorText::tr("Set limits that can absorb a burst.");
+        finding.why = isEndless ? DoctorText::tr("A stalled subscriber can fill the server's memory. The server then "
+                                                 "rejects new locks or evicts existing ones.")
+                                : DoctorText::tr("A disconnected subscriber misses messages, so waiters and monitoring "
+                                                 "tools are not notified when a lock is released.");
+        finding.mend = DoctorText::tr("Set limits that are high enough to absorb a burst of messages.");
         finding.commands = { QStringLiteral("CONFIG SET client-output-buffer-limit \"pubsub 33554432 8388608 60\"") };
     }
 };

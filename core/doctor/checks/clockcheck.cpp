@@ -35,9 +35,10 @@ public:
         if (!isOff)
             return;
         finding.why
-            = DoctorText::tr("Expiry uses the server's clock. If that clock is adjusted, locks expire early or late. "
-                             "Libraries that store timestamps in locks compare times from different clocks.");
-        finding.mend = DoctorText::tr("Configure NTP to slew both clocks instead of stepping them.");
+            = DoctorText::tr("TTLs depend on the server's clock, so adjusting that clock makes locks expire early or "
+                             "late. Clock differences also affect libraries that store timestamps in their locks.");
+        finding.mend = DoctorText::tr("Synchronize both clocks with NTP, and configure NTP to adjust them gradually "
+                                      "(slew) rather than in steps.");
     }
     void judgeAll(const DeploymentAnswers& all, FindingList findings) const override
     {
@@ -69,17 +70,17 @@ private:
         Finding& finding = findings.add(severity,
             severity == Severity::Ok ? DoctorText::tr("The server clocks match")
                                      : DoctorText::tr("The server clocks differ"),
-            DoctorText::tr("%1 is %2 ms \u00b1 %3 ms ahead of %4")
+            DoctorText::tr("%1 is ahead of %4 by %2 ms ± %3 ms")
                 .arg(late.name(), offsetText(skew.offsetUs), offsetText(skew.uncertaintyUs), early.name()));
         if (severity == Severity::Ok)
             return;
         finding.why = isReplicated
-            ? DoctorText::tr("Replicas store expiry times as absolute timestamps. After a failover to a replica with a "
-                             "different clock, locks expire early or late by that difference.")
-            : DoctorText::tr(
-                "Quorum leases do not depend on synchronized clocks. However, libraries that store timestamps in locks "
-                "compare times from different clocks, and adjusting a clock shifts expiry times.");
-        finding.mend = DoctorText::tr("Synchronize all servers with NTP, using slewing instead of steps.");
+            ? DoctorText::tr("Replicas store expiry times as absolute timestamps. If a replica with a different clock "
+                             "is promoted, locks expire early or late by the difference between the clocks.")
+            : DoctorText::tr("Redlock does not require synchronized clocks. However, adjusting a clock shifts expiry "
+                             "times, and clock differences affect libraries that store timestamps in their locks.");
+        finding.mend = DoctorText::tr("Synchronize all servers with NTP, and configure NTP to adjust the clocks "
+                                      "gradually (slew) rather than in steps.");
     }
 };
 

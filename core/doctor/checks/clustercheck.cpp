@@ -61,8 +61,8 @@ private:
         }
         Finding& finding
             = findings.add(Severity::Serious, DoctorText::tr("The cluster does not serve all slots"), evidence);
-        finding.why = DoctorText::tr("Locks in those slots cannot be acquired or released. If full coverage is "
-                                     "required, this applies to all locks.");
+        finding.why = DoctorText::tr("Locks in those slots cannot be acquired or released. If "
+                                     "cluster-require-full-coverage is enabled, all locks are affected.");
         finding.mend = DoctorText::tr("Restore the failed nodes, or assign the slots.");
         finding.commands = { QStringLiteral("CLUSTER NODES") };
     }

@@ -66,15 +66,15 @@ private:
         const bool isLimited = memory.limit != 0;
         Finding& finding = findings.add(isLimited ? Severity::Serious : Severity::Warning,
             isLimited ? DoctorText::tr("Locks can be evicted")
-                      : DoctorText::tr("Locks would be evicted if memory were limited"),
+                      : DoctorText::tr("Locks could be evicted if a memory limit is set"),
             evidenceOf(memory));
         finding.why = memory.policy.startsWith("volatile-")
             ? DoctorText::tr("When memory is full, this policy evicts keys that have a TTL, which includes locks. The "
                              "holder is not notified, and another client can acquire the lock.")
             : DoctorText::tr("When memory is full, this policy can evict any key, including locks. The holder is not "
                              "notified, and another client can acquire the lock.");
-        finding.mend = DoctorText::tr(
-            "Store locks separately from caches, on a server that refuses writes when memory is full.");
+        finding.mend = DoctorText::tr("Keep locks on a separate server from caches, and configure that server to "
+                                      "reject writes when its memory is full.");
         finding.commands
             = { QStringLiteral("CONFIG SET maxmemory-policy noeviction"), QStringLiteral("CONFIG REWRITE") };
     }
@@ -96,7 +96,7 @@ private:
         if (!isFull)
             return;
         finding.why = DoctorText::tr("When memory is full, new locks are refused (OOM). Locks can still be released.");
-        finding.mend = DoctorText::tr("Free memory, or raise the limit if the machine has more available.");
+        finding.mend = DoctorText::tr("Free up memory, or raise the limit if the machine has memory to spare.");
         finding.commands = { more };
     }
 };

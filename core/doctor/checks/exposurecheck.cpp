@@ -122,7 +122,7 @@ private:
             evidence);
         finding.why = DoctorText::tr("These clients can acquire or delete any lock and change the configuration.");
         finding.mend = DoctorText::tr(
-            "Set a password for the default user or disable it, and give each application its own user.");
+            "Set a password for the default user, or disable that user. Give each application its own user.");
         finding.commands = { QStringLiteral("ACL SETUSER default resetpass >PASSWORD") };
         if (!isLocal)
             finding.commands.append(QStringLiteral("CONFIG SET protected-mode yes"));

@@ -133,8 +133,8 @@ private:
                 .arg(millisecondsText(sorted.front()), millisecondsText(median), millisecondsText(sorted.back())));
         if (!isSlow)
             return;
-        finding.why = DoctorText::tr("Latency reduces the usable lease time. A short TTL can expire before the client "
-                                     "learns that it acquired the lock.");
+        finding.why = DoctorText::tr("High latency reduces the usable time of each lock. A lock with a short TTL can "
+                                     "expire before the client learns that it was acquired.");
         finding.mend = DoctorText::tr("Check server and network load, and keep TTLs well above the latency.");
     }
     static void judgeScripts(const NodeAnswers& node, const SlowScripts& slow, FindingList& findings)
@@ -199,7 +199,8 @@ private:
             DoctorText::tr("LATENCY LATEST: up to %1 ms (%2)").arg(worst).arg(serverText(worstEvent)));
         finding.why = DoctorText::tr("TTLs keep counting down while the server is stalled. Renewals arrive late, and "
                                      "locks expire while still in use.");
-        finding.mend = DoctorText::tr("Find the cause on the server, and keep TTLs above the longest stall.");
+        finding.mend
+            = DoctorText::tr("Investigate the cause of the stalls, and keep TTLs longer than the longest stall.");
         finding.commands = { QStringLiteral("LATENCY DOCTOR") };
     }
 };

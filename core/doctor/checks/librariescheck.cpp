@@ -24,11 +24,11 @@ constexpr const char* comesBack = QT_TRANSLATE_NOOP(
 constexpr std::array defects {
     LibraryDefect { "celery-once",
         QT_TRANSLATE_NOOP("lockscope::Doctor",
-            "releases with a plain DEL, so a holder whose lock has expired can delete the next holder's lock") },
+            "releases locks with a plain DEL, so a holder whose lock has expired can delete the next holder's lock") },
     LibraryDefect { "rq",
         QT_TRANSLATE_NOOP("lockscope::Doctor",
-            "releases with a plain DEL and renews without checking the token, so a holder whose lock has expired can "
-            "delete or extend the next holder's lock") },
+            "does not check the token when it releases or renews a lock, so a holder whose lock has expired can delete "
+            "or extend the next holder's lock") },
     LibraryDefect { "redis-objects",
         QT_TRANSLATE_NOOP("lockscope::Doctor",
             "uses its local clock to decide whether it still holds the lock, then deletes the key without checking the "
@@ -39,15 +39,16 @@ constexpr std::array defects {
             "token") },
     LibraryDefect { "huey",
         QT_TRANSLATE_NOOP("lockscope::Doctor",
-            "uses no TTL and no token, so any client can release the lock, and the lock is held forever if its holder "
-            "crashes") },
+            "uses neither a TTL nor a token, so any client can release the lock, and the lock is never released if its "
+            "holder crashes") },
     LibraryDefect { "mlanett-redis-lock",
         QT_TRANSLATE_NOOP("lockscope::Doctor",
-            "stores the expiry time in a second key without a TTL, so a crashed holder's keys remain until the next "
-            "client acquires the lock") },
+            "stores the expiry time in a second key instead of setting a TTL, so a crashed holder's keys remain until "
+            "the next client acquires the lock") },
     LibraryDefect { "quartz-redis-jobstore",
         QT_TRANSLATE_NOOP("lockscope::Doctor",
-            "checks and deletes in two separate commands, so it can delete a lock that changed hands in between") },
+            "checks the token and deletes the key in separate commands, so it can delete a lock that another client "
+            "acquired in between") },
     LibraryDefect { "aioredlock", comesBack },
     LibraryDefect { "redlock.net", comesBack, true },
     LibraryDefect { "redlock-rb", comesBack, true },
@@ -57,8 +58,8 @@ constexpr std::array defects {
         true },
     LibraryDefect { "redis-semaphore",
         QT_TRANSLATE_NOOP("lockscope::Doctor",
-            "recreates a Redlock on masters that lost it, so a force-released lock can reappear while a quorum still "
-            "has it") },
+            "recreates a Redlock on masters that have lost it, so a force-released lock can reappear if it still "
+            "exists on a majority of the masters") },
 };
 
 constexpr const char* shedlockDefect = QT_TRANSLATE_NOOP("lockscope::Doctor",
@@ -139,7 +140,7 @@ private:
                      : DoctorText::tr("locks in its format were found"));
         finding.why = DoctorText::tr("%1 %2.").arg(name, DoctorText::tr(defect));
         finding.mend = DoctorText::tr("Make sure that the work finishes well within the TTL, and switch to a library "
-                                      "or mode that checks the token in a script.");
+                                      "or mode that checks the token atomically in a script.");
     }
 };
 

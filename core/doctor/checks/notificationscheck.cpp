@@ -21,8 +21,8 @@ public:
         if (!flags.value) {
             Finding& finding = findings.addUnreadable(DoctorText::tr("Keyspace notifications"),
                 settingCommand("notify-keyspace-events"), flags.error.value_or(makeError(ErrorKind::NotSupported)));
-            finding.why = DoctorText::tr("Without notifications, Lockscope uses tracking or polling and must infer "
-                                         "whether a lock was released or expired.");
+            finding.why = DoctorText::tr("Without notifications, Lockscope uses client tracking or polling and must "
+                                         "infer whether a lock expired or was released.");
             finding.mend = DoctorText::tr(
                 "Set notify-keyspace-events in the configuration file, or in your provider's console.");
             return;
@@ -38,8 +38,8 @@ public:
         }
         Finding& finding = findings.add(Severity::Info, DoctorText::tr("The server does not report lock changes"),
             DoctorText::tr("%1, missing %2").arg(evidence, QString::fromLatin1(missing)));
-        finding.why = DoctorText::tr("Locks work without notifications. However, Lockscope must then infer whether a "
-                                     "lock was released or expired, and polling can miss short-lived locks.");
+        finding.why = DoctorText::tr("Your locks work without notifications, but Lockscope must infer whether a lock "
+                                     "expired or was released, and polling can miss short-lived locks.");
         finding.mend
             = DoctorText::tr("Enable the event classes needed for locks. This adds a small cost to each write. The "
                              "setting is lost on restart unless it is saved in the configuration file.");

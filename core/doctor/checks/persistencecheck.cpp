@@ -55,9 +55,10 @@ private:
             return;
         }
         Finding& finding = findings.add(isDangerous ? Severity::Warning : Severity::Ok,
-            !isDangerous                     ? DoctorText::tr("Locks survive a restart")
-                : node.scope().isQuorumGroup ? DoctorText::tr("A power failure may lose the newest quorum locks")
-                                             : DoctorText::tr("A power failure may lose the newest locks"),
+            !isDangerous ? DoctorText::tr("Locks survive a restart")
+                : node.scope().isQuorumGroup
+                ? DoctorText::tr("A power failure may lose recently acquired Redlock locks")
+                : DoctorText::tr("A power failure may lose recently acquired locks"),
             withFsync(fsync));
         if (!isDangerous)
             return;
@@ -69,8 +70,8 @@ private:
             finding.commands = { QStringLiteral("CONFIG SET appendfsync everysec"), QStringLiteral("CONFIG REWRITE") };
             return;
         }
-        finding.why = DoctorText::tr("If a master restarts without a lock that it granted, a second client can reach a "
-                                     "quorum while the first still holds the lock.");
+        finding.why = DoctorText::tr("If a master loses a lock when it restarts, a second client can reach a quorum "
+                                     "while the first client still holds the lock.");
         finding.mend = DoctorText::tr("Sync every lock to disk before granting it, or delay restarting a crashed "
                                       "master for longer than the longest TTL.");
         finding.commands = { QStringLiteral("CONFIG SET appendfsync always"), QStringLiteral("CONFIG REWRITE") };
@@ -81,14 +82,14 @@ private:
         const ServerSetting save = node.setting("save");
         const bool hasSnapshots = save.value && !save.value->isEmpty();
         Finding& finding = findings.add(node.scope().isQuorumGroup ? Severity::Serious : Severity::Warning,
-            DoctorText::tr("A restart loses locks"),
+            DoctorText::tr("Locks are lost on restart"),
             hasSnapshots ? DoctorText::tr("appendonly no, save %1: only the last snapshot is restored")
                                .arg(serverText(*save.value))
                 : save.value ? DoctorText::tr("appendonly no, no snapshots: the server restarts empty")
                              : DoctorText::tr("appendonly no, snapshot setting not reported"));
         finding.why = node.scope().isQuorumGroup
-            ? DoctorText::tr("If a master restarts without a lock that it granted, a second client can reach a quorum "
-                             "while the first still holds the lock.")
+            ? DoctorText::tr("If a master loses a lock when it restarts, a second client can reach a quorum while the "
+                             "first client still holds the lock.")
             : DoctorText::tr("After a server crash, the lock becomes available immediately while its holder is still "
                              "running, so two clients can hold it at once.");
         finding.mend = DoctorText::tr(
@@ -112,8 +113,9 @@ private:
         findings.addTrouble(Severity::Serious,
             makeTrouble(aofFails ? Trouble::AppendingFails : Trouble::SavingFails, {}, {}),
             aofFails ? QStringLiteral("aof_last_write_status:err") : QStringLiteral("rdb_last_bgsave_status:err"),
-            DoctorText::tr("No lock can be acquired, extended or released until saving succeeds (MISCONF). See the "
-                           "server log for the cause; usually the disk is full or not writable."));
+            DoctorText::tr(
+                "No lock can be acquired, extended or released until the server can save its data again (MISCONF). "
+                "Check the server log for the cause, which is usually a full or read-only disk."));
     }
 };
 

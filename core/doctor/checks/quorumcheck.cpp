@@ -35,12 +35,12 @@ private:
         if (reached < quorum) {
             Finding& finding = findings.add(Severity::Serious, DoctorText::tr("There is no quorum"), evidence);
             finding.why = DoctorText::tr("No lock can be acquired, and existing locks cannot be confirmed.");
-            finding.mend = DoctorText::tr("Restore masters until a majority is reachable.");
+            finding.mend = DoctorText::tr("Bring masters back online until a majority is reachable.");
         } else if (masters % 2 == 0) {
             Finding& finding
                 = findings.add(Severity::Warning, DoctorText::tr("The quorum has an even number of masters"), evidence);
             finding.why = DoctorText::tr(
-                "A quorum of %1 masters tolerates no more failures than a quorum of %2, and votes can be tied.")
+                "%1 masters tolerate no more failures than %2 masters do, and an even number allows tied votes.")
                               .arg(masters)
                               .arg(masters - 1);
             finding.mend = DoctorText::tr("Use an odd number of masters: three or five.");
@@ -58,7 +58,8 @@ private:
         for (const QStringList& names : std::as_const(byRunId)) {
             if (names.size() < 2)
                 continue;
-            Finding& finding = findings.add(Severity::Serious, DoctorText::tr("Two masters are the same server"),
+            Finding& finding = findings.add(Severity::Serious,
+                DoctorText::tr("Two of the master addresses point to the same server"),
                 DoctorText::tr("same run_id at %1").arg(names.join(QStringLiteral(", "))));
             finding.why
                 = DoctorText::tr("One server is counted twice, so a lock can be acquired without a true majority.");
@@ -83,8 +84,8 @@ private:
                 continue;
             Finding& finding = findings.add(Severity::Warning, DoctorText::tr("Most masters are on one machine"),
                 DoctorText::tr("%1 of %2 at %3").arg(host.value()).arg(all.nodes.size()).arg(host.key()));
-            finding.why = DoctorText::tr("These masters fail together. If that machine restarts, a majority of the "
-                                         "masters lose their locks at once.");
+            finding.why = DoctorText::tr("These masters share a single point of failure. If that machine restarts, a "
+                                         "majority of the masters lose their locks at once.");
             finding.mend = DoctorText::tr("Run the masters on machines that fail independently.");
         }
     }

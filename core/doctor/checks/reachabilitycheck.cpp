@@ -44,8 +44,9 @@ public:
                 ? DoctorText::tr("The quorum requires a majority of the masters. Each unreachable master increases the "
                                  "risk that no lock can be acquired.")
                 : DoctorText::tr("Locks on this server cannot be acquired or released.");
-            finding.mend = isLoading ? DoctorText::tr("Wait until loading finishes, then run the checks again.")
-                                     : DoctorText::tr("Restore the server, or remove it from the deployment.");
+            finding.mend = isLoading
+                ? DoctorText::tr("Wait until loading finishes, then run the checks again.")
+                : DoctorText::tr("Bring the server back online, or remove it from the deployment.");
         }
     }
 
@@ -69,7 +70,7 @@ private:
             return;
         findings.addTrouble(Severity::Serious, makeTrouble(Trouble::WritesPaused, {}, {}),
             isTold ? QStringLiteral("paused_actions:") + serverText(paused)
-                   : DoctorText::tr("reads succeed, but an empty script gets no reply"),
+                   : DoctorText::tr("reads succeed, but the server does not reply to an empty test script"),
             DoctorText::tr(
                 "All lock operations are blocked until the pause ends (CLIENT PAUSE or a manual failover)."));
     }

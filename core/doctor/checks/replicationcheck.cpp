@@ -63,8 +63,8 @@ private:
                 DoctorText::tr("role %1, master_link_status %2, last contact with the master %3 s ago")
                     .arg(serverText(node.info("role")), serverText(node.info("master_link_status")))
                     .arg(node.infoNumber("master_last_io_seconds_ago")),
-                DoctorText::tr("A replica cannot grant locks. It shows locks with a delay and relies on its master to "
-                               "expire them."));
+                DoctorText::tr("Locks cannot be acquired on a replica. A replica lags behind its master and relies on "
+                               "the master to expire locks."));
         }
     }
     static void judgeMaster(const NodeAnswers& node, FindingList& findings)
@@ -97,18 +97,18 @@ private:
     {
         Finding& finding = findings.add(Severity::Warning,
             node.scope().isQuorumGroup ? DoctorText::tr("A master in the quorum has replicas")
-                                       : DoctorText::tr("A failover may lose the newest locks"),
+                                       : DoctorText::tr("A failover may lose recently acquired locks"),
             DoctorText::tr("%1 replicas, replication is asynchronous").arg(replicas.size()));
         finding.why = node.scope().isQuorumGroup
-            ? DoctorText::tr("If a replica is promoted before it receives a lock, the holder loses that node's vote, "
-                             "and another client can obtain it. Redlock assumes that masters fail independently.")
-            : DoctorText::tr("A lock is granted before it is replicated. If the master fails at that moment, the "
+            ? DoctorText::tr("If a replica is promoted before a lock has been replicated to it, another client can "
+                             "acquire the same lock on that node. Redlock assumes that masters fail independently.")
+            : DoctorText::tr("The master grants a lock before replicating it. If the master fails in between, the "
                              "promoted replica can grant the same lock to a second client.");
         finding.mend = node.scope().isQuorumGroup
-            ? DoctorText::tr("Disable automatic failover for the masters of a quorum.")
+            ? DoctorText::tr("Disable automatic failover for Redlock masters.")
             : DoctorText::tr(
-                "After acquiring a critical lock, wait for a replica to acknowledge the write. If no replica does, "
-                "release the lock. Alternatively, use fencing tokens or a quorum of independent masters.");
+                "After acquiring a critical lock, wait for a replica to acknowledge the write, and release the lock if "
+                "no acknowledgment arrives. Alternatively, use fencing tokens or a quorum of independent masters.");
         if (!node.scope().isQuorumGroup)
             finding.commands = { QStringLiteral("WAIT 1 100") };
     }
@@ -143,8 +143,8 @@ private:
             = findings.add(Severity::Warning, DoctorText::tr("An isolated master keeps granting locks"), evidence);
         finding.why = DoctorText::tr("An isolated master and its replacement can both grant the same lock until the "
                                      "old master learns that it was replaced.");
-        finding.mend = DoctorText::tr("Configure the master to refuse writes when no replica is connected. Locks then "
-                                      "cannot be acquired or released until a replica connects.");
+        finding.mend = DoctorText::tr("Configure the master to refuse writes when no replica is connected. With this "
+                                      "setting, locks cannot be acquired or released until a replica connects.");
         finding.commands = { QStringLiteral("CONFIG SET min-replicas-to-write 1"),
             QStringLiteral("CONFIG SET min-replicas-max-lag 10"), QStringLiteral("CONFIG REWRITE") };
     }
@@ -163,8 +163,8 @@ private:
             return;
         Finding& finding
             = findings.add(Severity::Warning, DoctorText::tr("Replicas are lagging"), late.join(QStringLiteral("; ")));
-        finding.why = DoctorText::tr("Changes that a replica has not received, including acquisitions and releases, "
-                                     "are lost if it is promoted.");
+        finding.why = DoctorText::tr(
+            "If a lagging replica is promoted, any acquisitions and releases that it has not yet received are lost.");
         finding.mend = DoctorText::tr("Check the network and the load on the replicas.");
     }
 };

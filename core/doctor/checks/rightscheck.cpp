@@ -118,8 +118,8 @@ private:
             evidence += DoctorText::tr("the server does not support %1").arg(missing.absent.join(QStringLiteral(", ")));
         Finding& finding = findings.add(Severity::Info, DoctorText::tr("This user cannot acquire or release locks"),
             evidence.join(QStringLiteral("; ")));
-        finding.why = DoctorText::tr(
-            "An observer does not need these permissions, but cannot release a stuck lock during an incident.");
+        finding.why = DoctorText::tr("These permissions are not needed to watch locks, but without them you cannot "
+                                     "release a stuck lock during an incident.");
         if (missing.rights.isEmpty()) {
             finding.mend = DoctorText::tr("Restore the original command names (rename-command in the configuration "
                                           "file), and restrict access with ACLs instead.");

@@ -48,9 +48,9 @@ private:
             (bad + good).join(QStringLiteral("; ")));
         finding.why = DoctorText::tr("If the master fails now, no replica is promoted. No lock can be acquired or "
                                      "released until an operator intervenes.");
-        finding.mend = DoctorText::tr("Restore the missing Sentinels. The reachable Sentinels must form a majority of "
-                                      "all known Sentinels and meet the configured quorum. Remove decommissioned "
-                                      "Sentinels by resetting each remaining Sentinel in turn.");
+        finding.mend = DoctorText::tr("Bring the missing Sentinels back online. The reachable Sentinels must form a "
+                                      "majority of all known Sentinels and meet the configured quorum. To remove "
+                                      "decommissioned Sentinels, reset the remaining ones one at a time.");
         finding.commands = { QStringLiteral("SENTINEL SENTINELS NAME"), QStringLiteral("SENTINEL RESET NAME") };
     }
     /// https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/#tilt-mode
@@ -58,11 +58,12 @@ private:
     {
         Finding& finding = findings.add(Severity::Warning, DoctorText::tr("A Sentinel is in TILT mode"),
             DoctorText::tr("%1: %2").arg(sentinel.name, QStringLiteral("sentinel_tilt:1")));
-        finding.why
-            = DoctorText::tr("This Sentinel does not start failovers or confirm that the master is down. If the master "
-                             "fails now, failover can be delayed by 30 seconds, during which no lock can be acquired.");
-        finding.mend = DoctorText::tr("The Sentinel's clock jumped, or the Sentinel stalled for two seconds. It "
-                                      "recovers automatically after 30 seconds. Investigate if this happens again.");
+        finding.why = DoctorText::tr(
+            "In TILT mode, a Sentinel does not start failovers or confirm that the master is down. If the master fails "
+            "now, the failover may be delayed by 30 seconds, and no lock can be acquired during that time.");
+        finding.mend
+            = DoctorText::tr("The Sentinel's clock jumped, or its process stalled for two seconds. The Sentinel leaves "
+                             "TILT mode automatically after 30 seconds. Investigate if this happens again.");
         finding.commands = { QStringLiteral("INFO sentinel") };
     }
     static void away(const SentinelAnswer& sentinel, FindingList& findings)

@@ -13,9 +13,8 @@ constexpr qsizetype mostPatterns = 5;
 QString sampleText(const DiscoveryReport& sample)
 {
     const Completeness& whole = sample.server.completeness;
-    const QString text = whole.complete
-        ? DoctorText::tr("%1 keys, all scanned")
-        : DoctorText::tr("a sample of %1 out of about %2 keys (%3 sampled keys were read)");
+    const QString text = whole.complete ? DoctorText::tr("%1 keys, all scanned")
+                                        : DoctorText::tr("a sample of %1 out of about %2 keys (values read: %3)");
     return whole.complete ? text.arg(whole.keysScanned)
                           : text.arg(whole.keysScanned).arg(whole.keysExpected).arg(sample.keysRead);
 }

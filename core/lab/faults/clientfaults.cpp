@@ -77,8 +77,8 @@ std::unique_ptr<Fault> makePauseClientFault()
 {
     FaultFacts facts;
     facts.name = "pause-client";
-    facts.summary = QT_TRANSLATE_NOOP(
-        "lockscope::Stress", "pauses a client inside its critical section, like a GC pause (for: twice the TTL)");
+    facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress",
+        "pauses a client inside its critical section, like a GC pause (default duration: twice the TTL)");
     facts.usualLength = -1ms;
     facts.parameters = { { "clients", false } };
     return std::make_unique<PauseClientFault>(std::move(facts));
@@ -88,7 +88,8 @@ std::unique_ptr<Fault> makeCrashClientFault()
 {
     FaultFacts facts;
     facts.name = "crash-client";
-    facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "crashes a client just as it acquires a lock (for: 1s)");
+    facts.summary
+        = QT_TRANSLATE_NOOP("lockscope::Stress", "crashes a client just as it acquires a lock (default: for=1s)");
     facts.usualLength = 1s;
     facts.parameters = { { "clients", false } };
     return std::make_unique<CrashClientFault>(std::move(facts));
@@ -99,7 +100,8 @@ std::unique_ptr<Fault> makeClockJumpFault()
     FaultFacts facts;
     facts.name = "clock-jump";
     facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "shifts the simulated clocks of all clients (by: back by twice the TTL; for: the rest of the run)");
+        "shifts the simulated clocks of all clients (default: back by twice the TTL for the rest of the run; change "
+        "with by= and for=)");
     facts.parameters = { { "by", true } };
     return std::make_unique<ClockJumpFault>(std::move(facts));
 }

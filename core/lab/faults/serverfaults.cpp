@@ -93,8 +93,8 @@ std::unique_ptr<Fault> makeKillMasterFault()
 {
     FaultFacts facts;
     facts.name = "kill-master";
-    facts.summary
-        = QT_TRANSLATE_NOOP("lockscope::Stress", "kills a server with SIGKILL; it restarts without its data (for: 1s)");
+    facts.summary = QT_TRANSLATE_NOOP(
+        "lockscope::Stress", "kills a server with SIGKILL, then restarts it without its data (default: for=1s)");
     facts.needsSandbox = true;
     facts.usualLength = 1s;
     facts.parameters = { { "node", false } };

@@ -81,11 +81,12 @@ std::unique_ptr<Strategy> makeFairStrategy()
 {
     StrategyFacts facts;
     facts.name = "fair";
-    facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "a server-side queue: first come, first served");
-    facts.promises
-        = QT_TRANSLATE_NOOP("lockscope::Stress", "the same as set-nx, and waiters acquire the lock in order");
+    facts.summary
+        = QT_TRANSLATE_NOOP("lockscope::Stress", "queues waiters on the server and serves them in order of arrival");
+    facts.promises = QT_TRANSLATE_NOOP(
+        "lockscope::Stress", "the same safety as set-nx, and that waiters acquire the lock in order of arrival");
     facts.doesNot = QT_TRANSLATE_NOOP(
-        "lockscope::Stress", "recover quickly: a crashed waiter blocks the queue until it times out");
+        "lockscope::Stress", "recover quickly from a crashed waiter, which blocks the queue until its entry times out");
     facts.wake = WakeStyle::Named;
     facts.mayRefuseFreeLock = true;
     facts.demonstration = "--clients 64 --keys 1 --hold 1";

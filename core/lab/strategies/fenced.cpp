@@ -46,11 +46,11 @@ std::unique_ptr<Strategy> makeFencedStrategy()
 {
     StrategyFacts facts;
     facts.name = "fenced";
-    facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "each acquisition issues an increasing fencing token");
-    facts.promises = QT_TRANSLATE_NOOP(
-        "lockscope::Stress", "that a stale holder cannot write, provided that the resource rejects lower tokens");
-    facts.doesNot = QT_TRANSLATE_NOOP(
-        "lockscope::Stress", "prevent two clients from running at the same time, or survive the loss of the counter");
+    facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "issues an increasing fencing token with each acquisition");
+    facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress",
+        "that a holder whose lock has expired cannot write, as long as the resource rejects lower tokens");
+    facts.doesNot = QT_TRANSLATE_NOOP("lockscope::Stress",
+        "prevent two clients from running at the same time, or survive the loss of the fencing counter");
     facts.isFenced = true;
     facts.demonstration = "--clients 16 --keys 4 --ttl 300 --hold 5..20 --fault pause-client:every=1s,for=800ms";
     return std::make_unique<FencedStrategy>(facts);

@@ -40,9 +40,11 @@ std::unique_ptr<Strategy> makeLuaStrategy()
     facts.name = "lua";
     facts.summary = QT_TRANSLATE_NOOP(
         "lockscope::Stress", "acquires the lock with a script that returns the current holder's TTL");
-    facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress", "the same as set-nx; waiters also learn the remaining TTL");
+    facts.promises
+        = QT_TRANSLATE_NOOP("lockscope::Stress", "the same safety as set-nx; waiters also learn the remaining TTL");
     facts.doesNot = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "provide stronger guarantees than set-nx: a script makes the steps atomic, but does not make leases safe");
+        "provide stronger guarantees than set-nx: the script is atomic, but a lock can still expire while it is in "
+        "use");
     facts.demonstration = "--clients 16 --keys 4 --ttl 300 --hold 5..20 --fault pause-client:every=1s,for=800ms";
     return std::make_unique<LuaStrategy>(facts);
 }

@@ -98,12 +98,13 @@ std::unique_ptr<Strategy> makeReadWriteStrategy()
 {
     StrategyFacts facts;
     facts.name = "read-write";
-    facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "many readers or one writer; each reader has its own lease");
+    facts.summary
+        = QT_TRANSLATE_NOOP("lockscope::Stress", "allows many readers or one writer; each reader has its own TTL");
     facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "that a writer never runs alongside a reader or another writer, as long as all holders finish within their "
-        "leases");
-    facts.doesNot
-        = QT_TRANSLATE_NOOP("lockscope::Stress", "prevent writer starvation: new readers can enter while others read");
+        "that a writer never runs alongside a reader or another writer, as long as all holders finish before their "
+        "locks expire");
+    facts.doesNot = QT_TRANSLATE_NOOP(
+        "lockscope::Stress", "prevent writer starvation, because new readers can always join existing ones");
     facts.wake = WakeStyle::All;
     facts.mode = SectionMode::Read;
     facts.demonstration = "--clients 32 --keys 2 --hold 1..5 --readers 80";

@@ -68,12 +68,13 @@ std::unique_ptr<Strategy> makeRedissonStrategy()
 {
     StrategyFacts facts;
     facts.name = "redisson";
-    facts.summary = QT_TRANSLATE_NOOP(
-        "lockscope::Stress", "a hash in Redisson's format; a release wakes one waiter with a message");
+    facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress",
+        "stores the lock as a hash in Redisson's format; each release publishes a message that wakes one waiter");
     facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "the same as set-nx; a waiter gets the lock within two round trips instead of a polling interval");
+        "the same safety as set-nx; a waiter gets a released lock within two round trips instead of waiting for its "
+        "next poll");
     facts.doesNot = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "preserve the order of waiters; if a message is lost, waiters sleep until the holder's lease expires");
+        "preserve the order of waiters. If a message is lost, waiters sleep until the holder's TTL elapses");
     facts.wake = WakeStyle::One;
     facts.demonstration = "--clients 64 --keys 1 --hold 0";
     return std::make_unique<RedissonStrategy>(facts);

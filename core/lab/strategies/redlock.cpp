@@ -105,13 +105,14 @@ std::unique_ptr<Strategy> makeRedlockStrategy()
 {
     StrategyFacts facts;
     facts.name = "redlock";
-    facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "a majority of independent masters, one --uri each");
+    facts.summary = QT_TRANSLATE_NOOP(
+        "lockscope::Stress", "acquires the lock on a majority of independent masters (specify --uri once per master)");
     facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress",
         "one holder at a time even if a minority of masters fails, as long as clock drift and pauses stay within "
         "bounds");
     facts.doesNot = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "stop a client that was paused past the lock's validity time, or survive masters that restart without their "
-        "data; this strategy has no fencing token");
+        "stop a client that resumes after its lock has expired (there is no fencing token), or survive masters that "
+        "restart without their data");
     facts.usesQuorum = true;
     facts.heedsLease = true;
     facts.mayRefuseFreeLock = true;

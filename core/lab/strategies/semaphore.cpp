@@ -79,11 +79,11 @@ std::unique_ptr<Strategy> makeSemaphoreStrategy()
 {
     StrategyFacts facts;
     facts.name = "semaphore";
-    facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "a fixed number of permits, each with its own lease");
+    facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "allows a fixed number of permits, each with its own TTL");
     facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "that there are never more holders than permits, as long as all holders finish within their leases");
-    facts.doesNot
-        = QT_TRANSLATE_NOOP("lockscope::Stress", "survive a server clock jump: leases use the server's wall clock");
+        "that there are never more holders than permits, as long as all holders finish before their permits expire");
+    facts.doesNot = QT_TRANSLATE_NOOP(
+        "lockscope::Stress", "survive a jump in the server's clock, which determines when permits expire");
     facts.wake = WakeStyle::One;
     facts.mode = SectionMode::Permit;
     facts.demonstration = "--clients 32 --keys 2 --hold 1..5 --permits 3";

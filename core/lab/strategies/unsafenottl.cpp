@@ -23,10 +23,10 @@ std::unique_ptr<Strategy> makeUnsafeNoTtlStrategy()
 {
     StrategyFacts facts;
     facts.name = "unsafe-no-ttl";
-    facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "SET NX without a TTL");
+    facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "acquires the lock with SET NX and sets no TTL");
     facts.promises
         = QT_TRANSLATE_NOOP("lockscope::Stress", "one holder at a time as long as the server keeps its data");
-    facts.doesNot = QT_TRANSLATE_NOOP("lockscope::Stress", "expire when its holder crashes: the lock remains forever");
+    facts.doesNot = QT_TRANSLATE_NOOP("lockscope::Stress", "recover from a crashed holder: the lock is never released");
     facts.isSafe = false;
     facts.takesNoLease = true;
     facts.demonstration = "--clients 8 --keys 2 --ttl 200 --hold 1..5 --retry 5..20 --fault crash-client:at=200ms";

@@ -30,11 +30,12 @@ std::unique_ptr<Strategy> makeUnsafeSetNxExpireStrategy()
 {
     StrategyFacts facts;
     facts.name = "unsafe-setnx-expire";
-    facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "SETNX, then EXPIRE as a second command");
+    facts.summary = QT_TRANSLATE_NOOP(
+        "lockscope::Stress", "acquires the lock with SETNX, then sets the TTL with a separate EXPIRE command");
     facts.promises = QT_TRANSLATE_NOOP(
-        "lockscope::Stress", "the same as set-nx as long as no client crashes between the two commands");
+        "lockscope::Stress", "the same safety as set-nx, as long as no client crashes between the two commands");
     facts.doesNot = QT_TRANSLATE_NOOP(
-        "lockscope::Stress", "expire if its holder crashes before the second command: the lock remains forever");
+        "lockscope::Stress", "recover from a holder that crashes before it sends EXPIRE: the lock is never released");
     facts.isSafe = false;
     facts.demonstration
         = "--clients 8 --keys 2 --ttl 200 --hold 0 --retry 5..20 --fault crash-client:at=100ms,every=100ms";

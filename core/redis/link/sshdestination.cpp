@@ -40,8 +40,8 @@ QStringList SshDestination::arguments() const
 Result<SshDestination> parseSshDestination(const QString& text)
 {
     const auto wrong = fail(ErrorKind::Usage,
-        RedisText::tr("ssh must be [USER@]HOST[:PORT], where HOST is a name, an address, or an alias from your SSH "
-                      "configuration"));
+        RedisText::tr("the 'ssh' option must be [USER@]HOST[:PORT], where HOST is a name, an address, or an alias from "
+                      "your SSH configuration"));
     SshDestination result;
     const qsizetype at = text.lastIndexOf(QLatin1Char('@'));
     result.user = at < 0 ? QString() : text.left(at);

@@ -29,11 +29,11 @@ Status checkGroup(const QList<ConnectionSpec>& specs)
     for (const ConnectionSpec& spec : specs) {
         if (spec.topology != Topology::Standalone)
             return fail(ErrorKind::NotSupported,
-                RedisText::tr("multiple URIs form a Redlock quorum: each must be a standalone server, not Sentinel, a "
-                              "cluster or the sandbox"));
+                RedisText::tr("multiple URIs form a Redlock quorum, so each must refer to a standalone server rather "
+                              "than Sentinel, a cluster or the sandbox"));
         if (seen.contains(spec.endpoint()))
             return fail(ErrorKind::Usage,
-                RedisText::tr("%1 is specified twice: each master in a quorum counts only once")
+                RedisText::tr("%1 is specified twice; the masters in a quorum must all be different")
                     .arg(spec.endpoint().text()));
         seen += spec.endpoint();
     }

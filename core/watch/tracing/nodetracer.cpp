@@ -154,7 +154,8 @@ void NodeTracer::tick()
         return beginRound();
     if (m_round->answeredAt && traceSpanSince(*m_round->answeredAt) > longestTraceStall) {
         stop(TraceStop::OutputBuffer,
-            tr("MONITOR output from %1 is delayed by more than %2, so the server is buffering it.")
+            tr("MONITOR output from %1 is delayed by more than %2, which means that the server is buffering the "
+               "output.")
                 .arg(m_load.node, durationText(longestTraceStall)));
     } else if (!m_round->answeredAt && steadyNow() - m_round->sentAt > m_baseLatency + longestTraceStall) {
         stop(TraceStop::Latency, tr("%1 did not reply for %2.").arg(m_load.node, durationText(longestTraceStall)));
@@ -203,7 +204,7 @@ void NodeTracer::watchMemory()
             const std::vector<ListedClient> clients = parseListedClients(reply ? reply->bytes() : QByteArrayView());
             if (!clients.empty() && clients.front().outputBytes > limit) {
                 stop(TraceStop::OutputBuffer,
-                    tr("%1 had buffered %2 of MONITOR output, because the connection is too slow for this traffic.")
+                    tr("%1 buffered %2 of MONITOR output because the connection could not keep up with the traffic.")
                         .arg(m_load.node, QLocale().formattedDataSize(clients.front().outputBytes, 1)));
             }
         });

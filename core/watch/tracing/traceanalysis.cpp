@@ -118,8 +118,8 @@ void addTraceNotes(TraceReport& report, qint64 blockedClients, qint64 doubtfulKe
 {
     if (doubtfulKeys > 0) {
         report.notes += QCoreApplication::translate("lockscope::Trace",
-            "Keys omitted because they may be one-time tokens rather than locks: %1. Clients created and deleted them "
-            "without contention, renewal or a token check. To include such a key, trace it by name.")
+            "Keys omitted because they may be one-time tokens rather than locks: %1. These keys were created and "
+            "deleted without any contention, renewal or token check. To include one of them, trace it by name.")
                             .arg(doubtfulKeys);
     }
     if (blockedClients > 0 && !report.locks.isEmpty()) {
@@ -134,7 +134,7 @@ void addTraceNotes(TraceReport& report, qint64 blockedClients, qint64 doubtfulKe
     }
     if (report.omittedLocks > 0) {
         report.notes += QCoreApplication::translate("lockscope::Trace",
-            "Locks omitted to limit memory use: %1. Contended locks and locks with findings were kept first.")
+            "Locks omitted to limit memory use: %1. Priority was given to contended locks and locks with findings.")
                             .arg(report.omittedLocks);
     }
 }

@@ -41,14 +41,16 @@ QString traceFixOf(FindingKind kind)
 {
     switch (kind) {
     case FindingKind::Deadlock:
-        return TraceFindingText::tr("Restart one of these clients or force-release one of the locks. To prevent the "
-                                    "deadlock, acquire locks in one fixed order and limit the wait time.");
+        return TraceFindingText::tr(
+            "Restart one of these clients or force-release one of the locks. To prevent deadlocks, always acquire "
+            "locks in the same order, and set a timeout on each wait.");
     case FindingKind::ForeignRelease:
-        return TraceFindingText::tr("Give each acquisition a unique token, and release the lock only if it was "
-                                    "acquired. Use a script that compares the token before deleting the key.");
+        return TraceFindingText::tr(
+            "Use a unique token for each acquisition, and release the lock only after acquiring it successfully. "
+            "Release it with a script that checks the token before deleting the key.");
     case FindingKind::WorkOutlastsTtl:
-        return TraceFindingText::tr("Set a TTL longer than the slowest run, or renew the lock during the work. Use a "
-                                    "fencing token if overlapping work can corrupt data.");
+        return TraceFindingText::tr("Set a TTL that is longer than the work ever takes, or renew the lock while the "
+                                    "work runs. Use a fencing token if overlapping work can corrupt data.");
     case FindingKind::NonAtomicRelease:
         return TraceFindingText::tr(
             "Compare and delete in one step: use a Lua script, DELEX IFEQ (Redis 8.4) or DELIFEQ (Valkey 9).");
@@ -77,7 +79,7 @@ QString incidentEvidence(const TraceFinding& finding, qint64 measureUs)
                                         "this lock intentionally, as job queues do.")
                 .arg(client, key, victim);
         }
-        return TraceFindingText::tr("%1 deleted %2 without an atomic token check while %3 held it.")
+        return TraceFindingText::tr("%1 deleted %2 without checking the token atomically, while %3 held the lock.")
             .arg(client, key, victim);
     case FindingKind::WorkOutlastsTtl: {
         const QString late
@@ -88,15 +90,15 @@ QString incidentEvidence(const TraceFinding& finding, qint64 measureUs)
             : late + u' ' + TraceFindingText::tr("%1 acquired the lock in the meantime.").arg(victim);
     }
     case FindingKind::NonAtomicRelease:
-        return TraceFindingText::tr("%1 sent GET and then DEL for %2, with up to %3 between the commands. If the lock "
-                                    "expires in that interval, the DEL removes the next holder's lock.")
+        return TraceFindingText::tr("%1 released %2 with separate GET and DEL commands, up to %3 apart. If the lock "
+                                    "expires between the two commands, the DEL removes the next holder's lock.")
             .arg(client, key, tracedSpanText(measureUs));
     case FindingKind::NonAtomicAcquire:
         return TraceFindingText::tr("%1 acquired %2 without a TTL and set the TTL with a second command. If the client "
                                     "crashes in between, the lock never expires.")
             .arg(client, key);
     default:
-        return TraceFindingText::tr("%1 retried acquiring %2 about %3 times per second.")
+        return TraceFindingText::tr("%1 tried to acquire %2 about %3 times per second.")
             .arg(client, key, QString::number(traceSecond / std::max<qint64>(measureUs, 1)));
     }
 }
@@ -213,13 +215,14 @@ std::optional<TraceFinding> silentHolderFinding(const TracedLockSummary& summary
         finding.certainty = lock.holders.first().certainty;
     if (holds.empty() || !hold.isCertain)
         finding.certainty = TraceCertainty::Probable;
-    finding.evidence
-        = TraceFindingText::tr("Clients wait for %1, and its holder has not used the lock for at least %2. "
-                               "The holder may be dead, stopped, or working without renewing.")
-              .arg(tracedKeyText(lock.key), tracedSpanText(silenceUs));
+    finding.evidence = TraceFindingText::tr(
+        "Clients are waiting for %1, but its holder has not accessed the lock for at least %2. The holder may have "
+        "crashed, may be suspended, or may be working without renewing the lock.")
+                           .arg(tracedKeyText(lock.key), tracedSpanText(silenceUs));
     if (summary.presumedWriteUs != 0) {
         finding.evidence += u' '
-            + TraceFindingText::tr("If the holder uses the same TTL as the waiters, it last set the TTL %1 ago.")
+            + TraceFindingText::tr("Assuming that the holder uses the same TTL as the waiters, the lock was last "
+                                   "acquired or renewed %1 ago.")
                   .arg(tracedSpanText(nowUs - summary.presumedWriteUs));
     }
     return finding;
@@ -248,9 +251,9 @@ void addDeadlockHint(
     if (other == silent.end())
         return;
     finding.evidence += u' '
-        + TraceFindingText::tr("The holder of %1 is also silent, and the waiters of each lock could hold the other. A "
-                               "trace cannot confirm such a deadlock unless the holders renew their locks. Take thread "
-                               "dumps of the waiters to check.")
+        + TraceFindingText::tr("The holder of %1 is also inactive, so this may be a deadlock in which the waiters for "
+                               "each lock hold the other lock. A trace can confirm this only if the holders renew "
+                               "their locks. Take thread dumps of the waiters to check.")
               .arg(tracedKeyText((*other)->lock.key));
 }
 

@@ -88,7 +88,7 @@ QStringList traceRisksOf(const TraceNodeLoad& load, Milliseconds duration)
         * (double(std::max<qint64>(load.commandsPerSecond, 0)) * monitorSecondsPerCommand
             + double(std::max<qint64>(load.inputBytesPerSecond, 0)) * monitorSecondsPerByte);
     if (load.cpuPercent >= mostTracedCpuPercent) {
-        risks += TraceSafetyText::tr("%1 already uses %2% of a CPU core, and MONITOR would increase the load.")
+        risks += TraceSafetyText::tr("%1 is already using %2% of a CPU core, and MONITOR would increase the load.")
                      .arg(load.node, QString::number(load.cpuPercent));
     } else if (load.commandsPerSecond >= mostTracedCommandsPerSecond
         || load.cpuPercent + addedCpu >= mostProjectedCpuPercent) {

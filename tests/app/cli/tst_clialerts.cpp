@@ -208,7 +208,7 @@ void CliAlertsTest::damagedStateKeepsNobodyAway()
     QTRY_VERIFY_WITH_TIMEOUT(alerts().isEmpty() && run("alerts").status == 0, 20000);
     recorder->terminate();
     const CliResult result = CliFixture::finish(*recorder);
-    QVERIFY2(result.err.contains("is damaged and was saved as"), result.err.constData());
+    QVERIFY2(result.err.contains(QByteArray(state.toUtf8() + ".damaged")), result.err.constData());
     QVERIFY(folder.exists(state + QStringLiteral(".damaged")));
 }
 

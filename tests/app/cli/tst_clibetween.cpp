@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/diagnosis.h"
 #include "support/clifixture.h"
 #include "support/commandproxy.h"
 #include "support/testsupport.h"
@@ -6,6 +7,19 @@
 #include <QJsonArray>
 
 using namespace lockscope;
+
+namespace {
+
+/// The diagnosis of a connection that is closed whenever `command` is sent.
+QByteArray closedAtMessage(const QByteArray& command)
+{
+    Error error = makeTrouble(Trouble::ClosedAtCommand, {}, {});
+    error.command = command;
+    const QByteArray message = diagnose(error).what.toUtf8();
+    return message.contains(command) ? message : QByteArray("the diagnosis omits the command");
+}
+
+} // namespace
 
 /// The program through a proxy that does not pass on everything, and a balancer.
 class CliBetweenTest : public QObject {
@@ -79,7 +93,7 @@ void CliBetweenTest::aReleaseThatCannotBeSentIsLeftToTheTtl()
     process->write("go on\n");
     const CliResult result = CliFixture::finish(*process);
     QCOMPARE(result.status, 7);
-    QVERIFY2(result.err.contains("was not released and expires"), result.err.constData());
+    QVERIFY2(result.err.contains("not released"), result.err.constData());
     const QByteArray sent = QByteArray::number(scripts() - before);
     QVERIFY2(sent.toInt() <= 4, sent.constData());
 }
@@ -92,7 +106,7 @@ void CliBetweenTest::aSubscriptionThatIsCutIsGivenUp()
     QByteArray err;
     const auto isTold = [&] { return (err += watch->readAllStandardError()).contains("polling"); };
     QTRY_VERIFY2_WITH_TIMEOUT(isTold(), err.constData(), 20'000);
-    QVERIFY2(err.contains("PSUBSCRIBE is not available: the connection is closed"), err.constData());
+    QVERIFY2(err.contains(closedAtMessage("PSUBSCRIBE")), err.constData());
     QVERIFY(!err.contains("sends no keyspace events"));
     const int seen = m_proxy->seen("PSUBSCRIBE") + m_proxy->seen("SUBSCRIBE");
     QVERIFY(seen <= 6);
@@ -186,8 +200,7 @@ void CliBetweenTest::aCommandThatIsNeededIsNamed()
     const CliResult refused = run(act);
     QVERIFY(refused.status != 0);
     const QByteArray told = refused.out + refused.err;
-    QVERIFY2(
-        told.contains(QByteArray(commands.first() + " is not available: the connection is closed")), told.constData());
+    QVERIFY2(told.contains(closedAtMessage(commands.first())), told.constData());
     QCOMPARE(m_cli->ask({ "EXISTS", "lock:a" }), QByteArray("1"));
 }
 

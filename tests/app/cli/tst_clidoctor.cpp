@@ -127,7 +127,9 @@ void CliDoctorTest::quietTellsOnlyWhatMatters()
     for (const QByteArray& line : lines)
         QVERIFY2(line.startsWith("warning: ") || line.startsWith("unknown: ") || line.startsWith("serious: "),
             line.constData());
-    QVERIFY2(result.out.contains("A restart loses locks"), result.out.constData());
+    const QByteArray title
+        = textOf(findingOf(run(QStringLiteral("doctor --json")).json(), "persistence"), "title").toUtf8();
+    QVERIFY2(!title.isEmpty() && result.out.contains(title), result.out.constData());
 }
 
 void CliDoctorTest::whatIsNotPermittedIsSaid()
@@ -163,7 +165,8 @@ void CliDoctorTest::severalMastersAreOneReport()
     QCOMPARE(persistence.value(QLatin1StringView("nodes")).toArray().size(), 3);
     QCOMPARE(result.json().value(QLatin1StringView("capabilities")).toArray().size(), 3);
     const CliResult text = run(QStringLiteral("doctor --uri sandbox:?masters=3"));
-    QVERIFY2(text.out.contains("A restart loses locks  [all 3 servers]\n"), text.out.constData());
+    const QByteArray title = textOf(persistence, "title").toUtf8();
+    QVERIFY2(!title.isEmpty() && text.out.contains(QByteArray(title + "  [all 3 servers]\n")), text.out.constData());
 }
 
 void CliDoctorTest::noConnectionIsStatusThree()

@@ -296,7 +296,9 @@ void CliForceReleaseTest::moreThanTheLimitIsRefusedBeforeAnythingIsSent()
     const QStringList options { QStringLiteral("--match"), QStringLiteral("lock:many:*"), QStringLiteral("--yes") };
     const CliResult refused = release(options);
     QCOMPARE(refused.status, 2);
-    QVERIFY(refused.error().value(QLatin1StringView("message")).toString().contains(QStringLiteral("limit of 10")));
+    const QString message = refused.error().value(QLatin1StringView("message")).toString();
+    QVERIFY2(message.contains(QStringLiteral(" 10 ")) && message.contains(QStringLiteral("maximum-locks-per-act")),
+        qPrintable(message));
     QVERIFY(!QFile::exists(m_cli->auditFile()));
     m_cli->ask({ "DEL", "lock:many:0" });
     setLimit("no number"); // then one at a time, until it is mended

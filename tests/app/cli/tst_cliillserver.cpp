@@ -292,7 +292,7 @@ void CliIllServerTest::aRestartWithoutDataReleasesNothing()
     QTRY_COMPARE_WITH_TIMEOUT(seen("forgotten"), 3, 20'000);
     QCOMPARE(seen("released"), 0);
     QByteArray err;
-    const auto isTold = [&] { return (err += watch->readAllStandardError()).contains("restarted and lost locks"); };
+    const auto isTold = [&] { return (err += watch->readAllStandardError()).contains("restarted and lost"); };
     QTRY_VERIFY2_WITH_TIMEOUT(isTold(), err.constData(), 10'000);
     watch->terminate();
     (void)CliFixture::finish(*watch);
@@ -403,7 +403,8 @@ void CliIllServerTest::aToldAddressOutOfReachIsExplained()
     const QString place = QStringLiteral("127.0.0.1:%1").arg(server->port());
     const CliResult list = run(QStringLiteral("redis-cluster://") + place, QStringLiteral("list"));
     QCOMPARE(list.status, 3);
-    QVERIFY2(list.err.contains("127.0.0.9") && list.err.contains(QByteArray(place.toUtf8() + " announced the address")),
+    QVERIFY2(
+        list.err.contains("127.0.0.9") && list.err.contains(place.toUtf8()) && list.err.contains("cluster-announce-ip"),
         list.err.constData());
 }
 

@@ -99,7 +99,7 @@ void CliVerdictTest::possibleOnesAreCountedAndShownWithTheirDoubt()
     QVERIFY2(text.err.contains("1 lock; 1 key"), text.err.constData());
     QVERIFY(!text.out.contains("lock:settings"));
     const CliResult more = run({ QStringLiteral("list"), QStringLiteral("--possible") });
-    QVERIFY2(more.out.contains("its value is data"), more.out.constData());
+    QVERIFY2(more.out.contains("value is data"), more.out.constData());
 }
 
 void CliVerdictTest::identifiersNearTheirEndAreNoLocks()

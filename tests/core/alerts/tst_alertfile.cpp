@@ -163,8 +163,8 @@ void TestAlertFile::faultsHaveTheirLine_data()
     const auto row = [](const char* text, int line, const char* message) {
         QTest::newRow(text) << QByteArray(text) << line << QString::fromLatin1(message);
     };
-    row("\n[rule]\n", 2, "a section must be");
-    row("filter = a\n", 1, "start with [rule NAME]");
+    row("\n[rule]\n", 2, "[rule NAME] or [hook NAME]");
+    row("filter = a\n", 1, "outside any section");
     row("[rule a]\nfilter = a\n[rule a]\nfilter = b\n", 3, "on line 1");
     row("[rule a]\nfiltr = a\n", 2, "did you mean 'filter'");
     row("[rule a]\nfilter = held>soon\n", 2, "expected a duration");

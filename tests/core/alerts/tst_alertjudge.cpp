@@ -5,6 +5,7 @@
 #include "support/steppedclock.h"
 
 #include <QJsonDocument>
+#include <QRegularExpression>
 #include <QTest>
 
 #include <algorithm>
@@ -480,7 +481,7 @@ void TestAlertJudge::fenceThatGoesBackIsTold()
     QCOMPARE(told.size(), 1);
     QVERIFY2(told.first().cause.contains(QStringLiteral("the fencing token of orders:1 decreased")),
         qPrintable(told.first().cause));
-    QVERIFY(told.first().evidence.contains(QStringLiteral("token 3 after 9")));
+    QVERIFY(told.first().evidence.contains(QRegularExpression(QStringLiteral("token 3\\b.*\\b9\\b"))));
 }
 
 void TestAlertJudge::waitersThatAreServedAreNoPile()
@@ -573,7 +574,7 @@ void TestAlertJudge::ownSuspicionsAreJudged()
     QCOMPARE(told.size(), 2);
     QCOMPARE(told[0].cause, QStringLiteral("batch-1: cron:1 is no longer being renewed"));
     QCOMPARE(told[1].cause, QStringLiteral("worker-7: orders:1 has been held much longer than usual"));
-    QVERIFY(told[1].evidence.contains(QStringLiteral("the p99 duration is 4.0 s")));
+    QVERIFY(told[1].evidence.contains(QRegularExpression(QStringLiteral("p99\\D*4\\.0 s"))));
 }
 
 void TestAlertJudge::rulesThatChangeAreUsedAtOnce()
@@ -807,8 +808,7 @@ void TestAlertJudge::crowdIsOneNotice()
         watch.change(watch.unrenewed("cron:" + QByteArray::number(i), "batch-" + QByteArray::number(i % 40) + ":1"));
     const QList<Notice> told = watch.wait(10s);
     QCOMPARE(told.size(), 1);
-    QCOMPARE(
-        told.first().cause, QStringLiteral("many holders at the same time: 400 locks are no longer being renewed"));
+    QCOMPARE(told.first().cause, QStringLiteral("many holders at once: 400 locks are no longer being renewed"));
     QVERIFY(told.first().holder.isEmpty());
     watch.change(watch.unrenewed("cron:late", "batch-99:1"));
     QCOMPARE(watch.wait(1min).value(0).id, told.first().id);

@@ -364,14 +364,14 @@ void ConnectionProbeTest::aNodeOfAClusterIsDown()
     VERIFY_TOLD(told, told.verdict == ProbeVerdict::WorksPartly);
     checkAdvice(told);
     VERIFY_TOLD(told, told.failed(ProbeStep::Kind::Connect).server == fixture.nameOf(1));
-    VERIFY_TOLD(told, told.failed(ProbeStep::Kind::Connect).hint.contains(QStringLiteral("Other nodes")));
+    VERIFY_TOLD(told, told.failed(ProbeStep::Kind::Connect).hint.contains(QStringLiteral("cluster layout")));
     fixture.servers().server(2).kill();
     told = probe({ fixture.spec() });
     VERIFY_TOLD(told, told.verdict == ProbeVerdict::WorksPartly);
     checkAdvice(told);
     const auto isThird = [&fixture](const ProbeStep& step) {
         return step.server == fixture.nameOf(2) && step.state == ProbeStep::State::Failed
-            && step.hint.contains(QStringLiteral("The servers announce this address"))
+            && step.hint.contains(QStringLiteral("announce"))
             && step.hint.contains(QStringLiteral("in this node's slots"));
     };
     VERIFY_TOLD(told, std::any_of(told.steps.begin(), told.steps.end(), isThird));
@@ -425,8 +425,7 @@ void ConnectionProbeTest::throughSsh()
     QString byName = uri({}, QStringLiteral("/0?ssh=bastion"));
     told = probe(byName.replace(QStringLiteral("127.0.0.1"), QStringLiteral("nowhere.invalid")));
     VERIFY_TOLD(told, !told.step(ProbeStep::Kind::Resolve, ProbeStep::State::Failed));
-    VERIFY_TOLD(told,
-        told.failed(ProbeStep::Kind::Connect).hint.contains(QStringLiteral("the SSH host cannot reach the server")));
+    VERIFY_TOLD(told, told.failed(ProbeStep::Kind::Connect).hint.contains(QStringLiteral("sshd allows forwarding")));
     // What a Sentinel names is behind the same host.
     SentinelFixture fixture;
     QVERIFY(fixture.waitUntilSettled());
@@ -446,7 +445,7 @@ void ConnectionProbeTest::sshIsRefused_data()
     const auto add = [](const char* host, const char* text, const char* advice) {
         QTest::newRow(host) << QString::fromLatin1(host) << QString::fromLatin1(text) << QString::fromLatin1(advice);
     };
-    add("wrong-key", "Permission denied", "ssh wrong-key must connect without prompting");
+    add("wrong-key", "Permission denied", "ssh wrong-key must");
     add("unknown-host", "Host key verification failed", "Run ssh unknown-host in a terminal, and accept");
     add("changed-host", "Host key verification failed", "Run ssh changed-host in a terminal, and accept");
     add("nowhere", "resolve hostname", "Check the SSH host name");

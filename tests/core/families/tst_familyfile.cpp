@@ -10,6 +10,7 @@
 #include <QDir>
 #include <QFile>
 #include <QRandomGenerator>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -99,84 +100,71 @@ void TestFamilyFile::faults_data()
     row("windows line ends", "[family a]\r\nkey = a:*\r\n", "");
     row("no line end", "[family a]\nkey = a:*", "");
     row("byte order mark", "\xef\xbb\xbf[family a]\nkey = a:*\n", "");
-    row("unknown key", good + "tokn = uuid\n", "f:3: unknown key 'tokn' (did you mean 'token'?)");
+    row("unknown key", good + "tokn = uuid\n", "f:3: unknown key 'tokn' ... 'token' ...");
     row("unknown key unlike any", good + "colour = red\n", "f:3: unknown key 'colour'");
-    row("twice", good + "type = hash\ntype = hash\n", "f:4: 'type' is already set on line 3");
+    row("twice", good + "type = hash\ntype = hash\n", "f:4: 'type' ... line 3");
     row("no value", good + "type =\n", "f:3: 'type' has no value");
-    row("no key", "[family a]\ntype = string\n", "f:1: this family has no 'key'");
-    row("outside", "key = a\n", "f:1: this line must be inside a section: start with [family NAME]");
-    row("no equals sign", good + "hello\n", "f:3: expected KEY = VALUE, [SECTION] or a # comment");
-    row("bad section", "[familie a]\nkey = a\n",
-        "f:1: a section must be [family NAME] or [owner NAME]; a name can have up to 40 letters, digits, -, _ and .");
-    row("open section", "[family a\nkey = a\n",
-        "f:1: a section must be [family NAME] or [owner NAME]; a name can have up to 40 letters, digits, -, _ and .");
-    row("same name", good + "\n" + good, "f:4: the family 'a' is already declared on line 1");
-    row("built-in name", "[family redisson]\nkey = a:*\n", "f:1: 'redisson' is a built-in family: choose another name");
+    row("no key", "[family a]\ntype = string\n", "f:1: ... no 'key'");
+    row("outside", "key = a\n", "f:1: ... outside ... [family NAME] ...");
+    row("no equals sign", good + "hello\n", "f:3: ... KEY = VALUE ... [SECTION] ...");
+    row("bad section", "[familie a]\nkey = a\n", "f:1: ... [family NAME] ... [owner NAME] ... 40 ...");
+    row("open section", "[family a\nkey = a\n", "f:1: ... [family NAME] ... [owner NAME] ... 40 ...");
+    row("same name", good + "\n" + good, "f:4: ... 'a' ... line 1");
+    row("built-in name", "[family redisson]\nkey = a:*\n", "f:1: 'redisson' ... built-in ...");
     row("name of a shipped one", "[family redsync]\nkey = a:*\n", "");
-    row("type", good + "type = stream\n", "f:3: 'type' must be one of: string, hash, set, zset, list");
-    row("mode", good + "mode = shared\n", "f:3: 'mode' must be one of: exclusive, read, write, semaphore");
-    row("any key", "[family a]\nkey = *\n",
-        "f:2: this pattern matches every key: at least one character must be literal\nf:2: this family has no 'key'");
+    row("type", good + "type = stream\n", "f:3: 'type' ... string, hash, set, zset, list");
+    row("mode", good + "mode = shared\n", "f:3: 'mode' ... exclusive, read, write, semaphore");
+    row("any key", "[family a]\nkey = *\n", "f:2: ... every key ...\nf:2: ... no 'key'");
     row("any key with a token", "[family a]\nkey = *\ntoken = hex32\n", "");
-    row("placeholder twice", "[family a]\nkey = <n>:<n>\n", "f:2: the placeholder <n> appears twice");
-    row("placeholder open", "[family a]\nkey = a:<n\n",
-        "f:2: '<' starts a placeholder such as <name>, made of letters, digits, - and _; write \\< for a literal '<'");
-    row("placeholder key", "[family a]\nkey = a:<key>\n",
-        "f:2: <key> is reserved for the whole key: choose another name");
-    row("set open", "[family a]\nkey = a:[bc\n", "f:2: '[' has no closing ']'; write \\[ for a literal bracket");
-    row("escape", "[family a]\nkey = a:\\xq0\n", "f:2: \\x must be followed by two hexadecimal digits");
-    row("unknown placeholder", good + "queue = q:<m>\n",
-        "f:3: the placeholder <m> does not appear in every key pattern of this family; <key> is always available");
+    row("placeholder twice", "[family a]\nkey = <n>:<n>\n", "f:2: ... <n> ... twice");
+    row("placeholder open", "[family a]\nkey = a:<n\n", "f:2: '<' ... <name> ... \\< ...");
+    row("placeholder key", "[family a]\nkey = a:<key>\n", "f:2: <key> ... reserved ...");
+    row("set open", "[family a]\nkey = a:[bc\n", "f:2: '[' ... ']' ... \\[ ...");
+    row("escape", "[family a]\nkey = a:\\xq0\n", "f:2: \\x ... hexadecimal ...");
+    row("unknown placeholder", good + "queue = q:<m>\n", "f:3: ... <m> ... <key> ...");
     row("before the key", "[family a]\nqueue = q:<n>\nkey = a:<n>\n", "");
-    row("not in every pattern", "[family a]\nkey = a:<n>\nkey = b:<m>\nqueue = q:<n>\n",
-        "f:4: the placeholder <n> does not appear in every key pattern of this family; <key> is always available");
-    row("the lock itself", good + "auxiliary = <key>\n", "f:3: this name refers to the lock itself");
+    row("not in every pattern", "[family a]\nkey = a:<n>\nkey = b:<m>\nqueue = q:<n>\n", "f:4: ... <n> ... <key> ...");
+    row("the lock itself", good + "auxiliary = <key>\n", "f:3: ... own key ...");
     row("holder of a string", good + "holder = members\n",
-        "f:3: 'holder' can be used only with holder = value (type = string)");
+        "f:3: 'holder' ... only with holder = value (type = string)");
     row("holder of a set", good + "type = set\nholder = value\n",
-        "f:4: 'holder' can be used only with holder = members (type = set, zset)");
+        "f:4: 'holder' ... only with holder = members (type = set, zset)");
     row("which field", good + "type = hash\nholder = field NAME\n", "");
     row("no field", good + "type = hash\nholder = field\n",
-        "f:4: 'holder' must be one of: value, field NAME, fields, members, first, last, elements");
-    row("deadline of a set", good + "type = set\ndeadline = score-s\n",
-        "f:4: 'deadline' can be used only with type = zset");
+        "f:4: 'holder' ... value, field NAME, fields, members, first, last, elements");
+    row("deadline of a set", good + "type = set\ndeadline = score-s\n", "f:4: 'deadline' ... only with type = zset");
     row("count of a string", good + "count = value\n",
-        "f:3: 'count' can be used only with type = hash: count = value (holder = fields), count = field NAME (holder = "
-        "field NAME)");
-    row("message without channel", good + "message = x\n", "f:3: 'message' can be used only with channel");
-    row("both queues", good + "queue = q:<n>\nsorted-queue = z:<n>\n",
-        "f:4: 'sorted-queue' can be used only with no queue");
-    row("confidence", good + "confidence = 2\n", "f:3: 'confidence' must be a number from 0.5 to 1");
-    row("confidence nan", good + "confidence = nan\n", "f:3: 'confidence' must be a number from 0.5 to 1");
-    row("a guess", good + "confidence = 0.3\n", "f:3: 'confidence' must be a number from 0.5 to 1");
+        "f:3: 'count' ... only with type = hash: count = value (holder = fields), count = field NAME (holder = field "
+        "NAME)");
+    row("message without channel", good + "message = x\n", "f:3: 'message' ... only with channel");
+    row("both queues", good + "queue = q:<n>\nsorted-queue = z:<n>\n", "f:4: 'sorted-queue' ... only with no queue");
+    row("confidence", good + "confidence = 2\n", "f:3: 'confidence' ... 0.5 to 1");
+    row("confidence nan", good + "confidence = nan\n", "f:3: 'confidence' ... 0.5 to 1");
+    row("a guess", good + "confidence = 0.3\n", "f:3: 'confidence' ... 0.5 to 1");
     row("a guess that a script confirms",
         good + "confidence = 0.3\nscript = 5a22d7e8431313862816d4416b5e46dd70fc340d refresh, ours 1.0\n", "");
     row("confidence where", good + "confidence = 0.9\nconfidence = 0.6 no-ttl beyond-10s\n", "");
     row("confidence nowhere", good + "confidence = 0.9 at-night\n",
-        "f:3: 'at-night' must be one of: no-ttl, no-name, renewed, beyond-10s");
-    row("script", good + "script = release\n", "f:3: 'script' must be a SHA1, a description, a comma and a version");
-    row("length", good + "length = 9-4\n",
-        "f:3: 'length' must be a number of bytes from 0 to 1024, or a range such as 16-32");
-    row("gentler", good + "gentler = shorten\n", "f:3: 'gentler' can be used only with danger");
+        "f:3: 'at-night' ... no-ttl, no-name, renewed, beyond-10s");
+    row("script", good + "script = release\n", "f:3: 'script' ... SHA1 ... VERSION");
+    row("length", good + "length = 9-4\n", "f:3: 'length' ... 0 to 1024 ... 16-32");
+    row("gentler", good + "gentler = shorten\n", "f:3: 'gentler' ... only with danger");
     row("several keys", good + "several-keys = yes\nchannel = c\n",
-        "f:3: 'several-keys' can be used only with type = string, without auxiliary, channel and wake-list");
-    row("wake ttl", good + "wake-list = w:<n>\nwake-ttl = 0\n",
-        "f:4: 'wake-ttl' must be from 1 to 86400000 milliseconds");
+        "f:3: 'several-keys' ... only with type = string, without auxiliary, channel and wake-list");
+    row("wake ttl", good + "wake-list = w:<n>\nwake-ttl = 0\n", "f:4: 'wake-ttl' ... 1 to 86400000 ...");
     row("token", good + "token = uid\n",
-        "f:3: 'token' must be one of: any, uuid, uuid1, uuid4, hex, hex32, hex40, hex64, base64, digits, letters, "
-        "alphanumeric, json, or /a regular expression/");
-    row("expression", good + "token = /a(/\n",
-        "f:3: invalid regular expression: missing closing parenthesis, at character 3");
-    row("owner without groups", good + "owner = ^a:\\d+$\n",
-        "f:3: the regular expression has no named group; for example: ^(?<host>[^:]+):(?<pid>\\d+)$");
+        "f:3: 'token' ... regular expression ... any, uuid, uuid1, uuid4, hex, hex32, hex40, hex64, base64, digits, "
+        "letters, alphanumeric, json");
+    row("expression", good + "token = /a(/\n", "f:3: ... missing closing parenthesis ... 3");
+    row("owner without groups", good + "owner = ^a:\\d+$\n", "f:3: ... named group ... ^(?<host>[^:]+):(?<pid>\\d+)$");
     row("owner section", "[owner x]\nfamilies = plain, nobody\npattern = ^(?<host>.*)$\n",
         "f:3: unknown family 'nobody'");
     row("owner section of a declared family", good + "[owner x]\nfamilies = a\npattern = ^(?<host>.*)$\n", "");
-    row("owner section without a pattern", "[owner x]\nfamilies = plain\n", "f:1: this section has no 'pattern'");
+    row("owner section without a pattern", "[owner x]\nfamilies = plain\n", "f:1: ... no 'pattern'");
     row("key of another section", "[owner x]\npattern = (?<pid>.)\nkey = a\n", "f:3: unknown key 'key'");
     row("several", good + "typ = hash\nmode = x\n",
-        "f:3: unknown key 'typ' (did you mean 'type'?)\nf:4: 'mode' must be one of: exclusive, read, write, semaphore");
-    row("prose that is no text", good + "about = \xff\n", "f:3: the value must be valid UTF-8 of at most 500 bytes");
+        "f:3: unknown key 'typ' ... 'type' ...\nf:4: 'mode' ... exclusive, read, write, semaphore");
+    row("prose that is no text", good + "about = \xff\n", "f:3: ... UTF-8 ... 500 bytes");
 }
 
 void TestFamilyFile::faults()
@@ -185,10 +173,13 @@ void TestFamilyFile::faults()
     QFETCH(QString, fault);
     const QString got = faultsOf(text);
     // Where something follows from the first fault, the first is what counts.
-    if (fault.contains(QLatin1String("this family has no 'key'")))
-        QCOMPARE(got.section(QLatin1Char('\n'), 0, 0), fault.section(QLatin1Char('\n'), 0, 0));
-    else
-        QCOMPARE(got, fault);
+    const int last = fault.contains(QLatin1String("no 'key'")) ? 0 : -1;
+    // A row gives the location and the facts of each message; "..." stands for the wording between them.
+    QStringList facts = fault.section(u'\n', 0, last).split(QRegularExpression(QStringLiteral(R"( \.\.\. ?)")));
+    for (QString& fact : facts)
+        fact = QRegularExpression::escape(fact);
+    const QRegularExpression expected(QRegularExpression::anchoredPattern(facts.join(QStringLiteral(".*"))));
+    QVERIFY2(expected.match(got.section(u'\n', 0, last)).hasMatch(), qPrintable(got));
 }
 
 // Each declares the same: keys, the channel that waiters listen to, and what goes with the lock.

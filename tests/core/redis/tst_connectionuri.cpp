@@ -348,7 +348,7 @@ void ConnectionUriTest::whatCannotBeReadIsSpelledOut_data()
     };
     row("localhost", "redis://HOST:PORT");
     row("h1:1,h2:2,password=SECRET", "redis-cluster://HOST:PORT");
-    row("h,password=SECRET,ssl=perhaps", "true or false");
+    row("h,password=SECRET,ssl=perhaps", "'true' or 'false'");
     row("redis://:SECRET@h1:1,h2:2", "redis-cluster://HOST,HOST");
     row("redis-sentinel://:SECRET@h1", "?master=NAME");
     row("redis-cluster://:SECRET@h1?master=m", "redis-sentinel://");
