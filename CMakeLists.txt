@@ -1,15 +1,27 @@
 cmake_minimum_required(VERSION 3.25)
-project(lockscope VERSION 0.1.0 DESCRIPTION "See, understand and safely release distributed locks in Redis" LANGUAGES C CXX)
+project(lockscope VERSION 0.2.0 DESCRIPTION "See, understand and safely release distributed locks in Redis" LANGUAGES C CXX)
 
 option(LOCKSCOPE_GUI "Build the Qt Widgets application" ON)
-option(LOCKSCOPE_TESTS "Build the tests" ON)
+option(LOCKSCOPE_TESTS "Build the tests" ${PROJECT_IS_TOP_LEVEL})
 option(LOCKSCOPE_BENCHMARKS "Build the benchmarks of tests/bench" OFF)
 option(LOCKSCOPE_FUZZERS "Build the fuzzers of tests/fuzz; needs clang" OFF)
 option(LOCKSCOPE_WERROR "Treat warnings as errors" OFF)
-set(LOCKSCOPE_BATCH 32 CACHE STRING "How many sources are compiled together: many build everything sooner, few are quicker after a change, 0 compiles each by itself")
+# A batch size implies the quick build, so that existing build folders keep their behavior.
+set(quick_by_default OFF)
+if(DEFINED LOCKSCOPE_BATCH)
+    set(quick_by_default ON)
+endif()
+option(LOCKSCOPE_QUICK_BUILD "Shorten the build, overriding some compiler flags (cmake/LockscopeQuickBuild.cmake)" ${quick_by_default})
+if(LOCKSCOPE_QUICK_BUILD)
+    set(LOCKSCOPE_BATCH 32 CACHE STRING "Sources per unity batch: large batches speed up full builds, small ones incremental builds; 0 disables them")
+elseif(CMAKE_UNITY_BUILD)
+    set(LOCKSCOPE_BATCH 32) # the batches that CI compiles
+else()
+    set(LOCKSCOPE_BATCH 0)
+endif()
 set(LOCKSCOPE_SANITIZE "" CACHE STRING "Sanitizers to build with, for example address,undefined or thread")
 
-list(APPEND CMAKE_MODULE_PATH "${CMAKE_SOURCE_DIR}/cmake")
+list(APPEND CMAKE_MODULE_PATH "${PROJECT_SOURCE_DIR}/cmake")
 include(GNUInstallDirs)
 include(LockscopeConfig)
 

@@ -1,6 +1,9 @@
 # The core library: no Gui, no Widgets. Rooms and their include order: docs/architecture.md.
 file(GLOB_RECURSE core_sources RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" CONFIGURE_DEPENDS "*.h" "*.cpp")
-# What tests/bench measures is compiled for speed, which takes twice as long.
+list(FILTER core_sources EXCLUDE REGEX "^base/platform/desktop/") # part of lockscope_ui, so that the CLI needs no D-Bus
+set_source_files_properties(base/version.cpp PROPERTIES
+    COMPILE_DEFINITIONS LOCKSCOPE_VERSION="${PROJECT_VERSION}" SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
+# The hot paths, which tests/bench measures. The quick build optimizes only these fully; otherwise all sources get the same flags.
 set(fast
     "redis/(command|link/(connection|linkwaiter|reply|respreader|subscriber|transport|tcptransport|unixtransport))"
     "locks/(keypattern|namevocabulary|namewords|renewalrhythm)"
@@ -31,7 +34,7 @@ add_library(lockscope_fast OBJECT ${fast_sources})
 add_library(lockscope_core STATIC ${core_sources} $<TARGET_OBJECTS:lockscope_fast>)
 target_compile_options(lockscope_core PRIVATE ${LOCKSCOPE_LIGHTLY})
 foreach(part lockscope_fast lockscope_core)
-    target_include_directories(${part} PUBLIC "${CMAKE_SOURCE_DIR}/core")
+    target_include_directories(${part} PUBLIC "${PROJECT_SOURCE_DIR}/core")
     target_link_libraries(${part}
         PUBLIC lockscope_config Qt6::Core Qt6::Network Qt6::Sql Qt6::Concurrent tl::expected
         PRIVATE PkgConfig::hiredis ZLIB::ZLIB PkgConfig::zstd)

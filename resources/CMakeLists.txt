@@ -24,7 +24,7 @@ endforeach()
 file(CONFIGURE OUTPUT datatexts.cpp CONTENT "${data_texts}" @ONLY)
 
 # cmake --build --preset dev --target update_translations, after texts have changed.
-set(translated_folders "${CMAKE_SOURCE_DIR}/core" "${CMAKE_SOURCE_DIR}/ui" "${CMAKE_SOURCE_DIR}/app"
+set(translated_folders "${PROJECT_SOURCE_DIR}/core" "${PROJECT_SOURCE_DIR}/ui" "${PROJECT_SOURCE_DIR}/app"
     "${CMAKE_CURRENT_BINARY_DIR}/datatexts.cpp")
 add_custom_target(update_translations
     COMMAND Qt6::lupdate -silent -locations none -no-obsolete -source-language en_US -target-language en_US -pluralonly
@@ -72,7 +72,7 @@ if(LOCKSCOPE_GUI)
     list(APPEND launchers "${CMAKE_INSTALL_DATADIR}/applications/${application_id}.desktop")
 endif()
 install(CODE "set(LAUNCHERS \"${launchers}\")")
-install(SCRIPT "${CMAKE_SOURCE_DIR}/cmake/afterinstall.cmake")
+install(SCRIPT "${PROJECT_SOURCE_DIR}/cmake/afterinstall.cmake")
 
 # Man pages and completions.
 set(manual "${CMAKE_CURRENT_BINARY_DIR}/manual")
@@ -84,8 +84,8 @@ if(LOCKSCOPE_GUI)
 endif()
 add_custom_command(OUTPUT ${man_pages} "${manual}/lockscope-cli.bash" "${manual}/lockscope-cli.zsh" "${manual}/lockscope-cli.fish"
     COMMAND "${CMAKE_COMMAND}" "-DCLI=$<TARGET_FILE:lockscope-cli>" "-DWINDOW=${window}" "-DFOLDER=${manual}"
-        -P "${CMAKE_SOURCE_DIR}/cmake/writemanual.cmake"
-    DEPENDS "${CMAKE_SOURCE_DIR}/cmake/writemanual.cmake" lockscope-cli $<$<BOOL:${LOCKSCOPE_GUI}>:lockscope>
+        -P "${PROJECT_SOURCE_DIR}/cmake/writemanual.cmake"
+    DEPENDS "${PROJECT_SOURCE_DIR}/cmake/writemanual.cmake" lockscope-cli $<$<BOOL:${LOCKSCOPE_GUI}>:lockscope>
     COMMENT "Writing man pages and completions" VERBATIM)
 add_custom_target(manual ALL DEPENDS ${man_pages})
 install(FILES ${man_pages} DESTINATION "${CMAKE_INSTALL_MANDIR}/man1")

@@ -55,7 +55,8 @@ for file in "${typed[@]}"; do
 done
 
 if ((${#cpp[@]})); then
-    cmake -S . -B build/lint -G Ninja -DCMAKE_BUILD_TYPE=Debug -DCMAKE_EXPORT_COMPILE_COMMANDS=ON -DLOCKSCOPE_BENCHMARKS=ON --log-level=ERROR >/dev/null
+    cmake -S . -B build/lint -G Ninja -DCMAKE_BUILD_TYPE=Debug -DCMAKE_EXPORT_COMPILE_COMMANDS=ON -DLOCKSCOPE_BENCHMARKS=ON \
+        -DLOCKSCOPE_QUICK_BUILD=ON --log-level=ERROR >/dev/null
     cmake --build build/lint --target moc -- --quiet
     python3 scripts/lint_cpp.py build/lint "${cpp[@]}" || status=1
 fi

@@ -4,12 +4,12 @@ find_package(Qt6 6.4 REQUIRED COMPONENTS Test)
 # Tests mostly wait; benchmarks are measured, and run on the same support.
 if(LOCKSCOPE_BENCHMARKS)
     add_compile_options(${LOCKSCOPE_LIGHTLY})
-else()
+elseif(LOCKSCOPE_QUICK_BUILD)
     add_compile_options($<$<CONFIG:Release>:-O0>)
 endif()
 file(GLOB_RECURSE support_sources CONFIGURE_DEPENDS "support/*.h" "support/*.cpp")
 add_library(lockscope_testsupport STATIC ${support_sources})
-target_include_directories(lockscope_testsupport PUBLIC "${CMAKE_SOURCE_DIR}/tests")
+target_include_directories(lockscope_testsupport PUBLIC "${PROJECT_SOURCE_DIR}/tests")
 target_link_libraries(lockscope_testsupport PUBLIC lockscope_lab Qt6::Test)
 lockscope_run_moc(lockscope_testsupport)
 lockscope_compile_in_batches(lockscope_testsupport)
@@ -26,10 +26,10 @@ endif()
 # The doors through which bytes of others come in: driven by libFuzzer (preset fuzz), and over the corpus by tst_corpus.
 add_library(lockscope_fuzztargets STATIC fuzz/fuzztargets.h fuzz/fuzztargets.cpp fuzz/familytargets.cpp fuzz/connectiontargets.cpp
     fuzz/tracetargets.cpp)
-target_include_directories(lockscope_fuzztargets PUBLIC "${CMAKE_SOURCE_DIR}/tests")
+target_include_directories(lockscope_fuzztargets PUBLIC "${PROJECT_SOURCE_DIR}/tests")
 target_link_libraries(lockscope_fuzztargets PUBLIC lockscope_core Qt6::Test)
 target_precompile_headers(lockscope_fuzztargets REUSE_FROM lockscope_testsupport)
-set_target_properties(lockscope_fuzztargets PROPERTIES UNITY_BUILD ON)
+lockscope_compile_together(lockscope_fuzztargets)
 
 # `tests_of_core` and the others build the tests of one folder.
 foreach(label core app ui architecture docs fuzz integration sanitized)
@@ -51,8 +51,8 @@ function(lockscope_add_tests program label sources)
         set(compiled "${CMAKE_CURRENT_BINARY_DIR}/${program}.cpp")
         list(JOIN sources "|" files)
         add_custom_command(OUTPUT "${compiled}"
-            COMMAND "${CMAKE_COMMAND}" "-DOUTPUT=${compiled}" "-DFILES=${files}" -P "${CMAKE_SOURCE_DIR}/cmake/batchtests.cmake"
-            DEPENDS ${sources} "${CMAKE_SOURCE_DIR}/cmake/batchtests.cmake" VERBATIM)
+            COMMAND "${CMAKE_COMMAND}" "-DOUTPUT=${compiled}" "-DFILES=${files}" -P "${PROJECT_SOURCE_DIR}/cmake/batchtests.cmake"
+            DEPENDS ${sources} "${PROJECT_SOURCE_DIR}/cmake/batchtests.cmake" VERBATIM)
         set_property(GLOBAL APPEND PROPERTY LOCKSCOPE_TEST_MOCS "${compiled}") # read by tools, too
     endif()
     add_executable(${program} "${compiled}")
@@ -86,7 +86,7 @@ function(lockscope_add_tests program label sources)
         add_test(NAME ${name} COMMAND "${CMAKE_CURRENT_BINARY_DIR}/${name}")
         set_tests_properties(${name} PROPERTIES
             LABELS "${label}" TIMEOUT 300
-            ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8;XDG_CONFIG_HOME=${CMAKE_BINARY_DIR}/test-home/${name}/config;XDG_DATA_HOME=${CMAKE_BINARY_DIR}/test-home/${name}/data")
+            ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8;XDG_CONFIG_HOME=${PROJECT_BINARY_DIR}/test-home/${name}/config;XDG_DATA_HOME=${PROJECT_BINARY_DIR}/test-home/${name}/data")
         if(source MATCHES "${sanitized_tests}")
             set_property(TEST ${name} APPEND PROPERTY LABELS sanitized)
             add_dependencies(tests_of_sanitized ${program})
@@ -97,12 +97,12 @@ function(lockscope_add_tests program label sources)
     # Only where they are used: a compiler cache can then share the other objects between checkouts.
     if(namesPaths)
         target_compile_definitions(${program} PRIVATE
-            LOCKSCOPE_SOURCE_DIR="${CMAKE_SOURCE_DIR}"
-            LOCKSCOPE_BINARY_DIR="${CMAKE_BINARY_DIR}"
+            LOCKSCOPE_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
+            LOCKSCOPE_BINARY_DIR="${PROJECT_BINARY_DIR}"
             LOCKSCOPE_CMAKE="${CMAKE_COMMAND}"
             LOCKSCOPE_LUPDATE="$<TARGET_FILE:Qt6::lupdate>"
             LOCKSCOPE_CLI="$<TARGET_FILE:lockscope-cli>"
-            $<$<BOOL:${LOCKSCOPE_GUI}>:LOCKSCOPE_GUI_PROGRAM="${CMAKE_BINARY_DIR}/app/gui/lockscope">)
+            $<$<BOOL:${LOCKSCOPE_GUI}>:LOCKSCOPE_GUI_PROGRAM="${PROJECT_BINARY_DIR}/app/gui/lockscope">)
     endif()
 endfunction()
 
@@ -142,7 +142,26 @@ endforeach()
 target_link_libraries(tst_corpus PRIVATE lockscope_fuzztargets)
 get_property(test_mocs GLOBAL PROPERTY LOCKSCOPE_TEST_MOCS)
 add_custom_target(test_mocs DEPENDS ${test_mocs})
-add_dependencies(moc test_mocs)
+if(LOCKSCOPE_QUICK_BUILD)
+    add_dependencies(moc test_mocs)
+endif()
+
+# tst_platform again, against the POSIX fallbacks of core/base/platform.
+file(GLOB platform_sources CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/core/base/platform/*.cpp")
+list(FILTER platform_sources EXCLUDE REGEX "/sleepwatcher\\.cpp$") # has no fallback, and needs moc
+add_executable(tst_platformposix core/base/tst_platform.cpp ${platform_sources} "${PROJECT_SOURCE_DIR}/core/base/childenvironment.cpp")
+target_compile_definitions(tst_platformposix PRIVATE LOCKSCOPE_LINUX_CALLS=0)
+target_include_directories(tst_platformposix PRIVATE "${PROJECT_SOURCE_DIR}/core" "${CMAKE_CURRENT_BINARY_DIR}/posix_moc")
+target_link_libraries(tst_platformposix PRIVATE lockscope_config Qt6::Test)
+file(MAKE_DIRECTORY "${CMAKE_CURRENT_BINARY_DIR}/posix_moc")
+qt_generate_moc(core/base/tst_platform.cpp "${CMAKE_CURRENT_BINARY_DIR}/posix_moc/tst_platform.moc")
+target_sources(tst_platformposix PRIVATE "${CMAKE_CURRENT_BINARY_DIR}/posix_moc/tst_platform.moc")
+lockscope_compile_together(tst_platformposix)
+set_target_properties(tst_platformposix PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
+add_dependencies(tests_of_core tst_platformposix)
+add_test(NAME tst_platformposix COMMAND tst_platformposix)
+set_tests_properties(tst_platformposix PROPERTIES LABELS core TIMEOUT 300 ENVIRONMENT LC_ALL=C.UTF-8)
+
 # What many others at the same time would falsify: each counts as four. test.sh runs them with each other only.
 set_tests_properties(tst_watchload tst_overload tst_truth tst_corpus PROPERTIES PROCESSORS 4)
 foreach(name tst_watchload tst_overload tst_truth tst_corpus)

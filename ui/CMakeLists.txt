@@ -12,7 +12,8 @@ else()
     set(qcustomplot lockscope_qcustomplot)
 endif()
 find_package(Qt6Keychain REQUIRED CONFIG)
-file(GLOB_RECURSE ui_sources CONFIGURE_DEPENDS "*.h" "*.cpp")
+file(GLOB_RECURSE ui_sources CONFIGURE_DEPENDS "*.h" "*.cpp"
+    "${PROJECT_SOURCE_DIR}/core/base/platform/desktop/*.h" "${PROJECT_SOURCE_DIR}/core/base/platform/desktop/*.cpp")
 # The plots have a target of their own: QCustomPlot's header is written with Qt's keywords, which this project does without, and takes
 # longer to read than all the rest.
 set(plot_sources ${ui_sources})
@@ -21,23 +22,23 @@ list(FILTER plot_sources INCLUDE REGEX "plot\\.(h|cpp)$")
 set(lane_sources "${CMAKE_CURRENT_SOURCE_DIR}/past/timelinelanes.cpp" "${CMAKE_CURRENT_SOURCE_DIR}/past/timelinepaint.cpp")
 list(REMOVE_ITEM ui_sources ${plot_sources} ${lane_sources})
 add_library(lockscope_plots OBJECT ${plot_sources})
-target_include_directories(lockscope_plots PUBLIC "${CMAKE_SOURCE_DIR}/ui")
+target_include_directories(lockscope_plots PUBLIC "${PROJECT_SOURCE_DIR}/ui")
 target_link_libraries(lockscope_plots PUBLIC lockscope_lab Qt6::Widgets ${qcustomplot})
 target_compile_options(lockscope_plots PRIVATE -UQT_NO_KEYWORDS -UQT_NO_FOREACH ${LOCKSCOPE_LIGHTLY})
 # Its header reads all of Qt by this one, of which it needs nothing: half of the time.
 target_compile_definitions(lockscope_plots PRIVATE QT_QTPRINTSUPPORT_MODULE_H)
 lockscope_run_moc(lockscope_plots)
-set_target_properties(lockscope_plots PROPERTIES UNITY_BUILD ON)
+lockscope_compile_together(lockscope_plots)
 
 add_library(lockscope_lanes OBJECT ${lane_sources})
-target_include_directories(lockscope_lanes PRIVATE "${CMAKE_SOURCE_DIR}/ui")
+target_include_directories(lockscope_lanes PRIVATE "${PROJECT_SOURCE_DIR}/ui")
 target_link_libraries(lockscope_lanes PRIVATE lockscope_lab Qt6::Widgets)
 target_compile_options(lockscope_lanes PRIVATE ${hiredis_CFLAGS_OTHER}) # as the headers were compiled that it reuses
 target_precompile_headers(lockscope_lanes REUSE_FROM lockscope_fast)
-set_target_properties(lockscope_lanes PROPERTIES UNITY_BUILD ON)
+lockscope_compile_together(lockscope_lanes)
 
 add_library(lockscope_ui STATIC ${ui_sources} $<TARGET_OBJECTS:lockscope_plots> $<TARGET_OBJECTS:lockscope_lanes>)
-target_include_directories(lockscope_ui PUBLIC "${CMAKE_SOURCE_DIR}/ui")
+target_include_directories(lockscope_ui PUBLIC "${PROJECT_SOURCE_DIR}/ui")
 target_link_libraries(lockscope_ui PUBLIC lockscope_lab Qt6::Widgets Qt6::Svg PRIVATE ${qcustomplot} Qt6Keychain::Qt6Keychain Qt6::DBus)
 # What most files need and no more: each of them reads all of it.
 target_precompile_headers(lockscope_ui PRIVATE

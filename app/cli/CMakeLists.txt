@@ -2,7 +2,7 @@
 file(GLOB cli_sources CONFIGURE_DEPENDS "*.h" "*.cpp" "board/*.h" "board/*.cpp")
 list(REMOVE_ITEM cli_sources "${CMAKE_CURRENT_SOURCE_DIR}/main.cpp")
 add_library(lockscope_cli_commands STATIC ${cli_sources})
-target_include_directories(lockscope_cli_commands PUBLIC "${CMAKE_SOURCE_DIR}/app")
+target_include_directories(lockscope_cli_commands PUBLIC "${PROJECT_SOURCE_DIR}/app")
 target_link_libraries(lockscope_cli_commands PUBLIC lockscope_lab)
 target_link_libraries(lockscope_cli_commands PRIVATE ${ncurses_LINK_LIBRARIES}) # its flags are set already, and would cost the precompiled header
 target_compile_options(lockscope_cli_commands PRIVATE ${LOCKSCOPE_LIGHTLY}) # no hot path

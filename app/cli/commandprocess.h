@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "base/processtree.h"
+#include "base/platform/childprocess.h"
 
-#include <QProcess>
 #include <QTimer>
 
 namespace lockscope::cli {
 
 /// The command that runs under a lock, with our own standard streams. Where we are the foreground of a terminal it
 /// stays in our process group, so that the terminal's keys and job control reach it as they reach us, pipelines
-/// included; elsewhere it gets a group of its own. It hears SIGTERM when we die.
+/// included; elsewhere it gets a group of its own. If we die, it receives SIGTERM, as does its own group.
 class CommandProcess final : public QObject {
     Q_OBJECT
 public:
@@ -21,7 +20,7 @@ public:
     /// False where it could not be started: errorText() says why.
     [[nodiscard]] bool start(const QStringList& command);
     /// Until finished().
-    [[nodiscard]] bool isRunning() const { return m_id > 0; }
+    [[nodiscard]] bool isRunning() const { return m_isRunning; }
     [[nodiscard]] QString errorText() const { return m_process.errorString(); }
     /// Its status, or 128 + signal where one ended it.
     [[nodiscard]] int exitStatus() const;
@@ -36,19 +35,13 @@ Q_SIGNALS:
     void finished(); ///< after end(): all of it
 
 private:
-    void send(int signal) const;
-    void sendToAll(int signal);
-    void findAll();
     void lookWhatIsLeft();
     void finish();
 
-    QProcess m_process;
+    ChildProcess m_process;
     QTimer m_grace;
     QTimer m_look; // while its end is awaited
-    qint64 m_id = 0; // also of its group where it has one; 0: it is over
-    bool m_sharesTerminal = false;
-    bool m_hasEnded = false; // the command itself
-    QList<ProcessId> m_below; // what it has started, known since its end is wanted
+    bool m_isRunning = false;
 };
 
 } // namespace lockscope::cli

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/argumentmask.h"
-#include "base/heap.h"
+#include "base/platform/tuning.h"
 #include "base/translations.h"
+#include "base/version.h"
 #include "cli/rawargument.h"
 #include "cli/run.h"
 
@@ -22,7 +23,7 @@ int main(int argc, char* argv[])
     lockscope::keepHeapSmall();
     QCoreApplication application(argc, argv);
     QCoreApplication::setApplicationName(QStringLiteral("lockscope-cli"));
-    QCoreApplication::setApplicationVersion(QStringLiteral(LOCKSCOPE_VERSION));
+    QCoreApplication::setApplicationVersion(lockscope::productVersion());
     lockscope::installTranslations(application);
 
     QFile out;

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/version.h"
 #include "cli/grammar.h"
 #include "cli/help.h"
 #include "cli/manual.h"
@@ -26,8 +27,8 @@ QString manEntry(const QString& name, const QString& rest, const QString& meanin
 
 QString manHead(const QString& program, const char* summary)
 {
-    return QStringLiteral(".TH %1 1 \"\" \"Lockscope " LOCKSCOPE_VERSION "\" \"Lockscope\"\n.SH NAME\n%2 \\- %3\n")
-        .arg(program.toUpper(), manText(program), manText(QString::fromLatin1(summary)));
+    return QStringLiteral(".TH %1 1 \"\" \"Lockscope %4\" \"Lockscope\"\n.SH NAME\n%2 \\- %3\n")
+        .arg(program.toUpper(), manText(program), manText(QString::fromLatin1(summary)), productVersion());
 }
 
 QString manOfStressChoices(const char* title, const QList<StressChoice>& choices)

@@ -4,6 +4,7 @@
 #include "base/bytetext.h"
 #include "base/errortext.h"
 #include "base/textfile.h"
+#include "base/version.h"
 #include "cli/commandline.h"
 #include "cli/commands.h"
 #include "cli/commandtarget.h"
@@ -151,7 +152,7 @@ int run(const QStringList& arguments, const Streams& streams)
         streams.out->write((parsed->command ? commandHelp(*parsed->command) : generalHelp()).toUtf8());
         return 0;
     case ParsedCommandLine::Kind::Version:
-        streams.out->write("lockscope-cli " LOCKSCOPE_VERSION "\n");
+        streams.out->write(QByteArray("lockscope-cli " + productVersion().toLatin1() + '\n'));
         return 0;
     case ParsedCommandLine::Kind::Run:
         break;

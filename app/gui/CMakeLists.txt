@@ -1,7 +1,7 @@
 file(GLOB gui_sources CONFIGURE_DEPENDS "*.h" "*.cpp")
 add_executable(lockscope ${gui_sources})
 lockscope_run_moc(lockscope)
-target_include_directories(lockscope PRIVATE "${CMAKE_SOURCE_DIR}/app")
+target_include_directories(lockscope PRIVATE "${PROJECT_SOURCE_DIR}/app")
 target_link_libraries(lockscope PRIVATE lockscope_ui)
 target_compile_options(lockscope PRIVATE ${LOCKSCOPE_LIGHTLY})
 target_compile_definitions(lockscope PRIVATE QT_DBUS_LIB QT_PRINTSUPPORT_LIB) # as the headers were compiled that it reuses

@@ -3,9 +3,10 @@
 
 #include "base/argumentmask.h"
 #include "base/errortext.h"
-#include "base/heap.h"
+#include "base/platform/tuning.h"
 #include "base/signalwatcher.h"
 #include "base/translations.h"
+#include "base/version.h"
 #include "common/icons.h"
 #include "common/settings.h"
 #include "connections/secretstore.h"
@@ -126,7 +127,7 @@ int runGui(int argc, char** argv)
     keepHeapSmall();
     QApplication application(argc, argv);
     QCoreApplication::setApplicationName(QStringLiteral("lockscope"));
-    QCoreApplication::setApplicationVersion(QStringLiteral(LOCKSCOPE_VERSION));
+    QCoreApplication::setApplicationVersion(productVersion());
     installTranslations(application);
     QGuiApplication::setApplicationDisplayName(QStringLiteral("Lockscope"));
     QGuiApplication::setDesktopFileName(QStringLiteral("org.lockscope.Lockscope"));

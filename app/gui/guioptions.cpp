@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/guioptions.h"
 
+#include "base/version.h"
 #include "connections/givenpassword.h"
 #include "deployment/outputguard.h"
 
@@ -338,7 +339,7 @@ Result<GuiOptions> parseGuiOptions(
         return options;
     }
     if (parser.isSet(QStringLiteral("version"))) {
-        options.message = QStringLiteral("lockscope " LOCKSCOPE_VERSION "\n");
+        options.message = QStringLiteral("lockscope %1\n").arg(productVersion());
         return options;
     }
     if (const Status read = readPositional(options, parser); !read)

@@ -11,8 +11,6 @@
 #include <QDateTime>
 
 #include <algorithm>
-#include <csignal>
-#include <unistd.h>
 
 namespace lockscope {
 
@@ -58,13 +56,7 @@ HookRunner::HookRunner(QObject* parent)
     connect(&m_retry, &QTimer::timeout, this, &HookRunner::startMore);
 }
 
-HookRunner::~HookRunner()
-{
-    for (const auto& running : m_running) {
-        running->process->disconnect(this);
-        kill(*running);
-    }
-}
+HookRunner::~HookRunner() = default;
 
 void HookRunner::setHooks(const QList<AlertHook>& hooks)
 {
@@ -183,15 +175,13 @@ void HookRunner::start(const HookTask& task)
     running.task = task;
     running.startedMs = QDateTime::currentMSecsSinceEpoch();
     running.startedAt = steadyNow();
-    running.process = std::make_unique<QProcess>();
-    QProcess& process = *running.process;
+    running.process = std::make_unique<ChildProcess>(ChildOptions { .guardsGroup = true });
+    ChildProcess& process = *running.process;
     QProcessEnvironment environment = environmentForChildren();
     environment.insert(QStringLiteral("LOCKSCOPE_REPEAT_SECONDS"),
         QString::number(std::chrono::ceil<std::chrono::seconds>(task.hook.repeat).count()));
     process.setProcessEnvironment(environment);
     process.setProcessChannelMode(QProcess::MergedChannels);
-    // A group of its own, so that what it has started ends with it.
-    process.setChildProcessModifier([] { ::setpgid(0, 0); });
     connect(&process, &QProcess::readyRead, this, [&running] { readOutput(running); });
     connect(
         &process, &QProcess::finished, this, [this, &running] { end(running); }, Qt::QueuedConnection);
@@ -205,19 +195,12 @@ void HookRunner::start(const HookTask& task)
     running.limit.setSingleShot(true);
     connect(&running.limit, &QTimer::timeout, this, [&running] {
         running.isOverdue = true;
-        kill(running);
+        running.process->killAll();
     });
     running.limit.start(task.hook.limit);
-    process.start(task.hook.command.value(0), task.hook.command.mid(1));
+    process.launch(task.hook.command.value(0), task.hook.command.mid(1));
     process.write(noticeToJson(task.notice) + '\n');
     process.closeWriteChannel();
-}
-
-void HookRunner::kill(const Running& running)
-{
-    if (const qint64 process = running.process->processId(); process > 0)
-        ::kill(pid_t(-process), SIGKILL);
-    running.process->kill();
 }
 
 void HookRunner::readOutput(Running& running)
@@ -229,7 +212,7 @@ void HookRunner::readOutput(Running& running)
 
 QString HookRunner::failureOf(const Running& running)
 {
-    const QProcess& process = *running.process;
+    const ChildProcess& process = *running.process;
     const AlertHook& hook = running.task.hook;
     if (running.isOverdue)
         return AlertText::tr("did not finish within %1 and was killed").arg(durationText(hook.limit));

@@ -2,10 +2,10 @@
 #pragma once
 
 #include "alerts/alertrules.h"
+#include "base/platform/childprocess.h"
 
 #include <QHash>
 #include <QObject>
-#include <QProcess>
 #include <QTimer>
 
 #include <deque>
@@ -77,7 +77,7 @@ Q_SIGNALS:
 private:
     struct Running {
         HookTask task;
-        std::unique_ptr<QProcess> process;
+        std::unique_ptr<ChildProcess> process;
         QTimer limit;
         qint64 startedMs = 0;
         SteadyTime startedAt {};
@@ -97,7 +97,6 @@ private:
     [[nodiscard]] std::optional<Milliseconds> retry(HookTask task, bool isPermanent);
     [[nodiscard]] static QString failureOf(const Running& running);
     static void readOutput(Running& running);
-    static void kill(const Running& running);
 
     QList<AlertHook> m_hooks;
     QHash<QString, HookCounts> m_counts; // by hook

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/childenvironment.h"
 
+#include "base/platform/thisprocess.h"
+
 #include <algorithm>
 #include <array>
-
-#include <unistd.h>
 
 namespace lockscope {
 
@@ -24,15 +24,12 @@ QProcessEnvironment environmentForChildren()
 
 std::vector<QByteArray> environmentWordsForChildren()
 {
-    std::vector<QByteArray> words;
-    for (char** word = ::environ; word && *word; ++word) {
-        const QByteArrayView text(*word);
-        const auto names = [text](QByteArrayView name) {
-            return text.size() > name.size() && text.startsWith(name) && text[name.size()] == '=';
-        };
-        if (!std::ranges::any_of(secretVariables, names))
-            words.push_back(text.toByteArray());
-    }
+    std::vector<QByteArray> words = environmentEntries();
+    std::erase_if(words, [](const QByteArray& word) {
+        return std::ranges::any_of(secretVariables, [&word](QByteArrayView name) {
+            return word.size() > name.size() && word.startsWith(name) && word[name.size()] == '=';
+        });
+    });
     return words;
 }
 

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "base/platform/bootclock.h"
+
 #include <QDateTime>
 
 #include <chrono>
-#include <ctime>
 #include <optional>
 
 namespace lockscope {
@@ -16,12 +17,7 @@ using SteadyTime = std::chrono::steady_clock::time_point;
 
 /// The standard library's steady clock stands still in a machine that sleeps (clock_gettime(2), CLOCK_BOOTTIME): the
 /// two must never be mixed.
-[[nodiscard]] inline SteadyTime steadyNow()
-{
-    timespec time {};
-    ::clock_gettime(CLOCK_BOOTTIME, &time);
-    return SteadyTime(std::chrono::seconds(time.tv_sec) + std::chrono::nanoseconds(time.tv_nsec));
-}
+[[nodiscard]] inline SteadyTime steadyNow() { return SteadyTime(timeSinceBoot()); }
 
 /// Where time comes from, so that tests can stand still. Thread-safe.
 class Clock {

@@ -3,10 +3,6 @@
 
 #include <algorithm>
 
-#ifdef __GLIBC__
-#include <malloc.h>
-#endif
-
 namespace lockscope {
 
 namespace {
@@ -21,23 +17,6 @@ QByteArray part(QByteArray::DataPointer& whole, qsizetype at, qsizetype size)
 }
 
 } // namespace
-
-void keepHeapSmall()
-{
-#ifdef __GLIBC__
-    // NOLINTBEGIN(concurrency-mt-unsafe): the program has no other thread yet
-    mallopt(M_MMAP_THRESHOLD, 1024 * 1024);
-    mallopt(M_TRIM_THRESHOLD, 1024 * 1024);
-    // NOLINTEND(concurrency-mt-unsafe)
-#endif
-}
-
-void trimHeap()
-{
-#ifdef __GLIBC__
-    malloc_trim(0);
-#endif
-}
 
 void shareStorage(QByteArray& first, QByteArray& second)
 {

@@ -26,15 +26,6 @@ template <typename T> void growSparingly(std::vector<T>& vector, size_t size)
     vector.resize(size);
 }
 
-/// Has large blocks (the arrays of a million locks, sorted anew) given back to the system when they are freed. glibc
-/// would raise its limits for that by itself, and every thread that ever sorted keep tens of megabytes (mallopt(3),
-/// M_MMAP_THRESHOLD). For the start of a program.
-void keepHeapSmall();
-
-/// Gives free memory inside the heap back to the system (malloc_trim(3)): less than a millisecond with a million locks.
-/// For when a burst is over. Any thread.
-void trimHeap();
-
 /// Puts the bytes of both into one allocation, where they are short: a million pairs of them then need one header each
 /// instead of two. Their values stay the same.
 void shareStorage(QByteArray& first, QByteArray& second);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <sys/mman.h>
+#include "base/platform/tuning.h"
 
 #include <cstddef>
 #include <cstdlib>
@@ -27,7 +27,7 @@ public:
         void* const memory = std::aligned_alloc(pageBytes, whole);
         if (!memory)
             std::abort(); // as operator new does, where nothing is caught
-        ::madvise(memory, whole, MADV_HUGEPAGE); // a wish: where there are none, nothing changes
+        adviseHugePages(memory, whole);
         return static_cast<Value*>(memory);
     }
     void deallocate(Value* values, size_t count)

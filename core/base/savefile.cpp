@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/savefile.h"
 
+#include "base/platform/filesystem.h"
 #include "base/randomtoken.h"
 
 #include <QCoreApplication>
@@ -16,7 +17,6 @@
 #include <fcntl.h>
 #include <pwd.h>
 #include <sys/stat.h>
-#include <sys/sysmacros.h>
 #include <unistd.h>
 
 namespace lockscope {
@@ -317,22 +317,9 @@ Status FileLock::take(std::chrono::milliseconds patience)
 
 QString lockHolder(const QString& path)
 {
-    struct stat found { };
-    QFile locks(QStringLiteral("/proc/locks"));
-    if (::stat(QFile::encodeName(path).constData(), &found) != 0 || !locks.open(QIODevice::ReadOnly))
-        return {};
-    // 1: POSIX  ADVISORY  WRITE 4711 08:01:393229 1073741824 1073742335
-    const QByteArray file = QByteArray::number(major(found.st_dev), 16).rightJustified(2, '0') + ':'
-        + QByteArray::number(minor(found.st_dev), 16).rightJustified(2, '0') + ':' + QByteArray::number(found.st_ino);
-    for (const QByteArray& line : locks.readAll().split('\n')) {
-        const QList<QByteArray> words = line.simplified().split(' ');
-        if (words.size() < 6 || words[1] == "->" || words[5] != file || words[4].toInt() == ::getpid())
-            continue;
-        QFile name(QStringLiteral("/proc/%1/comm").arg(QString::fromLatin1(words[4])));
-        const QByteArray program = name.open(QIODevice::ReadOnly) ? name.readAll().trimmed() : QByteArray("?");
-        return SavingText::tr("%1 (process %2)").arg(QString::fromUtf8(program), QString::fromLatin1(words[4]));
-    }
-    return {};
+    const std::optional<FileLocker> locker = fileLocker(path);
+    return locker ? SavingText::tr("%1 (process %2)").arg(locker->program, QString::number(locker->process))
+                  : QString();
 }
 
 } // namespace lockscope

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/signalwatcher.h"
 
+#include "base/platform/descriptors.h"
+#include "base/platform/thisprocess.h"
+
 #include <cstdlib>
 
-#include <fcntl.h>
 #include <unistd.h>
 
 namespace lockscope {
@@ -20,7 +22,7 @@ int writeEnd = -1; // of the one instance; set before the handlers and kept unti
 void handleSignal(int signal, siginfo_t* info, void*)
 {
     const int savedErrno = errno;
-    const Message message { signal, info->si_code > 0 };
+    const Message message { signal, isSentByKernel(*info) };
     // A full pipe means that plenty of signals wait already.
     [[maybe_unused]] const ssize_t written = ::write(writeEnd, &message, sizeof message);
     errno = savedErrno;
@@ -31,8 +33,10 @@ void handleSignal(int signal, siginfo_t* info, void*)
 SignalWatcher::SignalWatcher(QObject* parent)
     : QObject(parent)
 {
-    if (::pipe2(m_pipe.data(), O_CLOEXEC | O_NONBLOCK) != 0)
+    const std::optional<DescriptorPair> ends = openNonBlockingPipe();
+    if (!ends)
         return;
+    m_pipe = *ends;
     writeEnd = m_pipe[1];
     m_notifier = std::make_unique<QSocketNotifier>(m_pipe[0], QSocketNotifier::Read);
     connect(m_notifier.get(), &QSocketNotifier::activated, this, &SignalWatcher::readPending);

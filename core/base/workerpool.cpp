@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/workerpool.h"
 
+#include "base/platform/tuning.h"
+
 #include <QCoreApplication>
 #include <QThreadPool>
 
@@ -8,8 +10,6 @@
 #include <deque>
 #include <mutex>
 #include <utility>
-
-#include <sys/resource.h>
 
 namespace lockscope {
 
@@ -56,13 +56,6 @@ QThreadPool& backgroundPool()
 }
 
 } // namespace
-
-void lowerThreadPriority()
-{
-    constexpr int niceness = 10; // a ninth of what another thread gets, where both want all
-    thread_local const bool isDone = ::setpriority(PRIO_PROCESS, 0, niceness) == 0; // on Linux, of this thread alone
-    Q_UNUSED(isDone)
-}
 
 void runInPool(UniqueFunction<void()> work, Haste haste)
 {

@@ -17,9 +17,6 @@ enum class Haste : quint8 {
     Background, ///< nobody does: it gives way to whatever else wants the processor. Takes no lock that others need
 };
 
-/// Gives the calling thread the priority of Haste::Background, permanently.
-void lowerThreadPriority();
-
 /// Runs `work` on a thread of a pool. What it carries goes over through a queue with a lock of our own, because that
 /// one is visible to the thread sanitizer, and those inside a Qt library are not. Any thread.
 void runInPool(UniqueFunction<void()> work, Haste haste = Haste::Awaited);

@@ -2,11 +2,10 @@
 #include "connections/passwordcommand.h"
 
 #include "base/bytetext.h"
-#include "base/childenvironment.h"
+#include "base/platform/childprocess.h"
 #include "base/typedduration.h"
 #include "connections/savedconnections.h"
 
-#include <QProcess>
 #include <QRegularExpression>
 #include <QTimer>
 
@@ -22,30 +21,18 @@ tl::unexpected<Error> noPassword(const QString& program, const QString& why)
     return fail(ErrorKind::Authentication, ConnectionText::tr("the password command %1: %2").arg(program, why));
 }
 
-/// One run of a password command.
-class PasswordProcess final : public QProcess {
+/// One run of a password command. It may prompt on the terminal, and may leave an agent running.
+class PasswordProcess final : public ChildProcess {
 public:
     PasswordProcess(const QStringList& command, QObject* parent)
-        : QProcess(parent)
+        : ChildProcess({ .group = ChildGroup::Foreground }, parent)
         , m_name(displayText(command.first().toUtf8(), longestShownProgram))
     {
-        setProgram(command.first());
-        setArguments(command.mid(1));
-        setProcessEnvironment(environmentForChildren());
         setStandardInputFile(nullDevice());
         setStandardErrorFile(nullDevice());
         connect(this, &QProcess::readyReadStandardOutput, this,
             [this] { m_output += readAllStandardOutput().left(longestOutput - m_output.size()); });
     }
-    ~PasswordProcess() override
-    {
-        disconnect();
-        if (state() == NotRunning)
-            return;
-        kill();
-        waitForFinished(1000);
-    }
-    Q_DISABLE_COPY_MOVE(PasswordProcess)
 
     [[nodiscard]] Result<Secret> timeoutError(Milliseconds timeout) const
     {
@@ -81,7 +68,7 @@ Result<Secret> runPasswordCommand(const QStringList& command, Milliseconds timeo
     if (command.isEmpty() || command.first().isEmpty())
         return fail(ErrorKind::Usage, ConnectionText::tr("the password command is empty"));
     PasswordProcess process(command, nullptr);
-    process.start(QIODevice::ReadOnly);
+    process.launch(command.first(), command.mid(1), QIODevice::ReadOnly);
     if (process.waitForStarted(int(timeout.count())) && !process.waitForFinished(int(timeout.count())))
         return process.timeoutError(timeout);
     return process.password();
@@ -105,7 +92,7 @@ void startPasswordCommand(const QStringList& command, Milliseconds timeout, QObj
             finish(process->password());
     });
     deadline->start(timeout);
-    process->start(QIODevice::ReadOnly);
+    process->launch(command.first(), command.mid(1), QIODevice::ReadOnly);
 }
 
 QStringList passwordCommandOfText(const QString& text)

@@ -4,6 +4,7 @@
 #include "base/answerbox.h"
 #include "base/errortext.h"
 #include "base/objectthread.h"
+#include "base/platform/tuning.h"
 #include "base/workerpool.h"
 #include "deployment/markfile.h"
 #include "deployment/recordingplace.h"

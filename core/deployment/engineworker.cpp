@@ -3,8 +3,8 @@
 
 #include "base/bytetext.h"
 #include "base/errortext.h"
-#include "base/heap.h"
 #include "base/logging.h"
+#include "base/platform/tuning.h"
 #include "demo/demoworkload.h"
 #include "deployment/forcedendings.h"
 #include "deployment/markfile.h"

@@ -3,10 +3,7 @@
 
 #include "audit/forcedrelease.h"
 #include "base/bytetext.h"
-
-#include <QFile>
-
-#include <sys/stat.h>
+#include "base/platform/filesystem.h"
 
 namespace lockscope {
 
@@ -30,15 +27,7 @@ ForcedEndings::ForcedEndings(const QString& auditFile)
     connect(&m_patience, &QTimer::timeout, this, &ForcedEndings::ready);
 }
 
-/// The file is not opened: closing a descriptor would drop the locks that SQLite holds on it in this process.
-QByteArray ForcedEndings::fileStamp() const
-{
-    struct stat found { };
-    if (::stat(QFile::encodeName(m_book.file()).constData(), &found) != 0)
-        return {};
-    return QByteArray::number(qint64(found.st_size)) + ' ' + QByteArray::number(qint64(found.st_mtim.tv_sec)) + ' '
-        + QByteArray::number(qint64(found.st_mtim.tv_nsec));
-}
+QByteArray ForcedEndings::fileStamp() const { return fileChangeStamp(m_book.file()); }
 
 bool ForcedEndings::prepare(const LockDelta& delta)
 {

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "audit/auditwriter.h"
-#include "base/sleepwatcher.h"
+#include "base/platform/sleepwatcher.h"
 #include "redis/topology/topologymap.h"
 #include "watch/tracing/nodetracer.h"
 #include "watch/tracing/traceanalysis.h"

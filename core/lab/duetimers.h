@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "base/platform/precisetimer.h"
+
 #include <QObject>
-#include <QSocketNotifier>
 
 #include <functional>
-#include <memory>
 #include <vector>
 
 namespace lockscope {
@@ -22,13 +22,12 @@ struct DueTimer {
     quint8 step = 0;
 };
 
-/// Thousands of timers in one heap behind one timerfd: microseconds instead of QTimer's milliseconds, which planned
-/// starts would show as latency. Timers are not cancelled, but ignored by who set them. One thread.
+/// Thousands of timers in one heap behind one PreciseTimer: microseconds instead of QTimer's milliseconds, which
+/// planned starts would show as latency. Timers are not cancelled, but ignored by who set them. One thread.
 class DueTimers final : public QObject {
     Q_OBJECT
 public:
     explicit DueTimers(std::function<void(const DueTimer&)> handler, QObject* parent = nullptr);
-    ~DueTimers() override;
     void arm(const DueTimer& timer);
     void clear();
 
@@ -38,10 +37,9 @@ private:
 
     const std::function<void(const DueTimer&)> m_handler;
     std::vector<DueTimer> m_heap;
-    qint64 m_alarm = 0; ///< what the descriptor is set to; 0: nothing
+    qint64 m_alarm = 0; ///< what the timer is set to; 0: nothing
     bool m_running = false;
-    int m_descriptor = -1;
-    std::unique_ptr<QSocketNotifier> m_notifier;
+    PreciseTimer m_timer;
 };
 
 } // namespace lockscope

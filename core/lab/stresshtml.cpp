@@ -2,6 +2,7 @@
 #include "lab/stresshtml.h"
 
 #include "base/bytetext.h"
+#include "base/version.h"
 #include "lab/stressplots.h"
 #include "lab/stresstext.h"
 
@@ -198,9 +199,9 @@ QByteArray stressReportToHtml(const StressReport& report)
         "<!doctype html>\n<html><head><meta charset=\"utf-8\"><meta name=\"viewport\" "
         "content=\"width=device-width\"><title>%1</title><style>%2</style></head><body>\n<h1>%1</h1>\n")
                        .arg(title.toHtmlEscaped(), QString::fromLatin1(style));
-    html += QStringLiteral("<p>%1 · %2 s · lockscope %3</p>\n")
-                .arg(rfc3339(report.startedAt), QString::number(double(report.elapsed) / 1e9, 'f', 1),
-                    QStringLiteral(LOCKSCOPE_VERSION));
+    html
+        += QStringLiteral("<p>%1 · %2 s · lockscope %3</p>\n")
+               .arg(rfc3339(report.startedAt), QString::number(double(report.elapsed) / 1e9, 'f', 1), productVersion());
     html += verdict(report) + figures(report);
     html += heading(StressText::tr("Over time")) + plots::throughput(report) + plots::waitOverTime(report);
     html += heading(StressText::tr("Latency")) + latencyTable(report) + plots::percentiles(report);

@@ -2,6 +2,7 @@
 #include "lab/stressjson.h"
 
 #include "base/jsonwriter.h"
+#include "base/version.h"
 
 #include <QSysInfo>
 #include <QThread>
@@ -224,7 +225,7 @@ void ReportWriter::servers()
     m_writer.endArray();
     m_writer.name("versions");
     m_writer.beginObject();
-    text("lockscope", QStringLiteral(LOCKSCOPE_VERSION));
+    text("lockscope", productVersion());
     text("qt", QString::fromLatin1(qVersion()));
     text("system", QSysInfo::prettyProductName());
     text("kernel", QSysInfo::kernelVersion());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "recording/segmentfile.h"
 
+#include "base/platform/filesystem.h"
 #include "base/savefile.h"
 #include "base/workahead.h"
 #include "recording/packedbytes.h"
@@ -321,7 +322,7 @@ Status SegmentWriter::release(size_t place)
     const Segment old = m_table[place];
     const Status written = writePlace(place, {});
     if (written && old.length > 0)
-        (void)::fallocate(m_descriptor, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, old.offset, old.length);
+        punchHole(m_descriptor, old.offset, old.length);
     return written;
 }
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redis/sandboxserver.h"
 
-#include "base/childenvironment.h"
+#include "base/platform/descriptors.h"
+#include "base/platform/serverprocess.h"
 
 #include <QDir>
 #include <QFile>
@@ -9,17 +10,12 @@
 #include <QTemporaryDir>
 
 #include <array>
-#include <csignal>
 #include <cstring>
 #include <thread>
-#include <vector>
 
-#include <fcntl.h>
 #include <netinet/in.h>
-#include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/un.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 namespace lockscope {
@@ -28,7 +24,7 @@ namespace {
 
 constexpr int portAttempts = 5;
 constexpr quint16 highestPort = 55'535; // the bus of a cluster node listens 10 000 ports above it
-constexpr qsizetype longestSocketPath = 107; // sun_path without its terminator
+constexpr qsizetype longestSocketPath = sizeof(sockaddr_un::sun_path) - 1;
 
 // Closes a descriptor at the end of the scope.
 class Descriptor {
@@ -52,7 +48,7 @@ private:
 
 quint16 anyFreePort()
 {
-    const Descriptor probe(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
+    const Descriptor probe(openStreamSocket(AF_INET));
     sockaddr_in address {};
     address.sin_family = AF_INET;
     address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
@@ -74,7 +70,7 @@ quint16 freePort()
 // Whether the server answers on its socket. NOAUTH is an answer, LOADING is none yet.
 bool answers(const QByteArray& path)
 {
-    const Descriptor probe(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0));
+    const Descriptor probe(openStreamSocket(AF_UNIX));
     sockaddr_un address {};
     address.sun_family = AF_UNIX;
     std::memcpy(address.sun_path, path.constData(), size_t(path.size()));
@@ -97,36 +93,6 @@ QString findProgram(const QString& program)
     return QStandardPaths::findExecutable(QStringLiteral("valkey-server"));
 }
 
-// As exec wants them; they live as long as the words.
-std::vector<char*> pointersTo(std::vector<QByteArray>& words)
-{
-    std::vector<char*> pointers;
-    pointers.reserve(words.size() + 1);
-    for (QByteArray& word : words)
-        pointers.push_back(word.data());
-    pointers.push_back(nullptr);
-    return pointers;
-}
-
-// The child's side between fork and exec: only what is safe there.
-[[noreturn]] void becomeServer(char* const* arguments, char* const* environment, int logFile, pid_t parent)
-{
-    ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-    if (::getppid() != parent)
-        ::_exit(127);
-    sigset_t none;
-    sigemptyset(&none);
-    pthread_sigmask(SIG_SETMASK, &none, nullptr);
-    // A session of its own: Ctrl-C in the terminal is for us, and the server must outlive it for the last release.
-    ::setsid();
-    const int input = ::open("/dev/null", O_RDONLY);
-    ::dup2(input, STDIN_FILENO);
-    ::dup2(logFile, STDOUT_FILENO);
-    ::dup2(logFile, STDERR_FILENO);
-    ::execve(arguments[0], arguments, environment);
-    ::_exit(127);
-}
-
 } // namespace
 
 class SandboxServer::Private {
@@ -135,7 +101,6 @@ public:
         : options(std::move(o))
     {
     }
-    ~Private() { end(); }
 
     [[nodiscard]] Status prepare();
     [[nodiscard]] Status launch();
@@ -143,16 +108,13 @@ public:
     [[nodiscard]] Status waitUntilReady();
     [[nodiscard]] QStringList commandLine() const;
     [[nodiscard]] QByteArray logText() const;
-    /// Whether the child has ended by itself; reaps it.
-    [[nodiscard]] bool hasEnded();
-    void end();
 
     Options options;
     QString executable;
     std::unique_ptr<QTemporaryDir> folder;
     QString socketPath;
     quint16 port = 0;
-    pid_t pid = 0;
+    ServerProcess process; // after the folder, so that it is killed before the folder is removed
     bool debugCommandKnown = true; ///< servers before 7.0 refuse the option that allows DEBUG
 };
 
@@ -214,24 +176,8 @@ Status SandboxServer::Private::launch()
 
 Status SandboxServer::Private::launchOnce()
 {
-    std::vector<QByteArray> words { QFile::encodeName(executable) };
-    for (const QString& argument : commandLine())
-        words.push_back(QFile::encodeName(argument));
-    std::vector<QByteArray> variables = environmentWordsForChildren();
-    const std::vector<char*> arguments = pointersTo(words);
-    const std::vector<char*> environment = pointersTo(variables);
-    const QByteArray logPath = QFile::encodeName(folder->filePath(QStringLiteral("server.log")));
-    const Descriptor logFile(::open(logPath.constData(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600));
-    if (logFile.get() < 0)
-        return fail(ErrorKind::Storage, qt_error_string(errno));
-
-    const pid_t parent = ::getpid();
-    const pid_t child = ::fork();
-    if (child < 0)
-        return fail(ErrorKind::Storage, qt_error_string(errno));
-    if (child == 0)
-        becomeServer(arguments.data(), environment.data(), logFile.get(), parent);
-    pid = child;
+    if (const int error = process.start(executable, commandLine(), folder->filePath(QStringLiteral("server.log"))))
+        return fail(ErrorKind::Storage, qt_error_string(error));
     return waitUntilReady();
 }
 
@@ -240,32 +186,15 @@ Status SandboxServer::Private::waitUntilReady()
     const QByteArray path = QFile::encodeName(socketPath);
     const SteadyTime until = steadyNow() + options.startTimeout;
     while (steadyNow() < until) {
-        if (hasEnded())
+        if (process.hasExited())
             return fail(
                 ErrorKind::NotSupported, executable + QStringLiteral(" ended: ") + QString::fromUtf8(logText()));
         if (answers(path))
             return {};
         std::this_thread::sleep_for(Milliseconds(2));
     }
-    end();
+    process.kill();
     return fail(ErrorKind::Timeout, executable + QStringLiteral(" did not answer: ") + QString::fromUtf8(logText()));
-}
-
-bool SandboxServer::Private::hasEnded()
-{
-    if (pid == 0 || ::waitpid(pid, nullptr, WNOHANG) != pid)
-        return pid == 0;
-    pid = 0;
-    return true;
-}
-
-void SandboxServer::Private::end()
-{
-    if (pid == 0)
-        return;
-    ::kill(pid, SIGKILL);
-    while (::waitpid(pid, nullptr, 0) < 0 && errno == EINTR) { }
-    pid = 0;
 }
 
 SandboxServer::SandboxServer() = default;
@@ -288,7 +217,7 @@ QString SandboxServer::socketPath() const { return d->socketPath; }
 
 quint16 SandboxServer::port() const { return d->port; }
 
-qint64 SandboxServer::processId() const { return d->pid; }
+qint64 SandboxServer::processId() const { return d->process.processId(); }
 
 ConnectionSpec SandboxServer::spec() const
 {
@@ -305,27 +234,16 @@ ConnectionSpec SandboxServer::tcpSpec() const
     return spec;
 }
 
-void SandboxServer::kill() { d->end(); }
+void SandboxServer::kill() { d->process.kill(); }
 
 Status SandboxServer::restart()
 {
-    d->end();
+    d->process.kill();
     return d->launch();
 }
 
-void SandboxServer::suspend()
-{
-    if (d->pid == 0)
-        return;
-    ::kill(d->pid, SIGSTOP);
-    // The signal takes effect a little later; a test that sends a command now must find it stopped.
-    while (::waitpid(d->pid, nullptr, WUNTRACED) < 0 && errno == EINTR) { }
-}
+void SandboxServer::suspend() { d->process.pause(); }
 
-void SandboxServer::resume()
-{
-    if (d->pid != 0)
-        ::kill(d->pid, SIGCONT);
-}
+void SandboxServer::resume() { d->process.resume(); }
 
 } // namespace lockscope

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/lockmeter.h"
 
+#include "base/version.h"
 #include "families/familyregistry.h"
 #include "locks/holdend.h"
 
@@ -202,7 +203,7 @@ QByteArray LockMeter::text(MetricsForm form, const Beside& beside)
 void LockMeter::write(MetricsWriter& writer, const Beside& beside)
 {
     writer.begin(Kind::Gauge, "lockscope_build_info", "The version of Lockscope.");
-    writer.sample(1, { { "version", LOCKSCOPE_VERSION } });
+    writer.sample(1, { { "version", productVersion().toLatin1() } });
     writeWatch(writer);
     writeFamilies(writer);
     writeEndings(writer);

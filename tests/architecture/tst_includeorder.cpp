@@ -65,9 +65,15 @@ void IncludeOrderTest::aGoodTreeHasNoFault()
         licence + QStringLiteral("#include \"watch/watchengine.h\"\nvoid f() { engine->moveToThread(thread); }\n"));
     write(root, QStringLiteral("app/gui/main.cpp"),
         licence + QStringLiteral("#include \"mainwindow/mainwindow.h\"\n#include \"watch/watchoptions.h\"\n"));
+    write(root, QStringLiteral("core/base/platform/good.cpp"),
+        licence + QStringLiteral("#include <sys/prctl.h>\nvoid f() { QProcess p; ::kill(::fork(), 0); }\n"));
+    write(root, QStringLiteral("core/redis/good.cpp"),
+        licence
+            + QStringLiteral(
+                "#include <QProcess>\n#include <unistd.h>\nvoid A::kill() { p.kill(QProcess::Running); }\n"));
     SourceRules rules(root.path());
     QCOMPARE(rules.faults(), QStringList());
-    QCOMPARE(rules.filesRead(), 15);
+    QCOMPARE(rules.filesRead(), 17);
 }
 
 void IncludeOrderTest::everyRuleFindsItsFault_data()
@@ -107,6 +113,14 @@ void IncludeOrderTest::everyRuleFindsItsFault_data()
         "base/savefile.h");
     row("icon that needs a plugin", "ui/mainwindow/bad.cpp", "QIcon icon(QStringLiteral(\":/icons/lock.svg\"));",
         "common/icons.h");
+    row("Linux header", "core/lab/bad.cpp", "#include <sys/epoll.h>", "core/base/platform: sys/epoll.h");
+    row("Linux call", "app/cli/bad.cpp", "void f() { ::pipe2(ends, 0); }", "core/base/platform: pipe2");
+    row("Linux path", "core/base/bad.cpp", "QFile f(QStringLiteral(\"/proc/self/stat\"));", "core/base/platform");
+    row("system switch", "ui/mainwindow/bad.cpp", "#ifdef Q_OS_LINUX", "core/base/platform: Q_OS_LINUX");
+    row("D-Bus", "ui/mainwindow/bad.cpp", "#include <QDBusConnection>", "core/base/platform: QDBusConnection");
+    row("own QProcess", "core/lab/bad.cpp", "auto p = std::make_unique<QProcess>();", "core/base/platform: QProcess");
+    row("own fork", "core/redis/bad.cpp", "void f() { fork(); }", "core/base/platform: fork(");
+    row("own kill", "app/cli/bad.cpp", "void f() { ::kill(-id, SIGKILL); }", "core/base/platform: ::kill(");
     row("after a string", "core/redis/bad.cpp", "void f() { g(\"//\"); socket.waitForReadyRead(); }",
         "waitForReadyRead");
 }

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/version.h"
+
 #include <QDir>
 #include <QDirIterator>
 #include <QFileInfo>
@@ -127,7 +129,7 @@ void InstallTest::theCliRuns()
 {
     const Ended version = run(installed("bin/lockscope-cli"), { QStringLiteral("--version") });
     QVERIFY2(version.status == 0, qPrintable(version.output));
-    QVERIFY2(version.output.contains(QStringLiteral(LOCKSCOPE_VERSION)), qPrintable(version.output));
+    QVERIFY2(version.output.contains(lockscope::productVersion()), qPrintable(version.output));
 }
 
 void InstallTest::programsAreFoundUnderAnyFolder_data()
@@ -184,7 +186,8 @@ void InstallTest::thePackagesAgreeWithTheBuild()
         return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
     };
     const QString changes = textOf("debian/changelog");
-    QVERIFY2(changes.startsWith(QStringLiteral("lockscope (" LOCKSCOPE_VERSION ")")), qPrintable(changes));
+    QVERIFY2(
+        changes.startsWith(QStringLiteral("lockscope (%1)").arg(lockscope::productVersion())), qPrintable(changes));
     static const QRegularExpression list(QStringLiteral("packages_build=\\(([^)]*)\\)"));
     static const QRegularExpression remark(QStringLiteral("#[^\n]*"));
     const QString needed = list.match(textOf("scripts/packages.sh")).captured(1).remove(remark);
@@ -225,7 +228,7 @@ void InstallTest::theProgramRuns()
 {
     const Ended version = run(installed("bin/lockscope"), { QStringLiteral("--version") });
     QVERIFY2(version.status == 0, qPrintable(version.output));
-    QVERIFY2(version.output.contains(QStringLiteral(LOCKSCOPE_VERSION)), qPrintable(version.output));
+    QVERIFY2(version.output.contains(lockscope::productVersion()), qPrintable(version.output));
 }
 
 /// By its name, and by how it begins.

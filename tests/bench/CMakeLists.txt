@@ -1,6 +1,8 @@
 # Every bench_*.cpp is one program that prints one JSON object a line (benchreport.h); tests/bench/run runs them all.
 add_custom_target(benchmarks)
-add_compile_options($<$<CONFIG:Release>:-O2>)
+if(LOCKSCOPE_QUICK_BUILD)
+    add_compile_options($<$<CONFIG:Release>:-O2>)
+endif()
 file(GLOB bench_sources CONFIGURE_DEPENDS "bench_*.cpp")
 foreach(source IN LISTS bench_sources)
     get_filename_component(name "${source}" NAME_WE)
@@ -10,7 +12,7 @@ foreach(source IN LISTS bench_sources)
     add_executable(${name} "${source}")
     target_link_libraries(${name} PRIVATE lockscope_testsupport lockscope_cli_commands)
     target_compile_definitions(${name} PRIVATE LOCKSCOPE_CLI="$<TARGET_FILE:lockscope-cli>"
-        LOCKSCOPE_GUI_PROGRAM="${CMAKE_BINARY_DIR}/app/gui/lockscope")
+        LOCKSCOPE_GUI_PROGRAM="${PROJECT_BINARY_DIR}/app/gui/lockscope")
     add_dependencies(${name} lockscope-cli)
     add_dependencies(benchmarks ${name})
     if(name MATCHES "^bench_(alerts|table|timeline|live|proxy)$")

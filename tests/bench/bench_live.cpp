@@ -3,7 +3,7 @@
 // (G3), how long the window keeps its user waiting and how often it paints while rows are scrolled (G5), the round trip
 // of a force-release meanwhile (G8), and whether the table is right when the traffic has ended.
 // Usage: bench_live [locks] [seconds] [changes a second]
-#include "base/heap.h"
+#include "base/platform/tuning.h"
 #include "bench/benchreport.h"
 #include "common/settings.h"
 #include "deployment/livedeployment.h"

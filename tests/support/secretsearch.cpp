@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/secretsearch.h"
 
-#include "base/processtree.h"
+#include "base/platform/processtree.h"
 #include "support/testfiles.h"
 
 #include <QDir>

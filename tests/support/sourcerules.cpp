@@ -69,10 +69,8 @@ bool isExcepted(const QString& path, const QString& word)
         // The places that start threads and hand live objects over.
         { QStringLiteral("core/deployment/"), QStringLiteral("moveToThread") },
         { QStringLiteral("core/lab/"), QStringLiteral("moveToThread") },
-        // Starts and ends a child process; used by tests and before the engine runs, never from a running event loop.
-        { QStringLiteral("core/redis/sandboxserver"), QStringLiteral("waitFor") },
-        // ssh is ended with its link, at once: two seconds at most, and a few milliseconds as a rule.
-        { QStringLiteral("core/redis/link/sshtunnel"), QStringLiteral("waitFor") },
+        // Waits for exec, and for a killed child: a few milliseconds as a rule.
+        { QStringLiteral("core/base/platform/childprocess"), QStringLiteral("waitFor") },
         // Blocks by contract; the window calls it in a worker thread.
         { QStringLiteral("core/connections/passwordcommand"), QStringLiteral("waitFor") },
         // Runs once the event loop has ended: background work may still read the application's translations.
@@ -172,6 +170,7 @@ void SourceRules::checkFile(const File& file)
     checkTips(file);
     checkWrites(file);
     checkIcons(file);
+    checkPlatform(file);
 }
 
 void SourceRules::checkShape(const File& file)
@@ -279,6 +278,37 @@ void SourceRules::checkIcons(const File& file)
         const auto line = QStringView(file.text).left(matches.next().capturedStart()).count(QLatin1Char('\n')) + 1;
         complain(file, int(line), QStringLiteral("icons are painted with common/icons.h"));
     }
+}
+
+/// A port to another system should change one folder. A list of calls cannot be complete, so the headers in
+/// sys/ are limited to a few portable ones.
+void SourceRules::checkPlatform(const File& file)
+{
+    if (file.path.startsWith(QLatin1String("core/base/platform/")))
+        return;
+    const auto reject = [&](const QString& text, const QRegularExpression& pattern, const QString& rule) {
+        for (auto matches = pattern.globalMatch(text); matches.hasNext();) {
+            const QRegularExpressionMatch match = matches.next();
+            const auto line = QStringView(text).left(match.capturedStart()).count(QLatin1Char('\n')) + 1;
+            complain(file, int(line), rule + QStringLiteral(" in core/base/platform: ") + match.captured());
+        }
+    };
+    static const QRegularExpression headers(
+        QStringLiteral(R"((?<=include <)(?:sys/(?!(?:file|ioctl|socket|stat|types|uio|un)\.)\w+|(?:linux|asm|mach)/\w+)"
+                       R"(|malloc|sched|endian|byteswap|spawn|windows)\.h(?=>))"));
+    static const QRegularExpression paths(QStringLiteral(R"RX("/(?:proc|sys)\b)RX"));
+    static const QRegularExpression calls(QStringLiteral(
+        R"(\b(?:Q_OS_\w+|__linux__|__APPLE__|__GLIBC__|LOCKSCOPE_LINUX_CALLS|Qt?DBus\w*|CLOCK_[A-Z_]+|SOCK_(?:CLOEXEC|NONBLOCK))"
+        R"(|O_(?:TMPFILE|PATH|DIRECT)|F_OFD_\w+|POLLRDHUP|TCP_[A-Z_]+|pipe2|dup3|accept4|ppoll|prctl|gettid|syscall)"
+        R"(|(?:posix_)?f(?:allocate|advise)|fdatasync|renameat2|memrchr|st_[acm]tim|si_code|environ|\w+_np)\b)"));
+    static const QRegularExpression children(QStringLiteral(
+        R"((?<!include <)\bQProcess\b(?!::)|\bstartDetached\b|(?<![\w.>:])(?:::kill|(?:::)?(?:v?fork|exec[lv][pe]?|posix_spawnp?)"
+        R"(|popen|system|killpg|waitpid|setsid|setpgid))\()"));
+    const QString code = withoutCommentsAndStrings(file.text);
+    reject(code, headers, QStringLiteral("this system header belongs"));
+    reject(file.text, paths, QStringLiteral("system-specific paths belong"));
+    reject(code, calls, QStringLiteral("system-specific code belongs"));
+    reject(code, children, QStringLiteral("child processes are handled"));
 }
 
 void SourceRules::complain(const File& file, int line, const QString& what)

@@ -35,6 +35,7 @@ private:
     void checkTexts(const File& file);
     void checkWrites(const File& file);
     void checkIcons(const File& file);
+    void checkPlatform(const File& file);
     void checkTips(const File& file);
     void complain(const File& file, int line, const QString& what);
     [[nodiscard]] QString roomOfInclude(const QString& name) const;

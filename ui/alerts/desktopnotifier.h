@@ -2,18 +2,18 @@
 #pragma once
 
 #include "alerts/notice.h"
+#include "base/platform/desktop/notificationservice.h"
 
 #include <QHash>
 #include <QObject>
 
 namespace lockscope {
 
-/// Shows notices on the desktop, by org.freedesktop.Notifications on the session bus; where nobody is there nothing
-/// happens. Nothing here blocks. GUI thread.
+/// Shows alerts as desktop notifications, if the desktop supports them. Nothing here blocks. GUI thread.
 class DesktopNotifier final : public QObject {
     Q_OBJECT
 public:
-    using QObject::QObject;
+    explicit DesktopNotifier(QObject* parent = nullptr);
 
     /// One that is resolved takes its message away; a new state of the same notice takes the place of the one before.
     void tell(const Notice& notice);
@@ -21,14 +21,8 @@ public:
 Q_SIGNALS:
     void activated(const QString& noticeId); ///< somebody clicked the message
 
-private Q_SLOTS:
-    void onAction(uint id, const QString& action);
-    void onClosed(uint id, uint reason);
-
 private:
-    void listen();
-
-    bool m_listens = false; // the bus is looked for when there is something to tell
+    NotificationService m_service;
     QHash<uint, QString> m_shown; // notices by the service's ids
 };
 

@@ -2,7 +2,7 @@
 #include "connections/keychaintask.h"
 
 #include "base/logging.h"
-#include "connections/sessionbus.h"
+#include "base/platform/desktop/sessionbus.h"
 
 #include <QCoreApplication>
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "mainwindow/helpdialogs.h"
 
+#include "base/version.h"
 #include "common/icons.h"
 #include "common/plaindialog.h"
 #include "common/screenroom.h"
@@ -104,7 +105,7 @@ void showAbout(QWidget* parent)
     text->setTextInteractionFlags(Qt::TextBrowserInteraction);
     text->setText(
         QStringLiteral("<h2>Lockscope %1</h2><p>%2</p><p>%3</p><p>%4</p>")
-            .arg(QStringLiteral(LOCKSCOPE_VERSION),
+            .arg(productVersion(),
                 QCoreApplication::translate(
                     "lockscope::HelpDialogs", "See, understand and safely release distributed locks in Redis."),
                 QCoreApplication::translate("lockscope::HelpDialogs",

@@ -2,8 +2,8 @@
 #include "redis/link/sshtunnel.h"
 
 #include "base/bytetext.h"
-#include "base/childenvironment.h"
 #include "base/logging.h"
+#include "base/platform/descriptors.h"
 #include "redis/link/sshdestination.h"
 #include "redis/redistext.h"
 
@@ -11,8 +11,6 @@
 #include <array>
 #include <csignal>
 
-#include <sys/prctl.h>
-#include <sys/socket.h>
 #include <unistd.h>
 
 namespace lockscope {
@@ -20,7 +18,7 @@ namespace lockscope {
 namespace {
 
 constexpr int patienceMs = 1000;
-constexpr int graceMs = 300;
+constexpr std::chrono::milliseconds sshGrace { 300 };
 constexpr qsizetype mostWords = 16 * 1024;
 
 // Signs that trying again cannot help: a person has to mend keys, known hosts or the configuration.
@@ -44,18 +42,9 @@ QStringList argumentsOf(const Endpoint& endpoint, const SshDestination& destinat
                   << destination.arguments();
 }
 
-// Between fork and exec: only what is safe there.
-void becomeSsh(int link, pid_t parent)
-{
-    ::prctl(PR_SET_PDEATHSIG, SIGTERM);
-    if (::getppid() != parent)
-        ::_exit(127);
-    // A session of its own: Ctrl-C in the terminal is for us, and the last release still needs its link; and there is
-    // no terminal that it could ask anything.
-    ::setsid();
-    ::dup2(link, STDIN_FILENO);
-    ::dup2(link, STDOUT_FILENO);
-}
+// In its own session, ssh cannot prompt on the terminal, and it survives Ctrl+C for the last release. Its leftovers
+// stay, because a ControlPersist master may still use its proxy command.
+constexpr ChildOptions sshOptions { .group = ChildGroup::Session, .parentDeathSignal = SIGTERM };
 
 QStringList linesOf(const QByteArray& words)
 {
@@ -72,7 +61,7 @@ QStringList linesOf(const QByteArray& words)
 
 SshTunnel::SshTunnel(Endpoint endpoint)
     : m_endpoint(std::move(endpoint))
-    , m_process(this)
+    , m_process(sshOptions, this)
     , m_patience(this)
 {
     m_patience.setSingleShot(true);
@@ -103,18 +92,15 @@ Result<qintptr> SshTunnel::start()
     const Result<SshDestination> destination = parseSshDestination(m_endpoint.via);
     if (!destination)
         return fail(destination.error());
-    std::array<int, 2> ends { -1, -1 };
-    if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0)
+    const std::optional<DescriptorPair> ends = openSocketPair();
+    if (!ends)
         return fail(ErrorKind::Connect, QStringLiteral("cannot create a socket pair"), m_endpoint.text());
-    m_process.setProcessEnvironment(environmentForChildren());
-    m_process.setInputChannelMode(QProcess::ForwardedInputChannel);
-    m_process.setProcessChannelMode(QProcess::ForwardedOutputChannel);
-    m_process.setChildProcessModifier([link = ends[1], parent = ::getpid()] { becomeSsh(link, parent); });
+    m_process.setStandardStreams((*ends)[1]);
     const QStringList arguments = argumentsOf(m_endpoint, *destination);
     qCDebug(logRedis).noquote() << "ssh" << arguments.join(QLatin1Char(' '));
-    m_process.start(QStringLiteral("ssh"), arguments);
-    ::close(ends[1]);
-    return ends[0];
+    m_process.launch(QStringLiteral("ssh"), arguments);
+    ::close((*ends)[1]);
+    return (*ends)[0];
 }
 
 void SshTunnel::stop()
@@ -122,16 +108,7 @@ void SshTunnel::stop()
     m_over = true;
     m_process.disconnect(this);
     m_patience.stop();
-    // Before it is ssh, a signal would meet the handlers of this very program.
-    if (m_process.state() == QProcess::Starting)
-        m_process.waitForStarted(graceMs);
-    if (m_process.state() == QProcess::NotRunning)
-        return;
-    m_process.terminate();
-    if (m_process.waitForFinished(graceMs))
-        return;
-    m_process.kill();
-    m_process.waitForFinished(patienceMs);
+    m_process.stop(sshGrace);
 }
 
 void SshTunnel::noteEnd(const Error& error)

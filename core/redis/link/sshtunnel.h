@@ -2,11 +2,11 @@
 #pragma once
 
 #include "base/error.h"
+#include "base/platform/childprocess.h"
 #include "base/result.h"
 #include "redis/connectionuri.h"
 
 #include <QObject>
-#include <QProcess>
 #include <QTimer>
 
 #include <optional>
@@ -45,7 +45,7 @@ private:
     [[nodiscard]] Error verdict() const;
 
     const Endpoint m_endpoint;
-    QProcess m_process;
+    ChildProcess m_process;
     QTimer m_patience; ///< from the first sign of the end to the last one
     QByteArray m_words; ///< of ssh on its standard error
     std::optional<Error> m_linkError;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "base/processtree.h"
+#include "base/platform/processtree.h"
 #include "connections/savedconnections.h"
 #include "support/clifixture.h"
 #include "support/pseudoterminal.h"

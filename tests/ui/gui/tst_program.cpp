@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/version.h"
 #include "redis/sandboxserver.h"
 #include "support/testsupport.h"
 
@@ -91,7 +92,7 @@ void ProgramTest::tellsItsVersion()
 {
     const Outcome outcome = run({ QStringLiteral("--version") });
     QCOMPARE(outcome.status, 0);
-    QCOMPARE(outcome.output, QByteArray("lockscope " LOCKSCOPE_VERSION "\n"));
+    QCOMPARE(outcome.output, QByteArray("lockscope " + lockscope::productVersion().toLatin1() + '\n'));
 }
 
 void ProgramTest::picturesTheSandbox()

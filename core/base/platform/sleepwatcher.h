@@ -3,9 +3,9 @@
 
 #include <QObject>
 
-class QProcess;
-
 namespace lockscope {
+
+class ChildProcess;
 
 /// Announces system sleep, and delays it until this object is destroyed (logind allows 5 seconds by default). It runs
 /// systemd-inhibit and gdbus, so that the CLI needs no D-Bus library; without them it does nothing. One thread.
@@ -13,13 +13,12 @@ class SleepWatcher final : public QObject {
     Q_OBJECT
 public:
     SleepWatcher();
-    ~SleepWatcher() override;
 
 Q_SIGNALS:
     void aboutToSleep();
 
 private:
-    QProcess* m_process = nullptr;
+    ChildProcess* m_process = nullptr; // a child object
 };
 
 } // namespace lockscope

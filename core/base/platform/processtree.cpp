@@ -1,12 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "base/processtree.h"
+#include "base/platform/processtree.h"
+
+#include "base/platform/linuxcalls.h"
 
 #include <QDir>
 #include <QFile>
 
 #include <algorithm>
 
+#include <unistd.h>
+
 namespace lockscope {
+
+#if LOCKSCOPE_LINUX_CALLS
 
 ProcessState processState(qint64 process)
 {
@@ -19,12 +25,6 @@ ProcessState processState(qint64 process)
     if (fields.size() < 20)
         return {};
     return { fields[0].at(0), fields[1].toLongLong(), fields[2].toLongLong(), fields[19].toULongLong() };
-}
-
-bool ProcessId::isRunning() const
-{
-    const ProcessState state = processState(number);
-    return state.letter != 0 && state.letter != 'Z' && state.startedAt == startedAt;
 }
 
 QList<ProcessId> descendantsOf(const QList<qint64>& processes, qint64 group)
@@ -48,6 +48,24 @@ QList<ProcessId> descendantsOf(const QList<qint64>& processes, qint64 group)
     for (qsizetype i = 0; i < found.size(); ++i)
         found += childrenOf.values(found[i].number);
     return found;
+}
+
+#else // POSIX has no process list, and reports neither the state nor the start time of a process.
+
+ProcessState processState(qint64 process)
+{
+    const pid_t group = process > 0 ? ::getpgid(pid_t(process)) : -1;
+    return group < 0 ? ProcessState() : ProcessState { '?', 0, group, 0 };
+}
+
+QList<ProcessId> descendantsOf(const QList<qint64>& /*processes*/, qint64 /*group*/) { return {}; }
+
+#endif
+
+bool ProcessId::isRunning() const
+{
+    const ProcessState state = processState(number);
+    return state.letter != 0 && state.letter != 'Z' && state.startedAt == startedAt;
 }
 
 } // namespace lockscope

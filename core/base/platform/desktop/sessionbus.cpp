@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "connections/sessionbus.h"
+#include "base/platform/desktop/sessionbus.h"
 
 #include <QDBusConnection>
 #include <QDBusMessage>
