@@ -21,6 +21,10 @@ else()
 endif()
 set(LOCKSCOPE_SANITIZE "" CACHE STRING "Sanitizers to build with, for example address,undefined or thread")
 
+# Qt's rules for resources in static libraries need Qt's targets in the folder of the parent project that links them.
+if(NOT PROJECT_IS_TOP_LEVEL)
+    set(CMAKE_FIND_PACKAGE_TARGETS_GLOBAL ON)
+endif()
 list(APPEND CMAKE_MODULE_PATH "${PROJECT_SOURCE_DIR}/cmake")
 include(GNUInstallDirs)
 include(LockscopeConfig)
