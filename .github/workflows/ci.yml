@@ -1,0 +1,50 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  ci:
+    name: ${{ matrix.name }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - name: Debian 12, with linters and sanitizers
+            image: debian:12
+            command: .ci/run
+          # Other versions of clang-format and clang-tidy give other results, so the linters run on Debian 12 only.
+          - name: Debian 13
+            image: debian:13
+            command: ./test.sh
+    container:
+      image: ${{ matrix.image }}
+      options: --init # reaps the orphans that tests create
+    env:
+      LC_ALL: C.UTF-8
+      LOCKSCOPE_SEED: "20261225"
+    steps:
+      # Without git, the checkout action downloads an archive.
+      - name: Install git
+        run: apt-get update -q && apt-get install -q -y --no-install-recommends git ca-certificates
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0 # scripts/lint.sh compares with its baseline commit
+          persist-credentials: false
+      - name: Trust the checkout
+        run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - name: Build and test
+        run: ${{ matrix.command }}
