@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # package.sh [--install | --portable | --portable-window]: makes the packages lockscope and lockscope-cli for the Debian that it runs on, in
-# build/packages, out of the build of run.sh.
+# build/packages. It builds in build/debian with the flags of dpkg-buildflags. DEB_BUILD_PROFILES=pkg.lockscope.nogui omits the window.
 # --install installs them, too. The others make an archive as well that runs on any Linux of this kind of processor: it carries its libraries, that
 # of C included, and only takes redis-server (for sandbox:) and ssh from the machine. --portable: lockscope-cli; --portable-window: both programs.
 set -euo pipefail
@@ -36,9 +36,14 @@ build_packages() {
     tidy
     rm -rf "$made"
     mkdir -p "$made"
-    build_preset "$root" release --target lockscope lockscope-cli manual
-    say "packing $version$suffix"
-    run_quietly env DEB_BUILD_OPTIONS=noautodbgsym debian/rules binary PACKAGES="$made" VERSION="$version$suffix"
+    say "building and packing $version$suffix (build/debian)"
+    # CMake reads the flags from the environment only when it has no cache.
+    rm -f build/debian/CMakeCache.txt
+    local options="noautodbgsym ${DEB_BUILD_OPTIONS:-}"
+    [[ $options == *parallel=* ]] || options+=" parallel=$(nproc)"
+    # No package gets the debug symbols, so they are not worth their time.
+    run_quietly env DEB_BUILD_OPTIONS="$options" DEB_CXXFLAGS_STRIP="${DEB_CXXFLAGS_STRIP--g}" \
+        debian/rules binary PACKAGES="$made" VERSION="$version$suffix"
 }
 
 build_packages
@@ -50,7 +55,7 @@ if [[ $wanted == --install ]]; then
     as_root=()
     ((EUID == 0)) || as_root=(sudo)
     run_quietly "${as_root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get install -q -y --reinstall -o Dpkg::Use-Pty=0 "$made"/*.deb
-    say "installed lockscope and lockscope-cli $version$suffix"
+    say "installed version $version$suffix"
 else
     (cd "$made" && ls -sh1 -- *)
 fi
