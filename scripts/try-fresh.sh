@@ -1,21 +1,29 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# try-fresh.sh [--again] SUITE [COMMAND…]: runs the README's two commands from a git clone of HEAD as root on a fresh,
+# try-fresh.sh [--again] [--packages] SUITE [COMMAND…]: runs the README's two commands from a git clone of HEAD as root on a fresh,
 # minimal Debian (bookworm, trixie): a debootstrap root, entered by chroot in namespaces of its own. Fails on any warning
 # of the compiler, too. --again goes on in the root of the last time, with its packages and its build. Needs root and
 # debootstrap; the mirror is that of this machine's own apt. ../packages is a copy of build/packages. Roots: $LOCKSCOPE_ROOTS, by default
 # /var/tmp/lockscope-roots.
+# --packages builds the packages instead, installs them in a second fresh root that has neither a checkout nor a compiler, and
+# runs try-installed.sh there. DEB_BUILD_OPTIONS and DEB_BUILD_PROFILES are passed on.
 set -euo pipefail
 source_root=$(dirname "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")")
 roots=${LOCKSCOPE_ROOTS:-/var/tmp/lockscope-roots}
 
-again=no
-if [[ ${1:-} == --again ]]; then
-    again=yes
+usage="usage: try-fresh.sh [--again] [--packages] SUITE [COMMAND…]"
+again=no packages=no
+while [[ ${1:-} == -* ]]; do
+    case $1 in
+    --again) again=yes ;;
+    --packages) packages=yes ;;
+    *) echo "$usage" >&2 && exit 2 ;;
+    esac
     shift
-fi
-suite=${1:?usage: try-fresh.sh [--again] SUITE [COMMAND…]}
+done
+suite=${1:?$usage}
 shift
+[[ $packages == no ]] || (($#)) || set -- scripts/package.sh
 pristine=$roots/$suite-pristine
 fresh=$roots/$suite
 
@@ -32,14 +40,20 @@ make_pristine() {
     mv "$pristine.part" "$pristine"
 }
 
-[[ -d $pristine ]] || make_pristine
-if [[ $again == no ]]; then
-    rm -rf --one-file-system "$fresh"
-    cp -a --reflink=auto "$pristine" "$fresh"
-    cp /etc/resolv.conf "$fresh/etc/resolv.conf"
+# copy_pristine ROOT
+copy_pristine() {
+    rm -rf --one-file-system "$1"
+    cp -a --reflink=auto "$pristine" "$1"
+    cp /etc/resolv.conf "$1/etc/resolv.conf"
     # As Debian's installer writes it; debootstrap leaves it out.
-    printf '127.0.0.1 localhost\n::1 localhost ip6-localhost ip6-loopback\n' >"$fresh/etc/hosts"
-fi
+    printf '127.0.0.1 localhost\n::1 localhost ip6-localhost ip6-loopback\n' >"$1/etc/hosts"
+    # The root shares this machine's network, so packages must not start their services.
+    printf '#!/bin/sh\nexit 101\n' >"$1/usr/sbin/policy-rc.d"
+    chmod +x "$1/usr/sbin/policy-rc.d"
+}
+
+[[ -d $pristine ]] || make_pristine
+[[ $again == yes ]] || copy_pristine "$fresh"
 rm -rf "$fresh/root/bundle" && git -C "$source_root" bundle create -q "$fresh/root/bundle" HEAD
 
 # A name that is no regular expression: the build takes folders apart by some.
@@ -71,15 +85,28 @@ END
 
 # The command line inside has nothing of this machine: no display, no proxies, no settings. Whatever a package starts ends with the
 # process namespace.
-inside='mount -t proc proc /proc && { mount -t devpts devpts /dev/pts -o newinstance,ptmxmode=0666 && ln -sf pts/ptmx /dev/ptmx; }
-    mkdir -p /dev/shm && mount -t tmpfs tmpfs /dev/shm
-    exec env -i HOME=/root PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin TERM=dumb LC_ALL=C.UTF-8 \
-        bash /root/two-commands "$@"'
+# enter ROOT COMMAND…
+enter() {
+    local inside='mount -t proc proc /proc && { mount -t devpts devpts /dev/pts -o newinstance,ptmxmode=0666 && ln -sf pts/ptmx /dev/ptmx; }
+        mkdir -p /dev/shm && mount -t tmpfs tmpfs /dev/shm
+        exec env -i HOME=/root PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin TERM=dumb LC_ALL=C.UTF-8 "$@"'
+    unshare --mount --pid --fork --kill-child chroot "$1" bash -c "$inside" bash \
+        DEB_BUILD_OPTIONS="${DEB_BUILD_OPTIONS:-}" DEB_BUILD_PROFILES="${DEB_BUILD_PROFILES:-}" "${@:2}" 2>&1 </dev/null
+}
+
 log=$roots/$suite-run.log
 status=0
-unshare --mount --pid --fork --kill-child chroot "$fresh" bash -c "$inside" bash "$@" 2>&1 </dev/null | tee "$log" || status=$?
+enter "$fresh" bash /root/two-commands "$@" | tee "$log" || status=$?
 if grep -q 'warning:' "$log"; then
     echo "try-fresh.sh: there are warnings (see above)" >&2
     exit 1
 fi
-exit "$status"
+[[ $packages == yes && $status == 0 ]] || exit "$status"
+
+installed=$roots/$suite-installed
+copy_pristine "$installed"
+cp "$fresh"/root/c++/lockscope/{build/packages/*.deb,scripts/try-installed.sh} "$installed/root"
+enter "$installed" DEBIAN_FRONTEND=noninteractive bash -c '
+    { apt-get update -q && apt-get install -q -y --no-install-recommends /root/*.deb redis-server python3-redis jq; } >/root/apt.log 2>&1 ||
+        { cat /root/apt.log && exit 1; }
+    /root/try-installed.sh' | tee "$roots/$suite-installed.log"
