@@ -50,6 +50,7 @@ private Q_SLOTS:
     void aShortStopGoesOn();
     void aStopBeyondTheLeaseEndsTheCommand();
     void theCommandEndsWithUs();
+    void theCommandsChildrenEndWithUs();
     void aStoppedServerEndsTheCommandBeforeTheLeaseIsOver();
     void aRestartedServerIsALostLock();
     void theReleaseSurvivesALostLink();
@@ -266,6 +267,15 @@ void CliLockedChildTest::theCommandEndsWithUs()
     QTRY_VERIFY_WITH_TIMEOUT(isOver(command), longWait);
     // The TTL does the rest.
     QTRY_COMPARE_WITH_TIMEOUT(m_cli->ask({ "EXISTS", "lock:a" }), QByteArray("0"), longWait);
+}
+
+void CliLockedChildTest::theCommandsChildrenEndWithUs()
+{
+    const auto process = startShell(QStringLiteral("sleep 600 & echo $!; wait"));
+    const qint64 grandchild = firstNumber(*process);
+    QVERIFY(grandchild > 0);
+    process->kill();
+    QTRY_VERIFY_WITH_TIMEOUT(isOver(grandchild), longWait);
 }
 
 void CliLockedChildTest::aStoppedServerEndsTheCommandBeforeTheLeaseIsOver()
