@@ -168,8 +168,7 @@ foreach(name tst_watchload tst_overload tst_truth tst_corpus)
     set_property(TEST ${name} APPEND PROPERTY LABELS alone)
 endforeach()
 # The only tests that test.sh retries. The first two assert rates that a stalled machine cannot reach. The others race
-# against real failovers and slot migrations, whose order of events the test cannot control. In about one run of
-# eight under load, tst_historytruth finds one lost hold reported as released; the cause is unknown.
+# against real failovers and slot migrations, whose order of events the test cannot control.
 set_property(TEST tst_watchload tst_overload APPEND PROPERTY LABELS timing)
 set_property(TEST tst_historytruth tst_stresstopologies APPEND PROPERTY LABELS timing alone)
 # The longest first, also where ctest has not yet seen how long they take.

@@ -113,6 +113,7 @@ NodeWatcher::NodeWatcher(const ConnectionSpec& spec, const std::shared_ptr<const
     connect(&m_verifier, &LockVerifier::readFailed, this, &NodeWatcher::handleReadFailure);
     connect(&m_verifier, &LockVerifier::refused, this, &NodeWatcher::handleRefusal);
     connect(&m_verifier, &LockVerifier::changed, this, [this] {
+        m_barrier.update();
         if (m_tracker.hasUnexplained() && !m_isClockAsked && m_connection.isReady())
             readClock();
     });

@@ -3,6 +3,7 @@
 
 #include "families/fingerprintprobe.h"
 #include "watch/listening/changefeed.h"
+#include "watch/notificationbarrier.h"
 #include "watch/scanning/passrunner.h"
 #include "watch/serverrolecheck.h"
 #include "watch/state/lockverifier.h"
@@ -96,6 +97,7 @@ private:
     PassRunner m_passes;
     Scanner m_search; ///< of m_sought, beside the first pass
     ChangeFeed m_feed;
+    NotificationBarrier m_barrier { m_feed, m_clock, m_tracker };
 
     QTimer m_probeTimer; ///< until the server is asked again what it is
     QTimer m_passTimer;

@@ -46,6 +46,8 @@ public:
     {
         return mode() == ListenMode::Polling && (isPending(m_notifications) || isPending(m_tracking));
     }
+    /// Calls `handler` once every notification that the server has sent so far has arrived, or with an error.
+    void markNotifications(UniqueFunction<void(Status)> handler) { m_keyspaceListener.mark(std::move(handler)); }
     /// How changes are heard, and why; `error` only where there is none yet.
     void fillStatus(WatchStatus& status) const;
     [[nodiscard]] TrafficCounters traffic() const;

@@ -18,6 +18,7 @@ public:
     virtual void close() { m_subscriber.close(); }
     [[nodiscard]] bool isSubscribed() const { return m_subscriber.isSubscribed(); }
     [[nodiscard]] TrafficCounters traffic() const { return m_subscriber.traffic(); }
+    void mark(UniqueFunction<void(Status)> handler) { m_subscriber.mark(std::move(handler)); }
     /// Wall clock of its last sign of life.
     [[nodiscard]] qint64 lastHeardMs() const { return m_subscriber.lastHeardMs(); }
 

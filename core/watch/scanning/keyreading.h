@@ -61,6 +61,7 @@ struct ChangeHints {
     bool extended = false; ///< `expire`: its deadline was set
     bool touched = false; ///< client tracking named the key: whatever happened to it, nobody said what
     bool verbsHeard = false; ///< notifications tell each end of a lock with its verb, now or within moments
+    bool isOvertaken = false; ///< a notification that the key is gone arrived while this read was in flight
     quint8 hops = 0; ///< how often one node has sent us to another one for it
     SteadyTime writtenAt {}; ///< when `written` arrived
 

@@ -69,6 +69,14 @@ std::optional<KeyVerb> AnnouncedHolds::endOfKnown(QByteArrayView key) const
     return entry ? entry->endOfKnown : std::nullopt;
 }
 
+bool AnnouncedHolds::isEndAmbiguous(QByteArrayView key) const
+{
+    const Entry* entry = find(key);
+    // An early end is the known holder's if no later hold was announced.
+    const bool isOnlyHold = entry && entry->endOfKnown && !entry->openedAt && entry->ended.empty();
+    return entry && (entry->isReadOvertaken || (entry->isEndEarly && !isOnlyHold));
+}
+
 std::optional<SteadyTime> AnnouncedHolds::firstTouch(QByteArrayView key) const
 {
     const Entry* entry = find(key);
@@ -87,7 +95,7 @@ std::vector<UnreadHold> AnnouncedHolds::take(Entry& entry, quint32 unexplainedTo
     std::vector<UnreadHold> holds = std::exchange(entry.ended, {});
     holds.insert(holds.end(), unexplainedTouches / 2, UnreadHold { entry.firstTouch, KeyVerb::Ignored });
     entry.touches = 0;
-    entry.hasCarry = false;
+    entry.hasCarry = entry.isReadOvertaken = entry.isEndEarly = false;
     entry.endOfKnown.reset();
     return holds;
 }

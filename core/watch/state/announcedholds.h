@@ -28,6 +28,13 @@ public:
     void note(QByteArrayView key, KeyVerb verb, Known known, SteadyTime now);
     /// The notification that ended the known holder's hold. KeyVerb::Ignored: that hold had ended unannounced.
     [[nodiscard]] std::optional<KeyVerb> endOfKnown(QByteArrayView key) const;
+    /// Replies and notifications use different sockets, so their order is unknown when they arrive close together.
+    /// An end was announced while the read that returned the known holder was in flight.
+    void noteOvertakenRead(QByteArrayView key) { entryOf(key).isReadOvertaken = true; }
+    /// An end was announced so soon after the known holder was first read that it may be the previous holder's.
+    void noteEarlyEnd(QByteArrayView key) { entryOf(key).isEndEarly = true; }
+    /// Whether endOfKnown() may belong to the hold before or after the known one.
+    [[nodiscard]] bool isEndAmbiguous(QByteArrayView key) const;
     /// When client tracking first named the key.
     [[nodiscard]] std::optional<SteadyTime> firstTouch(QByteArrayView key) const;
 
@@ -60,6 +67,8 @@ private:
         bool hasTtl = false;
         bool isLeftOver = false; ///< the only touch was followed by a read that found nothing
         bool hasCarry = false; ///< see carryTouch()
+        bool isReadOvertaken = false;
+        bool isEndEarly = false;
         quint32 touches = 0;
         SteadyTime firstTouch {};
         SteadyTime lastTouch {};

@@ -9,6 +9,7 @@ namespace lockscope {
 /// Everything that the watch knows about the end of one hold.
 struct EndEvidence {
     KeyVerb verb = KeyVerb::Ignored; ///< the keyspace notification that ended it, if any
+    bool isVerbAmbiguous = false; ///< that notification may belong to the previous or the next hold
     bool isDue = false; ///< its deadline had passed when it ended
     bool hasLapsed = false; ///< the key still exists and shows that the holder's lease is over
     bool isReplaced = false; ///< the key has another holder now

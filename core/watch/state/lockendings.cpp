@@ -82,7 +82,10 @@ void LockTracker::reportUnread(QByteArrayView key, FamilyId family, const std::v
 /// of earlier holds, it is too late to report these in order, so they are counted as missed.
 void LockTracker::confirmHolder(const LockRecord& record, const ChangeHints& hints)
 {
-    const quint32 holds = m_announced.confirmHolder(record.key, hints.finalVerb != KeyVerb::Ignored);
+    const bool isAfterEnd = hints.finalVerb != KeyVerb::Ignored;
+    const quint32 holds = m_announced.confirmHolder(record.key, isAfterEnd);
+    if (isAfterEnd && hints.isOvertaken)
+        m_announced.noteOvertakenRead(record.key);
     const bool isFirstConfirmation = record.renewals == 0 && m_clock.now() - record.firstSeen < 1s;
     if (holds > 0 && isFirstConfirmation && record.type == KeyType::String && record.acquiredAt != unknownTime
         && record.hasDeadline())
@@ -159,8 +162,11 @@ EndEvidence LockTracker::evidenceOf(
     evidence.isReplaced = fresh != nullptr;
     evidence.isOverwritten = hints.byEvent && !hints.touched;
     evidence.isStale = slot.record().state == LockState::Stale;
-    if (evidence.verb != KeyVerb::Ignored)
+    if (evidence.verb != KeyVerb::Ignored) {
+        evidence.isVerbAmbiguous = m_announced.isEndAmbiguous(reading.sample.key);
+        evidence.isDue = !evidence.isStale && slot.deadline != noDeadline && slot.deadline <= reading.receivedAt;
         return evidence;
+    }
     const bool isDue = endedAtDeadline(slot, reading, hints, fresh);
     // A structure may outlive the lease of its last holder.
     evidence.hasLapsed
@@ -174,7 +180,7 @@ EndEvidence LockTracker::evidenceOf(
 void LockTracker::removeGone(LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints)
 {
     const EndEvidence evidence = evidenceOf(slot, reading, hints, nullptr);
-    if (evidence.isDue && isKeyGone(reading) && awaitVerb(slot, hints))
+    if (evidence.verb == KeyVerb::Ignored && evidence.isDue && isKeyGone(reading) && awaitVerb(slot, hints))
         return;
     const LockEventSource source = evidence.verb != KeyVerb::Ignored ? LockEventSource::Notification
         : hints.touched                                              ? LockEventSource::Tracking

@@ -283,6 +283,8 @@ void LockTracker::insert(const LockLook& look)
     const bool isString = look.reading.sample.type == KeyType::String;
     reportUnread(
         look.reading.sample.key, look.match.id, m_announced.takeBeforeHolder(look.reading.sample.key, isString));
+    if (look.hints.isOvertaken)
+        m_announced.noteOvertakenRead(look.reading.sample.key);
     ++m_holdersSeen;
     LockRecord record;
     record.key = look.reading.sample.key;
@@ -376,6 +378,8 @@ void LockTracker::changeHolder(LockStore::Slot& slot, const LockLook& look)
     ++m_holdersSeen;
     noteEnding(ending);
     m_announced.noteHandover(slot.record().key);
+    if (look.hints.isOvertaken)
+        m_announced.noteOvertakenRead(slot.record().key);
     if (!m_options.keepEvents)
         return;
     LockEvent event = eventOf(slot.record(), ending, sourceOf(look.hints));
@@ -469,7 +473,11 @@ LockTracker::Removal LockTracker::removeByEvent(QByteArrayView key, KeyVerb verb
         return Removal::NotKnown;
     const SteadyTime now = m_clock.now();
     const LockRecord& record = slot->record();
-    const bool mayBeNext = record.acquiredAt == unknownTime && now - record.firstSeen < lateNews;
+    const bool mayBeNext = m_notifiedUntil
+        ? record.firstSeen > *m_notifiedUntil
+        : now - record.firstSeen < (record.acquiredAt == unknownTime ? Milliseconds(lateNews) : socketSkew);
+    if (mayBeNext)
+        m_announced.noteEarlyEnd(key);
     if (mayBeNext || (m_options.keysMove && verb == KeyVerb::Deleted) || now - slot->verifiedAt < socketSkew)
         return Removal::Doubtful;
     removeAnnounced(*slot, verb);

@@ -109,6 +109,8 @@ public:
     [[nodiscard]] quint64 holdersSeen() const { return m_holdersSeen; } ///< holds that were read, ever
     /// Whether notifications or client tracking announce every change.
     void setHearsChanges(bool hears) { m_hearsChanges = hears; }
+    /// Every notification for a change before this time has arrived. Empty: unknown.
+    void setNotifiedUntil(std::optional<SteadyTime> time) { m_notifiedUntil = time; }
     /// Whether other databases of the server have keys. Client tracking does not say which database changed.
     void setHasOtherDatabases(bool has) { m_hasOtherDatabases = has; }
     /// Call for every notification or invalidation, before it is acted on. `isLockName`: the name suggests a lock.
@@ -233,6 +235,7 @@ private:
     SteadyTime m_clockToldAt {}; ///< when explainDeadlines() was called last
     quint64 m_forgotten = 0;
     quint64 m_holdersSeen = 0;
+    std::optional<SteadyTime> m_notifiedUntil;
     LossEvidence m_losses;
     AnnouncedHolds m_announced;
     bool m_hearsChanges = false;

@@ -516,6 +516,7 @@ void VerifyQueue::finish(quint32 index, KeyReading::Outcome outcome)
     if (entry.again) {
         // The answer may show the later change already.
         hints.merge(entry.later);
+        hints.isOvertaken = entry.later.finalVerb != KeyVerb::Ignored;
         hints.finalVerb = outcome == KeyReading::Outcome::Missing ? hints.finalVerb : entry.hints.finalVerb;
         entry.hints = std::exchange(entry.later, {});
         entry.inFlight = entry.again = entry.ignored = false;

@@ -61,6 +61,10 @@ private Q_SLOTS:
     void goneAtItsDeadlineIsExpired();
     void eventJustAfterAReadingIsDoubtful();
     void lateEventOfTheLastHolderIsDoubtful();
+    void anEndThatMayBeAnotherHoldsIsUncertain_data();
+    void anEndThatMayBeAnotherHoldsIsUncertain();
+    void anEndIsDoubtfulUntilTheBarrierHasPassed();
+    void evictionAfterTheDeadlineIsAnExpiry();
     void staleUntilReadAgain();
     void whatIsHiddenIsNotGone();
     void whereALockHasMovedItsHolderIsNotLookedFor();
@@ -348,6 +352,79 @@ void TestLockTracker::lateEventOfTheLastHolderIsDoubtful()
     QCOMPARE(kinds(tracker), (QList { LockEventKind::Found, LockEventKind::HolderChanged }));
     m_clock.time += 1s;
     QCOMPARE(tracker.removeByEvent("k", KeyVerb::Deleted), LockTracker::Removal::Removed);
+}
+
+void TestLockTracker::anEndThatMayBeAnotherHoldsIsUncertain_data()
+{
+    QTest::addColumn<bool>("isOvertaken");
+    QTest::addColumn<int>("heldMs");
+    QTest::addColumn<bool>("hasNextHold");
+    QTest::addColumn<bool>("certain");
+    QTest::newRow("late end, next hold") << false << 100 << true << true;
+    QTest::newRow("early end, only candidate") << false << 1 << false << true;
+    QTest::newRow("early end, next hold") << false << 1 << true << false;
+    QTest::newRow("read overtaken by an end") << true << 100 << false << false;
+}
+
+void TestLockTracker::anEndThatMayBeAnotherHoldsIsUncertain()
+{
+    QFETCH(bool, isOvertaken);
+    QFETCH(int, heldMs);
+    QFETCH(bool, hasNextHold);
+    QFETCH(bool, certain);
+    LockTracker::Options options;
+    options.explicitMatch = true;
+    LockTracker tracker(m_clock, options);
+    tracker.completePass();
+    ChangeHints written;
+    written.byEvent = written.written = true;
+    written.writtenAt = m_clock.time;
+    written.isOvertaken = isOvertaken;
+    tracker.apply(reading(m_clock, "token", 5000), written);
+    m_clock.time += Milliseconds(heldMs);
+    tracker.noteAnnouncement("k", KeyVerb::Deleted, true);
+    (void)tracker.removeByEvent("k", KeyVerb::Deleted);
+    if (hasNextHold) {
+        tracker.noteAnnouncement("k", KeyVerb::Set, true);
+        tracker.noteAnnouncement("k", KeyVerb::Evicted, true);
+    }
+    ChangeHints ended;
+    ended.byEvent = true;
+    ended.finalVerb = hasNextHold ? KeyVerb::Evicted : KeyVerb::Deleted;
+    tracker.apply(missing(m_clock), ended);
+    LockDelta delta;
+    tracker.takeEvents(delta);
+    QVERIFY(delta.events.size() >= 2);
+    QCOMPARE(delta.events[1].kind, LockEventKind::Released);
+    QCOMPARE(delta.events[1].certain, certain);
+}
+
+void TestLockTracker::anEndIsDoubtfulUntilTheBarrierHasPassed()
+{
+    LockTracker::Options options;
+    options.explicitMatch = true;
+    LockTracker tracker(m_clock, options);
+    tracker.setNotifiedUntil(m_clock.time - 1ms);
+    tracker.apply(reading(m_clock, "token", 60'000), {});
+    const SteadyTime barrier = m_clock.time;
+    m_clock.time += 10s; // the subscription is stalled
+    QCOMPARE(tracker.removeByEvent("k", KeyVerb::Deleted), LockTracker::Removal::Doubtful);
+    tracker.setNotifiedUntil(barrier);
+    QCOMPARE(tracker.removeByEvent("k", KeyVerb::Deleted), LockTracker::Removal::Removed);
+}
+
+void TestLockTracker::evictionAfterTheDeadlineIsAnExpiry()
+{
+    LockTracker::Options options;
+    options.explicitMatch = true;
+    LockTracker tracker(m_clock, options);
+    for (const int ttlMs : { 9000, 1500 }) {
+        tracker.apply(reading(m_clock, "token", ttlMs), {});
+        m_clock.time += 2s;
+        tracker.noteAnnouncement("k", KeyVerb::Evicted, true);
+        QCOMPARE(tracker.removeByEvent("k", KeyVerb::Evicted), LockTracker::Removal::Removed);
+        QCOMPARE(kinds(tracker).last(), ttlMs > 2000 ? LockEventKind::Evicted : LockEventKind::Expired);
+    }
 }
 
 void TestLockTracker::staleUntilReadAgain()
