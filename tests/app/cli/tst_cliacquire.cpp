@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/clifixture.h"
+#include "support/messagetexts.h"
 #include "support/pseudoterminal.h"
 #include "support/testsupport.h"
 
@@ -166,7 +167,9 @@ void CliAcquireTest::anAbsentKeyIsSaidToBeAbsent()
 {
     const CliResult shown = run(QStringLiteral("show lock:nowhere"));
     QCOMPARE(shown.status, 1);
-    QVERIFY2(shown.err.startsWith("lockscope-cli: no such key: lock:nowhere ("), shown.err.constData());
+    QVERIFY2(
+        shown.err.startsWith(QByteArray("lockscope-cli: " + textOfKind(ErrorKind::NoSuchKey) + ": lock:nowhere (")),
+        shown.err.constData());
     const CliResult json = run(QStringLiteral("show lock:nowhere --json"));
     QCOMPARE(json.status, 1);
     QCOMPARE(json.error().value(QLatin1StringView("code")).toString(), QStringLiteral("no_such_key"));
@@ -198,7 +201,7 @@ void CliAcquireTest::oneDatabaseCanBeChosen()
     QCOMPARE(run(QStringLiteral("show lock:b --db 3")).status, 0);
     const CliResult several = run(QStringLiteral("show lock:b --db 0,3"));
     QCOMPARE(several.status, 2);
-    QVERIFY2(several.err.contains("--db requires a single number"), several.err.constData());
+    QVERIFY2(statesFacts(several.err, { "--db", "single" }), several.err.constData());
     QCOMPARE(m_cli->ask({ "GET", "lock:a" }), QByteArray("of-zero"));
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locks/fencing.h"
 #include "support/clifixture.h"
+#include "support/messagetexts.h"
 #include "support/testsupport.h"
 
 #include <QDir>
@@ -183,8 +184,8 @@ void CliAlertsTest::secondJudgeIsRefused()
     QTRY_VERIFY_WITH_TIMEOUT(alerts().isEmpty(), 20000); // it judges, and all is well
     const CliResult second = m_cli->run({ QStringLiteral("record"), QStringLiteral("--alerts"), QStringLiteral("--out"),
         m_cli->path(QStringLiteral("other.lockrec")) });
-    QVERIFY(second.status != 0);
-    QVERIFY2(second.err.contains("another program is already evaluating"), second.err.constData());
+    QCOMPARE(second.status, exitStatus(ErrorKind::Taken));
+    QVERIFY2(statesFacts(second.err, { "another program", "alerts" }), second.err.constData());
     recorder->terminate();
     QCOMPARE(CliFixture::finish(*recorder).status, 130);
 }

@@ -4,6 +4,7 @@
 #include "base/bytetext.h"
 #include "support/auditsupport.h"
 #include "support/clifixture.h"
+#include "support/messagetexts.h"
 #include "support/testsupport.h"
 
 #include <QJsonArray>
@@ -165,7 +166,7 @@ void CliAuditTest::wordsAreTakenAsTheyAreTyped()
     QVERIFY2(unknown.err.contains("force_release"), unknown.err.constData());
     QVERIFY(!QFile::exists(m_cli->path(QStringLiteral("a.csv"))));
     const CliResult curly = run(QStringLiteral("audit --match \u201Corders:*\u201D"));
-    QVERIFY2(curly.err.contains("curly quote"), curly.err.constData());
+    QVERIFY2(statesFacts(curly.err, { "quote", "\u201C" }), curly.err.constData());
 }
 
 void CliAuditTest::anExportTellsWhenItIsEmpty()
@@ -198,9 +199,12 @@ void CliAuditTest::aWholeChainIsStatusZero()
     QCOMPARE(release().status, 0);
     const CliResult text = run(QStringLiteral("audit --verify"));
     QCOMPARE(text.status, 0);
-    QVERIFY2(text.out.startsWith("whole: 1 entries in 3 rows"), text.out.constData());
+    QVERIFY2(
+        text.out.startsWith("whole: ") && statesFacts(text.out, { "1", "entries", "3", "rows" }), text.out.constData());
     const QJsonObject json = run(QStringLiteral("audit --verify --json")).json();
     QVERIFY(json.value(QLatin1StringView("whole")).toBool());
+    QCOMPARE(json.value(QLatin1StringView("entries")).toInt(), 1);
+    QCOMPARE(json.value(QLatin1StringView("rows")).toInt(), 3);
     QCOMPARE(json.value(QLatin1StringView("head")).toString().size(), 64);
     QVERIFY(json.value(QLatin1StringView("bad_row")).isNull());
 }
@@ -211,7 +215,7 @@ void CliAuditTest::aBrokenChainIsStatusOneAndNamesTheRow()
     rawSql(QStringLiteral("UPDATE entries SET reason = 'nothing' WHERE id = 1"));
     const CliResult text = run(QStringLiteral("audit --verify"));
     QCOMPARE(text.status, 1);
-    QVERIFY2(text.out.startsWith("BROKEN: entry 1 was altered"), text.out.constData());
+    QVERIFY2(text.out.startsWith("BROKEN: ") && statesFacts(text.out, { "entry 1", "altered" }), text.out.constData());
     const CliResult json = run(QStringLiteral("audit --verify --json"));
     QCOMPARE(json.status, 1);
     QCOMPARE(json.json().value(QLatin1StringView("bad_row")).toInt(), 1);

@@ -1,25 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "base/diagnosis.h"
 #include "support/clifixture.h"
 #include "support/commandproxy.h"
+#include "support/messagetexts.h"
 #include "support/testsupport.h"
 
 #include <QJsonArray>
 
 using namespace lockscope;
-
-namespace {
-
-/// The diagnosis of a connection that is closed whenever `command` is sent.
-QByteArray closedAtMessage(const QByteArray& command)
-{
-    Error error = makeTrouble(Trouble::ClosedAtCommand, {}, {});
-    error.command = command;
-    const QByteArray message = diagnose(error).what.toUtf8();
-    return message.contains(command) ? message : QByteArray("the diagnosis omits the command");
-}
-
-} // namespace
 
 /// The program through a proxy that does not pass on everything, and a balancer.
 class CliBetweenTest : public QObject {
@@ -106,7 +93,7 @@ void CliBetweenTest::aSubscriptionThatIsCutIsGivenUp()
     QByteArray err;
     const auto isTold = [&] { return (err += watch->readAllStandardError()).contains("polling"); };
     QTRY_VERIFY2_WITH_TIMEOUT(isTold(), err.constData(), 20'000);
-    QVERIFY2(err.contains(closedAtMessage("PSUBSCRIBE")), err.constData());
+    QVERIFY2(err.contains(textOfTrouble(Trouble::ClosedAtCommand, "PSUBSCRIBE")), err.constData());
     QVERIFY(!err.contains("sends no keyspace events"));
     const int seen = m_proxy->seen("PSUBSCRIBE") + m_proxy->seen("SUBSCRIBE");
     QVERIFY(seen <= 6);
@@ -123,7 +110,7 @@ void CliBetweenTest::withoutScanTheWatchSaysThatItSeesNothing()
     m_proxy->refuse("SCAN", "ERR unsupported command 'SCAN'");
     const CliResult watch = run(QStringLiteral("watch --duration 2"));
     QVERIFY(watch.status != 0);
-    QVERIFY2(watch.err.count("SCAN is not available on this server") == 1, watch.err.constData());
+    QVERIFY2(watch.err.count(textOfTrouble(Trouble::CommandMissing, "SCAN")) == 1, watch.err.constData());
     QVERIFY2(watch.err.contains("show KEY"), watch.err.constData());
     QCOMPARE(m_proxy->seen("SCAN"), 1);
     const CliResult list = run(QStringLiteral("list --json"));
@@ -200,7 +187,7 @@ void CliBetweenTest::aCommandThatIsNeededIsNamed()
     const CliResult refused = run(act);
     QVERIFY(refused.status != 0);
     const QByteArray told = refused.out + refused.err;
-    QVERIFY2(told.contains(closedAtMessage(commands.first())), told.constData());
+    QVERIFY2(told.contains(textOfTrouble(Trouble::ClosedAtCommand, commands.first())), told.constData());
     QCOMPARE(m_cli->ask({ "EXISTS", "lock:a" }), QByteArray("1"));
 }
 
@@ -241,7 +228,7 @@ void CliBetweenTest::aLockOnAnotherServerIsNotCalledFree()
     VERIFY_RESULT(empty);
     m_proxy = std::make_unique<CommandProxy>(QStringList { (*empty)->socketPath(), m_cli->server().socketPath() });
     const CliResult show = run(QStringLiteral("show lock:a"));
-    QVERIFY2(show.err.contains("different servers"), show.err.constData());
+    QVERIFY2(show.err.contains(textOfTrouble(Trouble::SeveralServers)), show.err.constData());
     QVERIFY(!show.err.contains("not held"));
 }
 

@@ -2,6 +2,7 @@
 #include "base/addresssecrets.h"
 #include "support/clifixture.h"
 #include "support/clusterfixture.h"
+#include "support/messagetexts.h"
 #include "support/rotatingpassword.h"
 #include "support/sentinelfixture.h"
 
@@ -105,7 +106,8 @@ void CliCredentialsTest::watchReportsARejectedPassword()
         password.setOutput("outdated");
         password.disconnectClients();
         QByteArray errors;
-        const QByteArray cause = isJson ? R"("trouble":"password_rejected")" : "rejected the password";
+        const QByteArray cause
+            = isJson ? QByteArray(R"("trouble":"password_rejected")") : textOfTrouble(Trouble::PasswordRejected);
         QTRY_VERIFY2_WITH_TIMEOUT(
             (errors += watch->readAllStandardError()).contains(cause), errors.constData(), patience);
         watch->terminate();

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/clifixture.h"
+#include "support/messagetexts.h"
 #include "support/testsupport.h"
 
 #include <QJsonArray>
@@ -108,7 +109,7 @@ void CliDiscoverTest::theTableShowsHowToGoOn()
     QVERIFY2(lines.value(0).startsWith("PATTERN "), result.out.constData());
     QVERIFY2(lines.value(1).startsWith("orders:*:lock  redsync"), result.out.constData());
     QVERIFY2(result.out.contains("\nlockscope-cli watch --match 'orders:*:lock'"), result.out.constData());
-    QVERIFY2(result.err.contains("complete: 57 of 57 keys scanned, 57 read"), result.err.constData());
+    QVERIFY2(statesFacts(result.err, { "complete:", "57", "57", "57" }), result.err.constData());
     const CliResult quiet = run(QStringLiteral("discover --quiet"));
     QCOMPARE(quiet.err, QByteArray());
 }

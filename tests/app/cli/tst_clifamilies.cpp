@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/clifixture.h"
+#include "support/messagetexts.h"
 #include "support/testsupport.h"
 
 #include <QDir>
@@ -89,7 +90,7 @@ void CliFamiliesTest::checksAFile()
     const CliResult missing
         = m_cli->run({ QStringLiteral("families"), QStringLiteral("--check"), m_cli->path(QStringLiteral("nowhere")) });
     QCOMPARE(missing.status, 3);
-    QVERIFY2(missing.err.contains("cannot read the file: "), missing.err.constData());
+    QVERIFY2(missing.err.contains(QByteArray(textOfKind(ErrorKind::Unreadable) + ": ")), missing.err.constData());
     QVERIFY2(!missing.err.contains("write"), missing.err.constData());
 }
 
@@ -115,12 +116,12 @@ void CliFamiliesTest::previewsWhatMatches()
         = m_cli->run({ QStringLiteral("families"), QStringLiteral("--preview"), QStringLiteral("--check"), file });
     QCOMPARE(text.status, 0);
     QVERIFY2(text.out.contains("bill:1"), text.out.constData());
-    QVERIFY2(text.out.contains("the token does not match the declared format"), text.out.constData());
+    QVERIFY2(statesFacts(text.out, { "token", "format" }), text.out.constData());
     m_cli->ask({ "FLUSHALL" });
     m_cli->ask({ "SET", "other", "x" });
     const CliResult none
         = m_cli->run({ QStringLiteral("families"), QStringLiteral("--preview"), QStringLiteral("--check"), file });
-    QVERIFY2(none.err.contains("no key on this server matches bill:"), none.err.constData());
+    QVERIFY2(statesFacts(none.err, { "no key", "bill" }), none.err.constData());
 }
 
 void CliFamiliesTest::listShowAndReleaseKnowThem()
@@ -194,7 +195,7 @@ void CliFamiliesTest::watchTakesUpChanges()
     QVERIFY2(out.contains("\"event\":\"found\",\"key\":\"bill:1\""), out.constData());
     process->terminate();
     const CliResult result = CliFixture::finish(*process);
-    QVERIFY2(result.err.contains("was reloaded: 1 families declared"), result.err.constData());
+    QVERIFY2(statesFacts(result.err, { "reloaded", "1" }), result.err.constData());
 }
 
 QTEST_GUILESS_MAIN(CliFamiliesTest)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/clifixture.h"
 #include "support/clusterfixture.h"
+#include "support/messagetexts.h"
 #include "support/sentinelfixture.h"
 #include "support/testsupport.h"
 
@@ -101,7 +102,7 @@ void CliIllServerTest::fullMemoryIsSeriousAndTold()
     QVERIFY2(command.startsWith(QStringLiteral("CONFIG SET maxmemory ")), qPrintable(command));
     QVERIFY(command.section(QLatin1Char(' '), -1).toLongLong() > 1'000'000);
     // Also who only looks is warned, before he tries to take one.
-    QVERIFY(run(m_cli->uri(), QStringLiteral("list")).err.contains("memory is full"));
+    QVERIFY(run(m_cli->uri(), QStringLiteral("list")).err.contains(textOfTrouble(Trouble::OutOfMemory)));
 }
 
 void CliIllServerTest::aFailingSaveNamesTheWayOut()
@@ -121,7 +122,7 @@ void CliIllServerTest::aFailingSaveNamesTheWayOut()
     QVERIFY2(QByteArray(refused.out + refused.err).contains("CONFIG SET stop-writes-on-bgsave-error no"),
         refused.out.constData());
     QVERIFY(run(uri, QStringLiteral("doctor")).out.contains("CONFIG SET stop-writes-on-bgsave-error no"));
-    QVERIFY(run(uri, QStringLiteral("list")).err.contains("cannot save its snapshot"));
+    QVERIFY(run(uri, QStringLiteral("list")).err.contains(textOfTrouble(Trouble::SavingFails)));
     (void)ask(*server, { "CONFIG", "SET", "save", "" }); // else it would not end
 }
 
@@ -145,7 +146,7 @@ void CliIllServerTest::pausedWritesAreFoundByTheDoctor()
     const CliResult doctor = run(m_cli->uri(), QStringLiteral("doctor --quiet --timeout 1500"));
     m_cli->ask({ "CLIENT", "UNPAUSE" });
     QCOMPARE(doctor.status, 5);
-    QVERIFY2(doctor.out.contains("Writes are paused"), doctor.out.constData());
+    QVERIFY2(doctor.out.toLower().contains(textOfTrouble(Trouble::WritesPaused).toLower()), doctor.out.constData());
     QVERIFY(!doctor.out.contains("may have run") && !doctor.err.contains("may have run"));
 }
 
@@ -187,16 +188,16 @@ void CliIllServerTest::aReplicaWithoutDataKnowsNothingOfALock()
     QVERIFY2(show.err.contains(placeOf(*master)), show.err.constData());
     const CliResult taken = run(uriOf(*replica), QStringLiteral("acquire lock:a"));
     QCOMPARE(taken.status, 3);
-    QVERIFY2(taken.err.contains("has not synchronized yet"), taken.err.constData());
+    QVERIFY2(taken.err.contains(textOfTrouble(Trouble::ReplicaWithoutData)), taken.err.constData());
     QVERIFY2(taken.err.contains(placeOf(*master)), taken.err.constData());
     const CliResult ended
         = run(uriOf(*replica), QStringLiteral("force-release --match lock:* --reason stuck --yes --dry-run"));
     QCOMPARE(ended.status, 3);
-    QVERIFY2(ended.err.contains("has not synchronized yet"), ended.err.constData());
+    QVERIFY2(ended.err.contains(textOfTrouble(Trouble::ReplicaWithoutData)), ended.err.constData());
     bool isComplete = true;
     QCOMPARE(troublesAt(uriOf(*replica), &isComplete), QStringList { QStringLiteral("replica_without_data") });
     QVERIFY(!isComplete);
-    QVERIFY(run(uriOf(*replica), QStringLiteral("list")).err.contains("has not synchronized yet"));
+    QVERIFY(run(uriOf(*replica), QStringLiteral("list")).err.contains(textOfTrouble(Trouble::ReplicaWithoutData)));
 }
 
 void CliIllServerTest::aReplicaOfAReplicaNamesWhoTakesWrites()
@@ -214,7 +215,7 @@ void CliIllServerTest::aReplicaOfAReplicaNamesWhoTakesWrites()
     QTRY_VERIFY_WITH_TIMEOUT(ask(*last, { "INFO", "replication" }).text.contains("master_link_status:up"), 30'000);
     const CliResult taken = run(uriOf(*last), QStringLiteral("acquire lock:a"));
     QCOMPARE(taken.status, 3);
-    QVERIFY2(taken.err.contains(QByteArray("connect to its master, " + placeOf(*master))), taken.err.constData());
+    QVERIFY2(statesFacts(taken.err, { "master", placeOf(*master).constData() }), taken.err.constData());
 }
 
 void CliIllServerTest::aReplicaWithoutItsMasterIsOld()
@@ -292,7 +293,8 @@ void CliIllServerTest::aRestartWithoutDataReleasesNothing()
     QTRY_COMPARE_WITH_TIMEOUT(seen("forgotten"), 3, 20'000);
     QCOMPARE(seen("released"), 0);
     QByteArray err;
-    const auto isTold = [&] { return (err += watch->readAllStandardError()).contains("restarted and lost"); };
+    const auto isTold
+        = [&] { return (err += watch->readAllStandardError()).contains(textOfTrouble(Trouble::DataLost)); };
     QTRY_VERIFY2_WITH_TIMEOUT(isTold(), err.constData(), 10'000);
     watch->terminate();
     (void)CliFixture::finish(*watch);
@@ -316,7 +318,7 @@ void CliIllServerTest::withoutScriptsTheCommandIsNamed()
     QVERIFY(server);
     const CliResult refused = run(uriOf(*server), QStringLiteral("acquire lock:a -- true"));
     QCOMPARE(refused.status, 3);
-    QVERIFY2(refused.err.contains("EVAL is not available on this server"), refused.err.constData());
+    QVERIFY2(refused.err.contains(textOfTrouble(Trouble::CommandMissing, "EVAL")), refused.err.constData());
     QVERIFY2(!refused.err.contains("ACL"), refused.err.constData());
 }
 
@@ -379,7 +381,7 @@ void CliIllServerTest::aNodeWhoseNeighboursAreOutOfReachIsShownAlone()
     const CliResult listed = run(uriOf(node), QStringLiteral("list"));
     QCOMPARE(listed.status, 0);
     QVERIFY2(listed.out.contains(key), listed.err.constData());
-    QVERIFY2(listed.err.contains("only some of the locks"), listed.err.constData());
+    QVERIFY2(listed.err.contains(textOfTrouble(Trouble::ClusterNode)), listed.err.constData());
 }
 
 void CliIllServerTest::aClusterOfOneNodeIsWhole()
@@ -403,8 +405,8 @@ void CliIllServerTest::aToldAddressOutOfReachIsExplained()
     const QString place = QStringLiteral("127.0.0.1:%1").arg(server->port());
     const CliResult list = run(QStringLiteral("redis-cluster://") + place, QStringLiteral("list"));
     QCOMPARE(list.status, 3);
-    QVERIFY2(
-        list.err.contains("127.0.0.9") && list.err.contains(place.toUtf8()) && list.err.contains("cluster-announce-ip"),
+    QVERIFY2(list.err.contains("127.0.0.9") && list.err.contains(place.toUtf8())
+            && list.err.contains(textOfTrouble(Trouble::ToldOutOfReach)),
         list.err.constData());
 }
 
@@ -424,7 +426,7 @@ void CliIllServerTest::aSentinelLeadsToItsMaster()
     const CliResult numbered = run(QStringLiteral("redis://%1/2").arg(place), QStringLiteral("list"));
     QVERIFY2(numbered.status == 0 && numbered.err.contains("/2?master=mymaster"), numbered.err.constData());
     const CliResult alone = run(QStringLiteral("redis://%1?follow=no").arg(place), QStringLiteral("list"));
-    QVERIFY2(alone.status != 0 && alone.err.contains("this server is a Sentinel"), alone.err.constData());
+    QVERIFY2(alone.status != 0 && alone.err.contains(textOfTrouble(Trouble::Sentinel)), alone.err.constData());
 }
 
 void CliIllServerTest::aSentinelOfSeveralMastersNamesThem()

@@ -2,8 +2,10 @@
 
 // What lock libraries leave on a server, and what a person gets to see and to do with it: the real program, with a
 // waiter that must wake where the library has one.
+#include "operations/acttext.h"
 #include "support/blockingclient.h"
 #include "support/clifixture.h"
+#include "support/messagetexts.h"
 
 #include <QJsonArray>
 #include <QTest>
@@ -257,11 +259,12 @@ void CliLibrariesTest::dangersAreToldBeforeTheAct()
     };
     m_cli->ask({ "SET", "{hangfire}:locks:schedulepoller", "7f0c2c1e-5b1a-4d0e-9c36-0b6a5f1d2e3c", "PX", "60000" });
     const CliResult poller = m_cli->run(planFor("{hangfire}:locks:schedulepoller"));
-    QVERIFY2(poller.out.contains("tens of thousands of times per second"), poller.out.constData());
+    QVERIFY2(statesFacts(poller.out, { "1.9.4", "per second" }), poller.out.constData());
     m_cli->ask({ "SET", "bull:mail:17:lock", "3f0e6d52-8c1b-4a7e-9d43-5b2a1c0e9f87", "PX", "30000" });
     const QStringList plan = planFor("bull:mail:17:lock");
     const CliResult text = m_cli->run(plan);
-    QVERIFY2(text.out.contains("fails permanently") && text.out.contains("Shorten the TTL"), text.out.constData());
+    QVERIFY2(text.out.contains("maxStalledCount") && text.out.contains(actTitle(LockAct::Shorten).toUtf8()),
+        text.out.constData());
     const QJsonObject impact = m_cli->run(plan + QStringList { QStringLiteral("--json") })
                                    .json()
                                    .value(QLatin1StringView("targets"))
@@ -270,7 +273,7 @@ void CliLibrariesTest::dangersAreToldBeforeTheAct()
                                    .toObject()
                                    .value(QLatin1StringView("impact"))
                                    .toObject();
-    QVERIFY(impact.value(QLatin1StringView("danger")).toString().contains(QStringLiteral("fails permanently")));
+    QVERIFY(impact.value(QLatin1StringView("danger")).toString().contains(QStringLiteral("maxStalledCount")));
     QCOMPARE(impact.value(QLatin1StringView("gentler")).toString(), QStringLiteral("shorten"));
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/clifixture.h"
+#include "support/messagetexts.h"
 #include "support/testsupport.h"
 
 #include <QElapsedTimer>
@@ -169,7 +170,7 @@ void CliListTest::noConnectionIsStatusThree()
 {
     const CliResult text = run(QStringLiteral("list --uri unix:///nonexistent/redis.sock"));
     QCOMPARE(text.status, 3);
-    QVERIFY2(text.err.startsWith("lockscope-cli: cannot connect"), text.err.constData());
+    QVERIFY2(text.err.startsWith(QByteArray("lockscope-cli: " + textOfKind(ErrorKind::Connect))), text.err.constData());
     const CliResult json = run(QStringLiteral("list --json --uri unix:///nonexistent/redis.sock"));
     QCOMPARE(json.status, 3);
     QCOMPARE(json.error().value(QLatin1StringView("code")).toString(), QStringLiteral("connect"));
@@ -259,7 +260,7 @@ void CliListTest::showTellsOneLock()
     QVERIFY(json.json().value(QLatin1StringView("ttl_ms")).toInt() > 30000);
     const CliResult text = run(QStringLiteral("show lock:forever"));
     QVERIFY2(text.out.contains("worker-7:2231:1763841600123"), text.out.constData());
-    QVERIFY2(text.out.contains("never expire"), text.out.constData());
+    QVERIFY2(statesFacts(text.out, { "remaining", "no TTL", "never" }), text.out.constData());
     QCOMPARE(run(QStringLiteral("show lock:hash --json")).json().value(QLatin1StringView("type")).toString(),
         QStringLiteral("hash"));
 }

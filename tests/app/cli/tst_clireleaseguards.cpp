@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "operations/restorable.h"
 #include "support/clifixture.h"
+#include "support/messagetexts.h"
 #include "support/pseudoterminal.h"
 
 #include <QFile>
@@ -162,10 +164,10 @@ void CliReleaseGuardsTest::aLockOverSeveralKeysCannotComeBack()
     for (const char* key : { "lock:a", "lock:b" })
         m_cli->ask({ "SET", key, token, "PX", "60000" });
     const CliResult result = release({ QStringLiteral("lock:a"), QStringLiteral("--any-token") });
-    QVERIFY2(result.err.contains("several keys"), result.err.constData());
+    QVERIFY2(statesFacts(result.err, { "keys", "lock:b" }), result.err.constData());
     QCOMPARE(m_cli->ask({ "EXISTS", "lock:a", "lock:b" }), QByteArray("0"));
     const QJsonValue released = result.json().value(QLatin1StringView("results"))[0];
-    QVERIFY(released[QLatin1StringView("no_way_back")].toString().contains(QStringLiteral("several keys")));
+    QVERIFY(statesFacts(released[QLatin1StringView("no_way_back")].toString(), { "keys", "lock:b" }));
     const QString entry = QString::number(released[QLatin1StringView("audit_id")].toInt());
     QVERIFY(m_cli->run({ QStringLiteral("restore"), entry, QStringLiteral("--yes") }).status != 0);
     QCOMPARE(m_cli->ask({ "EXISTS", "lock:a" }), QByteArray("0"));
@@ -205,11 +207,13 @@ void CliReleaseGuardsTest::whatCannotComeBackIsSaid()
             .toString();
     };
     const CliResult plan = release(options + QStringList { QStringLiteral("--dry-run") });
-    QVERIFY2(wayBack(plan, QLatin1StringView("targets")).contains(QStringLiteral("too large")), plan.out.constData());
+    const QString tooLarge = restoreObstacle(FamilyId::None, OldValueState::TooLarge);
+    QVERIFY(!tooLarge.isEmpty());
+    QVERIFY2(wayBack(plan, QLatin1StringView("targets")).contains(tooLarge), plan.out.constData());
     const CliResult result = release(options);
     QCOMPARE(result.status, 0);
-    QVERIFY2(result.err.contains("too large"), result.err.constData());
-    QVERIFY(wayBack(result, QLatin1StringView("results")).contains(QStringLiteral("too large")));
+    QVERIFY2(result.err.contains(tooLarge.toUtf8()), result.err.constData());
+    QVERIFY(wayBack(result, QLatin1StringView("results")).contains(tooLarge));
     QVERIFY(m_cli->run({ QStringLiteral("audit") }).out.contains("cannot be restored"));
 }
 

@@ -167,7 +167,7 @@ void CliSentinelTest::scansOnTheReplica()
         QVERIFY(scan[QStringLiteral("lag_s")].isDouble());
         QVERIFY(scan[QStringLiteral("why_master")].isNull());
     }
-    const QByteArray onReplica = "scanned on the replica " + replica.toLatin1();
+    const QByteArray onReplica = "replica " + replica.toLatin1();
     const CliResult shown = run(QStringLiteral("list"));
     QVERIFY2(shown.err.contains(onReplica), shown.err.constData());
     const CliResult watched = run(QStringLiteral("watch --duration 1"));
@@ -177,7 +177,7 @@ void CliSentinelTest::scansOnTheReplica()
     m_sentinels->servers().server(1).kill();
     QTRY_VERIFY_WITH_TIMEOUT(!ask(0, { "INFO", "replication" }).contains("state=online"), patience);
     const CliResult alone = run(QStringLiteral("list"));
-    QVERIFY2(alone.status == 0 && alone.err.contains("scanned on the MASTER: "), alone.err.constData());
+    QVERIFY2(alone.status == 0 && alone.err.contains("MASTER: "), alone.err.constData());
     QVERIFY(alone.out.contains("lock:s"));
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/clifixture.h"
 #include "support/clusterfixture.h"
+#include "support/messagetexts.h"
 #include "support/sentinelfixture.h"
 #include "support/sshfixture.h"
 #include "support/testsupport.h"
@@ -146,8 +147,8 @@ void CliSshTest::aWrongKeyIsAnError()
     const CliResult text = m_cli->run({ QStringLiteral("list"), QStringLiteral("--timeout"), QStringLiteral("30000"),
         QStringLiteral("--uri"), uri(m_server->port(), "changed-host") });
     QCOMPARE(text.status, 3);
-    QVERIFY2(
-        text.err.contains("ssh failed") && text.err.contains("Host key verification failed"), text.err.constData());
+    QVERIFY2(text.err.contains(textOfKind(ErrorKind::Ssh)) && text.err.contains("Host key verification failed"),
+        text.err.constData());
 }
 
 void CliSshTest::aQuorumOfLoopbackServers()
@@ -198,7 +199,7 @@ void CliSshTest::aClusterIsReachedNodeByNode()
         QVERIFY(m_ssh->hasLedTo(fixture.servers().server(i).port()));
     const CliResult elsewhere = m_cli->run({ QStringLiteral("show"), QString::fromLatin1(fixture.keyOn(1, "lock:")),
         QStringLiteral("--uri"), uri(first, "bastion"), QStringLiteral("--timeout"), QStringLiteral("30000") });
-    QVERIFY2(elsewhere.err.contains("no such key") && elsewhere.err.contains("redis-cluster://")
+    QVERIFY2(elsewhere.err.contains(textOfKind(ErrorKind::NoSuchKey)) && elsewhere.err.contains("redis-cluster://")
             && elsewhere.err.contains("?ssh=bastion"),
         elsewhere.err.constData());
     // Nothing goes past ssh: where it does not get in, nobody is reached.

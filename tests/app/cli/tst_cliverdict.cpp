@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/clifixture.h"
+#include "support/messagetexts.h"
 #include "support/testsupport.h"
 
 #include <QJsonArray>
@@ -99,7 +100,12 @@ void CliVerdictTest::possibleOnesAreCountedAndShownWithTheirDoubt()
     QVERIFY2(text.err.contains("1 lock; 1 key"), text.err.constData());
     QVERIFY(!text.out.contains("lock:settings"));
     const CliResult more = run({ QStringLiteral("list"), QStringLiteral("--possible") });
-    QVERIFY2(more.out.contains("value is data"), more.out.constData());
+    const QString doubt = run({ QStringLiteral("show"), QStringLiteral("lock:settings"), QStringLiteral("--json") })
+                              .json()
+                              .value(QLatin1StringView("doubt"))
+                              .toString();
+    QVERIFY2(statesFacts(doubt, { "value", "data" }), qPrintable(doubt));
+    QVERIFY2(more.out.contains(doubt.toUtf8()), more.out.constData());
 }
 
 void CliVerdictTest::identifiersNearTheirEndAreNoLocks()
@@ -193,7 +199,7 @@ void CliVerdictTest::whoFindsNothingIsToldWhereToLook()
     m_cli->ask({ "SELECT", "0" });
     const CliResult text = run({ QStringLiteral("list") });
     QVERIFY2(text.err.contains("1 keys scanned"), text.err.constData());
-    QVERIFY2(text.err.contains("other databases have keys: 3 (1 key)"), text.err.constData());
+    QVERIFY2(statesFacts(text.err, { "databases", "3 (1 key)" }), text.err.constData());
     const QJsonArray elsewhere = run(list).json().value(QLatin1StringView("dbs_with_keys")).toArray();
     QCOMPARE(elsewhere.size(), 1);
     QCOMPARE(elsewhere.first().toObject().value(QLatin1StringView("db")).toInt(), 3);

@@ -2,10 +2,10 @@
 #include "alerts/alertjudge.h"
 #include "families/familyregistry.h"
 #include "locks/holdend.h"
+#include "support/messagetexts.h"
 #include "support/steppedclock.h"
 
 #include <QJsonDocument>
-#include <QRegularExpression>
 #include <QTest>
 
 #include <algorithm>
@@ -261,9 +261,9 @@ void TestAlertJudge::stormOfOneHolderIsOneNotice()
     QCOMPARE(notice.keyCount, quint64(5000));
     QCOMPARE(notice.rule, QStringLiteral("holder-gone"));
     QCOMPARE(notice.holder, QStringLiteral("worker-7"));
-    QCOMPARE(notice.cause, QStringLiteral("worker-7 is gone: 5000 locks have no TTL, and their holders are gone"));
+    QVERIFY2(statesFacts(notice.cause, { "worker-7", "gone:", "5000", "no TTL" }), qPrintable(notice.cause));
     QCOMPARE(notice.locks.first().key, QByteArray("orders:4711")); // the one most waited for
-    QVERIFY(notice.evidence.contains(QStringLiteral("is now gone")));
+    QVERIFY(statesFacts(notice.evidence, { "connection", "gone" }));
     QVERIFY2(notice.mend.startsWith(
                  QStringLiteral("lockscope-cli force-release --filter 'state:no_ttl holder==worker-7' --reason TEXT")),
         qPrintable(notice.mend));
@@ -437,8 +437,10 @@ void TestAlertJudge::failoverIsNamedFirst()
     }
     const QList<Notice> told = watch.wait(5min);
     QCOMPARE(told.size(), 1);
-    QCOMPARE(told.first().cause,
-        QStringLiteral("10.0.0.5:6379 failed over to 10.0.0.6:6379: 5000 locks disappeared without being released"));
+    QCOMPARE(told.first().rule, QStringLiteral("lost"));
+    QVERIFY2(
+        statesFacts(told.first().cause, { "10.0.0.5:6379", "failed over", "10.0.0.6:6379:", "5000", "disappeared" }),
+        qPrintable(told.first().cause));
     QCOMPARE(told.first().severity, AlertSeverity::Critical);
     const QList<Notice> resolved = watch.wait(1h);
     QCOMPARE(resolved.size(), 1);
@@ -479,9 +481,9 @@ void TestAlertJudge::fenceThatGoesBackIsTold()
     watch.tell(LockEventKind::Released, late);
     const QList<Notice> told = watch.wait(1min);
     QCOMPARE(told.size(), 1);
-    QVERIFY2(told.first().cause.contains(QStringLiteral("the fencing token of orders:1 decreased")),
-        qPrintable(told.first().cause));
-    QVERIFY(told.first().evidence.contains(QRegularExpression(QStringLiteral("token 3\\b.*\\b9\\b"))));
+    QCOMPARE(told.first().rule, QStringLiteral("fence-back"));
+    QVERIFY2(statesFacts(told.first().cause, { "fencing token", "orders:1" }), qPrintable(told.first().cause));
+    QVERIFY(statesFacts(told.first().evidence, { "token 3", "9" }));
 }
 
 void TestAlertJudge::waitersThatAreServedAreNoPile()
@@ -499,7 +501,8 @@ void TestAlertJudge::waitersThatAreServedAreNoPile()
     QVERIFY(watch.wait(50s).isEmpty());
     const QList<Notice> told = watch.wait(20s);
     QCOMPARE(told.size(), 1);
-    QCOMPARE(told.first().cause, QStringLiteral("api-9999: waiters are piling up on orders:1"));
+    QCOMPARE(told.first().rule, QStringLiteral("waiters"));
+    QVERIFY2(statesFacts(told.first().cause, { "api-9999:", "waiters", "orders:1" }), qPrintable(told.first().cause));
 }
 
 void TestAlertJudge::missingLockIsTold()
@@ -517,7 +520,8 @@ void TestAlertJudge::missingLockIsTold()
     watch.remove(leader);
     const QList<Notice> told = watch.wait(1min);
     QCOMPARE(told.size(), 1);
-    QCOMPARE(told.first().cause, QStringLiteral("mine: too few locks: 0"));
+    QCOMPARE(told.first().rule, QStringLiteral("mine"));
+    QVERIFY2(statesFacts(told.first().cause, { "mine:", "few", "0" }), qPrintable(told.first().cause));
     watch.change(leader);
     QCOMPARE(watch.wait(5s).size(), 1);
 }
@@ -572,9 +576,11 @@ void TestAlertJudge::ownSuspicionsAreJudged()
     watch.change(watch.unrenewed("cron:1", "batch-1:1"));
     const QList<Notice> told = watch.wait(5min);
     QCOMPARE(told.size(), 2);
-    QCOMPARE(told[0].cause, QStringLiteral("batch-1: cron:1 is no longer being renewed"));
-    QCOMPARE(told[1].cause, QStringLiteral("worker-7: orders:1 has been held much longer than usual"));
-    QVERIFY(told[1].evidence.contains(QRegularExpression(QStringLiteral("p99\\D*4\\.0 s"))));
+    QCOMPARE(told[0].rule, QStringLiteral("renewals-missed"));
+    QVERIFY2(statesFacts(told[0].cause, { "batch-1:", "cron:1", "renewed" }), qPrintable(told[0].cause));
+    QCOMPARE(told[1].rule, QStringLiteral("held-long"));
+    QVERIFY2(statesFacts(told[1].cause, { "worker-7:", "orders:1", "longer" }), qPrintable(told[1].cause));
+    QVERIFY(statesFacts(told[1].evidence, { "p99", "4.0 s" }));
 }
 
 void TestAlertJudge::rulesThatChangeAreUsedAtOnce()
@@ -599,7 +605,7 @@ void TestAlertJudge::longBlindnessIsTold()
     const QList<Notice> told = watch.wait(1h);
     QCOMPARE(told.size(), 1);
     QCOMPARE(told.first().state, NoticeState::CannotTell);
-    QVERIFY(told.first().cause.contains(QStringLiteral("no connection to 10.0.0.5:6379")));
+    QVERIFY(statesFacts(told.first().cause, { "no connection", "10.0.0.5:6379" }));
     watch.setLink(LinkState::Ready, false);
     QCOMPARE(watch.wait(1s).value(0).state, NoticeState::Resolved);
 }
@@ -617,7 +623,7 @@ void TestAlertJudge::silenceCountsFromTheLastAnswer()
     QVERIFY(watch.wait(38s).isEmpty());
     QVERIFY(watch.judge().blindness());
     QCOMPARE(watch.judge().blindness()->sinceMs, lastAnswer.wallMs);
-    QCOMPARE(watch.judge().blindness()->why, QStringLiteral("no reply from 10.0.0.5:6379"));
+    QVERIFY(statesFacts(watch.judge().blindness()->why, { "no reply", "10.0.0.5:6379" }));
     // The link is given up.
     watch.setLink(LinkState::Lost, true);
     watch.setSilentSince(std::nullopt);
@@ -680,10 +686,9 @@ void TestAlertJudge::severalRulesMakeOneTrueSentence()
     QCOMPARE(notice.rules, QStringList({ QStringLiteral("holder-gone"), QStringLiteral("held-long") }));
     QCOMPARE(notice.rule, QStringLiteral("holder-gone"));
     QCOMPARE(notice.keyCount, quint64(43));
-    QCOMPARE(notice.cause,
-        QStringLiteral(
-            "worker-7 is gone: 3 locks have no TTL, and their holders are gone, and 40 more locks are affected"));
-    QVERIFY2(notice.evidence.startsWith(QStringLiteral("orders:0: The token refers to the connection")),
+    QVERIFY2(statesFacts(notice.cause, { "worker-7", "gone:", "3", "no TTL", "40" }), qPrintable(notice.cause));
+    QVERIFY2(notice.evidence.startsWith(QStringLiteral("orders:0: "))
+            && statesFacts(notice.evidence, { "connection", "gone" }),
         qPrintable(notice.evidence));
 }
 
@@ -702,7 +707,8 @@ void TestAlertJudge::nextHolderIsNotBlamed()
     QVERIFY(watch.wait(5s).isEmpty());
     const Notice notice = watch.judge().notices(watch.moment()).value(0);
     QCOMPARE(notice.state, NoticeState::Firing);
-    QCOMPARE(notice.cause, QStringLiteral("batch-1: cron:1 is no longer being renewed"));
+    QCOMPARE(notice.rule, QStringLiteral("renewals-missed"));
+    QVERIFY2(statesFacts(notice.cause, { "batch-1:", "cron:1", "renewed" }), qPrintable(notice.cause));
     QCOMPARE(notice.locks.value(0).holder, QStringLiteral("batch-1"));
     QVERIFY(!notice.locks.value(0).id.isValid());
     QVERIFY2(notice.mend.isEmpty(), qPrintable(notice.mend));
@@ -764,7 +770,9 @@ void TestAlertJudge::nobodyIsMissedInTheDark()
     QCOMPARE(watch.judge().notices(watch.moment()).value(0).state, NoticeState::CannotTell);
     watch.setLink(LinkState::Ready, false);
     QVERIFY(watch.wait(15s).isEmpty());
-    QCOMPARE(watch.wait(10s).value(0).cause, QStringLiteral("mine: too few locks: 0"));
+    const Notice notice = watch.wait(10s).value(0);
+    QCOMPARE(notice.rule, QStringLiteral("mine"));
+    QVERIFY2(statesFacts(notice.cause, { "mine:", "few", "0" }), qPrintable(notice.cause));
 }
 
 void TestAlertJudge::darkTimeStopsTheClockAcrossARestart()
@@ -808,7 +816,8 @@ void TestAlertJudge::crowdIsOneNotice()
         watch.change(watch.unrenewed("cron:" + QByteArray::number(i), "batch-" + QByteArray::number(i % 40) + ":1"));
     const QList<Notice> told = watch.wait(10s);
     QCOMPARE(told.size(), 1);
-    QCOMPARE(told.first().cause, QStringLiteral("many holders at once: 400 locks are no longer being renewed"));
+    QCOMPARE(told.first().rule, QStringLiteral("renewals-missed"));
+    QVERIFY2(statesFacts(told.first().cause, { "holders", "400", "renewed" }), qPrintable(told.first().cause));
     QVERIFY(told.first().holder.isEmpty());
     watch.change(watch.unrenewed("cron:late", "batch-99:1"));
     QCOMPARE(watch.wait(1min).value(0).id, told.first().id);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/diagnosis.h"
+#include "support/messagetexts.h"
 #include "support/testsupport.h"
 
 #include <QSet>
@@ -76,7 +77,7 @@ void DiagnosisTest::aMissingCommandTellsWhatGoesOnWithoutIt()
     QCOMPARE(troubleOf(error), Trouble::None); // a script may have called it
     error.command = "SCAN";
     QCOMPARE(troubleOf(error), Trouble::CommandMissing);
-    QVERIFY(errorMessage(error).contains(QStringLiteral("SCAN is not available")));
+    QVERIFY(errorMessage(error).toUtf8().contains(textOfTrouble(Trouble::CommandMissing, "SCAN")));
     QVERIFY(errorHint(error).contains(QStringLiteral("show KEY")));
     // Proxies say it in other words.
     for (const char* reply : { "ERR unsupported command 'SCAN'", "unsupported command 'scan'" }) {

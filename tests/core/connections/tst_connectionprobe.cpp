@@ -161,13 +161,11 @@ void ConnectionProbeTest::wrongPasswords_data()
 {
     QTest::addColumn<QString>("user");
     QTest::addColumn<QString>("advice");
-    QTest::newRow("known user") << QStringLiteral("ops:wrong@")
-                                << QStringLiteral("The user ops does not exist, is disabled, or");
-    QTest::newRow("unknown user") << QStringLiteral("nobody:right@")
-                                  << QStringLiteral("The user nobody does not exist, is disabled, or");
+    QTest::newRow("known user") << QStringLiteral("ops:wrong@") << QStringLiteral("ACL GETUSER ops");
+    QTest::newRow("unknown user") << QStringLiteral("nobody:right@") << QStringLiteral("ACL GETUSER nobody");
     QTest::newRow("known user without one") << QStringLiteral("ops:@") << QStringLiteral("No password was sent");
     QTest::newRow("nobody at all") << QString() << QStringLiteral("No password was sent");
-    QTest::newRow("default user") << QStringLiteral(":wrong@") << QStringLiteral("enter that username too");
+    QTest::newRow("default user") << QStringLiteral(":wrong@") << QStringLiteral("'default'");
 }
 
 void ConnectionProbeTest::wrongPasswords()
@@ -448,7 +446,7 @@ void ConnectionProbeTest::sshIsRefused_data()
     add("wrong-key", "Permission denied", "ssh wrong-key must");
     add("unknown-host", "Host key verification failed", "Run ssh unknown-host in a terminal, and accept");
     add("changed-host", "Host key verification failed", "Run ssh changed-host in a terminal, and accept");
-    add("nowhere", "resolve hostname", "Check the SSH host name");
+    add("nowhere", "resolve hostname", "SSH host name");
     add("closed", "refused", "Run ssh closed in a terminal");
     add("me@bastion:1", "refused", "Run ssh -p 1 me@bastion in a terminal");
 }

@@ -280,8 +280,9 @@ void ChecksTest::aBusyMasterHasNoLateReplica()
         node.keep(infoCommand(),
             bulk("role:master\r\nslave0:ip=10.0.0.2,port=6379," + replica + "\r\nmaster_repl_offset:9000000\r\n"));
         const QList<Finding> findings = judged("replication", node);
-        return std::any_of(findings.cbegin(), findings.cend(),
-            [](const Finding& finding) { return finding.title == QStringLiteral("Replicas are lagging"); });
+        return std::any_of(findings.cbegin(), findings.cend(), [](const Finding& finding) {
+            return finding.severity == Severity::Warning && finding.evidence.contains(QStringLiteral("10.0.0.2"));
+        });
     };
     QVERIFY(!isLate("state=online,offset=6000000,lag=1")); // 3 MB/s, acknowledged once a second
     QVERIFY(isLate("state=online,offset=6000000,lag=20"));

@@ -2,6 +2,7 @@
 #include "base/bytetext.h"
 #include "families/familyregistry.h"
 #include "operations/oldvaluereader.h"
+#include "operations/restorable.h"
 #include "operations/restoreoperation.h"
 #include "support/await.h"
 #include "support/clusterfixture.h"
@@ -255,7 +256,7 @@ void RestoreTest::anotherServerAtTheSameAddressIsRefused()
     const auto deployment = open(address.spec());
     const auto refused = await(deployment->restore({ released->auditId, {}, false, false }));
     QVERIFY(!refused);
-    QVERIFY2(refused.error().detail.contains(QStringLiteral("another server")), qPrintable(refused.error().detail));
+    QVERIFY2(refused.error().detail.contains(QStringLiteral("--on-other-server")), qPrintable(refused.error().detail));
     const auto chosen = await(deployment->restore({ released->auditId, {}, true, false }));
     VERIFY_RESULT(chosen);
     QCOMPARE(chosen->outcome, RestoreOutcome::Restored);
@@ -460,7 +461,8 @@ void RestoreTest::largeValuesAreNotKept()
     QCOMPARE(entries().first().oldValueState, OldValueState::TooLarge);
     const auto refused = await(deployment->restore({ released->first().auditId, {}, false, false }));
     QVERIFY(!refused);
-    QVERIFY2(refused.error().detail.contains(QStringLiteral("too large")), qPrintable(refused.error().detail));
+    QVERIFY2(refused.error().detail.contains(restoreObstacle(FamilyId::None, OldValueState::TooLarge)),
+        qPrintable(refused.error().detail));
 }
 
 void RestoreTest::theRemainingTimeNeverGrows()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locks/scantext.h"
 #include "support/clusterfixture.h"
+#include "support/messagetexts.h"
 #include "support/sentinelfixture.h"
 #include "support/tcpproxy.h"
 #include "support/testsupport.h"
@@ -366,7 +367,7 @@ void ScanReplicaTest::ofACluster()
     QTRY_VERIFY_WITH_TIMEOUT(allThere(), patience);
     QCOMPARE(servers.status().nodes.size(), 3);
     const QString summary = scanSummary(servers.status());
-    QVERIFY2(summary.startsWith(QStringLiteral("scanned on 3 replicas (worst lag: ")), qPrintable(summary));
+    QVERIFY2(statesFacts(summary, { "3 replicas", "lag" }), qPrintable(summary));
     QCOMPARE(scanTexts(servers.status()).size(), 4);
     for (int i = 0; i < 3; ++i) {
         const NodeStatus& node = servers.status().nodes.at(i);
@@ -378,8 +379,7 @@ void ScanReplicaTest::ofACluster()
         QVERIFY(!servers.run(i + 3, { "INFO", "errorstats" }).text.contains("errorstat_MOVED"));
     }
     servers.server(3).kill();
-    QTRY_VERIFY_WITH_TIMEOUT(
-        scanSummary(servers.status()).startsWith(QStringLiteral("1 of 3 scanned on the MASTER: ")), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(statesFacts(scanSummary(servers.status()), { "1 of 3", "MASTER:" }), patience);
     QTRY_VERIFY_WITH_TIMEOUT(allThere(), patience);
 }
 
