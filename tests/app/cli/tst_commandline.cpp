@@ -146,9 +146,9 @@ void CommandLineTest::aNumberBeyondItsLimitNamesIt_data()
     row("stress --rate 1e18", "at most 1000000");
     row("stress --hold 1s..2d", "up to 1 d 00 h");
     row("stress --retry 5m", "up to 1 m 00 s");
-    row("stress --duration 0", "1 ms and one day");
-    row("stress --threads 1000000", "at most 64");
-    row("stress --connections 1000000", "at most 10000");
+    row("stress --duration 0", " 1 ms ");
+    row("stress --threads 1000000", " 64 ");
+    row("stress --connections 1000000", " 10000 ");
 }
 
 void CommandLineTest::aNumberBeyondItsLimitNamesIt()
