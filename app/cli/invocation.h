@@ -44,6 +44,7 @@ struct Invocation {
     QString keychainConnection; ///< saved, and its password is where we do not read it; empty: none such
     DatabaseChoice savedDatabases; ///< of the saved connection
     QList<QByteArray> savedMatches; ///< of the saved connection
+    bool isListenGiven = false; ///< --listen replaces the method of the saved connection
     bool json = false;
     bool quiet = false;
     bool verbose = false;

@@ -119,6 +119,9 @@ Status applySaved(const SavedConnection& connection, Invocation& invocation)
 {
     invocation.savedDatabases = connection.databases;
     invocation.savedMatches = connection.matches;
+    WatchOptions& watch = invocation.deployment.watch;
+    if (!invocation.isListenGiven && !watch.enableNotifications && watch.listen == ListenChoice::Auto)
+        watch.listen = connection.listen;
     if (connection.passwordSource == PasswordSource::Keychain)
         invocation.keychainConnection = displayText(connection.name.toUtf8());
     if (connection.passwordSource != PasswordSource::Command || !invocation.typed.deployments.isEmpty())

@@ -495,10 +495,14 @@ WatchCommand::WatchCommand()
     add({ "in", "FILE", Cli::tr("replay a recording instead of watching a server"), text(m_wishes.recording) });
     add({ "speed", "N", Cli::tr("with --in: replay speed (default: 1)"), rate(m_wishes.speed) });
     add({ "since", "WHEN", Cli::tr("with --in: start time"), moment(m_wishes.sinceMs) });
+    const auto readListen = oneOf(
+        { QStringLiteral("auto"), QStringLiteral("notifications"), QStringLiteral("tracking"), QStringLiteral("poll") },
+        watch.listen, &listenChoiceByName);
     add({ "listen", "auto|notifications|tracking|poll", Cli::tr("change detection method (default: auto)"),
-        oneOf({ QStringLiteral("auto"), QStringLiteral("notifications"), QStringLiteral("tracking"),
-                  QStringLiteral("poll") },
-            watch.listen, &listenChoiceByName) });
+        [this, readListen](const QString& name) {
+            invocation().isListenGiven = true;
+            return readListen(name);
+        } });
     add(databasesOption(invocation()));
     add(budgetOption(invocation()));
     add(deepOption(invocation()));

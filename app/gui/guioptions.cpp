@@ -363,6 +363,8 @@ Result<GuiOptions> parseGuiOptions(
         if (!options.environmentGiven)
             options.choice.environment = stricterOf(options.saved->environment, options.choice.environment);
         options.saved->environment = options.choice.environment;
+        if (options.listenGiven || options.enableNotifications)
+            options.saved->listen = options.choice.listen;
     }
     return options;
 }

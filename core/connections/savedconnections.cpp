@@ -151,7 +151,8 @@ bool readReadOnly(const QJsonValue& value, bool otherwise, QStringList& doubts)
 bool doubtUnknownFields(const QJsonObject& object, QStringList& doubts)
 {
     constexpr std::array fields { "id", "name", "group", "uris", "environment", "read_only", "password",
-        "password_command", "note", "last_used", "password_refresh", "sentinel_password", "databases", "match" };
+        "password_command", "note", "last_used", "password_refresh", "sentinel_password", "databases", "match",
+        "listen" };
     const QStringList guardWords { QStringLiteral("env"), QStringLiteral("stage"), QStringLiteral("production"),
         QStringLiteral("prod"), QStringLiteral("protected"), QStringLiteral("writable") };
     QStringList known;
@@ -212,6 +213,15 @@ Status readScope(const QJsonObject& object, SavedConnection& connection)
     return {};
 }
 
+ListenChoice readListen(const QJsonObject& object, QStringList& doubts)
+{
+    const std::optional<ListenChoice> listen
+        = listenChoiceByName(fieldOf(object, "listen").toVariant().toString().trimmed().toLower());
+    if (!listen)
+        doubts.append(ConnectionText::tr("'listen' must be auto, notifications, tracking or poll; using auto"));
+    return listen.value_or(ListenChoice::Auto);
+}
+
 void readPasswordOptions(const QJsonObject& object, SavedConnection& connection, QStringList& doubts)
 {
     const QJsonArray words = fieldOf(object, "password_command").toArray();
@@ -268,6 +278,7 @@ Result<SavedConnection> readConnection(const QJsonObject& object, QStringList& d
         = readReadOnly(fieldOf(object, "read_only"), connection.environment == Environment::Production, doubts);
     connection.readOnly = doubtUnknownFields(object, doubts) || connection.readOnly;
     readPasswordOptions(object, connection, doubts);
+    connection.listen = readListen(object, doubts);
     if (const Status scope = readScope(object, connection); !scope)
         return fail(scope.error());
     connection.note = cleanLines(withoutSecrets(textOf(object, "note"), LoneWord::Judged));
@@ -299,6 +310,8 @@ QJsonObject toJson(const SavedConnection& connection)
         patterns.append(typedPattern(pattern));
     if (!patterns.isEmpty())
         object.insert(QStringLiteral("match"), patterns);
+    if (connection.listen != ListenChoice::Auto)
+        object.insert(QStringLiteral("listen"), QString(listenChoiceName(connection.listen)));
     if (!connection.note.isEmpty())
         object.insert(QStringLiteral("note"), connection.note);
     if (connection.lastUsedMs > 0)

@@ -4,6 +4,7 @@
 #include "base/result.h"
 #include "connections/passwordcommand.h"
 #include "locks/databasechoice.h"
+#include "locks/listenmode.h"
 #include "redis/connectionuri.h"
 #include "redis/environment.h"
 
@@ -58,6 +59,7 @@ struct SavedConnection {
     bool hasSentinelPassword = false; ///< in the secret service, under sentinelSecretId()
     DatabaseChoice databases {}; ///< to watch; none: the database of the URI
     QList<QByteArray> matches {}; ///< key patterns, as for --match
+    ListenChoice listen = ListenChoice::Auto; ///< change detection, as for --listen; Auto: the program's default
 
     [[nodiscard]] QString sentinelSecretId() const { return id + QLatin1StringView("/sentinel"); }
     [[nodiscard]] QStringList uris() const; ///< without passwords

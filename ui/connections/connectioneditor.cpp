@@ -25,7 +25,6 @@
 #include <QLineEdit>
 #include <QProcess>
 #include <QPushButton>
-#include <QTimer>
 #include <QVBoxLayout>
 
 namespace lockscope {
@@ -85,6 +84,8 @@ ConnectionEditor::ConnectionEditor(
     , m_refresh(new QLineEdit(passwordRefreshText(connection.passwordRefresh), this))
     , m_databases(new QLineEdit(connection.databases.text(), this))
     , m_matches(new QLineEdit(matchesText(connection.matches), this))
+    , m_matchesNote(new QLabel(this))
+    , m_listen(new QComboBox(this))
     , m_note(new QLineEdit(connection.note, this))
     , m_area(new FormArea(this))
     , m_message(new MessageStrip(this))
@@ -93,6 +94,7 @@ ConnectionEditor::ConnectionEditor(
 {
     setWindowTitle(connection.id.isEmpty() ? tr("New connection") : tr("Edit connection"));
     build(groups);
+    buildScope();
     layOut();
     m_frame = new WindowFrame(this);
     showConnection();
@@ -107,6 +109,7 @@ ConnectionEditor::~ConnectionEditor() = default;
 
 void ConnectionEditor::build(const QStringList& groups)
 {
+    m_environment->setObjectName(QStringLiteral("environment"));
     m_group->setEditable(true);
     m_group->addItem(QString());
     m_group->addItems(groups);
@@ -131,12 +134,34 @@ void ConnectionEditor::build(const QStringList& groups)
     m_refresh->setPlaceholderText(tr("for example: 10m, or off"));
     m_refresh->setToolTip(
         tr("How often the password command is rerun. Open connections reauthenticate with the new password."));
+    m_sourceNote->setWordWrap(true);
+    m_sourceNote->setForegroundRole(QPalette::PlaceholderText);
+}
+
+void ConnectionEditor::buildScope()
+{
     m_databases->setObjectName(QStringLiteral("databases"));
     m_databases->setPlaceholderText(tr("for example: 0,3-5 or all; default: the database above"));
     m_matches->setObjectName(QStringLiteral("matches"));
     m_matches->setPlaceholderText(tr("for example: lock:* jobs:*; default: detect locks automatically"));
-    m_sourceNote->setWordWrap(true);
-    m_sourceNote->setForegroundRole(QPalette::PlaceholderText);
+    m_matchesNote->setTextFormat(Qt::PlainText);
+    m_matchesNote->setWordWrap(true);
+    m_matchesNote->setForegroundRole(QPalette::PlaceholderText);
+    const auto add = [this](ListenChoice choice, const QString& text, const QString& tip) {
+        m_listen->addItem(text, int(choice));
+        m_listen->setItemData(m_listen->count() - 1, tip, Qt::ToolTipRole);
+    };
+    add(ListenChoice::Auto, tr("Automatic"),
+        tr("Uses keyspace notifications if they are enabled. Otherwise, falls back to client tracking "
+           "and then to polling."));
+    add(ListenChoice::Notifications, tr("Keyspace notifications"),
+        tr("Reports whether each lock was released or expired. Falls back to polling if notifications are off."));
+    add(ListenChoice::Tracking, tr("Client tracking"),
+        tr("Puts the least load on the server and needs no CONFIG. Release and expiry are inferred."));
+    add(ListenChoice::Poll, tr("Polling"),
+        tr("Scans the keyspace repeatedly without subscribing. Short holds can be missed."));
+    m_listen->setObjectName(QStringLiteral("listen"));
+    m_listen->setCurrentIndex(m_listen->findData(int(m_connection.listen)));
 }
 
 void ConnectionEditor::layOutFields()
@@ -161,6 +186,8 @@ void ConnectionEditor::layOutFields()
     foot->addRow(tr("Refresh interval:"), m_refresh);
     foot->addRow(tr("Databases to watch:"), m_databases);
     foot->addRow(tr("Key patterns:"), m_matches);
+    addBareRow(foot, m_matchesNote);
+    foot->addRow(tr("Change detection:"), m_listen);
     foot->addRow(tr("N&ote:"), m_note);
     auto* body = new QVBoxLayout(m_area->widget());
     body->setSpacing(roomBetween);
@@ -176,7 +203,7 @@ void ConnectionEditor::layOutFields()
 void ConnectionEditor::layOut()
 {
     layOutFields();
-    auto* buttons = new QDialogButtonBox(this);
+    auto* buttons = m_buttons = new QDialogButtonBox(this);
     m_saveButton = buttons->addButton(tr("&Save"), QDialogButtonBox::AcceptRole);
     m_saveButton->setDefault(true);
     m_testButton = buttons->addButton(tr("&Test the connection"), QDialogButtonBox::ActionRole);
@@ -201,7 +228,7 @@ void ConnectionEditor::layOut()
 void ConnectionEditor::wire()
 {
     connect(m_name, &QLineEdit::textChanged, this, &ConnectionEditor::check);
-    for (QLineEdit* edit : { m_command, m_refresh, m_databases })
+    for (QLineEdit* edit : { m_command, m_refresh, m_databases, m_matches })
         connect(edit, &QLineEdit::textChanged, this, &ConnectionEditor::check);
     connect(m_fields, &ConnectionFields::changed, this, &ConnectionEditor::check);
     connect(m_fields, &ConnectionFields::changed, this, &ConnectionEditor::showPasswordRows);
@@ -253,7 +280,7 @@ Secret ConnectionEditor::typedPassword() const
     return m_masterPasswords->areOwn() ? m_masterPasswords->passwords() : Secret(m_password->text().toUtf8());
 }
 
-Result<SavedConnection> ConnectionEditor::edited() const
+Result<SavedConnection> ConnectionEditor::described() const
 {
     SavedConnection connection = m_connection;
     const Result<QList<ConnectionSpec>> specs = m_fields->specs();
@@ -261,8 +288,6 @@ Result<SavedConnection> ConnectionEditor::edited() const
         return fail(specs.error());
     connection.specs = *specs;
     connection.name = m_name->text().simplified();
-    if (connection.name.isEmpty())
-        return fail(ErrorKind::Usage, tr("enter a name for the connection"));
     connection.group = cleanGroup(m_group->currentText());
     connection.environment = Environment(m_environment->currentData().toInt());
     connection.readOnly = m_readOnly->isChecked();
@@ -285,12 +310,21 @@ Result<SavedConnection> ConnectionEditor::edited() const
         return fail(databases.error());
     connection.databases = *databases;
     connection.matches = matchesOf(m_matches->text());
+    connection.listen = ListenChoice(m_listen->currentData().toInt());
     connection.hasSentinelPassword = m_fields->hasSentinelCredentials()
         && (m_connection.hasSentinelPassword || !m_fields->sentinelPassword().isEmpty());
     return connection;
 }
 
-/// For a connection test: a typed Sentinel password replaces the stored one.
+Result<SavedConnection> ConnectionEditor::edited() const
+{
+    Result<SavedConnection> connection = described();
+    if (connection && connection->name.isEmpty())
+        return fail(ErrorKind::Usage, tr("enter a name for the connection"));
+    return connection;
+}
+
+/// For a connection or a test: a typed Sentinel password replaces the stored one.
 void ConnectionEditor::takeSentinelPassword(SavedConnection& connection) const
 {
     connection.specs.first().sentinelPassword = m_fields->sentinelPassword();
@@ -299,9 +333,13 @@ void ConnectionEditor::takeSentinelPassword(SavedConnection& connection) const
 
 void ConnectionEditor::check()
 {
-    const Result<SavedConnection> connection = edited();
+    const Result<SavedConnection> connection = m_connectButton ? described() : edited();
     const Result<QList<ConnectionSpec>> specs = m_fields->specs();
-    m_saveButton->setEnabled(connection && !m_wait->isOn());
+    m_saveButton->setEnabled(connection && !connection->name.isEmpty() && !m_wait->isOn());
+    if (m_connectButton)
+        m_connectButton->setEnabled(connection && !m_wait->isOn());
+    m_matchesNote->setText(matchesNote(m_matches->text()));
+    showFormRow(m_foot, m_matchesNote, !m_matchesNote->text().isEmpty());
     m_testButton->setEnabled(specs && !m_wait->isOn() && specs->first().topology != Topology::Sandbox);
     if (connection)
         m_message->clear();
@@ -322,7 +360,7 @@ void ConnectionEditor::showPasswordRows()
     m_command->setVisible(chosen == PasswordSource::Command);
     showFormRow(m_foot, m_refresh, chosen == PasswordSource::Command);
     const bool isKept = m_connection.passwordSource == PasswordSource::Keychain && !m_connection.id.isEmpty();
-    m_password->setPlaceholderText(chosen == PasswordSource::Ask ? tr("used only for this test; not stored")
+    m_password->setPlaceholderText(chosen == PasswordSource::Ask ? tr("used only now; not stored")
             : isKept                                             ? tr("stored; type to replace it")
                                                                  : QString());
     switch (chosen) {
@@ -432,8 +470,11 @@ void ConnectionEditor::writeSecret(const SavedConnection& connection, const Secr
             return;
         }
         endWait();
-        m_password->clear();
-        m_masterPasswords->clear();
+        // Connect still needs them if saving fails.
+        if (!m_connectButton) {
+            m_password->clear();
+            m_masterPasswords->clear();
+        }
         Q_EMIT saveRequested(connection);
     });
 }
@@ -472,45 +513,6 @@ void ConnectionEditor::reject()
         forgetSecret(m_secrets, abandoned.sentinelSecretId());
     }
     QDialog::reject();
-}
-
-void ConnectionEditor::test()
-{
-    const Result<QList<ConnectionSpec>> specs = m_fields->specs();
-    if (!specs)
-        return;
-    SavedConnection connection = m_connection;
-    connection.specs = *specs;
-    connection.passwordSource = source();
-    connection.passwordCommand = QProcess::splitCommand(m_command->text());
-    takeSentinelPassword(connection);
-    if (!typedPassword().isEmpty()) {
-        beginWait(connection.passwordSource);
-        withPassword(connection, [this, connection](const Result<Secret>& password) {
-            const QString note = password ? QString() : password.error().detail;
-            addSentinelPassword(connection, { choiceOf(connection, password.value_or(typedPassword())), note },
-                m_secrets, this, [this](const OpenedConnection& opened) {
-                    endWait();
-                    runTest(opened.choice, opened.note);
-                });
-        });
-        return;
-    }
-    if (connection.id.isEmpty() && connection.passwordSource == PasswordSource::Keychain)
-        connection.passwordSource = PasswordSource::None;
-    beginWait(connection.passwordSource);
-    openSaved(connection, m_secrets, this, [this](const OpenedConnection& opened) {
-        endWait();
-        runTest(opened.choice, opened.note);
-    });
-}
-
-void ConnectionEditor::runTest(const ConnectionChoice& choice, const QString& note)
-{
-    m_test->showNote(note);
-    m_test->run(choice.masters());
-    m_area->makeRoom();
-    QTimer::singleShot(0, this, [this] { m_area->ensureWidgetVisible(m_test); });
 }
 
 } // namespace lockscope

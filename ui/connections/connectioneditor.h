@@ -9,6 +9,7 @@
 
 class QCheckBox;
 class QComboBox;
+class QDialogButtonBox;
 class QFormLayout;
 class QLabel;
 class QLineEdit;
@@ -26,7 +27,8 @@ class PasswordWait;
 class SecretStore;
 class WindowFrame;
 
-/// Adds or changes one saved connection, and tries it out. The password goes to the secret store, or nowhere.
+/// The connection form: connects to a server, or adds or changes a saved connection, and tests it. The password goes to
+/// the secret store, or nowhere.
 class ConnectionEditor final : public QDialog {
     Q_OBJECT
 public:
@@ -35,11 +37,27 @@ public:
         const SavedConnection& connection, const QStringList& groups, SecretStore& secrets, QWidget* parent = nullptr);
     ~ConnectionEditor() override;
 
+    struct ConnectOptions {
+        QStringList recentUris;
+        bool isAlwaysReadOnly = false; ///< the program was started with --read-only
+        bool canSave = false;
+        /// The remembered environment of these servers; may be empty.
+        std::function<Environment(const QList<ConnectionSpec>&)> environmentOf {};
+    };
+    /// Makes Connect the default button. A name is then needed only to save the connection.
+    void offerConnect(const ConnectOptions& options);
+    /// After saveRequested() has succeeded: connects to what was saved.
+    void connectToSaved(const SavedConnection& connection);
+    /// After saveRequested() has failed. The form keeps its values.
+    void showSaveError(const Error& error);
+
     void reject() override;
 
 Q_SIGNALS:
     /// To be kept; its password is in the secret store by then. The dialog closes when accept() is called.
     void saveRequested(const lockscope::SavedConnection& connection);
+    /// The dialog has closed. `note`: why the password is missing; empty if it is not.
+    void connectRequested(const lockscope::ConnectionChoice& choice, const QString& note);
 
 private:
     void build(const QStringList& groups);
@@ -47,7 +65,9 @@ private:
     void layOut();
     void wire();
     void showConnection();
-    [[nodiscard]] Result<SavedConnection> edited() const;
+    void buildScope();
+    [[nodiscard]] Result<SavedConnection> described() const; ///< the name may be empty
+    [[nodiscard]] Result<SavedConnection> edited() const; ///< ready to be saved
     void takeSentinelPassword(SavedConnection& connection) const;
     [[nodiscard]] PasswordSource source() const;
     void takePassword(const Secret& password);
@@ -64,6 +84,10 @@ private:
     void showNotKept(const Error& error);
     void beginWait(PasswordSource from);
     void endWait();
+    /// Completes `connection` with its passwords: the typed ones, or else those of its password source.
+    void resolve(SavedConnection connection, const std::function<void(const OpenedConnection&)>& handler);
+    void connectTo(const SavedConnection& connection);
+    void recallEnvironment();
     void test();
     void runTest(const ConnectionChoice& choice, const QString& note);
 
@@ -72,6 +96,9 @@ private:
     SecretStore& m_secrets;
     bool m_hasWrittenSentinelSecret = false;
     bool m_readOnlyTouched = false;
+    bool m_isEnvironmentChosen = false; ///< by the user, in this form
+    std::function<Environment(const QList<ConnectionSpec>&)> m_environmentOf;
+    QStringList m_recalledUris; ///< the servers whose remembered environment was last applied
 
     WindowFrame* m_frame = nullptr;
     EnvironmentStrip* m_strip;
@@ -88,6 +115,8 @@ private:
     QLineEdit* m_refresh; ///< interval of the password command
     QLineEdit* m_databases;
     QLineEdit* m_matches;
+    QLabel* m_matchesNote;
+    QComboBox* m_listen;
     QFormLayout* m_foot = nullptr;
     QLineEdit* m_note;
     FormArea* m_area; ///< of everything above the message and the buttons
@@ -95,6 +124,8 @@ private:
     PasswordWait* m_wait;
     QPointer<QWidget> m_pressed; // what had the focus when waiting began
     ConnectionTest* m_test;
+    QDialogButtonBox* m_buttons = nullptr;
+    QPushButton* m_connectButton = nullptr; ///< null without offerConnect()
     QPushButton* m_testButton = nullptr;
     QPushButton* m_saveButton = nullptr;
 };

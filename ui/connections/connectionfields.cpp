@@ -14,6 +14,7 @@
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
+#include <QMenu>
 #include <QRegularExpression>
 #include <QSpinBox>
 #include <QToolButton>
@@ -187,6 +188,29 @@ void ConnectionFields::addSentinelRows()
     addBareRow(m_form, m_sentinelLogin);
     m_form->addRow(tr("Sentinel user:"), m_sentinelUser);
     m_form->addRow(tr("Sentinel password:"), m_sentinelPassword);
+}
+
+void ConnectionFields::offerRecentUris(const QStringList& uris)
+{
+    m_uri->selectAll();
+    m_uri->setFocus();
+    if (uris.isEmpty())
+        return;
+    auto* menu = new QMenu(this);
+    menu->setObjectName(QStringLiteral("recentUris"));
+    for (const QString& uri : uris) {
+        connect(
+            menu->addAction(QString(uri).replace(u'&', QStringLiteral("&&"))), &QAction::triggered, this, [this, uri] {
+                m_uri->setText(uri);
+                readUri(uri);
+            });
+    }
+    QAction* open = m_uri->addAction(themedIcon(QStringLiteral("history")), QLineEdit::TrailingPosition);
+    open->setText(tr("Recent servers"));
+    open->setShortcut(Qt::ALT | Qt::Key_Down);
+    open->setShortcutContext(Qt::WidgetShortcut);
+    connect(
+        open, &QAction::triggered, menu, [this, menu] { menu->popup(m_uri->mapToGlobal(m_uri->rect().bottomLeft())); });
 }
 
 void ConnectionFields::setSentinelPasswordStored()

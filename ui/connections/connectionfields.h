@@ -25,6 +25,8 @@ public:
     void setSpecs(const QList<ConnectionSpec>& specs);
     /// What line and fields say, without passwords. Errors: Usage, as the URI parser words it.
     [[nodiscard]] Result<QList<ConnectionSpec>> specs() const;
+    /// Adds a menu of these addresses to the URI line, and gives the line the focus.
+    void offerRecentUris(const QStringList& uris);
     /// Shows that the secret service has a Sentinel password for this connection.
     void setSentinelPasswordStored();
     /// Whether the connection is to Sentinels that have their own credentials.

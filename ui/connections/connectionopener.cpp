@@ -56,10 +56,28 @@ ConnectionChoice choiceOf(const SavedConnection& connection, const Secret& passw
     choice.furtherMasters = specs;
     choice.databases = connection.databases;
     choice.matches = connection.matches;
+    choice.listen = connection.listen;
     choice.readOnly = connection.readOnly;
     choice.environment = connection.environment;
     choice.savedName = connection.group.isEmpty() ? connection.name : connection.group + u'/' + connection.name;
     return choice;
+}
+
+SavedConnection connectionOf(const ConnectionChoice& choice)
+{
+    SavedConnection connection;
+    connection.passwordSource = PasswordSource::Ask;
+    connection.environment = choice.environment;
+    connection.readOnly = choice.readOnly;
+    connection.databases = choice.databases;
+    connection.matches = choice.matches;
+    connection.listen = choice.listen;
+    for (ConnectionSpec spec : choice.masters()) {
+        spec.settleLoneWord();
+        spec.forgetPasswords();
+        connection.specs.append(spec);
+    }
+    return connection;
 }
 
 ConnectionChoice withCredentials(ConnectionChoice choice, const QString& user, const Secret& password)

@@ -274,18 +274,9 @@ void ConnectionsDialog::add()
 
 void ConnectionsDialog::saveNew(const ConnectionChoice& present)
 {
-    SavedConnection connection;
-    connection.passwordSource = PasswordSource::Ask;
-    connection.environment = present.environment;
-    connection.readOnly = present.readOnly;
-    connection.databases = present.databases;
-    connection.matches = present.matches;
+    SavedConnection connection = connectionOf(present);
     if (present.spec.passwordProvider)
         describePasswordCommand(*present.spec.passwordProvider, connection);
-    for (ConnectionSpec spec : present.masters()) {
-        spec.settleLoneWord(); // and forgets the password
-        connection.specs.append(spec);
-    }
     openEditor(connection);
 }
 

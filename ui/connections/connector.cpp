@@ -6,7 +6,7 @@
 #include "common/messagestrip.h"
 #include "common/session.h"
 #include "common/settings.h"
-#include "connections/connectdialog.h"
+#include "connections/connectioneditor.h"
 #include "connections/connectionopener.h"
 #include "connections/connectionsdialog.h"
 #include "connections/passwordwait.h"
@@ -26,6 +26,17 @@ void applyScope(ConnectionChoice& choice, const ConnectionChoice& wanted)
         choice.matches = wanted.matches;
     if (wanted.databases != DatabaseChoice())
         choice.databases = wanted.databases;
+}
+
+/// The form starts with the current connection, or else with the most recent one.
+SavedConnection connectionToPropose(const ConnectionChoice& current, const Settings& settings)
+{
+    SavedConnection connection = connectionOf(current);
+    if (parseConnectionUri(storableUri(current.spec)))
+        return connection;
+    connection.specs = parseConnectionUris(settings.recentUris().value(0)).value_or(QList<ConnectionSpec>());
+    connection.listen = settings.listenChoice();
+    return connection;
 }
 
 } // namespace
@@ -131,7 +142,8 @@ void Connector::connectSaved(const SavedConnection& connection, const Connection
         wait->deleteLater();
         ConnectionChoice choice = opened.choice;
         applyScope(choice, wanted);
-        choice.listen = wanted.listen;
+        if (choice.listen == ListenChoice::Auto)
+            choice.listen = wanted.listen;
         connectKnown(std::move(choice), opened.note);
     });
 }
@@ -159,7 +171,8 @@ QList<SavedConnection> Connector::savedConnections() const
 void Connector::connectNoted(const ConnectionChoice& choice, const QString& note)
 {
     ConnectionChoice wanted = choice;
-    wanted.listen = m_settings.listenChoice();
+    if (wanted.listen == ListenChoice::Auto)
+        wanted.listen = m_settings.listenChoice();
     connectKnown(std::move(wanted), note);
 }
 
@@ -169,6 +182,11 @@ void Connector::connectKnown(ConnectionChoice choice, const QString& note)
     if (choice.environment == Environment::Unspecified)
         choice.environment = m_settings.environmentOf(choice.masters());
     connectTo(choice);
+    showPasswordNote(note);
+}
+
+void Connector::showPasswordNote(const QString& note)
+{
     if (!note.isEmpty())
         m_notice.showMessage(Tone::Warning, tr("The password for this connection could not be retrieved."), note);
 }
@@ -192,17 +210,41 @@ void Connector::watchOnly(const QList<QByteArray>& matches)
 
 void Connector::openDialog()
 {
-    afterHeldLocks(m_held, m_window, [this] {
-        auto* dialog = new ConnectDialog(m_settings.recentUris(), m_choice, m_options.alwaysReadOnly, m_window);
-        dialog->setAttribute(Qt::WA_DeleteOnClose);
-        dialog->setEnvironments(
-            [this](const QList<ConnectionSpec>& masters) { return m_settings.environmentOf(masters); });
-        connect(dialog, &ConnectDialog::chosen, this, [this](const ConnectionChoice& choice) {
-            m_settings.setListenChoice(choice.listen);
+    afterHeldLocks(m_held, m_window, [this] { openForm(); });
+}
+
+void Connector::openForm()
+{
+    static KeychainSecretStore unused; // without a book nothing is saved, so no secret is read or written
+    const Result<SavedConnections> book = m_book ? m_book->load() : Result<SavedConnections>();
+    auto* form = new ConnectionEditor(connectionToPropose(m_choice, m_settings), book ? book->groups() : QStringList(),
+        m_secrets ? *m_secrets : unused, m_window);
+    form->setAttribute(Qt::WA_DeleteOnClose);
+    form->offerConnect({ m_settings.recentUris(), m_options.alwaysReadOnly, hasBook(),
+        [settings = &m_settings](const QList<ConnectionSpec>& masters) { return settings->environmentOf(masters); } });
+    connect(form, &ConnectionEditor::saveRequested, this,
+        [this, form](const SavedConnection& connection) { saveFrom(*form, connection); });
+    connect(
+        form, &ConnectionEditor::connectRequested, this, [this](const ConnectionChoice& choice, const QString& note) {
+            if (choice.savedName.isEmpty())
+                m_settings.setListenChoice(choice.listen);
             connectTo(choice);
+            showPasswordNote(note);
         });
-        dialog->open();
-    });
+    form->open();
+}
+
+void Connector::saveFrom(ConnectionEditor& form, SavedConnection connection)
+{
+    connection.lastUsedMs = SystemClock::instance().wallNow().toMSecsSinceEpoch();
+    const auto saved = m_book->tryUpdate([&connection](SavedConnections& book) { book.put(connection); });
+    if (!saved)
+        form.showSaveError(
+            makeError(ErrorKind::Storage, tr("Another program is updating the connections. Try again.")));
+    else if (!*saved)
+        form.showSaveError(saved->error());
+    else
+        form.connectToSaved(connection);
 }
 
 QWidget* Connector::makeBookDialog()

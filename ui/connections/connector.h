@@ -9,6 +9,7 @@
 namespace lockscope {
 
 class SavedConnectionsFile;
+class ConnectionEditor;
 class ConnectionsDialog;
 class HeldLocks;
 class MessageStrip;
@@ -45,7 +46,7 @@ public:
     [[nodiscard]] QList<SavedConnection> savedConnections() const; ///< read anew; none where that fails
     void connectWithCredentials(const QString& user, const Secret& password);
     void watchOnly(const QList<QByteArray>& matches);
-    void openDialog(); ///< for any address
+    void openDialog(); ///< the connection form, for any address
     [[nodiscard]] QWidget* makeBookDialog(); ///< for the saved ones; deletes itself when closed
 
 Q_SIGNALS:
@@ -55,6 +56,9 @@ Q_SIGNALS:
 
 private:
     void connectKnown(ConnectionChoice choice, const QString& note);
+    void showPasswordNote(const QString& note);
+    void openForm();
+    void saveFrom(ConnectionEditor& form, SavedConnection connection);
     void adopt(std::unique_ptr<Deployment> deployment);
     void followOrFail(const Error& error);
     void remember(const QList<ConnectionSpec>& masters);

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/keypatterntext.h"
 
+#include "base/bytetext.h"
+#include "base/textfile.h"
 #include "base/typedbytes.h"
 
+#include <QCoreApplication>
 #include <QRegularExpression>
 
 namespace lockscope {
@@ -22,6 +25,19 @@ QByteArrayList matchesOf(const QString& text)
     for (auto found = words.globalMatch(text); found.hasNext();)
         matches += patternOfTyped(found.next().captured().toUtf8());
     return matches;
+}
+
+QString matchesNote(const QString& text)
+{
+    QStringList notes;
+    for (const QByteArray& match : matchesOf(text)) {
+        if (const QString doubt = typedDoubt(match); !doubt.isEmpty() && isUtf8(match))
+            notes += displayText(match) + QStringLiteral(": ") + doubt;
+        else if (!text.toUtf8().contains(match))
+            notes += QCoreApplication::translate("lockscope::ConnectionEditor", "Interpreted as %1")
+                         .arg(displayText(match));
+    }
+    return notes.join(QLatin1Char('\n'));
 }
 
 } // namespace lockscope

@@ -3,7 +3,7 @@
 
 #include "common/environmentstrip.h"
 #include "common/windowframe.h"
-#include "connections/connectdialog.h"
+#include "connections/connectioneditor.h"
 #include "connections/connectionsdialog.h"
 
 #include <QChildEvent>
@@ -23,7 +23,7 @@ bool isWindowOfItsOwn(const QWidget* widget)
 
 bool isAboutAnotherServer(const QWidget* window)
 {
-    return qobject_cast<const ConnectDialog*>(window) || qobject_cast<const ConnectionsDialog*>(window);
+    return qobject_cast<const ConnectionEditor*>(window) || qobject_cast<const ConnectionsDialog*>(window);
 }
 
 /// Some have one of their own, which says more; that of a dialog on top is not theirs.

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/theme.h"
-#include "connections/connectdialog.h"
 #include "connections/connectiontest.h"
 #include "connections/importdialog.h"
 #include "ui/connections/connectionsfixture.h"
@@ -117,7 +116,8 @@ void ConnectionScreensTest::everyDialog()
         ImportDialog nothing(odd, full.book(), secrets);
         nothing.show();
         grab(&nothing, "connections-import-fault");
-        ConnectDialog other({}, {}, false);
+        ConnectionEditor other({}, {}, secrets);
+        other.offerConnect({ { QStringLiteral("redis://cache-1:6379/0") }, false, true });
         other.show();
         grab(&other, "connect");
     }
@@ -199,7 +199,8 @@ void ConnectionScreensTest::tabGoesAllAround()
     connection.name = QStringLiteral("x");
     connection.specs = { *parseConnectionUri(QStringLiteral("redis://127.0.0.1/0")) };
     ConnectionEditor editor(connection, {}, secrets);
-    ConnectDialog connectDialog({}, ConnectionChoice(), false);
+    ConnectionEditor connectDialog({}, {}, secrets);
+    connectDialog.offerConnect({});
     for (QWidget* dialog : std::initializer_list<QWidget*> { &editor, &connectDialog }) {
         const QStringList names = tabRound(*dialog);
         QVERIFY2(names.size() < 60, qPrintable(names.join(QLatin1Char('|'))));
@@ -213,9 +214,10 @@ void ConnectionScreensTest::notesLeaveNoGap()
     SavedConnection connection;
     connection.specs = { *parseConnectionUri(QStringLiteral("redis://10.0.0.5/0?ssh=ops@bastion.example.net")) };
     ConnectionEditor editor(connection, {}, secrets);
-    ConnectDialog connectDialog({}, ConnectionChoice(), false);
+    ConnectionEditor connectDialog({}, {}, secrets);
+    connectDialog.offerConnect({});
     const QList<std::pair<QWidget*, QString>> notes { { &editor, QStringLiteral("Uses this machine's ssh") },
-        { &connectDialog, QStringLiteral("Remembered for this server") } };
+        { &connectDialog, QStringLiteral("The password is not stored") } };
     for (const auto& [dialog, beginning] : notes) {
         dialog->show();
         const QList<QLabel*> labels = dialog->findChildren<QLabel*>();

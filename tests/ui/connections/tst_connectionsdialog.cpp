@@ -5,7 +5,6 @@
 #include "common/settings.h"
 #include "common/theme.h"
 #include "common/windowframe.h"
-#include "connections/connectdialog.h"
 #include "connections/connectioneditor.h"
 #include "connections/connectionsdialog.h"
 #include "connections/connectiontest.h"
@@ -607,17 +606,14 @@ void ConnectionsDialogTest::theConnectDialogTellsWhatItUnderstood()
     ConnectionChoice current;
     current.spec = *parseConnectionUri(QStringLiteral("redis://h"));
     current.matches = { "lock:\xff:*", "job 42:*" };
-    ConnectDialog dialog({}, current, false);
+    MemorySecretStore secrets;
+    ConnectionEditor dialog(connectionOf(current), {}, secrets);
+    dialog.offerConnect({});
     dialog.show();
-    const auto isSaid = [&dialog](const QString& text) {
-        return std::ranges::any_of(dialog.findChildren<QLabel*>(),
-            [&](const QLabel* label) { return label->isVisibleTo(&dialog) && label->text().contains(text); });
-    };
-    QVERIFY(!isSaid(QStringLiteral("Interpreted as redis")));
-    auto* uri = dialog.findChild<QComboBox*>();
-    uri->setEditText(QStringLiteral("redis-cli -c -u redis://:%1@c-1:7000").arg(secretWord));
-    QVERIFY(isSaid(QStringLiteral("Interpreted as redis-cluster://:***@c-1:7000")));
-    QSignalSpy chosen(&dialog, &ConnectDialog::chosen);
+    auto* uri = dialog.findChild<QLineEdit*>(QStringLiteral("uri"));
+    paste(uri, QStringLiteral("redis-cli -c -u redis://:%1@c-1:7000").arg(secretWord));
+    QCOMPARE(uri->text(), QStringLiteral("redis-cluster://c-1:7000"));
+    QSignalSpy chosen(&dialog, &ConnectionEditor::connectRequested);
     click(&dialog, QStringLiteral("Connect"));
     const auto choice = chosen.value(0).value(0).value<ConnectionChoice>();
     QCOMPARE(choice.spec.topology, Topology::Cluster);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a saved connection keeps beyond its address: scope, password command and Sentinel credentials.
 #include "connections/commandpasswordprovider.h"
-#include "connections/connectdialog.h"
 #include "connections/connectionimport.h"
 #include "redis/link/passwordprovider.h"
 #include "support/rotatingpassword.h"
@@ -158,12 +157,16 @@ void SavedSettingsTest::sentinelPasswordGoesToTheKeychain()
 
 void SavedSettingsTest::connectDialogTakesSentinelCredentials()
 {
-    ConnectDialog dialog({}, {}, false);
+    MemorySecretStore secrets;
+    ConnectionEditor dialog({}, {}, secrets);
+    dialog.offerConnect({});
     dialog.show();
     ConnectionSpec spec;
-    connect(&dialog, &ConnectDialog::chosen, this, [&spec](const ConnectionChoice& choice) { spec = choice.spec; });
+    connect(&dialog, &ConnectionEditor::connectRequested, this,
+        [&spec](const ConnectionChoice& choice) { spec = choice.spec; });
     QVERIFY(!field(&dialog, "sentinelPassword")->isVisible());
-    dialog.findChild<QComboBox*>()->setEditText(QStringLiteral("redis-sentinel://:pw@s1?master=m"));
+    paste(field(&dialog, "uri"), QStringLiteral("redis-sentinel://:pw@s1?master=m"));
+    dialog.findChild<QCheckBox*>(QStringLiteral("sentinelLogin"))->setChecked(true);
     QVERIFY(field(&dialog, "sentinelPassword")->isVisible());
     field(&dialog, "sentinelUser")->setText(QStringLiteral("su"));
     field(&dialog, "sentinelPassword")->setText(QStringLiteral("sp"));
@@ -171,6 +174,7 @@ void SavedSettingsTest::connectDialogTakesSentinelCredentials()
     QCOMPARE(spec.password, Secret("pw"));
     QCOMPARE(spec.sentinelUser, QStringLiteral("su"));
     QCOMPARE(spec.sentinelPassword, Secret("sp"));
+    QVERIFY(secrets.secrets.isEmpty());
 }
 
 void SavedSettingsTest::promptedCredentialsGoToTheServerThatRefused()

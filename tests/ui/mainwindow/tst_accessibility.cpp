@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "activity/activitypanel.h"
 #include "base/translations.h"
-#include "connections/connectdialog.h"
+#include "connections/connectioneditor.h"
 #include "connections/credentialsstrip.h"
 #include "connections/savedconnections.h"
 #include "connections/secretstore.h"

@@ -3,7 +3,7 @@
 #include "common/badge.h"
 #include "common/locktext.h"
 #include "connections/completenessstrip.h"
-#include "connections/connectdialog.h"
+#include "connections/connectioneditor.h"
 #include "locktable/lockcolumns.h"
 #include "mainwindow/loadmeter.h"
 #include "support/testsupport.h"
@@ -12,6 +12,7 @@
 
 #include <QComboBox>
 #include <QLabel>
+#include <QLineEdit>
 #include <QMenu>
 #include <QPushButton>
 #include <QSpinBox>
@@ -122,7 +123,7 @@ void ListeningTest::howToListenIsChosenAndRemembered()
 {
     WindowFixture fixture;
     fixture.action(ActionId::Connect)->trigger();
-    auto* dialog = fixture.window.findChild<ConnectDialog*>();
+    auto* dialog = fixture.window.findChild<ConnectionEditor*>();
     QVERIFY(dialog);
     QComboBox* listen = nullptr;
     for (QComboBox* box : dialog->findChildren<QComboBox*>()) {
@@ -132,7 +133,7 @@ void ListeningTest::howToListenIsChosenAndRemembered()
     QVERIFY(listen);
     QCOMPARE(ListenChoice(listen->currentData().toInt()), ListenChoice::Auto);
     listen->setCurrentIndex(listen->findData(int(ListenChoice::Tracking)));
-    dialog->findChild<QComboBox*>()->setEditText(QStringLiteral("redis://cache-2.example.net"));
+    dialog->findChild<QLineEdit*>(QStringLiteral("host"))->setText(QStringLiteral("cache-2.example.net"));
     for (QPushButton* button : dialog->findChildren<QPushButton*>()) {
         if (button->isDefault())
             button->click();
@@ -140,9 +141,9 @@ void ListeningTest::howToListenIsChosenAndRemembered()
     QCOMPARE(fixture.lastChoice.listen, ListenChoice::Tracking);
     QCOMPARE(fixture.lastChoice.spec.endpoint().host, QStringLiteral("cache-2.example.net"));
     QCOMPARE(fixture.settings.listenChoice(), ListenChoice::Tracking);
-    QTRY_VERIFY(!fixture.window.findChild<ConnectDialog*>());
+    QTRY_VERIFY(!fixture.window.findChild<ConnectionEditor*>());
     fixture.action(ActionId::Connect)->trigger();
-    dialog = fixture.window.findChild<ConnectDialog*>();
+    dialog = fixture.window.findChild<ConnectionEditor*>();
     QVERIFY(dialog);
     QVERIFY(allText(*dialog).contains(QStringLiteral("Change detection")));
     for (const QComboBox* box : dialog->findChildren<QComboBox*>()) {

@@ -6,7 +6,7 @@
 #include "common/badge.h"
 #include "common/messagestrip.h"
 #include "connections/completenessstrip.h"
-#include "connections/connectdialog.h"
+#include "connections/connectioneditor.h"
 #include "connections/connectionstrip.h"
 #include "connections/credentialsstrip.h"
 #include "connections/notificationquestion.h"
@@ -447,10 +447,10 @@ void MainWindowTest::asksBeforeAHeldLockIsLost()
     QCOMPARE(held->heldCount(), 1);
     QTRY_VERIFY(!fixture.window.findChild<HeldLocksQuestion*>());
     fixture.action(ActionId::Connect)->trigger();
-    QVERIFY(!fixture.window.findChild<ConnectDialog*>());
+    QVERIFY(!fixture.window.findChild<ConnectionEditor*>());
     QVERIFY(answer(QStringLiteral("Keep")));
-    QTRY_VERIFY(fixture.window.findChild<ConnectDialog*>());
-    fixture.window.findChild<ConnectDialog*>()->reject();
+    QTRY_VERIFY(fixture.window.findChild<ConnectionEditor*>());
+    fixture.window.findChild<ConnectionEditor*>()->reject();
     QCOMPARE(held->heldCount(), 1);
     QTRY_VERIFY(!fixture.window.findChild<HeldLocksQuestion*>());
     QVERIFY(!fixture.window.close());

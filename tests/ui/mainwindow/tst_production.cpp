@@ -5,7 +5,6 @@
 #include "common/messagestrip.h"
 #include "common/windowframe.h"
 #include "connections/armstrip.h"
-#include "connections/connectdialog.h"
 #include "connections/connectionopener.h"
 #include "connections/savedconnections.h"
 #include "deployment/livedeployment.h"
@@ -194,25 +193,6 @@ void ProductionTest::theEnvironmentIsRemembered()
     QCOMPARE(settings.environmentOf({ watched }), Environment::Production);
     watched.sentinelMaster = QStringLiteral("tests");
     QCOMPARE(settings.environmentOf({ watched }), Environment::Unspecified);
-
-    ConnectDialog dialog({}, ConnectionChoice(), false);
-    dialog.setEnvironments([&settings](const QList<ConnectionSpec>& asked) { return settings.environmentOf(asked); });
-    QSignalSpy chosen(&dialog, &ConnectDialog::chosen);
-    dialog.show();
-    QVERIFY(buttonIn(dialog, QStringLiteral("Connect"))->isEnabled()); // there is something to begin with
-    QComboBox* environment = nullptr;
-    for (QComboBox* combo : dialog.findChildren<QComboBox*>()) {
-        if (combo->accessibleName() == QStringLiteral("Environment"))
-            environment = combo;
-    }
-    QVERIFY(environment);
-    QCOMPARE(environment->currentData().toInt(), int(Environment::Unspecified));
-    auto* uri = dialog.findChild<QComboBox*>();
-    uri->setEditText(QStringLiteral("redis://ops@cache-1:6379/0"));
-    QCOMPARE(environment->currentData().toInt(), int(Environment::Production));
-    QTest::mouseClick(buttonIn(dialog, QStringLiteral("Connect")), Qt::LeftButton);
-    QCOMPARE(chosen.size(), 1);
-    QCOMPARE(chosen.first().first().value<ConnectionChoice>().environment, Environment::Production);
 }
 
 void ProductionTest::aSavedConnectionKeepsWhatIsRemembered()
@@ -328,7 +308,7 @@ void ProductionTest::theNoticeNamesWhatCanBePutBack()
     QVERIFY2(notice().startsWith(QStringLiteral("Force-released: lock:released.")), qPrintable(notice()));
     Q_EMIT fixture.window.forceRelease()->finished({ released, gone, released });
     QVERIFY2(notice().startsWith(QStringLiteral("Force-released: 2 locks.")), qPrintable(notice()));
-    QVERIFY(notice().contains(QStringLiteral("restore each lock")));
+    QVERIFY(buttonIn(fixture.window, QStringLiteral("Restore")));
 }
 
 } // namespace lockscope
