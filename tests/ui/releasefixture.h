@@ -11,6 +11,7 @@
 #include <QPushButton>
 #include <QStandardItemModel>
 #include <QTest>
+#include <QToolButton>
 
 namespace lockscope {
 
@@ -22,6 +23,7 @@ protected:
     [[nodiscard]] QPushButton* button(const QString& text) const;
     [[nodiscard]] QString visibleText() const;
     void openFor(const QList<QByteArray>& keys);
+    void expand(); ///< the other actions and details
     void giveReason();
     void confirm();
     void choose(LockAct act);
@@ -90,6 +92,11 @@ inline void ReleaseFixture::openFor(const QList<QByteArray>& keys)
     QVERIFY(m_dialog);
 }
 
+inline void ReleaseFixture::expand()
+{
+    m_dialog->findChild<QToolButton*>(QStringLiteral("moreOptions"))->setChecked(true);
+}
+
 inline void ReleaseFixture::giveReason()
 {
     QTest::keyClicks(m_dialog->findChild<QLineEdit*>(), QStringLiteral("incident 42"));
@@ -114,6 +121,7 @@ inline QComboBox* ReleaseFixture::acts() const
 
 inline void ReleaseFixture::choose(LockAct act)
 {
+    expand();
     const auto* model = qobject_cast<QStandardItemModel*>(acts()->model());
     QVERIFY2(model->item(int(act))->isEnabled(), qPrintable(acts()->itemText(int(act))));
     acts()->setCurrentIndex(int(act));

@@ -97,9 +97,10 @@ AuditDetails::AuditDetails(QWidget* parent)
     grid->setContentsMargins(4, 4, 4, 4);
     grid->setHorizontalSpacing(10);
     grid->setColumnStretch(1, 1);
-    for (const QString& title : { tr("Entry:"), tr("Time:"), tr("Action:"), tr("Key:"), tr("Library:"), tr("Token:"),
-             tr("Outcome:"), tr("Error:"), tr("Per node:"), tr("Next holder:"), tr("Reason:"), tr("Ticket:"),
-             tr("Who:"), tr("Redis user:"), tr("Server:"), tr("Environment:"), tr("Before:"), tr("Related:") }) {
+    for (const QString& title :
+        { tr("Entry:"), tr("Time:"), tr("Action:"), tr("Key:"), tr("Library:"), tr("Fingerprint:"), tr("Outcome:"),
+            tr("Error:"), tr("Per node:"), tr("Next holder:"), tr("Reason:"), tr("Ticket:"), tr("Who:"),
+            tr("Redis user:"), tr("Server:"), tr("Environment:"), tr("Before:"), tr("Related:") }) {
         auto* value = new QLabel(m_facts);
         value->setTextFormat(Qt::PlainText);
         value->setWordWrap(true);

@@ -121,7 +121,7 @@ QVariant AuditModel::headerData(int section, Qt::Orientation orientation, int ro
     case AuditColumn::Key:
         return tr("Key");
     case AuditColumn::Token:
-        return tr("Token");
+        return tr("Fingerprint");
     case AuditColumn::Outcome:
         return tr("Outcome");
     case AuditColumn::Reason:

@@ -154,7 +154,7 @@ void AuditWindow::buildView()
     const int character = m_view->fontMetrics().averageCharWidth();
     for (const auto& [column, characters] :
         { std::pair(AuditColumn::Time, 24), std::pair(AuditColumn::Who, 14), std::pair(AuditColumn::Action, 15),
-            std::pair(AuditColumn::Key, 24), std::pair(AuditColumn::Token, 9), std::pair(AuditColumn::Outcome, 16),
+            std::pair(AuditColumn::Key, 24), std::pair(AuditColumn::Token, 13), std::pair(AuditColumn::Outcome, 16),
             std::pair(AuditColumn::Reason, 24), std::pair(AuditColumn::Server, 10) })
         header->resizeSection(int(column), character * characters);
     header->setStretchLastSection(true);

@@ -2,6 +2,7 @@
 #include "audit/restoredialog.h"
 
 #include "audit/auditlabels.h"
+#include "audit/sendrestore.h"
 #include "base/bytetext.h"
 #include "base/errortext.h"
 #include "common/environmentstrip.h"
@@ -78,7 +79,7 @@ void RestoreDialog::build(const AuditEntry& entry)
     m_close->setDefault(true);
     auto* form = new QFormLayout;
     form->addRow(tr("Key:"), textLabel(displayText(entry.key), this));
-    form->addRow(tr("Token:"),
+    form->addRow(tr("Fingerprint:"),
         textLabel(entry.outcomeFingerprint.isEmpty() ? entry.tokenFingerprint : entry.outcomeFingerprint, this));
     form->addRow(tr("Released:"),
         textLabel(
@@ -161,7 +162,7 @@ void RestoreDialog::restore()
         return;
     m_busy = true;
     updateButtons();
-    onFinished(m_sentActs.await(m_deployment->restore(request(false)), m_key), this,
+    sendRestore(*m_deployment, m_sentActs, request(false), m_key, this,
         [this](const Result<RestoreResult>& result) { showResult(result); });
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "operations/lockoperation.h"
+#include "audit/batchrestoredialog.h"
 
 #include <QObject>
 
@@ -9,22 +9,29 @@ namespace lockscope {
 
 class MessageStrip;
 
-/// Offers in the strip to put back what was just force-released.
+/// Offers in the strip to restore what was just force-released, until it has been restored. GUI thread.
 class UndoOffer final : public QObject {
     Q_OBJECT
 public:
-    /// The strip outlives it.
-    explicit UndoOffer(MessageStrip& strip, QObject* parent = nullptr);
-    void offer(const QList<ForceReleaseResult>& results);
+    /// `strip` and `session` outlive it. `window` is the parent of its dialog.
+    UndoOffer(MessageStrip& strip, const Session& session, QWidget* window, QObject* parent = nullptr);
+    /// Replaces the offer, or adds to it if `selection` is nonzero and the same as in the previous call.
+    void offer(const QList<ForceReleaseResult>& results, quint64 selection);
 
 Q_SIGNALS:
-    /// The last entry of the audit log, and whether it is the only one.
-    void taken(qint64 auditId, bool isOnly);
+    /// The user wants to restore the only lock. For several locks, the offer opens a dialog itself.
+    void taken(qint64 auditId);
 
 private:
+    void take();
+    void withdraw();
+    void show();
+
     MessageStrip& m_strip;
-    qint64 m_lastId = 0;
-    int m_count = 0;
+    const Session& m_session;
+    QWidget* m_window;
+    QList<RestorableLock> m_locks;
+    quint64 m_selection = 0;
 };
 
 } // namespace lockscope

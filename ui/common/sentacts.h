@@ -33,6 +33,7 @@ public:
 
 Q_SIGNALS:
     void changed();
+    void restored(qint64 auditId); ///< the force-release of this audit entry was undone from this window
 
 private:
     std::vector<std::pair<const QObject*, QList<QByteArray>>> m_acts;

@@ -6,7 +6,6 @@
 #include "base/bytetext.h"
 #include "base/errortext.h"
 #include "common/messagestrip.h"
-#include "common/presentation.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "locktable/filterbar.h"
 #include "locktable/locktablemodel.h"
@@ -82,24 +81,20 @@ void OperationControl::wireReleases()
 
 void OperationControl::wireUndo()
 {
-    auto* undo = new UndoOffer(*m_undo, this);
-    connect(&m_context.session, &Session::deploymentChanged, m_undo, &MessageStrip::clear);
-    connect(&Presentation::instance(), &Presentation::changed, m_undo, &MessageStrip::clear);
-    connect(m_forceRelease, &ForceReleaseController::finished, this, [this, undo](const auto& results) {
-        for (const ForceReleaseResult& result : results) {
-            if (result.outcome == ReleaseOutcome::Released)
-                m_table.model()->noteForced(result.target.place.database, result.target.key);
-        }
-        undo->offer(results);
-        if (auto* audit = m_context.window->findChild<AuditWindow*>())
-            audit->reload();
-    });
-    connect(undo, &UndoOffer::taken, this, [this](qint64 id, bool isOnly) {
+    auto* undo = new UndoOffer(*m_undo, m_context.session, m_context.window, this);
+    connect(m_forceRelease, &ForceReleaseController::finished, this,
+        [this, undo](const QList<ForceReleaseResult>& results, quint64 selection) {
+            for (const ForceReleaseResult& result : results) {
+                if (result.outcome == ReleaseOutcome::Released)
+                    m_table.model()->noteForced(result.target.place.database, result.target.key);
+            }
+            undo->offer(results, selection);
+            if (auto* audit = m_context.window->findChild<AuditWindow*>())
+                audit->reload();
+        });
+    connect(undo, &UndoOffer::taken, this, [this](qint64 id) {
         auto* audit = qobject_cast<AuditWindow*>(m_context.pages.open(ActionId::ShowAudit));
-        if (isOnly)
-            audit->restoreEntry(id);
-        else
-            audit->showEntry(id);
+        audit->restoreEntry(id);
     });
 }
 

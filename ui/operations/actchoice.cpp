@@ -76,7 +76,12 @@ void ActChoice::build()
     connect(m_partly, &QCheckBox::toggled, this, &ActChoice::changed);
 }
 
-void ActChoice::select(LockAct act) { m_acts->setCurrentIndex(int(act)); }
+void ActChoice::select(const ReleaseAct& act)
+{
+    if (act.ttlMs > 0)
+        m_ttl->setDuration(Milliseconds(act.ttlMs));
+    m_acts->setCurrentIndex(int(act.act));
+}
 
 ReleaseAct ActChoice::act() const
 {

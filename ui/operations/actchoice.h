@@ -23,7 +23,7 @@ public:
     /// New looks, rights or exclusions: what is possible may have changed.
     void update(const ReleaseReview& review);
     [[nodiscard]] ReleaseAct act() const;
-    void select(LockAct act);
+    void select(const ReleaseAct& act); ///< the action and its TTL
 
 Q_SIGNALS:
     void changed();

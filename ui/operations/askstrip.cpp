@@ -45,6 +45,14 @@ void AskStrip::setAllowed(bool allowed)
 
 void AskStrip::refresh() { m_button->setEnabled(m_isAllowed && !m_isAsking); }
 
+void AskStrip::showCount(const AskReport& report)
+{
+    m_text->setText(listenersText(report));
+    const bool isCountComplete = report.nodesCounted == report.nodes && report.replicas == 0;
+    m_audience = report.listeners > 0 ? Audience::Somebody : isCountComplete ? Audience::Nobody : Audience::Unknown;
+    Q_EMIT audienceChanged();
+}
+
 void AskStrip::ask(bool onlyCount)
 {
     AskRequest request = m_request;
@@ -65,7 +73,7 @@ void AskStrip::ask(bool onlyCount)
                     ? tr("The server's reply was lost. The request may or may not have been delivered.")
                     : tr("The request was not sent: %1").arg(errorMessage(report.error())));
         else if (onlyCount)
-            m_text->setText(listenersText(*report));
+            showCount(*report);
         else
             m_text->setText(
                 tr("Request sent at %1. %2")

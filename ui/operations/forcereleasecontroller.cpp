@@ -6,7 +6,6 @@
 #include "common/presentation.h"
 #include "common/sentacts.h"
 #include "families/lockholders.h"
-#include "operations/forcereleasedialog.h"
 #include "operations/safetysettings.h"
 #include "table/holdermatch.h"
 
@@ -74,15 +73,24 @@ void ForceReleaseController::open(const QList<LockRecord>& locks, const LockFilt
         m_dialog->activateWindow();
         return;
     }
+    m_selection = { m_selection.number + 1, locks.size(), locks, filter };
+    openBatch({});
+}
+
+void ForceReleaseController::openBatch(const ForceReleaseDialog::Entries& entries)
+{
     const SafetySettings safety = SafetySettings::read();
+    const QList<LockRecord> locks = m_selection.left.mid(0, safety.maximumLocksPerAct);
+    m_selection.left.remove(0, locks.size());
     ReleaseReview review(locks, safety.maximumLocksPerAct, m_session.status().databases.size() > 1);
     review.setTakenOver(m_taken);
     for (qsizetype i = 0; i < review.count(); ++i) {
         if (listedHolders(locks.at(i)).size() > 1)
-            review.choose(i, matchingHolders(filter, locks.at(i), SystemClock::instance().now()));
+            review.choose(i, matchingHolders(m_selection.filter, locks.at(i), SystemClock::instance().now()));
     }
     auto* release = new LockRelease(*m_session.deployment(), std::move(review), { true }, this);
-    const ForceReleaseDialog::Options options { locks.size(), safety.faults.join(QLatin1Char('\n')),
+    const ForceReleaseDialog::Options options { m_session.deployment()->title(), m_selection.count,
+        m_selection.left.size(), safety.maximumLocksPerAct, safety.faults.join(QLatin1Char('\n')), entries,
         m_session.deployment()->writeAccess().environment,
         [deployment = QPointer(m_session.deployment())](const AskRequest& request) {
             return deployment ? deployment->askHolder(request)
@@ -93,6 +101,13 @@ void ForceReleaseController::open(const QList<LockRecord>& locks, const LockFilt
     m_dialog->setAttribute(Qt::WA_DeleteOnClose);
     m_dialog->setModal(true);
     listen(release, m_dialog);
+    connect(m_dialog, &ForceReleaseDialog::nextBatchRequested, this, [this] {
+        if (!refusal().isEmpty())
+            return;
+        const ForceReleaseDialog::Entries entered = m_dialog->entries();
+        m_dialog->accept();
+        openBatch(entered);
+    });
     m_dialog->show();
     release->lookAtAll();
 }
@@ -101,12 +116,13 @@ void ForceReleaseController::open(const QList<LockRecord>& locks, const LockFilt
 void ForceReleaseController::listen(LockRelease* release, const QPointer<ForceReleaseDialog>& dialog)
 {
     const auto isAttended = [dialog] { return dialog && dialog->isVisible(); };
-    connect(release, &LockRelease::acted, this, [this, isAttended](const QList<ForceReleaseResult>& results) {
-        rememberTakenOver(results);
-        Q_EMIT finished(results);
-        if (!isAttended())
-            Q_EMIT finishedUnattended(results);
-    });
+    connect(release, &LockRelease::acted, this,
+        [this, isAttended, selection = m_selection.number](const QList<ForceReleaseResult>& results) {
+            rememberTakenOver(results);
+            Q_EMIT finished(results, selection);
+            if (!isAttended())
+                Q_EMIT finishedUnattended(results);
+        });
     connect(release, &LockRelease::failed, this, [this, release, isAttended](const Error& error) {
         if (!isAttended())
             Q_EMIT failedUnattended(error, keysText(release->review()));

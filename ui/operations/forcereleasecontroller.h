@@ -3,13 +3,12 @@
 
 #include "common/session.h"
 #include "deployment/lockrelease.h"
+#include "operations/forcereleasedialog.h"
 #include "table/lockfilter.h"
 
 class QWidget;
 
 namespace lockscope {
-
-class ForceReleaseDialog;
 
 /// The one path of a force-release in the window: toolbar, context menu and keyboard all end in open(). Keeps each
 /// LockRelease until everything about it is known, also when its dialog was closed before.
@@ -28,14 +27,15 @@ public:
 
 Q_SIGNALS:
     void refusalChanged(const QString& refusal);
-    /// A release was answered, whoever looks at it.
-    void finished(const QList<lockscope::ForceReleaseResult>& results);
+    /// A release was answered, whoever looks at it. All batches of one selection have the same nonzero `selection`.
+    void finished(const QList<lockscope::ForceReleaseResult>& results, quint64 selection = 0);
     /// A release ended after its dialog was closed.
     void finishedUnattended(const QList<lockscope::ForceReleaseResult>& results);
     /// `locks`: their keys, for people.
     void failedUnattended(const lockscope::Error& error, const QString& locks);
 
 private:
+    void openBatch(const ForceReleaseDialog::Entries& entries);
     void listen(LockRelease* release, const QPointer<ForceReleaseDialog>& dialog);
     void rememberTakenOver(const QList<ForceReleaseResult>& results);
     void updateRefusal();
@@ -43,6 +43,14 @@ private:
     const Session& m_session;
     QWidget* m_window;
     QPointer<ForceReleaseDialog> m_dialog;
+    /// The locks that open() was given, with the tokens that were on screen then.
+    struct Selection {
+        quint64 number = 0;
+        qsizetype count = 0;
+        QList<LockRecord> left {}; ///< not yet in a batch
+        LockFilter filter {};
+    };
+    Selection m_selection;
     TakenOverLocks m_taken; // in this connection
     QString m_refusal;
 };

@@ -64,11 +64,13 @@ ForceReleaseDialog::ForceReleaseDialog(LockRelease& release, const Options& opti
     : EnterSafeDialog(parent)
     , m_release(release)
     , m_isProduction(options.environment == Environment::Production)
-    , m_selectedCount(options.selectedCount)
+    , m_leftCount(options.leftCount)
     , m_warning(new MessageStrip(this))
+    , m_limit(new MessageStrip(this))
     , m_anyWarning(new MessageStrip(this))
     , m_area(new FormArea(this))
     , m_card(new TargetCard(release.review().at(0), this))
+    , m_more(new QToolButton(this))
     , m_act(new ActChoice(this))
     , m_commandToggle(new QToolButton(this))
     , m_copyCommand(new QToolButton(this))
@@ -92,11 +94,17 @@ ForceReleaseDialog::ForceReleaseDialog(LockRelease& release, const Options& opti
     , m_timer(new QTimer(this))
 {
     build(options);
+    fillIn(options.entries);
     wire();
     refresh();
 }
 
 ForceReleaseDialog::~ForceReleaseDialog() = default;
+
+ForceReleaseDialog::Entries ForceReleaseDialog::entries() const
+{
+    return { { m_reason->text(), m_ticket->text(), m_pace->value() }, m_act->act() };
+}
 
 qsizetype ForceReleaseDialog::currentRow() const { return m_list ? m_list->currentRow() : 0; }
 
@@ -114,6 +122,9 @@ void ForceReleaseDialog::wire()
         if (shown)
             QTimer::singleShot(0, m_command, [this] { m_area->ensureWidgetVisible(m_command); });
     });
+    connect(m_more, &QToolButton::toggled, this, &ForceReleaseDialog::refresh);
+    if (m_ask)
+        connect(m_ask, &AskStrip::audienceChanged, this, &ForceReleaseDialog::refresh);
     connect(m_copyCommand, &QToolButton::clicked, this, [this] { copyText(m_command->toPlainText()); });
     connect(m_anyToken, &QCheckBox::toggled, this,
         [this](bool checked) { m_release.decide([checked](ReleaseReview& review) { review.setAnyToken(checked); }); });
@@ -204,9 +215,41 @@ void ForceReleaseDialog::refresh()
         box->show(review());
     refreshWarning();
     refreshConfirmation();
+    refreshOptions();
     refreshButtons();
     refreshProgress();
     m_area->makeRoom();
+}
+
+void ForceReleaseDialog::refreshOptions()
+{
+    const bool isFinished = review().finished();
+    const bool isRelease = review().act().act == LockAct::Release;
+    // Another action is never out of sight, and neither are the options that get around a refusal.
+    const bool isRefused = review().at(currentRow()).look == ReleaseCandidate::Look::Same
+        && !review().at(currentRow()).chosen && review().forecast(currentRow()).outcome == ReleaseOutcome::Refused;
+    if (isRefused && !std::exchange(m_wasExpanded, true))
+        m_more->setChecked(true);
+    const bool isOpen = m_more->isChecked() && !isFinished;
+    m_more->setArrowType(isOpen ? Qt::DownArrow : Qt::RightArrow);
+    m_more->setVisible(!isFinished);
+    m_card->setBrief(!isOpen);
+    m_act->setVisible(isOpen || (!isRelease && !isFinished));
+    m_commandBox->setVisible(isOpen);
+    m_anyToken->setVisible(
+        (isOpen || review().anyToken()) && isRelease && !isFinished && !areAllHoldersChosen(review()));
+    showFormRow(m_form, m_ticket, isOpen || !m_ticket->text().isEmpty());
+    if (m_list)
+        showFormRow(m_form, m_pace, isOpen);
+    if (m_ask)
+        m_ask->setVisible(m_ask->audience() == AskStrip::Audience::Somebody
+                ? !isFinished
+                : isOpen && m_ask->audience() == AskStrip::Audience::Unknown);
+    if (m_nextBatch) {
+        m_nextBatch->setVisible(isFinished || (review().allLooked() && review().targetCount() == 0));
+        m_nextBatch->setEnabled(m_refusal.isEmpty());
+        m_nextBatch->setToolTip(m_refusal);
+    }
 }
 
 void ForceReleaseDialog::refreshWarning()
@@ -275,7 +318,6 @@ void ForceReleaseDialog::refreshButtons()
     const bool isRelease = review().act().act == LockAct::Release;
     if (m_list)
         m_list->setBusy(!open);
-    m_anyToken->setVisible(isRelease && !review().finished() && !areAllHoldersChosen(review()));
     for (QWidget* input :
         std::initializer_list<QWidget*> { m_anyToken, m_reason, m_ticket, m_confirmation, m_pace, m_act })
         input->setEnabled(open);
@@ -286,15 +328,12 @@ void ForceReleaseDialog::refreshButtons()
         open && m_refusal.isEmpty() && isConfirmationTyped() && review().isReady(m_reason->text()));
     m_releaseButton->setToolTip(m_refusal);
     m_releaseButton->setVisible(!review().finished());
-    m_act->setVisible(!review().finished());
     if (m_ask) {
-        m_ask->setVisible(!review().finished());
         m_ask->setAllowed(open && m_refusal.isEmpty());
         m_ask->setReason(m_reason->text().trimmed());
     }
     m_stop->setVisible(m_release.step() == LockRelease::Step::Sending && m_list);
     m_tryAgain->setVisible(m_release.mayTryAgain());
-    showFormRow(m_form, m_ticket, !review().finished() || !m_ticket->text().isEmpty());
     m_handBack->setVisible(!review().handBackTargets().isEmpty());
     m_missing->setText(open ? missing() : progressText());
     // What was sent cannot be called back: closing only looks away, and the result is told in the window.
@@ -339,7 +378,9 @@ void ForceReleaseDialog::showOutcome()
     const bool allWell = std::all_of(
         results.begin(), results.end(), [](const ForceReleaseResult& result) { return isAchieved(result.outcome); });
     const bool isHandedBack = !results.isEmpty() && results.first().target.act == LockAct::HandBack;
-    m_warning->showMessage(allWell ? Tone::Positive : Tone::Warning,
+    m_warning->showMessage(!allWell ? Tone::Warning
+            : m_leftCount > 0       ? Tone::Info
+                                    : Tone::Positive,
         (isHandedBack ? tr("Handing back: %1") : tr("Result: %1")).arg(releaseSummary(results)));
     m_cancel->setFocus();
 }

@@ -35,9 +35,18 @@ class TypedConfirmation;
 class ForceReleaseDialog final : public EnterSafeDialog {
     Q_OBJECT
 public:
+    /// What the user entered, and what the next batch of the same selection starts with.
+    struct Entries {
+        LockRelease::Order order { {}, {}, 10 };
+        ReleaseAct act {};
+    };
     struct Options {
-        qsizetype selectedCount = 1; ///< how many were selected; more than the limit is said
+        QString server; ///< without secrets
+        qsizetype selectedCount = 1; ///< locks in all batches of the selection
+        qsizetype leftCount = 0; ///< locks in the batches after this one
+        qsizetype limit = 1; ///< locks per batch
         QString limitFault; ///< why the limit is one lock, where the settings file was not understood
+        Entries entries {};
         Environment environment = Environment::Unspecified;
         AskStrip::Ask ask {}; ///< none: the holder cannot be asked
         SessionTrace* trace = nullptr; ///< outlives the dialog; null: no trace is offered
@@ -49,9 +58,17 @@ public:
     /// Why nothing may be sent at this moment (connection lost, read-only), or empty.
     void setRefusal(const QString& refusal);
     [[nodiscard]] const ReleaseReview& review() const { return m_release.review(); }
+    [[nodiscard]] Entries entries() const;
+
+Q_SIGNALS:
+    void nextBatchRequested();
 
 private:
     void build(const Options& options);
+    void buildLimit(const Options& options);
+    QWidget* buildServer(const QString& server);
+    void fillIn(const Entries& entries);
+    void refreshOptions();
     void introduce();
     void fillArea();
     QWidget* buildCommand();
@@ -77,15 +94,19 @@ private:
 
     LockRelease& m_release;
     const bool m_isProduction;
-    const qsizetype m_selectedCount;
+    const qsizetype m_leftCount;
     MessageStrip* m_warning;
+    MessageStrip* m_limit; ///< says how much of the selection is left
+    QPushButton* m_nextBatch = nullptr;
     MessageStrip* m_anyWarning;
     ReleaseList* m_list = nullptr; // of several locks
     FormArea* m_area; ///< the lock and what is to be done with it
     TargetCard* m_card;
     AskStrip* m_ask = nullptr; // of one lock
     ReleaseTrace* m_trace = nullptr;
+    QToolButton* m_more; ///< shows the options and the details that most releases do not need
     ActChoice* m_act;
+    QWidget* m_commandBox = nullptr;
     QToolButton* m_commandToggle;
     QToolButton* m_copyCommand;
     QPlainTextEdit* m_command;
@@ -107,6 +128,7 @@ private:
     QPushButton* m_cancel;
     QTimer* m_timer;
     QString m_refusal;
+    bool m_wasExpanded = false; ///< automatically; it happens once
 };
 
 } // namespace lockscope

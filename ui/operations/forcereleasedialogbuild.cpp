@@ -5,6 +5,7 @@
 #include "common/bytesview.h"
 #include "common/formarea.h"
 #include "common/icons.h"
+#include "common/labels.h"
 #include "common/messagestrip.h"
 #include "common/screenroom.h"
 #include "common/taborder.h"
@@ -43,7 +44,10 @@ void ForceReleaseDialog::build(const Options& options)
     m_progress->setAccessibleName(tr("Releasing"));
     m_progress->hide();
     auto* layout = new QVBoxLayout(this);
+    layout->addWidget(buildServer(options.server));
     layout->addWidget(m_warning);
+    buildLimit(options);
+    layout->addWidget(m_limit);
     if (options.trace) {
         m_trace = new ReleaseTrace(*options.trace, m_release, this);
         layout->addWidget(m_trace->warning());
@@ -68,7 +72,45 @@ void ForceReleaseDialog::build(const Options& options)
     layout->addLayout(buildButtons());
     orderTabs(layout);
     m_reason->setFocus();
-    resize(fitToScreen(*this, { 720, count == 1 ? 560 : 750 }));
+    resize(fitToScreen(*this, { 720, count == 1 ? 360 : 520 }));
+}
+
+QWidget* ForceReleaseDialog::buildServer(const QString& server)
+{
+    QLabel* label = textLabel(tr("Server: %1").arg(server), this);
+    label->setObjectName(QStringLiteral("server"));
+    QFont font = label->font();
+    font.setBold(true);
+    label->setFont(font);
+    return label;
+}
+
+void ForceReleaseDialog::buildLimit(const Options& options)
+{
+    m_limit->setObjectName(QStringLiteral("safetyLimit"));
+    if (m_leftCount == 0)
+        return;
+    m_limit->showMessage(Tone::Warning,
+        tr("This batch covers %1 of the %2 selected locks. Left after this batch: %3.")
+            .arg(review().count())
+            .arg(options.selectedCount)
+            .arg(m_leftCount),
+        options.limitFault.isEmpty()
+            ? tr("The safety limit is %n locks per action. You can change it in Preferences.", nullptr,
+                int(options.limit))
+            : tr("The safety limit is one lock until this setting is fixed: %1").arg(options.limitFault));
+    m_nextBatch = m_limit->addButton(tr("Next %n locks…", nullptr, int(std::min(m_leftCount, options.limit))));
+    m_nextBatch->setObjectName(QStringLiteral("nextBatch"));
+    m_nextBatch->setAutoDefault(false);
+    connect(m_nextBatch, &QPushButton::clicked, this, &ForceReleaseDialog::nextBatchRequested);
+}
+
+void ForceReleaseDialog::fillIn(const Entries& entries)
+{
+    m_reason->setText(entries.order.reason);
+    m_ticket->setText(entries.order.ticket);
+    m_pace->setValue(entries.order.perSecond);
+    m_act->select(entries.act);
 }
 
 /// What the act means, before it is decided.
@@ -79,12 +121,8 @@ void ForceReleaseDialog::introduce()
                                     : tr("Other clients may still be using these %1 locks.").arg(count);
     m_warning->showMessage(m_isProduction ? Tone::Danger : Tone::Warning,
         m_isProduction ? tr("PRODUCTION. %1").arg(what) : what,
-        m_selectedCount > count
-            ? tr("The limit is %1 locks per action. Only the first %1 of the %2 selected locks are listed.")
-                  .arg(count)
-                  .arg(m_selectedCount)
-            : count == 1 ? tr("The holder is not notified and keeps running as if it still held the lock.")
-                         : tr("The holders are not notified and keep running as if they still held the locks."));
+        count == 1 ? tr("The holder is not notified and keeps running as if it still held the lock.")
+                   : tr("The holders are not notified and keep running as if they still held the locks."));
 }
 
 void ForceReleaseDialog::fillArea()
@@ -93,13 +131,20 @@ void ForceReleaseDialog::fillArea()
     m_area->setMinimumHeight(160);
     auto* layout = new QVBoxLayout(m_area->widget());
     layout->setContentsMargins(0, 0, 0, 0);
+    layout->addWidget(m_card);
     if (m_trace)
         layout->addWidget(m_trace);
-    layout->addWidget(m_card);
     if (m_ask)
         layout->addWidget(m_ask);
+    m_more->setObjectName(QStringLiteral("moreOptions"));
+    m_more->setText(tr("Other actions and details"));
+    m_more->setCheckable(true);
+    m_more->setAutoRaise(true);
+    m_more->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    layout->addWidget(m_more);
     layout->addWidget(m_act);
-    layout->addWidget(buildCommand());
+    m_commandBox = buildCommand();
+    layout->addWidget(m_commandBox);
     layout->addWidget(m_anyToken);
     layout->addStretch(1);
 }
@@ -148,7 +193,6 @@ QLayout* ForceReleaseDialog::buildForm()
     m_pace->setAccessibleName(tr("Rate limit in locks per second"));
     m_pace->setRange(0, 1000);
     m_pace->setDecimals(1);
-    m_pace->setValue(10);
     m_pace->setSpecialValueText(tr("no limit"));
     m_pace->setSuffix(tr(" locks/s"));
     auto* typed = new QHBoxLayout;

@@ -28,6 +28,9 @@ namespace {
 
 constexpr int maximumCardToken = 80;
 constexpr auto oldestTruth = std::chrono::seconds(2);
+// Positions in the result of impactLines().
+constexpr qsizetype waitersImpactLine = 1;
+constexpr qsizetype fencingImpactLine = 2;
 
 QLabel* makeValue(QWidget* parent, bool wraps = false)
 {
@@ -152,9 +155,9 @@ void TargetCard::build()
     m_form->addRow(tr("Key:"), m_key);
     m_form->addRow(tr("Database:"), m_database);
     m_form->addRow(tr("Holders:"), m_holders);
-    m_form->addRow(tr("Expected holder:"), m_token);
-    m_form->addRow(QString(), m_fingerprint);
-    m_form->addRow(tr("Owner:"), m_owner);
+    m_form->addRow(tr("Holder:"), m_owner);
+    m_form->addRow(tr("Token:"), m_token);
+    addBareRow(m_form, m_fingerprint);
     m_form->addRow(tr("Held for:"), m_held);
     m_form->addRow(tr("Remaining:"), m_remaining);
     m_difference->setAccessibleName(tr("Changes"));
@@ -193,6 +196,12 @@ void TargetCard::show(const ReleaseCandidate& candidate, bool anyToken)
     tick();
 }
 
+void TargetCard::setBrief(bool isBrief)
+{
+    if (std::exchange(m_isBrief, isBrief) != isBrief)
+        show(ReleaseCandidate(m_candidate), m_anyToken);
+}
+
 void TargetCard::showSeen(const LockRecord& seen, bool namesDatabase)
 {
     m_key->setBytes(seen.key);
@@ -211,7 +220,9 @@ void TargetCard::showHolders(const ReleaseCandidate& candidate)
     showFormRow(m_form, m_holders, isOffered);
     const bool isOne = concernsOneHolder(candidate);
     showFormRow(m_form, m_token, isOne && candidate.seen.hasToken);
-    showFormRow(m_form, m_fingerprint, isOne);
+    showFormRow(m_form, m_fingerprint, isOne && !(m_isBrief && candidate.seen.hasToken));
+    qobject_cast<QLabel*>(m_form->labelForField(m_token))
+        ->setText(m_owner->text().isEmpty() ? tr("Holder:") : tr("Token:"));
     showFormRow(m_form, m_owner, isOne && !m_owner->text().isEmpty());
     if (!isOffered)
         return;
@@ -227,6 +238,11 @@ void TargetCard::showImpact(const ReleaseCandidate& candidate)
         lines = impactLines(*candidate.impact);
     if (!lines.isEmpty())
         tellLife(lines.first(), candidate);
+    if (!lines.isEmpty() && m_isBrief) {
+        lines.removeAt(fencingImpactLine);
+        if (candidate.impact->seen.waiters <= 0)
+            lines.removeAt(waitersImpactLine);
+    }
     if (!candidate.found.nodes.isEmpty() && !candidate.result)
         lines.append(mastersLine(candidate));
     while (m_impact.size() < lines.size()) {
@@ -274,8 +290,13 @@ void TargetCard::tick()
     else if (!m_overSince)
         m_overSince = SystemClock::instance().now();
     const SteadyTime now = m_overSince.value_or(SystemClock::instance().now());
-    m_held->setText(tr("%1; renewals seen: %2").arg(heldText(m_candidate.seen, now)).arg(m_candidate.seen.renewals));
     LockRecord current = m_candidate.seen;
+    // Without replies from the server, the age stops at the last confirmation.
+    const SteadyTime confirmed = std::max(current.verifiedAt, m_candidate.found.at);
+    const bool isUnconfirmed = m_candidate.look == ReleaseCandidate::Look::Failed
+        || (m_candidate.look == ReleaseCandidate::Look::Same && now - confirmed > oldestTruth);
+    m_held->setText(
+        tr("%1; renewals seen: %2").arg(heldText(current, isUnconfirmed ? confirmed : now)).arg(current.renewals));
     // The look is younger than the row.
     if (m_candidate.look == ReleaseCandidate::Look::Same) {
         const qint64 ttlMs = concernsOneHolder(m_candidate)

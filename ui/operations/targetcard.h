@@ -22,6 +22,8 @@ class TargetCard final : public QFrame {
 public:
     explicit TargetCard(const ReleaseCandidate& candidate, QWidget* parent = nullptr);
     void show(const ReleaseCandidate& candidate, bool anyToken);
+    /// Hides the rows that rarely decide anything: fingerprint, fencing, and waiters if none are known.
+    void setBrief(bool isBrief);
     /// Time has passed: ages and remaining times only.
     void tick();
     /// While it is being released nothing may be adopted.
@@ -44,6 +46,7 @@ private:
 
     ReleaseCandidate m_candidate;
     bool m_anyToken = false;
+    bool m_isBrief = false;
     std::optional<SteadyTime> m_overSince; ///< seen since then: that holder has it no more
     Badge* m_badge;
     QLabel* m_note;

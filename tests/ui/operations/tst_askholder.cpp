@@ -14,6 +14,7 @@ private Q_SLOTS:
     void cleanup() { end(); }
     void saysWhoWouldHearIt();
     void sendsTheReason();
+    void isHiddenWithoutSubscribers();
     void isThereForOneLockOnly();
     void countsOnceTheServerIsBack();
 };
@@ -27,11 +28,21 @@ void AskHolderTest::saysWhoWouldHearIt()
     QVERIFY(m_fake->asks().isEmpty());
 }
 
-void AskHolderTest::sendsTheReason()
+void AskHolderTest::isHiddenWithoutSubscribers()
 {
     openFor({ "lock:a" });
+    expand();
+    const auto* strip = m_dialog->findChild<AskStrip*>();
+    QTRY_COMPARE(strip->audience(), AskStrip::Audience::Nobody);
+    QVERIFY(!strip->isVisible());
+}
+
+void AskHolderTest::sendsTheReason()
+{
+    m_fake->setListeners(1);
+    openFor({ "lock:a" });
     giveReason();
-    QTRY_VERIFY(button(QStringLiteral("Ask the holder first"))->isEnabled());
+    QTRY_VERIFY(button(QStringLiteral("Ask the holder first")));
     QTest::mouseClick(button(QStringLiteral("Ask the holder first")), Qt::LeftButton);
     QTRY_COMPARE(m_fake->asks().size(), 1);
     QCOMPARE(m_fake->asks().first().key, QByteArray("lock:a"));

@@ -61,6 +61,7 @@ private Q_SLOTS:
     void sendsOnce();
     void closedDialogLosesNoResult();
     void capsTheSelection();
+    void theNextBatchKeepsTheAction();
     void showsTheCommand();
     void theExplanationLeavesNoGap();
 };
@@ -255,6 +256,7 @@ void ForceReleaseDialogTest::whateverHoldsIt()
     m_fake->changeSilently("lock:a", "token-of-another");
     openFor({ "lock:a" });
     QTRY_VERIFY(m_dialog->review().allLooked());
+    expand();
     auto* any = m_dialog->findChild<QCheckBox*>();
     QVERIFY(!any->isChecked());
     any->click();
@@ -416,6 +418,29 @@ void ForceReleaseDialogTest::capsTheSelection()
     QVERIFY(visibleText().contains(QStringLiteral("10 of the 14")));
 }
 
+void ForceReleaseDialogTest::theNextBatchKeepsTheAction()
+{
+    QList<QByteArray> keys;
+    for (int i = 0; i < 11; ++i) {
+        keys.append("lock:many:" + QByteArray::number(i));
+        m_fake->put(keys.last(), "t", 60s);
+    }
+    openFor(keys);
+    QTRY_VERIFY(m_dialog->review().allLooked());
+    choose(LockAct::Shorten);
+    m_dialog->findChild<DurationEdit*>()->setDuration(5s);
+    giveReason();
+    button(QStringLiteral("Shorten the TTL"))->click();
+    QTRY_VERIFY_WITH_TIMEOUT(m_dialog->review().finished(), 30'000);
+    m_dialog->findChild<QPushButton*>(QStringLiteral("nextBatch"))->click();
+    m_dialog = m_controller->dialog();
+    QCOMPARE(m_dialog->review().at(0).seen.key, keys.last());
+    QCOMPARE(m_dialog->review().act().act, LockAct::Shorten);
+    QCOMPARE(m_dialog->review().act().ttlMs, 5000);
+    QVERIFY(acts()->isVisible());
+    QCOMPARE(m_fake->forceReleases().size(), 10);
+}
+
 void ForceReleaseDialogTest::showsTheCommand()
 {
     openFor({ "lock:a" });
@@ -432,6 +457,7 @@ void ForceReleaseDialogTest::showsTheCommand()
 void ForceReleaseDialogTest::theExplanationLeavesNoGap()
 {
     openFor({ "lock:a" });
+    expand();
     const QList<QLabel*> labels = m_dialog->findChildren<QLabel*>();
     const auto explanation = std::find_if(labels.begin(), labels.end(),
         [](const QLabel* label) { return label->accessibleName() == QStringLiteral("Effect"); });

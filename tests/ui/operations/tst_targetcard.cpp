@@ -158,7 +158,7 @@ void TargetCardTest::everyMasterIsTold()
 void TargetCardTest::anotherLockIsShownWhole()
 {
     TargetCard card(candidate("plain"));
-    QVERIFY(!visibleText(card).contains(QStringLiteral("Owner:")));
+    QVERIFY(!visibleText(card).contains(QStringLiteral("Token:"))); // the token is the holder
     QVERIFY(!visibleText(card).contains(QStringLiteral("Database:")));
     ReleaseCandidate other = candidate("plain");
     other.seen.key = "lock:b";
@@ -172,10 +172,10 @@ void TargetCardTest::anotherLockIsShownWhole()
         shown += view->toPlainText();
     QCOMPARE(shown, QStringList({ QStringLiteral("lock:b"), QStringLiteral("token-b") }));
     QVERIFY(visibleText(card).contains(tokenFingerprint("token-b")));
-    QCOMPARE(valueOf(card, QStringLiteral("Owner:")), QStringLiteral("worker-7:77"));
+    QCOMPARE(valueOf(card, QStringLiteral("Holder:")), QStringLiteral("worker-7:77"));
     QCOMPARE(valueOf(card, QStringLiteral("Database:")), QStringLiteral("3"));
     card.show(candidate("plain"), false);
-    QVERIFY(!visibleText(card).contains(QStringLiteral("Owner:")));
+    QVERIFY(!visibleText(card).contains(QStringLiteral("worker-7:77")));
 }
 
 void TargetCardTest::whatIsOverCountsNoMore()

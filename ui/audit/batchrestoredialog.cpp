@@ -1,0 +1,180 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "audit/batchrestoredialog.h"
+
+#include "audit/auditlabels.h"
+#include "audit/sendrestore.h"
+#include "base/bytetext.h"
+#include "base/errortext.h"
+#include "common/icons.h"
+#include "common/labels.h"
+#include "common/messagestrip.h"
+#include "common/plaintip.h"
+#include "common/screenroom.h"
+#include "common/session.h"
+
+#include <QFormLayout>
+#include <QHeaderView>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QTreeWidget>
+
+namespace lockscope {
+
+namespace {
+
+constexpr QSize batchRestoreSize { 720, 480 };
+constexpr int longestBatchRestoreKey = 120;
+
+} // namespace
+
+BatchRestoreDialog::BatchRestoreDialog(const Session& session, const QList<RestorableLock>& locks, QWidget* parent)
+    : EnterSafeDialog(parent)
+    , m_session(session)
+    , m_locks(locks)
+    , m_outcomes(locks.size(), RestoreOutcome::Refused)
+    , m_list(new QTreeWidget(this))
+    , m_message(new MessageStrip(this))
+    , m_reason(new QLineEdit(this))
+    , m_obstacle(textLabel({}, this))
+    , m_restore(new QPushButton(themedIcon(QStringLiteral("restore")), {}, this))
+    , m_close(new QPushButton(this))
+{
+    build();
+    connect(m_reason, &QLineEdit::textChanged, this, &BatchRestoreDialog::refresh);
+    connect(m_restore, &QPushButton::clicked, this, [this] {
+        m_step = Step::Sending;
+        restoreFrom(0);
+    });
+    connect(m_close, &QPushButton::clicked, this, &QDialog::reject);
+    connect(&session, &Session::statusChanged, this, &BatchRestoreDialog::refresh);
+    connect(&session, &Session::deploymentChanged, this, &QDialog::reject);
+    checkFrom(0);
+}
+
+void BatchRestoreDialog::build()
+{
+    setWindowTitle(tr("Restore %n locks", nullptr, int(m_locks.size())));
+    m_list->setAccessibleName(tr("Locks to restore"));
+    m_list->setHeaderLabels({ tr("Key"), tr("State") });
+    m_list->setRootIsDecorated(false);
+    m_list->setUniformRowHeights(true);
+    m_list->setAlternatingRowColors(true);
+    m_list->header()->resizeSection(0, batchRestoreSize.width() / 3);
+    for (const RestorableLock& lock : m_locks)
+        m_list->addTopLevelItem(
+            new QTreeWidgetItem({ displayText(lock.key, longestBatchRestoreKey), tr("checking…") }));
+    m_reason->setAccessibleName(tr("Reason"));
+    m_reason->setPlaceholderText(tr("for example: the worker was still running"));
+    m_restore->setObjectName(QStringLiteral("restoreAll"));
+    m_restore->setAutoDefault(false);
+    m_close->setDefault(true);
+    auto* form = new QFormLayout;
+    form->addRow(tr("&Reason (required):"), m_reason);
+    auto* buttons = new QHBoxLayout;
+    buttons->addWidget(m_obstacle, 1);
+    buttons->addWidget(m_restore);
+    buttons->addWidget(m_close);
+    QLabel* server = textLabel(tr("Server: %1").arg(m_session.deployment()->title()), this);
+    QFont bold = server->font();
+    bold.setBold(true);
+    server->setFont(bold);
+    auto* layout = new QVBoxLayout(this);
+    layout->addWidget(server);
+    layout->addWidget(
+        textLabel(tr("Restores each lock with its previous value and remaining TTL, provided that its key "
+                     "is free. The holders are not notified and may have stopped in the meantime."),
+            this));
+    layout->addWidget(m_list, 1);
+    layout->addWidget(m_message);
+    layout->addLayout(form);
+    layout->addLayout(buttons);
+    m_reason->setFocus();
+    resize(fitToScreen(*this, batchRestoreSize));
+}
+
+void BatchRestoreDialog::done(int result)
+{
+    m_isClosed = true;
+    EnterSafeDialog::done(result);
+}
+
+void BatchRestoreDialog::checkFrom(qsizetype index)
+{
+    if (m_isClosed || !m_session.deployment())
+        return;
+    if (index == m_locks.size()) {
+        m_step = Step::Deciding;
+        return refresh();
+    }
+    refresh();
+    const RestoreRequest check { m_locks.at(index).auditId, {}, false, true };
+    onFinished(m_session.deployment()->restore(check), this, [this, index](const Result<RestoreResult>& plan) {
+        showResult(index, plan);
+        checkFrom(index + 1);
+    });
+}
+
+void BatchRestoreDialog::restoreFrom(qsizetype index)
+{
+    if (m_isClosed || !m_session.deployment())
+        return;
+    const qsizetype next = m_outcomes.indexOf(RestoreOutcome::Possible, index);
+    if (next < 0) {
+        m_step = Step::Done;
+        const qsizetype restored = m_outcomes.count(RestoreOutcome::Restored);
+        m_message->showMessage(restored == m_locks.size() ? Tone::Positive : Tone::Warning,
+            tr("Restored %1 of %2 locks.").arg(restored).arg(m_locks.size()));
+        m_close->setFocus();
+        return refresh();
+    }
+    refresh();
+    const RestorableLock& lock = m_locks.at(next);
+    sendRestore(*m_session.deployment(), m_session.sentActs(), { lock.auditId, m_reason->text().trimmed() }, lock.key,
+        this, [this, next](const Result<RestoreResult>& result) {
+            showResult(next, result);
+            restoreFrom(next + 1);
+        });
+}
+
+void BatchRestoreDialog::showResult(qsizetype index, const Result<RestoreResult>& result)
+{
+    m_outcomes[index] = result ? result->outcome : RestoreOutcome::Refused;
+    QString text = result ? restoreOutcomeText(*result) : errorMessage(result.error());
+    if (result && result->error)
+        text += QLatin1Char(' ') + errorMessage(*result->error);
+    QTreeWidgetItem* item = m_list->topLevelItem(int(index));
+    item->setText(1, text);
+    item->setToolTip(1, plainTip(text));
+    const bool isGood
+        = m_outcomes.at(index) == RestoreOutcome::Possible || m_outcomes.at(index) == RestoreOutcome::Restored;
+    item->setIcon(1, themedIcon(isGood ? QStringLiteral("check") : QStringLiteral("warning")));
+}
+
+QString BatchRestoreDialog::obstacle() const
+{
+    const Deployment* deployment = m_session.deployment();
+    if (m_step != Step::Deciding)
+        return tr("Waiting for the server's reply");
+    if (!deployment || deployment->isReadOnly())
+        return deployment && deployment->writeAccess().needsArming()
+            ? tr("Production is read-only. Enable writes first.")
+            : tr("This connection is read-only");
+    if (!m_outcomes.contains(RestoreOutcome::Possible))
+        return tr("Nothing to restore");
+    return m_reason->text().trimmed().isEmpty() ? tr("A reason is required") : QString();
+}
+
+void BatchRestoreDialog::refresh()
+{
+    const QString why = obstacle();
+    if (m_step == Step::Checking || m_step == Step::Deciding)
+        m_restore->setText(tr("Re&store %n locks", nullptr, int(m_outcomes.count(RestoreOutcome::Possible))));
+    m_reason->setEnabled(m_step == Step::Checking || m_step == Step::Deciding);
+    m_restore->setEnabled(why.isEmpty());
+    m_restore->setVisible(!isFinished());
+    m_obstacle->setText(isFinished() ? QString() : why);
+    m_close->setText(isFinished() ? tr("&Close") : tr("&Cancel"));
+}
+
+} // namespace lockscope

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "common/entersafedialog.h"
+#include "operations/restorerequest.h"
+
+class QLabel;
+class QLineEdit;
+class QPushButton;
+class QTreeWidget;
+
+namespace lockscope {
+
+class MessageStrip;
+class Session;
+
+/// A force-release that the audit log can undo.
+struct RestorableLock {
+    qint64 auditId = 0;
+    QByteArray key;
+};
+
+/// Restores several force-released locks with one reason and one confirmation. It first checks each lock without
+/// writing, then restores those whose keys are free, one at a time. Closing it stops before the next lock. GUI thread.
+class BatchRestoreDialog final : public EnterSafeDialog {
+    Q_OBJECT
+public:
+    /// `session` has a deployment and outlives the dialog, which closes when the deployment changes.
+    BatchRestoreDialog(const Session& session, const QList<RestorableLock>& locks, QWidget* parent);
+
+    [[nodiscard]] bool isFinished() const { return m_step == Step::Done; }
+    void done(int result) override;
+
+private:
+    enum class Step : quint8 { Checking, Deciding, Sending, Done };
+
+    void build();
+    void checkFrom(qsizetype index);
+    void restoreFrom(qsizetype index);
+    void showResult(qsizetype index, const Result<RestoreResult>& result);
+    void refresh();
+    [[nodiscard]] QString obstacle() const; ///< why nothing can be sent yet; empty if it can
+
+    const Session& m_session;
+    const QList<RestorableLock> m_locks;
+    QList<RestoreOutcome> m_outcomes; ///< of the check, and later of the restore
+    Step m_step = Step::Checking;
+    bool m_isClosed = false;
+    QTreeWidget* m_list;
+    MessageStrip* m_message;
+    QLineEdit* m_reason;
+    QLabel* m_obstacle;
+    QPushButton* m_restore;
+    QPushButton* m_close;
+};
+
+} // namespace lockscope
