@@ -63,6 +63,12 @@ QString sourceText(LockEventSource source)
     return ActivityModel::tr("Detected by a scan; the change occurred before the time shown");
 }
 
+/// Presentation mode hides the user and host.
+QString forcedByText(const LockEvent& event)
+{
+    return ActivityModel::tr("Force-released by %1").arg(tokenText(event.forcedBy.toUtf8(), maximumKeyCharacters));
+}
+
 QString doubtText(const LockEvent& event)
 {
     if (event.kind == LockEventKind::Acquired)
@@ -289,7 +295,7 @@ QString ActivityModel::textOf(const LockEvent& event, ActivityColumn column) con
     case ActivityColumn::Time:
         return wallTimeText(event.atMs);
     case ActivityColumn::Event:
-        return lockEventTitle(event);
+        return event.forcedBy.isEmpty() ? lockEventTitle(event) : forcedByText(event);
     case ActivityColumn::Key:
         if (event.kind == LockEventKind::Gap)
             return tr("events since %1 may be missing; all locks were rescanned").arg(wallTimeText(event.sinceMs));
@@ -306,11 +312,8 @@ QString ActivityModel::tipOf(const LockEvent& event, ActivityColumn column) cons
 {
     switch (column) {
     case ActivityColumn::Event:
-        return (event.forcedBy.isEmpty()
-                       ? sourceText(event.source)
-                       : tr("Force-released by %1").arg(displayText(event.forcedBy.toUtf8(), maximumTokenCharacters)))
-            + QLatin1Char('\n') + (event.certain ? QString() : doubtText(event) + QLatin1Char('\n'))
-            + tipOf(event, ActivityColumn::Token);
+        return (event.forcedBy.isEmpty() ? sourceText(event.source) : forcedByText(event)) + QLatin1Char('\n')
+            + (event.certain ? QString() : doubtText(event) + QLatin1Char('\n')) + tipOf(event, ActivityColumn::Token);
     case ActivityColumn::Token:
         if (event.kind == LockEventKind::HolderChanged)
             return tr("%1, previously %2")

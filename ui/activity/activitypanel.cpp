@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "activity/activitypanel.h"
 
+#include "activity/activitycolumns.h"
 #include "base/bytetext.h"
 #include "common/clipboard.h"
 #include "common/figure.h"
@@ -46,11 +47,9 @@ QTableView* makeView(ActivityModel* model, QWidget* parent)
     QHeaderView* header = view->horizontalHeader();
     header->setHighlightSections(false);
     header->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
-    const int character = view->fontMetrics().averageCharWidth();
-    header->resizeSection(int(ActivityColumn::Time), character * 19);
-    header->resizeSection(int(ActivityColumn::Event), character * 21);
-    header->resizeSection(int(ActivityColumn::Token), character * 32);
-    header->resizeSection(int(ActivityColumn::Ttl), character * 12);
+    for (const ActivityColumn column :
+        { ActivityColumn::Time, ActivityColumn::Event, ActivityColumn::Token, ActivityColumn::Ttl })
+        header->resizeSection(int(column), activityColumnWidth(column, *view));
     header->setSectionResizeMode(int(ActivityColumn::Key), QHeaderView::Stretch);
     return view;
 }

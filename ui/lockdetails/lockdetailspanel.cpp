@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lockdetails/lockdetailspanel.h"
 
+#include "activity/activitycolumns.h"
 #include "activity/activitymodel.h"
 #include "base/bytetext.h"
 #include "common/badge.h"
@@ -240,7 +241,8 @@ QWidget* LockDetailsPanel::buildHistory()
     auto* view = new QTableView;
     view->setModel(m_history);
     view->setAccessibleName(tr("Recent events of this lock"));
-    // Narrow: the token is in the tool tip and in the activity view.
+    // Narrow: the token is in the tool tip, and both token and TTL are in the activity view.
+    view->setColumnHidden(int(ActivityColumn::Ttl), true);
     view->setColumnHidden(int(ActivityColumn::Key), true);
     view->setColumnHidden(int(ActivityColumn::Token), true);
     view->setSelectionMode(QAbstractItemView::NoSelection);
@@ -252,9 +254,8 @@ QWidget* LockDetailsPanel::buildHistory()
     view->verticalHeader()->hide();
     const int line = view->fontMetrics().height() + 6;
     view->verticalHeader()->setDefaultSectionSize(line);
-    const int character = view->fontMetrics().averageCharWidth();
-    view->horizontalHeader()->resizeSection(int(ActivityColumn::Time), character * 16);
-    view->horizontalHeader()->resizeSection(int(ActivityColumn::Ttl), character * 11);
+    view->horizontalHeader()->resizeSection(
+        int(ActivityColumn::Time), activityColumnWidth(ActivityColumn::Time, *view));
     view->horizontalHeader()->setSectionResizeMode(int(ActivityColumn::Event), QHeaderView::Stretch);
     view->setFixedHeight(line * historyLines);
     view->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -361,10 +362,11 @@ void LockDetailsPanel::refresh()
     const LockStanding standing
         = m_gone ? LockStanding { tr("Gone"), QStringLiteral("state-gone"), Tone::Neutral } : lockStanding(lock);
     m_state->setState(standing.tone, standing.icon, standing.word);
+    const LockTraces& traces = m_session.trace().locks();
     if (m_gone)
         m_summary->showGone(goneText());
     else
-        m_summary->show(m_session.trace().locks().annotated(lock).value_or(lock), now);
+        m_summary->show(traces.annotated(lock).value_or(lock), now, traces.find(*m_record).has_value());
     setLiveText(m_reason, reasonText(now));
     m_key->setBytes(lock.key);
     m_token->setVisible(lock.hasToken);
@@ -381,10 +383,13 @@ void LockDetailsPanel::refreshHabits(const LockRecord& lock, SteadyTime now)
 {
     m_rhythm->show(lock, m_gone, now);
     setLiveText(m_rhythmWords, rhythmText(lock, now));
-    const bool isSuspect = !m_gone && suspicionScore(lock) > 0;
-    m_suspicionBox->setVisible(isSuspect);
-    if (isSuspect)
-        setLiveText(m_suspicions, suspicionText(lock, now));
+    QStringList evidence;
+    for (const Suspicion& suspicion : suspicionsOf(lock)) {
+        if (suspicion.kind != SuspicionKind::NoTtl) // the state explanation covers it
+            evidence += suspicionEvidence(lock, suspicion.kind, now);
+    }
+    m_suspicionBox->setVisible(!m_gone && !evidence.isEmpty());
+    setLiveText(m_suspicions, evidence.join(QLatin1Char('\n')));
 }
 
 void LockDetailsPanel::forgetSelections()
@@ -453,7 +458,7 @@ QString LockDetailsPanel::goneText() const
             continue;
         if (!next && !event->forcedBy.isEmpty())
             return tr("The lock was force-released by %1 at %2.")
-                .arg(displayText(event->forcedBy.toUtf8()), wallTimeText(event->atMs));
+                .arg(tokenText(event->forcedBy.toUtf8()), wallTimeText(event->atMs));
         if (event->kind == LockEventKind::Released || event->kind == LockEventKind::Expired
             || event->kind == LockEventKind::Evicted || event->kind == LockEventKind::Forgotten)
             return next

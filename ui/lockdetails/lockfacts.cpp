@@ -90,10 +90,9 @@ LockFacts::LockFacts(const Clock& clock, QWidget* parent)
     , m_clock(clock)
     , m_bar(new LeaseBar(this))
 {
-    const std::array<QString, rowCount> titles { tr("Remaining:"), tr("Votes:"), tr("Lease:"), tr("Held for:"),
-        tr("Acquired:"), tr("First seen:"), tr("Renewals:"), tr("Connection:"), tr("Confirmed:"), tr("Library:"),
-        tr("Mode:"), tr("Location:"), tr("Value:"), tr("Idle:"), tr("Waiters:"), tr("Fencing token:"),
-        tr("Related keys:") };
+    const std::array<QString, rowCount> titles { tr("Votes:"), tr("Lease:"), tr("Acquired:"), tr("First seen:"),
+        tr("Renewals:"), tr("Connection:"), tr("Confirmed:"), tr("Library:"), tr("Mode:"), tr("Location:"),
+        tr("Value:"), tr("Idle:"), tr("Waiters:"), tr("Fencing token:"), tr("Related keys:") };
     auto* form = new QFormLayout(this);
     m_form = form;
     form->setContentsMargins(0, 0, 0, 0);
@@ -108,7 +107,7 @@ LockFacts::LockFacts(const Clock& clock, QWidget* parent)
         value->setMinimumWidth(1);
         m_values[std::size_t(row)] = value;
         form->addRow(titles[std::size_t(row)], value);
-        if (row == Remaining)
+        if (row == Lease)
             form->addRow(QString(), m_bar);
     }
     form->labelForField(m_values[Value])->setToolTip(tr("Read directly from the key"));
@@ -117,9 +116,7 @@ LockFacts::LockFacts(const Clock& clock, QWidget* parent)
 void LockFacts::show(const LockRecord& record, const WatchStatus& status, SteadyTime now, bool gone)
 {
     m_bar->show(record, gone, now);
-    set(Remaining, gone ? tr("gone") : remainingText(record, now));
     set(Lease, record.lease.count() > 0 ? durationText(record.lease) : tr("none"));
-    set(Held, gone ? unknownFigure() : heldText(record, now));
     set(Acquired,
         record.acquiredAt == unknownTime  ? tr("before watching started")
             : record.isAcquiredAtEarliest ? tr("%1 or later").arg(instantText(record.acquiredAt, m_clock))

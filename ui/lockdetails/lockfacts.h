@@ -35,10 +35,8 @@ public:
 private:
     const Clock& m_clock;
     enum Row : quint8 {
-        Remaining,
         Votes,
         Lease,
-        Held,
         Acquired,
         FirstSeen,
         Renewals,

@@ -6,11 +6,11 @@
 #include "common/labels.h"
 #include "common/livetext.h"
 #include "common/locktext.h"
-#include "families/familyregistry.h"
 #include "table/lockorder.h"
 
-#include <QCoreApplication>
+#include <QGridLayout>
 #include <QLabel>
+#include <QLocale>
 #include <QVBoxLayout>
 
 namespace lockscope {
@@ -18,14 +18,8 @@ namespace lockscope {
 namespace {
 
 constexpr int summaryTokenCharacters = 40;
-constexpr double whoSize = 1.25; // of the window's font
-
-QLabel* makeLine(const QString& name, QWidget* parent)
-{
-    QLabel* label = textLabel({}, parent);
-    label->setAccessibleName(name);
-    return label;
-}
+/// Until the renewal interval is known, a renewal counts as a sign of life for this long.
+constexpr std::chrono::seconds loneRenewalValidity { 30 };
 
 QString agoText(SteadyTime then, SteadyTime now)
 {
@@ -40,100 +34,149 @@ QString whoText(const LockRecord& lock)
                          : LockSummary::tr("The holder cannot be read");
 }
 
-} // namespace
+struct LifeEvidence {
+    HolderLife life = HolderLife::Unknown;
+    QString text;
+};
 
-QString holderLifeText(const LockRecord& lock, SteadyTime now)
+LifeEvidence lifeEvidence(const LockRecord& lock, SteadyTime now)
 {
     const RenewalRhythm* rhythm = lock.extras->rhythm.get();
     const LockDoubts* doubts = lock.extras->doubts.get();
+    if (lock.state == LockState::Stale)
+        return { HolderLife::Unknown, LockSummary::tr("Unknown: the server has not confirmed this lock.") };
     if (rhythm && rhythm->overdue > 0)
-        return LockSummary::tr("The holder may be dead: it renewed the lock every %1, but stopped %2 ago.")
-            .arg(calmDurationText(Milliseconds(rhythm->periodMs)), agoText(rhythm->lastBeat, now));
+        return { HolderLife::MayBeDead,
+            LockSummary::tr("The holder may be dead: it renewed the lock every %1, but stopped %2 ago.")
+                .arg(calmDurationText(Milliseconds(rhythm->periodMs)), agoText(rhythm->lastBeat, now)) };
     if (doubts && doubts->link == HolderLink::Gone && !(rhythm && rhythm->lastBeat > doubts->goneSince))
-        return LockSummary::tr("The holder may be dead: its connection was last seen %1 ago.")
-            .arg(agoText(doubts->lastConnected, now));
-    if (rhythm)
-        return LockSummary::tr("The holder is alive: it renewed the lock %1 ago.").arg(agoText(rhythm->lastBeat, now));
+        return { HolderLife::MayBeDead,
+            LockSummary::tr("The holder may be dead: its connection was last seen %1 ago.")
+                .arg(agoText(doubts->lastConnected, now)) };
+    if (rhythm && (rhythm->periodMs > 0 || now - rhythm->lastBeat <= loneRenewalValidity))
+        return { HolderLife::Alive,
+            LockSummary::tr("The holder is alive: it renewed the lock %1 ago.").arg(agoText(rhythm->lastBeat, now)) };
     if (doubts && doubts->link == HolderLink::Connected)
-        return LockSummary::tr("The holder is probably alive: %1 is connected.").arg(displayText(doubts->identity, 60));
-    return LockSummary::tr("Holder status unknown: no renewal observed.");
+        return { HolderLife::Alive,
+            LockSummary::tr("The holder is probably alive: %1 is connected.").arg(displayText(doubts->identity, 60)) };
+    return { HolderLife::Unknown,
+        rhythm ? LockSummary::tr("Unknown: the last renewal was %1 ago.").arg(agoText(rhythm->lastBeat, now))
+               : LockSummary::tr("Unknown: no renewal observed.") };
 }
 
-QString afterwardsText(const LockRecord& lock)
+QString lockAdviceText(LockAdvice advice)
 {
-    const FamilyRegistry& registry = FamilyRegistry::instance();
-    const FamilyId family = lock.family == FamilyId::None ? registry.byName("plain") : lock.family;
-    QString holder = QCoreApplication::translate("lockscope::Afterwards", registry.family(family).facts().afterwards);
-    holder.remove(QLatin1Char('`'));
-    const QString text = LockSummary::tr("After a force-release: %1.").arg(holder);
-    return lock.extras->waiters > 0
-        ? QString(text + QLatin1Char(' ') + LockSummary::tr("Waiters: %1.").arg(lock.extras->waiters))
-        : text;
+    switch (advice) {
+    case LockAdvice::MayBeNoLock:
+        return LockSummary::tr("This key may not be a lock.");
+    case LockAdvice::AwaitConnection:
+        return LockSummary::tr("This is the last known state. Wait until the connection is restored.");
+    case LockAdvice::NoQuorum:
+        return LockSummary::tr("Too few masters report this holder, so the lock is not held.");
+    case LockAdvice::CheckHolder:
+        return LockSummary::tr(
+            "This lock may be stuck. Use Trace to check the holder before you force-release the lock.");
+    case LockAdvice::Trace:
+        return LockSummary::tr("Use Trace to see whether the holder is active and who is waiting.");
+    case LockAdvice::ReadTrace:
+    case LockAdvice::HolderIsActive:
+        break;
+    }
+    return {};
 }
 
-QString lockAdvice(const LockRecord& lock, SteadyTime now)
+} // namespace
+
+HolderLife holderLife(const LockRecord& lock, SteadyTime now) { return lifeEvidence(lock, now).life; }
+
+QString holderLifeText(const LockRecord& lock, SteadyTime now) { return lifeEvidence(lock, now).text; }
+
+LockAdvice lockAdvice(const LockRecord& lock, SteadyTime now, bool isTraced)
 {
     if (isPossible(lock))
-        return LockSummary::tr("This key may not be a lock.");
+        return LockAdvice::MayBeNoLock;
     if (lock.state == LockState::Stale)
-        return LockSummary::tr("This is the last known state. Wait until the connection is restored.");
-    if (!isProbablyStuck(lock))
-        return !lock.hasDeadline()
-            ? LockSummary::tr("No signs of a problem.")
-            : LockSummary::tr("No action is needed. If the holder crashes, the lock expires within %1.")
-                  .arg(calmDurationText(lock.remaining(now)));
-    if (!lock.hasDeadline())
-        return LockSummary::tr("This lock never expires. Check whether the holder is still running. If the holder has "
-                               "stopped, force-release the lock.");
-    return LockSummary::tr("The lock expires in %1 unless it is renewed. Before you release the lock, check whether "
-                           "the holder is still running.")
-        .arg(calmDurationText(lock.remaining(now)));
+        return LockAdvice::AwaitConnection;
+    if (lock.state == LockState::Minority)
+        return LockAdvice::NoQuorum;
+    if (isTraced)
+        return LockAdvice::ReadTrace;
+    const HolderLife life = holderLife(lock, now);
+    if (isProbablyStuck(lock) || life == HolderLife::MayBeDead)
+        return LockAdvice::CheckHolder;
+    return life == HolderLife::Unknown || lock.extras->waiters > 0 ? LockAdvice::Trace : LockAdvice::HolderIsActive;
 }
 
 LockSummary::LockSummary(QWidget* parent)
     : QWidget(parent)
-    , m_who(new ElidedLabel(this))
-    , m_since(makeLine(tr("Held for"), this))
-    , m_alive(makeLine(tr("Holder status"), this))
-    , m_advice(makeLine(tr("Action"), this))
-    , m_afterwards(makeLine(tr("Effect of a force-release"), this))
+    , m_rows(new QWidget(this))
+    , m_holder(new ElidedLabel(m_rows))
+    , m_advice(textLabel({}, this))
 {
-    QFont font = m_who->font();
-    font.setPointSizeF(font.pointSizeF() * whoSize);
+    QFont font = m_holder->font();
     font.setWeight(QFont::DemiBold);
-    m_who->setFont(font);
-    m_who->setElideMode(Qt::ElideMiddle); // tokens differ at both ends
-    m_advice->setForegroundRole(QPalette::PlaceholderText);
+    m_holder->setFont(font);
+    m_holder->setElideMode(Qt::ElideMiddle); // tokens differ at both ends
+    m_advice->setObjectName(QStringLiteral("advice"));
+    m_advice->setAccessibleName(tr("Action"));
+    auto* grid = new QGridLayout(m_rows);
+    grid->setContentsMargins(0, 0, 0, 0);
+    grid->setHorizontalSpacing(12);
+    grid->setVerticalSpacing(4);
+    grid->setColumnStretch(1, 1);
+    const auto addRow = [this, grid](int row, const QString& title, QWidget* value) {
+        auto* label = new QLabel(title, m_rows);
+        label->setForegroundRole(QPalette::PlaceholderText);
+        grid->addWidget(label, row, 0, Qt::AlignTop);
+        grid->addWidget(value, row, 1);
+    };
+    addRow(0, tr("Holder"), m_holder);
+    const std::array<QString, rowCount> titles { tr("Held for"), tr("Remaining"), tr("Waiters"), tr("Signs of life") };
+    constexpr std::array<const char*, rowCount> names { "heldFor", "remaining", "waiters", "signsOfLife" };
+    for (size_t row = 0; row < rowCount; ++row) {
+        m_values[row] = textLabel({}, m_rows);
+        m_values[row]->setObjectName(QString::fromLatin1(names[row]));
+        m_values[row]->setAccessibleName(titles[row]);
+        m_values[row]->setAlignment(Qt::AlignLeading | Qt::AlignTop);
+        addRow(int(row) + 1, titles[row], m_values[row]);
+    }
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 4, 0, 4);
-    layout->setSpacing(4);
-    for (QWidget* line : std::initializer_list<QWidget*> { m_who, m_since, m_alive, m_advice, m_afterwards })
-        layout->addWidget(line);
+    layout->setSpacing(8);
+    layout->addWidget(m_rows);
+    layout->addWidget(m_advice);
 }
 
-void LockSummary::show(const LockRecord& lock, SteadyTime now)
+void LockSummary::show(const LockRecord& lock, SteadyTime now, bool isTraced)
 {
-    for (QLabel* line : { m_since, m_alive, m_advice, m_afterwards })
-        line->show();
-    m_who->setText(whoText(lock));
-    setLiveText(m_since, tr("Held for %1").arg(heldText(lock, now)));
-    setLiveText(m_alive, holderLifeText(lock, now));
-    setLiveText(m_advice, lockAdvice(lock, now));
-    setLiveText(m_afterwards, afterwardsText(lock));
+    m_rows->show();
+    m_holder->setText(whoText(lock));
+    setLiveText(m_values[Held], heldText(lock, now));
+    setLiveText(m_values[Remaining], lock.hasDeadline() ? remainingText(lock, now) : tr("no TTL"));
+    const bool areWaitersKnown = lock.extras->waiters >= 0 && lock.state != LockState::Stale;
+    setLiveText(m_values[Waiters], areWaitersKnown ? QLocale().toString(lock.extras->waiters) : tr("unknown"));
+    const LifeEvidence evidence = lifeEvidence(lock, now);
+    setLiveText(m_values[Life],
+        isTraced && evidence.life == HolderLife::Unknown && lock.state != LockState::Stale
+            ? tr("See the trace results below.")
+            : evidence.text);
+    const QString advice = lockAdviceText(lockAdvice(lock, now, isTraced));
+    setLiveText(m_advice, advice);
+    m_advice->setHidden(advice.isEmpty());
 }
 
 void LockSummary::showGone(const QString& how)
 {
-    for (QLabel* line : { m_since, m_alive, m_afterwards })
-        line->hide();
-    m_who->setText(tr("No longer held"));
+    m_rows->hide();
     setLiveText(m_advice, how);
+    m_advice->show();
 }
 
 void LockSummary::forgetSelections()
 {
-    for (QLabel* line : { m_since, m_alive, m_advice, m_afterwards })
-        clearSelection(line);
+    for (QLabel* value : m_values)
+        clearSelection(value);
+    clearSelection(m_advice);
 }
 
 } // namespace lockscope

@@ -5,36 +5,50 @@
 
 #include <QWidget>
 
+#include <array>
+
 class QLabel;
 
 namespace lockscope {
 
 class ElidedLabel;
 
-/// The answer to whoever asks why it does not go on: who holds the lock, since when, whether that holder is alive, and
-/// what follows from it.
+/// What the evidence says about a holder.
+enum class HolderLife : quint8 { Unknown, Alive, MayBeDead };
+/// What the user should do about a lock. No value says that a lock is healthy: a live holder can be deadlocked.
+enum class LockAdvice : quint8 {
+    MayBeNoLock,
+    AwaitConnection,
+    NoQuorum,
+    ReadTrace, ///< a trace has results for this hold
+    CheckHolder, ///< the lock may be stuck
+    Trace, ///< the holder's status is unknown, or clients are waiting
+    HolderIsActive,
+};
+
+/// The first rows of the details: holder, age, TTL, waiters and signs of life, followed by one line of advice.
 class LockSummary final : public QWidget {
     Q_OBJECT
 public:
     explicit LockSummary(QWidget* parent = nullptr);
-    void show(const LockRecord& lock, SteadyTime now);
+    /// `isTraced`: trace results for this hold are shown below the summary.
+    void show(const LockRecord& lock, SteadyTime now, bool isTraced);
     /// It is held no more; `how` says what became of it.
     void showGone(const QString& how);
     void forgetSelections();
 
 private:
-    ElidedLabel* m_who;
-    QLabel* m_since;
-    QLabel* m_alive;
+    enum Row : quint8 { Held, Remaining, Waiters, Life, rowCount };
+
+    QWidget* m_rows;
+    ElidedLabel* m_holder;
+    std::array<QLabel*, rowCount> m_values {};
     QLabel* m_advice;
-    QLabel* m_afterwards;
 };
 
-/// Whether its holder is alive, by the best evidence there is; says so where there is none.
+[[nodiscard]] HolderLife holderLife(const LockRecord& lock, SteadyTime now);
+/// holderLife() and its evidence, in a sentence.
 [[nodiscard]] QString holderLifeText(const LockRecord& lock, SteadyTime now);
-/// What becomes of its holder, and of those who wait, once somebody ends the lock.
-[[nodiscard]] QString afterwardsText(const LockRecord& lock);
-/// What follows from all that is known, in one sentence or two.
-[[nodiscard]] QString lockAdvice(const LockRecord& lock, SteadyTime now);
+[[nodiscard]] LockAdvice lockAdvice(const LockRecord& lock, SteadyTime now, bool isTraced);
 
 } // namespace lockscope

@@ -2,6 +2,7 @@
 #include "locktable/locktablelayout.h"
 
 #include "common/themestyle.h"
+#include "locktable/countdowndelegate.h"
 #include "locktable/lockcelldelegate.h"
 #include "locktable/lockcolumns.h"
 
@@ -23,6 +24,9 @@ namespace {
 constexpr quint8 layoutVersion = 2;
 constexpr int narrowestSection = 32;
 constexpr int widestSection = 4000;
+/// In a narrow table these are left out, in this order.
+constexpr std::array dispensableColumns { LockColumn::Family, LockColumn::Held };
+constexpr int squeezedCharacters = 8; // of key and holder
 
 struct SavedColumn {
     QByteArray id;
@@ -142,6 +146,8 @@ void LockTableLayout::reset()
             m_header->moveSection(m_header->visualIndex(sectionAt(place)), place);
         m_shownByItself.clear();
         m_sizedByHand.clear();
+        m_dropped.clear();
+        m_shownByHand.clear();
         m_isKeyFitted = true;
     }
     m_header->setSortIndicator(int(usualLockSort.column), usualLockSort.order);
@@ -187,11 +193,12 @@ QByteArray LockTableLayout::save() const
     stream << layoutVersion << QByteArray(lockColumnInfo(LockColumn(sorted)).id)
            << (m_header->sortIndicatorOrder() == Qt::DescendingOrder) << m_isKeyFitted << quint8(lockColumnCount);
     for (int i = 0; i < lockColumnCount; ++i) {
-        const bool isHidden = m_header->isSectionHidden(i) || m_shownByItself.contains(i);
+        const bool isHidden = (m_header->isSectionHidden(i) && !m_dropped.contains(i)) || m_shownByItself.contains(i);
         // A hidden section says 0: its width comes back by showing it, at its default.
-        const int width = isHidden      ? std::max(narrowestSection, m_header->defaultSectionSize())
-            : i == int(LockColumn::Key) ? m_header->sectionSize(i)
-                                        : wantedWidth(i);
+        const int width = isHidden ? std::max(narrowestSection, m_header->defaultSectionSize())
+            : i == int(LockColumn::Key) || m_sizedByHand.contains(i)
+            ? m_header->sectionSize(i)
+            : charactersWide(lockColumnInfo(LockColumn(i)).width);
         stream << QByteArray(lockColumnInfo(LockColumn(i)).id) << qint32(width) << qint32(m_header->visualIndex(i))
                << isHidden;
     }
@@ -206,6 +213,7 @@ bool LockTableLayout::restore(const QByteArray& saved)
     reset();
     {
         const QScopedValueRollback changing(m_isChanging, true);
+        showDropped();
         std::sort(layout.columns.begin(), layout.columns.end(),
             [](const SavedColumn& a, const SavedColumn& b) { return a.place < b.place; });
         int place = 0;
@@ -218,7 +226,7 @@ bool LockTableLayout::restore(const QByteArray& saved)
             m_shownByItself.remove(section);
             if (!column.isHidden) {
                 m_header->resizeSection(section, column.width);
-                if (column.width != charactersWide(lockColumnInfo(LockColumn(section)).width))
+                if (!isDefaultWidth(section, column.width))
                     m_sizedByHand.insert(section);
             }
         }
@@ -234,6 +242,7 @@ bool LockTableLayout::restore(const QByteArray& saved)
 
 void LockTableLayout::rankBy(int column)
 {
+    m_shownByHand.insert(column);
     m_header->setSectionHidden(column, false);
     m_header->setSortIndicator(column, Qt::DescendingOrder);
     fit();
@@ -244,6 +253,7 @@ void LockTableLayout::fit()
     if (!m_isKeyFitted || m_isChanging)
         return;
     const QScopedValueRollback changing(m_isChanging, true);
+    dropColumns();
     constexpr int key = int(LockColumn::Key);
     int others = 0;
     for (int i = 0; i < lockColumnCount; ++i)
@@ -251,7 +261,59 @@ void LockTableLayout::fit()
     const LockColumnInfo& info = lockColumnInfo(LockColumn::Key);
     giveWay(std::max(0, others + charactersWide(info.width) - m_view->viewport()->width()));
     others = m_header->length() - m_header->sectionSize(key);
-    m_header->resizeSection(key, std::max(charactersWide(info.least), m_view->viewport()->width() - others));
+    if (m_view->viewport()->width() - others < leastWidth(key))
+        return squeeze();
+    m_header->resizeSection(key, m_view->viewport()->width() - others);
+}
+
+int LockTableLayout::shortage() const
+{
+    // From the font's size alone, because fonts of different scripts have different character widths.
+    const double character = m_view->fontInfo().pixelSize() / 2.0;
+    double needed = 0;
+    for (int i = 0; i < lockColumnCount; ++i) {
+        if (m_header->isSectionHidden(i))
+            continue;
+        needed += m_sizedByHand.contains(i) && i != int(LockColumn::Key)
+            ? m_header->sectionSize(i)
+            : character * lockColumnInfo(LockColumn(i)).least + 2 * LockCellDelegate::margin;
+    }
+    return int(needed) - m_view->viewport()->width();
+}
+
+void LockTableLayout::showDropped()
+{
+    for (const int section : std::exchange(m_dropped, {}))
+        m_header->setSectionHidden(section, false);
+}
+
+void LockTableLayout::dropColumns()
+{
+    showDropped();
+    for (const LockColumn column : dispensableColumns) {
+        const int section = int(column);
+        if (shortage() <= 0 || !isShown(section) || m_sizedByHand.contains(section) || m_shownByHand.contains(section))
+            continue;
+        m_dropped.insert(section);
+        m_header->setSectionHidden(section, true);
+    }
+}
+
+/// Key and holder share what the other columns leave.
+void LockTableLayout::squeeze()
+{
+    constexpr int key = int(LockColumn::Key);
+    constexpr int state = int(LockColumn::State);
+    constexpr int holder = int(LockColumn::Owner);
+    const auto isElastic = [this](int section) { return isShown(section) && !m_sizedByHand.contains(section); };
+    if (isElastic(state) && shortage() > charactersWide(squeezedCharacters))
+        m_header->resizeSection(state, narrowestSection);
+    const int least = charactersWide(squeezedCharacters);
+    const auto roomOfKey
+        = [this] { return m_view->viewport()->width() - m_header->length() + m_header->sectionSize(key); };
+    if (isElastic(holder))
+        m_header->resizeSection(holder, std::max(least, (roomOfKey() + m_header->sectionSize(holder)) * 2 / 5));
+    m_header->resizeSection(key, std::max(least, roomOfKey()));
 }
 
 void LockTableLayout::giveWay(int missing)
@@ -262,11 +324,11 @@ void LockTableLayout::giveWay(int missing)
         if (i == int(LockColumn::Key) || !isShown(i) || m_sizedByHand.contains(i))
             continue;
         elastic += i;
-        room += wantedWidth(i) - charactersWide(lockColumnInfo(LockColumn(i)).least);
+        room += wantedWidth(i) - leastWidth(i);
     }
     const double share = room > 0 ? std::min(1.0, double(missing) / room) : 0;
     for (const int section : std::as_const(elastic)) {
-        const int give = wantedWidth(section) - charactersWide(lockColumnInfo(LockColumn(section)).least);
+        const int give = wantedWidth(section) - leastWidth(section);
         m_header->resizeSection(section, wantedWidth(section) - int(share * give));
     }
 }
@@ -279,13 +341,36 @@ bool LockTableLayout::isShown(int section) const
 
 int LockTableLayout::charactersWide(int characters) const
 {
-    return m_view->fontMetrics().averageCharWidth() * characters + 2 * LockCellDelegate::margin;
+    // The average character of a Chinese font is an ideograph, but keys and tokens are mostly ASCII.
+    const QFontMetrics metrics = m_view->fontMetrics();
+    return std::min(metrics.averageCharWidth(), metrics.horizontalAdvance(QLatin1Char('0'))) * characters
+        + 2 * LockCellDelegate::margin;
+}
+
+int LockTableLayout::leastWidth(int section) const
+{
+    const auto column = LockColumn(section);
+    const QFontMetrics metrics = m_view->fontMetrics();
+    const int duration = CountdownDelegate::labelWidth(metrics) + 2 * LockCellDelegate::margin;
+    const int needed = column == LockColumn::Remaining ? duration
+        : column == LockColumn::Held                   ? duration + metrics.horizontalAdvance(QStringLiteral("≥ "))
+                                                       : 0;
+    return std::max(needed, charactersWide(lockColumnInfo(column).least));
+}
+
+/// Layouts store default widths in pixels. Earlier versions derived them from the font's average character.
+bool LockTableLayout::isDefaultWidth(int section, int width) const
+{
+    const int characters = lockColumnInfo(LockColumn(section)).width;
+    return width == charactersWide(characters)
+        || width == m_view->fontMetrics().averageCharWidth() * characters + 2 * LockCellDelegate::margin;
 }
 
 int LockTableLayout::wantedWidth(int section) const
 {
-    return m_sizedByHand.contains(section) ? m_header->sectionSize(section)
-                                           : charactersWide(lockColumnInfo(LockColumn(section)).width);
+    return m_sizedByHand.contains(section)
+        ? m_header->sectionSize(section)
+        : std::max(leastWidth(section), charactersWide(lockColumnInfo(LockColumn(section)).width));
 }
 
 void LockTableLayout::buildMenu()
@@ -298,6 +383,8 @@ void LockTableLayout::buildMenu()
         action->setEnabled(i != int(LockColumn::Key));
         connect(action, &QAction::triggered, this, [this, i](bool isShown) {
             m_shownByItself.remove(i);
+            m_dropped.remove(i);
+            m_shownByHand.insert(i);
             m_header->setSectionHidden(i, !isShown);
             fit();
         });
@@ -350,6 +437,8 @@ void LockTableLayout::sectionResized(int section, int before, int after)
     }
     if (section == int(LockColumn::Key)) {
         m_isKeyFitted = false;
+        const QScopedValueRollback changing(m_isChanging, true);
+        showDropped();
         return;
     }
     m_sizedByHand.insert(section);

@@ -15,6 +15,8 @@ namespace lockscope {
 
 /// Widths, order and visibility of the table's columns, and the sort indicator. Until the operator gives the Key column
 /// a width, it takes what the others leave; where that is little, those without a width of the operator's give way.
+/// In a narrow table, Library and then Held for are left out and State shrinks to its symbol, so that key, holder and
+/// TTL stay visible.
 class LockTableLayout final : public QObject {
     Q_OBJECT
 public:
@@ -44,7 +46,14 @@ private:
     [[nodiscard]] int charactersWide(int characters) const;
     /// The operator's width, or the default.
     [[nodiscard]] int wantedWidth(int section) const;
+    [[nodiscard]] int leastWidth(int section) const;
+    [[nodiscard]] bool isDefaultWidth(int section, int width) const;
+    /// By how many pixels the shown columns exceed the table at their least; the same in every language.
+    [[nodiscard]] int shortage() const;
+    void dropColumns();
+    void showDropped();
     void giveWay(int missing);
+    void squeeze();
 
     QTableView* m_view;
     QHeaderView* m_header;
@@ -53,6 +62,8 @@ private:
     QSet<int> m_wanted;
     QSet<int> m_shownByItself; ///< not saved as the operator's choice
     QSet<int> m_sizedByHand;
+    QSet<int> m_dropped; ///< hidden for lack of room; saved as shown
+    QSet<int> m_shownByHand; ///< never dropped
     bool m_isKeyFitted = true;
     bool m_isChanging = false; // by us, not by hand
 };

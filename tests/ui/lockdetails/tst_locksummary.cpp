@@ -15,6 +15,7 @@ private Q_SLOTS:
     void theBestEvidenceCounts();
     void onlyFaultsAreRed();
     void theAdviceFits();
+    void unknownNeverReadsAsHealthy();
 
 private:
     [[nodiscard]] LockRecord lock() const;
@@ -48,7 +49,7 @@ LockRecord LockSummaryTest::renewed(quint16 overdue) const
 
 void LockSummaryTest::theBestEvidenceCounts()
 {
-    QVERIFY(holderLifeText(lock(), m_now).startsWith(QStringLiteral("Holder status unknown")));
+    QVERIFY(holderLifeText(lock(), m_now).startsWith(QStringLiteral("Unknown")));
     QVERIFY(holderLifeText(renewed(0), m_now)
                 .startsWith(QStringLiteral("The holder is alive: it renewed the lock 3.0 s ago")));
     QVERIFY(holderLifeText(renewed(2), m_now)
@@ -86,15 +87,36 @@ void LockSummaryTest::onlyFaultsAreRed()
 
 void LockSummaryTest::theAdviceFits()
 {
-    QVERIFY(lockAdvice(lock(), m_now).startsWith(QStringLiteral("No action is needed")));
-    QVERIFY(lockAdvice(renewed(2), m_now).startsWith(QStringLiteral("The lock expires in")));
+    QCOMPARE(lockAdvice(renewed(0), m_now, false), LockAdvice::HolderIsActive);
+    QCOMPARE(lockAdvice(renewed(2), m_now, false), LockAdvice::CheckHolder);
     LockRecord endless = lock();
     endless.deadline = noDeadline;
     endless.state = LockState::NoTtl;
-    QVERIFY(lockAdvice(endless, m_now).startsWith(QStringLiteral("This lock never expires")));
-    endless.extras.set(&LockExtras::waiters, 3);
-    QCOMPARE(
-        afterwardsText(endless), QStringLiteral("After a force-release: the old holder will not notice. Waiters: 3."));
+    QCOMPARE(lockAdvice(endless, m_now, false), LockAdvice::CheckHolder);
+    LockRecord contended = renewed(0);
+    contended.extras.set(&LockExtras::waiters, 3);
+    QCOMPARE(lockAdvice(contended, m_now, false), LockAdvice::Trace);
+    QCOMPARE(lockAdvice(contended, m_now, true), LockAdvice::ReadTrace);
+    LockRecord minority = renewed(0);
+    minority.state = LockState::Minority;
+    QCOMPARE(lockAdvice(minority, m_now, false), LockAdvice::NoQuorum);
+}
+
+void LockSummaryTest::unknownNeverReadsAsHealthy()
+{
+    QCOMPARE(lockAdvice(lock(), m_now, false), LockAdvice::Trace);
+    LockRecord unconfirmed = renewed(0);
+    unconfirmed.state = LockState::Stale;
+    QCOMPARE(holderLife(unconfirmed, m_now), HolderLife::Unknown);
+    QCOMPARE(holderLifeText(unconfirmed, m_now + 1h), holderLifeText(unconfirmed, m_now));
+    // One renewal has no interval, so it can never become overdue.
+    RenewalRhythm once;
+    once.lastBeat = m_now;
+    LockRecord renewedOnce = lock();
+    renewedOnce.extras.set(&LockExtras::rhythm, std::make_shared<const RenewalRhythm>(once));
+    QCOMPARE(holderLife(renewedOnce, m_now + 1s), HolderLife::Alive);
+    QCOMPARE(holderLife(renewedOnce, m_now + 1h), HolderLife::Unknown);
+    QCOMPARE(lockAdvice(renewedOnce, m_now + 1h, false), LockAdvice::Trace);
 }
 
 QTEST_MAIN(LockSummaryTest)

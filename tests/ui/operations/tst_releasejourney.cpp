@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "activity/activitymodel.h"
+#include "audit/batchrestoredialog.h"
+#include "audit/restoredialog.h"
+#include "common/messagestrip.h"
+#include "common/settings.h"
+#include "deployment/livedeployment.h"
+#include "lockdetails/lockdetailspanel.h"
+#include "locktable/filterbar.h"
+#include "locktable/locktablemodel.h"
+#include "locktable/locktableview.h"
+#include "mainwindow/mainwindow.h"
+#include "operations/forcereleasecontroller.h"
+#include "support/clifixture.h"
+#include "ui/onscreen.h"
+
+#include <QComboBox>
+#include <QLineEdit>
+#include <QToolButton>
+
+namespace lockscope {
+
+/// Inspecting, force-releasing and restoring locks in the window, against a real server.
+class ReleaseJourneyTest final : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void initTestCase();
+    void init();
+    void cleanup();
+    void releasesInBatchesAndRestoresInOneStep();
+    void reportsWhoReleasedAndClearsTheOffer();
+    void showsAllLocksOfAHolder();
+    void detailsRepeatNothingAndFreezeWithoutTheServer();
+
+private:
+    static constexpr int patience = 30'000;
+    void putLocks(int count);
+    void confirmBatch();
+    [[nodiscard]] ForceReleaseDialog* dialog() const { return m_window->forceRelease()->dialog(); }
+    [[nodiscard]] MessageStrip* offer() const
+    {
+        return m_window->findChild<MessageStrip*>(QStringLiteral("undoOffer"));
+    }
+    [[nodiscard]] QString detail(const char* name) const
+    {
+        return m_window->details()->findChild<QLabel*>(QString::fromLatin1(name))->text();
+    }
+
+    QTemporaryDir m_configuration;
+    std::unique_ptr<CliFixture> m_cli;
+    std::unique_ptr<Settings> m_settings;
+    std::unique_ptr<MainWindow> m_window;
+};
+
+void ReleaseJourneyTest::initTestCase()
+{
+    qputenv("XDG_CONFIG_HOME", QFile::encodeName(m_configuration.path())); // the default safety limit applies
+}
+
+void ReleaseJourneyTest::init()
+{
+    m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI));
+    m_settings = std::make_unique<Settings>(Settings::inMemory());
+    const auto factory = [this](const ConnectionChoice& choice) -> Result<std::unique_ptr<Deployment>> {
+        DeploymentOptions options;
+        options.specs = { choice.spec };
+        options.auditFile = m_cli->auditFile();
+        return LiveDeployment::create(options).map(
+            [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
+    };
+    MainWindow::Options options;
+    options.auditFile = m_cli->auditFile();
+    m_window = std::make_unique<MainWindow>(factory, *m_settings, options);
+    m_window->resize(1280, 800);
+    m_window->show();
+}
+
+void ReleaseJourneyTest::cleanup() { m_window.reset(); }
+
+/// Locks without a TTL that one process holds.
+void ReleaseJourneyTest::putLocks(int count)
+{
+    for (int i = 0; i < count; ++i)
+        m_cli->ask({ "SET", "lock:import:" + QByteArray::number(i), "importer-2:991:" + QByteArray::number(i + 1) });
+    m_window->connectTo({ *parseConnectionUri(m_cli->uri()), false, {} });
+    QTRY_COMPARE_WITH_TIMEOUT(m_window->model()->liveRowCount(), count, patience);
+    m_window->view()->selectLock(m_window->model()->recordAt(0)->id);
+}
+
+void ReleaseJourneyTest::confirmBatch()
+{
+    QTRY_VERIFY_WITH_TIMEOUT(dialog()->review().allLooked(), patience);
+    buttonIn(*dialog(), QStringLiteral("Force-release"))->click();
+    QTRY_VERIFY_WITH_TIMEOUT(dialog()->review().finished(), patience);
+}
+
+void ReleaseJourneyTest::releasesInBatchesAndRestoresInOneStep()
+{
+    putLocks(13);
+    m_window->view()->selectAll();
+    m_window->registry().action(ActionId::ForceRelease)->trigger();
+    const QString limit = dialog()->findChild<MessageStrip*>(QStringLiteral("safetyLimit"))->text();
+    QVERIFY2(limit.contains(QStringLiteral("13")) && limit.contains(QStringLiteral(" 3")), qPrintable(limit));
+    dialog()->findChild<QLineEdit*>()->setText(QStringLiteral("importer-2 crashed"));
+    confirmBatch();
+    QCOMPARE(m_cli->ask({ "DBSIZE" }), QByteArray("3"));
+    keepPicture(*dialog(), QStringLiteral("release-batch"));
+    dialog()->findChild<QPushButton*>(QStringLiteral("nextBatch"))->click();
+    QCOMPARE(dialog()->review().count(), 3);
+    QCOMPARE(dialog()->entries().order.reason, QStringLiteral("importer-2 crashed"));
+    QVERIFY(!dialog()->findChild<QPushButton*>(QStringLiteral("nextBatch")));
+    confirmBatch();
+    QCOMPARE(m_cli->ask({ "DBSIZE" }), QByteArray("0"));
+    dialog()->close();
+
+    m_cli->ask({ "SET", "lock:import:4", "importer-3:17:1" });
+    buttonIn(*offer(), QStringLiteral("Restore"))->click();
+    auto* restore = m_window->findChild<BatchRestoreDialog*>();
+    auto* button = restore->findChild<QPushButton*>(QStringLiteral("restoreAll"));
+    restore->findChild<QLineEdit*>()->setText(QStringLiteral("it was alive"));
+    QTRY_VERIFY_WITH_TIMEOUT(button->isEnabled(), patience);
+    QCOMPARE(m_cli->ask({ "DBSIZE" }), QByteArray("1"));
+    keepPicture(*restore, QStringLiteral("restore-batch"));
+    button->click();
+    QTRY_VERIFY_WITH_TIMEOUT(restore->isFinished(), patience);
+    QCOMPARE(m_cli->ask({ "DBSIZE" }), QByteArray("13"));
+    QCOMPARE(
+        m_cli->ask({ "MGET", "lock:import:4", "lock:import:12" }), QByteArray("importer-3:17:1 importer-2:991:13"));
+    QVERIFY(offer()->text().contains(QStringLiteral("lock:import:4")));
+}
+
+void ReleaseJourneyTest::reportsWhoReleasedAndClearsTheOffer()
+{
+    putLocks(1);
+    m_window->registry().action(ActionId::ForceRelease)->trigger();
+    QVERIFY(dialog()->findChild<QLabel*>(QStringLiteral("server"))->text().contains(m_window->deployment()->title()));
+    QTRY_COMPARE_WITH_TIMEOUT(dialog()->findChild<AskStrip*>()->audience(), AskStrip::Audience::Nobody, patience);
+    QVERIFY(!buttonIn(*dialog(), QStringLiteral("Ask the holder")));
+    QVERIFY(std::ranges::none_of(dialog()->findChildren<QComboBox*>(), &QWidget::isVisible));
+    dialog()->findChild<QLineEdit*>()->setText(QStringLiteral("importer-2 crashed"));
+    confirmBatch();
+    dialog()->close();
+    const QJsonObject entry = m_cli->run({ QStringLiteral("audit"), QStringLiteral("--json") }).lines().value(0);
+    const QString host = QLatin1Char('@') + entry.value(QLatin1StringView("host")).toString();
+    QTRY_VERIFY2_WITH_TIMEOUT(detail("advice").contains(host), qPrintable(detail("advice")), patience);
+    const auto* events = m_window->details()->findChild<ActivityModel*>();
+    QVERIFY(events->index(0, int(ActivityColumn::Event)).data().toString().contains(host));
+
+    buttonIn(*offer(), QStringLiteral("Restore"))->click();
+    QTRY_VERIFY_WITH_TIMEOUT(m_window->findChild<RestoreDialog*>(), patience);
+    auto* restore = m_window->findChild<RestoreDialog*>();
+    QVERIFY(!visibleText(*restore).contains(QStringLiteral("Token")));
+    restore->findChild<QLineEdit*>()->setText(QStringLiteral("it was alive"));
+    QTRY_VERIFY_WITH_TIMEOUT(buttonIn(*restore, QStringLiteral("Restore"))->isEnabled(), patience);
+    buttonIn(*restore, QStringLiteral("Restore"))->click();
+    restore->close(); // before the reply
+    QTRY_VERIFY_WITH_TIMEOUT(offer()->isHidden(), patience);
+    QCOMPARE(m_cli->ask({ "DBSIZE" }), QByteArray("1"));
+}
+
+void ReleaseJourneyTest::showsAllLocksOfAHolder()
+{
+    putLocks(30);
+    m_cli->ask({ "SET", "lock:import:other", "importer-2:9910:1" });
+    QTRY_COMPARE_WITH_TIMEOUT(m_window->model()->liveRowCount(), 31, patience);
+    m_window->filterBar()->setText(QStringLiteral("import:23"));
+    QTRY_COMPARE_WITH_TIMEOUT(m_window->model()->liveRowCount(), 1, patience);
+    m_window->view()->selectLock(m_window->model()->recordAt(0)->id);
+    m_window->registry().action(ActionId::ShowHolder)->trigger();
+    QTRY_COMPARE_WITH_TIMEOUT(m_window->model()->liveRowCount(), 30, patience);
+    QVERIFY2(m_window->filterBar()->text().contains(m_window->model()->recordAt(0)->extras->owner),
+        qPrintable(m_window->filterBar()->text()));
+}
+
+void ReleaseJourneyTest::detailsRepeatNothingAndFreezeWithoutTheServer()
+{
+    putLocks(1);
+    LockDetailsPanel* details = m_window->details();
+    details->findChild<QToolButton*>(QStringLiteral("moreDetails"))->setChecked(true);
+    QCOMPARE(visibleText(*details).count(QStringLiteral("never expires")), 1);
+    keepPicture(*m_window, QStringLiteral("details-expanded"));
+    m_cli->server().kill();
+    QTRY_COMPARE_WITH_TIMEOUT(details->lock()->state, LockState::Stale, patience);
+    const QString frozen = detail("heldFor");
+    const QString explanation = visibleText(*details); // contains a time that keeps running
+    QTRY_VERIFY_WITH_TIMEOUT(visibleText(*details) != explanation, patience);
+    QCOMPARE(detail("heldFor"), frozen);
+}
+
+} // namespace lockscope
+
+QTEST_MAIN(lockscope::ReleaseJourneyTest)
+#include "tst_releasejourney.moc"
