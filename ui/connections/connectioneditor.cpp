@@ -127,6 +127,8 @@ void ConnectionEditor::build(const QStringList& groups)
         m_source->addItem(text, int(value));
     m_password->setEchoMode(QLineEdit::Password);
     m_password->setObjectName(QStringLiteral("password"));
+    m_password->setAccessibleName(tr("Password"));
+    m_command->setAccessibleName(tr("Password command"));
     m_command->setPlaceholderText(tr("for example: pass show redis/orders"));
     m_name->setPlaceholderText(tr("for example orders-production"));
     m_name->setObjectName(QStringLiteral("name"));

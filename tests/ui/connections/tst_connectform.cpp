@@ -111,7 +111,8 @@ void ConnectFormTest::savesEverythingForBothPrograms()
     QByteArray events;
     QTRY_VERIFY_WITH_TIMEOUT((events += watcher->readAllStandardOutput()).contains("job:lock:3"), 30'000);
     QByteArray notes;
-    QTRY_VERIFY2_WITH_TIMEOUT((notes += watcher->readAllStandardError()).contains("polling"), notes, 30'000);
+    QTRY_VERIFY2_WITH_TIMEOUT(
+        (notes += watcher->readAllStandardError()).contains("polling"), notes.constData(), 30'000);
     watcher->terminate();
     events += CliFixture::finish(*watcher).out;
     QVERIFY(!events.contains("other:lock:3"));

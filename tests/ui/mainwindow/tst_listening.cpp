@@ -125,11 +125,7 @@ void ListeningTest::howToListenIsChosenAndRemembered()
     fixture.action(ActionId::Connect)->trigger();
     auto* dialog = fixture.window.findChild<ConnectionEditor*>();
     QVERIFY(dialog);
-    QComboBox* listen = nullptr;
-    for (QComboBox* box : dialog->findChildren<QComboBox*>()) {
-        if (box->findData(int(ListenChoice::Tracking)) >= 0 && box->findText(QStringLiteral("Production")) < 0)
-            listen = box;
-    }
+    auto* listen = dialog->findChild<QComboBox*>(QStringLiteral("listen"));
     QVERIFY(listen);
     QCOMPARE(ListenChoice(listen->currentData().toInt()), ListenChoice::Auto);
     listen->setCurrentIndex(listen->findData(int(ListenChoice::Tracking)));
@@ -146,10 +142,8 @@ void ListeningTest::howToListenIsChosenAndRemembered()
     dialog = fixture.window.findChild<ConnectionEditor*>();
     QVERIFY(dialog);
     QVERIFY(allText(*dialog).contains(QStringLiteral("Change detection")));
-    for (const QComboBox* box : dialog->findChildren<QComboBox*>()) {
-        if (box->findData(int(ListenChoice::Tracking)) >= 0 && box->findText(QStringLiteral("Production")) < 0)
-            QCOMPARE(ListenChoice(box->currentData().toInt()), ListenChoice::Tracking);
-    }
+    listen = dialog->findChild<QComboBox*>(QStringLiteral("listen"));
+    QCOMPARE(ListenChoice(listen->currentData().toInt()), ListenChoice::Tracking);
 }
 
 void ListeningTest::theLoadBudgetIsChangedLive()
