@@ -229,6 +229,27 @@ QByteArray planText(const ReleaseReview& review, PlanDetail detail)
     return text.toUtf8();
 }
 
+QByteArray batchPlanText(const ReleaseReview& review)
+{
+    QString text;
+    for (qsizetype i = 0; i < review.count(); ++i) {
+        const ReleaseCandidate& candidate = review.at(i);
+        const QList<ForceReleaseResult> expected = review.expectedOutcomesAt(i);
+        const bool isSent = review.forecast(i).isSent();
+        if (candidate.namesDatabase)
+            text += QStringLiteral("db %1 ").arg(candidate.seen.database);
+        text
+            += lockLine(candidate, expected.first()) + otherHoldersText(expected, isSent ? review.keptHoldersAt(i) : 0);
+        const QList<ImpactLine> facts
+            = isSent && candidate.impact ? impactLines(*candidate.impact) : QList<ImpactLine>();
+        for (const ImpactLine& fact : facts) {
+            if (fact.worrying)
+                text += QStringLiteral("  ! ") + fact.text + QLatin1Char('\n');
+        }
+    }
+    return text.toUtf8();
+}
+
 QByteArray planJson(const ReleaseReview& review, LeftOut possible)
 {
     JsonWriter json;

@@ -16,6 +16,8 @@ using LeftOut = qsizetype;
 
 /// What is going to happen to each lock, and what is known of it: a line a lock, and more where there are few.
 [[nodiscard]] QByteArray planText(const ReleaseReview& review, PlanDetail detail);
+/// A line for each lock, with its holders and any sign that one is alive, for a screen that cannot hold planText().
+[[nodiscard]] QByteArray batchPlanText(const ReleaseReview& review);
 /// `{"dry_run":true,"targets":[…],"possible":…}`
 [[nodiscard]] QByteArray planJson(const ReleaseReview& review, LeftOut possible);
 /// What needs a yes of its own, a line each; none: nothing does.

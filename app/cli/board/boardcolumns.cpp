@@ -24,13 +24,13 @@ struct ColumnRule {
     int fromWidth; ///< shown on terminals of at least so many columns, if nobody chose it; 0: always, -1: never
 };
 
-constexpr std::array rules { ColumnRule { LockColumn::State, 8, 0, false, 0 },
+constexpr std::array rules { ColumnRule { LockColumn::State, 11, 0, false, 0 },
     ColumnRule { LockColumn::Remaining, 9, 0, true, 0 }, ColumnRule { LockColumn::Held, 10, 0, true, 60 },
     ColumnRule { LockColumn::Renewals, 8, 0, true, 130 }, ColumnRule { LockColumn::Waiters, 7, 0, true, 110 },
     ColumnRule { LockColumn::Key, 0, 3, false, 0 }, ColumnRule { LockColumn::Owner, 0, 2, false, 0 },
     ColumnRule { LockColumn::Token, 0, 2, false, -1 }, ColumnRule { LockColumn::Family, 14, 0, false, 120 },
     ColumnRule { LockColumn::Database, 3, 0, true, -1 }, ColumnRule { LockColumn::Node, 21, 0, false, -1 },
-    ColumnRule { LockColumn::Rhythm, 22, 0, false, -1 }, ColumnRule { LockColumn::Suspicion, 5, 0, true, -1 } };
+    ColumnRule { LockColumn::Rhythm, 22, 0, false, -1 }, ColumnRule { LockColumn::Suspicion, 9, 0, true, -1 } };
 constexpr int shortestShare = 8;
 
 std::vector<ColumnRule> rulesFor(int cells, const std::vector<LockColumn>& chosen, const WatchStatus& status)
@@ -44,12 +44,48 @@ std::vector<ColumnRule> rulesFor(int cells, const std::vector<LockColumn>& chose
             [cells](const ColumnRule& rule) { return rule.fromWidth >= 0 && cells >= rule.fromWidth; });
     if (chosen.empty() && status.databases.size() > 1)
         columns.push_back(ruleOf(LockColumn::Database));
-    constexpr int votesCells = 12; // minority 1/3
+    constexpr int votesCells = 15; // unconfirmed 1/3
     for (ColumnRule& rule : columns) {
         if (rule.column == LockColumn::State && status.quorum > 0)
             rule.width = votesCells;
     }
     return columns;
+}
+
+QString boardStateText(const LockRecord& lock)
+{
+    if (isProbablyStuck(lock) && lock.state != LockState::Stale)
+        return Cli::tr("stuck?");
+    const LockVotes* votes = lock.extras->votes.get();
+    QString word = Cli::tr("held");
+    if (isPossible(lock))
+        word = Cli::tr("possible");
+    else if (lock.state == LockState::Stale)
+        word = Cli::tr("unconfirmed");
+    else if (lock.state == LockState::Minority)
+        word = votes && votes->isSplit ? Cli::tr("split") : Cli::tr("no quorum");
+    return votes ? QString(word + QStringLiteral(" %1/%2").arg(votes->winning).arg(votes->byNode.size())) : word;
+}
+
+QString holdEndWord(LockEnd how)
+{
+    switch (how) {
+    case LockEnd::Released:
+        return Cli::tr("released");
+    case LockEnd::Expired:
+        return Cli::tr("expired");
+    case LockEnd::Evicted:
+        return Cli::tr("evicted");
+    case LockEnd::Forced:
+        return Cli::tr("forced");
+    case LockEnd::Lost:
+        return Cli::tr("lost");
+    case LockEnd::HandedOver:
+    case LockEnd::StillHeld:
+    case LockEnd::Unknown:
+        break;
+    }
+    return Cli::tr("ended");
 }
 
 } // namespace
@@ -96,7 +132,7 @@ QString boardCell(const LockRecord& lock, LockColumn column, const WatchStatus& 
 {
     switch (column) {
     case LockColumn::State:
-        return isProbablyStuck(lock) ? Cli::tr("stuck?") : columnText(lock, column, status, now);
+        return boardStateText(lock);
     case LockColumn::Remaining:
         if (lock.hasUnknownEnd(now))
             return columnText(lock, column, status, now);
@@ -110,25 +146,27 @@ QString boardCell(const LockRecord& lock, LockColumn column, const WatchStatus& 
     }
 }
 
+QString boardColumnTitle(LockColumn column)
+{
+    switch (column) {
+    case LockColumn::Owner:
+        return Cli::tr("HOLDER");
+    case LockColumn::Family:
+        return Cli::tr("LIBRARY");
+    case LockColumn::Held:
+        return Cli::tr("HELD FOR");
+    case LockColumn::Suspicion:
+        return Cli::tr("SUSPICION");
+    default:
+        return columnTitle(column);
+    }
+}
+
 QString endingText(const LockEnding* ending)
 {
-    switch (ending ? ending->how : LockEnd::Unknown) {
-    case LockEnd::Released:
-        return Cli::tr("released");
-    case LockEnd::Expired:
-        return Cli::tr("expired");
-    case LockEnd::Evicted:
-        return Cli::tr("evicted");
-    case LockEnd::Forced:
-        return Cli::tr("forced");
-    case LockEnd::Lost:
-        return Cli::tr("lost");
-    case LockEnd::HandedOver:
-    case LockEnd::StillHeld:
-    case LockEnd::Unknown:
-        break;
-    }
-    return Cli::tr("gone");
+    const LockEnd how = ending ? ending->how : LockEnd::Unknown;
+    const bool isInferred = how != LockEnd::Unknown && !ending->certain;
+    return isInferred ? QString(holdEndWord(how) + QLatin1Char('?')) : holdEndWord(how);
 }
 
 } // namespace lockscope::cli

@@ -68,11 +68,20 @@ struct KeyHelp {
 };
 
 constexpr std::array keyHelps {
-    KeyHelp {
-        "arrows", QT_TRANSLATE_NOOP("lockscope::Cli", "select a lock (also PgUp, PgDn, Home, End and the mouse)") },
+    KeyHelp { "j k",
+        QT_TRANSLATE_NOOP("lockscope::Cli", "move down or up (also arrows, PgUp, PgDn, Home, End and the mouse)") },
     KeyHelp {
         "Enter", QT_TRANSLATE_NOOP("lockscope::Cli", "show details: holder, age, signs of life, effect of a release") },
-    KeyHelp { "r", QT_TRANSLATE_NOOP("lockscope::Cli", "force-release this lock, after a preview and a reason"),
+    KeyHelp { "x", QT_TRANSLATE_NOOP("lockscope::Cli", "select or deselect this lock"), KeyHelp::Where::Present },
+    KeyHelp { "a", QT_TRANSLATE_NOOP("lockscope::Cli", "select all locks that match the filter, or none"),
+        KeyHelp::Where::Present },
+    KeyHelp { "r",
+        QT_TRANSLATE_NOOP("lockscope::Cli", "force-release this lock or the selected locks, after a preview"),
+        KeyHelp::Where::Present },
+    KeyHelp { "n",
+        QT_TRANSLATE_NOOP("lockscope::Cli", "after a batch: continue with the next batch and the same reason"),
+        KeyHelp::Where::Present },
+    KeyHelp { "u", QT_TRANSLATE_NOOP("lockscope::Cli", "undo: restore the locks of the last force-release"),
         KeyHelp::Where::Present },
     KeyHelp { "t T", QT_TRANSLATE_NOOP("lockscope::Cli", "trace this lock, or all locks: holders, waiters and bugs"),
         KeyHelp::Where::Present },
@@ -87,12 +96,14 @@ constexpr std::array keyHelps {
     KeyHelp { "Left Right", QT_TRANSLATE_NOOP("lockscope::Cli", "back or forward ten seconds; < and > move one minute"),
         KeyHelp::Where::Past },
     KeyHelp { "+ -", QT_TRANSLATE_NOOP("lockscope::Cli", "double or halve the speed"), KeyHelp::Where::Past },
-    KeyHelp { "Esc", QT_TRANSLATE_NOOP("lockscope::Cli", "go back, or clear the filter") },
+    KeyHelp { "Esc", QT_TRANSLATE_NOOP("lockscope::Cli", "go back, or clear the selection, or clear the filter") },
     KeyHelp { "Ctrl+L", QT_TRANSLATE_NOOP("lockscope::Cli", "redraw the screen") },
     KeyHelp { "q", QT_TRANSLATE_NOOP("lockscope::Cli", "quit") },
     KeyHelp { "", "" },
     KeyHelp { ">20 m", QT_TRANSLATE_NOOP("lockscope::Cli", "already held when watching started") },
     KeyHelp { "stuck?", QT_TRANSLATE_NOOP("lockscope::Cli", "possibly stuck; Enter shows the evidence") },
+    KeyHelp {
+        "released?", QT_TRANSLATE_NOOP("lockscope::Cli", "inferred: the server did not report how the hold ended") },
 };
 
 } // namespace

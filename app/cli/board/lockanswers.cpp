@@ -29,7 +29,7 @@ QString tokenAndHints(const QByteArray& token, const QList<OwnerHint>& hints)
 
 QList<LockAnswer> whoHolds(const LockRecord* watched, const ReleaseImpact* impact)
 {
-    const QString question = Cli::tr("Who");
+    const QString question = Cli::tr("Holder");
     if (impact && !impact->seen.exists)
         return { { question, Cli::tr("the lock is no longer held"), TextStyle::Good } };
     if (!impact)
@@ -112,7 +112,7 @@ QList<LockAnswer> lockAnswers(const LockRecord* watched, const ReleaseImpact* im
     const QList<ImpactLine> facts = impact ? impactLines(*impact) : QList<ImpactLine>();
     answers += { Cli::tr("Held since"), heldSinceText(watched, impact, now, nowMs) };
     answers += isAlive(watched, facts, now);
-    answers += { Cli::tr("Ends"), endsText(watched, impact, now),
+    answers += { Cli::tr("Expires"), endsText(watched, impact, now),
         watched && !watched->hasDeadline() ? TextStyle::Warning : TextStyle::Plain };
     for (const ImpactLine& fact : facts.mid(1))
         answers += { fact.subject, fact.text, fact.worrying ? TextStyle::Warning : TextStyle::Plain };
@@ -120,7 +120,7 @@ QList<LockAnswer> lockAnswers(const LockRecord* watched, const ReleaseImpact* im
         answers += { Cli::tr("Master"), nodeLookText(node) };
     if (impact) {
         if (const QString missing = missingRightsText(*impact, LockAct::Release); !missing.isEmpty())
-            answers += { Cli::tr("Rights"), missing, TextStyle::Bad };
+            answers += { Cli::tr("Permissions"), missing, TextStyle::Bad };
     }
     return answers;
 }

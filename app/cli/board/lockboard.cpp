@@ -70,7 +70,11 @@ LockBoard::~LockBoard() = default;
 
 SteadyTime LockBoard::now() const { return m_player ? pastTime(m_player->nowMs()) : SystemClock::instance().now(); }
 
-QByteArray LockBoard::results() const { return m_results + (m_page ? m_page->results() : QByteArray()); }
+QByteArray LockBoard::results() const
+{
+    return m_results + (m_undoable ? m_undoable->results() : QByteArray())
+        + (m_page ? m_page->results() : QByteArray());
+}
 
 void LockBoard::fitSize()
 {
@@ -103,13 +107,14 @@ void LockBoard::arrange()
 
 void LockBoard::onPressed(const TerminalInput& input)
 {
+    m_notice.clear();
     if (input.is(U'l' & 0x1f)) {
         m_terminal.repaint();
     } else if (m_menu) {
-        takeForMenu(input);
+        takeForMenu(input.withViKeys());
     } else if (m_filterLine) {
         takeForFilter(input);
-    } else if (m_traceScreen ? m_traceScreen->take(input) : m_page && m_page->take(input)) {
+    } else if (m_traceScreen ? m_traceScreen->take(input.withViKeys()) : m_page && m_page->take(input)) {
         // done
     } else if (input.is(U'q') || input.is(U'Q')) {
         Q_EMIT endWanted();
@@ -124,8 +129,8 @@ void LockBoard::onPressed(const TerminalInput& input)
         if (input.kind == TerminalInput::Kind::Escape || input.kind == TerminalInput::Kind::Left
             || input.kind == TerminalInput::Kind::Backspace)
             closePage();
-    } else if (!m_player || !takeForPast(input)) {
-        takeForTable(input);
+    } else if (m_player ? !takeForPast(input) : !takeForSelection(input)) {
+        takeForTable(input.withViKeys());
     }
     draw();
 }
@@ -162,6 +167,36 @@ bool LockBoard::takeForPast(const TerminalInput& input)
         m_player->setSpeed(input.is(U'+') ? m_player->speed() * 2 : m_player->speed() / 2);
     else
         return false;
+    return true;
+}
+
+bool LockBoard::takeForSelection(const TerminalInput& input)
+{
+    const LockView& view = m_table.view();
+    if (input.is(U'x')) {
+        if (const LockRecord* lock = m_table.chosen())
+            m_selection.toggle(*lock);
+        m_table.moveBy(1);
+    } else if (input.is(U'a')) {
+        if (!m_selection.toggleAll(view))
+            m_notice = Cli::tr("At most %1 locks can be selected. Narrow the list with the filter first.")
+                           .arg(BoardSelection::mostLocks);
+    } else if (input.kind == TerminalInput::Kind::Escape && m_selection.count() > 0) {
+        m_selection.clear();
+    } else if (input.is(U'r') && m_selection.count() > 0) {
+        // Never falls back to the row under the cursor, even if all selected locks have just ended.
+        if (const QList<LockRecord> locks = m_selection.locks(view); !locks.isEmpty())
+            showPage(std::make_unique<LockPage>(*m_deployment, locks, m_status.databases.size() > 1, view.filter()));
+        if (m_page)
+            (void)m_page->take(input);
+    } else if (input.is(U'u') && m_undoable) {
+        m_page = std::move(m_undoable);
+        (void)m_page->take(input);
+    } else if (input.is(U'u')) {
+        m_notice = Cli::tr("There is no force-release to undo.");
+    } else {
+        return false;
+    }
     return true;
 }
 
@@ -232,8 +267,8 @@ void LockBoard::moveBy(const TerminalInput& input)
 void LockBoard::click(QPoint cell, bool isDouble)
 {
     if (cell.y() == topLines - 1) {
-        int left = 0;
-        for (const BoardColumn& column : boardColumns(m_terminal.size().width(), m_choice.columns, m_status)) {
+        int left = gutter();
+        for (const BoardColumn& column : shownColumns()) {
             left += column.width + boardColumnGap;
             if (cell.x() < left)
                 return sortBy(column.column);
@@ -252,16 +287,19 @@ void LockBoard::openPage()
 {
     const LockRecord* lock = m_table.chosen();
     if (lock && m_player)
-        m_page = std::make_unique<LockPage>(*lock);
+        showPage(std::make_unique<LockPage>(*lock));
     else if (lock)
-        m_page
-            = std::make_unique<LockPage>(*m_deployment, *lock, m_status.databases.size() > 1, m_table.view().filter());
+        showPage(
+            std::make_unique<LockPage>(*m_deployment, *lock, m_status.databases.size() > 1, m_table.view().filter()));
     else if (const LockRecord* ended = m_table.view().recordAt(m_table.chosenRow()); ended && m_deployment)
-        m_page = std::make_unique<LockPage>(*m_deployment, ended->key); // somebody else may have it by now
+        showPage(std::make_unique<LockPage>(*m_deployment, ended->key)); // somebody else may have it by now
     else if (m_deployment && m_table.view().rowCount() == 0 && !m_filter.trimmed().isEmpty())
-        m_page = std::make_unique<LockPage>(*m_deployment, m_filter.trimmed().toUtf8());
-    if (!m_page)
-        return;
+        showPage(std::make_unique<LockPage>(*m_deployment, m_filter.trimmed().toUtf8()));
+}
+
+void LockBoard::showPage(std::unique_ptr<LockPage> page)
+{
+    m_page = std::move(page);
     connect(m_page.get(), &LockPage::changed, this, &LockBoard::draw);
     connect(m_page.get(), &LockPage::changed, this, &LockBoard::changed);
     m_page->setCommandTarget(m_commandTarget);
@@ -272,7 +310,12 @@ void LockBoard::closePage()
 {
     if (m_page->isSending())
         return;
-    m_results += m_page->results();
+    if (m_page->isBatch() && !m_page->results().isEmpty())
+        m_selection.clear();
+    if (m_page->canRestore())
+        std::swap(m_page, m_undoable);
+    if (m_page)
+        m_results += m_page->results();
     m_page.reset();
 }
 
@@ -280,6 +323,8 @@ void LockBoard::openTrace(bool ofAllLocks)
 {
     const LockRecord* lock = m_table.chosen();
     m_traceScreen.emplace(m_trace);
+    if (m_page && m_page->isBatch())
+        ofAllLocks = true;
     if (m_page && !ofAllLocks)
         m_trace.prepare(m_page->key(), { m_page->database().value_or(m_status.database) });
     else if (lock && !ofAllLocks)
@@ -304,7 +349,7 @@ void LockBoard::openSort()
 {
     QStringList titles;
     for (int i = 0; i < lockColumnCount; ++i)
-        titles += columnTitle(LockColumn(i));
+        titles += boardColumnTitle(LockColumn(i));
     m_menuKind = MenuKind::Sort;
     m_menu.emplace(Cli::tr("Sort by (select the same column again to reverse)"), titles, int(m_sort.column));
 }
@@ -373,6 +418,7 @@ void LockBoard::draw()
 {
     m_soon.stop();
     m_table.follow(now());
+    m_selection.follow(m_table.view());
     m_terminal.clear();
     m_terminal.setCursor({});
     if (m_menu) {
@@ -399,15 +445,16 @@ void LockBoard::draw()
 void LockBoard::drawTable()
 {
     const QSize size = m_terminal.size();
-    const std::vector<BoardColumn> columns = boardColumns(size.width(), m_choice.columns, m_status);
+    const std::vector<BoardColumn> columns = shownColumns();
     const RowRun rows = m_table.visibleRows(std::max(1, size.height() - topLines - 1));
     drawTop(size.width());
-    int left = 0;
+    int left = gutter();
     m_terminal.write(topLines - 1, 0, size.width(), {}, TextStyle::Bar);
     for (const BoardColumn& column : columns) {
         const bool isSorted = column.column == m_sort.column;
         const QString arrow = m_sort.order == Qt::AscendingOrder ? QStringLiteral("\u2191") : QStringLiteral("\u2193");
-        const QString title = isSorted ? QString(columnTitle(column.column) + arrow) : columnTitle(column.column);
+        const QString title
+            = isSorted ? QString(boardColumnTitle(column.column) + arrow) : boardColumnTitle(column.column);
         const int width = column.width + (isSorted ? 1 : 0);
         m_terminal.write(topLines - 1, left, width, fitted(title, width, column.isRightAligned),
             isSorted ? TextStyle::Marked : TextStyle::Bar);
@@ -435,7 +482,7 @@ void LockBoard::drawRow(int line, qsizetype row, const std::vector<BoardColumn>&
     const bool isChosen = row == m_table.chosenRow();
     const int width = m_terminal.size().width();
     const TextStyle style = isChosen ? TextStyle::Bar : isGhost ? TextStyle::Faint : TextStyle::Plain;
-    QString text;
+    QString text = QString(m_selection.contains(lock.id) ? QStringLiteral("*") : QString()).leftJustified(gutter());
     for (const BoardColumn& column : columns) {
         const bool isEnding = isGhost && column.column == LockColumn::State;
         const QString cell = isEnding ? endingText(view.ending(row)) : boardCell(lock, column.column, m_status, now());
@@ -445,7 +492,30 @@ void LockBoard::drawRow(int line, qsizetype row, const std::vector<BoardColumn>&
     const bool hasState = !columns.empty() && columns.front().column == LockColumn::State;
     if (hasState && !isGhost && !isChosen && rowStyle(lock) != TextStyle::Plain)
         m_terminal.write(
-            line, 0, columns.front().width, boardCell(lock, LockColumn::State, m_status, now()), rowStyle(lock));
+            line, gutter(), columns.front().width, boardCell(lock, LockColumn::State, m_status, now()), rowStyle(lock));
+}
+
+int LockBoard::gutter() const { return m_selection.count() > 0 ? 2 : 0; }
+
+std::vector<BoardColumn> LockBoard::shownColumns() const
+{
+    return boardColumns(m_terminal.size().width() - gutter(), m_choice.columns, m_status);
+}
+
+QStringList LockBoard::tableKeys() const
+{
+    if (m_player)
+        return { Cli::tr("Space pause"), Cli::tr(". next"), Cli::tr("Left Right 10 s"), Cli::tr("+ - speed"),
+            Cli::tr("Enter details"), Cli::tr("/ filter"), Cli::tr("? help"), Cli::tr("q quit") };
+    if (m_selection.count() > 0)
+        return { Cli::tr("r release %1 selected").arg(m_selection.count()), Cli::tr("x select"), Cli::tr("a all"),
+            Cli::tr("Esc deselect"), Cli::tr("? help"), Cli::tr("q quit") };
+    QStringList keys { Cli::tr("Enter details"), Cli::tr("r release"), Cli::tr("t trace"), Cli::tr("/ filter"),
+        Cli::tr("x select"), Cli::tr("! stuck"), Cli::tr("s sort"), Cli::tr("g groups"), Cli::tr("Space pause"),
+        Cli::tr("? help"), Cli::tr("q quit") };
+    if (m_undoable)
+        keys.prepend(Cli::tr("u restore"));
+    return keys;
 }
 
 /// Of the past its moment, of the present how it is heard.
@@ -519,17 +589,14 @@ void LockBoard::drawBottom(const RowRun& rows)
         const auto [text, cursor] = m_filterLine->window(width - 2);
         m_terminal.write(line, 0, width, QLatin1Char('/') + text);
         m_terminal.setCursor(QPoint(cursor + 1, line));
+    } else if (!m_notice.isEmpty()) {
+        m_terminal.write(line, 0, width, m_notice, TextStyle::Marked);
     } else {
         const QString chosen = m_filter + (m_isStuckOnly ? QStringLiteral(" stuck:") : QString());
-        const QString filter
-            = chosen.trimmed().isEmpty() ? QString() : Cli::tr("[%1] Esc all   ").arg(chosen.trimmed());
-        const QStringList keys = m_player
-            ? QStringList { Cli::tr("Space pause"), Cli::tr(". next"), Cli::tr("Left Right 10 s"), Cli::tr("+ - speed"),
-                  Cli::tr("Enter details"), Cli::tr("/ filter"), Cli::tr("? help"), Cli::tr("q quit") }
-            : QStringList { Cli::tr("Enter details"), Cli::tr("r release"), Cli::tr("t trace"), Cli::tr("/ filter"),
-                  Cli::tr("! stuck"), Cli::tr("s sort"), Cli::tr("g groups"), Cli::tr("Space pause"), Cli::tr("? help"),
-                  Cli::tr("q quit") };
-        m_terminal.write(line, 0, width, filter + keysText(keys, width - cellWidth(filter)), TextStyle::Bar);
+        const QString filter = chosen.trimmed().isEmpty() || m_selection.count() > 0
+            ? QString()
+            : Cli::tr("[%1] Esc all   ").arg(chosen.trimmed());
+        m_terminal.write(line, 0, width, filter + keysText(tableKeys(), width - cellWidth(filter)), TextStyle::Bar);
     }
     if (!place.isEmpty())
         m_terminal.write(line, width, cellWidth(place), place, TextStyle::Bar);

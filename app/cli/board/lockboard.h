@@ -3,6 +3,7 @@
 
 #include "cli/board/boardcolumns.h"
 #include "cli/board/boardmenu.h"
+#include "cli/board/boardselection.h"
 #include "cli/board/boardtable.h"
 #include "cli/board/lineeditor.h"
 #include "cli/board/lockpage.h"
@@ -55,7 +56,9 @@ private:
     [[nodiscard]] bool takeForPast(const TerminalInput& input);
     void click(QPoint cell, bool isDouble);
     void moveBy(const TerminalInput& input);
+    [[nodiscard]] bool takeForSelection(const TerminalInput& input);
     void openPage();
+    void showPage(std::unique_ptr<LockPage> page);
     void closePage();
     void openTrace(bool ofAllLocks);
     void closeTrace();
@@ -70,6 +73,9 @@ private:
     void drawTop(int width);
     void drawRow(int line, qsizetype row, const std::vector<BoardColumn>& columns);
     void drawBottom(const RowRun& rows);
+    [[nodiscard]] int gutter() const; ///< cells before the first column, for the selection marks
+    [[nodiscard]] std::vector<BoardColumn> shownColumns() const;
+    [[nodiscard]] QStringList tableKeys() const;
     [[nodiscard]] QString stateText() const;
     [[nodiscard]] QString countText() const;
 
@@ -79,6 +85,8 @@ private:
     const QString m_title;
     Terminal m_terminal;
     BoardTable m_table;
+    BoardSelection m_selection;
+    QString m_notice; // until the next key
     WatchStatus m_status;
     QString m_filter;
     LockSort m_sort;
@@ -90,6 +98,7 @@ private:
     LockGrouping m_grouping = LockGrouping::Holder;
     QStringList m_groupWords; // what each line of the menu filters by
     std::unique_ptr<LockPage> m_page;
+    std::unique_ptr<LockPage> m_undoable; // the last closed page that has locks to restore
     TraceFlow m_trace;
     std::optional<TraceScreen> m_traceScreen; // covers the table and the page
     QByteArray m_results; // of pages that are closed

@@ -21,33 +21,26 @@ namespace {
 
 constexpr Milliseconds armedFor { 60'000 };
 constexpr int questionCells = 12;
-
-LockRelease::Options watchedRelease() { return { .isWatched = true }; }
+constexpr double batchLocksPerSecond = 10; // as in the window
 
 } // namespace
 
 LockPage::LockPage(Deployment& deployment, const LockRecord& lock, bool severalDatabases, const LockFilter& filter)
     : m_deployment(&deployment)
-    , m_release(
-          std::make_unique<LockRelease>(deployment, ReleaseReview({ lock }, 1, severalDatabases), watchedRelease()))
     , m_lock(lock)
     , m_key(lock.key)
 {
-    if (listedHolders(lock).size() > 1) {
-        const QByteArrayList holders = matchingHolders(filter, lock, SystemClock::instance().now());
-        m_release->decide([&holders](ReleaseReview& review) { review.choose(0, holders); });
-    }
-    connect(m_release.get(), &LockRelease::changed, this, &LockPage::onChanged);
-    m_release->lookAtAll();
+    ReleaseReview review({ lock }, 1, severalDatabases);
+    if (listedHolders(lock).size() > 1)
+        review.choose(0, matchingHolders(filter, lock, SystemClock::instance().now()));
+    startRelease(std::move(review));
 }
 
 LockPage::LockPage(Deployment& deployment, const QByteArray& key)
     : m_deployment(&deployment)
-    , m_release(std::make_unique<LockRelease>(deployment, ReleaseReview::ofKey(key, {}), watchedRelease()))
     , m_key(key)
 {
-    connect(m_release.get(), &LockRelease::changed, this, &LockPage::onChanged);
-    m_release->lookAtAll();
+    startRelease(ReleaseReview::ofKey(key, {}));
 }
 
 LockPage::LockPage(const LockRecord& past)
@@ -58,6 +51,27 @@ LockPage::LockPage(const LockRecord& past)
 
 LockPage::~LockPage() = default;
 
+void LockPage::startRelease(ReleaseReview review)
+{
+    // The previous batch still records who acquires its locks next.
+    if (LockRelease* previous = m_release.release()) {
+        previous->disconnect(this);
+        previous->setParent(this);
+        connect(previous, &LockRelease::over, previous, &QObject::deleteLater);
+        previous->leave();
+    }
+    m_release
+        = std::make_unique<LockRelease>(*m_deployment, std::move(review), LockRelease::Options { .isWatched = true });
+    connect(m_release.get(), &LockRelease::changed, this, &LockPage::onChanged);
+    connect(m_release.get(), &LockRelease::acted, this, [this](const QList<ForceReleaseResult>& results) {
+        for (const ForceReleaseResult& result : results) {
+            if (result.canRestore && result.auditId > 0)
+                m_restorable.append(result.auditId);
+        }
+    });
+    m_release->lookAtAll();
+}
+
 std::optional<qint32> LockPage::database() const { return m_lock ? std::optional(m_lock->database) : std::nullopt; }
 
 void LockPage::follow(const LockRecord* lock)
@@ -67,13 +81,17 @@ void LockPage::follow(const LockRecord* lock)
         m_lock = *lock;
 }
 
-bool LockPage::isSending() const { return m_release && m_release->step() == LockRelease::Step::Sending; }
+bool LockPage::isSending() const
+{
+    return !m_restoring.isEmpty() || (m_release && m_release->step() == LockRelease::Step::Sending);
+}
 
 QByteArray LockPage::results() const
 {
-    return m_release && m_release->step() == LockRelease::Step::Done
-        ? QByteArray(resultsText(m_release->review().outcomes(), m_commandTarget) + m_undone)
-        : QByteArray();
+    QByteArray text = m_batches ? m_batches->earlierResults : QByteArray();
+    if (m_release && m_release->step() == LockRelease::Step::Done)
+        text += resultsText(m_release->review().outcomes(), m_commandTarget);
+    return text + m_undone;
 }
 
 void LockPage::onChanged()
@@ -81,7 +99,8 @@ void LockPage::onChanged()
     const ReleaseCandidate& candidate = m_release->review().at(0);
     const bool isDeciding = m_release->step() == LockRelease::Step::Deciding;
     // Another holder is another case: everything is read anew, and wants its own reason.
-    if (isDeciding && candidate.look == ReleaseCandidate::Look::HolderChanged) {
+    // A batch skips such a lock instead.
+    if (isDeciding && !m_batches && candidate.look == ReleaseCandidate::Look::HolderChanged) {
         const QString message = Cli::tr("The holder has changed, so nothing was released. The new holder is shown.");
         // An `r` that was pressed in the list was meant for the previous holder.
         if (std::exchange(m_isWanted, false))
@@ -89,8 +108,12 @@ void LockPage::onChanged()
         m_release->adopt(0);
         return stopAsking(message);
     }
-    if (isDeciding && candidate.look == ReleaseCandidate::Look::Gone && m_question != Question::None)
+    const bool isAskingToRelease
+        = m_question != Question::None && m_question != Question::ArmForRestore && m_question != Question::Restore;
+    if (isDeciding && isAskingToRelease && !m_batches && candidate.look == ReleaseCandidate::Look::Gone)
         stopAsking(Cli::tr("The lock is already gone. There is nothing to release."));
+    if (isDeciding && isAskingToRelease && m_batches && m_release->review().targetCount() == 0)
+        stopAsking(whyNot());
     if (m_isWanted && m_release->review().allLooked())
         begin();
     if (m_question == Question::Caution && !nextCaution())
@@ -127,6 +150,8 @@ QString LockPage::whyNot() const
         return Cli::tr("Done. Press Esc to go back.");
     if (!review.allLooked())
         return Cli::tr("Still reading the lock…");
+    if (m_batches)
+        return review.targetCount() > 0 ? QString() : Cli::tr("None of these locks can be released.");
     const ReleaseForecast forecast = review.forecast(0);
     if (forecast.isSent())
         return {};
@@ -139,7 +164,7 @@ void LockPage::begin()
     m_isWanted = m_release && m_release->step() == LockRelease::Step::Deciding && !m_release->review().allLooked();
     if (m_message.isEmpty()) {
         m_question = Question::Reason;
-        m_line = LineEditor();
+        m_line = LineEditor(m_lastReason);
     }
 }
 
@@ -154,7 +179,7 @@ std::optional<ReleaseCaution> LockPage::nextCaution() const
 
 bool LockPage::selectHolders(const TerminalInput& input)
 {
-    if (!m_release || m_release->step() != LockRelease::Step::Deciding
+    if (!m_release || m_batches || m_release->step() != LockRelease::Step::Deciding
         || !offersHolderChoice(m_release->review().at(0)))
         return false;
     const std::optional<QByteArrayList> selected = m_holders.take(input, m_release->review());
@@ -165,26 +190,30 @@ bool LockPage::selectHolders(const TerminalInput& input)
     return true;
 }
 
-QList<qint64> LockPage::restorable() const
+void LockPage::askToRestore()
 {
-    QList<qint64> entries;
-    if (!m_release || m_release->step() != LockRelease::Step::Done || !m_undone.isEmpty())
-        return entries;
-    for (const ForceReleaseResult& result : m_release->review().results()) {
-        if (result.canRestore && result.auditId > 0)
-            entries.append(result.auditId);
-    }
-    return entries;
+    const WriteAccess access = m_deployment->writeAccess();
+    const bool isLocked = access.needsArming() && !access.isArmed(SystemClock::instance().now());
+    m_question = isLocked ? Question::ArmForRestore : Question::Restore;
+    m_isWanted = false;
+    m_line = LineEditor();
+    m_message.clear();
 }
 
-void LockPage::putBack()
+void LockPage::restoreNext()
 {
-    for (const qint64 entry : restorable()) {
-        onFinished(m_deployment->restore({ entry, {} }), this, [this](const Result<RestoreResult>& result) {
+    if (m_restoring.isEmpty())
+        return;
+    onFinished(
+        m_deployment->restore({ m_restoring.constFirst(), {} }), this, [this](const Result<RestoreResult>& result) {
+            const qint64 entry = m_restoring.takeFirst();
             m_undone += result ? restoreText(*result) : QByteArray(errorNote(result.error()).toUtf8() + '\n');
+            // It can be tried again only if it is certain that nothing was written.
+            if (result ? result->outcome == RestoreOutcome::Refused : result.error().kind != ErrorKind::OutcomeUnknown)
+                m_restorable.append(entry);
+            restoreNext();
             Q_EMIT changed();
         });
-    }
 }
 
 /// The next question after an answer.
@@ -213,21 +242,28 @@ QString LockPage::questionText() const
         return cautionText(*nextCaution(), review.cautions(*nextCaution())) + QLatin1Char(' ')
             + Cli::tr("Release it anyway? Type yes: ");
     case Question::Arm:
+    case Question::ArmForRestore:
         return Cli::tr("PRODUCTION is read-only. Enable writes for one minute? Type yes: ");
     case Question::Confirm:
         return confirmationOf(review, m_deployment->writeAccess().environment).question;
     case Question::Restore:
-        return Cli::tr("Restore the lock with its previous value and remaining TTL? Type yes: ");
+        return m_batches
+            ? Cli::tr("Restore %n locks with their previous values and remaining TTLs? Type yes: ", nullptr,
+                int(m_restorable.size()))
+            : Cli::tr("Restore the lock with its previous value and remaining TTL? Type yes: ");
     }
     return {};
 }
 
 void LockPage::arm()
 {
-    m_question = Question::None;
+    const bool isForRestore = std::exchange(m_question, Question::None) == Question::ArmForRestore;
     m_message = Cli::tr("Enabling writes…");
-    onFinished(m_deployment->arm({ m_reason, armedFor }), this, [this](const Result<WriteAccess>& access) {
-        if (access)
+    const QString reason = isForRestore ? Cli::tr("undo the force-release: %1").arg(m_lastReason) : m_reason;
+    onFinished(m_deployment->arm({ reason, armedFor }), this, [this, isForRestore](const Result<WriteAccess>& access) {
+        if (access && isForRestore)
+            askToRestore();
+        else if (access)
             ask();
         else
             m_message = errorNote(access.error());
@@ -249,11 +285,12 @@ void LockPage::answer(const QString& text)
         : QByteArray("yes");
     if (typed.toUtf8() != expected)
         return stopAsking(Cli::tr("Canceled: you did not type %1.").arg(QString::fromUtf8(expected)));
-    if (m_question == Question::Arm)
+    if (m_question == Question::Arm || m_question == Question::ArmForRestore)
         return arm();
     if (m_question == Question::Restore) {
         m_question = Question::None;
-        return putBack();
+        m_restoring = std::exchange(m_restorable, {});
+        return restoreNext();
     }
     if (m_question == Question::Caution) {
         m_release->decide([caution = *nextCaution()](ReleaseReview& review) { review.accept(caution, true); });
@@ -262,7 +299,8 @@ void LockPage::answer(const QString& text)
     if (nextCaution())
         return ask(); // a later look has found it
     m_question = Question::None;
-    m_release->confirm({ m_reason });
+    m_lastReason = m_reason;
+    m_release->confirm({ m_reason, {}, m_batches ? batchLocksPerSecond : 0 });
 }
 
 bool LockPage::take(const TerminalInput& input)
@@ -282,28 +320,30 @@ bool LockPage::take(const TerminalInput& input)
         m_message = Cli::tr("Canceled. Nothing was changed.");
         return true;
     }
-    if (selectHolders(input))
+    if (selectHolders(input) || (m_batches && takeForBatch(input)))
         return true;
     if (input.is(U'r')) {
         begin();
         return true;
     }
-    if (input.is(U'u') && !restorable().isEmpty()) {
-        m_question = Question::Restore;
-        m_line = LineEditor();
+    if (input.is(U'u') && canRestore() && !isSending()) {
+        askToRestore();
         return true;
     }
-    const int step = input.kind == Kind::Down || input.kind == Kind::WheelDown ? 1
-        : input.kind == Kind::Up || input.kind == Kind::WheelUp                ? -1
-        : input.kind == Kind::PageDown                                         ? 10
-        : input.kind == Kind::PageUp                                           ? -10
-                                                                               : 0;
+    const Kind kind = input.withViKeys().kind;
+    const int step = kind == Kind::Down || kind == Kind::WheelDown ? 1
+        : kind == Kind::Up || kind == Kind::WheelUp                ? -1
+        : kind == Kind::PageDown                                   ? 10
+        : kind == Kind::PageUp                                     ? -10
+                                                                   : 0;
     m_top = std::max(0, m_top + step);
     return step != 0;
 }
 
 QList<LockAnswer> LockPage::answers(SteadyTime now, qint64 nowMs) const
 {
+    if (m_batches)
+        return batchAnswers();
     if (!m_release) {
         QList<LockAnswer> answers = lockAnswers(&*m_lock, nullptr, now, nowMs);
         if (m_isGone)
@@ -342,7 +382,9 @@ int LockPage::drawBottom(Terminal& terminal)
     const bool isAsked = m_question != Question::None;
     if (isAsked)
         lines = wrapped(questionText(), width);
-    else if (const QByteArray done = results(); !done.isEmpty())
+    else if (m_batches && m_release->step() == LockRelease::Step::Done)
+        lines = wrapped(batchSummary() + QLatin1Char(' ') + m_message, width);
+    else if (const QByteArray done = results(); !done.isEmpty() && !m_batches)
         lines = wrapped(QString::fromUtf8(done.trimmed()).replace(QLatin1Char('\n'), QLatin1Char(' ')), width);
     else if (m_release && m_release->step() == LockRelease::Step::Checking)
         lines += Cli::tr("Checking the lock again before sending…");
@@ -362,10 +404,12 @@ int LockPage::drawBottom(Terminal& terminal)
         QStringList keys { Cli::tr("Esc back"), Cli::tr("? help"), Cli::tr("q quit") };
         if (m_release)
             keys.prepend(Cli::tr("t trace"));
-        if (!restorable().isEmpty())
+        if (canRestore())
             keys.prepend(Cli::tr("u restore"));
-        else if (m_release && m_release->step() == LockRelease::Step::Deciding)
+        if (m_release && m_release->step() == LockRelease::Step::Deciding)
             keys.prepend(Cli::tr("r release"));
+        if (offersNextBatch())
+            keys.prepend(Cli::tr("n next batch"));
         terminal.write(height - 1, 0, width, keysText(keys, width), TextStyle::Bar);
     }
     return int(lines.size()) + 1;
@@ -375,8 +419,10 @@ void LockPage::draw(Terminal& terminal, SteadyTime now, qint64 nowMs)
 {
     const int width = terminal.size().width();
     const FamilyId family = m_lock ? m_lock->family : m_release->review().at(0).family();
-    terminal.write(0, 0, width, displayText(m_key) + QStringLiteral("  ") + FamilyRegistry::instance().name(family),
-        TextStyle::Bar);
+    const QString title = m_batches
+        ? Cli::tr("Force-release on %1").arg(m_deployment->title())
+        : QString(displayText(m_key) + QStringLiteral("  ") + FamilyRegistry::instance().name(family));
+    terminal.write(0, 0, width, title, TextStyle::Bar);
     const int room = terminal.size().height() - 2 - drawBottom(terminal);
     m_holders.setHasFocus(m_question == Question::None);
     QList<LockAnswer> lines;

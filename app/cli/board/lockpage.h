@@ -12,12 +12,14 @@
 namespace lockscope::cli {
 
 /// One lock on the whole screen, read anew every second, and its end, if that is wanted: with the review, the cautions,
-/// the reason and the audit log of every force-release.
+/// the reason and the audit log of every force-release. A selection of locks gets the same questions, batch by batch.
 class LockPage final : public QObject {
     Q_OBJECT
 public:
     /// Live. `deployment` outlives it. The holders that `filter` matches are selected.
     LockPage(Deployment& deployment, const LockRecord& lock, bool severalDatabases, const LockFilter& filter);
+    /// A selection, not empty, which is released in batches of at most the safety limit.
+    LockPage(Deployment& deployment, const QList<LockRecord>& locks, bool severalDatabases, const LockFilter& filter);
     LockPage(Deployment& deployment, const QByteArray& key); ///< that the watch does not know
     explicit LockPage(const LockRecord& past); ///< to be looked at only
     ~LockPage() override;
@@ -31,6 +33,8 @@ public:
     /// Whether the key meant something here; else it is the board's.
     bool take(const TerminalInput& input);
     [[nodiscard]] bool isSending() const;
+    [[nodiscard]] bool isBatch() const { return m_batches.has_value(); }
+    [[nodiscard]] bool canRestore() const { return !m_restorable.isEmpty(); }
     /// What came of each act, as the command line tells it; empty: nothing was done.
     [[nodiscard]] QByteArray results() const;
     void setCommandTarget(const CommandTarget& target) { m_commandTarget = target; }
@@ -39,15 +43,30 @@ Q_SIGNALS:
     void changed();
 
 private:
-    enum class Question : quint8 { None, Reason, Caution, Arm, Confirm, Restore };
+    enum class Question : quint8 { None, Reason, Caution, Arm, Confirm, ArmForRestore, Restore };
+    struct Batches {
+        QList<LockRecord> left; ///< not yet in a batch
+        qsizetype selected = 0;
+        bool severalDatabases = false;
+        LockFilter filter;
+        QString limitNote {}; ///< what limits the size of a batch
+        QByteArray earlierResults {};
+    };
+
+    void startRelease(ReleaseReview review);
+    void startBatch();
+    [[nodiscard]] bool offersNextBatch() const;
+    [[nodiscard]] QList<LockAnswer> batchAnswers() const;
+    [[nodiscard]] QString batchSummary() const;
+    [[nodiscard]] bool takeForBatch(const TerminalInput& input);
+    void askToRestore();
 
     void begin();
     void ask();
     void answer(const QString& text);
     void arm();
-    void putBack();
+    void restoreNext();
     [[nodiscard]] bool selectHolders(const TerminalInput& input);
-    [[nodiscard]] QList<qint64> restorable() const; ///< the audit entries that can be restored
     void stopAsking(const QString& why);
     void onChanged();
     [[nodiscard]] QString whyNot() const;
@@ -69,6 +88,10 @@ private:
     LockTraces m_traces;
     QString m_reason;
     QString m_message;
+    QString m_lastReason; ///< of the last release that was sent
+    std::optional<Batches> m_batches;
+    QList<qint64> m_restorable; ///< audit entries, of all batches
+    QList<qint64> m_restoring; ///< those that are being restored; the first has been sent
     QByteArray m_undone; ///< what came of putting it back
     int m_top = 0; // first line on screen
 };

@@ -4,9 +4,13 @@
 #include "cli/locktext.h"
 
 #include <array>
+#include <climits>
+#include <clocale>
 #include <csignal>
 #include <cstdio>
+#include <cwchar>
 
+#include <langinfo.h>
 #include <poll.h>
 #include <sys/ioctl.h>
 #include <termios.h>
@@ -33,6 +37,37 @@ constexpr std::array arrows { std::pair("\x1b[A", KEY_UP), std::pair("\x1b[B", K
     std::pair("\x1bOB", KEY_DOWN), std::pair("\x1bOC", KEY_RIGHT), std::pair("\x1bOD", KEY_LEFT),
     std::pair("\x1b[H", KEY_HOME), std::pair("\x1b[F", KEY_END), std::pair("\x1b[1~", KEY_HOME),
     std::pair("\x1b[4~", KEY_END), std::pair("\x1b[5~", KEY_PPAGE), std::pair("\x1b[6~", KEY_NPAGE) };
+
+/// ncurses draws only ASCII in the C locale, which is also the fallback if $LANG names a locale that is not installed.
+/// The rest of the program's output is UTF-8 in that case, so the screen uses it too.
+void leaveAsciiLocale()
+{
+    const QByteArrayView codeset(::nl_langinfo(CODESET));
+    if (codeset != "ANSI_X3.4-1968" && !codeset.contains("ASCII"))
+        return;
+    for (const char* name : { "C.UTF-8", "en_US.UTF-8", "UTF-8" }) {
+        if (std::setlocale(LC_CTYPE, name)) // NOLINT(concurrency-mt-unsafe): other threads do not convert text with it
+            return;
+    }
+}
+
+/// Escapes the characters that the locale cannot encode, which ncurses would draw as blanks.
+QString encodableText(const QString& text)
+{
+    QString shown;
+    for (const char32_t character : text.toStdU32String()) {
+        std::array<char, MB_LEN_MAX> bytes {};
+        std::mbstate_t state {};
+        if (character < 0x80 || std::wcrtomb(bytes.data(), wchar_t(character), &state) != size_t(-1))
+            shown += QString::fromUcs4(&character, 1);
+        else if (const qsizetype sign = QStringView(u"\u2026\u2191\u2193\u00b7").indexOf(QChar(char16_t(character)));
+                 sign >= 0 && character <= 0xffff)
+            shown += QLatin1StringView("~^v-").at(sign);
+        else
+            shown += QStringLiteral("\\u{%1}").arg(uint(character), 0, 16);
+    }
+    return shown;
+}
 
 bool wantsColours()
 {
@@ -156,6 +191,7 @@ bool Terminal::isPossible()
 Terminal::Terminal()
     : m_screen(std::make_unique<Screen>())
 {
+    leaveAsciiLocale();
     ::use_env(FALSE); // $LINES and $COLUMNS are of the shell, and do not follow the window
     ::use_tioctl(TRUE);
     m_screen->screen = ::newterm(nullptr, stdout, stdin);
@@ -223,7 +259,9 @@ void Terminal::write(int row, int column, int cells, const QString& text, TextSt
 {
     if (!m_screen->screen || row < 0 || row >= LINES || column >= COLS || cells <= 0)
         return;
-    const std::wstring shown = fitted(text, std::min(cells, COLS - column)).toStdWString();
+    // Twice, because fitted() can add an ellipsis.
+    const std::wstring shown
+        = encodableText(fitted(encodableText(text), std::min(cells, COLS - column))).toStdWString();
     ::wattrset(stdscr, int(m_screen->attributes(style)));
     ::wmove(stdscr, row, column);
     ::waddnwstr(stdscr, shown.data(), int(shown.size()));

@@ -39,6 +39,11 @@ struct TerminalInput {
     QPoint cell {}; ///< of a click: column and row, from 0
 
     [[nodiscard]] bool is(char32_t wanted) const { return kind == Kind::Character && character == wanted; }
+    /// `j` and `k` as Down and Up, for screens on which no text is being typed.
+    [[nodiscard]] TerminalInput withViKeys() const
+    {
+        return is(U'j') ? TerminalInput { Kind::Down } : is(U'k') ? TerminalInput { Kind::Up } : *this;
+    }
 };
 
 /// How a text looks. Without colours only the weight is left: what matters is never said by colour alone.

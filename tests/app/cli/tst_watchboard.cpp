@@ -102,7 +102,7 @@ void WatchBoardTest::whatIsWrongStandsOnTop()
     const auto board = open();
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("1 possibly stuck (!) - 3 locks, complete")));
     const TerminalPicture& picture = board->terminal.picture();
-    QVERIFY2(picture.line(4).startsWith(QStringLiteral("stuck?       no TTL")), qPrintable(picture.text()));
+    QVERIFY2(picture.line(4).startsWith(QStringLiteral("stuck?          no TTL")), qPrintable(picture.text()));
     QVERIFY(picture.line(4).contains(QStringLiteral("lock:forever")));
     QVERIFY(picture.line(23).endsWith(QStringLiteral("q quit")));
     board->terminal.type("?");
@@ -200,8 +200,8 @@ void WatchBoardTest::oneLockAnswersTheFourQuestions()
     const auto board = open();
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("lock:forever")));
     board->terminal.type("\r");
-    for (const char* answer : { "Who          host web-7, pid 99", "Held since", "Alive?",
-             "Ends         never: the lock has no TTL", "Afterwards" })
+    for (const char* answer : { "Holder       host web-7, pid 99", "Held since", "Alive?",
+             "Expires      never: the lock has no TTL", "Afterwards" })
         QVERIFY2(board->terminal.waitForScreen(QLatin1StringView(answer)), answer);
     m_cli->ask({ "DEL", "lock:forever" });
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("the lock is no longer held")));
@@ -214,7 +214,7 @@ void WatchBoardTest::tooFewMastersAreNoHolder()
     CliFixture third(QStringLiteral(LOCKSCOPE_CLI));
     const auto board = open({ QStringLiteral("--uri"), m_cli->uri(), QStringLiteral("--uri"), second.uri(),
         QStringLiteral("--uri"), third.uri(), QStringLiteral("--filter"), QStringLiteral("orders:42") });
-    QVERIFY(board->terminal.waitForScreen(QStringLiteral("minority 1/3")));
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("no quorum 1/3")));
     board->terminal.type("\r");
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("only 1 of 3 masters agree")));
     leave(*board);
@@ -368,7 +368,7 @@ void WatchBoardTest::wideCharactersKeepTheColumns()
     const QStringList lines = board->terminal.picture().text().split(QLatin1Char('\n'));
     const QString wide = lines.filter(QStringLiteral("worker-9")).value(0);
     // Three characters take two cells each.
-    QCOMPARE(wide.indexOf(QStringLiteral("worker-9")) + 3, lines.at(3).indexOf(QStringLiteral("OWNER")));
+    QCOMPARE(wide.indexOf(QStringLiteral("worker-9")) + 3, lines.at(3).indexOf(QStringLiteral("HOLDER")));
     leave(*board);
 }
 
@@ -465,7 +465,7 @@ void WatchBoardTest::whatRanOutUnseenHasNoTimeLeft()
     const auto board = open({ QStringLiteral("--filter"), QStringLiteral("short") });
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("lock:short")));
     m_cli->server().kill();
-    const bool isTold = board->terminal.waitForScreen(QStringLiteral("stale             -  "));
+    const bool isTold = board->terminal.waitForScreen(QStringLiteral("unconfirmed          -  "));
     const QString seen = board->terminal.picture().line(4);
     QVERIFY2(isTold, qPrintable(seen));
     QVERIFY2(seen.contains(QLatin1Char('>')), qPrintable(seen));
