@@ -8,6 +8,7 @@
 #include "base/jsonwriter.h"
 #include "cli/releaseimpact.h"
 #include "families/familyregistry.h"
+#include "families/ownerhints.h"
 #include "operations/acttext.h"
 #include "reports/actshell.h"
 #include "reports/cautiontext.h"
@@ -231,15 +232,23 @@ QByteArray planText(const ReleaseReview& review, PlanDetail detail)
 
 QByteArray batchPlanText(const ReleaseReview& review)
 {
+    constexpr int longestToken = 20;
     QString text;
     for (qsizetype i = 0; i < review.count(); ++i) {
         const ReleaseCandidate& candidate = review.at(i);
         const QList<ForceReleaseResult> expected = review.expectedOutcomesAt(i);
         const bool isSent = review.forecast(i).isSent();
+        const LockInspection found = describeHolder(candidate.found, expected.first().target.expectedToken);
+        QStringList parts { plannedText(expected.first()) };
+        if (isSent) {
+            const QString owner = ownerText(found.owner);
+            parts = { owner.isEmpty() ? displayText(found.token, longestToken) : displayText(owner.toUtf8()),
+                restoredTtlText(found.ttlMs) };
+        }
         if (candidate.namesDatabase)
-            text += QStringLiteral("db %1 ").arg(candidate.seen.database);
-        text
-            += lockLine(candidate, expected.first()) + otherHoldersText(expected, isSent ? review.keptHoldersAt(i) : 0);
+            parts += QStringLiteral("db %1").arg(candidate.seen.database);
+        text += displayText(candidate.seen.key) + QStringLiteral(": ") + parts.join(QStringLiteral("; "))
+            + QLatin1Char('\n') + otherHoldersText(expected, isSent ? review.keptHoldersAt(i) : 0);
         const QList<ImpactLine> facts
             = isSent && candidate.impact ? impactLines(*candidate.impact) : QList<ImpactLine>();
         for (const ImpactLine& fact : facts) {

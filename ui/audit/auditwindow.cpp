@@ -5,6 +5,7 @@
 #include "audit/auditlabels.h"
 #include "audit/auditmodel.h"
 #include "audit/restoredialog.h"
+#include "common/characterwidth.h"
 #include "common/environmentstrip.h"
 #include "common/icons.h"
 #include "common/messagestrip.h"
@@ -151,7 +152,7 @@ void AuditWindow::buildView()
     QHeaderView* header = m_view->horizontalHeader();
     header->setHighlightSections(false);
     header->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
-    const int character = m_view->fontMetrics().averageCharWidth();
+    const int character = characterWidth(m_view->fontMetrics());
     for (const auto& [column, characters] :
         { std::pair(AuditColumn::Time, 24), std::pair(AuditColumn::Who, 14), std::pair(AuditColumn::Action, 15),
             std::pair(AuditColumn::Key, 24), std::pair(AuditColumn::Token, 13), std::pair(AuditColumn::Outcome, 16),

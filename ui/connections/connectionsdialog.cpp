@@ -143,7 +143,7 @@ QLayout* ConnectionsDialog::buildBottom()
     };
     connect(addBottom(tr("&Another server\u2026")), &QPushButton::clicked, this, &ConnectionsDialog::otherRequested);
     bottom->addStretch(1);
-    m_openNew = addBottom(tr("Open in a new &window"));
+    m_openNew = addBottom(tr("Open in a ne&w tab"));
     m_open = addBottom(tr("&Connect"));
     m_open->setDefault(true);
     connect(addBottom(tr("Close")), &QPushButton::clicked, this, &QDialog::reject);

@@ -178,7 +178,6 @@ QWidget* LockDetailsPanel::buildRest(const Actions& actions)
     column->addWidget(m_reason);
     column->addWidget(buildSuspicions());
     column->addWidget(buildHolder(actions));
-    column->addWidget(headingLabel(tr("Renewal interval"), rest));
     column->addWidget(buildRhythm());
     column->addWidget(headingLabel(tr("Lease"), rest));
     column->addWidget(m_facts);
@@ -218,6 +217,7 @@ QWidget* LockDetailsPanel::buildRhythm()
     auto* layout = new QVBoxLayout(box);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(4);
+    layout->addWidget(headingLabel(tr("Renewal interval"), box));
     layout->addWidget(m_rhythm);
     layout->addWidget(m_rhythmWords);
     return box;
@@ -381,6 +381,7 @@ void LockDetailsPanel::refresh()
 
 void LockDetailsPanel::refreshHabits(const LockRecord& lock, SteadyTime now)
 {
+    m_rhythm->parentWidget()->setVisible(lock.hasDeadline() || lock.extras->rhythm);
     m_rhythm->show(lock, m_gone, now);
     setLiveText(m_rhythmWords, rhythmText(lock, now));
     QStringList evidence;

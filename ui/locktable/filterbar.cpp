@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locktable/filterbar.h"
 
+#include "common/characterwidth.h"
 #include "common/figure.h"
 #include "common/icons.h"
 #include "common/theme.h"
@@ -82,7 +83,7 @@ FilterBar::FilterBar(QWidget* returnFocusTo, QWidget* parent)
     m_possible->hide();
     connect(m_possible, &QToolButton::toggled, this, &FilterBar::possibleToggled);
     m_edit->setClearButtonEnabled(true);
-    m_edit->setMinimumWidth(m_edit->fontMetrics().averageCharWidth() * leastCharacters);
+    m_edit->setMinimumWidth(characterWidth(m_edit->fontMetrics()) * leastCharacters);
     m_edit->setPlaceholderText(tr("Filter: a word, orders:*, holder:worker-7, held>1m"));
     m_edit->setAccessibleName(tr("Filter locks"));
     m_edit->setToolTip(tr("<p>All terms must match. Plain words are searched in the key, token and holder; <b>*</b> "

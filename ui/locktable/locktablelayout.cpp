@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locktable/locktablelayout.h"
 
+#include "common/characterwidth.h"
 #include "common/themestyle.h"
 #include "locktable/countdowndelegate.h"
 #include "locktable/lockcelldelegate.h"
@@ -341,10 +342,7 @@ bool LockTableLayout::isShown(int section) const
 
 int LockTableLayout::charactersWide(int characters) const
 {
-    // The average character of a Chinese font is an ideograph, but keys and tokens are mostly ASCII.
-    const QFontMetrics metrics = m_view->fontMetrics();
-    return std::min(metrics.averageCharWidth(), metrics.horizontalAdvance(QLatin1Char('0'))) * characters
-        + 2 * LockCellDelegate::margin;
+    return characterWidth(m_view->fontMetrics()) * characters + 2 * LockCellDelegate::margin;
 }
 
 int LockTableLayout::leastWidth(int section) const

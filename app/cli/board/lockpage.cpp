@@ -311,7 +311,7 @@ bool LockPage::take(const TerminalInput& input)
             stopAsking(Cli::tr("Canceled. Nothing was changed."));
         else if (input.kind == Kind::Enter)
             answer(m_line.text());
-        else
+        else if (!scroll(input.kind))
             (void)m_line.take(input);
         return true;
     }
@@ -330,7 +330,12 @@ bool LockPage::take(const TerminalInput& input)
         askToRestore();
         return true;
     }
-    const Kind kind = input.withViKeys().kind;
+    return scroll(input.withViKeys().kind);
+}
+
+bool LockPage::scroll(TerminalInput::Kind kind)
+{
+    using Kind = TerminalInput::Kind;
     const int step = kind == Kind::Down || kind == Kind::WheelDown ? 1
         : kind == Kind::Up || kind == Kind::WheelUp                ? -1
         : kind == Kind::PageDown                                   ? 10
@@ -437,6 +442,9 @@ void LockPage::draw(Terminal& terminal, SteadyTime now, qint64 nowMs)
         terminal.write(i + 2, 0, questionCells, line.question, TextStyle::Faint);
         terminal.write(i + 2, questionCells + 1, width, line.text, line.style);
     }
+    // Nobody should confirm a list without knowing that it continues.
+    if (room > 1 && m_top + room < lines.size())
+        terminal.write(room + 1, 0, width, Cli::tr("… more below (Down, PgDn)"), TextStyle::Warning);
 }
 
 } // namespace lockscope::cli

@@ -59,6 +59,7 @@ private:
     [[nodiscard]] QList<LockAnswer> batchAnswers() const;
     [[nodiscard]] QString batchSummary() const;
     [[nodiscard]] bool takeForBatch(const TerminalInput& input);
+    bool scroll(TerminalInput::Kind kind); ///< whether the key is one that scrolls
     void askToRestore();
 
     void begin();

@@ -131,7 +131,7 @@ void BoardSelectionTest::usesTheTermsOfTheWindow()
         QVERIFY2(m_terminal->picture().line(3).contains(QLatin1StringView(title)), title);
     QVERIFY(m_cli->run({ QStringLiteral("list") }).out.contains("OWNER"));
     m_cli->ask({ "DEL", "lock:job:10" });
-    QVERIFY(m_terminal->waitFor("released?"));
+    QVERIFY(m_terminal->waitFor("ased?")); // the row soon disappears, and ncurses sends only the changed cells
     QVERIFY(press("?", "undo"));
     for (const char* key : { "\nj k ", "\nx ", "\na ", "\nn ", "\nu " })
         QVERIFY2(m_terminal->picture().text().contains(QLatin1StringView(key)), key);

@@ -15,6 +15,7 @@
 #include "ui/onscreen.h"
 
 #include <QComboBox>
+#include <QCryptographicHash>
 #include <QLineEdit>
 #include <QToolButton>
 
@@ -34,6 +35,10 @@ private Q_SLOTS:
 
 private:
     static constexpr int patience = 30'000;
+    static QByteArray tokenOf(int lock)
+    {
+        return "importer-2:991:" + QCryptographicHash::hash(QByteArray::number(lock), QCryptographicHash::Md5).toHex();
+    }
     void putLocks(int count);
     void confirmBatch();
     [[nodiscard]] ForceReleaseDialog* dialog() const { return m_window->forceRelease()->dialog(); }
@@ -81,7 +86,7 @@ void ReleaseJourneyTest::cleanup() { m_window.reset(); }
 void ReleaseJourneyTest::putLocks(int count)
 {
     for (int i = 0; i < count; ++i)
-        m_cli->ask({ "SET", "lock:import:" + QByteArray::number(i), "importer-2:991:" + QByteArray::number(i + 1) });
+        m_cli->ask({ "SET", "lock:import:" + QByteArray::number(i), tokenOf(i) });
     m_window->connectTo({ *parseConnectionUri(m_cli->uri()), false, {} });
     QTRY_COMPARE_WITH_TIMEOUT(m_window->model()->liveRowCount(), count, patience);
     m_window->view()->selectLock(m_window->model()->recordAt(0)->id);
@@ -124,8 +129,7 @@ void ReleaseJourneyTest::releasesInBatchesAndRestoresInOneStep()
     button->click();
     QTRY_VERIFY_WITH_TIMEOUT(restore->isFinished(), patience);
     QCOMPARE(m_cli->ask({ "DBSIZE" }), QByteArray("13"));
-    QCOMPARE(
-        m_cli->ask({ "MGET", "lock:import:4", "lock:import:12" }), QByteArray("importer-3:17:1 importer-2:991:13"));
+    QCOMPARE(m_cli->ask({ "MGET", "lock:import:4", "lock:import:12" }), QByteArray("importer-3:17:1 " + tokenOf(12)));
     QVERIFY(offer()->text().contains(QStringLiteral("lock:import:4")));
 }
 
@@ -161,7 +165,7 @@ void ReleaseJourneyTest::reportsWhoReleasedAndClearsTheOffer()
 void ReleaseJourneyTest::showsAllLocksOfAHolder()
 {
     putLocks(30);
-    m_cli->ask({ "SET", "lock:import:other", "importer-2:9910:1" });
+    m_cli->ask({ "SET", "lock:import:other", QByteArray(tokenOf(30)).replace(":991:", ":9910:") });
     QTRY_COMPARE_WITH_TIMEOUT(m_window->model()->liveRowCount(), 31, patience);
     m_window->filterBar()->setText(QStringLiteral("import:23"));
     QTRY_COMPARE_WITH_TIMEOUT(m_window->model()->liveRowCount(), 1, patience);
@@ -178,7 +182,6 @@ void ReleaseJourneyTest::detailsRepeatNothingAndFreezeWithoutTheServer()
     LockDetailsPanel* details = m_window->details();
     details->findChild<QToolButton*>(QStringLiteral("moreDetails"))->setChecked(true);
     QCOMPARE(visibleText(*details).count(QStringLiteral("never expires")), 1);
-    keepPicture(*m_window, QStringLiteral("details-expanded"));
     m_cli->server().kill();
     QTRY_COMPARE_WITH_TIMEOUT(details->lock()->state, LockState::Stale, patience);
     const QString frozen = detail("heldFor");
