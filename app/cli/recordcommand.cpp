@@ -180,11 +180,11 @@ Status RecordCommand::recordNamed(Session& session, QEventLoop& loop)
             = all.emplace_back(std::make_unique<RecordedDeployment>(session, named, planFor(named.invocation))).get();
         m_jobs += &one->job();
         // Retrying does not fix an invalid rules file, and a recorder that can open nothing must not look healthy.
-        QObject::connect(one, &RecordedDeployment::startFailed, &loop, [this, &all, &loop, one] {
-            if (one->startError()->kind != ErrorKind::Usage
+        QObject::connect(one, &RecordedDeployment::startFailed, &loop, [this, &all, &loop, one](const Error& error) {
+            if (error.kind != ErrorKind::Usage
                 && !std::ranges::all_of(all, [](const auto& other) { return other->startError().has_value(); }))
-                return;
-            m_error = one->startError();
+                return one->handleFailure(error);
+            m_error = error;
             loop.quit();
         });
         one->start();

@@ -135,12 +135,10 @@ void RecordedDeployment::open()
         return;
     }
     m_deployment.reset();
-    if (!m_wasOpened) {
-        m_startError = opened.error();
-        Q_EMIT startFailed();
-    }
-    if (m_wasOpened || opened.error().kind != ErrorKind::Usage)
-        handleFailure(opened.error());
+    if (m_wasOpened)
+        return handleFailure(opened.error());
+    m_startError = opened.error();
+    Q_EMIT startFailed(opened.error());
 }
 
 // The failed deployment stays attached until the next attempt, so that the alerts report the outage.

@@ -30,17 +30,19 @@ public:
 
     /// Makes the first attempt from the event loop.
     void start() { m_retry.start(0); }
+    /// Reports the error and schedules the next attempt.
+    void handleFailure(const Error& error);
     [[nodiscard]] RecordJob& job() { return m_job; }
     /// Why the recording or the alert state has never been opened; nothing before the first attempt.
     [[nodiscard]] const std::optional<Error>& startError() const { return m_startError; }
 
 Q_SIGNALS:
-    void startFailed(); ///< see startError(); another attempt follows, except after a usage error
+    /// The receiver either gives up or calls handleFailure().
+    void startFailed(const lockscope::Error& error);
 
 private:
     void fetchPassword();
     void open();
-    void handleFailure(const Error& error);
 
     NamedDeployment m_target;
     QList<ConnectionSpec> m_specs; ///< without the password that the command prints

@@ -131,9 +131,12 @@ void RecordJob::followLinks(const WatchStatus& status)
 void RecordJob::reportFailure(const Error& error)
 {
     m_lostNodes.clear();
-    if (std::exchange(m_failure, error) != error)
-        complain(Cli::tr("%1. Its locks are not being recorded. Reconnecting…")
-                     .arg(errorMessage(withKeychainNote(error, m_invocation))));
+    if (std::exchange(m_failure, error) == error)
+        return;
+    // Here, Taken is about a file and not about a Redis lock.
+    const QString why
+        = error.kind == ErrorKind::Taken ? error.detail : errorMessage(withKeychainNote(error, m_invocation));
+    complain(Cli::tr("%1. Recording is paused. Retrying…").arg(why));
 }
 
 void RecordJob::reportStorage()

@@ -70,6 +70,7 @@ void CliManualTest::proposes_data()
     row("lockscope-cli list --pace=", { "--pace=gentle" });
     row("lockscope-cli list --family ", { "redisson", "billing" });
     row("lockscope-cli --connection ", { "Lab/orders" });
+    row("lockscope-cli record --deployment ", { "Lab/orders" });
     row("lockscope-cli --connection Lab/orders show '", { "lock:orders:42" });
     row("lockscope-cli stress --fault ", { "pause-client" });
     row("lockscope-cli list --password-file ", { "files" });
