@@ -8,6 +8,7 @@
 #include "common/session.h"
 #include "common/settings.h"
 #include "mainwindow/actionregistry.h"
+#include "past/gototimedialog.h"
 #include "past/historypage.h"
 #include "past/pasttext.h"
 #include "past/recordingkeeper.h"
@@ -42,7 +43,7 @@ PastControl::PastControl(
     , m_timeline(new Timeline(window))
     , m_strip(new MessageStrip(window))
     , m_previousOverlap(m_strip->addButton(tr("Previous vi&olation")))
-    , m_nextOverlap(m_strip->addButton(tr("Next &violation")))
+    , m_nextOverlap(m_strip->addButton(tr("Ne&xt violation")))
     , m_sign(new RecordingSign(*m_keeper, window))
     , m_refresh(new QTimer(this))
     , m_words(new QTimer(this))
@@ -80,6 +81,7 @@ void PastControl::wire(const ActionRegistry& registry, Settings& settings)
     connect(m_reader, &HistoryReader::failed, this, &PastControl::tellNothingRead);
     connect(m_timeline, &Timeline::momentWanted, this, &PastControl::go);
     connect(m_timeline, &Timeline::presentWanted, this, &PastControl::goToPresent);
+    connect(m_timeline, &Timeline::timeEntryWanted, this, &PastControl::askForTime);
     connect(m_timeline, &Timeline::lockWanted, this, &PastControl::lockWanted);
     connect(m_unfold, &QAction::toggled, this, [this, &settings](bool unfolded) {
         if (m_openedFile.isEmpty())
@@ -145,9 +147,21 @@ QWidget* PastControl::makeHistory()
     connect(m_historyPage, &HistoryPage::momentWanted, this, [this](qint64 ms, const LockName& lock) {
         m_wantedLock = lock;
         go(ms);
-        m_window->activateWindow();
+        Q_EMIT tableWanted();
     });
+    connect(m_historyPage, &HistoryPage::timeEntryWanted, this, &PastControl::askForTime);
     return m_historyPage;
+}
+
+void PastControl::askForTime()
+{
+    auto* dialog = new GoToTimeDialog(m_window);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &GoToTimeDialog::timeChosen, this, [this](qint64 ms) {
+        go(ms);
+        Q_EMIT tableWanted();
+    });
+    dialog->open();
 }
 
 // Folded, the time line shows no more than where something is known.

@@ -42,6 +42,7 @@ public:
     /// Opens a recording instead of a server. Errors come with failed().
     void openFile(const QString& file);
     void go(qint64 atMs);
+    void askForTime(); ///< opens Go to time
     void goToPresent(); ///< of a file: to its end
     /// To the next time, or the previous, in which several held a lock that is for one; behind the last one comes the
     /// first. Those of one millisecond come one by one.
@@ -54,6 +55,7 @@ public:
 Q_SIGNALS:
     void momentRead(lockscope::LockDelta all); ///< the locks of the moment that is shown now
     void lockWanted(const lockscope::LockName& lock);
+    void tableWanted(); ///< a moment was chosen elsewhere than on the Locks page
     void fileOpened(const QString& file); ///< or closed: empty
     void failed(const lockscope::Error& error); ///< the file can't be read
 

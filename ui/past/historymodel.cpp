@@ -5,6 +5,7 @@
 #include "common/figure.h"
 #include "common/locktext.h"
 #include "common/plaintip.h"
+#include "common/presentation.h"
 #include "past/pasttext.h"
 
 #include <algorithm>
@@ -157,6 +158,8 @@ QVariant HistoryModel::data(const QModelIndex& index, int role) const
         return headerData(column, Qt::Horizontal, role);
     if (role != Qt::DisplayRole && role != Qt::ToolTipRole)
         return {};
+    if (m_rows.form == Form::ByHolder && column == Name && Presentation::isOn())
+        return Presentation::word();
     const QString text = held ? holdCell(*held, HoldColumn(column))
                               : sumCell(m_rows.sums[m_rows.sorted[size_t(index.row())]], SumColumn(column));
     return role == Qt::ToolTipRole ? plainTip(text) : text;
@@ -173,11 +176,11 @@ QString HistoryModel::holdCell(const HeldInterval& held, HoldColumn column) cons
     case Key:
         return displayText(history.locks[held.lock].key, longestHistoryKey);
     case Holder: {
-        const QString holder = holderText(history.holderOf(held));
+        const QString holder = presentable(holderText(history.holderOf(held)));
         return held.isUnread ? tr("unknown") : holder.isEmpty() ? unknownFigure() : holder;
     }
     case Ended:
-        return holdEndText(history, held);
+        return shownEndText(history, held);
     case Renewals:
         return QString::number(held.renewals);
     case Waiters:
@@ -223,7 +226,7 @@ QVariant HistoryModel::headerData(int section, Qt::Orientation orientation, int 
     if (role != Qt::DisplayRole)
         return {};
     if (m_rows.form == Form::Holds)
-        return QStringList { tr("From"), tr("Held for"), tr("Key"), tr("Holder"), tr("Ended"), tr("Renewals"),
+        return QStringList { tr("Held since"), tr("Held for"), tr("Key"), tr("Holder"), tr("Ended"), tr("Renewals"),
             tr("Waiters") }
             .at(section);
     return QStringList { tr("Name"), tr("Holds"), tr("Total"), tr("Longest"), tr("Waiters"), tr("Expired"),

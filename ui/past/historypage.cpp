@@ -3,10 +3,12 @@
 
 #include "base/bytetext.h"
 #include "common/clipboard.h"
+#include "common/icons.h"
 #include "common/listkeys.h"
 #include "common/messagestrip.h"
 #include "common/savedialog.h"
 #include "common/screenroom.h"
+#include "common/taborder.h"
 #include "past/pasttext.h"
 #include "recording/recordingcut.h"
 
@@ -28,7 +30,8 @@ namespace {
 
 constexpr std::chrono::milliseconds typingRest { 300 };
 constexpr qint64 anHourMs = 3'600'000;
-constexpr int longestNameOfLock = 40;
+constexpr int longestNameOfLock = 24;
+constexpr int narrowestHistoryName = 20; // digits
 
 struct CutJob {
     QString from;
@@ -125,19 +128,29 @@ QWidget* HistoryPage::buildFilters()
     connect(m_form, &QComboBox::currentIndexChanged, this,
         [this](int index) { m_model->setForm(HistoryModel::Form(index)); });
     auto* row = new QWidget(this);
-    auto* layout = new QHBoxLayout(row);
+    auto* goTo = new QPushButton(themedIcon(QStringLiteral("history")), tr("&Go to time…"), this);
+    goTo->setObjectName(QStringLiteral("historyGoTo"));
+    connect(goTo, &QPushButton::clicked, this, &HistoryPage::timeEntryWanted);
+    auto* fields = new QHBoxLayout;
+    fields->addWidget(m_key, 1);
+    fields->addWidget(m_holder, 1);
+    auto* choices = new QHBoxLayout;
+    choices->addWidget(m_since);
+    choices->addWidget(m_form);
+    m_onlyLock->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed); // a long key must not widen the page
+    choices->addWidget(m_onlyLock, 1);
+    choices->addWidget(goTo);
+    auto* layout = new QVBoxLayout(row);
     layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(m_onlyLock);
-    layout->addWidget(m_key, 3);
-    layout->addWidget(m_holder, 2);
-    layout->addWidget(m_since);
-    layout->addWidget(m_form);
+    layout->addLayout(fields);
+    layout->addLayout(choices);
+    orderTabs(layout);
     return row;
 }
 
 QWidget* HistoryPage::buildButtons()
 {
-    auto* read = new QPushButton(tr("Re&load"), this);
+    auto* read = new QPushButton(tr("&Reload"), this);
     auto* close = new QPushButton(tr("&Close"), this);
     m_save->setObjectName(QStringLiteral("saveHistory"));
     m_save->setToolTip(tr(
@@ -167,6 +180,7 @@ void HistoryPage::buildView()
     m_view->setSelectionMode(QAbstractItemView::SingleSelection);
     m_view->setAlternatingRowColors(true);
     m_view->setShowGrid(false);
+    m_view->setHorizontalScrollMode(QAbstractItemView::ScrollPerPixel);
     m_view->setWordWrap(false);
     m_view->setTabKeyNavigation(false);
     m_view->verticalHeader()->hide();
@@ -201,11 +215,11 @@ void HistoryPage::buildView()
 
 void HistoryPage::layOutColumns()
 {
-    static constexpr std::array holds { 27, 13, 40, 28, 30, 11, 10 };
-    static constexpr std::array sums { 60, 10, 14, 14, 10, 10, 10 };
+    static constexpr std::array holds { 22, 11, 20, 22, 22, 10, 9 };
+    static constexpr std::array sums { 20, 8, 12, 12, 12, 9, 14 };
     const auto& widths = m_model->columnCount() > 0 && m_model->form() == HistoryModel::Form::Holds ? holds : sums;
     QHeaderView* header = m_view->horizontalHeader();
-    const int character = m_view->fontMetrics().averageCharWidth();
+    const int character = m_view->fontMetrics().horizontalAdvance(u'0');
     const bool isAsBefore = header->property("form").toInt() == int(m_model->form()) + 1;
     if (isAsBefore || header->count() == 0)
         return;
@@ -213,11 +227,30 @@ void HistoryPage::layOutColumns()
     for (int column = 0; column < header->count(); ++column)
         header->resizeSection(column, character * widths[size_t(column)]);
     const bool isHolds = m_model->form() == HistoryModel::Form::Holds;
-    const int widest = isHolds ? int(HistoryModel::Key) : int(HistoryModel::Name);
-    for (int column = 0; column < header->count(); ++column)
-        header->setSectionResizeMode(column, column == widest ? QHeaderView::Stretch : QHeaderView::Interactive);
+    fitNameColumn();
     const QSignalBlocker blocker(header);
     header->setSortIndicator(isHolds ? int(HistoryModel::From) : int(HistoryModel::InAll), Qt::DescendingOrder);
+}
+
+// The name gets the spare width. In a narrow page the last columns scroll out of view instead of squeezing it.
+void HistoryPage::fitNameColumn()
+{
+    QHeaderView* header = m_view->horizontalHeader();
+    const int name = m_model->form() == HistoryModel::Form::Holds ? int(HistoryModel::Key) : int(HistoryModel::Name);
+    const int spare = m_view->viewport()->width() - header->length() + header->sectionSize(name);
+    header->resizeSection(name, std::max(spare, narrowestHistoryName * m_view->fontMetrics().horizontalAdvance(u'0')));
+}
+
+void HistoryPage::resizeEvent(QResizeEvent* event)
+{
+    QWidget::resizeEvent(event);
+    fitNameColumn();
+}
+
+void HistoryPage::showOnlyLock()
+{
+    m_holder->clear();
+    m_onlyLock->setChecked(m_lock.has_value());
 }
 
 void HistoryPage::setFile(const QString& file, bool isOpened)
@@ -325,6 +358,7 @@ void HistoryPage::keyPressEvent(QKeyEvent* event)
 void HistoryPage::showEvent(QShowEvent* event)
 {
     QWidget::showEvent(event);
+    fitNameColumn();
     reload();
 }
 

@@ -30,6 +30,8 @@ public:
     void setFile(const QString& file, bool isOpened);
     /// The lock that is selected in the table; nothing: none.
     void setLock(const std::optional<LockName>& lock);
+    /// Limits the list to that lock.
+    void showOnlyLock();
     void reload();
     /// Writes what the filter lets through; the dialog for the file's name ends here.
     void saveTo(const QString& file);
@@ -41,8 +43,10 @@ public:
 Q_SIGNALS:
     /// The window shall show this moment and this lock.
     void momentWanted(qint64 ms, const lockscope::LockName& lock);
+    void timeEntryWanted(); ///< Go to time
 
 protected:
+    void resizeEvent(QResizeEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
     void showEvent(QShowEvent* event) override;
 
@@ -51,6 +55,7 @@ private:
     [[nodiscard]] QWidget* buildButtons();
     void buildView();
     void layOutColumns();
+    void fitNameColumn();
     void chooseFile();
     void showState();
     [[nodiscard]] HistoryQuery query() const;

@@ -2,6 +2,7 @@
 #include "past/pasttext.h"
 
 #include "base/durationtext.h"
+#include "common/presentation.h"
 
 #include <QCoreApplication>
 
@@ -47,7 +48,14 @@ QString gapSentence(const RecordedGap& gap) { return pastSentence(gapText(gap));
 
 QString overlapSentence(const LockHistory& history, const HoldOverlap& overlap)
 {
+    if (Presentation::isOn())
+        return PastText::tr("Two holders overlapped.");
     return pastSentence(overlapText(history, overlap));
+}
+
+QString shownEndText(const LockHistory& history, const HeldInterval& held)
+{
+    return Presentation::isOn() && held.ended == HoldEnd::Forced ? holdEndText(held.ended) : holdEndText(history, held);
 }
 
 QString heldForText(qint64 ms) { return ms < 1000 ? PastText::tr("%1 ms").arg(ms) : durationText(Milliseconds(ms)); }

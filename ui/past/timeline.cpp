@@ -2,8 +2,11 @@
 #include "past/timeline.h"
 
 #include "base/bytetext.h"
+#include "common/icons.h"
 #include "common/locktext.h"
 #include "common/plaintip.h"
+#include "common/presentation.h"
+#include "past/holdfilter.h"
 #include "past/pasttext.h"
 #include "past/timelinemeasures.h"
 
@@ -21,8 +24,6 @@ namespace lockscope {
 
 namespace {
 
-constexpr double zoomStep = 1.5;
-constexpr double panStep = 0.2;
 constexpr double seekStep = 0.01;
 constexpr qint64 firstView = 15 * 60 * 1000; // ms
 constexpr qint64 shortestFirstView = 60 * 1000;
@@ -30,7 +31,6 @@ constexpr qint64 shortestPause = 500; // ms
 constexpr qint64 longestPause = 60'000;
 constexpr int reach = 4; // pixels between the pointer and what it means
 constexpr int longestLaneName = 120;
-constexpr double wheelNotch = 120;
 
 qint64 wallMs() { return SystemClock::instance().wallNow().toMSecsSinceEpoch(); }
 
@@ -39,13 +39,19 @@ qint64 wallMs() { return SystemClock::instance().wallNow().toMSecsSinceEpoch(); 
 Timeline::Timeline(QWidget* parent)
     : QAbstractScrollArea(parent)
     , m_arranging(
-          this, [](LaneJob& job) { job.lanes = TimelineLanes(job.history, job.grouping); },
+          this,
+          [](LaneJob& job) {
+              job.lanes = TimelineLanes(job.history, job.grouping, matchingHolds(*job.history, job.filter));
+          },
           [this](const LaneJob& job) { takeLanes(job.lanes); })
-    , m_shown { wallMs() - firstView, wallMs() }
+    , m_axis(*this, { timeline::gutter, timeline::rightMargin, timeline::ruler, shortestView, longestView, true })
     , m_clock(new QTimer(this))
     , m_fold(new QToolButton(viewport()))
     , m_group(new QToolButton(viewport()))
+    , m_goTo(new QToolButton(viewport()))
 {
+    m_axis.setRange(wallMs() - firstView, wallMs());
+    wireAxis();
     setAccessibleName(tr("Timeline"));
     setFocusPolicy(Qt::StrongFocus);
     setFrameShape(QFrame::NoFrame);
@@ -55,7 +61,12 @@ Timeline::Timeline(QWidget* parent)
     m_fold->setText(tr("Timeline"));
     m_fold->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_group->setObjectName(QStringLiteral("groupTimeline"));
-    for (QToolButton* button : { m_fold, m_group }) {
+    m_goTo->setObjectName(QStringLiteral("timelineGoTo"));
+    m_goTo->setIcon(themedIcon(QStringLiteral("history")));
+    m_goTo->setToolTip(tr("Go to time"));
+    m_goTo->setAccessibleName(m_goTo->toolTip());
+    connect(m_goTo, &QToolButton::clicked, this, &Timeline::timeEntryWanted);
+    for (QToolButton* button : { m_fold, m_group, m_goTo }) {
         button->setAutoRaise(true);
         button->setCursor(Qt::ArrowCursor);
         button->setFocusPolicy(Qt::TabFocus);
@@ -90,6 +101,12 @@ void Timeline::setGrouping(LaneGrouping grouping)
     arrange();
 }
 
+void Timeline::setFilter(const QString& text)
+{
+    if (std::exchange(m_filter, text.trimmed()) != text.trimmed())
+        arrange();
+}
+
 void Timeline::setHistory(const SharedHistory& history)
 {
     m_history = history;
@@ -99,7 +116,7 @@ void Timeline::setHistory(const SharedHistory& history)
 void Timeline::arrange()
 {
     if (m_history)
-        return m_arranging.start({ m_history, m_grouping, {} });
+        return m_arranging.start({ m_history, m_grouping, m_filter, {} });
     m_arranging.forget();
     takeLanes({});
 }
@@ -125,9 +142,10 @@ void Timeline::setMoment(std::optional<qint64> ms)
     if (ms == m_moment)
         return;
     m_moment = ms;
+    m_axis.setCursor(ms);
     // What is dragged at stays where it is; what came from elsewhere is brought into sight.
-    if (ms && !m_isDragged && (*ms < m_shown.fromMs || *ms > m_shown.untilMs)) {
-        const qint64 length = m_shown.untilMs - m_shown.fromMs;
+    if (ms && !m_axis.isPressed() && (*ms < m_axis.from() || *ms > m_axis.until())) {
+        const qint64 length = m_axis.length();
         showTime({ *ms - length / 2, *ms + length / 2 });
     }
     if (!ms)
@@ -143,7 +161,7 @@ void Timeline::setSelected(const std::optional<LockName>& lock)
         return;
     m_selected = lock;
     findSelected();
-    if (m_selectedLane && !m_isDragged) {
+    if (m_selectedLane && !m_axis.isPressed()) {
         const int top = int(*m_selectedLane) * timeline::laneHeight;
         QScrollBar* bar = verticalScrollBar();
         if (top < bar->value() || top + timeline::laneHeight > bar->value() + bar->pageStep())
@@ -169,15 +187,15 @@ qint64 Timeline::endMs() const
 void Timeline::followPresent()
 {
     m_clock->stop();
-    if (!m_isFollowing || m_moment || m_isDragged || !isVisible())
+    if (!m_isFollowing || m_moment || m_axis.isPressed() || !isVisible())
         return;
-    const qint64 length = m_shown.untilMs - m_shown.fromMs;
+    const qint64 length = m_axis.length();
     const qint64 end = endMs();
     if (m_isLive)
-        m_clock->start(Milliseconds(std::clamp(length / plotWidth(), shortestPause, longestPause)));
-    if (end == m_shown.untilMs)
+        m_clock->start(Milliseconds(std::clamp(length / m_axis.width(), shortestPause, longestPause)));
+    if (end == m_axis.until())
         return;
-    m_shown = { end - length, end };
+    m_axis.setRange(end - length, end);
     updateDescription();
     redraw();
 }
@@ -187,7 +205,7 @@ void Timeline::showTime(const TimelineLanes::Stretch& time)
     const qint64 length = std::clamp(time.untilMs - time.fromMs, shortestView, longestView);
     const qint64 end = endMs();
     const qint64 until = std::min(time.fromMs + length, end + length / 2);
-    m_shown = { until - length, until };
+    m_axis.setRange(until - length, until);
     m_isFollowing = std::abs(end - until) <= length / 100;
     if (m_isFollowing)
         m_clock->start(Milliseconds(shortestPause));
@@ -209,35 +227,6 @@ void Timeline::showLatest()
     showTime({ end - std::clamp((end - first) * 2, shortestFirstView, firstView), end });
 }
 
-void Timeline::zoom(double factor, double at)
-{
-    const qint64 length = m_shown.untilMs - m_shown.fromMs;
-    const qint64 wanted = std::clamp(qint64(std::llround(double(length) * factor)), shortestView, longestView);
-    const qint64 fixed = m_shown.fromMs + qint64(double(length) * at);
-    const qint64 from = fixed - qint64(double(wanted) * at);
-    showTime({ from, from + wanted });
-}
-
-void Timeline::pan(double part)
-{
-    const auto moved = qint64(double(m_shown.untilMs - m_shown.fromMs) * part);
-    showTime({ m_shown.fromMs + moved, m_shown.untilMs + moved });
-}
-
-int Timeline::plotWidth() const { return std::max(1, viewport()->width() - timeline::gutter - timeline::rightMargin); }
-
-double Timeline::xOf(qint64 ms) const
-{
-    return timeline::gutter
-        + double(ms - m_shown.fromMs) / double(m_shown.untilMs - m_shown.fromMs) * double(plotWidth());
-}
-
-qint64 Timeline::timeAt(double x) const
-{
-    return m_shown.fromMs
-        + qint64((x - timeline::gutter) / double(plotWidth()) * double(m_shown.untilMs - m_shown.fromMs));
-}
-
 int Timeline::laneTop(size_t lane) const
 {
     return timeline::ruler + int(lane) * timeline::laneHeight - verticalScrollBar()->value();
@@ -245,7 +234,7 @@ int Timeline::laneTop(size_t lane) const
 
 QRect Timeline::laneRect(size_t lane) const
 {
-    return { timeline::gutter, laneTop(lane), plotWidth(), timeline::laneHeight };
+    return { timeline::gutter, laneTop(lane), m_axis.width(), timeline::laneHeight };
 }
 
 std::optional<size_t> Timeline::laneAt(int y) const
@@ -274,7 +263,7 @@ QString Timeline::nameOf(size_t lane) const
     const quint32 subject = m_lanes.subject(lane);
     if (m_lanes.grouping() == LaneGrouping::Lock)
         return displayText(m_lanes.history().locks[subject].key, longestLaneName);
-    const QString holder = holderText(m_lanes.history().holderOf(subject));
+    const QString holder = presentable(holderText(m_lanes.history().holderOf(subject)));
     return holder.isEmpty() ? tr("unknown holder") : holder;
 }
 
@@ -296,7 +285,7 @@ std::optional<quint32> Timeline::lockAt(const QPoint& at) const
     return held ? std::optional(m_lanes.history().intervals[*held].lock) : std::nullopt;
 }
 
-qint64 Timeline::reachMs() const { return qint64(reach * double(m_shown.untilMs - m_shown.fromMs) / plotWidth()); }
+qint64 Timeline::reachMs() const { return qint64(reach * double(m_axis.length()) / m_axis.width()); }
 
 void Timeline::updateScrollBar()
 {
@@ -312,7 +301,7 @@ void Timeline::updateDescription()
     const QString what
         = m_moment ? tr("Showing history: %1").arg(wallTimeText(*m_moment)) : tr("Showing the live view");
     setAccessibleDescription(what + QStringLiteral("; ")
-        + tr("visible: %1 to %2").arg(wallTimeText(m_shown.fromMs), wallTimeText(m_shown.untilMs)));
+        + tr("visible: %1 to %2").arg(wallTimeText(m_axis.from()), wallTimeText(m_axis.until())));
 }
 
 void Timeline::redraw()
@@ -335,17 +324,16 @@ QSize Timeline::sizeHint() const
 void Timeline::seek(double x)
 {
     const qint64 ms = timeAt(x);
-    if (m_isLive && ms >= endMs() - (m_shown.untilMs - m_shown.fromMs) / 500)
+    if (m_isLive && ms >= endMs() - m_axis.length() / 500)
         return Q_EMIT presentWanted();
     const qint64 first = m_history ? m_history->firstMs : 0;
     Q_EMIT momentWanted(std::clamp(ms, std::min(first, endMs()), endMs()));
 }
 
-void Timeline::step(double part)
+void Timeline::step(int direction)
 {
-    const qint64 length = m_shown.untilMs - m_shown.fromMs;
-    const qint64 moved = std::max<qint64>(1, qint64(double(length) * std::abs(part)));
-    seek(xOf(m_moment.value_or(endMs()) + (part < 0 ? -moved : moved)));
+    const qint64 moved = std::max<qint64>(1, qint64(double(m_axis.length()) * seekStep));
+    seek(xOf(m_moment.value_or(endMs()) + direction * moved));
 }
 
 void Timeline::stepLane(int by)
@@ -371,13 +359,19 @@ void Timeline::hideEvent(QHideEvent* event)
     QAbstractScrollArea::hideEvent(event);
 }
 
+void Timeline::placeButtons()
+{
+    const int height = timeline::ruler - 4;
+    m_goTo->setGeometry(timeline::gutter - height - 4, 2, height, height);
+    m_fold->setGeometry(2, 2, std::min(m_fold->sizeHint().width(), timeline::gutter / 2), height);
+    const int left = m_fold->geometry().right() + 1;
+    m_group->setGeometry(left, 2, m_goTo->x() - left, height);
+}
+
 void Timeline::resizeEvent(QResizeEvent* event)
 {
     QAbstractScrollArea::resizeEvent(event);
-    const int height = timeline::ruler - 4;
-    m_fold->setGeometry(2, 2, std::min(m_fold->sizeHint().width(), timeline::gutter / 2 + 20), height);
-    const int width = std::min(m_group->sizeHint().width(), timeline::gutter - m_fold->width() - 8);
-    m_group->setGeometry(timeline::gutter - width - 4, 2, width, height);
+    placeButtons();
     updateScrollBar();
     redraw();
 }
@@ -386,85 +380,35 @@ void Timeline::scrollContentsBy(int, int) { redraw(); }
 
 void Timeline::keyPressEvent(QKeyEvent* event)
 {
-    switch (event->key()) {
-    case Qt::Key_Left:
-        return step(-seekStep);
-    case Qt::Key_Right:
-        return step(seekStep);
-    case Qt::Key_Up:
-        return stepLane(-1);
-    case Qt::Key_Down:
-        return stepLane(1);
-    case Qt::Key_PageUp:
-        return pan(-panStep);
-    case Qt::Key_PageDown:
-        return pan(panStep);
-    case Qt::Key_Plus:
-    case Qt::Key_Equal:
-        return zoom(1 / zoomStep, m_moment ? (xOf(*m_moment) - timeline::gutter) / plotWidth() : 1);
-    case Qt::Key_Minus:
-        return zoom(zoomStep, m_moment ? (xOf(*m_moment) - timeline::gutter) / plotWidth() : 1);
-    case Qt::Key_Home:
-        return showAll();
-    case Qt::Key_End:
-        return Q_EMIT presentWanted();
-    default:
-        QAbstractScrollArea::keyPressEvent(event);
-    }
-}
-
-// Over the names the wheel scrolls, over the time it zooms; with Shift, or sideways, it goes along the time.
-void Timeline::wheelEvent(QWheelEvent* event)
-{
-    if (event->position().x() < timeline::gutter && !m_isFolded)
-        return QAbstractScrollArea::wheelEvent(event);
-    const QPoint turned = event->angleDelta();
-    const bool isAlong = event->modifiers().testFlag(Qt::ShiftModifier) || turned.x() != 0;
-    if (isAlong)
-        pan(-panStep * (turned.x() != 0 ? turned.x() : turned.y()) / wheelNotch);
+    if (event->key() == Qt::Key_Up || event->key() == Qt::Key_Down)
+        stepLane(event->key() == Qt::Key_Up ? -1 : 1);
     else
-        zoom(std::pow(zoomStep, -turned.y() / wheelNotch),
-            std::clamp((event->position().x() - timeline::gutter) / plotWidth(), 0.0, 1.0));
-    event->accept();
+        QAbstractScrollArea::keyPressEvent(event);
 }
 
-void Timeline::mousePressEvent(QMouseEvent* event)
+void Timeline::wireAxis()
 {
-    const bool pans = event->button() == Qt::MiddleButton || event->modifiers().testFlag(Qt::ShiftModifier);
-    if (pans) {
-        m_panFrom = event->pos().x();
-        return;
-    }
-    if (event->button() != Qt::LeftButton)
-        return;
-    if (const std::optional<quint32> index = lockAt(event->pos())) {
+    for (const auto moved : { &TimeAxis::zoomed, &TimeAxis::panned })
+        connect(&m_axis, moved, this, [this](qint64 from, qint64 until) { showTime({ from, until }); });
+    connect(&m_axis, &TimeAxis::cursorDragged, this, &Timeline::seek);
+    connect(&m_axis, &TimeAxis::cursorStepped, this, &Timeline::step);
+    connect(&m_axis, &TimeAxis::clicked, this, &Timeline::click);
+    connect(&m_axis, &TimeAxis::released, this, &Timeline::followPresent);
+    connect(&m_axis, &TimeAxis::allWanted, this, &Timeline::showAll);
+    connect(&m_axis, &TimeAxis::presentWanted, this, &Timeline::presentWanted);
+}
+
+void Timeline::click(const QPoint& at)
+{
+    if (const std::optional<quint32> index = lockAt(at)) {
         const RecordedName& lock = m_lanes.history().locks[*index];
         m_selected = LockName { lock.key, lock.database };
         findSelected();
         Q_EMIT lockWanted(*m_selected);
         viewport()->update();
     }
-    if (event->pos().x() < timeline::gutter)
-        return;
-    m_isDragged = true;
-    seek(event->pos().x());
-}
-
-void Timeline::mouseMoveEvent(QMouseEvent* event)
-{
-    if (m_panFrom) {
-        pan(double(*m_panFrom - event->pos().x()) / plotWidth());
-        m_panFrom = event->pos().x();
-    } else if (m_isDragged) {
-        seek(event->pos().x());
-    }
-}
-
-void Timeline::mouseReleaseEvent(QMouseEvent*)
-{
-    m_panFrom.reset();
-    m_isDragged = false;
-    followPresent();
+    if (at.x() >= timeline::gutter)
+        seek(at.x());
 }
 
 bool Timeline::viewportEvent(QEvent* event)
@@ -485,7 +429,7 @@ QString Timeline::textAt(const QPoint& at) const
     const qint64 ms = timeAt(at.x());
     QStringList lines { wallTimeText(ms) };
     for (const RecordedTakeover& takeover : m_history ? m_history->takeovers : std::vector<RecordedTakeover>()) {
-        if (std::abs(takeover.atMs - ms) <= reachMs())
+        if (std::abs(takeover.atMs - ms) <= reachMs() && !Presentation::isOn())
             lines += takeoverText(takeover);
     }
     if (const RecordedGap* gap = gapAt(ms))
@@ -508,11 +452,11 @@ QString Timeline::textAt(const QPoint& at) const
         }
     }
     const QString who = m_lanes.grouping() == LaneGrouping::Lock
-        ? holderText(history.holderOf(held))
+        ? presentable(holderText(history.holderOf(held)))
         : displayText(history.locks[held.lock].key, longestLaneName);
     lines += tr("%1, held for %2 starting at %3: %4")
                  .arg(who.isEmpty() ? tr("unknown holder") : who, heldForText(held.untilMs - held.fromMs),
-                     wallTimeText(held.fromMs), holdEndText(history, held));
+                     wallTimeText(held.fromMs), shownEndText(history, held));
     if (held.isUncertain)
         lines += tr("Possibly held: part of this period was not recorded.");
     if (held.waitersMax > 0)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "common/timeaxis.h"
 #include "past/historyreader.h"
 #include "past/timelinelanes.h"
 
@@ -39,6 +40,8 @@ public:
     void setFolded(bool folded);
     [[nodiscard]] bool isFolded() const { return m_isFolded; }
     void setGrouping(LaneGrouping grouping);
+    /// Shows only the lanes that match the table's filter; see matchingHolds().
+    void setFilter(const QString& text);
     /// The instant that is shown elsewhere; nothing: the present.
     void setMoment(std::optional<qint64> ms);
     void setSelected(const std::optional<LockName>& lock);
@@ -46,14 +49,17 @@ public:
     void setEmptyText(const QString& text);
 
     [[nodiscard]] const TimelineLanes& lanes() const { return m_lanes; }
-    [[nodiscard]] TimelineLanes::Stretch shown() const { return m_shown; } ///< the visible time
+    [[nodiscard]] TimelineLanes::Stretch shown() const
+    {
+        return { m_axis.from(), m_axis.until() };
+    } ///< the visible time
     void showTime(const TimelineLanes::Stretch& time);
     void showAll();
     void showLatest(); ///< the last quarter of an hour, or as much of it as is known
-    void zoom(double factor, double at = 0.5); ///< `at`: the part of the width that stays in its place
-    void pan(double part); ///< of the visible time
-    [[nodiscard]] double xOf(qint64 ms) const; ///< in the viewport
-    [[nodiscard]] qint64 timeAt(double x) const;
+    void zoom(double factor, double at = 0.5) { m_axis.zoom(factor, at); }
+    void pan(double fraction) { m_axis.pan(fraction); }
+    [[nodiscard]] double xOf(qint64 ms) const { return m_axis.xOf(ms); }
+    [[nodiscard]] qint64 timeAt(double x) const { return m_axis.timeAt(x); }
     [[nodiscard]] QRect laneRect(size_t lane) const;
     /// What is at a point, in words; empty: nothing.
     [[nodiscard]] QString textAt(const QPoint& at) const;
@@ -66,6 +72,7 @@ Q_SIGNALS:
     void presentWanted();
     void lockWanted(const lockscope::LockName& lock);
     void foldWanted(bool folded);
+    void timeEntryWanted(); ///< Go to time
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -74,10 +81,6 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
     void scrollContentsBy(int dx, int dy) override;
     void keyPressEvent(QKeyEvent* event) override;
-    void wheelEvent(QWheelEvent* event) override;
-    void mousePressEvent(QMouseEvent* event) override;
-    void mouseMoveEvent(QMouseEvent* event) override;
-    void mouseReleaseEvent(QMouseEvent* event) override;
     bool viewportEvent(QEvent* event) override;
     void changeEvent(QEvent* event) override;
 
@@ -85,6 +88,7 @@ private:
     struct LaneJob {
         SharedHistory history;
         LaneGrouping grouping = LaneGrouping::Lock;
+        QString filter;
         TimelineLanes lanes;
     };
     void arrange();
@@ -93,11 +97,13 @@ private:
     void updateScrollBar();
     void updateDescription();
     void seek(double x);
-    void step(double part);
+    void step(int direction);
+    void click(const QPoint& at);
+    void wireAxis();
+    void placeButtons();
     void stepLane(int by);
     void redraw(); ///< the lanes have changed, too
     [[nodiscard]] qint64 endMs() const;
-    [[nodiscard]] int plotWidth() const;
     [[nodiscard]] int laneTop(size_t lane) const;
     [[nodiscard]] std::optional<size_t> laneAt(int y) const;
     void findSelected();
@@ -108,6 +114,7 @@ private:
     [[nodiscard]] const RecordedGap* gapAt(qint64 ms) const;
 
     void paintLanes(QPainter& painter);
+    void paintHoldLabels(QPainter& painter) const;
     void paintGaps(QPainter& painter) const;
     void paintTakeovers(QPainter& painter) const;
     void paintRuler(QPainter& painter) const;
@@ -119,7 +126,8 @@ private:
     TimelineLanes m_lanes;
     NewestJob<LaneJob> m_arranging;
     LaneGrouping m_grouping = LaneGrouping::Lock;
-    TimelineLanes::Stretch m_shown;
+    QString m_filter;
+    TimeAxis m_axis;
     std::optional<qint64> m_moment;
     std::optional<LockName> m_selected;
     std::optional<size_t> m_selectedLane;
@@ -128,11 +136,10 @@ private:
     QTimer* m_clock; // until the picture has to move
     QToolButton* m_fold;
     QToolButton* m_group;
+    QToolButton* m_goTo;
     bool m_isFolded = true;
     bool m_isLive = false;
     bool m_isFollowing = true; // the present stays at the right end
-    bool m_isDragged = false;
-    std::optional<int> m_panFrom;
 };
 
 } // namespace lockscope

@@ -21,21 +21,17 @@ constexpr size_t markKinds = 6;
 
 } // namespace
 
-TimelineLanes::TimelineLanes(std::shared_ptr<const LockHistory> history, LaneGrouping grouping)
+TimelineLanes::TimelineLanes(
+    std::shared_ptr<const LockHistory> history, LaneGrouping grouping, std::vector<bool> matching)
     : m_history(std::move(history))
     , m_grouping(grouping)
+    , m_matching(std::move(matching))
 {
     sortLanes();
     const bool isByLock = grouping == LaneGrouping::Lock;
     const auto laneOfHolder = [this](TokenPrint holder) { return m_lanes[m_holders.of(holder)]; };
     m_all.spans.reserve(m_history->intervals.size() + (isByLock ? m_history->waits.size() : 0));
-    for (const HeldInterval& held : m_history->intervals) {
-        const quint8 shape = held.isUncertain ? PossiblyHeld : HeldThroughout;
-        const quint32 lane = isByLock ? m_lanes[held.lock] : laneOfHolder(held.holder);
-        add(lane, held.fromMs, held.untilMs, shape);
-        if (held.ended == HoldEnd::Forced)
-            add(lane, held.untilMs, held.untilMs, EndedByForce);
-    }
+    addHolds();
     if (isByLock) {
         for (const WaitingInterval& waiting : m_history->waits)
             add(m_lanes[waiting.lock], waiting.fromMs, waiting.untilMs, WaitedFor);
@@ -49,6 +45,47 @@ TimelineLanes::TimelineLanes(std::shared_ptr<const LockHistory> history, LaneGro
     finish(m_all);
     if (m_all.spans.size() >= worthMerging && m_subjects.size() <= mostMergedLanes)
         merge();
+}
+
+void TimelineLanes::addHolds()
+{
+    const size_t count = m_history->intervals.size();
+    m_holdLanes.assign(count, noLane);
+    m_holdBlocks.resize((count + spansInABlock - 1) / spansInABlock);
+    for (size_t i = 0; i < count; ++i) {
+        const HeldInterval& held = m_history->intervals[i];
+        if (m_grouping == LaneGrouping::Lock)
+            m_holdLanes[i] = m_lanes[held.lock];
+        else if (matches(i))
+            m_holdLanes[i] = m_lanes[m_holders.of(held.holder)];
+        add(m_holdLanes[i], held.fromMs, held.untilMs, held.isUncertain ? PossiblyHeld : HeldThroughout);
+        if (held.ended == HoldEnd::Forced)
+            add(m_holdLanes[i], held.untilMs, held.untilMs, EndedByForce);
+        HoldBlock& block = m_holdBlocks[i / spansInABlock];
+        block.fromMs = std::min(block.fromMs, held.fromMs);
+        block.untilMs = std::max(block.untilMs, held.untilMs);
+        block.longestMs = std::max(block.longestMs, held.untilMs - held.fromMs);
+    }
+}
+
+std::vector<TimelineLanes::LaneHold> TimelineLanes::longHolds(
+    const Stretch& time, qint64 shortestMs, size_t firstLane, size_t lanes) const
+{
+    std::vector<LaneHold> found;
+    for (size_t at = 0; at < m_holdBlocks.size(); ++at) {
+        const HoldBlock& block = m_holdBlocks[at];
+        if (block.longestMs < shortestMs || block.untilMs < time.fromMs || block.fromMs >= time.untilMs)
+            continue;
+        const size_t end = std::min((at + 1) * spansInABlock, m_holdLanes.size());
+        for (size_t i = at * spansInABlock; i < end; ++i) {
+            if (m_holdLanes[i] - firstLane >= lanes)
+                continue;
+            const HeldInterval& held = m_history->intervals[i];
+            if (held.untilMs - held.fromMs >= shortestMs && held.untilMs >= time.fromMs && held.fromMs < time.untilMs)
+                found.push_back({ m_holdLanes[i], i });
+        }
+    }
+    return found;
 }
 
 void TimelineLanes::finish(Layer& layer)
@@ -109,7 +146,10 @@ void TimelineLanes::sortLanes()
     }
     std::vector<Weight> weights(isByLock ? m_history->locks.size() : m_holders.count());
     std::vector<bool> isThere(weights.size());
-    for (const HeldInterval& held : m_history->intervals) {
+    for (size_t i = 0; i < m_history->intervals.size(); ++i) {
+        if (!matches(i))
+            continue;
+        const HeldInterval& held = m_history->intervals[i];
         const quint32 subject = isByLock ? held.lock : m_holders.of(held.holder);
         weights[subject].heldMs += held.untilMs - held.fromMs;
         isThere[subject] = true;
@@ -197,12 +237,11 @@ std::vector<quint8> TimelineLanes::marks(const Stretch& time, int columns, size_
 
 std::optional<size_t> TimelineLanes::holdAt(size_t lane, qint64 ms, qint64 reachMs) const
 {
-    const quint32 wanted = subject(lane);
     std::optional<size_t> nearest;
     qint64 distance = reachMs + 1;
     for (size_t i = 0; i < m_history->intervals.size(); ++i) {
         const HeldInterval& held = m_history->intervals[i];
-        if ((m_grouping == LaneGrouping::Lock ? held.lock : held.holder) != wanted)
+        if (m_holdLanes[i] != lane)
             continue;
         const qint64 away = ms < held.fromMs ? held.fromMs - ms : std::max<qint64>(0, ms - held.untilMs);
         if (away < distance) {

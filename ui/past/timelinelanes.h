@@ -4,6 +4,7 @@
 #include "recording/lockhistory.h"
 #include "recording/tokennumbers.h"
 
+#include <limits>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -27,7 +28,9 @@ enum LaneMark : quint8 {
 class TimelineLanes {
 public:
     TimelineLanes() = default;
-    TimelineLanes(std::shared_ptr<const LockHistory> history, LaneGrouping grouping);
+    /// `matching`: for each of the history's intervals, whether it is wanted; empty: all are. The lane of a lock with
+    /// such a hold also shows the lock's other holders.
+    TimelineLanes(std::shared_ptr<const LockHistory> history, LaneGrouping grouping, std::vector<bool> matching = {});
 
     [[nodiscard]] LaneGrouping grouping() const { return m_grouping; }
     [[nodiscard]] const LockHistory& history() const { return *m_history; }
@@ -46,8 +49,21 @@ public:
     [[nodiscard]] std::vector<quint8> marks(const Stretch& time, int columns, size_t firstLane, size_t lanes) const;
     /// The hold in a lane that lies at this time, or within `reachMs` of it; an index into the history's intervals.
     [[nodiscard]] std::optional<size_t> holdAt(size_t lane, qint64 ms, qint64 reachMs) const;
+    struct LaneHold {
+        size_t lane = 0;
+        size_t interval = 0; ///< index into the history's intervals
+    };
+    /// The holds of at least `shortestMs` that touch `time` in `lanes` lanes from `firstLane` on.
+    [[nodiscard]] std::vector<LaneHold> longHolds(
+        const Stretch& time, qint64 shortestMs, size_t firstLane, size_t lanes) const;
 
 private:
+    /// Bounds of consecutive intervals, so that longHolds() skips most of a long history.
+    struct HoldBlock {
+        qint64 fromMs = std::numeric_limits<qint64>::max();
+        qint64 untilMs = 0;
+        qint64 longestMs = 0;
+    };
     /// Packed: all are looked at for each picture.
     struct Span {
         qint64 fromMs = 0;
@@ -59,6 +75,8 @@ private:
         std::vector<Span> spans; // by their beginning
         std::vector<qint64> latestEnds; // of each block of spans
     };
+    [[nodiscard]] bool matches(size_t interval) const { return m_matching.empty() || m_matching[interval]; }
+    void addHolds();
     void sortLanes();
     void merge();
     static void finish(Layer& layer);
@@ -69,6 +87,9 @@ private:
     TokenNumbers m_holders; // where they have the lanes
     std::vector<quint32> m_subjects; // by lane: a lock's index, or a holder's number
     std::vector<quint32> m_lanes; // the other way round
+    std::vector<bool> m_matching;
+    std::vector<quint32> m_holdLanes; // by interval
+    std::vector<HoldBlock> m_holdBlocks;
     Layer m_all;
     Layer m_merged; // short spans that are close together are one: the same picture from afar. Empty: not worth it
     qint64 m_mergedMs = 0; // how close, and how much time a column has at least

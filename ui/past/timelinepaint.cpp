@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 // How the time line is painted.
+#include "base/bytetext.h"
 #include "common/locktext.h"
+#include "common/presentation.h"
 #include "common/theme.h"
+#include "past/pasttext.h"
 #include "past/timeline.h"
 #include "past/timelinemeasures.h"
 
@@ -25,10 +28,11 @@ constexpr qint64 minuteMs = 60 * secondMs;
 constexpr qint64 dayMs = 24 * 60 * minuteMs;
 
 // Lines of pixels within a lane: who holds is a thick bar, who waits a thin one below it.
-constexpr int holdTop = 3;
-constexpr int holdBottom = 13;
-constexpr int waitTop = 15;
-constexpr int waitBottom = 18;
+constexpr int holdTop = 1;
+constexpr int holdBottom = 15;
+constexpr int waitTop = 16;
+constexpr int waitBottom = 19;
+constexpr int narrowestLabeledHold = 48; // pixels
 
 qint64 rulerStep(double leastMs)
 {
@@ -69,6 +73,7 @@ void Timeline::paintEvent(QPaintEvent*)
         painter.setClipRect(viewport()->rect().adjusted(0, timeline::ruler, 0, 0));
         paintNames(painter);
         paintLanes(painter);
+        paintHoldLabels(painter);
         paintGaps(painter);
         paintTakeovers(painter);
         painter.restore();
@@ -78,7 +83,10 @@ void Timeline::paintEvent(QPaintEvent*)
     if (!m_isFolded && m_lanes.isEmpty()) {
         painter.setPen(colors.muted);
         painter.drawText(viewport()->rect().adjusted(timeline::gutter, timeline::ruler, -24, 0),
-            Qt::AlignCenter | Qt::TextWordWrap, m_emptyText);
+            Qt::AlignCenter | Qt::TextWordWrap,
+            m_filter.isEmpty() || !m_history || m_history->intervals.empty()
+                ? m_emptyText
+                : tr("No recorded hold matches the filter."));
     }
 }
 
@@ -124,8 +132,8 @@ QImage Timeline::laneImage(size_t firstLane, size_t lanes) const
     const QRgb partly = mixed(colors.info, colors.base, 0.7F).rgb();
     const QRgb waited = colors.warning.rgb();
     const QRgb forced = colors.danger.rgb();
-    const int width = plotWidth();
-    const std::vector<quint8> marks = m_lanes.marks(m_shown, width, firstLane, lanes);
+    const int width = m_axis.width();
+    const std::vector<quint8> marks = m_lanes.marks(shown(), width, firstLane, lanes);
     QImage image(width, int(lanes) * timeline::laneHeight, QImage::Format_ARGB32_Premultiplied);
     image.fill(Qt::transparent);
     for (int y = 0; y < image.height(); ++y) {
@@ -156,6 +164,37 @@ QImage Timeline::laneImage(size_t firstLane, size_t lanes) const
     return image;
 }
 
+// A bar that is wide enough names what its lane does not: the holder, or the lock.
+void Timeline::paintHoldLabels(QPainter& painter) const
+{
+    const auto first = size_t(verticalScrollBar()->value() / timeline::laneHeight);
+    const size_t fitting = size_t(viewport()->height() / timeline::laneHeight) + 1;
+    const LockHistory& history = m_lanes.history();
+    QFont small = font();
+    small.setPixelSize(holdBottom - holdTop - 3);
+    painter.setFont(small);
+    painter.setPen(currentColors().base);
+    std::vector<double> freeFrom(fitting, timeline::gutter); // holds in a lane may overlap; their labels must not
+    const qint64 shortestMs = m_axis.length() * narrowestLabeledHold / m_axis.width();
+    for (const auto& [lane, index] : m_lanes.longHolds(shown(), shortestMs, first, fitting)) {
+        const HeldInterval& held = history.intervals[index];
+        const double left = std::max(xOf(held.fromMs), freeFrom[lane - first]);
+        const double right = std::min(xOf(held.untilMs), xOf(m_axis.until()));
+        if (right - left < narrowestLabeledHold)
+            continue;
+        const QString name = m_lanes.grouping() == LaneGrouping::Lock ? presentable(holderText(history.holderOf(held)))
+                                                                      : displayText(history.locks[held.lock].key, 120);
+        const QString text = painter.fontMetrics().elidedText(name, Qt::ElideRight, int(right - left) - 8);
+        const QRectF place(
+            left + 1, laneTop(lane) + holdTop, painter.fontMetrics().horizontalAdvance(text) + 6, holdBottom - holdTop);
+        if (held.isUncertain && !text.isEmpty()) // hatching is no background for text
+            painter.fillRect(place, currentColors().info);
+        painter.drawText(place, Qt::AlignCenter, text);
+        freeFrom[lane - first] = place.right();
+    }
+    painter.setFont(font());
+}
+
 void Timeline::paintGaps(QPainter& painter) const
 {
     if (!m_history)
@@ -166,10 +205,10 @@ void Timeline::paintGaps(QPainter& painter) const
     QColor lines = colors.muted;
     lines.setAlphaF(0.55F);
     const auto hatch = [&](qint64 since, qint64 until) {
-        if (until <= m_shown.fromMs || since >= m_shown.untilMs)
+        if (until <= m_axis.from() || since >= m_axis.until())
             return;
         const double left = std::max(xOf(since), double(timeline::gutter));
-        const double right = std::min(xOf(until), double(timeline::gutter + plotWidth()));
+        const double right = std::min(xOf(until), double(timeline::gutter + m_axis.width()));
         const QRectF area(left, 0, std::max(1.0, right - left), viewport()->height());
         painter.fillRect(area, ground);
         painter.fillRect(area, QBrush(lines, Qt::BDiagPattern));
@@ -188,11 +227,11 @@ void Timeline::paintTakeovers(QPainter& painter) const
     ground.setAlphaF(0.85F);
     for (const RecordedTakeover& takeover : m_history ? m_history->takeovers : std::vector<RecordedTakeover>()) {
         const double x = xOf(takeover.atMs);
-        if (x < timeline::gutter || x > timeline::gutter + plotWidth())
+        if (x < timeline::gutter || x > timeline::gutter + m_axis.width())
             continue;
         painter.setPen(QPen(colors.text, 1, Qt::DashLine));
         painter.drawLine(QPointF(x, timeline::ruler), QPointF(x, viewport()->height()));
-        const QString text = tr("master: %1").arg(takeover.to);
+        const QString text = tr("master: %1").arg(presentable(takeover.to));
         const QSizeF size(painter.fontMetrics().horizontalAdvance(text) + 8, painter.fontMetrics().height());
         const double left = std::min(x + 2, viewport()->width() - size.width());
         const QRectF place(QPointF(left, viewport()->height() - size.height() - 2), size);
@@ -218,11 +257,11 @@ void Timeline::paintRuler(QPainter& painter) const
     QFont small = font();
     small.setPointSizeF(small.pointSizeF() * 0.85);
     painter.setFont(small);
-    const double length = double(m_shown.untilMs - m_shown.fromMs);
-    const qint64 step = rulerStep(length * labelDistance / plotWidth());
+    const double length = double(m_axis.length());
+    const qint64 step = rulerStep(length * labelDistance / m_axis.width());
     // Round times of the clock on the wall, not of UTC.
-    const qint64 offset = QDateTime::fromMSecsSinceEpoch(m_shown.fromMs).offsetFromUtc() * secondMs;
-    for (qint64 ms = (m_shown.fromMs + offset + step - 1) / step * step - offset; ms <= m_shown.untilMs; ms += step) {
+    const qint64 offset = QDateTime::fromMSecsSinceEpoch(m_axis.from()).offsetFromUtc() * secondMs;
+    for (qint64 ms = (m_axis.from() + offset + step - 1) / step * step - offset; ms <= m_axis.until(); ms += step) {
         const double x = xOf(ms);
         painter.setPen(colors.border);
         painter.drawLine(QPointF(x, timeline::ruler - 7), QPointF(x, timeline::ruler - 1));

@@ -90,7 +90,7 @@ QWidget* ComparePage::buildChoice()
     labparts::addRow(form, tr("Runs per strategy:"), { m_repeats });
     layout->addLayout(form);
     QLabel* note = labparts::note();
-    note->setText(tr("All strategies use the load and fault settings on the left. Runs are interleaved so that changes "
+    note->setText(tr("All strategies use the same load and fault settings. Runs are interleaved so that changes "
                      "in machine load affect all strategies equally. Single-server strategies use one master."));
     layout->addWidget(note);
     layout->addWidget(m_progress);

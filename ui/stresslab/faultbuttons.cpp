@@ -2,8 +2,8 @@
 #include "stresslab/faultbuttons.h"
 
 #include "common/plaintip.h"
+#include "common/wraplayout.h"
 
-#include <QGridLayout>
 #include <QLabel>
 #include <QPushButton>
 
@@ -11,23 +11,15 @@
 
 namespace lockscope {
 
-namespace {
-
-constexpr int buttonsInRow = 6;
-
-} // namespace
-
 FaultButtons::FaultButtons(QWidget* parent)
     : QWidget(parent)
     , m_choices(stressFaults())
 {
     setAccessibleName(tr("Manual faults"));
-    auto* layout = new QGridLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(6);
+    auto* layout = new WrapLayout(this, { 6, 6 });
     auto* title = new QLabel(tr("Inject fault:"));
     title->setForegroundRole(QPalette::PlaceholderText);
-    layout->addWidget(title, 0, 0);
+    layout->addWidget(title);
     for (int i = 0; i < int(m_choices.size()); ++i) {
         auto* button = new QPushButton(QString::fromLatin1(m_choices[i].name));
         button->setAutoDefault(false);
@@ -44,9 +36,8 @@ FaultButtons::FaultButtons(QWidget* parent)
                 Q_EMIT endRequested(name);
         });
         m_buttons.append(button);
-        layout->addWidget(button, i / buttonsInRow, 1 + i % buttonsInRow);
+        layout->addWidget(button);
     }
-    layout->setColumnStretch(buttonsInRow + 1, 1);
     setRun({}, false);
 }
 

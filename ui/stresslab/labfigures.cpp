@@ -3,11 +3,12 @@
 
 #include "common/figure.h"
 #include "common/livetext.h"
+#include "common/wraplayout.h"
 #include "stresslab/labtext.h"
 
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QLocale>
+#include <QVBoxLayout>
 
 namespace lockscope {
 
@@ -35,9 +36,8 @@ LabFigures::LabFigures(QWidget* parent)
         tr("Jain's fairness index for critical sections per client; 1 means that all clients had an equal share"),
         tr("Locks left behind by clients that crashed or lost a reply"),
         tr("Failed commands / writes with an unknown outcome (reply lost)") };
-    auto* layout = new QHBoxLayout(this);
+    auto* layout = new WrapLayout(this, { 18, 6 });
     layout->setContentsMargins(0, 4, 0, 4);
-    layout->setSpacing(18);
     for (size_t i = 0; i < figureCount; ++i) {
         auto* name = new QLabel(names[i]);
         name->setForegroundRole(QPalette::PlaceholderText);
@@ -53,13 +53,14 @@ LabFigures::LabFigures(QWidget* parent)
         m_values[i]->setTextInteractionFlags(Qt::TextSelectableByMouse);
         for (QLabel* label : { name, m_values[i] })
             label->setToolTip(tips[i]);
-        auto* column = new QVBoxLayout;
+        auto* cell = new QWidget;
+        auto* column = new QVBoxLayout(cell);
+        column->setContentsMargins(0, 0, 0, 0);
         column->setSpacing(1);
         column->addWidget(name);
         column->addWidget(m_values[i]);
-        layout->addLayout(column);
+        layout->addWidget(cell);
     }
-    layout->addStretch();
     clear();
 }
 

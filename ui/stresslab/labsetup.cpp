@@ -90,7 +90,7 @@ LabSetup::LabSetup(QWidget* parent)
     , m_permits(labparts::number(tr("Permits"), 1, 1000, 3))
     , m_seed(new QLineEdit(this))
     , m_renew(new QCheckBox(tr("Rene&w leases after one third of the TTL"), this))
-    , m_stopAtViolation(new QCheckBox(tr("Stop at the first &violation"), this))
+    , m_stopAtViolation(new QCheckBox(tr("Stop at the f&irst violation"), this))
     , m_proxied(new QCheckBox(tr("Allow manual &network faults"), this))
     , m_faults(new FaultEditor(this))
 {
@@ -103,6 +103,7 @@ LabSetup::LabSetup(QWidget* parent)
     layout->addWidget(buildLoad());
     layout->addWidget(buildRest());
     layout->addStretch();
+    buildServer();
     wire();
     showStrategy();
     setConnection({});
@@ -128,18 +129,18 @@ QWidget* LabSetup::buildStrategy()
     return section;
 }
 
-QWidget* LabSetup::buildServer()
+void LabSetup::buildServer()
 {
     m_server->setAccessibleName(tr("Server"));
     for (const int masters : { 1, 3, 5 })
         m_server->addItem(
             masters == 1 ? tr("Sandbox: a private server") : tr("Sandbox: %Ln masters", nullptr, masters), masters);
     m_server->addItem(tr("The current connection"), currentConnection);
-    auto* section = new QWidget;
-    auto* layout = labparts::section(section, tr("Server"));
-    layout->addWidget(m_server);
-    layout->addWidget(m_serverNote);
-    return section;
+    m_server->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    m_serverNote->setParent(this);
+    m_serverNote->setText(
+        tr("Writes only keys that begin with lockscope-lab:, and removes them afterwards. Faults that "
+           "disrupt the server require a sandbox."));
 }
 
 QFormLayout* LabSetup::makeForm()
@@ -172,11 +173,11 @@ QWidget* LabSetup::buildRest()
     auto* layout = new QVBoxLayout(rest);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(14);
-    for (QWidget* section : { buildServer(), buildDetails(), buildFaults() })
+    for (QWidget* section : { buildDetails(), buildFaults() })
         layout->addWidget(section);
     auto* more = new QToolButton;
     more->setObjectName(QStringLiteral("moreSettings"));
-    more->setText(tr("Server, leases, faults"));
+    more->setText(tr("Leases, rate and faults"));
     more->setCheckable(true);
     more->setAutoRaise(true);
     more->setArrowType(Qt::RightArrow);
@@ -287,10 +288,9 @@ void LabSetup::setStrategy(const QByteArray& name)
 void LabSetup::showStrategy()
 {
     const StressChoice& choice = strategy();
-    if (choice.isSafe)
-        m_badge->setState(Tone::Positive, QStringLiteral("check"), tr("safe within its guarantees"));
-    else
-        m_badge->setState(Tone::Danger, QStringLiteral("danger"), tr("deliberately unsafe"));
+    // Only a run gives a verdict: a "safe" badge would contradict the violation that an example provokes.
+    m_badge->setState(Tone::Warning, QStringLiteral("warning"), tr("deliberately unsafe"));
+    m_badge->setHidden(choice.isSafe);
     m_summary->setText(choice.summary);
     m_promises->setText(tr("Guarantees: %1.").arg(choice.promises));
     m_doesNot->setText(tr("Does not: %1.").arg(choice.doesNot));
@@ -313,9 +313,7 @@ void LabSetup::setConnection(const LabConnection& connection)
 void LabSetup::showServer()
 {
     const bool isSandbox = m_server->currentData().toInt() != currentConnection;
-    m_serverNote->setText(isSandbox ? tr("The sandbox runs on this machine for the duration of the test.")
-                                    : tr("Writes only keys that begin with lockscope-lab:, and removes them "
-                                         "afterwards. Faults that disrupt the server require a sandbox."));
+    m_serverNote->setHidden(isSandbox);
     m_faults->setSandbox(isSandbox);
 }
 

@@ -45,13 +45,18 @@ public:
     void restore(const QByteArray& saved);
     void setStrategy(const QByteArray& name);
 
+    /// The choice of the target server, and a note on what a run does to it. The window places them beside Start, and
+    /// must keep them for as long as this object is used.
+    [[nodiscard]] QComboBox* serverChoice() const { return m_server; }
+    [[nodiscard]] QLabel* serverNote() const { return m_serverNote; }
+
 Q_SIGNALS:
     void changed();
 
 private:
     enum class Ending : quint8 { Time, Sections };
     [[nodiscard]] QWidget* buildStrategy();
-    [[nodiscard]] QWidget* buildServer();
+    void buildServer();
     [[nodiscard]] QWidget* buildLoad();
     [[nodiscard]] QWidget* buildRest();
     [[nodiscard]] QWidget* buildDetails();

@@ -7,7 +7,6 @@
 #include "stresslab/lanesmeasures.h"
 
 #include <QHelpEvent>
-#include <QKeyEvent>
 #include <QPainter>
 #include <QScrollBar>
 #include <QToolTip>
@@ -19,20 +18,20 @@ namespace lockscope {
 
 namespace {
 
-constexpr double laneZoomStep = 1.6;
-constexpr double panStep = 0.2;
-constexpr qint64 longestView = 600'000'000'000; // ns
+constexpr qint64 longestLanesView = 600'000'000'000; // ns
 
 } // namespace
 
 LanesView::LanesView(QWidget* parent)
     : QAbstractScrollArea(parent)
+    , m_axis(*this, { lanes::gutter, lanes::rightMargin, lanes::ruler, shortestView, longestLanesView, false })
 {
     setAccessibleName(tr("Client lanes"));
     setFocusPolicy(Qt::StrongFocus);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     viewport()->setMouseTracking(true);
-    updateDescription();
+    wireAxis();
+    setStretch(0, m_followed);
 }
 
 void LanesView::clear()
@@ -101,7 +100,7 @@ void LanesView::follow()
     fitToEnd();
 }
 
-LaneStretch LanesView::shown() const { return { m_from, m_until }; }
+LaneStretch LanesView::shown() const { return { m_axis.from(), m_axis.until() }; }
 
 bool LanesView::isParty(qint32 client) const
 {
@@ -113,7 +112,7 @@ void LanesView::eachSpan(const std::function<void(const LaneSpan&)>& visit) cons
 {
     const auto visitAll = [&](const auto& spans) {
         for (const LaneSpan& span : spans) {
-            if (span.until >= m_from && span.from <= m_until)
+            if (span.until >= m_axis.from() && span.from <= m_axis.until())
                 visit(span);
         }
     };
@@ -161,9 +160,7 @@ void LanesView::setFollowing(bool following)
 
 void LanesView::setStretch(qint64 from, qint64 until)
 {
-    const qint64 length = std::clamp(until - from, shortestView, longestView);
-    m_from = from;
-    m_until = from + length;
+    m_axis.setRange(from, until);
     updateDescription();
     viewport()->update();
 }
@@ -180,37 +177,26 @@ void LanesView::fitToEnd()
     setStretch(std::max<qint64>(0, m_end - length), std::max(m_end, length));
 }
 
-void LanesView::zoom(double factor, double at)
+void LanesView::wireAxis()
 {
-    const qint64 length = m_until - m_from;
-    const qint64 wanted = std::clamp(qint64(double(length) * factor), shortestView, longestView);
-    if (m_isFollowing) {
-        m_followed = wanted;
-        return fitToEnd();
-    }
-    const qint64 fixed = m_from + qint64(double(length) * at);
-    const qint64 from = std::max<qint64>(0, fixed - qint64(double(wanted) * at));
-    setStretch(from, from + wanted);
-}
-
-void LanesView::pan(double part)
-{
-    setFollowing(false);
-    const qint64 length = m_until - m_from;
-    const qint64 from = std::clamp<qint64>(m_from + qint64(double(length) * part), 0, std::max(m_end, m_from));
-    setStretch(from, from + length);
-}
-
-double LanesView::xOf(qint64 time) const
-{
-    const double width = std::max(1, viewport()->width() - lanes::gutter - lanes::rightMargin);
-    return lanes::gutter + double(time - m_from) / double(m_until - m_from) * width;
-}
-
-qint64 LanesView::timeAt(double x) const
-{
-    const double width = std::max(1, viewport()->width() - lanes::gutter - lanes::rightMargin);
-    return m_from + qint64((x - lanes::gutter) / width * double(m_until - m_from));
+    connect(&m_axis, &TimeAxis::zoomed, this, [this](qint64 from, qint64 until) {
+        if (m_isFollowing) {
+            m_followed = until - from;
+            return fitToEnd();
+        }
+        const qint64 start = std::max<qint64>(0, from);
+        setStretch(start, start + until - from);
+    });
+    connect(&m_axis, &TimeAxis::panned, this, [this](qint64 from, qint64 until) {
+        setFollowing(false);
+        const qint64 start = std::clamp<qint64>(from, 0, std::max(m_end, m_axis.from()));
+        setStretch(start, start + until - from);
+    });
+    connect(&m_axis, &TimeAxis::allWanted, this, [this] {
+        m_followed = longestLanesView;
+        follow();
+    });
+    connect(&m_axis, &TimeAxis::presentWanted, this, &LanesView::follow);
 }
 
 int LanesView::laneTop(size_t lane) const
@@ -255,8 +241,8 @@ void LanesView::updateScrollBar()
 // What a screen reader says of the picture.
 void LanesView::updateDescription()
 {
-    QString text
-        = tr("%Ln clients, %1 to %2", nullptr, int(m_clients.size())).arg(runTimeText(m_from), runTimeText(m_until));
+    QString text = tr("%Ln clients, %1 to %2", nullptr, int(m_clients.size()))
+                       .arg(runTimeText(m_axis.from()), runTimeText(m_axis.until()));
     if (m_marked)
         text += QStringLiteral("; ")
             + tr("%1 at %2, clients %3 and %4")
@@ -271,55 +257,6 @@ void LanesView::resizeEvent(QResizeEvent* event)
     QAbstractScrollArea::resizeEvent(event);
     updateScrollBar();
 }
-
-void LanesView::keyPressEvent(QKeyEvent* event)
-{
-    switch (event->key()) {
-    case Qt::Key_Left:
-        return pan(-panStep);
-    case Qt::Key_Right:
-        return pan(panStep);
-    case Qt::Key_Plus:
-    case Qt::Key_Equal:
-        return zoom(1 / laneZoomStep);
-    case Qt::Key_Minus:
-        return zoom(laneZoomStep);
-    case Qt::Key_Home:
-        return follow();
-    default:
-        QAbstractScrollArea::keyPressEvent(event);
-    }
-}
-
-void LanesView::wheelEvent(QWheelEvent* event)
-{
-    if (!event->modifiers().testFlag(Qt::ControlModifier))
-        return QAbstractScrollArea::wheelEvent(event);
-    const double width = std::max(1, viewport()->width() - lanes::gutter);
-    const double at = std::clamp((event->position().x() - lanes::gutter) / width, 0.0, 1.0);
-    zoom(event->angleDelta().y() > 0 ? 1 / laneZoomStep : laneZoomStep, at);
-    event->accept();
-}
-
-void LanesView::mousePressEvent(QMouseEvent* event)
-{
-    if (event->button() == Qt::LeftButton)
-        m_dragFrom = event->pos();
-}
-
-void LanesView::mouseMoveEvent(QMouseEvent* event)
-{
-    if (!m_dragFrom)
-        return;
-    const double width = std::max(1, viewport()->width() - lanes::gutter);
-    const double moved = double(m_dragFrom->x() - event->pos().x()) / width;
-    if (std::abs(event->pos().x() - m_dragFrom->x()) < 2)
-        return;
-    m_dragFrom = event->pos();
-    pan(moved);
-}
-
-void LanesView::mouseReleaseEvent(QMouseEvent*) { m_dragFrom.reset(); }
 
 bool LanesView::viewportEvent(QEvent* event)
 {
@@ -338,7 +275,7 @@ void LanesView::showTip(const QPoint& at, const QPoint& global)
     const int lane = (at.y() - lanes::ruler + verticalScrollBar()->value()) / lanes::laneHeight;
     if (at.y() < lanes::ruler || lane < 0 || lane >= int(m_clients.size()))
         return QToolTip::hideText();
-    const qint64 time = timeAt(at.x());
+    const qint64 time = m_axis.timeAt(at.x());
     QString text = tr("Client %1 at %2").arg(m_clients[size_t(lane)]).arg(runTimeText(time));
     for (const LaneSpan& span : visibleSpans(m_clients[size_t(lane)])) {
         if (span.from <= time && span.until >= time)

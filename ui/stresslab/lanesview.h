@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "common/timeaxis.h"
 #include "lab/stressreport.h"
 
 #include <QAbstractScrollArea>
@@ -39,10 +40,9 @@ public:
     /// Stretches of a client within the visible time.
     [[nodiscard]] std::vector<LaneSpan> visibleSpans(qint32 client) const;
 
-    void zoom(double factor, double at = 0.5); ///< `at`: the part of the width that stays in its place
-    void pan(double part); ///< of the visible time
+    void zoom(double factor) { m_axis.zoom(factor, 0.5); }
 
-    [[nodiscard]] QSize sizeHint() const override { return { 700, 260 }; }
+    [[nodiscard]] QSize sizeHint() const override { return { 700, 150 }; }
 
 Q_SIGNALS:
     void followingChanged(bool following);
@@ -50,18 +50,11 @@ Q_SIGNALS:
 protected:
     void paintEvent(QPaintEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
-    void keyPressEvent(QKeyEvent* event) override;
-    void wheelEvent(QWheelEvent* event) override;
-    void mousePressEvent(QMouseEvent* event) override;
-    void mouseMoveEvent(QMouseEvent* event) override;
-    void mouseReleaseEvent(QMouseEvent* event) override;
     bool viewportEvent(QEvent* event) override;
     void changeEvent(QEvent* event) override;
 
 private:
     struct Palette;
-    [[nodiscard]] double xOf(qint64 time) const;
-    [[nodiscard]] qint64 timeAt(double x) const;
     [[nodiscard]] int laneTop(size_t lane) const;
     [[nodiscard]] std::optional<size_t> laneOf(qint32 client) const;
     [[nodiscard]] bool isParty(qint32 client) const;
@@ -71,6 +64,7 @@ private:
     void setFollowing(bool following);
     void setStretch(qint64 from, qint64 until);
     void fitToEnd();
+    void wireAxis();
     void updateScrollBar();
     void updateDescription();
     void showTip(const QPoint& at, const QPoint& global);
@@ -90,12 +84,10 @@ private:
     std::optional<Violation> m_marked;
     std::vector<qint32> m_clients;
     qint64 m_end = 0; ///< of the run so far
-    qint64 m_from = 0;
-    qint64 m_until = 1'000'000'000;
+    TimeAxis m_axis;
     qint64 m_followed = 2'000'000'000; ///< length of the visible time while following
     int m_totalClients = 0;
     bool m_isFollowing = true;
-    std::optional<QPoint> m_dragFrom;
 };
 
 } // namespace lockscope

@@ -115,11 +115,11 @@ void LanesView::paintFaults(QPainter& painter, const Palette& colors) const
     QColor ground = colors.theme.warning;
     ground.setAlphaF(0.16F);
     for (const FaultMark& fault : m_faults) {
-        const qint64 until = fault.until < 0 ? std::max(m_end, m_until) : fault.until;
-        if (until < m_from || fault.from > m_until)
+        const qint64 until = fault.until < 0 ? std::max(m_end, m_axis.until()) : fault.until;
+        if (until < m_axis.from() || fault.from > m_axis.until())
             continue;
-        const double x = xOf(fault.from);
-        painter.fillRect(QRectF(x, 0, std::max(2.0, xOf(until) - x), viewport()->height()), ground);
+        const double x = m_axis.xOf(fault.from);
+        painter.fillRect(QRectF(x, 0, std::max(2.0, m_axis.xOf(until) - x), viewport()->height()), ground);
     }
 }
 
@@ -140,7 +140,7 @@ void LanesView::paintLanes(QPainter& painter, const Palette& colors) const
         if (lane < 0)
             return;
         double& right = painted[size_t(lane)][size_t(span.kind)];
-        const double end = xOf(span.until);
+        const double end = m_axis.xOf(span.until);
         if (end <= right && end >= right - 1)
             return;
         right = std::ceil(end);
@@ -161,8 +161,8 @@ void LanesView::paintSpan(QPainter& painter, const Palette& colors, const LaneSp
     const int top = laneTop(lane);
     if (top + lanes::laneHeight < 0 || top > viewport()->height())
         return;
-    const double x = std::max(xOf(span.from), double(lanes::gutter) - 2);
-    const double width = std::max(1.0, std::min(xOf(span.until), viewport()->width() + 2.0) - x);
+    const double x = std::max(m_axis.xOf(span.from), double(lanes::gutter) - 2);
+    const double width = std::max(1.0, std::min(m_axis.xOf(span.until), viewport()->width() + 2.0) - x);
     const bool isThin = span.kind == LaneSpan::Kind::Waiting;
     const QRectF rect(x, top + (isThin ? 8 : 4), width, isThin ? 4 : lanes::laneHeight - 8);
     const QColor color = colors.of(span.kind);
@@ -178,8 +178,8 @@ void LanesView::paintSpan(QPainter& painter, const Palette& colors, const LaneSp
 void LanesView::paintMark(QPainter& painter, const Palette& colors) const
 {
     const Violation& violation = *m_marked;
-    const double from = xOf(violation.from);
-    const double until = std::max(xOf(std::max(violation.until, violation.from)), from + 2);
+    const double from = m_axis.xOf(violation.from);
+    const double until = std::max(m_axis.xOf(std::max(violation.until, violation.from)), from + 2);
     painter.setPen(QPen(colors.theme.danger, 1, Qt::DashLine));
     painter.drawLine(QPointF(from, 0), QPointF(from, viewport()->height()));
     for (const ViolationParty* party : { &violation.first, &violation.second }) {
@@ -190,15 +190,15 @@ void LanesView::paintMark(QPainter& painter, const Palette& colors) const
         painter.setBrush(Qt::NoBrush);
         painter.setPen(QPen(colors.theme.danger, 2));
         painter.drawRect(QRectF(from, top + 2, until - from, lanes::laneHeight - 4));
-        if (party->leaseEnd > m_from && party->leaseEnd < m_until) {
+        if (party->leaseEnd > m_axis.from() && party->leaseEnd < m_axis.until()) {
             painter.setPen(QPen(colors.theme.warning, 2));
-            const double lease = xOf(party->leaseEnd);
+            const double lease = m_axis.xOf(party->leaseEnd);
             painter.drawLine(QPointF(lease, top + 1), QPointF(lease, top + lanes::laneHeight - 1));
         }
         // The end of the token on its section, where there is room.
-        const double begin = std::max(xOf(party->entered), double(lanes::gutter));
+        const double begin = std::max(m_axis.xOf(party->entered), double(lanes::gutter));
         const QString token = QStringLiteral("…") + displayText(party->token).right(tokenEnd);
-        const double end = xOf(party->left >= 0 ? party->left : violation.until);
+        const double end = m_axis.xOf(party->left >= 0 ? party->left : violation.until);
         painter.setFont(colors.small);
         if (end - begin > painter.fontMetrics().horizontalAdvance(token) + 8) {
             const int width = painter.fontMetrics().horizontalAdvance(token) + 8;
@@ -217,10 +217,9 @@ void LanesView::paintRuler(QPainter& painter, const Palette& colors) const
     painter.setPen(colors.theme.border);
     painter.drawLine(strip.bottomLeft(), strip.bottomRight());
     painter.setFont(colors.small);
-    const double width = std::max(1, viewport()->width() - lanes::gutter - lanes::rightMargin);
-    const qint64 step = roundStep(double(m_until - m_from) * tickDistance / width);
-    for (qint64 time = (m_from + step - 1) / step * step; time <= m_until; time += step) {
-        const double x = xOf(time);
+    const qint64 step = roundStep(double(m_axis.length()) * tickDistance / m_axis.width());
+    for (qint64 time = (m_axis.from() + step - 1) / step * step; time <= m_axis.until(); time += step) {
+        const double x = m_axis.xOf(time);
         painter.setPen(colors.theme.border);
         painter.drawLine(QPointF(x, lanes::ruler - 6), QPointF(x, lanes::ruler - 1));
         const QString text = tickText(time, step);

@@ -10,6 +10,7 @@
 #include "stresslab/labfigures.h"
 #include "stresslab/labplot.h"
 #include "stresslab/labtext.h"
+#include "stresslab/labverdict.h"
 #include "stresslab/lanesview.h"
 #include "stresslab/violationdetails.h"
 #include "stresslab/violationmodel.h"
@@ -32,7 +33,7 @@ namespace lockscope {
 
 namespace {
 
-constexpr double zoomStep = 1.6;
+constexpr int narrowestPlotRow = 820;
 constexpr double shortestSample = 0.02; // seconds: the last one may be a remnant
 constexpr double hole = std::numeric_limits<double>::quiet_NaN();
 
@@ -71,7 +72,7 @@ RunView::RunView(QWidget* parent)
     , m_table(new QTableView(this))
     , m_details(new ViolationDetails(this))
     , m_noViolations(new QLabel(m_table->viewport()))
-    , m_follow(makeButton(tr("Live"), tr("Follow the latest data (Home)")))
+    , m_follow(makeButton(tr("Live"), tr("Follow the latest data (End)")))
     , m_zoomIn(makeButton(QStringLiteral("+"), tr("Zoom in (+)")))
     , m_zoomOut(makeButton(QStringLiteral("−"), tr("Zoom out (−)")))
     , m_previous(makeButton(QStringLiteral("◂"), tr("Previous violation (P)")))
@@ -85,13 +86,13 @@ RunView::RunView(QWidget* parent)
     below->setStretchFactor(0, 3);
     below->setStretchFactor(1, 2);
     auto* body = new QWidget(this);
-    auto* bodyLayout = new QVBoxLayout(body);
-    bodyLayout->setContentsMargins(0, 0, 0, 0);
-    bodyLayout->setSpacing(10);
-    bodyLayout->addWidget(m_figures);
-    bodyLayout->addWidget(m_buttons);
-    bodyLayout->addWidget(buildPlots());
-    bodyLayout->addWidget(below, 1);
+    m_body = new QVBoxLayout(body);
+    m_body->setContentsMargins(0, 0, 0, 0);
+    m_body->setSpacing(10);
+    m_body->addWidget(m_figures);
+    m_body->addWidget(m_buttons);
+    m_body->addWidget(buildPlots());
+    m_body->addWidget(below, 1);
     auto* empty = new QLabel(
         tr("Select a strategy and a load, then click Start.\n\nThe lab runs virtual clients against the lock, injects "
            "the faults that you select, and checks every critical section for safety and speed."));
@@ -111,13 +112,26 @@ RunView::RunView(QWidget* parent)
 QWidget* RunView::buildPlots()
 {
     auto* box = new QWidget;
-    auto* layout = new QHBoxLayout(box);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(14);
-    for (LabPlot* plot : { m_throughput, m_latency, m_contention })
-        layout->addWidget(plot, 1);
-    box->setFixedHeight(m_throughput->sizeHint().height());
+    m_plots = new QHBoxLayout(box);
+    m_plots->setContentsMargins(0, 0, 0, 0);
+    m_plots->setSpacing(14);
+    for (LabPlot* plot : { m_throughput, m_latency, m_contention }) {
+        plot->setFixedHeight(plot->sizeHint().height());
+        m_plots->addWidget(plot, 1);
+    }
     return box;
+}
+
+// Without room for their legends, the plots are stacked, and go last so that they do not push the violations away.
+void RunView::resizeEvent(QResizeEvent* event)
+{
+    QWidget::resizeEvent(event);
+    const bool isNarrow = width() < narrowestPlotRow;
+    if (isNarrow == (m_plots->direction() == QBoxLayout::TopToBottom))
+        return;
+    m_plots->setDirection(isNarrow ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    m_body->removeWidget(m_plots->parentWidget());
+    m_body->insertWidget(m_body->count() - (isNarrow ? 0 : 1), m_plots->parentWidget());
 }
 
 QWidget* RunView::buildLanes()
@@ -197,8 +211,8 @@ void RunView::wire()
         m_follow->setChecked(true);
     });
     connect(m_lanes, &LanesView::followingChanged, m_follow, &QToolButton::setChecked);
-    connect(m_zoomIn, &QToolButton::clicked, this, [this] { m_lanes->zoom(1 / zoomStep); });
-    connect(m_zoomOut, &QToolButton::clicked, this, [this] { m_lanes->zoom(zoomStep); });
+    connect(m_zoomIn, &QToolButton::clicked, this, [this] { m_lanes->zoom(1 / TimeAxis::zoomStep); });
+    connect(m_zoomOut, &QToolButton::clicked, this, [this] { m_lanes->zoom(TimeAxis::zoomStep); });
     // Only where no text is typed.
     for (QWidget* place : std::initializer_list<QWidget*> { m_lanes, m_table }) {
         for (const auto& [key, by] : { std::pair(Qt::Key_P, -1), std::pair(Qt::Key_N, 1) }) {
@@ -219,6 +233,7 @@ void RunView::begin(const StressConfig& config)
     m_lanes->clear();
     setViolations({}, {});
     m_buttons->setRun(config, true);
+    m_buttons->show();
     for (LabPlot* plot : { m_throughput, m_latency, m_contention })
         plot->clear();
     m_verdict->showMessage(Tone::Info, tr("Preparing servers, connections and clients…"));
@@ -293,6 +308,7 @@ void RunView::show(const StressReport& report)
     drawPlots(report.samples, report.faults, report.elapsed);
     setViolations(report.violations, report.scenes);
     m_buttons->setRun(report.config, false);
+    m_buttons->hide();
     showVerdict(report);
 }
 
@@ -338,18 +354,16 @@ void RunView::showVerdict(const StressReport& report)
         details.append(tr("No keys were left behind."));
     details.append(report.notes);
     details.append(tr("Seed %1.").arg(report.config.seed));
-    if (report.violationCount() == 0) {
+    const StressVerdict verdict = report.verdict();
+    if (verdict == StressVerdict::Held)
         details.prepend(
             tr("This is not proof of safety. The result applies only to this load, these faults and this seed."));
-        return m_verdict->showMessage(Tone::Positive,
-            tr("%1 held: no violation in %2.").arg(QString::fromLatin1(report.config.strategy), sections),
-            details.join(QLatin1Char(' ')));
-    }
-    const QString what = report.oracle.violations() > 0 ? oracleText(report.oracle) : tr("linearizability");
-    m_verdict->showMessage(Tone::Danger,
-        tr("The %1 strategy violated safety: %2 in %3.")
-            .arg(QString::fromLatin1(report.config.strategy), what, sections),
-        details.join(QLatin1Char(' ')));
+    if (report.oracle.violations() > 0)
+        details.prepend(tr("Safety was violated: %1 in %2.").arg(oracleText(report.oracle), sections));
+    const Tone tone = verdict == StressVerdict::Held ? Tone::Positive
+        : verdict == StressVerdict::Violated         ? Tone::Danger
+                                                     : Tone::Warning;
+    m_verdict->showMessage(tone, verdictSentence(report), details.join(QLatin1Char(' ')));
 }
 
 void RunView::showCurrent(int row)

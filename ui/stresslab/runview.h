@@ -6,6 +6,7 @@
 
 #include <QWidget>
 
+class QBoxLayout;
 class QLabel;
 class QPushButton;
 class QStackedWidget;
@@ -47,6 +48,9 @@ public:
     [[nodiscard]] LabPlot* latencyPlot() const { return m_latency; }
     [[nodiscard]] LabPlot* contentionPlot() const { return m_contention; }
 
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
 private:
     [[nodiscard]] QWidget* buildPlots();
     [[nodiscard]] QWidget* buildLanes();
@@ -76,6 +80,8 @@ private:
     QToolButton* m_previous;
     QToolButton* m_next;
     QStackedWidget* m_pages;
+    QBoxLayout* m_body = nullptr;
+    QBoxLayout* m_plots = nullptr;
     bool m_isOver = false;
 };
 

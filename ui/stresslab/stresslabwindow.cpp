@@ -14,9 +14,11 @@
 #include "stresslab/faultbuttons.h"
 #include "stresslab/runview.h"
 
+#include <QComboBox>
 #include <QFileInfo>
 #include <QHBoxLayout>
 #include <QKeyEvent>
+#include <QLabel>
 #include <QMenu>
 #include <QProgressBar>
 #include <QPushButton>
@@ -32,6 +34,8 @@ namespace {
 
 constexpr QSize defaultSize { 1360, 900 };
 constexpr int sideWidth = 380;
+constexpr int narrowestLabWithSide = 1260;
+constexpr int widestServerChoice = 420;
 constexpr int progressSteps = 1000;
 
 /// `hold: …` as a sentence.
@@ -65,23 +69,29 @@ StressLabWindow::StressLabWindow(Settings& settings, QWidget* parent)
     , m_tabs(new QTabWidget(this))
     , m_message(new MessageStrip(this))
     , m_start(new QPushButton(themedIcon(QStringLiteral("resume")), tr("&Start"), this))
-    , m_stop(new QPushButton(tr("S&top"), this))
+    , m_stop(new QPushButton(tr("Stop"), this))
     , m_export(new QPushButton(themedIcon(QStringLiteral("copy")), tr("&Export"), this))
-    , m_timeline(m_view->verdict()->addButton(tr("Open in the time&line")))
+    , m_timeline(m_view->verdict()->addButton(tr("&Open in the timeline")))
     , m_progress(new QProgressBar(this))
 {
     setObjectName(QStringLiteral("stressLab"));
     setWindowTitle(tr("Stress lab"));
     resize(fitToScreen(*this, defaultSize));
     restoreGeometry(m_settings.bytes(Setting::LabGeometry));
-    auto* layout = new QHBoxLayout(this);
-    layout->setContentsMargins(14, 12, 14, 12);
-    layout->setSpacing(18);
-    layout->addWidget(buildSide());
     m_tabs->setDocumentMode(true);
     m_tabs->addTab(makeScrollable(m_view), tr("&Run"));
     m_tabs->addTab(makeScrollable(m_compare), tr("Co&mpare"));
-    layout->addWidget(m_tabs, 1);
+    m_side = buildSide();
+    m_body = new QHBoxLayout;
+    m_body->setSpacing(18);
+    m_body->addWidget(m_side, 1);
+    m_body->addWidget(m_tabs, 1);
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(12, 10, 12, 10);
+    layout->setSpacing(4);
+    layout->addWidget(buildControls());
+    layout->addWidget(m_message);
+    layout->addLayout(m_body, 1);
     wire();
     m_setup->restore(m_settings.bytes(Setting::StressLab));
     updateState();
@@ -102,15 +112,28 @@ QWidget* StressLabWindow::buildSide()
     area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     area->setAccessibleName(tr("Run settings"));
     area->setWidget(m_setup);
-    auto* side = new QWidget(this);
-    side->setFixedWidth(sideWidth);
-    auto* layout = new QVBoxLayout(side);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(8);
-    layout->addWidget(area, 1);
-    layout->addWidget(m_message);
-    layout->addWidget(buildControls());
-    return side;
+    area->setMaximumWidth(sideWidth);
+    return area;
+}
+
+void StressLabWindow::resizeEvent(QResizeEvent* event)
+{
+    QWidget::resizeEvent(event);
+    const bool isNarrow = width() < narrowestLabWithSide;
+    if (isNarrow == (m_tabs->indexOf(m_side) >= 0))
+        return;
+    if (isNarrow) {
+        m_body->removeWidget(m_side);
+        m_side->setMaximumWidth(QWIDGETSIZE_MAX);
+        m_tabs->insertTab(0, m_side, tr("Settings"));
+        if (m_runs == 0 && !m_compare->isRunning())
+            m_tabs->setCurrentIndex(0);
+    } else {
+        m_tabs->removeTab(0);
+        m_side->setMaximumWidth(sideWidth);
+        m_body->insertWidget(0, m_side, 1);
+        m_side->show();
+    }
 }
 
 QWidget* StressLabWindow::buildControls()
@@ -133,15 +156,23 @@ QWidget* StressLabWindow::buildControls()
     m_export->setMenu(menu);
     auto* buttons = new QHBoxLayout;
     buttons->setSpacing(8);
+    auto* label = new QLabel(tr("Server:"));
+    label->setBuddy(m_setup->serverChoice());
+    m_setup->serverChoice()->setMaximumWidth(widestServerChoice);
+    buttons->addWidget(label);
+    buttons->addWidget(m_setup->serverChoice(), 1);
     for (QPushButton* button : { m_start, m_stop, m_export }) {
         button->setAutoDefault(false);
-        buttons->addWidget(button, 1);
+        buttons->addWidget(button);
     }
+    buttons->insertStretch(buttons->indexOf(m_export));
     auto* layout = new QVBoxLayout(box);
     layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(8);
-    layout->addWidget(m_progress);
+    layout->setSpacing(4);
     layout->addLayout(buttons);
+    layout->addWidget(m_setup->serverNote());
+    m_setup->serverNote()->hide(); // the first choice is a sandbox
+    layout->addWidget(m_progress);
     return box;
 }
 
@@ -179,6 +210,7 @@ void StressLabWindow::updateState()
     m_export->setEnabled(!m_run && m_report);
     m_timeline->setVisible(!m_recording.isEmpty());
     m_setup->setEnabled(!m_run && !isComparing);
+    m_setup->serverChoice()->setEnabled(!m_run && !isComparing);
 }
 
 void StressLabWindow::start()
@@ -196,7 +228,7 @@ void StressLabWindow::start()
     m_run = std::move(*run);
     connect(m_run.get(), &StressRun::progressed, this, &StressLabWindow::pull);
     connect(m_run.get(), &StressRun::finished, this, &StressLabWindow::onFinished);
-    m_tabs->setCurrentIndex(0);
+    m_tabs->setCurrentIndex(m_tabs->count() - 2); // Run
     m_view->begin(m_config);
     m_progress->setRange(0, 0);
     updateState();
@@ -297,7 +329,7 @@ void StressLabWindow::keyPressEvent(QKeyEvent* event)
 {
     const bool isControl = event->modifiers().testFlag(Qt::ControlModifier);
     if (isControl && (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter)) {
-        if (m_tabs->currentIndex() == 1)
+        if (m_compare->isVisibleTo(this))
             m_compare->startButton()->click();
         else if (m_start->isEnabled())
             start();

@@ -7,6 +7,7 @@
 
 #include <memory>
 
+class QHBoxLayout;
 class QMenu;
 class QProgressBar;
 class QTabWidget;
@@ -54,6 +55,7 @@ Q_SIGNALS:
 protected:
     void closeEvent(QCloseEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
 
 private:
     [[nodiscard]] QWidget* buildSide();
@@ -72,6 +74,8 @@ private:
     RunView* m_view;
     ComparePage* m_compare;
     QTabWidget* m_tabs;
+    QWidget* m_side = nullptr; // the settings: beside the tabs, or a tab of their own where the page is narrow
+    QHBoxLayout* m_body = nullptr;
     MessageStrip* m_message; // what is wrong with the setup
     QPushButton* m_start;
     QPushButton* m_stop;

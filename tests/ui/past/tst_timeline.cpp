@@ -177,9 +177,7 @@ void TimelineTest::aClickMeansAnInstantAndALock()
     QList<LockName> locks;
     connect(&timeline, &Timeline::lockWanted, this, [&](const LockName& lock) { locks += lock; });
     const QPoint at(int(timeline.xOf(start + 12 * hour)), timeline.laneRect(1).center().y());
-    QTest::mousePress(timeline.viewport(), Qt::LeftButton, {}, at);
-    QTest::mouseMove(timeline.viewport(), at + QPoint(40, 0));
-    QTest::mouseRelease(timeline.viewport(), Qt::LeftButton, {}, at + QPoint(40, 0));
+    QTest::mouseClick(timeline.viewport(), Qt::LeftButton, {}, at);
     QCOMPARE(
         locks, QList<LockName>({ LockName { timeline.lanes().history().locks[timeline.lanes().subject(1)].key, 0 } }));
     QVERIFY(!moments.isEmpty());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "stresslab/stresslabwindow.h"
 
+#include "common/badge.h"
 #include "common/messagestrip.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "mainwindow/pastcontrol.h"
@@ -11,6 +12,7 @@
 #include "stresslab/faulteditor.h"
 #include "stresslab/labfigures.h"
 #include "stresslab/labplot.h"
+#include "stresslab/labverdict.h"
 #include "stresslab/lanesview.h"
 #include "stresslab/runview.h"
 #include "stresslab/violationdetails.h"
@@ -47,6 +49,8 @@ private Q_SLOTS:
     void opensFromTheMainWindow();
     void aBrokenStrategyIsShown();
     void aSoundStrategyHolds();
+    void theVerdictGivesCauseAndFix();
+    void theServerIsBesideStart();
     void startAndStopLeaveNothing();
     void whatIsWrongIsSaid();
     void productionIsRefused();
@@ -154,7 +158,8 @@ void StressLabTest::aBrokenStrategyIsShown()
     QCOMPARE(int(view->verdict()->tone()), int(Tone::Danger));
     QVERIFY(lab.end());
     QVERIFY(lab.window.report());
-    QVERIFY(view->verdict()->text().contains(QStringLiteral("violated")));
+    QCOMPARE(view->verdict()->tone(), Tone::Danger);
+    QCOMPARE(view->verdict()->text(), verdictSentence(*lab.window.report()));
     QCOMPARE(lab.window.report()->keysLeft, qint64(0));
 
     // Enter on a row opens it on the lanes, at that instant, with both clients on top.
@@ -222,6 +227,47 @@ void StressLabTest::aSoundStrategyHolds()
     QVERIFY(lab.begin());
     QVERIFY(ended.wait(patience));
     QCOMPARE(view->figures()->value(LabFigures::Sections), QStringLiteral("300"));
+}
+
+void StressLabTest::theVerdictGivesCauseAndFix()
+{
+    Lab lab;
+    lab.strategy("set-nx");
+    lab.window.setup()->useDemonstration();
+    QVERIFY(lab.begin());
+    QVERIFY(violationsListed(lab));
+    QVERIFY(lab.end());
+    QVERIFY(!lab.window.setup()->findChild<Badge*>()->isVisible()); // it would be a second verdict
+    StressReport report = *lab.window.report();
+    QCOMPARE(lab.window.view()->verdict()->text(), verdictSentence(report));
+    // On a loaded machine, a client may outlive its lease before the first pause.
+    report.violations.resize(1);
+    report.violations.front().cause = ViolationCause::ClientPaused;
+    report.violations.front().from = 1;
+    report.faults = { { "pause-client", report.config.faults.first().text() } };
+    const QString paused = verdictSentence(report);
+    QVERIFY2(
+        paused.contains(u"800 ms") && paused.contains(u"300 ms") && paused.contains(u"fencing"), qPrintable(paused));
+    QSet<QString> sentences { verdictSentence(StressReport()) };
+    for (int cause = 0; cause <= int(ViolationCause::GrantedTwice); ++cause) {
+        report.violations.front().cause = ViolationCause(cause);
+        sentences.insert(verdictSentence(report));
+    }
+    QCOMPARE(sentences.size(), int(ViolationCause::GrantedTwice) + 2);
+    lab.window.view()->show(StressReport());
+    QCOMPARE(lab.window.view()->verdict()->tone(), Tone::Warning);
+}
+
+void StressLabTest::theServerIsBesideStart()
+{
+    Lab lab;
+    for (const QSize size : { QSize(600, 520), QSize(1360, 900) }) {
+        lab.window.resize(size);
+        QTRY_COMPARE_WITH_TIMEOUT(lab.window.tabs()->count(), size.width() < 1000 ? 3 : 2, patience);
+        const auto* server = lab.named<QComboBox>("Server");
+        QVERIFY(server->isVisible() && lab.window.setup()->isVisible());
+        QCOMPARE(server->parentWidget(), lab.window.startButton()->parentWidget());
+    }
 }
 
 void StressLabTest::startAndStopLeaveNothing()

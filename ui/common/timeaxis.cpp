@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "common/timeaxis.h"
+
+#include <QAbstractScrollArea>
+#include <QApplication>
+#include <QKeyEvent>
+
+#include <algorithm>
+#include <cmath>
+
+namespace lockscope {
+
+namespace {
+
+constexpr double axisPanStep = 0.2;
+constexpr double axisWheelNotch = 120;
+
+} // namespace
+
+TimeAxis::TimeAxis(QAbstractScrollArea& view, const Options& options)
+    : m_view(view)
+    , m_options(options)
+    , m_length(options.shortest)
+{
+    view.installEventFilter(this);
+    view.viewport()->installEventFilter(this);
+}
+
+void TimeAxis::setRange(qint64 from, qint64 until)
+{
+    m_from = from;
+    m_length = std::clamp(until - from, m_options.shortest, m_options.longest);
+}
+
+int TimeAxis::width() const
+{
+    return std::max(1, m_view.viewport()->width() - m_options.gutter - m_options.rightMargin);
+}
+
+double TimeAxis::xOf(qint64 time) const
+{
+    return m_options.gutter + double(time - m_from) / double(m_length) * width();
+}
+
+qint64 TimeAxis::timeAt(double x) const { return m_from + qint64((x - m_options.gutter) / width() * double(m_length)); }
+
+double TimeAxis::fractionAt(double x) const { return std::clamp((x - m_options.gutter) / width(), 0.0, 1.0); }
+
+void TimeAxis::zoom(double factor, double at)
+{
+    const qint64 wanted
+        = std::llround(std::clamp(double(m_length) * factor, double(m_options.shortest), double(m_options.longest)));
+    const qint64 start = m_from + qint64(double(m_length) * at) - qint64(double(wanted) * at);
+    Q_EMIT zoomed(start, start + wanted);
+}
+
+void TimeAxis::pan(double fraction)
+{
+    const qint64 moved = std::llround(double(m_length) * fraction);
+    Q_EMIT panned(from() + moved, until() + moved);
+}
+
+bool TimeAxis::eventFilter(QObject* watched, QEvent* event)
+{
+    if (watched == &m_view)
+        return event->type() == QEvent::KeyPress && handleKey(*static_cast<QKeyEvent*>(event));
+    switch (event->type()) {
+    case QEvent::Wheel:
+        event->setAccepted(handleWheel(*static_cast<QWheelEvent*>(event)));
+        return event->isAccepted();
+    case QEvent::MouseButtonPress:
+    case QEvent::MouseButtonDblClick:
+        handlePress(*static_cast<QMouseEvent*>(event));
+        return isPressed();
+    case QEvent::MouseMove:
+        handleMove(*static_cast<QMouseEvent*>(event));
+        return isPressed();
+    case QEvent::MouseButtonRelease:
+        handleRelease();
+        return true;
+    default:
+        return false;
+    }
+}
+
+bool TimeAxis::handleKey(const QKeyEvent& event)
+{
+    const double anchor = m_cursor ? fractionAt(xOf(*m_cursor)) : m_options.hasCursor ? 1 : 0.5;
+    const int direction = event.key() == Qt::Key_Left || event.key() == Qt::Key_PageUp ? -1 : 1;
+    switch (event.key()) {
+    case Qt::Key_Left:
+    case Qt::Key_Right:
+        if (m_options.hasCursor) {
+            Q_EMIT cursorStepped(direction);
+            break;
+        }
+        [[fallthrough]];
+    case Qt::Key_PageUp:
+    case Qt::Key_PageDown:
+        pan(direction * axisPanStep);
+        break;
+    case Qt::Key_Plus:
+    case Qt::Key_Equal:
+        zoom(1 / zoomStep, anchor);
+        break;
+    case Qt::Key_Minus:
+        zoom(zoomStep, anchor);
+        break;
+    case Qt::Key_Home:
+        Q_EMIT allWanted();
+        break;
+    case Qt::Key_End:
+        Q_EMIT presentWanted();
+        break;
+    default:
+        return false;
+    }
+    return true;
+}
+
+bool TimeAxis::handleWheel(const QWheelEvent& event)
+{
+    const bool isOverNames = event.position().x() < m_options.gutter && event.position().y() >= m_options.ruler;
+    if (isOverNames && !event.modifiers().testFlag(Qt::ControlModifier))
+        return false;
+    const QPoint turned = event.angleDelta();
+    const bool isSideways = std::abs(turned.x()) > std::abs(turned.y());
+    if (isSideways || event.modifiers().testFlag(Qt::ShiftModifier))
+        pan(-axisPanStep * (isSideways ? turned.x() : turned.y()) / axisWheelNotch);
+    else
+        zoom(std::pow(zoomStep, -turned.y() / axisWheelNotch), fractionAt(event.position().x()));
+    return true;
+}
+
+void TimeAxis::handlePress(const QMouseEvent& event)
+{
+    m_pointer = event.pos();
+    if (event.button() != Qt::LeftButton && event.button() != Qt::MiddleButton)
+        return;
+    if (event.button() == Qt::MiddleButton || event.modifiers().testFlag(Qt::ShiftModifier)) {
+        m_drag = Drag::Pan;
+    } else if (m_pointer.y() >= m_options.ruler) {
+        m_drag = Drag::Click;
+    } else if (m_pointer.x() >= m_options.gutter) {
+        m_drag = m_options.hasCursor ? Drag::Cursor : Drag::Pan;
+        handleMove(event);
+    }
+}
+
+void TimeAxis::handleMove(const QMouseEvent& event)
+{
+    const int moved = m_pointer.x() - event.pos().x();
+    if (m_drag == Drag::Click && std::abs(moved) >= QApplication::startDragDistance())
+        m_drag = Drag::Pan;
+    if (m_drag == Drag::Cursor) {
+        Q_EMIT cursorDragged(event.pos().x());
+    } else if (m_drag == Drag::Pan && moved != 0) {
+        m_pointer = event.pos();
+        pan(double(moved) / width());
+    }
+}
+
+void TimeAxis::handleRelease()
+{
+    if (m_drag == Drag::Click)
+        Q_EMIT clicked(m_pointer);
+    m_drag = Drag::None;
+    Q_EMIT released();
+}
+
+} // namespace lockscope

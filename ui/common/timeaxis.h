@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QObject>
+#include <QPoint>
+
+#include <optional>
+
+class QAbstractScrollArea;
+class QKeyEvent;
+class QMouseEvent;
+class QWheelEvent;
+
+namespace lockscope {
+
+/// The visible time range of a view with lanes, its mapping to pixels, and the gestures that all such views share:
+///
+/// - The wheel, `+` and `-` zoom. Over the lane names, the wheel scrolls the lanes unless Ctrl is held.
+/// - Dragging the lanes, Shift+wheel, Page Up and Page Down pan.
+/// - Dragging the ruler, Left and Right move the cursor. In a view without a cursor they pan.
+/// - Home shows everything, and End returns to the present.
+///
+/// Gestures only emit signals; the view applies its own limits and calls setRange(). Times are in the view's unit.
+/// GUI thread.
+class TimeAxis final : public QObject {
+    Q_OBJECT
+public:
+    struct Options {
+        int gutter = 0; ///< pixels left of the plot
+        int rightMargin = 0; ///< pixels
+        int ruler = 0; ///< pixels above the lanes
+        qint64 shortest = 1; ///< of the visible range
+        qint64 longest = 1;
+        bool hasCursor = false;
+    };
+    static constexpr double zoomStep = 1.5;
+
+    /// Handles the input of `view`, which outlives it.
+    TimeAxis(QAbstractScrollArea& view, const Options& options);
+
+    [[nodiscard]] qint64 from() const { return m_from; }
+    [[nodiscard]] qint64 until() const { return m_from + m_length; }
+    [[nodiscard]] qint64 length() const { return m_length; }
+    /// Keeps `from`, and limits the length.
+    void setRange(qint64 from, qint64 until);
+    /// The time that stays in place when the keyboard zooms; nothing: the present.
+    void setCursor(std::optional<qint64> time) { m_cursor = time; }
+
+    [[nodiscard]] int width() const; ///< of the plot, in pixels; at least 1
+    [[nodiscard]] double xOf(qint64 time) const; ///< in the viewport
+    [[nodiscard]] qint64 timeAt(double x) const;
+    [[nodiscard]] bool isPressed() const { return m_drag != Drag::None; }
+
+    void zoom(double factor, double at); ///< `at`: the fraction of the width that stays in place
+    void pan(double fraction); ///< of the visible range
+
+Q_SIGNALS:
+    void zoomed(qint64 from, qint64 until);
+    void panned(qint64 from, qint64 until);
+    void cursorDragged(double x);
+    void cursorStepped(int direction); ///< -1 or 1
+    void clicked(const QPoint& at); ///< below the ruler, without dragging
+    void released();
+    void allWanted();
+    void presentWanted();
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    enum class Drag : quint8 { None, Click, Pan, Cursor };
+    [[nodiscard]] double fractionAt(double x) const;
+    [[nodiscard]] bool handleKey(const QKeyEvent& event);
+    [[nodiscard]] bool handleWheel(const QWheelEvent& event);
+    void handlePress(const QMouseEvent& event);
+    void handleMove(const QMouseEvent& event);
+    void handleRelease();
+
+    QAbstractScrollArea& m_view;
+    const Options m_options;
+    qint64 m_from = 0;
+    qint64 m_length;
+    std::optional<qint64> m_cursor;
+    Drag m_drag = Drag::None;
+    QPoint m_pointer; ///< where the press or the last pan was
+};
+
+} // namespace lockscope

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "stresslab/labverdict.h"
+
+#include "stresslab/labtext.h"
+
+#include <QCoreApplication>
+#include <QLocale>
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+struct LabVerdict {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::LabVerdict)
+};
+
+QString settingText(Milliseconds time)
+{
+    const qint64 ms = time.count();
+    return ms > 0 && ms % 1000 == 0 ? LabVerdict::tr("%1 s").arg(QLocale().toString(ms / 1000))
+                                    : LabVerdict::tr("%1 ms").arg(QLocale().toString(ms));
+}
+
+/// The configured length of the last pause before the violation, preferably of one that hit a client involved in it.
+std::optional<Milliseconds> pauseBefore(const StressReport& report, const Violation& violation)
+{
+    const FaultMark* pause = nullptr;
+    const auto isInvolved = [&violation](const FaultMark& mark) {
+        return mark.client == violation.first.client || mark.client == violation.second.client;
+    };
+    for (const FaultMark& mark : report.faults) {
+        if (mark.name == "pause-client" && mark.from <= violation.from
+            && (!pause || isInvolved(mark) || !isInvolved(*pause)))
+            pause = &mark;
+    }
+    if (!pause)
+        return std::nullopt;
+    const Milliseconds length = parseFault(pause->text).value_or(FaultSpec()).length;
+    return length.count() > 0 ? length : 2 * report.config.ttl;
+}
+
+QString causeAndFix(const StressReport& report, const Violation& violation)
+{
+    const QString ttl = settingText(report.config.ttl);
+    switch (violation.cause) {
+    case ViolationCause::ClientPaused:
+        if (const std::optional<Milliseconds> pause = pauseBefore(report, violation))
+            return LabVerdict::tr("A client paused for %1, outliving its %2 TTL. Use fencing tokens.")
+                .arg(settingText(*pause), ttl);
+        return LabVerdict::tr("A client paused beyond its %1 TTL. Use fencing tokens.").arg(ttl);
+    case ViolationCause::LeaseTooShort:
+        return LabVerdict::tr("A client kept working after its lease expired. Raise the TTL, or renew the lock.");
+    case ViolationCause::RefusalIgnored:
+        return LabVerdict::tr(
+            "A client continued although the server refused the lock. Check the reply to the acquire.");
+    case ViolationCause::ClockJumped:
+        return LabVerdict::tr(
+            "A clock jump made a client trust an expired lease. Use a monotonic clock and fencing tokens.");
+    case ViolationCause::DeletedByAnother:
+        return LabVerdict::tr("A client deleted another client's lock. Check the token and delete in one script.");
+    case ViolationCause::RenewedForAnother:
+        return LabVerdict::tr(
+            "A client renewed a lock that it no longer held. Check the token and renew in one script.");
+    case ViolationCause::ServerLostData:
+        return LabVerdict::tr(
+            "The server lost a held lock in a restart or failover. Use Redlock with persistence, or a "
+            "consensus store.");
+    case ViolationCause::NoLease:
+        return LabVerdict::tr("A lock outlived its holder because it had no TTL. Acquire with one SET NX PX command.");
+    case ViolationCause::GrantedTwice:
+        return LabVerdict::tr(
+            "Two clients were granted the same lock. Make the acquire atomic, and check for eviction.");
+    case ViolationCause::Unknown:
+        break;
+    }
+    return LabVerdict::tr("%1 Select the violation below to look for the cause.")
+        .arg(violationSentence(violation.kind));
+}
+
+} // namespace
+
+QString verdictSentence(const StressReport& report)
+{
+    switch (report.verdict()) {
+    case StressVerdict::NotTested:
+        return LabVerdict::tr("Nothing was tested, because no critical section was checked.");
+    case StressVerdict::Held:
+        return LabVerdict::tr("%1 held: no violation in %2 sections.")
+            .arg(QString::fromLatin1(report.config.strategy), countText(double(report.counters.sections)));
+    case StressVerdict::Violated:
+        break;
+    }
+    if (report.violations.empty())
+        return LabVerdict::tr("The lock gave replies that no valid order of operations explains. Export the report to "
+                              "see the operations.");
+    // Later violations are often consequences of the first.
+    const auto known = std::ranges::find_if(
+        report.violations, [](const Violation& one) { return one.cause != ViolationCause::Unknown; });
+    return causeAndFix(report, known == report.violations.end() ? report.violations.front() : *known);
+}
+
+} // namespace lockscope
