@@ -3,10 +3,13 @@
 
 #include "alerts/alertrulesdialog.h"
 #include "alerts/alertspanel.h"
+#include "alerts/presentablenotice.h"
 #include "alerts/silencesdialog.h"
 #include "common/icons.h"
+#include "common/presentation.h"
 #include "common/theme.h"
 
+#include <QEvent>
 #include <QToolButton>
 
 #include <algorithm>
@@ -22,18 +25,27 @@ AlertControl::AlertControl(QWidget* window)
     m_badge->setObjectName(QStringLiteral("alertBadge"));
     m_badge->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_badge->hide();
+    m_badge->installEventFilter(this);
+    connect(&Presentation::instance(), &Presentation::changed, this, &AlertControl::showBadge);
     connect(m_badge, &QToolButton::clicked, this, &AlertControl::panelWanted);
     connect(&m_alerts, &AlertWatch::changed, this, &AlertControl::showBadge);
     connect(&m_alerts, &AlertWatch::told, this, [this](const Notice& notice) {
         // Whoever looks at the window sees its badge.
-        if (notice.state == NoticeState::Resolved || !m_window->isActiveWindow())
-            m_desktop.tell(notice);
+        if (notice.state == NoticeState::Resolved || !m_window->isActiveWindow() || !m_window->isVisible())
+            m_desktop.tell(presentableNotice(notice));
     });
     connect(&m_desktop, &DesktopNotifier::activated, this, &AlertControl::openNotice);
     connect(m_panel, &AlertsPanel::lockActivated, this, &AlertControl::lockWanted);
     connect(m_panel, &AlertsPanel::silencesWanted, this, &AlertControl::openSilences);
     connect(m_panel, &AlertsPanel::rulesWanted, this, [this] { openRules({}); });
-    connect(m_panel, &AlertsPanel::filterRuleWanted, this, [this] { openRules(m_filter); });
+    connect(m_panel, &AlertsPanel::filterRuleWanted, this, &AlertControl::alertOnFilter);
+}
+
+bool AlertControl::eventFilter(QObject* watched, QEvent* event)
+{
+    if (event->type() == QEvent::PaletteChange) // the bell is tinted for one theme
+        QMetaObject::invokeMethod(this, &AlertControl::showBadge, Qt::QueuedConnection);
+    return QObject::eventFilter(watched, event);
 }
 
 void AlertControl::setFilter(const QString& text)
@@ -67,7 +79,7 @@ QHash<LockId, QString> AlertControl::noticedLocks() const
             continue;
         for (const NoticedLock& lock : notice.locks) {
             if (lock.id.isValid())
-                locks.insert(lock.id, notice.cause);
+                locks.insert(lock.id, presentableNotice(notice).cause);
         }
     }
     return locks;

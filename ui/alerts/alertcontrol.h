@@ -27,6 +27,8 @@ public:
 
     /// The table's filter, which the panel offers to turn into a rule.
     void setFilter(const QString& text);
+    /// Opens the rule form with a new rule for that filter.
+    void alertOnFilter() { openRules(m_filter); }
     /// Those that alerts name, each with the first line of its alert.
     [[nodiscard]] QHash<LockId, QString> noticedLocks() const;
 
@@ -34,6 +36,9 @@ Q_SIGNALS:
     void noticesChanged(); ///< noticedLocks(), too
     void panelWanted();
     void lockWanted(const lockscope::NoticedLock& lock); ///< to be shown and selected
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     void showBadge();

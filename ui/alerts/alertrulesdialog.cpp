@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/alertrulesdialog.h"
 
+#include "alerts/ruleform.h"
 #include "base/bytetext.h"
+#include "base/durationtext.h"
 #include "base/savefile.h"
+#include "common/elidedlabel.h"
 #include "common/icons.h"
 #include "common/messagestrip.h"
 #include "common/plaintip.h"
@@ -14,8 +17,10 @@
 #include <QLabel>
 #include <QListWidget>
 #include <QPushButton>
+#include <QScrollBar>
 #include <QShortcut>
 #include <QSplitter>
+#include <QTabWidget>
 #include <QTreeWidget>
 #include <QVBoxLayout>
 
@@ -25,10 +30,20 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr QSize rulesSize { 900, 680 };
+constexpr QSize rulesSize { 760, 620 };
 constexpr auto rulesCheckDelay = 250ms;
+constexpr auto rulesPreviewInterval = 3s;
+constexpr int longestPreviewedKey = 120;
 constexpr int mostRuleFaultRows = 3;
 constexpr int ruleLineRole = Qt::UserRole + 1;
+
+QStringList ruleErrorMessages(const AlertFileContents& contents)
+{
+    QStringList messages;
+    for (const AlertFileFault& fault : contents.faults + contents.filterErrors)
+        messages += fault.message;
+    return messages;
+}
 
 } // namespace
 
@@ -36,6 +51,8 @@ AlertRulesDialog::AlertRulesDialog(AlertWatch& alerts, QWidget* parent)
     : EnterSafeDialog(parent)
     , m_alerts(alerts)
     , m_message(new MessageStrip(this))
+    , m_tabs(new QTabWidget(this))
+    , m_form(new RuleForm(this))
     , m_editor(new DeclarationEditor(this))
     , m_faults(new QListWidget(this))
     , m_previewTitle(new QLabel(this))
@@ -48,6 +65,9 @@ AlertRulesDialog::AlertRulesDialog(AlertWatch& alerts, QWidget* parent)
     m_checkSoon.setSingleShot(true);
     m_checkSoon.setInterval(rulesCheckDelay);
     connect(&m_checkSoon, &QTimer::timeout, this, &AlertRulesDialog::check);
+    m_previewAgain.setSingleShot(true);
+    m_previewAgain.setInterval(rulesPreviewInterval);
+    connect(&m_previewAgain, &QTimer::timeout, this, [this] { m_alerts.preview(m_previewed); });
     connect(m_editor, &QPlainTextEdit::textChanged, this, [this] {
         m_checkSoon.start();
         m_askedToClose = false;
@@ -56,8 +76,12 @@ AlertRulesDialog::AlertRulesDialog(AlertWatch& alerts, QWidget* parent)
     connect(m_editor->document(), &QTextDocument::modificationChanged, this, &AlertRulesDialog::updateButtons);
     connect(&m_alerts, &AlertWatch::previewed, this, &AlertRulesDialog::showPreview);
     connect(&m_alerts, &AlertWatch::changed, this, &AlertRulesDialog::followSight);
-    connect(m_faults, &QListWidget::itemActivated, this,
-        [this](const QListWidgetItem* item) { m_editor->goToLine(item->data(ruleLineRole).toInt()); });
+    connect(m_faults, &QListWidget::itemActivated, this, [this](const QListWidgetItem* item) {
+        const QSignalBlocker blocker(m_tabs); // check() would delete the item
+        m_tabs->setCurrentIndex(1);
+        m_editor->goToLine(item->data(ruleLineRole).toInt());
+        m_checkSoon.start();
+    });
     connect(m_faults, &QListWidget::itemClicked, m_faults, &QListWidget::itemActivated);
     connect(m_save, &QPushButton::clicked, this, &AlertRulesDialog::save);
     connect(m_revert, &QPushButton::clicked, this, &AlertRulesDialog::readFile);
@@ -71,24 +95,40 @@ void AlertRulesDialog::addRule(const QString& filter)
 {
     if (m_editor->isReadOnly())
         return;
-    const QString text = m_editor->toPlainText();
-    int number = 1;
-    while (text.contains(QStringLiteral("filter-%1").arg(number)))
-        ++number;
-    // The rules file drops quotes that enclose a whole value, so a filter that begins with one gets a second pair.
-    const QString value = filter.startsWith(u'"') ? QString(u'\'' + filter + u'\'') : filter;
-    m_editor->moveCursor(QTextCursor::End);
-    m_editor->insertPlainText(QStringLiteral("\n[rule filter-%1]\nfilter = %2\nfor = 1m\nseverity = warning\n")
-                                  .arg(QString::number(number), value));
+    m_tabs->setCurrentWidget(m_form);
+    m_form->addRule(filter);
+    check();
+}
+
+void AlertRulesDialog::takeFormText(const QString& text)
+{
+    QTextCursor all(m_editor->document()); // unlike setPlainText(), this can be undone and counts as a modification
+    all.select(QTextCursor::Document);
+    all.insertText(text);
+}
+
+QWidget* AlertRulesDialog::buildEditors()
+{
+    auto* path = new ElidedLabel(this);
+    path->setElideMode(Qt::ElideMiddle);
+    path->setText(m_alerts.rulesFile());
+    auto* file = new QWidget(this);
+    auto* layout = new QVBoxLayout(file);
+    layout->addWidget(path);
+    layout->addWidget(m_editor, 1);
+    m_tabs->setObjectName(QStringLiteral("ruleTabs"));
+    m_tabs->addTab(m_form, tr("Rules"));
+    m_tabs->addTab(file, tr("File and hooks"));
+    connect(m_form, &RuleForm::edited, this, &AlertRulesDialog::takeFormText);
+    connect(m_form, &RuleForm::currentRuleChanged, this, &AlertRulesDialog::check);
+    connect(m_tabs, &QTabWidget::currentChanged, this, &AlertRulesDialog::check);
+    return m_tabs;
 }
 
 void AlertRulesDialog::build()
 {
     setWindowTitle(tr("Alert rules"));
     resize(fitToScreen(*this, rulesSize));
-    auto* path = new QLabel(m_alerts.rulesFile(), this);
-    path->setTextFormat(Qt::PlainText);
-    path->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_editor->setObjectName(QStringLiteral("ruleEditor"));
     m_editor->setAccessibleName(tr("Your rules"));
     m_faults->setObjectName(QStringLiteral("ruleFaults"));
@@ -105,8 +145,7 @@ void AlertRulesDialog::build()
     auto* writing = new QWidget(this);
     auto* above = new QVBoxLayout(writing);
     above->setContentsMargins(0, 0, 0, 0);
-    above->addWidget(path);
-    above->addWidget(m_editor, 1);
+    above->addWidget(buildEditors(), 1);
     above->addWidget(m_faults);
     auto* showing = new QWidget(this);
     auto* below = new QVBoxLayout(showing);
@@ -116,7 +155,7 @@ void AlertRulesDialog::build()
     auto* splitter = new QSplitter(Qt::Vertical, this);
     splitter->addWidget(writing);
     splitter->addWidget(showing);
-    splitter->setStretchFactor(0, 3);
+    splitter->setStretchFactor(0, 1);
     splitter->setStretchFactor(1, 1);
     splitter->setChildrenCollapsible(false);
     auto* buttons = new QHBoxLayout;
@@ -136,14 +175,16 @@ void AlertRulesDialog::readFile()
     m_askedToClose = false;
     const Result<std::optional<QByteArray>> text = readAlertFile(m_alerts.rulesFile());
     m_editor->setReadOnly(!text || !isUtf8(text->value_or(QByteArray())));
+    m_form->setDisabled(m_editor->isReadOnly());
     if (!text)
         return m_message->showError(text.error());
+    m_fileText = *text;
+    m_fileErrors = ruleErrorMessages(parseAlertFile(text->value_or(QByteArray())));
     m_isTemplate = !text->has_value();
     if (m_editor->isReadOnly()) // what cannot be shown as it is must not be saved as something else
         m_message->showMessage(Tone::Warning, tr("This file is not valid UTF-8 and cannot be edited here."));
     else if (m_isTemplate)
-        m_message->showMessage(Tone::Info, tr("There is no rules file yet. The default rules are in use."),
-            tr("Saving creates the file. The examples have no effect until you uncomment them."));
+        m_message->showMessage(Tone::Info, tr("The default rules are in use. Saving creates the rules file."));
     else
         m_message->clear();
     m_editor->setPlainText(QString::fromUtf8(text->value_or(alertFileTemplate())));
@@ -155,6 +196,7 @@ void AlertRulesDialog::check()
 {
     m_checkSoon.stop();
     const AlertFileContents contents = parseAlertFile(m_editor->toPlainText().toUtf8());
+    m_form->setText(m_editor->toPlainText());
     QList<FamilyFileFault> marks;
     m_faults->clear();
     const auto add = [this](const AlertFileFault& fault, const QString& icon) {
@@ -174,12 +216,29 @@ void AlertRulesDialog::check()
     m_faults->setVisible(rows > 0);
     if (rows > 0)
         m_faults->setFixedHeight(rows * m_faults->sizeHintForRow(0) + 2 * m_faults->frameWidth());
-    m_preview->setEnabled(marks.isEmpty());
-    if (marks.isEmpty())
-        m_alerts.preview(contents.rules);
-    else
-        m_previewTitle->setText(tr("Fix the errors to see the preview."));
+    // Lines that were invalid before, such as the keys of a later version, are kept and do not block other changes.
+    QStringList newErrors = ruleErrorMessages(contents);
+    for (const QString& old : std::as_const(m_fileErrors))
+        newErrors.removeOne(old);
+    m_hasNewErrors = !newErrors.isEmpty();
+    requestPreview(contents.rules);
     updateButtons();
+}
+
+void AlertRulesDialog::requestPreview(const QList<AlertRule>& rules)
+{
+    m_previewAgain.stop();
+    m_preview->setDisabled(m_hasNewErrors);
+    if (m_hasNewErrors) {
+        m_preview->clear();
+        return m_previewTitle->setText(tr("Fix the errors to see the preview."));
+    }
+    m_previewed = rules;
+    const bool showsOne = m_tabs->currentWidget() == m_form;
+    if (showsOne)
+        m_previewed.removeIf([this](const AlertRule& rule) { return rule.name != m_form->currentRule(); });
+    m_preview->setColumnHidden(0, showsOne);
+    m_alerts.preview(m_previewed);
 }
 
 void AlertRulesDialog::followSight()
@@ -192,13 +251,23 @@ void AlertRulesDialog::showPreview(const QList<Notice>& notices)
 {
     if (!m_preview->isEnabled())
         return; // of rules that have faults since
+    const int scrolled = m_preview->verticalScrollBar()->value();
     m_preview->clear();
     for (const Notice& notice : notices) {
         auto* item = new QTreeWidgetItem(
             m_preview, { notice.rules.join(QStringLiteral(", ")), notice.cause, locale().toString(notice.keyCount) });
         item->setToolTip(1, plainTip(notice.cause));
         item->setTextAlignment(2, Qt::AlignRight | Qt::AlignVCenter);
+        for (const NoticedLock& lock : notice.locks)
+            new QTreeWidgetItem(item,
+                { QString(),
+                    tr("%1, held for %2")
+                        .arg(displayText(lock.key, longestPreviewedKey), durationText(Milliseconds(lock.heldMs)))
+                        .prepend(QStringLiteral("    ")) });
     }
+    m_preview->expandAll();
+    m_preview->verticalScrollBar()->setValue(scrolled);
+    m_previewAgain.start();
     m_previewTitle->setText(m_isBlind ? tr("The preview is unavailable because the locks cannot be read.")
             : notices.isEmpty()
             ? tr("No alerts would fire now.")
@@ -210,6 +279,10 @@ void AlertRulesDialog::save()
     check();
     if (!m_save->isEnabled())
         return;
+    const std::optional<QByteArray> onDisk = readAlertFile(m_alerts.rulesFile()).value_or(m_fileText);
+    if (std::exchange(m_fileText, onDisk) != onDisk)
+        return m_message->showMessage(Tone::Warning, tr("The rules file was changed by another program."),
+            tr("Click Revert to load that version, or Save again to overwrite it."));
     Status saved = makeFolderOf(m_alerts.rulesFile());
     if (saved)
         saved = saveFile(m_alerts.rulesFile(), m_editor->toPlainText().toUtf8());
@@ -217,14 +290,20 @@ void AlertRulesDialog::save()
         return m_message->showError(saved.error());
     m_editor->document()->setModified(false);
     m_isTemplate = false;
-    m_message->showMessage(Tone::Positive, tr("Saved. The rules are now active."));
+    m_fileText = m_editor->toPlainText().toUtf8();
+    m_fileErrors = ruleErrorMessages(parseAlertFile(*m_fileText));
+    if (m_fileErrors.isEmpty())
+        m_message->showMessage(Tone::Positive, tr("Saved. The rules are now active."));
+    else
+        m_message->showMessage(
+            Tone::Warning, tr("Saved, but the changes take effect only after you fix the errors below."));
     updateButtons();
 }
 
 void AlertRulesDialog::updateButtons()
 {
     const bool isModified = m_editor->document()->isModified();
-    m_save->setEnabled((isModified || m_isTemplate) && m_editor->faults().isEmpty() && !m_editor->isReadOnly());
+    m_save->setEnabled((isModified || m_isTemplate) && !m_hasNewErrors && !m_editor->isReadOnly());
     m_revert->setEnabled(isModified);
 }
 

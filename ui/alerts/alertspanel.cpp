@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/alertspanel.h"
 
+#include "alerts/presentablenotice.h"
 #include "base/bytetext.h"
 #include "base/durationtext.h"
 #include "base/typedbytes.h"
@@ -16,6 +17,7 @@
 #include "deployment/alertwatch.h"
 
 #include <QBoxLayout>
+#include <QEvent>
 #include <QFontDatabase>
 #include <QHeaderView>
 #include <QLabel>
@@ -34,6 +36,7 @@ enum AlertColumn { AlertStateColumn, CauseColumn, LocksColumn, SinceColumn, aler
 constexpr int noticeRole = Qt::UserRole + 1;
 constexpr int longestNoticedKey = 80;
 constexpr int iconSide = 16;
+constexpr int narrowestAlertsSideBySide = 1100;
 
 struct NoticeLook {
     QString word;
@@ -115,7 +118,9 @@ AlertsPanel::AlertsPanel(AlertWatch& alerts, QWidget* parent)
     , m_evidence(selectableLabel(this))
     , m_locks(new QListWidget(this))
     , m_silence(new QPushButton(tr("&Silence this…"), this))
-    , m_filterRule(new QPushButton(tr("Alert on this &filter…"), this))
+    , m_filterRule(new QPushButton(tr("Alert &on this filter…"), this))
+    , m_buttons(new QWidget(this))
+    , m_splitter(new QSplitter(Qt::Vertical, this))
 {
     m_list->setObjectName(QStringLiteral("notices"));
     m_list->setAccessibleName(tr("Alerts"));
@@ -130,36 +135,20 @@ AlertsPanel::AlertsPanel(AlertWatch& alerts, QWidget* parent)
     m_summary->setObjectName(QStringLiteral("alertSummary"));
     m_remarks->setObjectName(QStringLiteral("alertRemarks"));
     m_remarks->setContentsMargins(8, 0, 8, 4);
-    m_filterRule->setObjectName(QStringLiteral("alertOnFilter"));
-    m_filterRule->hide();
-    connect(m_filterRule, &QPushButton::clicked, this, &AlertsPanel::filterRuleWanted);
-    auto* silences = new QPushButton(tr("S&ilences…"), this);
-    auto* rules = new QPushButton(tr("&Rules…"), this);
-    silences->setObjectName(QStringLiteral("silences"));
-    rules->setObjectName(QStringLiteral("alertRules"));
-    auto* bar = new QHBoxLayout;
-    bar->setContentsMargins(8, 2, 8, 2);
-    bar->addWidget(m_summary, 1);
-    bar->addWidget(m_filterRule);
-    bar->addWidget(silences);
-    bar->addWidget(rules);
-    auto* splitter = new QSplitter(Qt::Horizontal, this);
-    splitter->addWidget(m_list);
-    splitter->addWidget(buildDetails());
-    splitter->setStretchFactor(0, 3);
-    splitter->setStretchFactor(1, 2);
-    splitter->setChildrenCollapsible(false);
+    m_splitter->addWidget(m_list);
+    m_splitter->addWidget(buildDetails());
+    m_splitter->setStretchFactor(0, 1);
+    m_splitter->setStretchFactor(1, 1);
+    m_splitter->setChildrenCollapsible(false);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    layout->addLayout(bar);
+    layout->addLayout(buildBar());
     layout->addWidget(m_remarks);
     layout->addWidget(m_trouble);
-    layout->addWidget(splitter, 1);
+    layout->addWidget(m_splitter, 1);
 
-    connect(silences, &QPushButton::clicked, this, [this] { Q_EMIT silencesWanted(QString()); });
     connect(m_silence, &QPushButton::clicked, this, [this] { Q_EMIT silencesWanted(m_shownId); });
-    connect(rules, &QPushButton::clicked, this, &AlertsPanel::rulesWanted);
     connect(m_list, &QTreeWidget::currentItemChanged, this, &AlertsPanel::showNotice);
     connect(m_list, &QTreeWidget::itemActivated, this, [this] {
         if (const Notice* notice = m_alerts.find(m_shownId); notice && !notice->locks.isEmpty())
@@ -172,13 +161,36 @@ AlertsPanel::AlertsPanel(AlertWatch& alerts, QWidget* parent)
     });
     new ListKeys(this, m_list, [this] {
         if (const Notice* notice = m_alerts.find(m_shownId))
-            copyText(notice->cause);
+            copyText(presentableNotice(*notice).cause);
     });
     connect(&Presentation::instance(), &Presentation::changed, this, &AlertsPanel::fill);
     connect(&m_alerts, &AlertWatch::changed, this, [this] {
         if (isVisible())
             fill();
     });
+}
+
+QLayout* AlertsPanel::buildBar()
+{
+    m_summary->setWordWrap(true);
+    m_filterRule->setObjectName(QStringLiteral("alertOnFilter"));
+    m_filterRule->hide();
+    auto* silences = new QPushButton(tr("S&ilences…"), this);
+    auto* rules = new QPushButton(tr("&Rules…"), this);
+    silences->setObjectName(QStringLiteral("silences"));
+    rules->setObjectName(QStringLiteral("alertRules"));
+    connect(m_filterRule, &QPushButton::clicked, this, &AlertsPanel::filterRuleWanted);
+    connect(silences, &QPushButton::clicked, this, [this] { Q_EMIT silencesWanted(QString()); });
+    connect(rules, &QPushButton::clicked, this, &AlertsPanel::rulesWanted);
+    auto* buttons = new QHBoxLayout(m_buttons);
+    buttons->setContentsMargins(0, 0, 0, 0);
+    for (QPushButton* button : { m_filterRule, silences, rules })
+        buttons->addWidget(button);
+    auto* bar = new QHBoxLayout;
+    bar->setContentsMargins(8, 8, 8, 8);
+    bar->addWidget(m_summary, 1);
+    bar->addWidget(m_buttons);
+    return bar;
 }
 
 QWidget* AlertsPanel::commandRow(const QString& name, const QString& title, ElidedLabel*& line)
@@ -224,7 +236,6 @@ QWidget* AlertsPanel::buildDetails()
     layout->addWidget(commandRow(tr("Trace:"), tr("Copy the command that finds the holder and the waiters"), m_trace));
     layout->addWidget(commandRow(tr("Fix:"), tr("Copy the suggested command"), m_mend));
     layout->addStretch();
-    // The panel is low, and evidence is worth reading to its end.
     m_details = new QScrollArea(this);
     m_details->setFrameShape(QFrame::NoFrame);
     m_details->setWidgetResizable(true);
@@ -250,8 +261,27 @@ void AlertsPanel::showEvent(QShowEvent* event)
     fill();
 }
 
+void AlertsPanel::resizeEvent(QResizeEvent* event)
+{
+    QWidget::resizeEvent(event);
+    const Qt::Orientation wanted = width() < narrowestAlertsSideBySide ? Qt::Vertical : Qt::Horizontal;
+    if (wanted == m_splitter->orientation())
+        return;
+    m_splitter->setOrientation(wanted);
+    const int length = wanted == Qt::Vertical ? height() : width();
+    m_splitter->setSizes({ length / 2, length / 2 });
+}
+
+void AlertsPanel::changeEvent(QEvent* event)
+{
+    QWidget::changeEvent(event);
+    if (event->type() == QEvent::PaletteChange && isVisible()) // the rows carry the theme's colors
+        fill();
+}
+
 void AlertsPanel::fill()
 {
+    m_buttons->setDisabled(Presentation::isOn()); // rules, hooks and silences name hosts and people
     const QList<Notice>& notices = m_alerts.notices();
     const QSignalBlocker quiet(m_list);
     while (m_list->topLevelItemCount() > notices.size())
@@ -260,7 +290,7 @@ void AlertsPanel::fill()
         new QTreeWidgetItem(m_list);
     QTreeWidgetItem* current = nullptr;
     for (int row = 0; row < notices.size(); ++row) {
-        const Notice& notice = notices[row];
+        const Notice notice = presentableNotice(notices[row]);
         QTreeWidgetItem* item = m_list->topLevelItem(row);
         const NoticeLook look = lookOf(notice);
         item->setData(0, noticeRole, notice.id);
@@ -285,7 +315,7 @@ void AlertsPanel::fill()
     m_list->setCurrentItem(current ? current : m_list->topLevelItem(0));
     m_summary->setText(alertSummary(m_alerts));
     m_remarks->setText(m_alerts.remarks().lines.join(QLatin1Char('\n')));
-    // The panel is low, so firing alerts get the room. The remarks name hosts, which a presentation hides.
+    // Firing alerts get the room. The remarks name hosts, which a presentation hides.
     const bool qualifiesSummary = m_alerts.firingCount() == 0 || m_alerts.remarks().isPartial;
     m_remarks->setVisible(qualifiesSummary && !m_alerts.remarks().lines.isEmpty() && !Presentation::isOn());
     if (m_alerts.trouble().isEmpty())
@@ -293,7 +323,7 @@ void AlertsPanel::fill()
     else
         m_trouble->showMessage(Tone::Warning,
             tr("The alert rules or silences have errors. The last valid rules and silences remain in effect."),
-            m_alerts.trouble());
+            Presentation::isOn() ? QString() : m_alerts.trouble());
     showNotice();
 }
 
@@ -301,33 +331,35 @@ void AlertsPanel::showNotice()
 {
     const QTreeWidgetItem* item = m_list->currentItem();
     m_shownId = item ? item->data(0, noticeRole).toString() : QString();
-    const Notice* notice = m_alerts.find(m_shownId);
-    m_details->setVisible(notice);
-    if (!notice)
+    const Notice* found = m_alerts.find(m_shownId);
+    m_details->setVisible(found);
+    if (!found)
         return;
-    m_cause->setText(notice->cause);
-    QStringList evidence { notice->evidence, silenceText(*notice) };
+    const Notice notice = presentableNotice(*found);
+    m_cause->setText(notice.cause);
+    QStringList evidence { notice.evidence, silenceText(notice) };
     evidence.removeAll(QString());
     m_evidence->setText(evidence.join(QLatin1Char('\n')));
-    while (m_locks->count() > notice->locks.size())
+    while (m_locks->count() > notice.locks.size())
         delete m_locks->takeItem(m_locks->count() - 1);
-    while (m_locks->count() < notice->locks.size())
+    while (m_locks->count() < notice.locks.size())
         m_locks->addItem(QString());
-    for (int row = 0; row < notice->locks.size(); ++row) {
-        m_locks->item(row)->setText(lockLine(notice->locks[row]));
-        m_locks->item(row)->setToolTip(plainTip(notice->locks[row].evidence));
+    for (int row = 0; row < notice.locks.size(); ++row) {
+        m_locks->item(row)->setText(lockLine(notice.locks[row]));
+        m_locks->item(row)->setToolTip(plainTip(notice.locks[row].evidence));
     }
-    m_locks->setVisible(!notice->locks.isEmpty());
+    m_locks->setVisible(!notice.locks.isEmpty());
     if (m_locks->count() > 0)
         m_locks->setFixedHeight(m_locks->count() * m_locks->sizeHintForRow(0) + 2 * m_locks->frameWidth());
     const auto show = [](ElidedLabel* line, const QString& command) {
         line->setText(command);
         line->parentWidget()->setVisible(!command.isEmpty());
     };
-    show(m_look, notice->look);
-    show(m_trace, notice->trace);
-    show(m_mend, notice->mend);
-    m_silence->setVisible(notice->state != NoticeState::Resolved && notice->rule != QLatin1StringView("blind"));
+    show(m_look, notice.look);
+    show(m_trace, notice.trace);
+    show(m_mend, notice.mend);
+    m_silence->setDisabled(Presentation::isOn());
+    m_silence->setVisible(notice.state != NoticeState::Resolved && notice.rule != QLatin1StringView("blind"));
 }
 
 } // namespace lockscope

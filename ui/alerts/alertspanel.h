@@ -9,6 +9,7 @@ class QLabel;
 class QListWidget;
 class QPushButton;
 class QScrollArea;
+class QSplitter;
 class QTreeWidget;
 
 namespace lockscope {
@@ -39,8 +40,11 @@ Q_SIGNALS:
 
 protected:
     void showEvent(QShowEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+    void changeEvent(QEvent* event) override;
 
 private:
+    [[nodiscard]] QLayout* buildBar();
     [[nodiscard]] QWidget* buildDetails();
     void fill();
     void showNotice();
@@ -60,6 +64,8 @@ private:
     ElidedLabel* m_mend = nullptr;
     QPushButton* m_silence;
     QPushButton* m_filterRule;
+    QWidget* m_buttons;
+    QSplitter* m_splitter;
     QString m_shownId;
 };
 

@@ -1,0 +1,187 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "alerts/alertcontrol.h"
+#include "alerts/alertspanel.h"
+#include "alerts/rulestext.h"
+#include "common/presentation.h"
+#include "locktable/filterbar.h"
+#include "ui/livewindow.h"
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QTreeWidget>
+
+namespace lockscope {
+
+using namespace Qt::StringLiterals;
+
+/// The rule form and the Alerts page on a real server.
+class RuleFormTest final : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void cleanup() { Presentation::instance().setOn(false); }
+    void valuesSurviveTheParser_data();
+    void valuesSurviveTheParser();
+    void deletingARuleKeepsItsComments();
+    void aFilterBecomesAnAlertThatTheCliShows();
+    void editsKeepCommentsAndUnknownKeys();
+    void aDefaultRuleKeepsItsCondition();
+    void anotherProgramsChangeIsNotOverwritten();
+    void presentationModeHidesHoldersAndServers();
+
+private:
+    static constexpr int patienceMs = LiveWindow::patienceMs;
+
+    static QByteArray fileOf(const LiveWindow& live)
+    {
+        return readAlertFile(live.rulesFile()).value_or(std::nullopt).value_or(QByteArray());
+    }
+    static void type(const LiveWindow& live, const char* field, const QString& text)
+    {
+        live.part<QLineEdit>(field)->selectAll();
+        QTest::keyClicks(live.part<QLineEdit>(field), text);
+    }
+    static QString textsOf(const QWidget& page);
+};
+
+QString RuleFormTest::textsOf(const QWidget& page)
+{
+    QStringList texts;
+    const QList<QWidget*> widgets = page.findChildren<QWidget*>();
+    for (const QWidget* widget : widgets) {
+        if (!widget->isVisible())
+            continue;
+        texts << widget->toolTip() << widget->accessibleName() << widget->property("text").toString();
+        const auto* view = qobject_cast<const QAbstractItemView*>(widget);
+        if (!view || widget->inherits("QHeaderView"))
+            continue;
+        for (int row = 0; row < view->model()->rowCount(); ++row) {
+            for (int column = 0; column < view->model()->columnCount(); ++column) {
+                const QModelIndex cell = view->model()->index(row, column);
+                texts << cell.data().toString() << cell.data(Qt::ToolTipRole).toString();
+            }
+        }
+    }
+    return texts.join(u'\n');
+}
+
+void RuleFormTest::valuesSurviveTheParser_data()
+{
+    QTest::addColumn<QString>("value");
+    for (const char* value :
+        { "lock:*", "holder: #1f2e3d4c", "a ; b", "\"two words\"", "'a' #b", "/a/ #b", "x = y", "[hook x]" })
+        QTest::newRow(value) << QString::fromLatin1(value);
+}
+
+void RuleFormTest::valuesSurviveTheParser()
+{
+    QFETCH(QString, value);
+    for (const QString& entry : { u""_s, u"About=old\n"_s, u"  about = old  # note\n"_s }) {
+        RulesText text(u"[ RULE mine ] ; header\nfilter = a\n"_s + entry + u"[hook mine]\ncommand = cat"_s);
+        text.setValue(u"mine"_s, u"about"_s, value);
+        const AlertFileContents contents = parseAlertFile(text.text().toUtf8());
+        QVERIFY2(contents.faults.isEmpty(), qPrintable(text.text()));
+        QCOMPARE(contents.rules.last().about, value);
+        QCOMPARE(text.text().contains(u"  # note\n"), entry.contains(u'#'));
+    }
+}
+
+void RuleFormTest::deletingARuleKeepsItsComments()
+{
+    RulesText text(
+        u"# above\n[rule a] # one\n# inside\nfilter = x ; two\nfor = 1m\n\n# next\n[rule ab]\nfilter = y\n"_s);
+    text.remove(u"a"_s);
+    QCOMPARE(text.text(), u"# above\n# one\n# inside\n; two\n\n# next\n[rule ab]\nfilter = y\n"_s);
+}
+
+void RuleFormTest::aFilterBecomesAnAlertThatTheCliShows()
+{
+    LiveWindow live(QStringLiteral(LOCKSCOPE_CLI));
+    live.hold("lock:invoice:1", "worker-1:1");
+    live.hold("lock:order:1", "worker-2:1");
+    QVERIFY(live.waitForScan());
+    live.window->filterBar()->setText(u"lock:invoice:*"_s);
+    QTRY_VERIFY_WITH_TIMEOUT(!live.part<QPushButton>("alertOnFilter")->isHidden(), patienceMs);
+    live.part<QPushButton>("alertOnFilter")->click();
+    QCOMPARE(live.part<QLineEdit>("ruleFilter")->text(), u"lock:invoice:*"_s);
+    const QWidget& preview = *live.part<QTreeWidget>("rulePreview")->parentWidget();
+    QTRY_VERIFY_WITH_TIMEOUT(textsOf(preview).contains(u"lock:invoice:1"), patienceMs);
+    type(live, "ruleFilter", u"held>soon"_s);
+    QTRY_VERIFY_WITH_TIMEOUT(!live.part<QPushButton>("saveRules")->isEnabled(), patienceMs);
+    type(live, "ruleFilter", u"lock:order:*"_s);
+    QTRY_VERIFY_WITH_TIMEOUT(textsOf(preview).contains(u"lock:order:1"), patienceMs);
+    QVERIFY(!textsOf(preview).contains(u"lock:invoice:1"));
+    type(live, "ruleName", u"orders"_s);
+    type(live, "ruleWait", u"0s"_s);
+    live.part<QComboBox>("ruleSeverity")->setCurrentIndex(int(AlertSeverity::Critical));
+    live.part<QPushButton>("saveRules")->click();
+    QCOMPARE(fileOf(live), QByteArray("[rule orders]\nfilter = lock:order:*\nfor = 0s\nseverity = critical\n"));
+
+    const AlertWatch& alerts = live.part<AlertControl>()->watch();
+    QTRY_COMPARE_WITH_TIMEOUT(alerts.firingCount(), 1, patienceMs);
+    const auto printed = [&live] { return live.cli.run({ u"alerts"_s, u"--json"_s }).lines().value(0); };
+    QTRY_COMPARE_WITH_TIMEOUT(printed().value(u"state").toString(), u"firing"_s, patienceMs);
+    QCOMPARE(printed().value(u"id").toString(), alerts.notices().first().id);
+}
+
+void RuleFormTest::editsKeepCommentsAndUnknownKeys()
+{
+    const QByteArray before = "# Owned by SRE\n[rule slow] ; see the runbook\nfilter=lock:a  # why\nteam = payments\n\n"
+                              "# pager\n[hook page]\ncommand = cat\n";
+    const LiveWindow live(QStringLiteral(LOCKSCOPE_CLI), before);
+    live.part<QPushButton>("alertRules")->click();
+    type(live, "ruleFilter", u"lock:b"_s);
+    live.part<QCheckBox>("ruleEnabled")->setChecked(false);
+    live.part<QPushButton>("saveRules")->click();
+    QCOMPARE(
+        fileOf(live), QByteArray(before).replace("lock:a", "lock:b").replace("payments\n", "payments\nenabled = no\n"));
+}
+
+void RuleFormTest::aDefaultRuleKeepsItsCondition()
+{
+    const LiveWindow live(QStringLiteral(LOCKSCOPE_CLI));
+    live.part<QPushButton>("alertRules")->click();
+    auto* choice = live.part<QComboBox>("ruleChoice");
+    choice->setCurrentIndex(choice->findData(u"no-ttl"_s));
+    type(live, "ruleFilter", u"lock:b"_s);
+    live.part<QPushButton>("saveRules")->click();
+    const QList<AlertRule> rules = parseAlertFile(fileOf(live)).rules;
+    const auto rule = std::ranges::find(rules, u"no-ttl"_s, &AlertRule::name);
+    QVERIFY(rule != rules.end() && rule->isShipped && rule->condition == AlertCondition::NoTtl);
+    QCOMPARE(rule->filterText, u"lock:b"_s);
+}
+
+void RuleFormTest::anotherProgramsChangeIsNotOverwritten()
+{
+    const LiveWindow live(QStringLiteral(LOCKSCOPE_CLI));
+    live.part<QPushButton>("alertRules")->click();
+    live.part<QPushButton>("newRule")->click();
+    QFile file(live.rulesFile());
+    QVERIFY(file.open(QIODevice::WriteOnly) && file.write("# theirs\n") > 0 && file.flush());
+    live.part<QPushButton>("saveRules")->click();
+    QCOMPARE(fileOf(live), QByteArray("# theirs\n"));
+    live.part<QPushButton>("saveRules")->click(); // after the warning
+    QVERIFY(fileOf(live).startsWith("[rule "));
+}
+
+void RuleFormTest::presentationModeHidesHoldersAndServers()
+{
+    LiveWindow live(QStringLiteral(LOCKSCOPE_CLI), "[rule all]\nfilter = lock:*\n");
+    live.hold("lock:payments", "secret-host:4242");
+    const AlertControl& control = *live.part<AlertControl>();
+    QTRY_COMPARE_WITH_TIMEOUT(control.watch().firingCount(), 1, patienceMs);
+    live.action(ActionId::ShowAlerts)->trigger();
+    const QString server = live.cli.server().socketPath();
+    QTRY_VERIFY_WITH_TIMEOUT(textsOf(*control.panel()).contains(u"secret-host"), patienceMs);
+    QVERIFY(textsOf(*control.panel()).contains(server));
+    Presentation::instance().setOn(true);
+    const QString shown = textsOf(*control.panel()) + control.noticedLocks().values().join(u' ');
+    QVERIFY2(shown.contains(u"lock:payments") && !shown.contains(u"secret-host") && !shown.contains(server),
+        qPrintable(shown));
+}
+
+} // namespace lockscope
+
+QTEST_MAIN(lockscope::RuleFormTest)
+#include "tst_ruleform.moc"

@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "alerts/rulestext.h"
+
+#include "base/conftext.h"
+
+#include <QRegularExpression>
+
+namespace lockscope {
+
+namespace {
+
+/// Captures the name and the comment.
+QRegularExpressionMatch matchRuleHeader(const QString& line)
+{
+    static const QRegularExpression header(QStringLiteral(R"(^\s*\[\s*rule\s+([^\s\]]+)\s*\]\s*([#;].*)?$)"),
+        QRegularExpression::CaseInsensitiveOption | QRegularExpression::UseUnicodePropertiesOption);
+    return header.match(line);
+}
+
+struct RuleEntry {
+    QString key; ///< lower case; empty: the line is not an entry
+    QString start; ///< the line up to the value
+    QString value;
+    QString comment; ///< with the spaces before it
+};
+
+RuleEntry parseRuleEntry(const QString& line)
+{
+    // The parser also accepts the full-width equals sign.
+    static const QRegularExpression form(QStringLiteral(R"(^(\s*([^\s#;=\x{FF1D}]+)\s*[=\x{FF1D}]\s*)(.*?)\s*$)"),
+        QRegularExpression::UseUnicodePropertiesOption);
+    const QRegularExpressionMatch match = form.match(line);
+    if (!match.hasMatch())
+        return {};
+    const QByteArray written = match.captured(3).toUtf8();
+    const QByteArrayView plain = withoutComment(written);
+    return { match.captured(2).toLower(), match.captured(1), QString::fromUtf8(withoutQuotes(plain)).trimmed(),
+        QString::fromUtf8(written.mid(plain.size())) };
+}
+
+/// Quotes the value if the parser would otherwise drop a part of it as quotes or as a comment.
+QString ruleEntryLine(const RuleEntry& entry)
+{
+    const QString comment
+        = entry.comment.isEmpty() || entry.comment.front().isSpace() ? entry.comment : QString(u' ' + entry.comment);
+    QString line;
+    for (const QLatin1StringView quote : { QLatin1StringView(""), QLatin1StringView("'"), QLatin1StringView("\"") }) {
+        line = entry.start + quote + entry.value + quote + comment;
+        if (parseRuleEntry(line).value == entry.value)
+            break;
+    }
+    return line;
+}
+
+bool isRuleComment(const QString& trimmed) { return trimmed.startsWith(u'#') || trimmed.startsWith(u';'); }
+
+} // namespace
+
+RulesText::RulesText(const QString& text)
+    : m_lines(text.split(u'\n'))
+{
+}
+
+QStringList RulesText::names() const
+{
+    QStringList found;
+    for (const QString& line : m_lines) {
+        if (const QRegularExpressionMatch header = matchRuleHeader(line); header.hasMatch())
+            found += header.captured(1);
+    }
+    return found;
+}
+
+RulesText::Section RulesText::section(const QString& rule) const
+{
+    Section found;
+    for (qsizetype i = 0; i < m_lines.size(); ++i) {
+        const QString line = m_lines[i].trimmed();
+        if (line.startsWith(u'[') && found.header >= 0)
+            break;
+        if (line.startsWith(u'[') && matchRuleHeader(line).captured(1) == rule)
+            found.header = i;
+        if (found.header >= 0 && !line.isEmpty() && !isRuleComment(line))
+            found.end = i + 1;
+    }
+    return found;
+}
+
+qsizetype RulesText::entry(const Section& within, const QString& key) const
+{
+    for (qsizetype i = within.header + 1; i < within.end; ++i) {
+        if (parseRuleEntry(m_lines[i]).key == key)
+            return i;
+    }
+    return -1;
+}
+
+std::optional<QString> RulesText::value(const QString& rule, const QString& key) const
+{
+    const qsizetype index = entry(section(rule), key);
+    return index < 0 ? std::nullopt : std::optional(parseRuleEntry(m_lines[index]).value);
+}
+
+void RulesText::setValue(const QString& rule, const QString& key, const QString& value)
+{
+    const QString line = QString(value).replace(u'\n', u' ').replace(u'\r', u' ').trimmed();
+    Section within = section(rule);
+    if (const qsizetype index = entry(within, key); index >= 0) {
+        if (line.isEmpty())
+            return removeLine(index);
+        RuleEntry changed = parseRuleEntry(m_lines[index]);
+        changed.value = line;
+        m_lines[index] = ruleEntryLine(changed);
+        return;
+    }
+    if (line.isEmpty())
+        return;
+    if (within.header < 0) {
+        if (m_lines.last().isEmpty())
+            m_lines.removeLast();
+        if (!m_lines.isEmpty() && !m_lines.last().isEmpty())
+            m_lines += QString();
+        m_lines << QStringLiteral("[rule %1]").arg(rule) << QString();
+        within.end = m_lines.size() - 1;
+    }
+    m_lines.insert(within.end, ruleEntryLine({ key, key + QStringLiteral(" = "), line, {} }));
+}
+
+void RulesText::rename(const QString& rule, const QString& name)
+{
+    if (const qsizetype header = section(rule).header; header >= 0)
+        m_lines[header].replace(matchRuleHeader(m_lines[header]).capturedStart(1), rule.size(), name);
+}
+
+void RulesText::remove(const QString& rule)
+{
+    const Section within = section(rule);
+    for (qsizetype i = within.end - 1; i >= within.header && i >= 0; --i) {
+        if (!isRuleComment(m_lines[i].trimmed()))
+            removeLine(i);
+    }
+}
+
+void RulesText::removeLine(qsizetype index)
+{
+    const QRegularExpressionMatch header = matchRuleHeader(m_lines[index]);
+    const QString comment = header.hasMatch() ? header.captured(2) : parseRuleEntry(m_lines[index]).comment.trimmed();
+    if (comment.isEmpty() && m_lines.size() > 1)
+        m_lines.removeAt(index);
+    else
+        m_lines[index] = comment;
+}
+
+} // namespace lockscope
