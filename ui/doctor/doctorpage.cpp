@@ -11,6 +11,7 @@
 #include "common/messagestrip.h"
 #include "common/savedialog.h"
 #include "common/screenroom.h"
+#include "common/wraplayout.h"
 #include "doctor/capabilitycard.h"
 #include "doctor/findingcard.h"
 #include "reports/doctorjson.h"
@@ -114,9 +115,7 @@ QWidget* DoctorPage::buildHeader()
 QWidget* DoctorPage::buildFilters()
 {
     auto* filters = new QWidget(this);
-    auto* layout = new QHBoxLayout(filters);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(6);
+    auto* layout = new WrapLayout(filters, { 6, 6 });
     for (int i = severityCount - 1; i >= 0; --i) {
         auto* toggle = new QToolButton(filters);
         toggle->setCheckable(true);
@@ -128,7 +127,6 @@ QWidget* DoctorPage::buildFilters()
         m_toggles[size_t(i)] = toggle;
         layout->addWidget(toggle);
     }
-    layout->addStretch();
     return filters;
 }
 

@@ -76,12 +76,10 @@ FindingCard::FindingCard(const Finding& finding, bool showNodes, QWidget* parent
         evidence->setForegroundRole(QPalette::PlaceholderText);
         texts->addWidget(evidence);
     } else {
-        texts->addWidget(textLabel(finding.evidence));
-        addText(texts, tr("Why it matters"), finding.why);
-        addText(texts, tr("How to fix it"), finding.mend);
-        if (!finding.commands.isEmpty())
-            texts->addWidget(buildCommands());
-        addText(texts, tr("Learn more"), finding.source);
+        QWidget* details = buildDetails();
+        if (!finding.summary.isEmpty())
+            texts->addLayout(buildSummary(details));
+        texts->addWidget(details);
     }
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(band + 12, isCompact() ? 7 : 12, 12, isCompact() ? 7 : 12);
@@ -90,6 +88,41 @@ FindingCard::FindingCard(const Finding& finding, bool showNodes, QWidget* parent
     layout->addLayout(texts, 1);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
     updateIcon();
+}
+
+QWidget* FindingCard::buildDetails()
+{
+    auto* details = new QWidget(this);
+    auto* texts = new QVBoxLayout(details);
+    texts->setContentsMargins(0, 0, 0, 0);
+    texts->setSpacing(6);
+    texts->addWidget(textLabel(m_finding.evidence));
+    addText(texts, tr("Why it matters"), m_finding.why);
+    addText(texts, tr("How to fix it"), m_finding.mend);
+    if (!m_finding.commands.isEmpty())
+        texts->addWidget(buildCommands());
+    addText(texts, tr("Learn more"), m_finding.source);
+    return details;
+}
+
+QLayout* FindingCard::buildSummary(QWidget* details)
+{
+    auto* more = new QToolButton(this);
+    more->setObjectName(QStringLiteral("findingDetails"));
+    more->setText(tr("Details"));
+    more->setCheckable(true);
+    more->setAutoRaise(true);
+    more->setArrowType(Qt::RightArrow);
+    more->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    details->hide();
+    connect(more, &QToolButton::toggled, details, [more, details](bool isOpen) {
+        more->setArrowType(isOpen ? Qt::DownArrow : Qt::RightArrow);
+        details->setVisible(isOpen);
+    });
+    auto* row = new QHBoxLayout;
+    row->addWidget(textLabel(m_finding.summary), 1);
+    row->addWidget(more);
+    return row;
 }
 
 QWidget* FindingCard::buildTitle(bool showNodes)

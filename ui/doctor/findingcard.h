@@ -37,6 +37,8 @@ private:
     [[nodiscard]] bool isCompact() const { return m_finding.severity == Severity::Ok; }
     void addText(QVBoxLayout* layout, const QString& heading, const QString& text);
     [[nodiscard]] QWidget* buildTitle(bool showNodes);
+    [[nodiscard]] QWidget* buildDetails();
+    [[nodiscard]] QLayout* buildSummary(QWidget* details);
     [[nodiscard]] QWidget* buildCommands();
     void updateIcon();
 

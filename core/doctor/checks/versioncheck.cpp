@@ -111,6 +111,10 @@ private:
             : DoctorText::tr("Upgrade to %1 or a later release of this branch. Your distribution or provider may have "
                              "backported the fixes, so check the package changelog.")
                   .arg(QString::fromLatin1(versionText(*target)));
+        const int count = int(matches.size());
+        finding.summary = isHelpless ? DoctorText::tr("%Ln vulnerabilities. Upgrade to a newer branch.", nullptr, count)
+                                     : DoctorText::tr("%Ln vulnerabilities. Upgrade to %1 or later.", nullptr, count)
+                                           .arg(QString::fromLatin1(versionText(*target)));
         finding.source = QLatin1StringView(matches.last().vulnerability->source);
     }
 };

@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "alerts/alertcontrol.h"
+#include "alerts/alertrulesdialog.h"
+#include "alerts/alertspanel.h"
+#include "base/translations.h"
+#include "common/presentation.h"
+#include "common/session.h"
+#include "doctor/doctorpage.h"
+#include "doctor/findingcard.h"
+#include "locktable/filterbar.h"
+#include "locktable/locktablemodel.h"
+#include "locktable/locktableview.h"
+#include "mainwindow/pastcontrol.h"
+#include "past/gototimedialog.h"
+#include "past/historypage.h"
+#include "past/recordingkeeper.h"
+#include "stresslab/runview.h"
+#include "stresslab/stresslabwindow.h"
+#include "stresslab/violationmodel.h"
+#include "ui/livewindow.h"
+
+#include <QApplication>
+#include <QDir>
+#include <QLabel>
+#include <QLineEdit>
+#include <QMenu>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QScrollBar>
+#include <QTabWidget>
+#include <QToolButton>
+
+namespace lockscope {
+
+using namespace Qt::StringLiterals;
+
+/// History, Doctor, Alerts and the stress lab on a real server. With $LOCKSCOPE_SCREENS_DIR, saves pictures of them.
+class LivePagesTest final : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void init();
+    void cleanup();
+    void goToTimeShowsWhoHeldTheLock();
+    void presentationModeHidesRecordedHolders();
+    void vulnerabilitiesAreFolded();
+    void pagesFitASmallWindow_data();
+    void pagesFitASmallWindow();
+
+private:
+    static constexpr int patienceMs = LiveWindow::patienceMs;
+
+    static void checkFit(QWidget& page, const QString& name);
+    [[nodiscard]] bool waitForHolds(size_t count) const;
+    [[nodiscard]] Timeline& timeline() const { return *m_live->window->past()->timeline(); }
+    [[nodiscard]] Session& session() const { return *m_live->part<Session>(); }
+
+    std::unique_ptr<LiveWindow> m_live;
+};
+
+void LivePagesTest::init()
+{
+    m_live = std::make_unique<LiveWindow>(QStringLiteral(LOCKSCOPE_CLI), "[rule deploys]\nfilter = lock:deploy\n");
+    m_live->hold("lock:deploy", "web-1:11");
+    m_live->hold("lock:order:7", "web-2:22");
+    m_live->action(ActionId::ShowTimeline)->setChecked(true);
+    QVERIFY(waitForHolds(2));
+}
+
+void LivePagesTest::cleanup()
+{
+    Presentation::instance().setOn(false);
+    m_live.reset();
+}
+
+bool LivePagesTest::waitForHolds(size_t count) const
+{
+    return QTest::qWaitFor([&] { return timeline().lanes().history().intervals.size() == count; }, patienceMs);
+}
+
+void LivePagesTest::goToTimeShowsWhoHeldTheLock()
+{
+    const QDateTime then = QDateTime::currentDateTimeUtc();
+    m_live->hold("lock:later", "web-3:33");
+    QVERIFY(waitForHolds(3));
+    m_live->part<QToolButton>("timelineGoTo")->click();
+    auto* entry = m_live->part<QLineEdit>("timeEntry");
+    for (const QString& refused : { u"soon"_s, u"2999-01-01 03:12"_s }) {
+        entry->setText(refused);
+        QTest::keyClick(entry, Qt::Key_Return);
+        QVERIFY(entry->isVisible());
+    }
+    const qint64 wanted = std::min(then.toMSecsSinceEpoch(), timeline().lanes().history().intervals.back().fromMs - 1);
+    entry->setText(QDateTime::fromMSecsSinceEpoch(wanted).toUTC().toString(Qt::ISODateWithMs));
+    QTest::keyClick(entry, Qt::Key_Return);
+    QTRY_VERIFY_WITH_TIMEOUT(session().past().has_value(), patienceMs);
+    QCOMPARE(session().past().value_or(PastMoment()).atMs, wanted);
+    QTRY_COMPARE_WITH_TIMEOUT(m_live->window->model()->totalCount(), 2, patienceMs);
+}
+
+void LivePagesTest::presentationModeHidesRecordedHolders()
+{
+    HistoryPage page({});
+    page.setFile(m_live->window->past()->keeper().file(), false);
+    page.show();
+    QTRY_COMPARE_WITH_TIMEOUT(page.model()->rowCount(), 2, patienceMs);
+    timeline().setGrouping(LaneGrouping::Holder);
+    QTRY_VERIFY_WITH_TIMEOUT(timeline().lanes().grouping() == LaneGrouping::Holder, patienceMs);
+    for (const bool isOn : { false, true }) {
+        Presentation::instance().setOn(isOn);
+        QCOMPARE(page.model()->index(0, HistoryModel::Holder).data().toString().contains(u"web-"), !isOn);
+        QCOMPARE(timeline().textAt({ 10, timeline().laneRect(0).center().y() }).contains(u"web-"), !isOn);
+    }
+}
+
+void LivePagesTest::vulnerabilitiesAreFolded()
+{
+    DoctorPage page(session());
+    page.show();
+    QTRY_VERIFY_WITH_TIMEOUT(!page.cards().isEmpty(), patienceMs);
+    const QList<FindingCard*> cards = page.cards();
+    const auto card = std::ranges::find_if(cards, [](const FindingCard* one) {
+        return one->finding().check == "version" && one->finding().severity == Severity::Warning;
+    });
+    if (card == cards.end())
+        QSKIP("this redis-server has no known vulnerability");
+    const auto showsIds = [&card] {
+        return std::ranges::any_of((*card)->findChildren<QLabel*>(), [&card](const QLabel* label) {
+            return label->isVisibleTo(*card) && label->text() == (*card)->finding().evidence;
+        });
+    };
+    QVERIFY(!showsIds());
+    (*card)->findChild<QToolButton*>(u"findingDetails"_s)->click();
+    QVERIFY(showsIds());
+}
+
+/// Shows the page large and light, and then small and dark.
+void LivePagesTest::checkFit(QWidget& page, const QString& name)
+{
+    for (const auto& [size, mode] :
+        { std::pair(QSize(1200, 760), ThemeMode::Light), std::pair(QSize(600, 520), ThemeMode::Dark) }) {
+        page.resize(size);
+        applyTheme(mode);
+        for (int pass = 0; pass < 4; ++pass) // nested layouts settle one level at a time
+            QCoreApplication::processEvents();
+        if (const QString folder = qEnvironmentVariable("LOCKSCOPE_SCREENS_DIR"); !folder.isEmpty())
+            page.grab().save(
+                u"%1/%2-%3-%4.png"_s.arg(folder, name, QString::fromLatin1(QTest::currentDataTag())).arg(size.width()));
+        QVERIFY2(page.size() == size && page.minimumSizeHint().width() <= size.width(), qPrintable(name));
+        const QList<QScrollArea*> areas = page.findChildren<QScrollArea*>();
+        for (const QScrollArea* area : areas)
+            QVERIFY2(!area->isVisible() || area->widget()->width() <= area->viewport()->width(), qPrintable(name));
+    }
+}
+
+void LivePagesTest::pagesFitASmallWindow_data()
+{
+    QTest::addColumn<QLocale>("language");
+    QTest::newRow("en") << QLocale(u"en_US"_s);
+    QTest::newRow("zh") << QLocale(u"zh_CN"_s); // last: the translation stays installed
+}
+
+void LivePagesTest::pagesFitASmallWindow()
+{
+    QFETCH(QLocale, language);
+    installTranslations(*qApp, language);
+    StressLabWindow lab(m_live->settings);
+    lab.show();
+    lab.setup()->setStrategy("set-nx");
+    lab.setup()->useDemonstration();
+    checkFit(lab, u"lab-settings"_s);
+    lab.start();
+    QTRY_VERIFY_WITH_TIMEOUT(lab.view()->violations()->rowCount() > 0, patienceMs);
+    lab.stop();
+    QTRY_VERIFY_WITH_TIMEOUT(!lab.isRunning(), patienceMs);
+    checkFit(lab, u"lab-run"_s);
+    lab.tabs()->setCurrentIndex(lab.tabs()->count() - 1);
+    checkFit(lab, u"lab-compare"_s);
+    lab.hide();
+
+    AlertWatch& alerts = m_live->part<AlertControl>()->watch();
+    QTRY_COMPARE_WITH_TIMEOUT(alerts.firingCount(), 1, patienceMs);
+    AlertsPanel panel(alerts);
+    panel.setHasFilter(true);
+    AlertRulesDialog rules(alerts);
+    HistoryPage history({});
+    history.setFile(m_live->window->past()->keeper().file(), false);
+    DoctorPage doctor(session());
+    for (QWidget* page : std::initializer_list<QWidget*> { &panel, &rules, &history, &doctor })
+        page->show();
+    QTRY_VERIFY_WITH_TIMEOUT(!doctor.cards().isEmpty() && history.model()->rowCount() > 0, patienceMs);
+    checkFit(panel, u"alerts"_s);
+    checkFit(rules, u"rules"_s);
+    checkFit(history, u"history"_s);
+    checkFit(doctor, u"doctor"_s);
+    timeline().showAll();
+    if (const QString folder = qEnvironmentVariable("LOCKSCOPE_SCREENS_DIR"); !folder.isEmpty())
+        m_live->window->grab().save(folder + u"/timeline.png"_s);
+}
+
+} // namespace lockscope
+
+QTEST_MAIN(lockscope::LivePagesTest)
+#include "tst_livepages.moc"
