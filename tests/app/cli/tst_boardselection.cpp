@@ -130,6 +130,7 @@ void BoardSelectionTest::usesTheTermsOfTheWindow()
     for (const char* title : { "HOLDER", "LIBRARY", "HELD FOR" })
         QVERIFY2(m_terminal->picture().line(3).contains(QLatin1StringView(title)), title);
     QVERIFY(m_cli->run({ QStringLiteral("list") }).out.contains("OWNER"));
+    QTest::qWait(2100); // only a lock that was listed for two seconds keeps its row when it ends
     m_cli->ask({ "DEL", "lock:job:10" });
     QVERIFY(m_terminal->waitFor("ased?")); // the row soon disappears, and ncurses sends only the changed cells
     QVERIFY(press("?", "undo"));
