@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/errortext.h"
 #include "locks/omissiontext.h"
 #include "support/groupfixture.h"
 #include "support/testsupport.h"
@@ -31,6 +32,7 @@ WatchOptions DatabasesTest::options(const char* databases)
 {
     WatchOptions result = WatchFixture::allKeys();
     result.databases = *parseDatabaseChoice(QString::fromLatin1(databases));
+    result.commandTimeout = Milliseconds(patience); // opening 256 connections takes seconds on a loaded machine
     return result;
 }
 
@@ -146,8 +148,9 @@ void DatabasesTest::aListingReadsThemAll()
         WatchOptions once = options(databases);
         once.follow = false;
         fixture.watch(once);
-        QTRY_VERIFY_WITH_TIMEOUT(fixture.engine().isSettled(), patience);
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.engine().isSettled() || fixture.engine().status().error, patience);
         const LockSnapshot snapshot = fixture.engine().snapshot();
+        QVERIFY2(!snapshot.status.error, qPrintable(errorMessage(snapshot.status.error.value_or(Error()))));
         QCOMPARE(snapshot.locks.size(), size_t(mostDatabases + beyond));
         QCOMPARE(snapshot.status.databases.size(), mostDatabases + beyond);
         QVERIFY(snapshot.status.tellsAll());
