@@ -154,7 +154,7 @@ private:
 
 FamiliesCommand::FamiliesCommand()
     : Command({ "families", CommandGroup::Deployment, Argument::None, "",
-        Cli::tr("list the supported lock libraries, and check your own family declarations"),
+        Cli::tr("list lock libraries and check your family declarations"),
         { { QStringLiteral("lockscope-cli families --check families.conf"),
               Cli::tr("check your families file for errors") },
             { QStringLiteral("lockscope-cli families --mark lock:orders:42 lock"),

@@ -157,7 +157,7 @@ private:
 
 HistoryCommand::HistoryCommand()
     : Command({ "history", CommandGroup::Past, Argument::Own, "[KEY]",
-        Cli::tr("show who held a lock, when they held it, and how each hold ended"),
+        Cli::tr("show who held each lock, when, and how each hold ended"),
         { { QStringLiteral("lockscope-cli history orders:42 --since 03:00"),
               Cli::tr("show the history of one lock since 03:00") },
             { QStringLiteral("lockscope-cli history --stats --by prefix"),
