@@ -60,6 +60,10 @@ if(LOCKSCOPE_GUI)
     file(GLOB icons CONFIGURE_DEPENDS RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" icons/*.svg)
     list(REMOVE_ITEM icons icons/recording-file.svg) # the desktop's
     qt_add_resources(lockscope_ui icons PREFIX "/icons" BASE icons OPTIONS ${LOCKSCOPE_RCC_OPTIONS} FILES ${icons})
+    # The manual that F1 shows.
+    get_filename_component(docs "${CMAKE_CURRENT_SOURCE_DIR}/../docs" ABSOLUTE)
+    file(GLOB_RECURSE manual_files CONFIGURE_DEPENDS "${docs}/*.md" "${docs}/*.png")
+    qt_add_resources(lockscope_ui docs PREFIX "/manual" BASE "${docs}" OPTIONS ${LOCKSCOPE_RCC_OPTIONS} FILES ${manual_files})
 
     set(application_id org.lockscope.Lockscope)
     install(FILES icons/lockscope.svg

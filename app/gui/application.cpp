@@ -19,7 +19,7 @@
 #include "mainwindow/mainwindow.h"
 #include "mainwindow/pastcontrol.h"
 #include "mainwindow/screenshot.h"
-#include "mainwindow/windowlist.h"
+#include "shell/shellwindow.h"
 
 #include <QApplication>
 #include <QTextStream>
@@ -38,6 +38,22 @@ int printError(const Error& error)
     return exitStatus(error.kind);
 }
 
+bool isOnCommandLine(const ConnectionChoice& choice, const GuiOptions& options)
+{
+    if (options.deployments.isEmpty())
+        return choice.spec.endpoints == options.choice.spec.endpoints;
+    return std::ranges::any_of(options.deployments,
+        [&choice](const SavedConnection& saved) { return saved.specs.first().endpoints == choice.spec.endpoints; });
+}
+
+/// $LOCKSCOPE_LANGUAGE, then the preference, then the system language.
+QLocale preferredLocale(const Settings& settings)
+{
+    const QString language = settings.value(Setting::Language).toString();
+    return language.isEmpty() || !qEnvironmentVariableIsEmpty("LOCKSCOPE_LANGUAGE") ? chosenLocale()
+                                                                                    : QLocale(language);
+}
+
 DeploymentFactory liveFactory(const GuiOptions& options)
 {
     return [options](const ConnectionChoice& choice) -> Result<std::unique_ptr<Deployment>> {
@@ -54,22 +70,20 @@ DeploymentFactory liveFactory(const GuiOptions& options)
         live.hasWindow = true;
         WatchSession::configure(live.watch);
         live.watch.listen = choice.listen;
-        // Consent was given for the server of the command line, not for any that is chosen later.
-        live.watch.enableNotifications
-            = options.enableNotifications && choice.spec.endpoints == options.choice.spec.endpoints;
+        // Consent was given for the servers of the command line, not for any that is chosen later.
+        live.watch.enableNotifications = options.enableNotifications && isOnCommandLine(choice, options);
         live.watch.commandTimeout = options.timeout;
         return LiveDeployment::create(live).map(
             [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
     };
 }
 
-void prepareScreenshot(QApplication& application, MainWindow& window, const QString& file)
+void prepareScreenshot(MainWindow& window, const QString& file)
 {
-    window.resize(screenshotSize);
     auto* screenshot = new Screenshot(&window, file, &window);
-    QObject::connect(screenshot, &Screenshot::written, &application, [] { QCoreApplication::exit(0); });
+    QObject::connect(screenshot, &Screenshot::written, qApp, [] { QCoreApplication::exit(0); });
     // Anything that kept the picture from being taken is "no connection, or refused" to a script.
-    QObject::connect(screenshot, &Screenshot::failed, &application, [](const Error& error) {
+    QObject::connect(screenshot, &Screenshot::failed, qApp, [](const Error& error) {
         printError(error);
         QCoreApplication::exit(exitStatus(ErrorKind::Connect));
     });
@@ -86,36 +100,51 @@ SavedConnection withGivenPasswords(SavedConnection saved, const ConnectionChoice
     return saved;
 }
 
-/// Connects as the command line says. Where it says nothing and connections are saved, the operator chooses first.
-void beginWatching(
-    MainWindow& window, const GuiOptions& options, const ConnectionChoice& choice, const SavedConnectionsFile& book)
+/// Each deployment connects and retries on its own. The first one is shown.
+void openDeployments(ShellWindow& shell, const std::function<MainWindow*()>& openTab, const GuiOptions& options,
+    const ConnectionChoice& choice)
 {
+    for (SavedConnection saved : options.deployments) {
+        saved.environment = stricterOf(saved.environment, options.choice.environment);
+        shell.connectSaved(openTab(), saved, choice);
+    }
+    shell.setCurrentTab(shell.tabs().first());
+}
+
+/// Opens what the command line names. If it names nothing, the last session continues.
+void beginWatching(ShellWindow& shell, const GuiOptions& options, const ConnectionChoice& choice)
+{
+    const auto openTab = [&shell, &options] {
+        MainWindow* tab = shell.openTab();
+        if (!options.screenshotFile.isEmpty() && shell.tabs().size() == 1)
+            prepareScreenshot(*tab, options.screenshotFile);
+        return tab;
+    };
     if (options.link)
-        return window.openLink(*options.link, options.choice.environment);
-    if (!options.recording.isEmpty())
-        return window.past()->openFile(options.recording);
-    const Result<SavedConnections> saved = book.load();
-    const bool mayChoose = !options.isAddressed && options.screenshotFile.isEmpty();
-    if (mayChoose && (!saved || !saved->connections.isEmpty()))
-        window.openConnections();
+        openTab()->openLink(*options.link, options.choice.environment);
+    else if (!options.recording.isEmpty())
+        openTab()->past()->openFile(options.recording);
+    else if (!options.deployments.isEmpty())
+        openDeployments(shell, openTab, options, choice);
     else if (options.saved)
-        window.connectSaved(withGivenPasswords(*options.saved, choice), choice);
+        shell.connectSaved(openTab(), withGivenPasswords(*options.saved, choice), choice);
+    else if (options.isAddressed || !options.screenshotFile.isEmpty())
+        openTab()->connectTo(choice);
     else
-        window.connectTo(choice);
+        shell.resume(choice);
 }
 
 /// Stops the process after every trace has disconnected: a server would buffer MONITOR output for a stopped reader.
-void suspendProcess(const WindowList& windows)
+void suspendProcess(const ShellWindow& shell)
 {
     const auto pending = std::make_shared<int>(1);
     const auto disconnected = [pending] {
         if (--*pending == 0)
             ::raise(SIGSTOP);
     };
-    const QList<MainWindow*> all = windows.windows();
-    for (const MainWindow* window : all) {
+    for (const MainWindow* tab : shell.tabs()) {
         ++*pending;
-        window->findChild<TraceFlow*>()->suspend(disconnected);
+        tab->findChild<TraceFlow*>()->suspend(disconnected);
     }
     disconnected();
 }
@@ -128,7 +157,8 @@ int runGui(int argc, char** argv)
     QApplication application(argc, argv);
     QCoreApplication::setApplicationName(QStringLiteral("lockscope"));
     QCoreApplication::setApplicationVersion(productVersion());
-    installTranslations(application);
+    Settings settings = Settings::standard();
+    installTranslations(application, preferredLocale(settings));
     QGuiApplication::setApplicationDisplayName(QStringLiteral("Lockscope"));
     QGuiApplication::setDesktopFileName(QStringLiteral("org.lockscope.Lockscope"));
     Result<GuiOptions> options
@@ -142,7 +172,8 @@ int runGui(int argc, char** argv)
     }
     const bool picture = !options->screenshotFile.isEmpty();
     // A picture must not depend on what this user's window looked like last.
-    Settings settings = picture ? Settings::inMemory() : Settings::standard();
+    if (picture)
+        settings = Settings::inMemory();
     rememberSystemTheme();
     applyTheme(options->theme.value_or(settings.themeMode()));
     QGuiApplication::setWindowIcon(themedIcon(QStringLiteral("lockscope")));
@@ -160,32 +191,37 @@ int runGui(int argc, char** argv)
     choice.readOnly = choice.readOnly || (options->saved && options->saved->readOnly);
     const SavedConnectionsFile book;
     KeychainSecretStore secrets;
-    WindowList windows([&] {
+    const auto makeTab = [&] {
         auto* made = new MainWindow(liveFactory(*options), settings,
             { options->choice.readOnly, !picture, options->verifyRate, qEnvironmentVariable("LOCKSCOPE_AUDIT_FILE"),
                 !picture });
         made->setFamilyFile(families);
         made->setConnections(book, secrets);
         return made;
-    });
+    };
+    ShellWindow shell(makeTab, settings, book);
     int endedBy = 0;
     SignalWatcher signalWatcher;
     signalWatcher.catchStops();
-    QObject::connect(&signalWatcher, &SignalWatcher::stopRequested, &windows, [&windows] { suspendProcess(windows); });
+    QObject::connect(&signalWatcher, &SignalWatcher::stopRequested, &shell, [&shell] { suspendProcess(shell); });
     QObject::connect(&signalWatcher, &SignalWatcher::terminationRequested, &application, [&](int signal) {
         if (std::exchange(endedBy, signal) != 0)
             return QCoreApplication::exit(); // somebody is in a hurry
-        windows.endAll();
+        shell.end();
         // No server, and no secret service, may keep us longer.
         QTimer::singleShot(signalPatience, &application, [] { QCoreApplication::exit(); });
     });
-    MainWindow* window = windows.open();
     if (picture)
-        prepareScreenshot(application, *window, options->screenshotFile);
+        shell.resize(screenshotSize);
     // From the event loop: what fails at once, and ends the program, would otherwise do so before there is a loop to
     // end.
     QMetaObject::invokeMethod(
-        window, [&] { beginWatching(*window, *options, choice, book); }, Qt::QueuedConnection);
+        &shell,
+        [&] {
+            beginWatching(shell, *options, choice);
+            shell.show();
+        },
+        Qt::QueuedConnection);
     const int status = QApplication::exec();
     return endedBy != 0 ? signalStatus + endedBy : status;
 }

@@ -35,6 +35,8 @@ void addOptions(QCommandLineParser& parser)
     add("connection",
         QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Use a saved connection instead of --uri: NAME or GROUP/NAME."),
         "NAME");
+    add("deployment", QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Open a saved connection in its own tab; repeatable."),
+        "NAME");
     add("db", QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Databases, such as 0,3-5 or all (default: from the URI)."),
         "LIST");
     add("sandbox", QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Open a private server with demo locks."));
@@ -148,6 +150,44 @@ Status readSaved(GuiOptions& options, const QCommandLineParser& parser)
         return fail(found.error());
     options.saved = *found;
     return {};
+}
+
+/// Each deployment has its own server and password, so options that supply one are refused.
+Status readDeployments(GuiOptions& options, const QCommandLineParser& parser)
+{
+    const QStringList names = parser.values(QStringLiteral("deployment"));
+    if (names.isEmpty())
+        return {};
+    const auto conflict = [](const QString& other) {
+        return fail(ErrorKind::Usage,
+            QCoreApplication::translate("lockscope::GuiOptions", "--deployment cannot be used with %1").arg(other));
+    };
+    for (const char* other :
+        { "uri", "connection", "sandbox", "password-file", "password-command", "sentinel-password-file" }) {
+        if (parser.isSet(QString::fromLatin1(other)))
+            return conflict(QStringLiteral("--") + QString::fromLatin1(other));
+    }
+    if (!parser.positionalArguments().isEmpty())
+        return conflict(QCoreApplication::translate("lockscope::GuiOptions", "a URI, a link or a recording"));
+    const Result<SavedConnections> book = SavedConnectionsFile().load();
+    if (!book)
+        return fail(book.error());
+    for (const QString& name : names) {
+        const Result<SavedConnection> found = book->find(name);
+        if (!found)
+            return fail(found.error());
+        if (!options.deployments.contains(*found))
+            options.deployments += *found;
+    }
+    return {};
+}
+
+bool configuresServer(const QCommandLineParser& parser)
+{
+    const QStringList names { QStringLiteral("sandbox"), QStringLiteral("db"), QStringLiteral("match"),
+        QStringLiteral("environment"), QStringLiteral("enable-notifications"), QStringLiteral("password-file"),
+        QStringLiteral("password-command") };
+    return std::ranges::any_of(names, [&parser](const QString& name) { return parser.isSet(name); });
 }
 
 /// Anybody may have written a link: it gets no password that was meant for another server.
@@ -342,14 +382,17 @@ Result<GuiOptions> parseGuiOptions(
         options.message = QStringLiteral("lockscope %1\n").arg(productVersion());
         return options;
     }
+    if (const Status read = readDeployments(options, parser); !read)
+        return fail(read.error());
     if (const Status read = readPositional(options, parser); !read)
         return fail(read.error());
     if (const Status read = readSaved(options, parser); !read)
         return fail(read.error());
-    options.isAddressed = options.saved || !givenUris(parser).isEmpty() || parser.isSet(QStringLiteral("sandbox"))
-        || !environmentUri.isEmpty();
-    const Result<QList<ConnectionSpec>> addressed
-        = options.saved ? Result<QList<ConnectionSpec>>(options.saved->specs) : chosenSpecs(parser, environmentUri);
+    options.isAddressed
+        = options.saved || !givenUris(parser).isEmpty() || configuresServer(parser) || !environmentUri.isEmpty();
+    const Result<QList<ConnectionSpec>> addressed = options.saved
+        ? Result<QList<ConnectionSpec>>(options.saved->specs)
+        : chosenSpecs(parser, options.deployments.isEmpty() ? environmentUri : QByteArray());
     if (!addressed)
         return fail(addressed.error());
     if (const Status status = readCredentials(options, *addressed, parser, environmentPassword); !status)

@@ -17,8 +17,9 @@ namespace lockscope {
 struct GuiOptions {
     ConnectionChoice choice;
     std::optional<SavedConnection> saved; ///< by --connection; its URIs are in `choice`, too
+    QList<SavedConnection> deployments; ///< by --deployment, each once; then no server is addressed otherwise
     std::optional<LockLink> link; ///< lockscope://…; then no server is addressed otherwise
-    bool isAddressed = false; ///< by a URI, the sandbox or a saved connection; else the default server
+    bool isAddressed = false; ///< a server is named, or an option configures the default server
     std::optional<ThemeMode> theme; ///< nothing: as remembered
     QString familiesFile; ///< empty: the standard one
     QString screenshotFile; ///< empty: an ordinary run

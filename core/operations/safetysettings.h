@@ -5,8 +5,8 @@
 
 namespace lockscope {
 
-/// Limits that only a file can change, never a click: section `[safety]` of the settings file that window and command
-/// line share.
+/// Section `[safety]` of the settings file that the window and the CLI share. A release dialog cannot change these
+/// limits; Preferences and a text editor can.
 struct SafetySettings {
     int maximumLocksPerAct = 10; ///< `maximum-locks-per-act`, 1 or more
     QStringList faults; ///< what was not understood, for people, with file and line; the limit is 1 until it is mended

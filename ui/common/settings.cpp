@@ -51,6 +51,10 @@ constexpr SettingEntry settingTable[settingCount] = {
     { Setting::RecordingDays, "recording/days", QMetaType::Int },
     { Setting::RecordingTokenPrefix, "recording/token_prefix", QMetaType::Bool },
     { Setting::ShowTimeline, "window/timeline", QMetaType::Bool },
+    { Setting::Panels, "window/panels", QMetaType::QByteArray },
+    { Setting::OpenTabs, "window/tabs", QMetaType::QByteArray },
+    { Setting::Language, "ui/language", QMetaType::QString },
+    { Setting::SafetyLimit, "safety/maximum-locks-per-act", QMetaType::Int },
 };
 
 constexpr qint64 largestSettingsFile = 4 * 1024 * 1024;
@@ -91,6 +95,7 @@ public:
     }
     void setValue(Setting setting, const QVariant& value) { m_changed.insert(setting, value); }
     [[nodiscard]] bool isUnreadable() const { return m_error.has_value(); }
+    [[nodiscard]] const QString& file() const { return m_file; }
     [[nodiscard]] Status sync();
     void saveOrWarn()
     {
@@ -261,6 +266,8 @@ Status Settings::setEnvironmentOf(const QList<ConnectionSpec>& masters, Environm
         setValue(Setting::Environments, kept);
     return sync(); // also where an earlier call has failed
 }
+
+QString Settings::file() const { return m_store->file(); }
 
 QString Settings::keyOf(Setting setting) { return QLatin1StringView(entryOf(setting).key); }
 

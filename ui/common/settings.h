@@ -36,8 +36,12 @@ enum class Setting : quint8 {
     RecordingDays, ///< 0: the default
     RecordingTokenPrefix,
     ShowTimeline,
+    Panels, ///< the visible panels of the Locks page, as JSON
+    OpenTabs, ///< JSON; see shell/storedtabs.h
+    Language, ///< a locale name; empty: the system language
+    SafetyLimit, ///< only for writing; SafetySettings reads the limit that is in effect
 };
-inline constexpr int settingCount = int(Setting::ShowTimeline) + 1;
+inline constexpr int settingCount = int(Setting::SafetyLimit) + 1;
 
 /// The store of the settings: a file, or memory only (screenshots, tests). A value of the wrong type reads as the
 /// default. Holds no secrets: URIs are stored without their password. What is set is written soon, when the event loop
@@ -72,6 +76,7 @@ public:
     /// sync(): the next start would not know it.
     [[nodiscard]] Status setEnvironmentOf(const QList<ConnectionSpec>& masters, Environment environment);
 
+    [[nodiscard]] QString file() const; ///< empty: in memory
     [[nodiscard]] static QString keyOf(Setting setting);
 
 private:

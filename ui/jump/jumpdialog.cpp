@@ -30,6 +30,7 @@ namespace {
 
 constexpr int longestJumpText = 160;
 constexpr size_t shownLocks = 8;
+constexpr size_t shownLocksPerTab = 4;
 constexpr size_t shownOwners = 3;
 constexpr int exactly = 5; // nearness()
 constexpr int beginsSo = 4;
@@ -114,6 +115,8 @@ JumpDialog::~JumpDialog()
 {
     if (m_searching)
         *m_searching = true;
+    if (m_tabSearchCancelled)
+        *m_tabSearchCancelled = true;
 }
 
 // The keyboard stays in the line, whatever moves the choice.
@@ -156,8 +159,34 @@ void JumpDialog::search()
         });
         m_serverDelay.start();
     }
+    searchOtherTabs(isLockLink(typed) ? QString() : typed);
     // What was found for the text before is no answer to this one; the rest is there at once.
     showRows();
+}
+
+void JumpDialog::searchOtherTabs(const QString& typed)
+{
+    if (const auto before = std::exchange(m_tabSearchCancelled, std::make_shared<std::atomic_bool>(false)))
+        before->store(true);
+    m_foundInTabs.assign(size_t(m_tabs.size()), {});
+    m_tabsSearching = 0;
+    for (qsizetype i = 0; i < m_tabs.size() && !typed.isEmpty(); ++i) {
+        if (!m_tabs.at(i).tab)
+            continue;
+        LockSearch job = m_tabs.at(i).model->search(typed);
+        job.limit = shownLocksPerTab;
+        job.cancelled = m_tabSearchCancelled;
+        ++m_tabsSearching;
+        runInPool<LockSearch>(this, std::move(job), searchLocks, [this, i](LockSearch done) {
+            if (done.cancelled != m_tabSearchCancelled)
+                return;
+            --m_tabsSearching;
+            m_foundInTabs[size_t(i)] = std::move(done.locks);
+            showRows();
+            if (m_goesSoon)
+                go();
+        });
+    }
 }
 
 /// What was found before the server fell silent, or while it was, is no answer any more.
@@ -220,6 +249,7 @@ void JumpDialog::showRows()
         if (!isThere)
             addPlaces(typed, beginsSo, exactly);
         addLocks(typed);
+        addLocksOfOtherTabs();
         addPlaces(typed, 1, isThere ? exactly : beginsSo - 1);
         if (!isThere && !m_isHeldThere)
             addKey(typed);
@@ -258,6 +288,21 @@ void JumpDialog::addLocks(const QString& typed)
     if (m_found.holders.size() > shownOwners)
         add({ typed, tr("all locks whose holder contains this text"), {}, themedIcon(QStringLiteral("holder")), true,
             [this, typed] { Q_EMIT ownerChosen(typed, true); } });
+}
+
+void JumpDialog::addLocksOfOtherTabs()
+{
+    for (size_t i = 0; i < m_foundInTabs.size(); ++i) {
+        const JumpTab& other = m_tabs.at(qsizetype(i));
+        for (const SharedLock& lock : m_foundInTabs[i]) {
+            const LockStanding standing = lockStanding(*lock);
+            add({ displayText(lock->key, longestJumpText), tr("in %1", "a tab").arg(other.name), standing.word,
+                standingIcon(standing), true, [other, id = lock->id] {
+                    if (other.tab)
+                        other.showLock(id);
+                } });
+        }
+    }
 }
 
 void JumpDialog::addPlaces(const QString& typed, int fromNearness, int toNearness)
@@ -304,7 +349,7 @@ void JumpDialog::go()
         askServer();
     }
     // Who types faster than others look must not land at the first thing that fits; who has chosen has seen it.
-    m_goesSoon = row <= 0 && (m_searching || m_isAsking);
+    m_goesSoon = row <= 0 && (m_searching || m_tabsSearching > 0 || m_isAsking);
     if (m_goesSoon) {
         // A server that stands still holds nobody up.
         QTimer::singleShot(serverPatience, this, [this] {

@@ -27,6 +27,9 @@ public:
     JumpDialog(const Session& session, const LockTableModel& model, QList<JumpPlace> places, QWidget* parent = nullptr);
     ~JumpDialog() override;
 
+    /// Also searches the locks of these tabs. Their results follow those of the current tab.
+    void setOtherTabs(QList<JumpTab> tabs) { m_tabs = std::move(tabs); }
+
 Q_SIGNALS:
     // At most one of them, when it is closed already.
     void lockChosen(const lockscope::SharedLock& lock);
@@ -40,12 +43,14 @@ protected:
 private:
     struct Row;
     void search();
+    void searchOtherTabs(const QString& typed);
     void askServer();
     void followServer();
     [[nodiscard]] bool isAnswering() const;
     void showRows();
     [[nodiscard]] QIcon standingIcon(const LockStanding& standing) const;
     void addLocks(const QString& typed);
+    void addLocksOfOtherTabs();
     void addPlaces(const QString& typed, int fromNearness, int toNearness);
     void addKey(const QString& typed);
     void add(Row row);
@@ -60,6 +65,10 @@ private:
     std::vector<Row> m_rows; // as in the list
     LockSearch m_found; // what the worker found last
     std::shared_ptr<std::atomic_bool> m_searching; // null: no worker is at it
+    QList<JumpTab> m_tabs;
+    std::vector<std::vector<SharedLock>> m_foundInTabs; // by index in m_tabs
+    std::shared_ptr<std::atomic_bool> m_tabSearchCancelled; // shared by the searches for the current text
+    int m_tabsSearching = 0;
     QString m_heard; // what the server says of the key that is typed
     bool m_isHeldThere = false; // so it says
     bool m_isAsking = false; // it has not answered yet

@@ -1,44 +1,66 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "jump/jumpplace.h"
 
+#include "common/icons.h"
+#include "connections/savedconnections.h"
 #include "mainwindow/actionregistry.h"
 
 #include <QMenu>
-#include <QMenuBar>
-#include <QPointer>
+#include <QSet>
 
 namespace lockscope {
 
 namespace {
 
-void addPlacesIn(QMenu* menu, const QString& path, QList<JumpPlace>& places)
+JumpPlace placeOfAction(QAction* action, const QString& path)
+{
+    const QPointer<QAction> guarded(action);
+    return { actionTitle(action), path, QKeySequence::listToString(action->shortcuts(), QKeySequence::NativeText),
+        action->icon(), action->isEnabled(), [guarded] {
+            if (guarded)
+                guarded->trigger();
+        } };
+}
+
+void addPlacesIn(QMenu* menu, const QString& path, QList<JumpPlace>& places, QSet<const QAction*>& seen)
 {
     Q_EMIT menu->aboutToShow(); // some are filled only then
     for (QAction* action : menu->actions()) {
         const QString title = actionTitle(action);
         if (QMenu* below = action->menu()) {
-            addPlacesIn(below, path + QStringLiteral(" › ") + title, places);
+            addPlacesIn(below, path + QStringLiteral(" › ") + title, places, seen);
             continue;
         }
-        if (action->isSeparator() || title.isEmpty())
+        if (action->isSeparator() || title.isEmpty() || seen.contains(action))
             continue;
-        const QPointer<QAction> guarded(action);
-        places.append({ title, path, QKeySequence::listToString(action->shortcuts(), QKeySequence::NativeText),
-            action->icon(), action->isEnabled(), [guarded] {
-                if (guarded)
-                    guarded->trigger();
-            } });
+        seen.insert(action);
+        places.append(placeOfAction(action, path));
     }
 }
 
 } // namespace
 
-QList<JumpPlace> placesInMenus(const QMenuBar& menus)
+JumpPlace placeOfSaved(const SavedConnection& saved, std::function<void()> open)
+{
+    return { cleanLine(saved.name),
+        QCoreApplication::translate("lockscope::Guide", "saved connection %1").arg(cleanGroup(saved.group)), {},
+        themedIcon(QStringLiteral("server")), true, std::move(open) };
+}
+
+QList<JumpPlace> placesInMenus(const QList<QMenu*>& menus, const ActionRegistry& registry)
 {
     QList<JumpPlace> places;
-    for (const QAction* action : menus.actions()) {
-        if (QMenu* menu = action->menu())
-            addPlacesIn(menu, actionTitle(action), places);
+    QSet<const QAction*> seen;
+    for (QMenu* menu : menus)
+        addPlacesIn(menu, actionTitle(menu->menuAction()), places, seen);
+    const QAction* preferences = registry.action(ActionId::Preferences);
+    for (const ActionId id :
+        { ActionId::ThemeSystem, ActionId::ThemeLight, ActionId::ThemeDark, ActionId::ReduceMotion })
+        places.append(placeOfAction(registry.action(id), actionTitle(preferences)));
+    // People look for the dialog by what is in it.
+    for (JumpPlace& place : places) {
+        if (place.title == actionTitle(preferences))
+            place.detail = preferences->statusTip();
     }
     return places;
 }

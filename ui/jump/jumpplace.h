@@ -1,16 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "locks/lockrecord.h"
+
 #include <QIcon>
 #include <QList>
+#include <QPointer>
 #include <QString>
 
 #include <functional>
 
-class QMenuBar;
+class QMenu;
 
 namespace lockscope {
 
+class ActionRegistry;
+class LockTableModel;
+struct LockLink;
 struct SavedConnection;
 
 /// Something that Go to leads to: a command, a view, a saved connection.
@@ -23,7 +29,24 @@ struct JumpPlace {
     std::function<void()> go {};
 };
 
-/// Everything that the menus offer at this moment, in their order.
-[[nodiscard]] QList<JumpPlace> placesInMenus(const QMenuBar& menus);
+[[nodiscard]] JumpPlace placeOfSaved(const SavedConnection& saved, std::function<void()> open);
+
+/// Another tab whose locks Go to searches.
+struct JumpTab {
+    QString name;
+    QPointer<const QObject> tab; ///< null once the tab is closed; the other members are then invalid
+    const LockTableModel* model = nullptr;
+    std::function<void(LockId)> showLock; ///< switches to the tab
+};
+
+/// What Go to offers beyond the current tab.
+struct JumpScope {
+    QList<JumpPlace> places;
+    QList<JumpTab> tabs;
+    std::function<void(const LockLink&)> openLink {}; ///< empty: the current tab opens links
+};
+
+/// Everything that the menus offer at this moment, in their order, and then the commands that are in no menu.
+[[nodiscard]] QList<JumpPlace> placesInMenus(const QList<QMenu*>& menus, const ActionRegistry& registry);
 
 } // namespace lockscope

@@ -25,18 +25,22 @@ struct ActionEntry {
 
 constexpr ActionEntry actionTable[actionCount] = {
     { ActionId::Connections, Group::Connection, "connections",
-        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "C&onnections…"), "server", "Ctrl+Shift+O",
+        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Saved c&onnections…"), "server", "Ctrl+Shift+O",
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Add, edit, test and open saved connections") },
     { ActionId::Connect, Group::Connection, "connect", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Connect…"),
-        "connect", "Ctrl+O", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Watch another server") },
+        "connect", "Ctrl+O",
+        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Change the server or the connection options of this tab") },
     { ActionId::SaveConnection, Group::Connection, "saveConnection",
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Save this connection…"), "star", "Ctrl+Alt+S",
-        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Save this window's connection under a name") },
-    { ActionId::NewWindow, Group::Connection, "newWindow",
-        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "New &window…"), "", "Ctrl+Shift+K",
-        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Watch another server in a new window") },
+        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Save this tab's connection under a name") },
+    { ActionId::NewWindow, Group::Connection, "newWindow", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&New tab"),
+        "add", "Ctrl+Shift+K",
+        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Show the Overview to open another deployment") },
+    { ActionId::OpenRecording, Group::Connection, "openRecording",
+        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Open &recording…"), "recording", "Ctrl+Alt+O",
+        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Open a recording in a new tab") },
     { ActionId::TrySandbox, Group::Connection, "trySandbox",
-        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Try the sandbox"), "sandbox", "Ctrl+Alt+B",
+        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Try the &demo"), "sandbox", "Ctrl+Alt+B",
         QT_TRANSLATE_NOOP(
             "lockscope::ActionRegistry", "Open a private server with demo locks to try features safely") },
     { ActionId::FindLocks, Group::Connection, "findLocks",
@@ -55,12 +59,17 @@ constexpr ActionEntry actionTable[actionCount] = {
         QT_TRANSLATE_NOOP(
             "lockscope::ActionRegistry", "Enable keyspace notifications on the server, after confirmation") },
     { ActionId::ArmWrites, Group::Connection, "armWrites",
-        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Enable wr&ites…"), "arm", "Ctrl+Shift+W",
-        QT_TRANSLATE_NOOP(
-            "lockscope::ActionRegistry", "Allow this window to write to production for up to 10 minutes") },
+        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Enable &writes…"), "arm", "Ctrl+Shift+W",
+        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Allow this tab to write to production for up to 10 minutes") },
     { ActionId::ShowAudit, Group::Connection, "showAudit",
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Audit log…"), "audit", "Ctrl+Shift+A",
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Show operator actions with their reasons and outcomes") },
+    { ActionId::Preferences, Group::Connection, "preferences",
+        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Preferences…"), "preferences", "Ctrl+,",
+        QT_TRANSLATE_NOOP(
+            "lockscope::ActionRegistry", "Settings for language, theme, recording, server load and the safety limit") },
+    { ActionId::CloseTab, Group::Connection, "closeTab", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Close &tab"),
+        "close", "Ctrl+W", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Stop watching this deployment") },
     { ActionId::Quit, Group::Connection, "quit", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Quit"), "quit",
         "Ctrl+Q", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Close Lockscope") },
     { ActionId::Acquire, Group::Lock, "acquire", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Acquire…"), "acquire",
@@ -99,7 +108,7 @@ constexpr ActionEntry actionTable[actionCount] = {
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Copy an incident &note"), "copy", "Ctrl+Alt+N",
         QT_TRANSLATE_NOOP(
             "lockscope::ActionRegistry", "Copy a Markdown summary of the lock, holder, evidence and actions") },
-    { ActionId::Filter, Group::Table, "filter", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "F&ilter"), "search",
+    { ActionId::Filter, Group::Table, "filter", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Fil&ter"), "search",
         "Ctrl+F, Ctrl+L", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Move the focus to the filter") },
     { ActionId::PauseTable, Group::Table, "pauseTable", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Pause"),
         "pause", "Ctrl+P",
@@ -119,10 +128,9 @@ constexpr ActionEntry actionTable[actionCount] = {
     { ActionId::ChooseColumns, Group::Table, "chooseColumns",
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "C&olumns"), "columns", "Ctrl+Shift+C",
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Choose which columns are shown") },
-    { ActionId::FocusTable, Group::Table, "focusTable",
-        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Go to the table"), "", "Ctrl+T",
-        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Move the focus to the lock table") },
-    { ActionId::GoTo, Group::Table, "goTo", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Go &to…"), "search",
+    { ActionId::FocusTable, Group::Table, "focusTable", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Locks"),
+        "lock", "Ctrl+T", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Show the lock table") },
+    { ActionId::GoTo, Group::Table, "goTo", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Go to…"), "search",
         "Ctrl+K",
         QT_TRANSLATE_NOOP(
             "lockscope::ActionRegistry", "Search for a key, holder, host, command, saved connection or view") },
@@ -141,7 +149,7 @@ constexpr ActionEntry actionTable[actionCount] = {
         "server", "Ctrl+Shift+I",
         QT_TRANSLATE_NOOP(
             "lockscope::ActionRegistry", "Show server details, scan coverage and the load that Lockscope generates") },
-    { ActionId::ShowDoctor, Group::View, "showDoctor", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Docto&r"),
+    { ActionId::ShowDoctor, Group::View, "showDoctor", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Doct&or"),
         "doctor", "Ctrl+Shift+D",
         QT_TRANSLATE_NOOP(
             "lockscope::ActionRegistry", "Check whether this deployment is safe for locks, and review permissions") },
@@ -152,7 +160,8 @@ constexpr ActionEntry actionTable[actionCount] = {
         "acquire", "Ctrl+Shift+H",
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Show or hide the locks that you hold"), true },
     { ActionId::ShowAlerts, Group::View, "showAlerts", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Al&erts"),
-        "notifications", "Ctrl+Shift+M", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Show or hide alerts"), true },
+        "notifications", "Ctrl+Shift+M",
+        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Show current alerts, rules and silences") },
     { ActionId::PauseActivity, Group::View, "pauseActivity",
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Pa&use activity"), "pause", "Ctrl+Shift+P",
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Pause the event stream; new events are buffered"), true },
@@ -168,11 +177,11 @@ constexpr ActionEntry actionTable[actionCount] = {
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Highlight changes without animation"), true },
     { ActionId::ThemeSystem, Group::View, "themeSystem",
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Theme: &system"), "theme", "Ctrl+Alt+0",
-        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Follow the desktop's light or dark setting"), true },
+        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Follow the desktop's light or dark setting") },
     { ActionId::ThemeLight, Group::View, "themeLight", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Theme: &light"),
-        "", "Ctrl+Alt+1", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Always light"), true },
+        "", "Ctrl+Alt+1", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Always light") },
     { ActionId::ThemeDark, Group::View, "themeDark", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Theme: dar&k"), "",
-        "Ctrl+Alt+2", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Always dark"), true },
+        "Ctrl+Alt+2", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Always dark") },
     { ActionId::WallBoard, Group::View, "wallBoard", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Wall board"), "",
         "F9", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Show a full-screen dashboard; Esc closes it") },
     { ActionId::Presentation, Group::View, "presentation",
@@ -201,8 +210,14 @@ constexpr ActionEntry actionTable[actionCount] = {
         "history", "Ctrl+Shift+Y",
         QT_TRANSLATE_NOOP(
             "lockscope::ActionRegistry", "Show who held each lock, for how long, and how each hold ended") },
+    { ActionId::NextTab, Group::View, "nextTab", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Next tab"), "",
+        "Ctrl+Tab, Ctrl+PgDown", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Switch to the next tab") },
+    { ActionId::PreviousTab, Group::View, "previousTab", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Previous tab"),
+        "", "Ctrl+Shift+Tab, Ctrl+PgUp", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Switch to the previous tab") },
+    { ActionId::Manual, Group::Help, "manual", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Manual"), "help", "F1",
+        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Open the manual at the current page") },
     { ActionId::Shortcuts, Group::Help, "shortcuts",
-        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Keyboard shortcuts"), "keyboard", "F1",
+        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Keyboard shortcuts"), "keyboard", "Ctrl+/",
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "List all actions and their shortcuts") },
     { ActionId::About, Group::Help, "about", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&About Lockscope"), "info",
         "Shift+F1", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Version and license") },
@@ -239,7 +254,7 @@ QString ActionRegistry::group(ActionId id) const
 {
     switch (actionTable[int(id)].group) {
     case Group::Connection:
-        return tr("Connection");
+        return tr("Deployment");
     case Group::Lock:
         return tr("Lock");
     case Group::Table:

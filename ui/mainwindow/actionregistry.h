@@ -14,6 +14,7 @@ enum class ActionId : quint8 {
     Connect,
     SaveConnection,
     NewWindow,
+    OpenRecording,
     TrySandbox,
     FindLocks,
     LockFamilies,
@@ -22,6 +23,8 @@ enum class ActionId : quint8 {
     EnableNotifications,
     ArmWrites,
     ShowAudit,
+    Preferences,
+    CloseTab,
     Quit,
     Acquire,
     ForceRelease,
@@ -67,16 +70,20 @@ enum class ActionId : quint8 {
     NextChange,
     ShowPresent,
     ShowHistory,
+    NextTab,
+    PreviousTab,
+    Manual,
     Shortcuts,
     About,
 };
 inline constexpr int actionCount = int(ActionId::About) + 1;
 
-/// Makes all actions once, from one table; menus, toolbar, context menu and the list of shortcuts take them from here.
+/// Makes all actions of one tab, from one table; menus, toolbar, context menu and the list of shortcuts take them from
+/// here.
 class ActionRegistry final : public QObject {
     Q_OBJECT
 public:
-    /// The actions are added to `window`, so that their shortcuts work wherever the focus is in it.
+    /// The actions are added to `window`, so that their shortcuts work only while that widget is visible.
     explicit ActionRegistry(QWidget* window);
 
     [[nodiscard]] QAction* action(ActionId id) const { return m_actions.at(qsizetype(id)); }

@@ -6,7 +6,6 @@
 #include "common/messagestrip.h"
 #include "common/presentation.h"
 #include "common/session.h"
-#include "common/settings.h"
 #include "common/windowframe.h"
 #include "connections/armstrip.h"
 #include "connections/completenessstrip.h"
@@ -18,7 +17,6 @@
 #include "connections/samplingstrip.h"
 #include "doctor/rightsprobe.h"
 #include "mainwindow/framedwindows.h"
-#include "mainwindow/loadmeter.h"
 #include "mainwindow/pagelist.h"
 #include "operations/armdialog.h"
 
@@ -52,6 +50,7 @@ ConnectionControl::ConnectionControl(
     m_rights->setObjectName(QStringLiteral("missingRights"));
     connect(m_rights->addButton(tr("Show effects…")), &QPushButton::clicked, this,
         [this] { m_context.pages.open(ActionId::ShowDoctor); });
+    connect(&context.pages, &PageList::pageCreated, m_framedWindows, &FramedWindows::addPage);
     new RightsProbe(context.session, *m_rights, this);
     wireActions();
     wireSession();
@@ -69,18 +68,6 @@ void ConnectionControl::setBook(const SavedConnectionsFile& book, SecretStore& s
     m_connector->setBook(book, secrets);
     m_context.registry.action(ActionId::Connections)->setEnabled(true);
     m_context.registry.action(ActionId::NewWindow)->setEnabled(true);
-}
-
-void ConnectionControl::useBudgetOf(LoadMeter& meter, int verifyRate)
-{
-    const int remembered = m_context.settings.value(Setting::VerifyRate).toInt();
-    const int rate = verifyRate > 0 ? verifyRate : remembered;
-    meter.setBudget(rate > 0 ? rate : defaultVerifyRate);
-    m_connector->setVerifyRate(meter.budget());
-    connect(&meter, &LoadMeter::budgetChosen, this, [this](int keysPerSecond) {
-        m_context.settings.setValue(Setting::VerifyRate, keysPerSecond);
-        m_connector->setVerifyRate(keysPerSecond);
-    });
 }
 
 void ConnectionControl::setRecording(const QString& file)
@@ -201,6 +188,8 @@ void ConnectionControl::showTitle()
         title = presentable(deployment->title()) + QStringLiteral(" – ") + title;
     else if (!m_recording.isEmpty())
         title = QFileInfo(m_recording).fileName() + QStringLiteral(" – ") + title;
+    if (deployment && !choice.savedName.isEmpty())
+        title.prepend(presentable(cleanLine(choice.savedName)) + QStringLiteral(" – "));
     if (const QString word = environmentWord(choice.environment); !word.isEmpty())
         title.prepend(QLatin1Char('[') + word + QStringLiteral("] "));
     if (m_context.session.past() && deployment)

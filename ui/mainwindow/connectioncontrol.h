@@ -11,7 +11,6 @@ class CompletenessStrip;
 class ConnectionStrip;
 class CredentialsStrip;
 class FramedWindows;
-class LoadMeter;
 class NotificationQuestion;
 class WindowFrame;
 
@@ -34,9 +33,6 @@ public:
     [[nodiscard]] Connector& connector() const { return *m_connector; }
     /// As Connector::setBook(); there is a dialog for them from now on.
     void setBook(const SavedConnectionsFile& book, SecretStore& secrets);
-    /// The budget of this meter counts for every connection, and is remembered. `verifyRate`: begins with these keys a
-    /// second; 0: as remembered.
-    void useBudgetOf(LoadMeter& meter, int verifyRate);
     /// The file that is shown while no server is watched; empty: none.
     void setRecording(const QString& file);
 

@@ -19,6 +19,8 @@ class FramedWindows final : public QObject {
 public:
     explicit FramedWindows(QWidget* mainWindow);
     void setEnvironment(Environment environment);
+    /// Also marks the dialogs that this page of the tab opens.
+    void addPage(QWidget* page) { page->installEventFilter(this); }
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;

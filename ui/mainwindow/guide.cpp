@@ -4,7 +4,6 @@
 #include "base/bytetext.h"
 #include "base/typedbytes.h"
 #include "base/workerpool.h"
-#include "common/icons.h"
 #include "common/messagestrip.h"
 #include "connections/connector.h"
 #include "jump/jumpdialog.h"
@@ -72,26 +71,30 @@ Guide::Guide(const Session& session, Connector& connector, TableControl& table, 
     connect(table.model(), &LockTableModel::structureChanged, this, &Guide::selectWanted);
 }
 
-void Guide::ask(const QMenuBar& menus)
+void Guide::ask(const JumpScope& scope)
 {
     QList<JumpPlace> places;
-    for (const SavedConnection& saved : m_connector.savedConnections())
-        places.append({ cleanLine(saved.name), tr("saved connection %1").arg(cleanGroup(saved.group)), {},
-            themedIcon(QStringLiteral("server")), true, [this, saved] { m_connector.changeTo(saved); } });
-    auto* dialog = new JumpDialog(m_session, *m_table.model(), places + placesInMenus(menus), m_window);
+    for (const SavedConnection& saved : scope.openLink ? QList<SavedConnection>() : m_connector.savedConnections())
+        places.append(placeOfSaved(saved, [this, saved] { m_connector.changeTo(saved); }));
+    auto* dialog = new JumpDialog(m_session, *m_table.model(), places + scope.places, m_window);
+    dialog->setOtherTabs(scope.tabs);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &JumpDialog::lockChosen, this, [this](const SharedLock& lock) { showLock(lock->id); });
     connect(
         dialog, &JumpDialog::keyChosen, this, [this](const QString& typed) { showKey(readingsOf(typed.toUtf8())); });
     connect(dialog, &JumpDialog::ownerChosen, this, [this](const QString& owner, bool isPart) {
+        Q_EMIT tableWanted();
         m_table.showOwner(owner, isPart);
         m_table.view()->setFocus(Qt::OtherFocusReason);
     });
-    connect(dialog, &JumpDialog::linkChosen, this, [this](const QString& text) {
-        if (const Result<LockLink> link = parseLockLink(text))
-            openLink(*link);
-        else
+    connect(dialog, &JumpDialog::linkChosen, this, [this, openElsewhere = scope.openLink](const QString& text) {
+        const Result<LockLink> link = parseLockLink(text);
+        if (!link)
             m_notice.showError(link.error());
+        else if (openElsewhere)
+            openElsewhere(*link);
+        else
+            openLink(*link);
     });
     dialog->open();
 }

@@ -10,8 +10,6 @@
 
 #include <functional>
 
-class QMenuBar;
-
 namespace lockscope {
 
 class Connector;
@@ -28,7 +26,8 @@ public:
     Guide(const Session& session, Connector& connector, TableControl& table, LockDetailsPanel& details,
         MessageStrip& notice, MessageStrip& question, QWidget* window);
 
-    void ask(const QMenuBar& menus); ///< where to
+    /// Opens Go to. Without `scope.openLink` there are no other tabs, and a saved connection replaces this one.
+    void ask(const JumpScope& scope);
     void showLock(LockId id);
     /// The next hold of the lock that the details show, which has a row of its own; invalid: none of these.
     [[nodiscard]] LockId nextHold(const std::vector<SharedLock>& changed) const;
@@ -41,6 +40,7 @@ public:
     void openLink(const LockLink& link, Environment environment = Environment::Unspecified);
 
 Q_SIGNALS:
+    void tableWanted(); ///< the table is about to be filtered
     void led(); ///< the details show what was wanted
 
 private:

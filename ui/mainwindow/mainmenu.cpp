@@ -4,84 +4,74 @@
 #include "mainwindow/actionregistry.h"
 #include "mainwindow/mainwindow.h"
 
-#include <QApplication>
 #include <QMenu>
-#include <QMenuBar>
 
 namespace lockscope {
 
 namespace {
 
-/// All windows of the program, as they are when it opens.
-void fillWindowMenu(QMenu* menu, const QWidget* own)
+/// Adds groups of actions with a separator between them.
+QMenu* withActions(
+    QMenu* menu, const ActionRegistry& registry, std::initializer_list<std::initializer_list<ActionId>> groups)
 {
-    menu->clear();
-    for (QWidget* widget : QApplication::topLevelWidgets()) {
-        auto* window = qobject_cast<MainWindow*>(widget);
-        if (!window)
-            continue;
-        QAction* action = menu->addAction(window->windowTitle().replace(QLatin1Char('&'), QStringLiteral("&&")));
-        action->setCheckable(true);
-        action->setChecked(window == own);
-        QObject::connect(action, &QAction::triggered, window, [window] {
-            window->raise();
-            window->activateWindow();
-        });
+    for (const auto& group : groups) {
+        if (!menu->isEmpty())
+            menu->addSeparator();
+        for (const ActionId id : group)
+            menu->addAction(registry.action(id));
     }
+    return menu;
+}
+
+QMenu* makeViewMenu(const ActionRegistry& registry, const SharedMenus& shared, QWidget* owner)
+{
+    using Id = ActionId;
+    QMenu* view
+        = withActions(new QMenu(MainWindow::tr("&View"), owner), registry, { { Id::GoTo, Id::Filter, Id::Refresh } });
+    view->addSeparator();
+    withActions(view->addMenu(MainWindow::tr("&Page")), registry,
+        { { Id::FocusTable, Id::Trace, Id::ShowHistory, Id::ShowAlerts, Id::ShowAudit, Id::ShowDoctor,
+              Id::ShowStressLab, Id::ShowServer },
+            { Id::NextTab, Id::PreviousTab } });
+    withActions(view->addMenu(MainWindow::tr("Pa&nels")), registry,
+        { { Id::ShowDetails, Id::ShowTimeline, Id::ShowActivity, Id::ShowGroups, Id::ShowHoldings },
+            { Id::PauseActivity, Id::SelectedActivity } });
+    QMenu* table = withActions(
+        view->addMenu(MainWindow::tr("Ta&ble")), registry, { { Id::PauseTable, Id::FoldBrief, Id::ShowEnded } });
+    if (shared.columns) {
+        table->addSeparator();
+        shared.columns->setTitle(MainWindow::tr("&Columns shown"));
+        shared.order->setTitle(MainWindow::tr("&Sort by"));
+        for (QMenu* menu : { shared.columns, shared.order, shared.views })
+            table->addMenu(menu);
+    }
+    withActions(
+        view->addMenu(MainWindow::tr("Ti&me")), registry, { { Id::PreviousChange, Id::NextChange, Id::ShowPresent } });
+    view->addSeparator();
+    for (const Id id : { Id::Presentation, Id::WallBoard, Id::FullScreen })
+        view->addAction(registry.action(id));
+    return view;
 }
 
 } // namespace
 
-void buildMainMenu(QMenuBar& bar, const ActionRegistry& registry, const SharedMenus& shared)
+QList<QMenu*> makeMainMenus(const ActionRegistry& registry, const SharedMenus& shared, QWidget* owner)
 {
     using Id = ActionId;
-    QMenu* menu = nullptr;
-    const auto begin = [&](const QString& title) { menu = bar.addMenu(title); };
-    // Groups of actions, with a line between them.
-    const auto add = [&](std::initializer_list<Id> ids) {
-        if (!menu->isEmpty())
-            menu->addSeparator();
-        for (const Id id : ids)
-            menu->addAction(registry.action(id));
-    };
-    const auto addShared = [&](QMenu* own, const QString& title) {
-        own->setTitle(title);
-        menu->addMenu(own);
-    };
-
-    begin(MainWindow::tr("&Connection"));
-    add({ Id::Connections, Id::Connect, Id::SaveConnection, Id::NewWindow, Id::TrySandbox, Id::FindLocks,
-        Id::LockFamilies, Id::Refresh, Id::DeepScan, Id::EnableNotifications });
-    add({ Id::ArmWrites, Id::ShowAudit });
-    add({ Id::Quit });
-
-    begin(MainWindow::tr("&Lock"));
-    add({ Id::Acquire, Id::ForceRelease, Id::Trace, Id::Look, Id::Why, Id::ShowValue, Id::ShowHolder });
-    menu->addSeparator();
-    menu->addActions(shared.copy->actions());
-
-    begin(MainWindow::tr("&Table"));
-    add({ Id::GoTo, Id::Filter, Id::FocusTable });
-    add({ Id::PauseTable, Id::FoldBrief, Id::ShowEnded });
-    menu->addSeparator();
-    addShared(shared.columns, MainWindow::tr("&Columns shown"));
-    addShared(shared.order, MainWindow::tr("&Sort by"));
-    menu->addMenu(shared.views);
-
-    begin(MainWindow::tr("&View"));
-    add({ Id::ShowDetails, Id::ShowActivity, Id::ShowGroups, Id::ShowHoldings, Id::ShowAlerts });
-    add({ Id::ShowServer, Id::ShowDoctor, Id::ShowStressLab });
-    add({ Id::ShowTimeline, Id::PreviousChange, Id::NextChange, Id::ShowPresent, Id::ShowHistory });
-    add({ Id::PauseActivity, Id::SelectedActivity });
-    add({ Id::ThemeSystem, Id::ThemeLight, Id::ThemeDark });
-    add({ Id::WallBoard, Id::Presentation });
-    add({ Id::ReduceMotion, Id::FullScreen });
-    QMenu* windows = menu->addMenu(MainWindow::tr("&Windows"));
-    QObject::connect(
-        windows, &QMenu::aboutToShow, windows, [windows, own = bar.window()] { fillWindowMenu(windows, own); });
-
-    begin(MainWindow::tr("&Help"));
-    add({ Id::Shortcuts, Id::About });
+    QMenu* file = withActions(new QMenu(MainWindow::tr("&File"), owner), registry,
+        { { Id::NewWindow, Id::Connect, Id::Connections, Id::OpenRecording, Id::TrySandbox },
+            { Id::SaveConnection, Id::ArmWrites }, { Id::Preferences }, { Id::CloseTab, Id::Quit } });
+    QMenu* lock = withActions(new QMenu(MainWindow::tr("&Lock"), owner), registry,
+        { { Id::Acquire, Id::ForceRelease, Id::Trace }, { Id::Look, Id::Why, Id::ShowValue, Id::ShowHolder } });
+    if (shared.copy) {
+        lock->addSeparator();
+        lock->addMenu(shared.copy);
+    }
+    QMenu* tools = withActions(new QMenu(MainWindow::tr("&Tools"), owner), registry,
+        { { Id::FindLocks, Id::LockFamilies }, { Id::DeepScan, Id::EnableNotifications } });
+    QMenu* help = withActions(
+        new QMenu(MainWindow::tr("&Help"), owner), registry, { { Id::Manual, Id::Shortcuts }, { Id::About } });
+    return { file, lock, makeViewMenu(registry, shared, owner), tools, help };
 }
 
 } // namespace lockscope

@@ -1,21 +1,23 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <QList>
+
 class QMenu;
-class QMenuBar;
+class QWidget;
 
 namespace lockscope {
 
 class ActionRegistry;
 
-/// Menus that others own and fill.
+/// Submenus that others own and fill. All are null on the Overview.
 struct SharedMenus {
-    QMenu* copy;
-    QMenu* columns;
-    QMenu* order;
-    QMenu* views;
+    QMenu* copy = nullptr;
+    QMenu* columns = nullptr;
+    QMenu* order = nullptr;
+    QMenu* views = nullptr;
 };
-/// Fills the menu bar of a main window.
-void buildMainMenu(QMenuBar& bar, const ActionRegistry& registry, const SharedMenus& shared);
+/// The menus that the menu bar shows while `owner` is the current tab. `owner` owns them.
+[[nodiscard]] QList<QMenu*> makeMainMenus(const ActionRegistry& registry, const SharedMenus& shared, QWidget* owner);
 
 } // namespace lockscope

@@ -24,12 +24,14 @@
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
 #include "locktable/viewsmenu.h"
+#include "mainwindow/commonactions.h"
 #include "mainwindow/connectioncontrol.h"
 #include "mainwindow/detailscontrol.h"
 #include "mainwindow/guide.h"
-#include "mainwindow/helpdialogs.h"
+#include "mainwindow/lockspage.h"
 #include "mainwindow/mainmenu.h"
 #include "mainwindow/operationcontrol.h"
+#include "mainwindow/pagebar.h"
 #include "mainwindow/pagelist.h"
 #include "mainwindow/pastcontrol.h"
 #include "mainwindow/presentationswitch.h"
@@ -42,16 +44,11 @@
 #include "past/recordingkeeper.h"
 #include "past/recordingsign.h"
 
-#include <QActionGroup>
-#include <QApplication>
 #include <QCloseEvent>
-#include <QDockWidget>
+#include <QKeyEvent>
 #include <QMenu>
-#include <QMenuBar>
-#include <QSplitter>
+#include <QStackedWidget>
 #include <QStatusBar>
-#include <QTimer>
-#include <QToolBar>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -63,11 +60,13 @@ namespace {
 
 constexpr std::chrono::milliseconds frameTime { 16 };
 constexpr QSize defaultSize { 1280, 800 };
-constexpr int detailsWidth = 310;
-constexpr int narrowestBar = 800; // below what it wants when all is said; the filter gives way
-constexpr int activityHeight = 190;
-constexpr int roomForActivity = 700; // the table needs it in a lower window
-constexpr int settingsVersion = 1; // of the docks' layout
+
+/// Keys that act on the lock table. On other pages they belong to the page.
+bool isKeyOfLockTable(const QKeyEvent& event)
+{
+    return event.matches(QKeySequence::Copy) || event.key() == Qt::Key_Delete || event.key() == Qt::Key_F5
+        || event.key() == Qt::Key_Escape;
+}
 
 } // namespace
 
@@ -91,7 +90,6 @@ MainWindow::MainWindow(DeploymentFactory factory, Settings& settings, const Opti
     const WindowContext context { this, *m_session, *m_registry, *m_pages, settings, *m_notice, options.auditFile };
     m_connection = new ConnectionControl(
         context, std::move(factory), *m_heldLocks, { options.alwaysReadOnly, options.rememberConnections });
-    m_connection->useBudgetOf(*m_statusPanel->loadMeter(), options.verifyRate);
     m_table = new TableControl(context);
     m_past = new PastControl(*m_session, *m_registry, settings, { options.records, options.auditFile }, this);
     m_details = new DetailsControl(context, m_connection->connector(), *m_table, m_past->keeper());
@@ -100,10 +98,10 @@ MainWindow::MainWindow(DeploymentFactory factory, Settings& settings, const Opti
     auto* serverWindows = new ServerWindows(context, m_connection->connector());
     connect(serverWindows, &ServerWindows::recordingRequested, this, &MainWindow::recordingRequested);
     new TraceControl(context, *m_table, *details());
-    new PresentationSwitch(context);
-    buildBar();
+    buildLocksPage(context);
     buildCentre();
-    buildDocks();
+    buildStatusBar();
+    new PresentationSwitch(context);
     buildMenus();
     wireActions();
     wireTable();
@@ -120,10 +118,14 @@ MainWindow::MainWindow(DeploymentFactory factory, Settings& settings, const Opti
 // Those who subscribe to the session, or are shown what the window owns, must not outlive either.
 MainWindow::~MainWindow()
 {
+    blockSignals(true);
     m_session->setDeployment(nullptr);
+    blockSignals(false);
     delete m_pages;
     delete m_connection;
 }
+
+Connector& MainWindow::connector() const { return m_connection->connector(); }
 
 LockTableModel* MainWindow::model() const { return m_table->model(); }
 
@@ -171,88 +173,71 @@ void MainWindow::connectSaved(const SavedConnection& connection, const Connectio
 
 void MainWindow::openLink(const LockLink& link, Environment environment) { m_guide->openLink(link, environment); }
 
-// One row above everything: which server, how whole the picture is, what is looked for, and the main actions.
-void MainWindow::buildBar()
+void MainWindow::showLock(LockId id)
 {
-    auto* content = new QWidget(this);
-    content->setMinimumWidth(narrowestBar); // bad news must not push the window over the edge of the screen
-    auto* row = new QHBoxLayout;
-    row->setContentsMargins(8, 4, 8, 4);
-    row->setSpacing(12);
-    row->addWidget(m_connection->server());
-    row->addWidget(m_connection->completeness());
-    row->addWidget(m_alerts->badge());
-    row->addWidget(filterBar(), 1);
-    for (const ActionId id : { ActionId::Trace, ActionId::Acquire, ActionId::ForceRelease }) {
-        auto* button = new QToolButton(content);
-        button->setDefaultAction(m_registry->action(id));
-        button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-        row->addWidget(button);
-    }
-    auto* layout = new QVBoxLayout(content);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(m_connection->armStrip());
-    layout->addLayout(row);
-    QToolBar* bar = addToolBar(tr("Actions"));
-    bar->setObjectName(QStringLiteral("toolBar"));
-    bar->setMovable(false);
-    // How complete the list is must not be hidden by a click.
-    bar->toggleViewAction()->setEnabled(false);
-    bar->addWidget(content);
+    m_pages->open(ActionId::FocusTable);
+    m_guide->showLock(id);
+}
+
+void MainWindow::openGoTo(JumpScope scope)
+{
+    scope.places += placesInMenus(m_menus, *m_registry);
+    m_guide->ask(scope);
+}
+
+void MainWindow::buildLocksPage(const WindowContext& context)
+{
+    auto* page = new LocksPage(context,
+        { filterBar(), filterBar()->remarks(), m_connection->completeness(), view(), details(),
+            m_operations->holdings(), m_table->groups(), m_past->timeline(), m_activityPanel });
+    connect(details(), &LockDetailsPanel::lockChanged, page,
+        [this, page] { page->setHasLock(details()->lock().has_value()); });
+    connect(page, &LocksPage::detailsClosed, this, [this] {
+        view()->setFocus(Qt::OtherFocusReason);
+        view()->selectionModel()->clear();
+        details()->showNothing();
+    });
+    leaveCopyKeyToText(*this);
 }
 
 void MainWindow::buildCentre()
 {
     m_notice->setClosable(true);
     m_linkQuestion->hide();
+    // Above the pages, because they concern the whole deployment.
+    auto* content = new QVBoxLayout;
+    content->addWidget(m_linkQuestion);
+    content->addWidget(m_past->strip());
+    for (QWidget* strip : m_connection->strips())
+        content->addWidget(strip);
+    content->addWidget(m_families);
+    content->addWidget(m_notice);
+    content->addWidget(m_operations->undoStrip());
+    content->addWidget(m_pages->stack(), 1);
     auto* centre = new QWidget(this);
+    m_pageBar = new PageBar(*m_registry, *m_pages, centre);
+    auto* row = new QHBoxLayout;
+    row->addWidget(m_pageBar);
+    row->addLayout(content, 1);
     auto* layout = new QVBoxLayout(centre);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    layout->addWidget(m_linkQuestion);
-    layout->addWidget(m_past->strip());
-    for (QWidget* strip : m_connection->strips())
-        layout->addWidget(strip);
-    layout->addWidget(m_families);
-    layout->addWidget(m_notice);
-    layout->addWidget(m_operations->undoStrip());
-    layout->addWidget(filterBar()->remarks());
-    auto* splitter = new QSplitter(Qt::Vertical, this);
-    splitter->setObjectName(QStringLiteral("timelineSplitter"));
-    splitter->setChildrenCollapsible(false);
-    splitter->addWidget(view());
-    splitter->addWidget(m_past->timeline());
-    splitter->setStretchFactor(0, 1);
-    connect(m_registry->action(ActionId::ShowTimeline), &QAction::toggled, splitter, [this, splitter] {
-        const int wanted = m_past->timeline()->sizeHint().height();
-        splitter->setSizes({ splitter->height() - wanted, wanted });
-    });
-    layout->addWidget(splitter, 1);
-    statusBar()->insertPermanentWidget(0, m_past->sign());
+    layout->addWidget(m_connection->armStrip());
+    layout->addLayout(row, 1);
     setCentralWidget(centre);
 }
 
-void MainWindow::buildDocks()
+void MainWindow::buildStatusBar()
 {
-    const auto add = [this](ActionId id, const char* name, QWidget* content, Qt::DockWidgetArea area) {
-        return m_pages->addDock(id, QString::fromLatin1(name), content, area);
-    };
-    QDockWidget* shownLock = add(ActionId::ShowDetails, "detailsDock", details(), Qt::RightDockWidgetArea);
-    QDockWidget* activity = add(ActionId::ShowActivity, "activityDock", m_activityPanel, Qt::BottomDockWidgetArea);
-    add(ActionId::ShowGroups, "groupsDock", m_table->groups(), Qt::LeftDockWidgetArea)->hide();
-    QDockWidget* holdings
-        = add(ActionId::ShowHoldings, "holdingsDock", m_operations->holdings(), Qt::RightDockWidgetArea);
-    tabifyDockWidget(shownLock, holdings);
-    holdings->hide();
-    QDockWidget* alerts = add(ActionId::ShowAlerts, "alertsDock", m_alerts->panel(), Qt::BottomDockWidgetArea);
-    tabifyDockWidget(activity, alerts);
-    alerts->hide();
-    // The details use the whole height: they have more lines than the stream is worth.
-    setCorner(Qt::BottomRightCorner, Qt::RightDockWidgetArea);
-    leaveCopyKeyToText(*this);
-    for (QDockWidget* dock : m_pages->docks())
-        leaveCopyKeyToText(*dock); // one that floats is a window of its own
+    // Bad news must not push the window over the edge of the screen.
+    m_connection->server()->setMinimumWidth(1);
+    m_connection->server()->setContentsMargins(4, 0, 0, 0);
+    statusBar()->addWidget(m_connection->server());
+    statusBar()->addPermanentWidget(m_past->sign());
+    statusBar()->addPermanentWidget(m_alerts->badge());
+    statusBar()->setSizeGripEnabled(false);
+    connect(m_past->sign(), &RecordingSign::preferencesWanted, m_registry->action(ActionId::Preferences),
+        &QAction::trigger);
 }
 
 void MainWindow::buildMenus()
@@ -265,8 +250,8 @@ void MainWindow::buildMenus()
     lockMenu->addMenu(m_details->copyMenu());
     lockMenu->addMenu(m_table->markMenu());
     connect(view(), &LockTableView::lockMenuRequested, lockMenu, [lockMenu](const QPoint& at) { lockMenu->popup(at); });
-    buildMainMenu(*menuBar(), *m_registry,
-        { m_details->copyMenu(), view()->columnMenu(), view()->sortMenu(), m_table->viewsMenu() });
+    m_menus = makeMainMenus(
+        *m_registry, { m_details->copyMenu(), view()->columnMenu(), view()->sortMenu(), m_table->viewsMenu() }, this);
 }
 
 void MainWindow::wireActions()
@@ -274,22 +259,17 @@ void MainWindow::wireActions()
     const auto on
         = [this](ActionId id, auto slot) { connect(m_registry->action(id), &QAction::triggered, this, slot); };
     m_registry->action(ActionId::LockFamilies)->setEnabled(false); // until there is a file
-    on(ActionId::NewWindow, [this] { Q_EMIT newWindowRequested(std::nullopt, QString()); });
-    on(ActionId::Quit, [] { QApplication::closeAllWindows(); });
-    on(ActionId::GoTo, [this] { m_guide->ask(*menuBar()); });
+    wireCommonActions(*m_registry, m_settings, this);
+    on(ActionId::GoTo, [this] { openGoTo({}); });
     on(ActionId::WallBoard, &MainWindow::toggleBoard);
-    on(ActionId::FullScreen, [this](bool full) { setWindowState(windowState().setFlag(Qt::WindowFullScreen, full)); });
-    on(ActionId::Shortcuts, [this] { showShortcuts(*m_registry, this); });
-    on(ActionId::About, [this] { showAbout(this); });
-    auto* themes = new QActionGroup(this);
-    for (const ThemeMode mode : { ThemeMode::System, ThemeMode::Light, ThemeMode::Dark }) {
-        QAction* action = themes->addAction(m_registry->action(ActionId(int(ActionId::ThemeSystem) + int(mode))));
-        action->setChecked(mode == appliedTheme());
-        connect(action, &QAction::triggered, this, [this, mode] {
-            m_settings.setThemeMode(mode);
-            applyTheme(mode);
-        });
-    }
+    on(ActionId::CloseTab, &QWidget::close);
+    on(ActionId::Filter, [this] {
+        m_pages->open(ActionId::FocusTable);
+        filterBar()->focusSearch();
+    });
+    for (const ActionId id :
+        { ActionId::ShowHolder, ActionId::PauseTable, ActionId::OpenViews, ActionId::ChooseColumns })
+        on(id, [this] { m_pages->open(ActionId::FocusTable); });
 }
 
 void MainWindow::wireTable()
@@ -313,14 +293,22 @@ void MainWindow::wireTable()
 void MainWindow::wireGuide()
 {
     connect(m_guide, &Guide::led, this, [this] { m_pages->open(ActionId::ShowDetails); });
+    connect(m_guide, &Guide::tableWanted, this, [this] { m_pages->open(ActionId::FocusTable); });
 }
 
 void MainWindow::wireAlerts()
 {
     connect(filterBar(), &FilterBar::filterChanged, this, [this] { m_alerts->setFilter(filterBar()->text()); });
-    connect(m_alerts, &AlertControl::panelWanted, this, [this] { m_pages->open(ActionId::ShowAlerts); });
+    m_alerts->panel()->hide();
+    m_pages->addPage(ActionId::ShowAlerts, [this] { return m_alerts->panel(); });
+    connect(m_alerts, &AlertControl::panelWanted, this, [this] {
+        Q_EMIT attentionWanted();
+        m_pages->open(ActionId::ShowAlerts);
+    });
+    connect(m_alerts, &AlertControl::noticesChanged, this, &MainWindow::updateSummary);
     connect(m_alerts, &AlertControl::noticesChanged, this, [this] { model()->setNoticed(m_alerts->noticedLocks()); });
     connect(m_alerts, &AlertControl::lockWanted, this, [this](const NoticedLock& lock) {
+        m_pages->open(ActionId::FocusTable);
         if (model()->rowOf(lock.id) >= 0)
             view()->selectLock(lock.id);
         else
@@ -338,16 +326,25 @@ void MainWindow::wireSession()
     connect(&connector, &Connector::newWindowRequested, this, &MainWindow::newWindowRequested);
     connect(m_connection, &ConnectionControl::failed, this, &MainWindow::connectionFailed);
     connect(m_session, &Session::deploymentChanged, this, &MainWindow::followDeployment);
+    connect(m_session, &Session::statusChanged, this, &MainWindow::updateSummary);
+    connect(model(), &LockTableModel::countsChanged, this, &MainWindow::updateSummary);
 }
 
 void MainWindow::wirePast()
 {
-    m_pages->addWindow(ActionId::ShowHistory, [this] { return m_past->makeHistory(); });
-    connect(m_past, &PastControl::momentRead, this, [this](LockDelta all) { showLocks(std::move(all)); });
+    m_pages->addPage(ActionId::ShowHistory, [this] { return m_past->makeHistory(); });
+    connect(m_past, &PastControl::momentRead, this, [this](LockDelta all) {
+        m_pages->open(ActionId::FocusTable);
+        showLocks(std::move(all));
+    });
     connect(m_past, &PastControl::lockWanted, this,
         [this](const LockName& lock) { m_table->select(lock.key, lock.database); });
     connect(m_past, &PastControl::failed, m_notice, &MessageStrip::showError);
     connect(m_past, &PastControl::fileOpened, m_connection, &ConnectionControl::setRecording);
+    connect(m_past, &PastControl::fileOpened, this, [this](const QString& file) {
+        m_recording = file;
+        updateSummary();
+    });
     connect(m_session, &Session::momentChanged, this, [this] {
         const qint64 until = m_session->past() ? m_session->past()->atMs : 0;
         m_activity->setUntil(until);
@@ -414,6 +411,15 @@ void MainWindow::showPaused()
         view()->isPaused() ? std::optional<qsizetype>(model()->heldBackCount()) : std::nullopt);
 }
 
+void MainWindow::updateSummary()
+{
+    const TabSummary summary = summarizeTab(*m_session, connector().choice(), m_recording, *model(), m_alerts->watch());
+    if (std::exchange(m_summary, summary) == summary)
+        return;
+    m_pageBar->setAlertCount(summary.alerts.value_or(0), summary.alertTone());
+    Q_EMIT summaryChanged();
+}
+
 void MainWindow::showCurrentLock()
 {
     const QModelIndex current = view()->currentIndex();
@@ -457,30 +463,35 @@ void MainWindow::toggleBoard()
 void MainWindow::restoreSettings()
 {
     resize(fitToScreen(*this, defaultSize));
-    QDockWidget* activity = m_pages->dock(ActionId::ShowActivity);
-    activity->setVisible(height() >= roomForActivity);
-    resizeDocks({ m_pages->dock(ActionId::ShowDetails) }, { detailsWidth }, Qt::Horizontal);
-    resizeDocks({ activity }, { activityHeight }, Qt::Vertical);
-    restoreGeometry(m_settings.bytes(Setting::WindowGeometry));
-    restoreState(m_settings.bytes(Setting::WindowState), settingsVersion);
     view()->restoreLayout(m_settings.bytes(Setting::TableLayout));
     m_activityPanel->restoreLayout(m_settings.bytes(Setting::ActivityLayout));
-    m_pages->checkActions();
+    connector().setVerifyRate(m_options.verifyRate);
+    applySettings(m_options.verifyRate == 0);
 }
 
-void MainWindow::saveSettings()
+void MainWindow::applySettings(bool withBudget)
 {
-    m_settings.setValue(Setting::WindowGeometry, saveGeometry());
-    m_settings.setValue(Setting::WindowState, saveState(settingsVersion));
+    if (withBudget)
+        connector().setVerifyRate(std::max(defaultVerifyRate, m_settings.value(Setting::VerifyRate).toInt()));
+    m_past->keeper().record();
+    m_registry->action(ActionId::ReduceMotion)->setChecked(m_settings.value(Setting::ReducedMotion).toBool());
+}
+
+void MainWindow::saveLayout()
+{
     m_settings.setValue(Setting::TableLayout, view()->saveLayout());
     m_settings.setValue(Setting::ActivityLayout, m_activityPanel->saveLayout());
 }
 
-void MainWindow::changeEvent(QEvent* event)
+bool MainWindow::event(QEvent* event)
 {
-    QMainWindow::changeEvent(event);
-    if (event->type() == QEvent::WindowStateChange)
-        m_registry->action(ActionId::FullScreen)->setChecked(isFullScreen());
+    if (event->type() == QEvent::ShortcutOverride && m_pages->current() != ActionId::FocusTable
+        && isKeyOfLockTable(*static_cast<QKeyEvent*>(event))) {
+        event->accept();
+        return true;
+    }
+    // The hint of a menu item would cover the server's name and state.
+    return event->type() == QEvent::StatusTip || QMainWindow::event(event);
 }
 
 void MainWindow::end()
@@ -502,8 +513,9 @@ void MainWindow::closeEvent(QCloseEvent* event)
         });
         return;
     }
-    saveSettings();
+    saveLayout();
     QMainWindow::closeEvent(event);
+    Q_EMIT closed();
 }
 
 } // namespace lockscope

@@ -4,11 +4,12 @@
 #include "common/session.h"
 #include "connections/connectionchoice.h"
 #include "mainwindow/actionregistry.h"
+#include "mainwindow/tabsummary.h"
 
 #include <QMainWindow>
 #include <QPointer>
 
-class QTimer;
+class QMenu;
 
 namespace lockscope {
 
@@ -16,6 +17,7 @@ class ActivityModel;
 class ActivityPanel;
 class AlertControl;
 class ConnectionControl;
+class Connector;
 class DetailsControl;
 class FamilyFileWatcher;
 class FilterBar;
@@ -27,6 +29,7 @@ class LockTableModel;
 class LockTableView;
 class MessageStrip;
 class OperationControl;
+class PageBar;
 class PageList;
 class PastControl;
 class SavedConnectionsFile;
@@ -36,11 +39,14 @@ class StatusPanel;
 class TableControl;
 class WallBoard;
 class WatchSession;
+struct JumpScope;
 struct LockLink;
 struct SavedConnection;
+struct WindowContext;
 
-/// The main window: places what its controls show, and hands on to them what the deployment tells, once a frame, and
-/// which lock is selected. What an action does stands in the control that it belongs to.
+/// One deployment with its pages: a tab of the ShellWindow, which supplies the menu bar. It owns its own session,
+/// connection, actions and dialogs, so that nothing begun in one tab can reach another tab's server. It places what its
+/// controls show, and passes them the deployment's changes once a frame.
 class MainWindow final : public QMainWindow {
     Q_OBJECT
 public:
@@ -71,10 +77,22 @@ public:
     /// Leads to its servers and its lock, after a question where nobody has saved these servers.
     void openLink(const LockLink& link, Environment environment = Environment::Unspecified);
 
+    /// Shows the Locks page and selects this lock.
+    void showLock(LockId id);
+    /// Opens Go to with the commands of this tab and whatever `scope` adds.
+    void openGoTo(JumpScope scope);
+    /// Applies the settings that Preferences can change. Without `withBudget`, a budget from the command line stays.
+    void applySettings(bool withBudget = true);
+    void saveLayout(); ///< of the columns, for tabs that are opened later
+
     /// Gives back what is held here, and closes the window as soon as the servers have answered. Asks nothing.
     void end();
 
     [[nodiscard]] const ActionRegistry& registry() const { return *m_registry; }
+    [[nodiscard]] PageList& pages() const { return *m_pages; }
+    [[nodiscard]] const QList<QMenu*>& menus() const { return m_menus; } ///< for the menu bar
+    [[nodiscard]] Connector& connector() const;
+    [[nodiscard]] const TabSummary& summary() const { return m_summary; }
     [[nodiscard]] LockTableModel* model() const;
     [[nodiscard]] LockTableView* view() const;
     [[nodiscard]] FilterBar* filterBar() const;
@@ -90,16 +108,19 @@ Q_SIGNALS:
     void connectionFailed(const lockscope::Error& error);
     /// Nothing chosen: the window shall ask. `note`: as for connectNoted().
     void newWindowRequested(const std::optional<lockscope::ConnectionChoice>& choice, const QString& note);
-    void recordingRequested(const QString& file); ///< in a further window
+    void recordingRequested(const QString& file); ///< in a new tab
+    void summaryChanged();
+    void attentionWanted(); ///< the user has clicked an alert or a notification of this tab
+    void closed();
 
 protected:
-    void changeEvent(QEvent* event) override;
+    bool event(QEvent* event) override;
     void closeEvent(QCloseEvent* event) override;
 
 private:
-    void buildBar();
     void buildCentre();
-    void buildDocks();
+    void buildLocksPage(const WindowContext& context);
+    void buildStatusBar();
     void buildMenus();
     void wireActions();
     void wireTable();
@@ -108,12 +129,12 @@ private:
     void wireSession();
     void wirePast();
     void restoreSettings();
-    void saveSettings();
 
     void followDeployment();
     void showDelta(LockDelta&& delta);
     void showLocks(LockDelta&& delta);
     void showPaused();
+    void updateSummary();
     void showCurrentLock();
     void tellVisibleLocks();
     void toggleBoard();
@@ -140,6 +161,10 @@ private:
     StatusPanel* m_statusPanel;
     MessageStrip* m_families; // faults of the families file
     MessageStrip* m_linkQuestion; // before a link connects to a strange server
+    PageBar* m_pageBar = nullptr;
+    QList<QMenu*> m_menus;
+    TabSummary m_summary;
+    QString m_recording; // shown instead of a server; empty: none
     QPointer<WallBoard> m_board;
     std::unique_ptr<WatchSession> m_watch; // null without a deployment
     bool m_mayClose = false; // nothing is held or under way, or the operator has said what becomes of it

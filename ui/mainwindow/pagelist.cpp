@@ -1,84 +1,172 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "mainwindow/pagelist.h"
 
-#include <QDockWidget>
-#include <QMainWindow>
+#include <QApplication>
+#include <QScrollArea>
+#include <QStackedWidget>
 
 namespace lockscope {
 
-PageList::PageList(const ActionRegistry& registry, QMainWindow* window)
-    : QObject(window)
+namespace {
+
+/// Gives a page all of its room, and reports only the page's minimum size. With a layout instead, the scroll area would
+/// use the preferred height of wrapped text and scroll needlessly.
+class PageHolder final : public QWidget {
+public:
+    explicit PageHolder(QWidget* page)
+        : m_page(page)
+    {
+        page->setParent(this, Qt::Widget);
+        page->move(0, 0);
+    }
+    [[nodiscard]] QSize minimumSizeHint() const override { return m_page ? m_page->minimumSizeHint() : QSize(); }
+
+protected:
+    bool event(QEvent* event) override
+    {
+        if (event->type() == QEvent::LayoutRequest)
+            updateGeometry();
+        else if (event->type() == QEvent::Resize && m_page)
+            m_page->resize(size());
+        return QWidget::event(event);
+    }
+
+private:
+    QPointer<QWidget> m_page;
+};
+
+/// Focuses the widget that had the focus last on this page, or else the page's first field.
+void focusPage(QWidget* page)
+{
+    if (page->isAncestorOf(QApplication::focusWidget()))
+        return;
+    QWidget* target = page->focusWidget();
+    for (QWidget* next = page->nextInFocusChain(); !target && next != page; next = next->nextInFocusChain()) {
+        if (page->isAncestorOf(next) && next->isVisibleTo(page) && next->isEnabled()
+            && (next->focusPolicy() & Qt::TabFocus))
+            target = next;
+    }
+    (target ? target : page)->setFocus(Qt::OtherFocusReason);
+}
+
+} // namespace
+
+PageList::PageList(const ActionRegistry& registry, QWidget* tab)
+    : QObject(tab)
     , m_registry(registry)
-    , m_window(window)
+    , m_stack(new QStackedWidget(tab))
 {
 }
 
 PageList::~PageList()
 {
-    for (const auto& [id, page] : m_windows)
+    for (const auto& [id, dialog] : m_windows)
+        delete dialog.widget;
+    for (const auto& [id, page] : m_pages) {
+        if (!page.make || !page.widget)
+            continue;
+        page.widget->removeEventFilter(this);
         delete page.widget;
+    }
 }
 
-QDockWidget* PageList::addDock(ActionId id, const QString& name, QWidget* content, Qt::DockWidgetArea area)
+void PageList::setLocksPage(QWidget* page)
 {
-    QAction* action = m_registry.action(id);
-    auto* dock = new QDockWidget(actionTitle(action), m_window);
-    dock->setObjectName(name);
-    dock->setWidget(content);
-    m_window->addDockWidget(area, dock);
-    m_docks.emplace(id, dock);
-    action->setChecked(true);
-    connect(action, &QAction::toggled, dock, &QWidget::setVisible);
-    // Behind the tab of another one it would not be seen.
-    connect(action, &QAction::triggered, dock, [dock](bool shown) {
-        if (shown)
-            dock->raise();
+    m_stack->addWidget(page);
+    m_pages.emplace(ActionId::FocusTable, Entry { {}, page, page });
+    connect(m_registry.action(ActionId::FocusTable), &QAction::triggered, this, [this] { open(ActionId::FocusTable); });
+}
+
+void PageList::addPage(ActionId id, Maker make)
+{
+    m_pages.emplace(id, Entry { std::move(make) });
+    connect(m_registry.action(id), &QAction::triggered, this, [this, id] { open(id); });
+}
+
+void PageList::addPanel(ActionId id, QWidget* content)
+{
+    m_panels.emplace(id, content);
+    connect(m_registry.action(id), &QAction::triggered, this, [this, id] {
+        // On another page, the panel was not visible: the user wants to see it.
+        if (m_current != ActionId::FocusTable)
+            open(id);
     });
-    // A hidden window hides its docks, too; that is not the operator's wish.
-    connect(dock->toggleViewAction(), &QAction::toggled, action, &QAction::setChecked);
-    return dock;
 }
 
 void PageList::addWindow(ActionId id, Maker make)
 {
-    m_windows.emplace(id, Window { std::move(make), nullptr, false });
+    m_windows.emplace(id, Entry { std::move(make) });
     connect(m_registry.action(id), &QAction::triggered, this, [this, id] { open(id); });
 }
 
 QWidget* PageList::open(ActionId id)
 {
-    if (const auto dock = m_docks.find(id); dock != m_docks.end()) {
-        dock->second->show();
-        dock->second->raise();
-        return dock->second->widget();
+    if (const auto panel = m_panels.find(id); panel != m_panels.end()) {
+        openPage(ActionId::FocusTable);
+        m_registry.action(id)->setChecked(true);
+        return panel->second;
     }
-    Window& page = m_windows.at(id);
-    // One that was closed may not be gone yet.
-    if (!page.widget || (page.endsWhenClosed && page.widget->isHidden())) {
+    return m_pages.contains(id) ? openPage(id) : openWindow(id);
+}
+
+QWidget* PageList::openPage(ActionId id)
+{
+    Entry& page = m_pages.at(id);
+    if (!page.widget) {
         page.widget = page.make();
-        if (!page.widget)
-            return nullptr;
-        page.endsWhenClosed = page.widget->testAttribute(Qt::WA_DeleteOnClose);
-        page.widget->addAction(m_registry.action(id)); // its key works there, too
+        auto* area = new QScrollArea(m_stack);
+        area->setFrameShape(QFrame::NoFrame);
+        area->setFocusPolicy(Qt::NoFocus);
+        area->setWidgetResizable(true);
+        area->setWidget(new PageHolder(page.widget));
+        page.host = area;
+        m_stack->addWidget(area);
+        page.widget->installEventFilter(this);
+        Q_EMIT pageCreated(page.widget);
     }
     page.widget->show();
-    page.widget->raise();
-    page.widget->activateWindow();
+    if (std::exchange(m_current, id) == id)
+        return page.widget;
+    // The stack would move the focus to the page's first widget, and the page would forget where the focus was.
+    const QPointer<QWidget> lastFocus = page.widget->focusWidget();
+    m_stack->setCurrentWidget(page.host);
+    if (lastFocus)
+        lastFocus->setFocus(Qt::OtherFocusReason);
+    else
+        focusPage(page.widget);
+    Q_EMIT currentChanged(id);
     return page.widget;
 }
 
-QList<QDockWidget*> PageList::docks() const
+QWidget* PageList::openWindow(ActionId id)
 {
-    QList<QDockWidget*> docks;
-    for (const auto& [id, dock] : m_docks)
-        docks += dock;
-    return docks;
+    Entry& dialog = m_windows.at(id);
+    // One that was closed may not be gone yet.
+    if (!dialog.widget || (dialog.endsWhenClosed && dialog.widget->isHidden())) {
+        dialog.widget = dialog.make();
+        if (!dialog.widget)
+            return nullptr;
+        dialog.endsWhenClosed = dialog.widget->testAttribute(Qt::WA_DeleteOnClose);
+        dialog.widget->addAction(m_registry.action(id)); // its key works there, too
+    }
+    dialog.widget->show();
+    dialog.widget->raise();
+    dialog.widget->activateWindow();
+    return dialog.widget;
 }
 
-void PageList::checkActions()
+void PageList::closePage(ActionId id)
 {
-    for (const auto& [id, dock] : m_docks)
-        m_registry.action(id)->setChecked(!dock->isHidden());
+    if (const auto page = m_pages.find(id); page != m_pages.end() && page->second.make && page->second.widget)
+        page->second.widget->close();
+}
+
+bool PageList::eventFilter(QObject* watched, QEvent* event)
+{
+    // The stack hides the hosts, so only a page that closes itself gets this event.
+    if (event->type() == QEvent::HideToParent && watched == m_pages.at(m_current).widget)
+        openPage(ActionId::FocusTable);
+    return QObject::eventFilter(watched, event);
 }
 
 } // namespace lockscope

@@ -8,44 +8,60 @@
 #include <functional>
 #include <map>
 
-class QDockWidget;
-class QMainWindow;
+class QStackedWidget;
 
 namespace lockscope {
 
-/// What the window shows beside its table: docks in it, and windows of their own. An action gives each its title, icon
-/// and key, opens it, and is checked while a dock is there.
+/// Everything that an action can open in a tab: the pages, of which one is visible at a time, the panels of the Locks
+/// page, and dialogs. The Locks page has the id ActionId::FocusTable. GUI thread.
 class PageList final : public QObject {
     Q_OBJECT
 public:
-    /// Makes the window of a page; may answer null.
+    /// Creates a page or a dialog. A dialog's maker may return null.
     using Maker = std::function<QWidget*()>;
 
-    PageList(const ActionRegistry& registry, QMainWindow* window);
-    ~PageList() override; ///< ends the windows
+    PageList(const ActionRegistry& registry, QWidget* tab);
+    ~PageList() override; ///< deletes the dialogs and the pages that a Maker created
 
-    /// `name` is what its place is remembered by.
-    QDockWidget* addDock(ActionId id, const QString& name, QWidget* content, Qt::DockWidgetArea area);
-    /// Made when it is wanted first, and again where it has deleted itself since.
+    /// Shows the current page; for the tab to place.
+    [[nodiscard]] QStackedWidget* stack() const { return m_stack; }
+    void setLocksPage(QWidget* page);
+    /// The page is created when it is first opened. If the page closes itself, the Locks page appears.
+    void addPage(ActionId id, Maker make);
+    /// A panel of the Locks page, which is visible while the action is checked.
+    void addPanel(ActionId id, QWidget* content);
+    /// The dialog is created when it is first opened, and again if it has deleted itself since.
     void addWindow(ActionId id, Maker make);
-    /// Shows it, in front and ready for the keyboard. Null: there is none to show.
+
+    /// Shows the page, panel or dialog and returns it. Null: there is none to show.
     QWidget* open(ActionId id);
-    [[nodiscard]] QDockWidget* dock(ActionId id) const { return m_docks.at(id); }
-    [[nodiscard]] QList<QDockWidget*> docks() const;
-    /// Their actions say which docks are shown, as after QMainWindow::restoreState().
-    void checkActions();
+    /// Closes a page as Esc would, which stops its work. Does nothing for other ids.
+    void closePage(ActionId id);
+    [[nodiscard]] ActionId current() const { return m_current; }
+
+Q_SIGNALS:
+    void currentChanged(lockscope::ActionId page);
+    void pageCreated(QWidget* page);
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    struct Window {
+    struct Entry {
         Maker make;
-        QPointer<QWidget> widget;
-        bool endsWhenClosed = false;
+        QPointer<QWidget> widget {};
+        QWidget* host = nullptr; ///< of a page: its widget in the stack
+        bool endsWhenClosed = false; ///< of a dialog
     };
+    QWidget* openPage(ActionId id);
+    QWidget* openWindow(ActionId id);
 
     const ActionRegistry& m_registry;
-    QMainWindow* m_window;
-    std::map<ActionId, QDockWidget*> m_docks;
-    std::map<ActionId, Window> m_windows;
+    QStackedWidget* m_stack;
+    ActionId m_current = ActionId::FocusTable;
+    std::map<ActionId, Entry> m_pages;
+    std::map<ActionId, QWidget*> m_panels;
+    std::map<ActionId, Entry> m_windows;
 };
 
 } // namespace lockscope

@@ -4,6 +4,7 @@
 #include "board/wallboard.h"
 #include "common/messagestrip.h"
 #include "common/presentation.h"
+#include "mainwindow/pagelist.h"
 
 #include <QActionGroup>
 #include <QMainWindow>
@@ -14,9 +15,9 @@ namespace {
 
 /// What shows tokens, hosts or accounts, or needs them to be seen.
 constexpr std::initializer_list<ActionId> resting { ActionId::Connections, ActionId::Connect, ActionId::SaveConnection,
-    ActionId::NewWindow, ActionId::FindLocks, ActionId::LockFamilies, ActionId::ArmWrites, ActionId::ShowAudit,
-    ActionId::Acquire, ActionId::ForceRelease, ActionId::ShowValue, ActionId::ShowHolder, ActionId::ShowGroups,
-    ActionId::ShowServer, ActionId::ShowDoctor, ActionId::ShowStressLab, ActionId::ShowHoldings };
+    ActionId::FindLocks, ActionId::LockFamilies, ActionId::ArmWrites, ActionId::ShowAudit, ActionId::Acquire,
+    ActionId::ForceRelease, ActionId::ShowValue, ActionId::ShowHolder, ActionId::ShowGroups, ActionId::ShowServer,
+    ActionId::ShowDoctor, ActionId::ShowStressLab, ActionId::ShowHoldings };
 
 } // namespace
 
@@ -43,7 +44,7 @@ void PresentationSwitch::follow()
     if (isOn) {
         closeWindows();
         for (QAction* action : m_resting->actions())
-            action->setChecked(false); // a dock
+            action->setChecked(false); // a panel
         m_context.notice.showMessage(Tone::Info, tr("Tokens and hosts are hidden until you press F8 again."));
     }
     m_resting->setEnabled(!isOn);
@@ -53,6 +54,10 @@ void PresentationSwitch::follow()
 
 void PresentationSwitch::closeWindows() const
 {
+    for (const ActionId id : resting)
+        m_context.pages.closePage(id);
+    for (const ActionId id : { ActionId::Trace, ActionId::ShowHistory })
+        m_context.pages.closePage(id);
     for (QWidget* widget : m_context.window->findChildren<QWidget*>()) {
         const bool isOwnWindow = widget->windowType() == Qt::Window || widget->windowType() == Qt::Dialog;
         if (isOwnWindow && widget->isVisible() && !qobject_cast<WallBoard*>(widget))

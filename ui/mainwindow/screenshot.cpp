@@ -79,7 +79,7 @@ bool Screenshot::selectRow()
 void Screenshot::write()
 {
     m_poll.stop();
-    if (m_window->grab().save(m_file, "PNG"))
+    if (m_window->window()->grab().save(m_file, "PNG"))
         Q_EMIT written();
     else
         giveUp(makeError(ErrorKind::Storage, m_file));

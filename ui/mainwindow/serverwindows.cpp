@@ -21,12 +21,12 @@ ServerWindows::ServerWindows(const WindowContext& context, Connector& connector)
     , m_connector(connector)
 {
     PageList& pages = context.pages;
-    pages.addWindow(
+    pages.addPage(
         ActionId::ShowServer, [this] { return new ServerPage(m_context.session, m_rates, m_context.window); });
-    pages.addWindow(ActionId::ShowDoctor, [this] { return new DoctorPage(m_context.session, m_context.window); });
+    pages.addPage(ActionId::ShowDoctor, [this] { return new DoctorPage(m_context.session, m_context.window); });
     pages.addWindow(ActionId::FindLocks, [this] { return makeFindDialog(); });
-    pages.addWindow(ActionId::ShowStressLab, [this] { return makeStressLab(); });
-    pages.addWindow(ActionId::ShowAudit, [this] { return makeAuditWindow(); });
+    pages.addPage(ActionId::ShowStressLab, [this] { return makeStressLab(); });
+    pages.addPage(ActionId::ShowAudit, [this] { return makeAuditWindow(); });
     connect(&context.session, &Session::deploymentChanged, this, [this] { m_rates.clear(); });
     connect(&context.session, &Session::statusChanged, this, &ServerWindows::followStatus);
 }
@@ -72,9 +72,7 @@ QWidget* ServerWindows::makeStressLab()
 
 QWidget* ServerWindows::makeAuditWindow()
 {
-    auto* window = new AuditWindow(m_context.session, m_context.auditFile, m_context.settings, m_context.window);
-    window->setAttribute(Qt::WA_DeleteOnClose);
-    return window;
+    return new AuditWindow(m_context.session, m_context.auditFile, m_context.settings, m_context.window);
 }
 
 } // namespace lockscope

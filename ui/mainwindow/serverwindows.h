@@ -10,8 +10,8 @@ namespace lockscope {
 
 class Connector;
 
-/// The windows about the server and not about one lock: its figures, the doctor, the search for locks, the stress lab,
-/// and the log of what was done. Each is made when it is wanted. GUI thread.
+/// The pages and dialogs about the server and not about one lock: its figures, the doctor, the search for locks, the
+/// stress lab, and the log of what was done. Each is made when it is wanted. GUI thread.
 class ServerWindows final : public QObject {
     Q_OBJECT
 public:
@@ -19,7 +19,7 @@ public:
     ServerWindows(const WindowContext& context, Connector& connector);
 
 Q_SIGNALS:
-    void recordingRequested(const QString& file); ///< in a further main window
+    void recordingRequested(const QString& file); ///< in a new tab
 
 private:
     void followStatus();

@@ -3,7 +3,6 @@
 
 #include "base/durationtext.h"
 #include "common/figure.h"
-#include "mainwindow/loadmeter.h"
 
 #include <QDateTime>
 #include <QLabel>
@@ -15,16 +14,13 @@ namespace lockscope {
 
 namespace {
 
-constexpr int statusPadding = 16;
-
 QString statusRateText(double perSecond) { return QLocale().toString(perSecond, 'f', perSecond < 10 ? 1 : 0); }
 
 QString eventsTip(const WatchStatus& status)
 {
     const QLocale locale;
-    QStringList lines { status.listening == ListenMode::Tracking
-            ? StatusPanel::tr("Changes to watched keys, as reported by client tracking")
-            : StatusPanel::tr("Notifications for watched keys") };
+    QStringList lines { StatusPanel::tr("Time since the displayed data was last updated"),
+        StatusPanel::tr("Events: %1/s").arg(statusRateText(status.eventsPerSecond)) };
     lines += StatusPanel::tr("Total: %1").arg(locale.toString(status.eventsTotal));
     lines += StatusPanel::tr("Merged with a pending read: %1").arg(locale.toString(status.eventsMerged));
     if (status.eventsDeferred > 0)
@@ -38,34 +34,22 @@ QString eventsTip(const WatchStatus& status)
 StatusPanel::StatusPanel(const Session& session, QStatusBar* bar)
     : QObject(bar)
     , m_session(session)
-    , m_load(new LoadMeter(bar))
+    , m_age(new QLabel(bar))
     , m_timer(new QTimer(this))
 {
-    m_events = addLabel(bar, tr("Events: %1/s").arg(QStringLiteral("000 000")), tr("Notifications for watched keys"));
-    bar->addPermanentWidget(m_load);
-    m_backlog = addLabel(
-        bar, tr("To verify: %1").arg(QStringLiteral("0 000")), tr("Changed keys that have not been read yet"));
-    m_age = addLabel(
-        bar, tr("Data age: %1").arg(QStringLiteral("00 m 00 s")), tr("Time since the displayed data was last updated"));
+    m_age->setContentsMargins(4, 0, 4, 0);
+    bar->addPermanentWidget(m_age);
     connect(&session, &Session::statusChanged, this, &StatusPanel::followStatus);
-    connect(m_timer, &QTimer::timeout, this, &StatusPanel::refresh);
+    connect(m_timer, &QTimer::timeout, this, [this] {
+        if (m_age->isVisible())
+            refresh();
+    });
     m_timer->start(std::chrono::milliseconds(500));
     refresh();
 }
 
-QLabel* StatusPanel::addLabel(QStatusBar* bar, const QString& widest, const QString& tip)
-{
-    auto* label = new QLabel(bar);
-    // A fixed width, so that changing figures do not push each other about.
-    label->setMinimumWidth(label->fontMetrics().horizontalAdvance(widest) + statusPadding);
-    label->setToolTip(tip);
-    bar->addPermanentWidget(label);
-    return label;
-}
-
 void StatusPanel::followStatus()
 {
-    m_load->setStatus(m_session.status());
     if (m_session.status().link == LinkState::Ready)
         m_aliveAt = SystemClock::instance().now();
     refresh();
@@ -73,11 +57,8 @@ void StatusPanel::followStatus()
 
 void StatusPanel::refresh()
 {
-    const QLocale locale;
-    setFigure(m_events, tr("Events: %1/s").arg(statusRateText(m_session.status().eventsPerSecond)));
-    m_events->setToolTip(eventsTip(m_session.status()));
-    setFigure(m_backlog, tr("To verify: %1").arg(locale.toString(m_session.status().verifyBacklog)));
-    setFigure(m_age, tr("Data age: %1").arg(ageText()));
+    m_age->setToolTip(eventsTip(m_session.status()));
+    setFigureAmongWords(m_age, tr("Data age: %1").arg(ageText()));
 }
 
 void StatusPanel::setPaused(bool paused)

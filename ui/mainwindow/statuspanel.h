@@ -11,9 +11,7 @@ class QTimer;
 
 namespace lockscope {
 
-class LoadMeter;
-
-/// The figures at the foot of the window: how fast locks change, what we cost the server, how old the picture is.
+/// Shows the age of the data in the status bar.
 class StatusPanel final : public QObject {
     Q_OBJECT
 public:
@@ -21,10 +19,8 @@ public:
     StatusPanel(const Session& session, QStatusBar* bar);
     /// The table stands still: what it shows grows old.
     void setPaused(bool paused);
-    [[nodiscard]] LoadMeter* loadMeter() const { return m_load; }
 
 private:
-    QLabel* addLabel(QStatusBar* bar, const QString& widest, const QString& tip);
     void followStatus();
     void refresh();
     [[nodiscard]] QString ageText() const;
@@ -32,10 +28,7 @@ private:
     const Session& m_session;
     SteadyTime m_aliveAt {}; // when the connection was last known to stand
     std::optional<SteadyTime> m_pausedAt;
-    QLabel* m_events;
-    LoadMeter* m_load;
     QLabel* m_age;
-    QLabel* m_backlog;
     QTimer* m_timer;
 };
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "mainwindow/tracecontrol.h"
 
-#include "common/screenroom.h"
 #include "common/session.h"
 #include "common/sessiontrace.h"
 #include "lockdetails/lockdetailspanel.h"
@@ -22,7 +21,7 @@ TraceControl::TraceControl(const WindowContext& context, TableControl& table, co
     , m_details(details)
     , m_tip(context.registry.action(ActionId::Trace)->toolTip())
 {
-    context.pages.addWindow(ActionId::Trace, [this] { return makePage(); });
+    context.pages.addPage(ActionId::Trace, [this] { return makePage(); });
     connect(context.registry.action(ActionId::Trace), &QAction::triggered, this, &TraceControl::propose);
     connect(&context.session.trace(), &SessionTrace::refusalChanged, this, &TraceControl::updateAction);
     connect(&context.session.trace(), &SessionTrace::locksChanged, this, &TraceControl::updateTable);
@@ -32,12 +31,10 @@ TraceControl::TraceControl(const WindowContext& context, TableControl& table, co
 QWidget* TraceControl::makePage()
 {
     auto* page = new TracePage(m_context.session, m_context.window);
-    page->setWindowFlag(Qt::Window);
-    page->resize(fitToScreen(*page, { 1060, 720 }));
     connect(page, &TracePage::lockActivated, this, [this](const QByteArray& key, qint32 database) {
         if (!m_table.select(key, database))
             m_table.tellMissing(key);
-        m_context.window->activateWindow();
+        m_context.pages.open(ActionId::FocusTable);
     });
     return page;
 }

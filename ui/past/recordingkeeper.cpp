@@ -76,12 +76,6 @@ RecordingLimits RecordingKeeper::limits() const
 
 bool RecordingKeeper::keepsTokenPrefixes() const { return m_settings.value(Setting::RecordingTokenPrefix).toBool(); }
 
-void RecordingKeeper::setKeepsTokenPrefixes(bool keeps)
-{
-    m_settings.setValue(Setting::RecordingTokenPrefix, keeps);
-    record();
-}
-
 void RecordingKeeper::setWantedHere(bool wanted)
 {
     QStringList except = m_settings.value(Setting::RecordingExcept).toStringList();
@@ -89,19 +83,6 @@ void RecordingKeeper::setWantedHere(bool wanted)
     if (!wanted)
         except.append(name());
     m_settings.setValue(Setting::RecordingExcept, except);
-    record();
-}
-
-void RecordingKeeper::setWantedAtAll(bool wanted)
-{
-    m_settings.setValue(Setting::RecordingOff, !wanted);
-    record();
-}
-
-void RecordingKeeper::setLimits(int megabytes, int days)
-{
-    m_settings.setValue(Setting::RecordingMegabytes, megabytes);
-    m_settings.setValue(Setting::RecordingDays, days);
     record();
 }
 

@@ -38,18 +38,15 @@ public:
     [[nodiscard]] bool isWantedAtAll() const;
     [[nodiscard]] RecordingLimits limits() const;
     [[nodiscard]] bool keepsTokenPrefixes() const;
-    void setKeepsTokenPrefixes(bool keeps); ///< applies to what is recorded from now on
     void setWantedHere(bool wanted);
-    void setWantedAtAll(bool wanted);
-    /// 0: as by default. Older and further data go at once.
-    void setLimits(int megabytes, int days);
+    /// Applies the recording settings again, after they have changed. Data beyond a lower limit is deleted at once.
+    void record();
 
 Q_SIGNALS:
     void changed(); ///< any of the above
 
 private:
     void followDeployment();
-    void record();
     [[nodiscard]] QString name() const; ///< by which the settings know the connection
 
     const Session& m_session;

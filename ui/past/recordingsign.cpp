@@ -9,13 +9,10 @@
 #include "past/recordingkeeper.h"
 #include "recording/lockrecorder.h"
 
-#include <QActionGroup>
 #include <QEvent>
 #include <QLocale>
 #include <QMenu>
 #include <QTimer>
-
-#include <array>
 
 namespace lockscope {
 
@@ -86,8 +83,8 @@ void RecordingSign::say(Tone tone, const QString& icon, const QString& text, con
 
 void RecordingSign::paintTone()
 {
-    QPalette colors = parentWidget() ? parentWidget()->palette() : QPalette();
-    const QColor color = m_tone == Tone::Neutral ? colors.color(QPalette::ButtonText) : currentColors().tone(m_tone);
+    QPalette colors = palette();
+    const QColor color = m_tone == Tone::Neutral ? currentColors().text : currentColors().tone(m_tone);
     colors.setColor(QPalette::ButtonText, color);
     colors.setColor(QPalette::WindowText, color);
     if (palette() != colors)
@@ -108,7 +105,7 @@ void RecordingSign::showEvent(QShowEvent* event)
 void RecordingSign::changeEvent(QEvent* event)
 {
     QToolButton::changeEvent(event);
-    if (event->type() == QEvent::ApplicationPaletteChange)
+    if (event->type() == QEvent::PaletteChange)
         paintTone();
 }
 
@@ -121,35 +118,10 @@ void RecordingSign::fillMenu()
     here->setChecked(m_keeper.isWantedHere() && m_keeper.isWantedAtAll());
     here->setEnabled(m_keeper.isWantedAtAll());
     connect(here, &QAction::toggled, &m_keeper, &RecordingKeeper::setWantedHere);
-    QAction* all = menu()->addAction(tr("Record &all connections"));
-    all->setCheckable(true);
-    all->setChecked(m_keeper.isWantedAtAll());
-    connect(all, &QAction::toggled, &m_keeper, &RecordingKeeper::setWantedAtAll);
-    QAction* prefixes = menu()->addAction(tr("Record the first %1 characters of &tokens").arg(usualTokenPrefix));
-    prefixes->setObjectName(QStringLiteral("recordTokenPrefixes"));
-    prefixes->setCheckable(true);
-    prefixes->setChecked(m_keeper.keepsTokenPrefixes());
-    connect(prefixes, &QAction::toggled, &m_keeper, &RecordingKeeper::setKeepsTokenPrefixes);
-    menu()->addSeparator();
-    const RecordingLimits limits = m_keeper.limits();
-    const auto megabytes = int(limits.bytes / mebibyte);
-    const auto days = int(std::chrono::duration_cast<std::chrono::hours>(limits.age).count() / 24);
-    const auto choose = [this](QMenu* choices, int value, int present, const QString& text, const auto& use) {
-        QAction* choice = choices->addAction(text);
-        choice->setCheckable(true);
-        choice->setChecked(value == present);
-        connect(choice, &QAction::triggered, this, use);
-    };
-    QMenu* sizes = menu()->addMenu(tr("&Maximum size"));
-    for (const int value : std::array { 64, 256, 1024, 4096 })
-        choose(
-            sizes, value, megabytes, tr("%1 MB").arg(value), [this, value, days] { m_keeper.setLimits(value, days); });
-    QMenu* ages = menu()->addMenu(tr("Re&tention"));
-    for (const int value : std::array { 1, 7, 30, 90 })
-        choose(ages, value, days, tr("%Ln days", nullptr, value),
-            [this, value, megabytes] { m_keeper.setLimits(megabytes, value); });
-    menu()->addSeparator();
     connect(menu()->addAction(tr("&Copy file path")), &QAction::triggered, this, [this] { copyText(m_keeper.file()); });
+    menu()->addSeparator();
+    connect(menu()->addAction(tr("Retention and other &preferences…")), &QAction::triggered, this,
+        &RecordingSign::preferencesWanted);
 }
 
 } // namespace lockscope

@@ -21,6 +21,9 @@ public:
 
     [[nodiscard]] Tone tone() const { return m_tone; }
 
+Q_SIGNALS:
+    void preferencesWanted();
+
 protected:
     void changeEvent(QEvent* event) override;
     void showEvent(QShowEvent* event) override;

@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "shell/deploymenttabbar.h"
+
+#include "common/badge.h"
+#include "common/environmentstrip.h"
+#include "common/icons.h"
+#include "common/plaintip.h"
+
+#include <QHBoxLayout>
+#include <QMouseEvent>
+#include <QPainter>
+#include <QToolButton>
+
+namespace lockscope {
+
+namespace {
+
+constexpr int tabIconSize = 16;
+constexpr int tabHeight = 32;
+constexpr int longestTabName = 180; // pixels
+constexpr int tabStripeHeight = 3;
+
+/// The right end of a tab: the alert count and the close button.
+class TabTail final : public QWidget {
+public:
+    explicit TabTail(QWidget* parent)
+        : QWidget(parent)
+        , alerts(new Badge(this))
+        , closer(new QToolButton(this))
+    {
+        alerts->setObjectName(QStringLiteral("tabAlerts"));
+        alerts->hide();
+        closer->setObjectName(QStringLiteral("tabClose"));
+        closer->setIcon(themedIcon(QStringLiteral("close")));
+        closer->setIconSize({ 12, 12 });
+        closer->setAutoRaise(true);
+        closer->setFocusPolicy(Qt::NoFocus);
+        closer->setToolTip(DeploymentTabBar::tr("Close tab"));
+        closer->setAccessibleName(closer->toolTip());
+        auto* layout = new QHBoxLayout(this);
+        layout->setContentsMargins(0, 0, 0, 0);
+        layout->setSpacing(2);
+        layout->addWidget(alerts);
+        layout->addWidget(closer);
+        adjustSize();
+    }
+
+    Badge* alerts;
+    QToolButton* closer;
+    TabSummary summary;
+};
+
+TabTail* tailOfTab(const QTabBar& bar, int index)
+{
+    return static_cast<TabTail*>(bar.tabButton(index, QTabBar::RightSide));
+}
+
+} // namespace
+
+DeploymentTabBar::DeploymentTabBar(QWidget* parent)
+    : QTabBar(parent)
+{
+    setAccessibleName(tr("Deployments"));
+    setDocumentMode(true);
+    setDrawBase(false);
+    setExpanding(false);
+    setElideMode(Qt::ElideNone); // the environment must stay readable, so many tabs scroll instead
+    setUsesScrollButtons(true);
+    setFocusPolicy(Qt::TabFocus);
+    addTab(themedIcon(QStringLiteral("overview")), tr("Overview"));
+}
+
+int DeploymentTabBar::addDeployment()
+{
+    const int index = addTab(QString());
+    auto* tail = new TabTail(this);
+    setTabButton(index, RightSide, tail);
+    connect(tail->closer, &QToolButton::clicked, this, [this, tail] {
+        for (int i = 1; i < count(); ++i) {
+            if (tailOfTab(*this, i) == tail)
+                return Q_EMIT tabCloseRequested(i);
+        }
+    });
+    return index;
+}
+
+void DeploymentTabBar::setSummary(int index, const TabSummary& summary)
+{
+    TabTail* tail = tailOfTab(*this, index);
+    TabSummary shown = summary;
+    // These change with every frame, and the bar does not show them.
+    shown.locks = shown.stuck = std::nullopt;
+    if (std::exchange(tail->summary, shown) == shown && !tabText(index).isEmpty())
+        return;
+    const qsizetype alerts = summary.alerts.value_or(0);
+    tail->alerts->setState(summary.alertTone(), QStringLiteral("warning"), QLocale().toString(alerts));
+    tail->alerts->setVisible(alerts > 0);
+    tail->resize(tail->layout()->sizeHint());
+    const HealthLook look = healthLook(summary.health);
+    setTabIcon(index, tintedPixmap(look.icon, currentColors().tone(look.tone), tabIconSize, devicePixelRatioF()));
+    QString text = fontMetrics().elidedText(summary.name, Qt::ElideMiddle, longestTabName);
+    if (const QString word = environmentWord(summary.environment); !word.isEmpty())
+        text += QStringLiteral(" · ") + word;
+    QStringList facts { summary.name, summary.address, look.text };
+    if (alerts > 0)
+        facts += tr("%Ln alerts", nullptr, int(alerts));
+    facts.removeAll(QString());
+    setTabToolTip(index, plainTip(facts.join(u'\n')));
+    setAccessibleTabName(index, text + QStringLiteral(", ") + facts.sliced(1).join(QStringLiteral(", ")));
+    setTabText(index, text.replace(u'&', QStringLiteral("&&")));
+}
+
+void DeploymentTabBar::paintEvent(QPaintEvent* event)
+{
+    QTabBar::paintEvent(event);
+    QPainter painter(this);
+    for (int i = 1; i < count(); ++i) {
+        const TabTail* tail = tailOfTab(*this, i);
+        const QColor color = tail ? environmentColor(tail->summary.environment) : QColor();
+        const QRect tab = tabRect(i).adjusted(1, i == currentIndex() ? 0 : 2, -1, 0);
+        if (color.isValid())
+            painter.fillRect(tab.x(), tab.y(), tab.width(), tabStripeHeight, color);
+    }
+}
+
+void DeploymentTabBar::changeEvent(QEvent* event)
+{
+    QTabBar::changeEvent(event);
+    for (int i = 1; event->type() == QEvent::PaletteChange && i < count(); ++i)
+        setSummary(i, std::exchange(tailOfTab(*this, i)->summary, {}));
+}
+
+void DeploymentTabBar::mouseReleaseEvent(QMouseEvent* event)
+{
+    const int index = tabAt(event->position().toPoint());
+    if (event->button() == Qt::MiddleButton && index > 0)
+        Q_EMIT tabCloseRequested(index);
+    else
+        QTabBar::mouseReleaseEvent(event);
+}
+
+QSize DeploymentTabBar::tabSizeHint(int index) const
+{
+    const QSize hint = QTabBar::tabSizeHint(index);
+    return { hint.width(), std::max(tabHeight, fontMetrics().height() + 14) };
+}
+
+QSize DeploymentTabBar::minimumTabSizeHint(int index) const { return tabSizeHint(index); }
+
+} // namespace lockscope

@@ -1,0 +1,352 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "shell/overviewpage.h"
+
+#include "common/environmentstrip.h"
+#include "common/icons.h"
+#include "common/labels.h"
+#include "common/messagestrip.h"
+#include "common/plaintip.h"
+#include "common/presentation.h"
+#include "common/settings.h"
+#include "connections/locklink.h"
+#include "mainwindow/commonactions.h"
+#include "mainwindow/mainmenu.h"
+
+#include <QHeaderView>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QTreeWidget>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <array>
+
+namespace lockscope {
+
+namespace {
+
+constexpr int overviewWidth = 880;
+constexpr int overviewLogoSize = 56;
+constexpr int overviewIconSize = 16;
+constexpr int overviewRowPadding = 12;
+
+enum OverviewColumn : quint8 { OpenName, OpenEnvironment, OpenHealth, OpenLocks, OpenStuck, OpenAlerts };
+
+constexpr std::array overviewActions { ActionId::NewWindow, ActionId::OpenRecording, ActionId::TrySandbox,
+    ActionId::Preferences, ActionId::Quit, ActionId::GoTo, ActionId::NextTab, ActionId::PreviousTab,
+    ActionId::ThemeSystem, ActionId::ThemeLight, ActionId::ThemeDark, ActionId::FullScreen, ActionId::Presentation,
+    ActionId::Manual, ActionId::Shortcuts, ActionId::About };
+
+/// A list below a heading, as high as its rows where there is room. Hiding the list's parent hides both.
+QWidget* overviewSection(const QString& title, QTreeWidget* list)
+{
+    auto* section = new QWidget;
+    list->setAccessibleName(title);
+    list->setRootIsDecorated(false);
+    list->setUniformRowHeights(true);
+    list->setAllColumnsShowFocus(true);
+    list->setTextElideMode(Qt::ElideMiddle);
+    list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    list->viewport()->setCursor(Qt::PointingHandCursor);
+    list->header()->setStretchLastSection(false);
+    list->header()->setSectionsMovable(false);
+    list->header()->setMinimumSectionSize(72);
+    list->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
+    list->header()->setSectionResizeMode(0, QHeaderView::Stretch);
+    auto* layout = new QVBoxLayout(section);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->addWidget(headingLabel(title, section));
+    layout->addWidget(list);
+    return section;
+}
+
+void fitOverviewSection(QTreeWidget* list)
+{
+    const int rows = list->topLevelItemCount();
+    const int rowHeight = list->fontMetrics().height() + overviewRowPadding;
+    for (int i = 0; i < rows; ++i)
+        list->topLevelItem(i)->setSizeHint(0, { 0, rowHeight });
+    const int frame = list->header()->sizeHint().height() + 2 * list->frameWidth();
+    list->setMinimumHeight(frame + std::min(rows, 2) * rowHeight);
+    list->setMaximumHeight(frame + rows * rowHeight);
+    list->parentWidget()->setMaximumHeight(
+        list->parentWidget()->layout()->totalMinimumSize().height() + list->maximumHeight() - list->minimumHeight());
+    list->parentWidget()->setVisible(rows > 0);
+}
+
+void showOverviewEnvironment(QTreeWidgetItem* row, Environment environment)
+{
+    const Tone tone = environment == Environment::Production ? Tone::Danger
+        : environment == Environment::Staging                ? Tone::Warning
+                                                             : Tone::Positive;
+    row->setText(OpenEnvironment, environmentWord(environment));
+    row->setForeground(OpenEnvironment, currentColors().tone(tone));
+}
+
+void showOverviewCount(QTreeWidgetItem* row, int column, std::optional<qsizetype> count, bool isExact, Tone toneIfAny)
+{
+    const ThemeColors& colors = currentColors();
+    const QString number = QLocale().toString(count.value_or(0));
+    row->setText(column, !count ? OverviewPage::tr("unknown") : isExact ? number : QStringLiteral("≥ ") + number);
+    row->setData(column, Qt::UserRole, count ? QVariant(qlonglong(*count)) : QVariant());
+    row->setTextAlignment(column, Qt::AlignRight | Qt::AlignVCenter);
+    const bool isLoud = count > 0 && toneIfAny != Tone::Neutral;
+    row->setForeground(column, isLoud ? colors.tone(toneIfAny) : count ? colors.text : colors.muted);
+    QFont font = row->font(column);
+    font.setBold(isLoud);
+    row->setFont(column, font);
+}
+
+} // namespace
+
+OverviewPage::OverviewPage(Settings& settings, const SavedConnectionsFile& book, QWidget* parent)
+    : QWidget(parent)
+    , m_settings(settings)
+    , m_book(book)
+    , m_registry(new ActionRegistry(this))
+    , m_menus(makeMainMenus(*m_registry, {}, this))
+    , m_notice(new MessageStrip(this))
+    , m_uri(new QLineEdit(this))
+    , m_open(new QTreeWidget(this))
+    , m_known(new QTreeWidget(this))
+{
+    setObjectName(QStringLiteral("overviewPage"));
+    setWindowTitle(QStringLiteral("Lockscope"));
+    setFocusProxy(m_uri);
+    m_notice->setClosable(true);
+    buildLists();
+    auto* column = new QWidget(this);
+    column->setMaximumWidth(overviewWidth);
+    auto* layout = new QVBoxLayout(column);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(12);
+    layout->addStretch(1);
+    layout->addLayout(buildHeader());
+    m_opener = buildOpener();
+    layout->addWidget(m_opener);
+    layout->addWidget(m_notice);
+    layout->addWidget(overviewSection(tr("Open deployments"), m_open), 200);
+    layout->addWidget(overviewSection(tr("Saved and recent connections"), m_known), 100);
+    layout->addStretch(3);
+    auto* centre = new QHBoxLayout(this);
+    centre->setContentsMargins(24, 16, 24, 16);
+    centre->addStretch(1);
+    centre->addWidget(column, 1000);
+    centre->addStretch(1);
+    wireCommonActions(*m_registry, settings, this);
+    connect(
+        m_registry->action(ActionId::Presentation), &QAction::toggled, &Presentation::instance(), &Presentation::setOn);
+    connect(&Presentation::instance(), &Presentation::changed, this, &OverviewPage::enableActions);
+    enableActions();
+    fillDeployments();
+}
+
+QLayout* OverviewPage::buildHeader()
+{
+    auto* logo = new QLabel(this);
+    logo->setPixmap(
+        tintedPixmap(QStringLiteral("lockscope"), currentColors().text, overviewLogoSize, devicePixelRatioF()));
+    auto* title = new QLabel(QStringLiteral("Lockscope"), this);
+    QFont font = title->font();
+    font.setBold(true);
+    font.setPointSizeF(font.pointSizeF() * 2);
+    title->setFont(font);
+    auto* motto = new QLabel(tr("See, understand and safely release distributed locks in Redis."), this);
+    motto->setForegroundRole(QPalette::PlaceholderText);
+    auto* texts = new QVBoxLayout;
+    texts->setSpacing(0);
+    texts->addWidget(title);
+    texts->addWidget(motto);
+    auto* header = new QHBoxLayout;
+    header->setContentsMargins(0, 0, 0, 8);
+    header->addWidget(logo);
+    header->addLayout(texts, 1);
+    return header;
+}
+
+QWidget* OverviewPage::buildOpener()
+{
+    auto* opener = new QWidget(this);
+    m_uri->setObjectName(QStringLiteral("overviewUri"));
+    m_uri->setAccessibleName(tr("Redis URI"));
+    m_uri->setPlaceholderText(tr("Paste a URI, such as redis://user:password@host:6379/0"));
+    m_uri->setTextMargins(4, 5, 4, 5);
+    auto* open = new QPushButton(themedIcon(QStringLiteral("connect")), tr("Connect"), opener);
+    open->setObjectName(QStringLiteral("overviewConnect"));
+    open->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
+    open->setMinimumWidth(110);
+    connect(m_uri, &QLineEdit::returnPressed, open, &QPushButton::click);
+    connect(open, &QPushButton::clicked, this, [this] {
+        if (m_uri->text().trimmed().isEmpty())
+            m_registry->action(ActionId::Connect)->trigger();
+        else
+            openTyped(m_uri->text().trimmed());
+    });
+    auto* address = new QHBoxLayout;
+    address->addWidget(m_uri, 1);
+    address->addWidget(open);
+    auto* others = new QHBoxLayout;
+    for (const auto& [id, text] : { std::pair(ActionId::Connect, tr("New connection…")),
+             std::pair(ActionId::Connections, tr("Saved connections…")),
+             std::pair(ActionId::OpenRecording, tr("Open recording…")),
+             std::pair(ActionId::TrySandbox, tr("Try the demo")) }) {
+        QAction* action = m_registry->action(id);
+        auto* button = new QPushButton(
+            id == ActionId::Connect ? themedIcon(QStringLiteral("add")) : action->icon(), text, opener);
+        button->setObjectName(action->objectName() + QStringLiteral("Button"));
+        button->setMinimumHeight(button->sizeHint().height() + 10);
+        connect(button, &QPushButton::clicked, action, &QAction::trigger);
+        others->addWidget(button);
+    }
+    auto* layout = new QVBoxLayout(opener);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(8);
+    layout->addLayout(address);
+    layout->addLayout(others);
+    return opener;
+}
+
+void OverviewPage::buildLists()
+{
+    m_open->setObjectName(QStringLiteral("openDeployments"));
+    m_open->setHeaderLabels({ tr("Name"), tr("Environment"), tr("Status"), tr("Locks"), tr("Stuck"), tr("Alerts") });
+    for (const int column : { OpenLocks, OpenStuck, OpenAlerts })
+        m_open->headerItem()->setTextAlignment(column, Qt::AlignRight | Qt::AlignVCenter);
+    m_known->setObjectName(QStringLiteral("knownConnections"));
+    m_known->setHeaderLabels({ tr("Name"), tr("Environment"), tr("Address") });
+    for (const auto signal : { &QTreeWidget::itemClicked, &QTreeWidget::itemActivated }) {
+        // Some desktops send both signals for one click. After the first one, this page is hidden.
+        connect(m_open, signal, this, [this](QTreeWidgetItem* row) {
+            if (isVisible())
+                Q_EMIT deploymentChosen(m_open->indexOfTopLevelItem(row));
+        });
+        connect(m_known, signal, this, [this](QTreeWidgetItem* row) {
+            const int index = m_known->indexOfTopLevelItem(row);
+            if (isVisible() && index < m_saved.size())
+                Q_EMIT savedChosen(SavedConnection(m_saved.at(index)));
+            else if (isVisible())
+                openTyped(row->text(2));
+        });
+    }
+}
+
+void OverviewPage::enableActions()
+{
+    const bool showsHosts = !Presentation::isOn();
+    for (int id = 0; id < actionCount; ++id)
+        m_registry->action(ActionId(id))->setEnabled(std::ranges::count(overviewActions, ActionId(id)) > 0);
+    for (const ActionId id : { ActionId::Connect, ActionId::Connections })
+        m_registry->action(id)->setEnabled(showsHosts);
+    m_registry->action(ActionId::Presentation)->setChecked(!showsHosts);
+    m_opener->setVisible(showsHosts);
+    if (!showsHosts)
+        m_notice->showMessage(Tone::Info, tr("Tokens and hosts are hidden until you press F8 again."));
+    else
+        m_notice->clear();
+    if (isVisible())
+        reloadConnections();
+}
+
+void OverviewPage::openTyped(const QString& text)
+{
+    m_notice->clear();
+    if (isLockLink(text)) {
+        m_uri->clear();
+        Q_EMIT linkChosen(text);
+        return;
+    }
+    const Result<QList<ConnectionSpec>> masters = parseConnectionUris(text);
+    if (!masters)
+        return m_notice->showError(masters.error());
+    m_uri->setText({}); // unlike clear(), this also drops a password from the undo history
+    Q_EMIT addressChosen(*masters);
+}
+
+void OverviewPage::setDeployments(const QList<TabSummary>& deployments)
+{
+    m_deployments = deployments;
+    if (isVisible())
+        fillDeployments();
+}
+
+// Rows are updated in place, so that the selection and a click in progress survive.
+void OverviewPage::fillDeployments()
+{
+    while (m_open->topLevelItemCount() > m_deployments.size())
+        delete m_open->topLevelItem(m_open->topLevelItemCount() - 1);
+    for (int i = 0; i < m_deployments.size(); ++i) {
+        const TabSummary& tab = m_deployments.at(i);
+        QTreeWidgetItem* row = i < m_open->topLevelItemCount() ? m_open->topLevelItem(i) : new QTreeWidgetItem(m_open);
+        const HealthLook look = healthLook(tab.health);
+        const QColor color = currentColors().tone(look.tone);
+        row->setText(OpenName, tab.name);
+        row->setToolTip(OpenName, plainTip(tab.address));
+        showOverviewEnvironment(row, tab.environment);
+        row->setText(OpenHealth, look.text);
+        row->setForeground(OpenHealth, color);
+        row->setData(
+            OpenHealth, Qt::DecorationRole, tintedPixmap(look.icon, color, overviewIconSize, devicePixelRatioF()));
+        const bool isExact = tab.health == TabHealth::Live;
+        showOverviewCount(row, OpenLocks, tab.locks, isExact, Tone::Neutral);
+        showOverviewCount(row, OpenStuck, tab.stuck, isExact, Tone::Danger);
+        showOverviewCount(row, OpenAlerts, tab.alerts, true, tab.alertTone());
+    }
+    fitOverviewSection(m_open);
+}
+
+void OverviewPage::reloadConnections()
+{
+    m_known->clear();
+    m_saved.clear();
+    if (Presentation::isOn())
+        return fitOverviewSection(m_known);
+    const Result<SavedConnections> book = m_book.load();
+    if (book)
+        m_saved = book->connections;
+    else
+        m_notice->showError(book.error());
+    std::ranges::stable_sort(m_saved, std::greater(), &SavedConnection::lastUsedMs);
+    QStringList recent = m_settings.recentUris();
+    const auto addRow = [this](const QString& icon, const QString& name, const QString& uris, Environment environment) {
+        auto* row = new QTreeWidgetItem(m_known, { name, {}, uris });
+        row->setIcon(0, themedIcon(icon));
+        row->setToolTip(2, plainTip(uris));
+        row->setForeground(2, currentColors().muted);
+        showOverviewEnvironment(row, environment);
+    };
+    for (const SavedConnection& saved : std::as_const(m_saved)) {
+        const QString uris = saved.uris().join(u' ');
+        recent.removeAll(uris);
+        addRow(QStringLiteral("server"),
+            cleanLine(saved.group.isEmpty() ? saved.name : saved.group + u'/' + saved.name), uris, saved.environment);
+    }
+    for (const QString& uris : std::as_const(recent)) {
+        const Result<QList<ConnectionSpec>> masters = parseConnectionUris(uris);
+        if (masters && masters->first().topology != Topology::Sandbox)
+            addRow(QStringLiteral("history"), cleanLine(masters->first().endpoint().text()), uris,
+                m_settings.environmentOf(*masters));
+    }
+    m_known->header()->setSectionResizeMode(2, QHeaderView::Stretch);
+    fitOverviewSection(m_known);
+}
+
+void OverviewPage::showEvent(QShowEvent* event)
+{
+    QWidget::showEvent(event);
+    fillDeployments();
+    reloadConnections();
+}
+
+void OverviewPage::changeEvent(QEvent* event)
+{
+    QWidget::changeEvent(event);
+    // A dialog that has just closed may have saved a connection.
+    const bool isActivated = event->type() == QEvent::ActivationChange && isActiveWindow();
+    if (isVisible() && (isActivated || event->type() == QEvent::PaletteChange)) {
+        fillDeployments();
+        reloadConnections();
+    }
+}
+
+} // namespace lockscope

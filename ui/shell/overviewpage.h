@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "connections/savedconnections.h"
+#include "mainwindow/actionregistry.h"
+#include "mainwindow/tabsummary.h"
+
+#include <QWidget>
+
+class QLineEdit;
+class QMenu;
+class QTreeWidget;
+
+namespace lockscope {
+
+class MessageStrip;
+class Settings;
+
+/// The start page: opens a deployment, and lists the open ones with their health. It never connects by itself.
+class OverviewPage final : public QWidget {
+    Q_OBJECT
+public:
+    /// Both outlive it.
+    OverviewPage(Settings& settings, const SavedConnectionsFile& book, QWidget* parent = nullptr);
+
+    /// Only the actions that need no deployment are enabled.
+    [[nodiscard]] const ActionRegistry& registry() const { return *m_registry; }
+    [[nodiscard]] const QList<QMenu*>& menus() const { return m_menus; } ///< for the menu bar
+    [[nodiscard]] MessageStrip& notice() const { return *m_notice; }
+
+    void setDeployments(const QList<TabSummary>& deployments);
+    void reloadConnections(); ///< reads the saved and recent connections again
+
+Q_SIGNALS:
+    void addressChosen(const QList<lockscope::ConnectionSpec>& masters); ///< not empty
+    void linkChosen(const QString& link);
+    void savedChosen(const lockscope::SavedConnection& connection);
+    void deploymentChosen(int index); ///< in the list of setDeployments()
+
+protected:
+    void showEvent(QShowEvent* event) override;
+    void changeEvent(QEvent* event) override;
+
+private:
+    [[nodiscard]] QLayout* buildHeader();
+    [[nodiscard]] QWidget* buildOpener();
+    void buildLists();
+    void enableActions();
+    void openTyped(const QString& text);
+    void fillDeployments();
+
+    Settings& m_settings;
+    const SavedConnectionsFile& m_book;
+    ActionRegistry* m_registry;
+    QList<QMenu*> m_menus;
+    MessageStrip* m_notice;
+    QLineEdit* m_uri;
+    QWidget* m_opener = nullptr;
+    QTreeWidget* m_open;
+    QTreeWidget* m_known; // saved connections, and then recent URIs
+    QList<TabSummary> m_deployments;
+    QList<SavedConnection> m_saved; // the first rows of m_known
+};
+
+} // namespace lockscope

@@ -1,0 +1,545 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "shell/shellwindow.h"
+
+#include "common/icons.h"
+#include "common/messagestrip.h"
+#include "common/presentation.h"
+#include "common/screenroom.h"
+#include "common/settings.h"
+#include "connections/connectionopener.h"
+#include "connections/connector.h"
+#include "connections/locklink.h"
+#include "jump/jumpdialog.h"
+#include "locktable/locktablemodel.h"
+#include "mainwindow/mainwindow.h"
+#include "mainwindow/pagebar.h"
+#include "mainwindow/pagelist.h"
+#include "mainwindow/pastcontrol.h"
+#include "operations/heldlocksquestion.h"
+#include "shell/deploymenttabbar.h"
+#include "shell/manualwindow.h"
+#include "shell/overviewpage.h"
+#include "shell/preferencesdialog.h"
+#include "shell/storedtabs.h"
+
+#include <QCloseEvent>
+#include <QFileDialog>
+#include <QMenuBar>
+#include <QStackedWidget>
+#include <QTcpSocket>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+constexpr QSize defaultShellSize { 1280, 800 };
+
+QStringList storableUris(const QList<ConnectionSpec>& masters)
+{
+    QStringList uris;
+    for (const ConnectionSpec& master : masters)
+        uris += storableUri(master);
+    return uris;
+}
+
+} // namespace
+
+ShellWindow::ShellWindow(TabMaker makeTab, Settings& settings, const SavedConnectionsFile& book, QWidget* parent)
+    : QMainWindow(parent)
+    , m_makeTab(std::move(makeTab))
+    , m_settings(settings)
+    , m_book(book)
+    , m_bar(new DeploymentTabBar(this))
+    , m_stack(new QStackedWidget(this))
+    , m_overview(new OverviewPage(settings, book, m_stack))
+{
+    build();
+    wireOverview();
+    connect(m_bar, &QTabBar::currentChanged, this, &ShellWindow::showCurrent);
+    connect(m_bar, &QTabBar::tabCloseRequested, this, [this](int index) {
+        MainWindow* tab = m_tabs.at(index - 1);
+        if (!mayLeave(*tab->heldLocks()))
+            setCurrentTab(tab); // it will ask a question
+        tab->close();
+    });
+    resize(fitToScreen(*this, defaultShellSize));
+    restoreGeometry(settings.bytes(Setting::WindowGeometry));
+    showCurrent();
+}
+
+// The tabs must go while this object is still a ShellWindow.
+ShellWindow::~ShellWindow()
+{
+    m_bar->disconnect(this);
+    qDeleteAll(m_stack->findChildren<MainWindow*>(Qt::FindDirectChildrenOnly));
+}
+
+void ShellWindow::build()
+{
+    auto* add = new QToolButton(this);
+    add->setObjectName(QStringLiteral("newTabButton"));
+    add->setIcon(themedIcon(QStringLiteral("add")));
+    add->setAutoRaise(true);
+    const QAction* action = m_overview->registry().action(ActionId::NewWindow);
+    add->setToolTip(action->toolTip());
+    add->setAccessibleName(actionTitle(action));
+    connect(add, &QToolButton::clicked, action, &QAction::trigger);
+    auto* row = new QHBoxLayout;
+    row->setContentsMargins(4, 2, 4, 0);
+    row->setSpacing(2);
+    row->addWidget(m_bar);
+    row->addWidget(add);
+    row->addStretch(1);
+    auto* line = new QWidget(this);
+    line->setFixedHeight(1);
+    line->setBackgroundRole(QPalette::Mid);
+    line->setAutoFillBackground(true);
+    m_stack->addWidget(m_overview);
+    auto* centre = new QWidget(this);
+    auto* layout = new QVBoxLayout(centre);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addLayout(row);
+    layout->addWidget(line);
+    layout->addWidget(m_stack, 1);
+    setCentralWidget(centre);
+}
+
+void ShellWindow::wireOverview()
+{
+    wireActions(m_overview->registry());
+    connect(m_overview->registry().action(ActionId::Connect), &QAction::triggered, this,
+        [this] { spareTab()->connector().openDialog(); });
+    connect(m_overview, &OverviewPage::addressChosen, this, &ShellWindow::openAddress);
+    connect(m_overview, &OverviewPage::savedChosen, this, &ShellWindow::openSaved);
+    connect(
+        m_overview, &OverviewPage::deploymentChosen, this, [this](int index) { setCurrentTab(m_tabs.value(index)); });
+    connect(m_overview, &OverviewPage::linkChosen, this, [this](const QString& text) {
+        if (const Result<LockLink> link = parseLockLink(text))
+            openLink(*link);
+        else
+            m_overview->notice().showError(link.error());
+    });
+}
+
+void ShellWindow::wireActions(const ActionRegistry& registry)
+{
+    // Replaces the tab's own handler, which would reuse the tab instead of opening another one.
+    const auto on = [this, &registry](ActionId id, auto slot) {
+        disconnect(registry.action(id), &QAction::triggered, nullptr, nullptr);
+        connect(registry.action(id), &QAction::triggered, this, slot);
+    };
+    on(ActionId::NewWindow, [this] {
+        setCurrentTab(nullptr);
+        m_overview->setFocus(Qt::ShortcutFocusReason);
+    });
+    on(ActionId::Connections, [this] { spareTab()->openConnections(); });
+    on(ActionId::OpenRecording, &ShellWindow::askForRecording);
+    on(ActionId::TrySandbox,
+        [this] { openAddress({ *parseConnectionUri(QStringLiteral("sandbox:?workload=demo")) }); });
+    on(ActionId::Preferences, &ShellWindow::showPreferences);
+    on(ActionId::NextTab, [this] { stepTab(1); });
+    on(ActionId::PreviousTab, [this] { stepTab(-1); });
+    on(ActionId::GoTo, &ShellWindow::showGoTo);
+    on(ActionId::Manual, &ShellWindow::showManual);
+}
+
+void ShellWindow::wireTab(MainWindow* tab)
+{
+    connect(tab, &MainWindow::newWindowRequested, this,
+        [this](const std::optional<ConnectionChoice>& choice, const QString& note) {
+            if (choice)
+                openTab()->connectNoted(*choice, note);
+        });
+    connect(tab, &MainWindow::recordingRequested, this, &ShellWindow::openRecording);
+    connect(tab, &MainWindow::summaryChanged, this, [this, tab] { showSummary(tab); });
+    connect(tab, &MainWindow::closed, this, [this, tab] { removeTab(tab); });
+    connect(tab, &MainWindow::attentionWanted, this, [this, tab] {
+        setCurrentTab(tab);
+        setWindowState(windowState() & ~Qt::WindowMinimized);
+        raise();
+        activateWindow();
+    });
+    connect(
+        tab, &QWidget::windowTitleChanged, this, [this] { setWindowTitle(m_stack->currentWidget()->windowTitle()); });
+    connect(&tab->connector(), &Connector::aboutToConnect, this, [this, tab] {
+        if (tab == m_spare)
+            addTab(std::exchange(m_spare, nullptr));
+        m_pending.remove(tab);
+        storeTabs();
+    });
+}
+
+MainWindow* ShellWindow::spareTab()
+{
+    if (!m_spare) {
+        m_spare = m_makeTab();
+        m_spare->setParent(m_stack, Qt::Widget);
+        m_spare->hide();
+        wireTab(m_spare);
+    }
+    return m_spare;
+}
+
+MainWindow* ShellWindow::openTab()
+{
+    MainWindow* tab = m_makeTab();
+    tab->setParent(m_stack, Qt::Widget);
+    wireTab(tab);
+    addTab(tab);
+    return tab;
+}
+
+void ShellWindow::addTab(MainWindow* tab)
+{
+    wireActions(tab->registry());
+    m_tabs += tab;
+    m_stack->addWidget(tab);
+    m_bar->addDeployment();
+    showSummary(tab);
+    setCurrentTab(tab);
+    tab->registry().action(ActionId::FocusTable)->trigger();
+}
+
+void ShellWindow::removeTab(MainWindow* tab)
+{
+    const auto index = int(m_tabs.indexOf(tab));
+    if (index < 0)
+        return;
+    // Its dialogs must not stay usable until the deferred deletion.
+    for (QWidget* child : tab->findChildren<QWidget*>()) {
+        if (child->isWindow())
+            child->hide();
+    }
+    m_tabs.removeAt(index);
+    m_pending.remove(tab);
+    m_bar->removeTab(index + 1);
+    showCurrent();
+    m_stack->removeWidget(tab);
+    tab->deleteLater();
+    showSummary(nullptr);
+    storeTabs();
+    if (m_isClosing && m_tabs.isEmpty())
+        close();
+}
+
+MainWindow* ShellWindow::findTab(const std::function<bool(const ConnectionChoice&)>& isMeant)
+{
+    for (MainWindow* tab : std::as_const(m_tabs)) {
+        const bool isActive = tab->status().link != LinkState::Closed || m_pending.contains(tab);
+        if (isActive && isMeant(m_pending.value(tab, tab->connector().choice()))) {
+            setCurrentTab(tab);
+            return tab;
+        }
+    }
+    return nullptr;
+}
+
+MainWindow* ShellWindow::openSaved(const SavedConnection& connection)
+{
+    const ConnectionChoice choice = choiceOf(connection);
+    if (MainWindow* open = findTab([&choice](const ConnectionChoice& other) {
+            return other.savedName == choice.savedName
+                && storableUris(other.masters()) == storableUris(choice.masters());
+        }))
+        return open;
+    MainWindow* tab = openTab();
+    ConnectionChoice wanted;
+    wanted.listen = m_settings.listenChoice();
+    connectSaved(tab, connection, wanted);
+    return tab;
+}
+
+void ShellWindow::connectSaved(MainWindow* tab, const SavedConnection& connection, const ConnectionChoice& wanted)
+{
+    m_pending.insert(tab, choiceOf(connection));
+    showSummary(tab);
+    tab->connectSaved(connection, wanted);
+}
+
+MainWindow* ShellWindow::openAddress(const QList<ConnectionSpec>& masters)
+{
+    if (MainWindow* open = findTab([&masters](const ConnectionChoice& other) { return other.masters() == masters; }))
+        return open;
+    ConnectionChoice choice;
+    choice.spec = masters.first();
+    choice.furtherMasters = masters.sliced(1);
+    MainWindow* tab = openTab();
+    tab->connectNoted(choice, {});
+    return tab;
+}
+
+MainWindow* ShellWindow::openLink(const LockLink& link, Environment environment)
+{
+    MainWindow* tab = findTab([&link](const ConnectionChoice& other) { return leadsTo(link, other.masters()); });
+    if (!tab)
+        tab = openTab();
+    tab->openLink(link, environment);
+    return tab;
+}
+
+MainWindow* ShellWindow::openRecording(const QString& file)
+{
+    MainWindow* tab = openTab();
+    tab->past()->openFile(file);
+    return tab;
+}
+
+MainWindow* ShellWindow::currentTab() const { return m_tabs.value(m_bar->currentIndex() - 1); }
+
+void ShellWindow::setCurrentTab(MainWindow* tab) { m_bar->setCurrentIndex(int(m_tabs.indexOf(tab)) + 1); }
+
+void ShellWindow::stepTab(int step)
+{
+    m_bar->setCurrentIndex((m_bar->currentIndex() + step + m_bar->count()) % m_bar->count());
+}
+
+void ShellWindow::showCurrent()
+{
+    MainWindow* tab = currentTab();
+    QWidget* page = tab ? static_cast<QWidget*>(tab) : m_overview;
+    QWidget* before = m_stack->currentWidget();
+    const QPointer<QWidget> lastFocus = tab ? tab->focusWidget() : m_overview;
+    m_stack->setCurrentWidget(page);
+    if (lastFocus && !m_bar->hasFocus())
+        lastFocus->setFocus(Qt::OtherFocusReason);
+    if (before != page)
+        swapDialogs(before, page);
+    menuBar()->clear();
+    for (QMenu* menu : tab ? tab->menus() : m_overview->menus())
+        menuBar()->addMenu(menu);
+    (tab ? tab->registry() : m_overview->registry()).action(ActionId::FullScreen)->setChecked(isFullScreen());
+    setWindowTitle(page->windowTitle());
+}
+
+// A dialog of one deployment must not stand in front of another one. A modal dialog keeps the user from switching.
+void ShellWindow::swapDialogs(QWidget* before, const QWidget* after)
+{
+    const auto belongsTo = [](const QObject* dialog, const QWidget* tab) {
+        while (dialog && dialog != tab)
+            dialog = dialog->parent();
+        return dialog != nullptr;
+    };
+    for (const QPointer<QWidget>& dialog : std::exchange(m_hiddenDialogs, {})) {
+        if (!belongsTo(dialog, after))
+            m_hiddenDialogs += dialog;
+        else if (!Presentation::isOn())
+            dialog->show();
+        else
+            dialog->close();
+    }
+    m_hiddenDialogs.removeAll(nullptr);
+    for (QDialog* dialog : before->findChildren<QDialog*>()) {
+        if (dialog->isWindow() && dialog->isVisible() && !dialog->isModal()) {
+            dialog->hide();
+            m_hiddenDialogs += dialog;
+        }
+    }
+}
+
+void ShellWindow::showSummary(MainWindow* tab)
+{
+    QList<TabSummary> all;
+    for (MainWindow* open : std::as_const(m_tabs)) {
+        all += open->summary();
+        if (const auto pending = m_pending.constFind(open); pending != m_pending.cend()) {
+            all.last().name = presentable(cleanLine(pending->savedName));
+            all.last().environment = pending->environment;
+            all.last().health = TabHealth::Connecting;
+        }
+        if (open == tab)
+            m_bar->setSummary(int(all.size()), all.last());
+    }
+    m_overview->setDeployments(all);
+}
+
+void ShellWindow::askForRecording()
+{
+    auto* dialog = new QFileDialog(this, tr("Open recording"), {}, tr("Recordings (*.lockrec);;All files (*)"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setFileMode(QFileDialog::ExistingFile);
+    connect(dialog, &QFileDialog::fileSelected, this, &ShellWindow::openRecording);
+    dialog->open();
+}
+
+void ShellWindow::showPreferences()
+{
+    auto* dialog = new PreferencesDialog(m_settings, this);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &PreferencesDialog::applied, this, [this](bool hasNewBudget) {
+        for (MainWindow* tab : m_stack->findChildren<MainWindow*>(Qt::FindDirectChildrenOnly))
+            tab->applySettings(hasNewBudget);
+    });
+    dialog->open();
+}
+
+void ShellWindow::showManual()
+{
+    if (!m_manual) {
+        m_manual = new ManualWindow(this);
+        m_manual->setAttribute(Qt::WA_DeleteOnClose);
+    }
+    m_manual->show();
+    m_manual->raise();
+    m_manual->activateWindow();
+    const MainWindow* tab = currentTab();
+    m_manual->showTopic(tab ? manualTopicOf(tab->pages().current()) : QStringLiteral("window.md#overview"));
+}
+
+JumpScope ShellWindow::jumpScope()
+{
+    JumpScope scope;
+    scope.openLink = [this](const LockLink& link) { openLink(link); };
+    for (MainWindow* tab : std::as_const(m_tabs)) {
+        if (tab == currentTab())
+            continue;
+        const auto show = [this, guarded = QPointer(tab)] { setCurrentTab(guarded); };
+        scope.places.append(
+            { tab->summary().name, tr("switch to this tab"), {}, themedIcon(QStringLiteral("connect")), true, show });
+        scope.tabs.append({ tab->summary().name, tab, tab->model(), [tab, show](LockId id) {
+                               show();
+                               tab->showLock(id);
+                           } });
+    }
+    const Result<SavedConnections> book = m_book.load();
+    if (!book || Presentation::isOn())
+        return scope;
+    for (const SavedConnection& saved : book->connections)
+        scope.places += placeOfSaved(saved, [this, saved] { openSaved(saved); });
+    return scope;
+}
+
+void ShellWindow::showGoTo()
+{
+    const JumpScope scope = jumpScope();
+    if (MainWindow* tab = currentTab())
+        return tab->openGoTo(scope);
+    // The Overview has no deployment of its own to search.
+    auto* session = new Session(this);
+    auto* model = new LockTableModel(SystemClock::instance(), session);
+    auto* dialog = new JumpDialog(
+        *session, *model, scope.places + placesInMenus(m_overview->menus(), m_overview->registry()), this);
+    dialog->setOtherTabs(scope.tabs);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &QObject::destroyed, session, &QObject::deleteLater);
+    connect(dialog, &JumpDialog::linkChosen, m_overview, &OverviewPage::linkChosen);
+    dialog->open();
+}
+
+void ShellWindow::resume(const ConnectionChoice& local)
+{
+    if (restoreTabs()) {
+        Q_EMIT startFinished();
+        return;
+    }
+    auto* probe = new QTcpSocket(this);
+    const auto finish = [this, probe, local](bool isReachable) {
+        probe->disconnect(this);
+        probe->deleteLater();
+        if (isReachable && m_tabs.isEmpty())
+            openTab()->connectTo(local);
+        Q_EMIT startFinished();
+    };
+    connect(probe, &QTcpSocket::connected, this, [finish] { finish(true); });
+    connect(probe, &QTcpSocket::errorOccurred, this, [finish] { finish(false); });
+    probe->connectToHost(local.spec.endpoint().host, local.spec.endpoint().port);
+}
+
+bool ShellWindow::restoreTabs()
+{
+    const StoredTabs stored = parseStoredTabs(m_settings.bytes(Setting::OpenTabs));
+    const Result<SavedConnections> book = m_book.load();
+    for (ConnectionChoice choice : stored.tabs) {
+        choice.listen = m_settings.listenChoice();
+        // Protection that was added since must apply, and protection from the last session must not be lost.
+        choice.environment = stricterOf(choice.environment, m_settings.environmentOf(choice.masters()));
+        Result<SavedConnection> saved
+            = book && !choice.savedName.isEmpty() ? book->find(choice.savedName) : fail(ErrorKind::Usage);
+        MainWindow* tab = openTab();
+        if (!saved) {
+            choice.savedName.clear();
+            tab->connectTo(choice);
+            continue;
+        }
+        saved->environment = stricterOf(saved->environment, choice.environment);
+        saved->readOnly = saved->readOnly || choice.readOnly;
+        connectSaved(tab, *saved, choice);
+    }
+    setCurrentTab(m_tabs.value(stored.current));
+    storeTabs();
+    return !stored.tabs.isEmpty();
+}
+
+void ShellWindow::storeTabs()
+{
+    if (m_isClosing)
+        return;
+    StoredTabs stored;
+    for (MainWindow* tab : std::as_const(m_tabs)) {
+        const ConnectionChoice choice = m_pending.value(tab, tab->connector().choice());
+        if (choice.spec.endpoints.isEmpty())
+            continue; // the demo, a recording, or nothing
+        if (tab == currentTab())
+            stored.current = int(stored.tabs.size());
+        stored.tabs += choice;
+    }
+    m_ownsStoredTabs = m_ownsStoredTabs || !stored.tabs.isEmpty();
+    if (m_ownsStoredTabs)
+        m_settings.setValue(Setting::OpenTabs, storedTabsText(stored));
+}
+
+void ShellWindow::end()
+{
+    storeTabs();
+    m_isClosing = true;
+    if (m_tabs.isEmpty())
+        close();
+    const QList<MainWindow*> open = m_tabs;
+    for (MainWindow* tab : open)
+        tab->end();
+}
+
+void ShellWindow::confirmClosing(QList<QPointer<MainWindow>> remaining)
+{
+    remaining.removeIf([](const QPointer<MainWindow>& tab) { return !tab || mayLeave(*tab->heldLocks()); });
+    if (remaining.isEmpty()) {
+        storeTabs();
+        m_isClosing = true;
+        close();
+        return;
+    }
+    MainWindow* tab = remaining.takeFirst();
+    setCurrentTab(tab);
+    afterHeldLocks(*tab->heldLocks(), tab, [this, remaining] { confirmClosing(remaining); });
+}
+
+void ShellWindow::closeEvent(QCloseEvent* event)
+{
+    if (!m_isClosing
+        && !std::ranges::all_of(m_tabs, [](const MainWindow* tab) { return mayLeave(*tab->heldLocks()); })) {
+        event->ignore();
+        confirmClosing({ m_tabs.cbegin(), m_tabs.cend() });
+        return;
+    }
+    storeTabs();
+    m_isClosing = true;
+    if (MainWindow* tab = currentTab() ? currentTab() : m_tabs.value(0))
+        tab->saveLayout();
+    m_settings.setValue(Setting::WindowGeometry, saveGeometry());
+    QMainWindow::closeEvent(event);
+}
+
+void ShellWindow::changeEvent(QEvent* event)
+{
+    QMainWindow::changeEvent(event);
+    if (event->type() == QEvent::WindowStateChange) {
+        const ActionRegistry& registry = currentTab() ? currentTab()->registry() : m_overview->registry();
+        registry.action(ActionId::FullScreen)->setChecked(isFullScreen());
+    }
+}
+
+} // namespace lockscope
