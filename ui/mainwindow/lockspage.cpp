@@ -8,7 +8,7 @@
 
 #include <QBoxLayout>
 #include <QDataStream>
-#include <QEvent>
+#include <QFocusEvent>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QLabel>
@@ -74,6 +74,7 @@ LocksPage::LocksPage(const WindowContext& context, const Parts& parts)
     layout->addLayout(buildToolBar(parts));
     layout->addWidget(parts.remarks);
     buildSplitters(parts);
+    parts.table->installEventFilter(this);
     context.pages.setLocksPage(this);
     context.pages.addPanel(ActionId::ShowActivity, parts.activity);
     context.pages.addPanel(ActionId::ShowTimeline, parts.timeline);
@@ -226,6 +227,17 @@ bool LocksPage::event(QEvent* event)
     else if (event->type() == QEvent::Polish)
         sizeRows();
     return QWidget::event(event);
+}
+
+// Returning from another window or from a menu must not select the first row and open the details.
+bool LocksPage::eventFilter(QObject* watched, QEvent* event)
+{
+    const Qt::FocusReason reason
+        = event->type() == QEvent::FocusIn ? static_cast<QFocusEvent*>(event)->reason() : Qt::NoFocusReason;
+    if (reason != Qt::ActiveWindowFocusReason && reason != Qt::PopupFocusReason && reason != Qt::MenuBarFocusReason)
+        return QWidget::eventFilter(watched, event);
+    QFocusEvent quiet(QEvent::FocusIn, Qt::MouseFocusReason);
+    return watched->event(&quiet);
 }
 
 void LocksPage::adaptToWidth()

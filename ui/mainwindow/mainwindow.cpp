@@ -490,6 +490,9 @@ bool MainWindow::event(QEvent* event)
         event->accept();
         return true;
     }
+    // Widgets that color themselves by the status do so again, in the new theme.
+    if (event->type() == QEvent::PaletteChange)
+        QMetaObject::invokeMethod(m_session, &Session::refreshRights, Qt::QueuedConnection);
     // The hint of a menu item would cover the server's name and state.
     return event->type() == QEvent::StatusTip || QMainWindow::event(event);
 }

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "mainwindow/pagelist.h"
 
-#include <QApplication>
 #include <QScrollArea>
 #include <QStackedWidget>
+#include <QTabBar>
 
 namespace lockscope {
 
@@ -35,21 +35,31 @@ private:
     QPointer<QWidget> m_page;
 };
 
-/// Focuses the widget that had the focus last on this page, or else the page's first field.
-void focusPage(QWidget* page)
+/// The widget that had the focus last on this page, or else the page's first field.
+QWidget* focusTargetOn(QWidget* page)
 {
-    if (page->isAncestorOf(QApplication::focusWidget()))
-        return;
     QWidget* target = page->focusWidget();
     for (QWidget* next = page->nextInFocusChain(); !target && next != page; next = next->nextInFocusChain()) {
         if (page->isAncestorOf(next) && next->isVisibleTo(page) && next->isEnabled()
             && (next->focusPolicy() & Qt::TabFocus))
             target = next;
     }
-    (target ? target : page)->setFocus(Qt::OtherFocusReason);
+    return target ? target : page;
 }
 
 } // namespace
+
+void switchStack(QStackedWidget& stack, QWidget* page)
+{
+    // For any focus reason but the mouse, a table selects its first row. The stack itself would use Tab.
+    QWidget* target = focusTargetOn(page);
+    const bool takesFocus = stack.isVisibleTo(stack.window()) && !qobject_cast<QTabBar*>(stack.window()->focusWidget());
+    if (takesFocus)
+        stack.setFocus(Qt::MouseFocusReason);
+    stack.setCurrentWidget(page);
+    if (takesFocus)
+        target->setFocus(Qt::MouseFocusReason);
+}
 
 PageList::PageList(const ActionRegistry& registry, QWidget* tab)
     : QObject(tab)
@@ -127,13 +137,7 @@ QWidget* PageList::openPage(ActionId id)
     page.widget->show();
     if (std::exchange(m_current, id) == id)
         return page.widget;
-    // The stack would move the focus to the page's first widget, and the page would forget where the focus was.
-    const QPointer<QWidget> lastFocus = page.widget->focusWidget();
-    m_stack->setCurrentWidget(page.host);
-    if (lastFocus)
-        lastFocus->setFocus(Qt::OtherFocusReason);
-    else
-        focusPage(page.widget);
+    switchStack(*m_stack, page.host);
     Q_EMIT currentChanged(id);
     return page.widget;
 }

@@ -12,6 +12,9 @@ class QStackedWidget;
 
 namespace lockscope {
 
+/// Shows `page` and returns the focus to where it last was on that page, unless the user is moving through a tab bar.
+void switchStack(QStackedWidget& stack, QWidget* page);
+
 /// Everything that an action can open in a tab: the pages, of which one is visible at a time, the panels of the Locks
 /// page, and dialogs. The Locks page has the id ActionId::FocusTable. GUI thread.
 class PageList final : public QObject {

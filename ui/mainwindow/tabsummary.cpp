@@ -38,7 +38,7 @@ TabHealth healthOfTab(const WatchStatus& status)
     }
     if (status.silentSince && SystemClock::instance().now() - *status.silentSince >= tabSilence)
         return TabHealth::Silent;
-    if (status.membersUp() < status.memberCount() || status.hidingTrouble())
+    if ((status.memberCount() > 1 && status.membersUp() < status.memberCount()) || status.hidingTrouble())
         return TabHealth::Partial;
     if (status.tellsAll())
         return TabHealth::Live;

@@ -22,7 +22,7 @@ namespace {
 
 constexpr QSize manualSize { 1040, 720 };
 constexpr int manualListWidth = 220;
-constexpr int manualImageWidth = 700;
+constexpr int manualMargin = 18;
 
 QString manualFolder() { return QStringLiteral(":/manual/"); }
 
@@ -46,7 +46,7 @@ QString manualAnchorOf(const QString& heading)
     return anchor;
 }
 
-void styleManualBlock(const QTextBlock& block)
+void styleManualBlock(const QTextBlock& block, int imageWidth)
 {
     QTextCursor cursor(block);
     QTextBlockFormat format = block.blockFormat();
@@ -65,33 +65,44 @@ void styleManualBlock(const QTextBlock& block)
     }
     for (auto& [position, image] : images) {
         image.setName(manualFolder() + image.name());
-        image.setWidth(manualImageWidth);
+        image.setWidth(imageWidth);
         cursor.setPosition(position);
         cursor.setPosition(position + 1, QTextCursor::KeepAnchor);
         cursor.setCharFormat(image);
     }
 }
 
-void styleManualPage(QTextDocument& document)
+void styleManualTable(QTextTable& table)
+{
+    QTextTableFormat format = table.format();
+    format.setBorderCollapse(true);
+    format.setBorder(0);
+    format.setCellSpacing(0);
+    format.setTopMargin(6);
+    format.setBottomMargin(6);
+    format.setWidth(QTextLength(QTextLength::PercentageLength, 100));
+    table.setFormat(format);
+    for (int i = 0; i < table.rows() * table.columns(); ++i) {
+        QTextTableCell cell = table.cellAt(i / table.columns(), i % table.columns());
+        QTextTableCellFormat look = cell.format().toTableCellFormat();
+        look.setPadding(5);
+        look.setBottomBorder(1);
+        look.setBottomBorderStyle(QTextFrameFormat::BorderStyle_Solid);
+        look.setBottomBorderBrush(currentColors().border);
+        cell.setFormat(look);
+    }
+}
+
+void styleManualPage(QTextDocument& document, int imageWidth)
 {
     QTextCursor edit(&document);
     edit.beginEditBlock();
     for (QTextBlock block = document.begin(); block.isValid(); block = block.next())
-        styleManualBlock(block);
+        styleManualBlock(block, imageWidth);
     const QList<QTextFrame*> frames = document.rootFrame()->childFrames();
     for (QTextFrame* frame : frames) {
-        auto* table = qobject_cast<QTextTable*>(frame);
-        if (!table)
-            continue;
-        QTextTableFormat format = table->format();
-        format.setBorderCollapse(true);
-        format.setBorder(1);
-        format.setBorderBrush(currentColors().border);
-        format.setCellSpacing(0);
-        format.setCellPadding(5);
-        format.setTopMargin(6);
-        format.setBottomMargin(6);
-        table->setFormat(format);
+        if (auto* table = qobject_cast<QTextTable*>(frame))
+            styleManualTable(*table);
     }
     edit.endEditBlock();
 }
@@ -115,7 +126,7 @@ ManualWindow::ManualWindow(QWidget* parent)
     m_pages->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_text->setAccessibleName(windowTitle());
     m_text->setOpenLinks(false);
-    m_text->document()->setDocumentMargin(18);
+    m_text->document()->setDocumentMargin(manualMargin);
     m_text->document()->setUndoRedoEnabled(false);
     auto* side = new QVBoxLayout;
     side->addWidget(m_search);
@@ -155,7 +166,7 @@ bool ManualWindow::showTopic(const QString& topic)
         return false;
     m_page = page;
     m_text->setMarkdown(markdown);
-    styleManualPage(*m_text->document());
+    styleManualPage(*m_text->document(), m_text->viewport()->width() - 3 * manualMargin);
     for (int row = 0; row < m_pages->count(); ++row) {
         if (m_pages->item(row)->data(Qt::UserRole).toString() == page)
             m_pages->setCurrentRow(row);

@@ -203,6 +203,12 @@ QWidget* OverviewPage::buildOpener()
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(8);
     layout->addLayout(address);
+    QLabel* forms = textLabel(tr("Lockscope also accepts host:port, a redis-cli command, and URIs for TLS, Sentinel, "
+                                 "Cluster and Unix sockets. Press F1 for the manual."),
+        opener);
+    forms->setForegroundRole(QPalette::PlaceholderText);
+    layout->addWidget(forms);
+    layout->addSpacing(6);
     layout->addLayout(others);
     return opener;
 }

@@ -11,6 +11,7 @@
 #include "connections/locklink.h"
 #include "jump/jumpdialog.h"
 #include "locktable/locktablemodel.h"
+#include "locktable/locktableview.h"
 #include "mainwindow/mainwindow.h"
 #include "mainwindow/pagebar.h"
 #include "mainwindow/pagelist.h"
@@ -202,7 +203,7 @@ void ShellWindow::addTab(MainWindow* tab)
     m_bar->addDeployment();
     showSummary(tab);
     setCurrentTab(tab);
-    tab->registry().action(ActionId::FocusTable)->trigger();
+    tab->view()->setFocus(Qt::MouseFocusReason); // selects no row
 }
 
 void ShellWindow::removeTab(MainWindow* tab)
@@ -303,12 +304,10 @@ void ShellWindow::showCurrent()
     MainWindow* tab = currentTab();
     QWidget* page = tab ? static_cast<QWidget*>(tab) : m_overview;
     QWidget* before = m_stack->currentWidget();
-    const QPointer<QWidget> lastFocus = tab ? tab->focusWidget() : m_overview;
-    m_stack->setCurrentWidget(page);
-    if (lastFocus && !m_bar->hasFocus())
-        lastFocus->setFocus(Qt::OtherFocusReason);
-    if (before != page)
+    if (before != page) {
+        switchStack(*m_stack, page);
         swapDialogs(before, page);
+    }
     menuBar()->clear();
     for (QMenu* menu : tab ? tab->menus() : m_overview->menus())
         menuBar()->addMenu(menu);

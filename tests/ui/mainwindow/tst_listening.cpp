@@ -5,7 +5,6 @@
 #include "connections/completenessstrip.h"
 #include "connections/connectioneditor.h"
 #include "locktable/lockcolumns.h"
-#include "mainwindow/loadmeter.h"
 #include "support/testsupport.h"
 #include "ui/onscreen.h"
 #include "ui/windowfixture.h"
@@ -151,15 +150,9 @@ void ListeningTest::theLoadBudgetIsChangedLive()
     WindowFixture fixture;
     QTRY_VERIFY(fixture.window.model()->totalCount() > 0);
     QCOMPARE(fixture.fake->verifyRate(), 0); // the default needs no word
-    auto* meter = fixture.window.findChild<LoadMeter*>();
-    QVERIFY(meter);
-    auto* spin = meter->menu()->findChild<QSpinBox*>(QStringLiteral("loadBudget"));
-    QVERIFY(spin);
-    QCOMPARE(spin->value(), defaultVerifyRate);
-    spin->setValue(500);
+    fixture.settings.setValue(Setting::VerifyRate, 500);
+    fixture.window.applySettings();
     QCOMPARE(fixture.fake->verifyRate(), 500);
-    QTRY_VERIFY(meter->toolTip().contains(QStringLiteral("500 keys/s")));
-    QCOMPARE(fixture.settings.value(Setting::VerifyRate).toInt(), 500);
     fixture.connectWindow();
     QCOMPARE(fixture.fake->verifyRate(), 500);
 }

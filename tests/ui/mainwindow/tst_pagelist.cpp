@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "mainwindow/pagelist.h"
 
+#include "activity/activitypanel.h"
 #include "alerts/alertspanel.h"
 #include "ui/windowfixture.h"
 
@@ -10,18 +11,19 @@ namespace lockscope {
 class PageListTest final : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void aPanelComesBeforeItsNeighbour();
+    void aPanelComesBeforeAnotherPage();
 };
 
-void PageListTest::aPanelComesBeforeItsNeighbour()
+void PageListTest::aPanelComesBeforeAnotherPage()
 {
     WindowFixture fixture;
     const auto* alerts = fixture.window.findChild<AlertsPanel*>();
-    QTRY_VERIFY(fixture.action(ActionId::ShowActivity)->isChecked());
     fixture.action(ActionId::ShowAlerts)->trigger();
     QTRY_VERIFY(!alerts->visibleRegion().isEmpty());
-    fixture.action(ActionId::ShowAlerts)->trigger();
+    QVERIFY(!fixture.window.view()->isVisible());
+    fixture.action(ActionId::ShowActivity)->trigger();
     QTRY_VERIFY(alerts->visibleRegion().isEmpty());
+    QVERIFY(fixture.window.findChild<ActivityPanel*>()->isVisible());
 }
 
 } // namespace lockscope

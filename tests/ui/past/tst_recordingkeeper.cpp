@@ -37,9 +37,8 @@ void RecordingKeeperTest::tokenPrefixesAreOptIn()
 {
     RecordedWindow fixture;
     QCOMPARE(fixture.fake->recording()->tokenPrefix, 0);
-    auto* sign = fixture.window.findChild<RecordingSign*>();
-    Q_EMIT sign->menu()->aboutToShow();
-    sign->findChild<QAction*>(QStringLiteral("recordTokenPrefixes"))->trigger();
+    fixture.settings.setValue(Setting::RecordingTokenPrefix, true);
+    fixture.window.applySettings();
     QCOMPARE(fixture.fake->recording()->tokenPrefix, usualTokenPrefix);
     fixture.connectWindow();
     QCOMPARE(fixture.fake->recording()->tokenPrefix, usualTokenPrefix);
@@ -57,14 +56,17 @@ void RecordingKeeperTest::offForOneConnectionOrForAll()
     QVERIFY(!fixture.fake->recording());
     fixture.window.past()->keeper().setWantedHere(true);
     QVERIFY(fixture.fake->recording());
-    fixture.window.past()->keeper().setWantedAtAll(false);
+    fixture.settings.setValue(Setting::RecordingOff, true);
+    fixture.window.applySettings();
     QVERIFY(!fixture.fake->recording());
 }
 
 void RecordingKeeperTest::limitsAreKept()
 {
     RecordedWindow fixture;
-    fixture.window.past()->keeper().setLimits(64, 1);
+    fixture.settings.setValue(Setting::RecordingMegabytes, 64);
+    fixture.settings.setValue(Setting::RecordingDays, 1);
+    fixture.window.applySettings();
     QCOMPARE(fixture.fake->recording()->limits, (RecordingLimits { 64 * 1024 * 1024, 24h }));
     fixture.connectWindow();
     QCOMPARE(fixture.fake->recording()->limits, (RecordingLimits { 64 * 1024 * 1024, 24h }));
