@@ -12,7 +12,6 @@
 #include "ui/windowfixture.h"
 
 #include <QComboBox>
-#include <QDockWidget>
 #include <QLabel>
 #include <QLineEdit>
 #include <QListWidget>
@@ -137,7 +136,7 @@ void AlertsPanelTest::aLockInTroubleIsToldQuietly()
 
 void AlertsPanelTest::aStuckLockIsNeverAnAllClear()
 {
-    m_fixture->action(ActionId::ShowAlerts)->setChecked(true);
+    m_fixture->action(ActionId::ShowAlerts)->trigger();
     const auto* summary = part<QLabel>("alertSummary");
     const auto* remarks = part<QLabel>("alertRemarks");
     m_fixture->fake->put("lock:fine", "web-1:1", std::chrono::minutes(1));
@@ -312,9 +311,9 @@ void AlertsPanelTest::rulesAreSavedSafely()
 void AlertsPanelTest::faultsInTheRulesAreTold()
 {
     write("[rule broken]\nnonsense = 1\n");
-    m_fixture->action(ActionId::ShowAlerts)->setChecked(true);
+    m_fixture->action(ActionId::ShowAlerts)->trigger();
     const auto isTold = [this] {
-        const QList<QLabel*> labels = part<QDockWidget>("alertsDock")->findChildren<QLabel*>();
+        const QList<QLabel*> labels = m_fixture->window.findChild<AlertsPanel*>()->findChildren<QLabel*>();
         return std::any_of(labels.begin(), labels.end(), [](const QLabel* label) {
             return label->isVisible() && label->text().contains(QStringLiteral("alerts.conf:2"));
         });

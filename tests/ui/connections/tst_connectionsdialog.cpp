@@ -12,7 +12,8 @@
 #include "connections/importdialog.h"
 #include "deployment/livedeployment.h"
 #include "mainwindow/mainwindow.h"
-#include "mainwindow/windowlist.h"
+#include "mainwindow/pagelist.h"
+#include "shell/shellwindow.h"
 #include "ui/connections/connectionsfixture.h"
 
 #include <QApplication>
@@ -53,7 +54,7 @@ private Q_SLOTS:
     void importShowsAndTakesOver();
     void aCancelledImportLeavesNoPasswords();
     void nothingSecretStaysBehind();
-    void windowsLiveSideBySide();
+    void tabsLiveSideBySide();
     void dialogsShowTheEnvironment();
     void theConnectDialogTellsWhatItUnderstood();
     void insecureTlsIsBadged();
@@ -516,7 +517,7 @@ void ConnectionsDialogTest::nothingSecretStaysBehind()
     }
 }
 
-void ConnectionsDialogTest::windowsLiveSideBySide()
+void ConnectionsDialogTest::tabsLiveSideBySide()
 {
     const auto first = tcpServer();
     const auto second = tcpServer();
@@ -525,24 +526,26 @@ void ConnectionsDialogTest::windowsLiveSideBySide()
     const SavedConnectionsFile file(folder.filePath(QStringLiteral("connections.json")));
     MemorySecretStore secrets;
     Settings settings = Settings::inMemory();
-    WindowList list([&] {
+    const auto makeTab = [&] {
         auto* made
             = new MainWindow(liveFactory(), settings, { false, false, 0, folder.filePath(QStringLiteral("a.sqlite")) });
         made->setConnections(file, secrets);
         return made;
-    });
-    MainWindow* one = list.open();
+    };
+    ShellWindow shell(makeTab, settings, file);
+    shell.show();
+    MainWindow* one = shell.openTab();
     ConnectionChoice choice;
     choice.spec = first->tcpSpec();
     one->connectTo(choice);
     choice.spec = second->tcpSpec();
     Q_EMIT one->newWindowRequested(choice, {});
-    QCOMPARE(list.windows().size(), 2);
-    MainWindow* other = list.windows().last();
+    QCOMPARE(shell.tabs().size(), 2);
+    MainWindow* other = shell.tabs().last();
     QTRY_VERIFY_WITH_TIMEOUT(one->status().completeness.complete && other->status().completeness.complete, 30000);
     QVERIFY(one->windowTitle() != other->windowTitle());
     one->close();
-    QTRY_COMPARE(list.windows().size(), 1);
+    QTRY_COMPARE(shell.tabs().size(), 1);
     const quint64 pass = other->status().completeness.pass;
     other->deployment()->refresh();
     QTRY_VERIFY_WITH_TIMEOUT(other->status().completeness.pass > pass, 30000);
@@ -580,8 +583,7 @@ void ConnectionsDialogTest::dialogsShowTheEnvironment()
     choice.environment = Environment::Staging;
     window.connectTo(choice);
     QTRY_VERIFY_WITH_TIMEOUT(window.status().completeness.complete, 30000);
-    for (const ActionId id : { ActionId::FindLocks, ActionId::Acquire, ActionId::ShowAudit, ActionId::Shortcuts,
-             ActionId::ShowServer, ActionId::ShowDoctor, ActionId::ShowStressLab }) {
+    for (const ActionId id : { ActionId::FindLocks, ActionId::Acquire, ActionId::Shortcuts }) {
         QTRY_VERIFY(window.registry().action(id)->isEnabled());
         window.registry().action(id)->trigger();
         const QPointer<QWidget> opened = openedBy(window);
@@ -594,11 +596,21 @@ void ConnectionsDialogTest::dialogsShowTheEnvironment()
         opened->close();
         QTRY_VERIFY(!opened || !opened->isVisible());
     }
+    // Pages stand inside the tab's frame, and what they open is marked.
+    QDialog* ofPage = nullptr;
+    for (const ActionId id :
+        { ActionId::ShowAudit, ActionId::ShowServer, ActionId::ShowDoctor, ActionId::ShowStressLab }) {
+        QWidget* page = window.pages().open(id);
+        QVERIFY(!page->isWindow() && window.findChild<WindowFrame*>(Qt::FindDirectChildrenOnly)->isVisible());
+        ofPage = new QDialog(page);
+        ofPage->setLayout(new QHBoxLayout);
+        ofPage->show();
+        QVERIFY(isMarked(ofPage, Environment::Staging));
+    }
     // Those that stay are taken along to the next connection.
     choice.environment = Environment::Production;
     window.connectTo(choice);
-    window.registry().action(ActionId::ShowServer)->trigger();
-    QVERIFY(isMarked(openedBy(window), Environment::Production));
+    QVERIFY(isMarked(ofPage, Environment::Production));
 }
 
 void ConnectionsDialogTest::theConnectDialogTellsWhatItUnderstood()

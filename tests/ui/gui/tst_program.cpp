@@ -76,6 +76,11 @@ void ProgramTest::refusesWithAWord_data()
     add("bad budget", { QStringLiteral("--budget"), QStringLiteral("0") }, "--budget");
     add("a consent that cannot count", { QStringLiteral("--read-only"), QStringLiteral("--enable-notifications") },
         "remove one of the two options");
+    add("deployment and URI", { QStringLiteral("--deployment"), QStringLiteral("a"), QStringLiteral("redis://b") },
+        "--deployment");
+    add("deployment and connection", { QStringLiteral("--deployment=a"), QStringLiteral("--connection=b") },
+        "--connection");
+    add("unknown deployment", { QStringLiteral("--deployment"), QStringLiteral("nowhere") }, "nowhere");
     add("bad option", { QStringLiteral("--nonsense") }, "nonsense");
 }
 

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "connections/savedconnections.h"
 #include "redis/sandboxserver.h"
 #include "support/blockingclient.h"
 #include "support/secretsearch.h"
@@ -20,6 +21,7 @@ private Q_SLOTS:
     void givesBackWhatIsHeld();
     void isNotKeptByASilentServer();
     void takesItsSandboxAlong();
+    void deploymentsAreRetriedAndRestored();
 
 private:
     /// With a lock that its window holds.
@@ -90,6 +92,34 @@ void ProgramEndTest::takesItsSandboxAlong()
     QTRY_VERIFY_WITH_TIMEOUT(hasServer(), 60000);
     QCOMPARE(m_program->endBy(SIGTERM), SIGTERM);
     QCOMPARE(folders(), QStringList());
+}
+
+void ProgramEndTest::deploymentsAreRetriedAndRestored()
+{
+    const SavedConnectionsFile book(m_home.path(QStringLiteral("config/lockscope/connections.json")));
+    std::vector<std::unique_ptr<SandboxServer>> servers;
+    for (const QString& name : { QStringLiteral("down"), QStringLiteral("up") }) {
+        auto server = SandboxServer::start();
+        VERIFY_RESULT(server);
+        SavedConnection connection;
+        connection.id = newConnectionId();
+        connection.name = name;
+        connection.specs = { (*server)->spec() };
+        QVERIFY(book.update([&connection](SavedConnections& all) { all.put(connection); }));
+        servers.push_back(std::move(*server));
+    }
+    const auto isWatched = [&servers](size_t index) {
+        return BlockingClient(servers[index]->socketPath()).run({ "CLIENT", "LIST" }).text.contains("name=lockscope");
+    };
+    servers[0]->kill();
+    start({ QStringLiteral("--deployment=down"), QStringLiteral("--deployment=up") });
+    QTRY_VERIFY_WITH_TIMEOUT(isWatched(1), 60000);
+    VERIFY_RESULT(servers[0]->restart());
+    QTRY_VERIFY_WITH_TIMEOUT(isWatched(0), 60000);
+    QCOMPARE(m_program->endBy(SIGTERM), SIGTERM);
+    QTRY_VERIFY_WITH_TIMEOUT(!isWatched(0) && !isWatched(1), 60000);
+    start({});
+    QTRY_VERIFY_WITH_TIMEOUT(isWatched(0) && isWatched(1), 60000);
 }
 
 } // namespace lockscope

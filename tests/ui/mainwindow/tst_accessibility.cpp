@@ -9,6 +9,7 @@
 #include "families/familyfilewatcher.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "locktable/groupspanel.h"
+#include "mainwindow/pagelist.h"
 #include "operations/acquiredialog.h"
 #include "operations/forcereleasecontroller.h"
 #include "operations/forcereleasedialog.h"
@@ -67,6 +68,9 @@ private Q_SLOTS:
 };
 
 namespace {
+
+constexpr std::array pagesOfATab { ActionId::Trace, ActionId::ShowHistory, ActionId::ShowAlerts, ActionId::ShowAudit,
+    ActionId::ShowDoctor, ActionId::ShowStressLab, ActionId::ShowServer, ActionId::FocusTable };
 
 bool isInteractive(const QWidget* widget)
 {
@@ -152,9 +156,9 @@ QStringList windowTexts(const QWidget* window)
         if (label->buddy() && isSeen(label))
             texts += label->text();
     }
-    for (const QMenuBar* bar : window->findChildren<QMenuBar*>()) {
-        for (const QAction* menu : bar->actions())
-            texts += menu->text();
+    if (const auto* tab = qobject_cast<const MainWindow*>(window)) {
+        for (const QMenu* menu : tab->menus())
+            texts += menu->title();
     }
     return texts;
 }
@@ -212,6 +216,7 @@ void openEverything(WindowFixture& fixture)
         switch (ActionId(id)) {
         case ActionId::Quit:
         case ActionId::NewWindow:
+        case ActionId::CloseTab:
         case ActionId::ThemeLight:
         case ActionId::ThemeDark:
         case ActionId::ReduceMotion:
@@ -299,9 +304,19 @@ void AccessibilityTest::mnemonicsAreUnique()
                 added += button->text();
         }
     }
+    for (const ActionId page : pagesOfATab) {
+        fixture.window.pages().open(page);
+        doubles += doubleMnemonics(windowTexts(&fixture.window));
+        for (QComboBox* box : fixture.window.findChildren<QComboBox*>()) {
+            for (int i = 0; box->isVisible() && i < std::min(box->count(), 12); ++i) {
+                box->setCurrentIndex(i);
+                doubles += doubleMnemonics(windowTexts(&fixture.window));
+            }
+        }
+    }
     for (const QMenu* menu : fixture.window.findChildren<QMenu*>())
         doubles += doubleMnemonics(menuTexts(menu));
-    QVERIFY2(dialogs > 10, qPrintable(QString::number(dialogs)));
+    QVERIFY2(dialogs > 7, qPrintable(QString::number(dialogs)));
     doubles.removeDuplicates();
     QVERIFY2(doubles.isEmpty(), qPrintable(doubles.join(QLatin1Char('\n'))));
     QVERIFY2(added.isEmpty(), qPrintable(added.join(QLatin1Char('\n'))));
@@ -412,6 +427,7 @@ void AccessibilityTest::listsHaveKeysOfTheirOwn()
     auto* groups = fixture.window.findChild<GroupsPanel*>();
     groups->setGrouping(LockGrouping::Prefix);
     fixture.action(ActionId::ShowGroups)->setChecked(true);
+    fixture.action(ActionId::ShowActivity)->setChecked(true);
     QTRY_VERIFY(!groups->tree()->findItems(QStringLiteral("lock:"), Qt::MatchExactly).isEmpty());
     groups->tree()->setCurrentItem(groups->tree()->findItems(QStringLiteral("lock:"), Qt::MatchExactly).first());
     QTableView* events = fixture.window.findChild<ActivityPanel*>()->view();
@@ -475,6 +491,10 @@ void AccessibilityTest::noLabelIsClipped()
         return clipped;
     };
     QTRY_VERIFY2(clippedInDialogs().isEmpty(), qPrintable(clippedInDialogs().join(u'\n')));
+    for (const ActionId page : pagesOfATab) {
+        fixture.window.pages().open(page);
+        QTRY_VERIFY2(clippedIn(&fixture.window).isEmpty(), qPrintable(clippedIn(&fixture.window).join(u'\n')));
+    }
 }
 
 void AccessibilityTest::badNewsDoesNotWidenTheWindow()

@@ -2,7 +2,6 @@
 #include "mainwindow/mainwindow.h"
 
 #include "activity/activitypanel.h"
-#include "audit/auditwindow.h"
 #include "common/badge.h"
 #include "common/messagestrip.h"
 #include "connections/completenessstrip.h"
@@ -624,17 +623,19 @@ void MainWindowTest::pagesAreMadeOnceAndEndWithTheWindow()
         page = fixture.window.findChild<ServerPage*>();
         QVERIFY(page && page->isVisible());
         page->close();
+        QVERIFY(fixture.window.view()->isVisible());
         fixture.action(ActionId::ShowServer)->trigger();
         QVERIFY(page->isVisible());
         QCOMPARE(fixture.window.findChildren<ServerPage*>().size(), 1);
-        // One that ends when it is closed is made anew, even before it has gone.
-        fixture.action(ActionId::ShowAudit)->trigger();
-        auto* audit = fixture.window.findChild<AuditWindow*>();
-        audit->close();
-        fixture.action(ActionId::ShowAudit)->trigger();
-        QVERIFY(!audit->isVisible());
-        QTRY_COMPARE(fixture.window.findChildren<AuditWindow*>().size(), 1);
-        QVERIFY(fixture.window.findChild<AuditWindow*>()->isVisible());
+        // A dialog that ends when it is closed is made anew, even before it has gone.
+        QTRY_VERIFY(fixture.action(ActionId::Acquire)->isEnabled());
+        fixture.action(ActionId::Acquire)->trigger();
+        auto* dialog = fixture.window.findChild<AcquireDialog*>();
+        dialog->close();
+        fixture.action(ActionId::Acquire)->trigger();
+        QVERIFY(!dialog->isVisible());
+        QTRY_COMPARE(fixture.window.findChildren<AcquireDialog*>().size(), 1);
+        QVERIFY(fixture.window.findChild<AcquireDialog*>()->isVisible());
     }
     QVERIFY(!page);
 }
