@@ -601,7 +601,8 @@ void ConnectionsDialogTest::dialogsShowTheEnvironment()
     for (const ActionId id :
         { ActionId::ShowAudit, ActionId::ShowServer, ActionId::ShowDoctor, ActionId::ShowStressLab }) {
         QWidget* page = window.pages().open(id);
-        QVERIFY(!page->isWindow() && window.findChild<WindowFrame*>(Qt::FindDirectChildrenOnly)->isVisible());
+        QVERIFY(
+            !page->isWindow() && window.findChild<WindowFrame*>(QString(), Qt::FindDirectChildrenOnly)->isVisible());
         ofPage = new QDialog(page);
         ofPage->setLayout(new QHBoxLayout);
         ofPage->show();
