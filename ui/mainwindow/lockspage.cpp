@@ -85,6 +85,7 @@ LocksPage::LocksPage(const WindowContext& context, const Parts& parts)
     for (const ActionId id : { ActionId::ShowTimeline, ActionId::ShowActivity })
         connect(context.registry.action(id), &QAction::toggled, this, &LocksPage::sizeRows);
     showPanels();
+    sizeRows();
 }
 
 QLayout* LocksPage::buildToolBar(const Parts& parts)
@@ -224,8 +225,6 @@ bool LocksPage::event(QEvent* event)
 {
     if (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest)
         adaptToWidth();
-    else if (event->type() == QEvent::Polish)
-        sizeRows();
     return QWidget::event(event);
 }
 
@@ -253,7 +252,7 @@ void LocksPage::adaptToWidth()
         return;
     m_tableAndSide->setOrientation(orientation);
     m_side->setOrientation(isNarrow ? Qt::Horizontal : Qt::Vertical);
-    const int side = isNarrow ? height() / 3 : sidePanelWidth;
+    const int side = isNarrow ? height() * 2 / 5 : sidePanelWidth;
     m_tableAndSide->setSizes({ side, side });
 }
 

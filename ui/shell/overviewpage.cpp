@@ -232,7 +232,7 @@ void OverviewPage::buildLists()
             if (isVisible() && index < m_saved.size())
                 Q_EMIT savedChosen(SavedConnection(m_saved.at(index)));
             else if (isVisible())
-                openTyped(row->text(2));
+                Q_EMIT addressChosen(QList(m_recent.at(index - m_saved.size())));
         });
     }
 }
@@ -305,6 +305,7 @@ void OverviewPage::reloadConnections()
 {
     m_known->clear();
     m_saved.clear();
+    m_recent.clear();
     if (Presentation::isOn())
         return fitOverviewSection(m_known);
     const Result<SavedConnections> book = m_book.load();
@@ -328,10 +329,14 @@ void OverviewPage::reloadConnections()
             cleanLine(saved.group.isEmpty() ? saved.name : saved.group + u'/' + saved.name), uris, saved.environment);
     }
     for (const QString& uris : std::as_const(recent)) {
-        const Result<QList<ConnectionSpec>> masters = parseConnectionUris(uris);
-        if (masters && masters->first().topology != Topology::Sandbox)
-            addRow(QStringLiteral("history"), cleanLine(masters->first().endpoint().text()), uris,
-                m_settings.environmentOf(*masters));
+        Result<QList<ConnectionSpec>> masters = parseConnectionUris(uris);
+        if (!masters || masters->first().topology == Topology::Sandbox)
+            continue;
+        for (ConnectionSpec& master : *masters)
+            master.settleLoneWord(); // in a stored `user@host`, the word is not a password
+        m_recent += *masters;
+        addRow(QStringLiteral("history"), cleanLine(masters->first().endpoint().text()), uris,
+            m_settings.environmentOf(*masters));
     }
     m_known->header()->setSectionResizeMode(2, QHeaderView::Stretch);
     fitOverviewSection(m_known);

@@ -60,6 +60,7 @@ private:
     QTreeWidget* m_known; // saved connections, and then recent URIs
     QList<TabSummary> m_deployments;
     QList<SavedConnection> m_saved; // the first rows of m_known
+    QList<QList<ConnectionSpec>> m_recent; // the other rows
 };
 
 } // namespace lockscope

@@ -24,7 +24,7 @@ namespace lockscope {
 
 namespace {
 
-constexpr QSize preferencesSize { 540, 600 };
+constexpr QSize preferencesSize { 540, 530 };
 constexpr int preferenceLabelWidth = 110;
 constexpr int preferenceFieldWidth = 210;
 

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "shell/storedtabs.h"
 
-#include "common/settings.h"
-
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -15,7 +13,7 @@ QJsonObject storedTabJson(const ConnectionChoice& choice)
 {
     QJsonArray uris;
     for (const ConnectionSpec& master : choice.masters())
-        uris += storableUri(master);
+        uris += master.redactedUri(); // unlike `user@host`, `user:***@host` cannot be taken for a password
     QJsonArray matches;
     for (const QByteArray& match : choice.matches)
         matches += QString::fromLatin1(match.toPercentEncoding(":*?"));
@@ -30,9 +28,10 @@ std::optional<ConnectionChoice> parseStoredTab(const QJsonObject& tab)
     QList<ConnectionSpec> masters;
     const QJsonArray uris = tab.value(u"uris").toArray();
     for (const auto& uri : uris) {
-        const Result<ConnectionSpec> spec = parseConnectionUri(uri.toString());
+        Result<ConnectionSpec> spec = parseConnectionUri(uri.toString());
         if (!spec)
             return std::nullopt;
+        spec->settleLoneWord();
         masters += *spec;
     }
     const Result<DatabaseChoice> databases = parseDatabaseChoice(tab.value(u"databases").toString());

@@ -87,6 +87,7 @@ struct ShellFixture {
     /// Clicks the visible button with this object name; false: there is none, or it is disabled.
     [[nodiscard]] bool click(const char* name) const
     {
+        QCoreApplication::processEvents(); // a button that has just appeared has no size yet
         auto* button = visible<QAbstractButton>(name);
         if (!button || !button->isEnabled())
             return false;

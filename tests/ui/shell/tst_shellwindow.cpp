@@ -67,6 +67,7 @@ bool clickPage(const ShellFixture& fixture, ActionId page)
 
 void clickRow(QTreeWidget* list, int row)
 {
+    QCoreApplication::processEvents();
     QTest::mouseClick(list->viewport(), Qt::LeftButton, {}, list->visualItemRect(list->topLevelItem(row)).center());
 }
 
@@ -137,6 +138,12 @@ void ShellWindowTest::theOverviewOpensWhatIsPasted()
     }
     QCOMPARE(fixture.shell->currentTab()->connector().choice().spec.password, Secret("hunter2"));
     QVERIFY(uri->text().isEmpty() && !uri->isUndoAvailable());
+    // The list of recent connections has the user, but not the password.
+    QVERIFY(fixture.click("tabClose"));
+    clickRow(fixture.visible<QTreeWidget>("knownConnections"), 0);
+    const ConnectionSpec& recent = fixture.shell->currentTab()->connector().choice().spec;
+    QCOMPARE(recent.user, QStringLiteral("ops"));
+    QVERIFY(recent.password.isEmpty());
 }
 
 void ShellWindowTest::everyStartJobIsOneClickAway()
@@ -396,6 +403,7 @@ void ShellWindowTest::everyPageFits()
         check(fixture.action(page)->objectName());
     }
     QTRY_VERIFY_WITH_TIMEOUT(showsMainColumns(*tab->view()), shellPatience);
+    QVERIFY(tab->view()->height() >= size.height() / 4); // collapsed panels leave their room to the table
     fixture.fakes.last()->lose(makeError(ErrorKind::ConnectionLost));
     QTRY_COMPARE_WITH_TIMEOUT(tab->summary().health, TabHealth::Unreachable, shellPatience);
     check(QStringLiteral("outage"));

@@ -284,6 +284,7 @@ void TabsTest::tabsAreRestoredUnarmedAndWithoutSecrets()
     QCOMPARE(m_fixture->shell->tabs().size(), 2);
     const ConnectionSpec& typed = m_fixture->shell->tabs().first()->connector().choice().spec;
     QCOMPARE(typed.database, 3);
+    QCOMPARE(typed.user, QStringLiteral("ops"));
     QVERIFY(typed.password.isEmpty());
     const MainWindow* restored = m_fixture->shell->currentTab();
     QCOMPARE(restored, m_fixture->shell->tabs().last());
