@@ -20,6 +20,7 @@ struct Recognition {
     const char* doubt = ""; ///< what speaks against a lock; translatable, context lockscope::Doubts
     bool byCompany = false; ///< only true if no others with such names live for longer than locks
     float own = -1; ///< KeySample::explicitMatch: the confidence without what the operator said; -1: the same
+    bool isWeak = false; ///< with `byCompany`: only true while very few keys have such a name
 
     [[nodiscard]] float ownConfidence() const { return own < 0 ? confidence : own; }
 };

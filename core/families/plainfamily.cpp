@@ -54,6 +54,10 @@ constexpr const char* valueSaysLocked
 constexpr const char* processAsValue = QT_TRANSLATE_NOOP("lockscope::Rules", "the value names a host and a process");
 constexpr const char* jobAndHolder
     = QT_TRANSLATE_NOOP("lockscope::Rules", "the name indicates a job or an exclusive role, and the key has a TTL");
+constexpr const char* operationAndTtl
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "the name indicates an operation, and the key has a TTL");
+constexpr const char* mayBeFlag
+    = QT_TRANSLATE_NOOP("lockscope::Doubts", "the key may also be a cached flag or a rate limit counter");
 constexpr const char* nameIsNeutral = QT_TRANSLATE_NOOP("lockscope::Doubts", "the name does not indicate a lock");
 
 /// Longer values under a name without a lock, and without a TTL, are not looked at.
@@ -66,6 +70,11 @@ constexpr int mostNamelessFields = 6;
 /// Caches serialize identifiers as lock clients serialize tokens, but keep them for longer than this.
 constexpr qint64 longestWrappedMs = 60'000;
 
+/// Up to these TTLs, a token under a neutral name and a flag such as `1` under the name of an operation are weak
+/// evidence of a lock.
+constexpr qint64 longestWeakTokenMs = 900'000;
+constexpr qint64 longestFlagMs = 7'200'000;
+
 /// What the plain pattern makes of one string.
 struct Evidence {
     const KeySample& sample;
@@ -74,13 +83,20 @@ struct Evidence {
 
     [[nodiscard]] bool isShaped() const { return value.isUnique() || value.kind == ValueKind::Holder; }
     [[nodiscard]] bool isMark() const { return value.kind == ValueKind::Mark || value.kind == ValueKind::Time; }
-    [[nodiscard]] bool isShortLived() const
+    [[nodiscard]] bool livesAtMost(qint64 ms) const
     {
-        return hasTtl && std::max(sample.ttlMs, sample.longestTtlMs) <= longestNamelessMs;
+        return hasTtl && std::max(sample.ttlMs, sample.longestTtlMs) <= ms;
     }
+    [[nodiscard]] bool isShortLived() const { return livesAtMost(longestNamelessMs); }
 };
 
 Recognition doubted(float confidence, const char* rule, const char* doubt) { return { confidence, rule, doubt }; }
+
+/// A lock, unless many keys have such a name.
+Recognition weakLock(const char* rule)
+{
+    return { .confidence = leastLockConfidence, .rule = rule, .byCompany = true, .isWeak = true };
+}
 
 /// Whether nothing in the name suggests a lockout, a reservation, a physical lock or information about a lock.
 bool isUnambiguous(const NameSense& name)
@@ -161,6 +177,14 @@ bool isPartEnough(const Evidence& seen, const NameSense& name)
     return seen.value.isUnique() && !name.ofSecret && !name.ofOtherLock && !name.ofMeasure;
 }
 
+/// `update-stats-lock` = `1`: the statistics are what is locked.
+bool locksMeasure(const Evidence& seen, const NameSense& name)
+{
+    const bool isHeld = seen.value.kind == ValueKind::Mark || seen.value.saysLocked;
+    return isHeld && name.measureIsResource && !name.ofOtherLock && !name.ofDescription
+        && seen.livesAtMost(name.ofSubject || name.ofData ? longestWrappedMs : longestFlagMs);
+}
+
 /// The name says lock.
 Recognition weighNamed(const Evidence& seen, LockWord word)
 {
@@ -173,7 +197,7 @@ Recognition weighNamed(const Evidence& seen, LockWord word)
     }
     if (seen.value.kind == ValueKind::Random && name.ofChecksum)
         return doubted(0.3F, rule, nameIsOfSecret);
-    if (!seen.isShaped() && name.ofMeasure)
+    if (!seen.isShaped() && name.ofMeasure && !locksMeasure(seen, name))
         return seen.hasTtl ? doubted(0.3F, rule, nameIsOfMeasure) : Recognition {};
     if (seen.value.kind == ValueKind::Off)
         return doubted(0.2F, rule, saysNobody);
@@ -238,6 +262,29 @@ Recognition weighWork(const Evidence& seen, const NameSense& name)
     return isJob && seen.hasTtl ? Recognition { 0.5F, jobAndHolder, "", !name.ofSchedule } : Recognition {};
 }
 
+/// `flush:orders`: the name indicates an operation rather than its request or its outcome.
+Recognition weighOperation(const Evidence& seen, const NameSense& name)
+{
+    if (!seen.hasTtl || !name.ofOperation || name.ofOutcome || name.ofMeasure || name.ofPresence || name.ofAddress
+        || (name.endsInAttribute && !name.endsInOperation))
+        return {};
+    const bool isClear = !name.ofSecret && !name.ofData;
+    if (seen.value.isUnique())
+        return isClear && !seen.value.isWrapped ? Recognition { 0.5F, operationAndTtl, "", true } : Recognition {};
+    if (!(seen.isMark() || seen.value.saysLocked) || !seen.livesAtMost(longestFlagMs))
+        return {};
+    if (isClear && !name.ofSubject && !name.hasMeasureWord)
+        return weakLock(operationAndTtl);
+    return seen.isShortLived() ? doubted(0.3F, operationAndTtl, mayBeFlag) : Recognition {};
+}
+
+/// Whether no word in the name explains why the key would store an identifier.
+bool isNeutral(const NameSense& name)
+{
+    return isUnambiguous(name) && !name.ofData && !name.ofAddress && !name.ofOutcome && !name.ofListing
+        && !name.hasMeasureWord && !name.endsInAttribute;
+}
+
 /// Only the value and the TTL indicate a lock.
 Recognition weighValue(const Evidence& seen, const NameSense& name)
 {
@@ -267,6 +314,8 @@ Recognition weighValue(const Evidence& seen, const NameSense& name)
         return isShort ? doubted(0.2F, rule, nameIsOfSecret) : Recognition {};
     if (seen.value.hasRandomPart && (name.ofData || name.ofAddress))
         return doubted(0.2F, rule, nameIsNeutral);
+    if (!isShort && seen.livesAtMost(longestWeakTokenMs) && isNeutral(name))
+        return weakLock(rule);
     return isShort ? Recognition { 0.5F, rule, "", true } : Recognition { 0.3F, rule, livesLong, true };
 }
 
@@ -280,7 +329,13 @@ Recognition weighNameless(const Evidence& seen)
         return { 0.55F, workAndHolder };
     const NameSense name = nameSenseOf(seen.sample.key);
     const Recognition work = weighWork(seen, name);
-    return work.confidence > 0 ? work : weighValue(seen, name);
+    if (work.confidence > 0)
+        return work;
+    const Recognition byValue = weighValue(seen, name);
+    if (byValue.confidence >= leastLockConfidence && !byValue.isWeak)
+        return byValue;
+    const Recognition operation = weighOperation(seen, name);
+    return operation.confidence >= std::max(byValue.confidence, 0.1F) ? operation : byValue;
 }
 
 /// The operator has named the key: that tells much of what could be a token, and nothing of what is data.

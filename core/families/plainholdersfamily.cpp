@@ -21,6 +21,9 @@ constexpr const char* reentrantHolder
     = QT_TRANSLATE_NOOP("lockscope::Rules", "a single token with a hold count, and a short TTL");
 constexpr const char* mayListResources
     = QT_TRANSLATE_NOOP("lockscope::Doubts", "the elements may be locked resources rather than holders");
+constexpr const char* hashWithLockName = QT_TRANSLATE_NOOP("lockscope::Rules", "a lock-like name");
+constexpr const char* fieldsNameNoHolder
+    = QT_TRANSLATE_NOOP("lockscope::Doubts", "no field of the hash identifies a holder");
 
 constexpr float holdersConfidence = 0.55F;
 constexpr qint64 longestReentrantTtlMs = 120'000;
@@ -199,9 +202,12 @@ private:
         for (const KeyElement& field : sample.elements)
             fields.add(field.name);
         const bool isRecord = fields.namesHolder && !nameSenseOf(sample.key).isPlural;
-        return !isRecord && weakestFit(sample, &KeyElement::value) >= HolderFit::Token
-            ? Recognition { leastLockConfidence, locksInFields }
-            : Recognition {};
+        if (isRecord)
+            return {};
+        if (weakestFit(sample, &KeyElement::value) >= HolderFit::Token)
+            return { leastLockConfidence, locksInFields };
+        const bool mayBeLock = lockWordIn(sample.key) == LockWord::Lock && !fields.namesOtherData && !fields.isEntity();
+        return mayBeLock ? Recognition { 0.2F, hashWithLockName, fieldsNameNoHolder } : Recognition {};
     }
 
     const KeyType m_type;

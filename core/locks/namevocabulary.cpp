@@ -29,12 +29,13 @@ constexpr auto nameVocabulary = std::to_array<TopicWords>({
     { WordTopic::Checksum, "checksum digest etag hash md sha " },
     { WordTopic::Work, "busy doing executing inflight inprogress ongoing processing running underway working " },
     { WordTopic::Activity,
-        "building calculating compiling computing creating deleting deploying downloading editing exporting "
-        "fetching generating importing indexing initializing installing loading merging migrating preparing "
-        "provisioning publishing rebuilding refreshing regenerating reindexing renewing restoring sending syncing "
-        "transcoding updating upgrading uploading warming " },
+        "analyzing archiving building calculating cleaning compacting compiling computing converting crawling "
+        "creating deleting deploying downloading editing exporting fetching finalizing flushing generating importing "
+        "indexing ingesting initializing installing loading merging migrating persisting polling preparing "
+        "provisioning publishing rebuilding reconciling recovering refreshing regenerating reindexing rendering "
+        "renewing restoring scanning sending summarizing syncing transcoding updating upgrading uploading warming " },
     { WordTopic::Exclusion,
-        "acquired blocking claimed election exclusion exclusive guard held holder inuse leader locked mutual "
+        "acquired blocking claim claimed election exclusion exclusive guard held holder inuse leader locked mutual "
         "overlap singleflight singleton synchronized " },
     { WordTopic::Schedule, "cron cronjob crontab scheduler " },
     { WordTopic::Job,
@@ -63,6 +64,20 @@ constexpr auto nameVocabulary = std::to_array<TopicWords>({
         "active all contenders deadlines expirations expires expiries index keys list names owners pending queue "
         "queued queues registry requests tickets timeout wait waiter waiters waiting waitlist " },
     { WordTopic::Permits, "concurrency concurrent holders inflight permits sem " },
+    { WordTopic::Operation,
+        "aggregate aggregation backfill backup bootstrap calc calculate calculation clean compact compile compute "
+        "convert crawl create delete deletion dispatch embedding exec execute export fetch finalize flush gc generate "
+        "ingest ingestion init initialize maintenance merge poll poller provision prune pruning purge reap reaper "
+        "recalc recalculate recompute refresh regen regenerate regeneration renew repair restore rollup rotate settle "
+        "subtask transcode update upgrade warmup " },
+    { WordTopic::Outcome,
+        "abort ack allow can cancel check complete cooldown debounce dedup dedupe deduplicate deduplication dirty due "
+        "exists finish force has hint is kill limiter marker need needs notice notify ok once pause pending perm "
+        "permission permissions ready recent request resend should signal skip stale start stop trigger unique valid "
+        "warning " },
+    { WordTopic::Lockable,
+        "config configuration history log logs metric metrics name number stat state statistics stats status "
+        "version " },
 });
 
 /// A hash table with linear probing that is less than a third full.
@@ -87,7 +102,7 @@ private:
         std::string_view word {};
         quint32 topics = 0;
     };
-    static constexpr size_t capacity = 2048;
+    static constexpr size_t capacity = 4096;
 
     /// The entry of the word, or the empty entry where it would go.
     [[nodiscard]] size_t indexOf(std::string_view word) const

@@ -25,6 +25,9 @@ enum class WordTopic : quint32 {
     Description = 1U << 13,
     Listing = 1U << 14,
     Permits = 1U << 15,
+    Operation = 1U << 16,
+    Outcome = 1U << 17,
+    Lockable = 1U << 18, ///< a word of Measure that can also name the locked resource
 };
 using WordTopics = QFlags<WordTopic>;
 

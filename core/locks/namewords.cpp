@@ -138,6 +138,16 @@ bool endsInAttribute(QByteArrayView key)
         && std::any_of(key.begin() + std::max<qsizetype>(start - 9, 0), key.begin() + start, isDigit);
 }
 
+bool isOperation(WordTopics topics) { return topics.testFlag(WordTopic::Job) || topics.testFlag(WordTopic::Operation); }
+
+/// The topics of a word in the vocabulary; Outcome for other past participles, such as `imported`.
+WordTopics topicsWithParticiples(Word word)
+{
+    const WordTopics topics = topicsOfWord(word);
+    const bool isParticiple = word.size() > 4 && word.ends_with("ed") && !word.ends_with("eed");
+    return !topics && isParticiple ? WordTopic::Outcome : topics;
+}
+
 /// `topics`: those of all words in the name.
 void noteTopics(NameSense& sense, WordTopics topics)
 {
@@ -148,6 +158,8 @@ void noteTopics(NameSense& sense, WordTopics topics)
     sense.ofExclusion = topics.testFlag(WordTopic::Exclusion);
     sense.ofSchedule = topics.testFlag(WordTopic::Schedule);
     sense.ofJob = topics.testFlag(WordTopic::Job);
+    sense.ofOperation = isOperation(topics);
+    sense.ofOutcome = topics.testFlag(WordTopic::Outcome);
     sense.ofData = topics.testFlag(WordTopic::Data);
     sense.ofPresence = topics.testFlag(WordTopic::Presence);
     sense.ofAddress = topics.testFlag(WordTopic::Address);
@@ -165,12 +177,13 @@ bool isInsideIdentifier(QByteArrayView key, qsizetype end, Word word)
 }
 
 /// Whether the word that ends at `end` labels the next part of the name and so says nothing about the value:
-/// `blob:sha256:DIGEST`, or the hash tag in `{tenantId:7}orders`.
-bool labelsNamePart(QByteArrayView key, qsizetype end, Word word)
+/// `blob:sha256:DIGEST`, or the hash tag in `{tenantId:7}orders`. `isOperand`: the word belongs to the object of an
+/// operation, as in `sync:order_id:7` but not in `sync_id:7`.
+bool labelsNamePart(QByteArrayView key, qsizetype end, Word word, bool isOperand)
 {
     const QByteArrayView rest = key.sliced(end);
     if (word == "id")
-        return key.startsWith('{') && rest.startsWith(':') && key.indexOf('}') > end;
+        return rest.startsWith(':') && (isOperand || (key.startsWith('{') && key.indexOf('}') > end));
     return word == "sha" && (rest.startsWith("256:") || rest.startsWith("512:")) && rest.size() >= 64;
 }
 
@@ -208,6 +221,8 @@ NameSense nameSenseOf(QByteArrayView key)
     WordBuffer room {};
     bool isBesideLock = false; // the word before is one for a lock, and belongs to the same name: `lock_timeout`
     bool wasMeasure = false;
+    bool isResource = true;
+    bool endsInMeasure = false;
     bool wasIn = false;
     bool isFirst = true;
     qsizetype lastEnd = key.size(); // of the last word
@@ -223,7 +238,9 @@ NameSense nameSenseOf(QByteArrayView key)
         if (!isWordBoundary(key, end))
             continue;
         const Word word = wordEndingAt(key, end, room);
-        const WordTopics topics = labelsNamePart(key, end, word) ? WordTopics() : topicsOfWord(word);
+        const bool isOperand = isOperation(all) && !sense.endsInOperation;
+        const WordTopics topics
+            = labelsNamePart(key, end, word, isOperand) ? WordTopics() : topicsWithParticiples(word);
         const bool isMeasure = topics.testFlag(WordTopic::Measure);
         const bool isLock = word.starts_with("lock") || word.ends_with("lock") || word == "mutex";
         const bool isLast = end == lastEnd;
@@ -234,6 +251,9 @@ NameSense nameSenseOf(QByteArrayView key)
             all |= WordTopic::Work;
         sense.ofChecksum = isLast && topics.testFlag(WordTopic::Checksum);
         sense.endsInActivity = isLast && (topics.testFlag(WordTopic::Work) || topics.testFlag(WordTopic::Activity));
+        sense.endsInOperation = isOperation(topics);
+        isResource = isResource && (!isMeasure || (topics.testFlag(WordTopic::Lockable) && !isBesideLock));
+        endsInMeasure = isMeasure;
         sense.ofMeasure = sense.ofMeasure || (isMeasure && isProminent) || (isLock && wasMeasure);
         sense.ofDescription = sense.ofDescription
             || ((isBesideLock || isFirst || end == key.size()) && topics.testFlag(WordTopic::Description));
@@ -246,6 +266,7 @@ NameSense nameSenseOf(QByteArrayView key)
     }
     noteTopics(sense, all);
     sense.endsInAttribute = endsInAttribute(key);
+    sense.measureIsResource = isResource && !(endsInMeasure && sense.endsInAttribute);
     return sense;
 }
 

@@ -29,6 +29,9 @@ struct NameSense {
     bool ofExclusion = false; ///< mutual exclusion in other words: `singleton`, `leader`
     bool ofSchedule = false; ///< `cron`, `scheduler`
     bool ofJob = false; ///< background work: `task`, `migration`
+    bool ofOperation = false; ///< `ofJob`, or an operation that must not run twice at once: `flush`, `backup`
+    bool endsInOperation = false; ///< the last word is one of `ofOperation`
+    bool ofOutcome = false; ///< a request, a permission or a past event: `cancel`, `can`, `cooldown`, `imported`
     bool ofPermits = false; ///< several holders at once: `concurrency`, `readers`
     bool ofData = false; ///< a cached value, a result or a reference to another key
     bool ofPresence = false; ///< `heartbeat`, `online`
@@ -38,6 +41,7 @@ struct NameSense {
     bool ofDescription = false; ///< information about a lock: `info`, `label`, `hits`
     bool ofListing = false; ///< a queue of waiters or an index of locks
     bool hasMeasureWord = false; ///< like `ofMeasure`, but the word can be anywhere in the name
+    bool measureIsResource = false; ///< the words of `ofMeasure` can all name the locked resource: `stats_lock`
     bool endsInAttribute = false; ///< an identifier and then a word: `task:42:callback`
     bool isPlural = false; ///< `locks`
     bool isLockOutermost = false; ///< the name begins or ends with the word for a lock

@@ -20,8 +20,15 @@ namespace {
 
 constexpr const char* othersLiveLong = QT_TRANSLATE_NOOP(
     "lockscope::Doubts", "similar keys live longer than locks usually do, so they probably store identifiers");
+constexpr const char* othersAreData
+    = QT_TRANSLATE_NOOP("lockscope::Doubts", "keys with similar names are too many or live too long to be locks");
 constexpr const char* littleSpeaks
     = QT_TRANSLATE_NOOP("lockscope::Doubts", "it matches this lock format, but other data can look the same");
+
+// A job has a few locks with a long TTL or weak evidence; many such keys of one form are data. Both limits are below
+// the number of similar keys that KeySelector reads where reads affect eviction.
+constexpr qsizetype mostLongLeases = 15;
+constexpr qsizetype mostWeakLocks = 5;
 
 constexpr size_t mostRegistries = 100'000; ///< more than any program has
 
@@ -178,11 +185,14 @@ bool LockTracker::askCompany(LockLook& look)
         m_similar.noteLongLived(key);
         return false;
     }
-    if (look.reading.sample.ttlMs > longestNamelessMs)
-        m_similar.noteLongLease(key);
+    if (recognition.isWeak || look.reading.sample.ttlMs > longestNamelessMs) {
+        // Postponed keys are not in the store yet.
+        m_similar.noteOneOfFew(key, recognition.isWeak ? mostWeakLocks : mostLongLeases,
+            [this](const QByteArray& other) { return !m_isCompanyKnown || knows(other); });
+    }
     if (m_similar.isLongLived(key)) {
         recognition.confidence = leastLockConfidence / 2;
-        recognition.doubt = othersLiveLong;
+        recognition.doubt = recognition.isWeak ? othersAreData : othersLiveLong;
         look.match.own = Verdict::Possible;
         return false;
     }

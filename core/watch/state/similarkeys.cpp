@@ -9,7 +9,6 @@ namespace {
 
 /// More forms than any program has: names without a form, each another one.
 constexpr qsizetype mostForms = 10'000;
-constexpr qsizetype mostLongLeases = 16;
 constexpr qsizetype longestWordOfForm = 20;
 
 bool isOfWord(char c) { return isDigit(c) || isLetter(c) || uchar(c) >= 0x80; }
@@ -22,15 +21,17 @@ void SimilarKeys::noteLongLived(QByteArrayView key)
         m_longLived.insert(formOf(key));
 }
 
-void SimilarKeys::noteLongLease(QByteArrayView key)
+void SimilarKeys::noteOneOfFew(
+    const QByteArray& key, qsizetype most, const std::function<bool(const QByteArray&)>& exists)
 {
     const size_t form = formOf(key);
-    if (m_longLived.contains(form) || (m_longLeases.size() >= mostForms && !m_longLeases.contains(form)))
+    if (m_longLived.contains(form) || (m_few.size() >= mostForms && !m_few.contains(form)))
         return;
-    QSet<size_t>& keys = m_longLeases[form];
-    keys.insert(qHash(key));
-    if (keys.size() > mostLongLeases) {
-        m_longLeases.remove(form);
+    QSet<QByteArray>& keys = m_few[form];
+    keys.removeIf([&exists](const QByteArray& other) { return !exists(other); });
+    keys.insert(key);
+    if (keys.size() > most) {
+        m_few.remove(form);
         noteLongLived(key);
     }
 }

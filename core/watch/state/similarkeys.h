@@ -5,6 +5,7 @@
 #include <QHash>
 #include <QSet>
 
+#include <functional>
 #include <vector>
 
 namespace lockscope {
@@ -15,9 +16,9 @@ class SimilarKeys {
 public:
     /// A key of this form lives for longer than a lock.
     void noteLongLived(QByteArrayView key);
-    /// A key of this form has a long TTL, which its name justifies. A job has a few such locks; many such keys are
-    /// data.
-    void noteLongLease(QByteArrayView key);
+    /// This key is a lock only if at most `most` such keys of its form exist; with more, the form counts as long-lived.
+    /// Keys that were noted earlier stop counting once `exists` is false for them.
+    void noteOneOfFew(const QByteArray& key, qsizetype most, const std::function<bool(const QByteArray&)>& exists);
     [[nodiscard]] bool isLongLived(QByteArrayView key) const { return m_longLived.contains(formOf(key)); }
 
     /// Until all were seen once, what depends on the others waits.
@@ -29,7 +30,7 @@ private:
     [[nodiscard]] static size_t formOf(QByteArrayView key);
 
     QSet<size_t> m_longLived;
-    QHash<size_t, QSet<size_t>> m_longLeases; ///< hashes of keys, by form
+    QHash<size_t, QSet<QByteArray>> m_few; ///< by form
     std::vector<QByteArray> m_postponed;
 };
 
