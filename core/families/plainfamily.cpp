@@ -161,6 +161,9 @@ bool isLockNumber(const Evidence& seen, const NameSense& name)
     const QByteArray& number = seen.sample.value;
     if (!isUnambiguous(name) || name.ofSecret || name.isPlural || number.startsWith('-'))
         return false;
+    // INCR fails on a serialized number, so that is not a counter.
+    if (seen.value.isWrapped && number.startsWith("i:"))
+        return number.size() >= 6 && number[2] != '-' && !name.ofData && !name.hasMeasureWord;
     const bool isProcessId = isDecimal(number) && number.size() >= 3 && name.isLockOutermost;
     if (isDecimal(number) && name.endsInActivity)
         return true;
@@ -262,20 +265,29 @@ Recognition weighWork(const Evidence& seen, const NameSense& name)
     return isJob && seen.hasTtl ? Recognition { 0.5F, jobAndHolder, "", !name.ofSchedule } : Recognition {};
 }
 
+/// Frameworks store locks and cached values under one prefix, such as `shop_cache:`, which says nothing about either.
+bool namesDataAfterCachePrefix(const Evidence& seen)
+{
+    const QByteArrayView key(seen.sample.key);
+    const qsizetype colon = key.indexOf(':');
+    const QByteArrayView prefix = key.first(std::max<qsizetype>(colon, 0));
+    const bool isShared = prefix.endsWith("_cache") || prefix.endsWith("_cache_");
+    return !isShared || !seen.isShortLived() || nameSenseOf(key.sliced(colon + 1)).ofData;
+}
+
 /// `flush:orders`: the name indicates an operation rather than its request or its outcome.
 Recognition weighOperation(const Evidence& seen, const NameSense& name)
 {
     if (!seen.hasTtl || !name.ofOperation || name.ofOutcome || name.ofMeasure || name.ofPresence || name.ofAddress
-        || (name.endsInAttribute && !name.endsInOperation))
+        || name.ofDescription || (name.endsInAttribute && !name.endsInOperation))
         return {};
-    const bool isClear = !name.ofSecret && !name.ofData;
+    const bool isClear = !name.ofSecret && !(name.ofData && namesDataAfterCachePrefix(seen));
     if (seen.value.isUnique())
         return isClear && !seen.value.isWrapped ? Recognition { 0.5F, operationAndTtl, "", true } : Recognition {};
     if (!(seen.isMark() || seen.value.saysLocked) || !seen.livesAtMost(longestFlagMs))
         return {};
-    if (isClear && !name.ofSubject && !name.hasMeasureWord)
-        return weakLock(operationAndTtl);
-    return seen.isShortLived() ? doubted(0.3F, operationAndTtl, mayBeFlag) : Recognition {};
+    return isClear && !name.ofSubject && !name.hasMeasureWord ? weakLock(operationAndTtl)
+                                                              : doubted(0.3F, operationAndTtl, mayBeFlag);
 }
 
 /// Whether no word in the name explains why the key would store an identifier.

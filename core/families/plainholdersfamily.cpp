@@ -201,12 +201,12 @@ private:
         RecordFields fields;
         for (const KeyElement& field : sample.elements)
             fields.add(field.name);
-        const bool isRecord = fields.namesHolder && !nameSenseOf(sample.key).isPlural;
-        if (isRecord)
+        const bool isPlural = nameSenseOf(sample.key).isPlural;
+        if (fields.namesHolder && !isPlural)
             return {};
         if (weakestFit(sample, &KeyElement::value) >= HolderFit::Token)
             return { leastLockConfidence, locksInFields };
-        const bool mayBeLock = lockWordIn(sample.key) == LockWord::Lock && !fields.namesOtherData && !fields.isEntity();
+        const bool mayBeLock = isPlural && !fields.namesOtherData && !fields.isEntity();
         return mayBeLock ? Recognition { 0.2F, hashWithLockName, fieldsNameNoHolder } : Recognition {};
     }
 

@@ -54,9 +54,9 @@ bool isWrittenTime(QByteArrayView value)
 }
 
 /// Letters and digits in no order: the runs that words and numbers make are longer.
-bool isJumbled(QByteArrayView value)
+bool isJumbled(QByteArrayView value, qsizetype shortest = 16)
 {
-    if (value.size() < 16)
+    if (value.size() < shortest)
         return false;
     qsizetype runs = 1;
     bool hasSmall = isSmall(value[0]);
@@ -165,6 +165,13 @@ bool isHolder(QByteArrayView value)
             && std::any_of(value.begin(), value.end(), isDigit));
 }
 
+/// A truncated UUID or a few random characters: enough to tell holders apart, but too short to be unique.
+bool isShortToken(QByteArrayView value)
+{
+    constexpr qsizetype shortest = 8;
+    return value.size() >= shortest && (isHex(value) || isJumbled(value, shortest));
+}
+
 bool saysInUse(QByteArrayView value) { return isAmong(value, { "inuse", "in_use", "in-use" }); }
 
 ValueKind kindOfText(QByteArrayView value)
@@ -194,7 +201,7 @@ ValueKind kindOfText(QByteArrayView value)
         return ValueKind::Random;
     if (!isUtf8(value))
         return value.size() > mostRawBytes ? ValueKind::Data : ValueKind::Word;
-    return isHolder(value) ? ValueKind::Holder : ValueKind::Word;
+    return isHolder(value) || isShortToken(value) ? ValueKind::Holder : ValueKind::Word;
 }
 
 bool hasUuidPart(QByteArrayView value)

@@ -35,7 +35,8 @@ constexpr auto nameVocabulary = std::to_array<TopicWords>({
         "provisioning publishing rebuilding reconciling recovering refreshing regenerating reindexing rendering "
         "renewing restoring scanning sending summarizing syncing transcoding updating upgrading uploading warming " },
     { WordTopic::Exclusion,
-        "acquired blocking claim claimed election exclusion exclusive guard held holder inuse leader locked mutual "
+        "acquired blocking claim claimed claims election exclusion exclusive guard held holder inuse leader locked "
+        "mutual "
         "overlap singleflight singleton synchronized " },
     { WordTopic::Schedule, "cron cronjob crontab scheduler " },
     { WordTopic::Job,
@@ -67,7 +68,7 @@ constexpr auto nameVocabulary = std::to_array<TopicWords>({
     { WordTopic::Operation,
         "aggregate aggregation backfill backup bootstrap calc calculate calculation clean compact compile compute "
         "convert crawl create delete deletion dispatch embedding exec execute export fetch finalize flush gc generate "
-        "ingest ingestion init initialize maintenance merge poll poller provision prune pruning purge reap reaper "
+        "ingest ingestion init initialize merge poll poller process provision prune pruning purge reap reaper "
         "recalc recalculate recompute refresh regen regenerate regeneration renew repair restore rollup rotate settle "
         "subtask transcode update upgrade warmup " },
     { WordTopic::Outcome,

@@ -176,6 +176,29 @@ bool isInsideIdentifier(QByteArrayView key, qsizetype end, Word word)
     return word.size() <= 3 && ((start > 0 && isDigit(key[start - 1])) || (end < key.size() && isDigit(key[end])));
 }
 
+/// The length of the name without the identifiers at its end, whose letters are not words: `importing:7f0c2c1e`.
+qsizetype sizeBeforeIdentifiers(QByteArrayView key)
+{
+    constexpr qsizetype shortestHexGroup = 4;
+    constexpr qsizetype shortestRandomText = 16;
+    const auto isAlphanumeric = [](char c) { return isLetter(c) || isDigit(c); };
+    const auto isHex = [](char c) { return isDigit(c) || (lowered(c) >= 'a' && lowered(c) <= 'f'); };
+    qsizetype end = key.size();
+    while (end > 0) {
+        qsizetype start = end;
+        while (start > 0 && isAlphanumeric(key[start - 1]))
+            --start;
+        const QByteArrayView run = key.sliced(start, end - start);
+        const bool hasDigit = std::any_of(run.begin(), run.end(), isDigit);
+        const bool isIdentifier = run.isEmpty() || (hasDigit && run.size() >= shortestRandomText)
+            || ((hasDigit || run.size() >= shortestHexGroup) && std::all_of(run.begin(), run.end(), isHex));
+        if (!isIdentifier)
+            break;
+        end = std::max<qsizetype>(start - 1, 0);
+    }
+    return end;
+}
+
 /// Whether the word that ends at `end` labels the next part of the name and so says nothing about the value:
 /// `blob:sha256:DIGEST`, or the hash tag in `{tenantId:7}orders`. `isOperand`: the word belongs to the object of an
 /// operation, as in `sync:order_id:7` but not in `sync_id:7`.
@@ -250,7 +273,8 @@ NameSense nameSenseOf(QByteArrayView key)
         if (wasIn && word == "progress")
             all |= WordTopic::Work;
         sense.ofChecksum = isLast && topics.testFlag(WordTopic::Checksum);
-        sense.endsInActivity = isLast && (topics.testFlag(WordTopic::Work) || topics.testFlag(WordTopic::Activity));
+        if (topics.testFlag(WordTopic::Work) || topics.testFlag(WordTopic::Activity))
+            sense.endsInActivity = isLast || end >= sizeBeforeIdentifiers(key);
         sense.endsInOperation = isOperation(topics);
         isResource = isResource && (!isMeasure || (topics.testFlag(WordTopic::Lockable) && !isBesideLock));
         endsInMeasure = isMeasure;

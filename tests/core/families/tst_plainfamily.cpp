@@ -98,6 +98,32 @@ void TestPlainFamily::recognises_data()
     row("bike:lock:7:firmware", "2.1.4", -1, false, 0.3);
     row("orders:owner", "worker-2", 1000, false, 0.55);
     row("orders:owner", "worker-2", -1, false, 0);
+    // The name of an operation.
+    row("flush:orders", uuid, 3'600'000, false, 0.5);
+    row("flush:orders", "1", 3'600'000, false, 0.5);
+    row("flush:orders", "1", 86'400'000, false, 0);
+    row("flush:orders", "1", -1, false, 0);
+    row("shop_cache:flush-orders", "1", 1000, false, 0.5);
+    row("cache:flush-orders", "1", 1000, false, 0.3);
+    row("export:user:7", "1", 1000, false, 0.3);
+    for (const char* flag : { "can_delete:7", "export:7:cancel", "sync:cooldown:7", "backup:verified:7", "sync_mode" })
+        row(flag, "1", 1000, false, 0);
+    row("sync:order_id:7", uuid, 1000, false, 0.5);
+    row("sync_id:7", uuid, 1000, false, 0.2);
+    row("importing:" + uuid, "1", 1000, false, 0.5);
+    row("importing:" + uuid + ":rows", "1", 1000, false, 0);
+    row("invoice-claim:7", "3fa85f64", 1000, false, 0.55);
+    // A neutral name and a TTL of more than five minutes.
+    row("order:7", uuid, 900'000, false, 0.5);
+    row("order:7", uuid, 1'800'000, false, 0.3);
+    row("cart:7", uuid, 900'000, false, 0.3);
+    // A setting or a statistic as the locked resource.
+    row("update-stats-lock", "1", 1000, false, 0.6);
+    row("lock_status:7", "1", 1000, false, 0.3);
+    row("lock:7:status", "1", 1000, false, 0.3);
+    row("login_fail_lock:7", "1", 1000, false, 0.3);
+    row("site:lock:dbupdate", "i:4711;", -1, false, 0.5);
+    row("site:lock:dbupdate", "4711", -1, false, 0.3);
 }
 
 void TestPlainFamily::recognises()

@@ -18,6 +18,8 @@ private Q_SLOTS:
     void aSharedTokenMakesALock_data();
     void aSharedTokenMakesALock();
     void manyLongLeasesOfOneFormAreData();
+    void manyFlagsOfOneFormAreData();
+    void releasedLocksDoNotCountAsMany();
 };
 
 namespace {
@@ -40,6 +42,15 @@ public:
         reading.outcome = KeyReading::Outcome::Present;
         reading.hasValue = true;
         reading.sample = { key, value, ttlMs };
+        reading.sentAt = reading.receivedAt = m_clock.now();
+        m_tracker.apply(reading, {});
+    }
+    void readMissing(const QByteArray& key)
+    {
+        m_clock.advance(1s);
+        KeyReading reading;
+        reading.outcome = KeyReading::Outcome::Missing;
+        reading.sample.key = key;
         reading.sentAt = reading.receivedAt = m_clock.now();
         m_tracker.apply(reading, {});
     }
@@ -81,7 +92,7 @@ void BehaviourEvidenceTest::renewalsRaiseTheVerdict_data()
     row("irregular", "billing", { evidenceUuid }, { 2, 60, 5, 90, 1 }, Verdict::Possible);
     row("changing value", "billing", { evidenceUuid, "0e9d8c7b-6a59-4483-b271-60f1e2d3c4b5" }, regular,
         Verdict::Possible);
-    row("expired in between", "billing", { evidenceUuid }, { 700, 700, 700, 700 }, Verdict::Possible);
+    row("expired in between", "billing", { evidenceUuid }, { 1900, 1900, 1900, 1900 }, Verdict::Possible);
     row("a holder's name", "primary", { "blue-2" }, regular, Verdict::Possible);
     row("a heartbeat", "worker:7:heartbeat", { "blue-2" }, regular, Verdict::None);
     row("a session", "session:7", { evidenceUuid }, regular, Verdict::None);
@@ -95,10 +106,10 @@ void BehaviourEvidenceTest::renewalsRaiseTheVerdict()
     QFETCH(Verdict, expected);
     for (const bool showPossible : { false, true }) {
         EvidenceBench bench(showPossible);
-        bench.read(key, values.constFirst(), 600'000);
+        bench.read(key, values.constFirst(), 1'800'000);
         qsizetype turn = 0;
         for (const int seconds : std::as_const(intervals))
-            bench.read(key, values.at(++turn % values.size()), 600'000, std::chrono::seconds(seconds));
+            bench.read(key, values.at(++turn % values.size()), 1'800'000, std::chrono::seconds(seconds));
         QCOMPARE(bench.verdict(key), expected);
     }
 }
@@ -107,7 +118,7 @@ void BehaviourEvidenceTest::aRevealedLockIsFoundNotAcquired()
 {
     EvidenceBench bench(false);
     for (int i = 0; i <= BehaviourEvidence::leastRenewals; ++i)
-        bench.read("billing", evidenceUuid, 600'000, 10s);
+        bench.read("billing", evidenceUuid, 1'800'000, 10s);
     LockDelta delta;
     bench.tracker().takeEvents(delta);
     QCOMPARE(qsizetype(delta.events.size()), 1);
@@ -150,6 +161,26 @@ void BehaviourEvidenceTest::manyLongLeasesOfOneFormAreData()
     for (int i = 0; i < 100; ++i)
         bench.read("task:" + QByteArray::number(i), evidenceUuid, 3'600'000);
     QCOMPARE(bench.verdict("task:99"), Verdict::Possible);
+}
+
+void BehaviourEvidenceTest::manyFlagsOfOneFormAreData()
+{
+    EvidenceBench bench(false);
+    for (int i = 0; i < 6; ++i)
+        bench.read("export:" + QByteArray::number(i), "1", 60'000);
+    QCOMPARE(bench.verdict("export:4"), Verdict::Lock);
+    QCOMPARE(bench.verdict("export:5"), Verdict::Possible);
+}
+
+void BehaviourEvidenceTest::releasedLocksDoNotCountAsMany()
+{
+    EvidenceBench bench(false);
+    for (int i = 0; i < 100; ++i) {
+        const QByteArray key = "task:" + QByteArray::number(i);
+        bench.read(key, evidenceUuid, 3'600'000);
+        QCOMPARE(bench.verdict(key), Verdict::Lock);
+        bench.readMissing(key);
+    }
 }
 
 QTEST_GUILESS_MAIN(BehaviourEvidenceTest)
