@@ -20,6 +20,7 @@ private Q_SLOTS:
     void recallAndPrecisionHold();
     void samplingLosesNoLock_data() { recallAndPrecisionHold_data(); }
     void samplingLosesNoLock();
+    void cachedFlagsAndIdentifiersAreNotListed();
 };
 
 namespace {
@@ -46,7 +47,7 @@ QByteArray labelledBytes(const QJsonValue& value)
         return value.toString().toUtf8();
     if (value[u"base64"].isString())
         return QByteArray::fromBase64(value[u"base64"].toString().toLatin1());
-    static const QRegularExpression placeholder(QStringLiteral("<([a-z0-9]+)([+-][0-9]+)>"));
+    static const QRegularExpression placeholder(QStringLiteral("<([a-z0-9]+)([+-][0-9]+)(?:/[0-9a-f]{12})?>"));
     QString text = value[u"time"].toString();
     for (auto match = placeholder.match(text); match.hasMatch(); match = placeholder.match(text)) {
         const qint64 ms = QDateTime::currentMSecsSinceEpoch() + match.captured(2).toLongLong() * 1000;
@@ -88,14 +89,19 @@ QSet<QByteArray> listedLockKeys(const CliResult& result)
 void CliLabelledKeysTest::recallAndPrecisionHold_data()
 {
     QTest::addColumn<int>("mostMissed");
-    QTest::newRow("products.jsonl") << 1;
-    QTest::newRow("more-products.jsonl") << 4;
-    QTest::newRow("held-out.jsonl") << 5;
+    QTest::addColumn<int>("mostFalse");
+    QTest::newRow("products.jsonl") << 1 << 0;
+    QTest::newRow("more-products.jsonl") << 1 << 0;
+    QTest::newRow("held-out.jsonl") << 4 << 0;
+    QTest::newRow("popular-a.jsonl") << 2 << 1;
+    QTest::newRow("popular-b.jsonl") << 4 << 0;
+    QTest::newRow("popular-c.jsonl") << 3 << 1;
 }
 
 void CliLabelledKeysTest::recallAndPrecisionHold()
 {
     QFETCH(int, mostMissed);
+    QFETCH(int, mostFalse);
     QFile file(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/families/corpus/")
         + QString::fromLatin1(QTest::currentDataTag()));
     QVERIFY(file.open(QIODevice::ReadOnly));
@@ -116,7 +122,7 @@ void CliLabelledKeysTest::recallAndPrecisionHold()
         if (!row[u"arguable"].toBool() && isLock != listed.contains(key))
             (isLock ? missed : falsePositives).append(key);
     }
-    QCOMPARE(falsePositives, QByteArrayList());
+    QVERIFY2(falsePositives.size() <= mostFalse, falsePositives.join(", ").constData());
     QVERIFY2(missed.size() <= mostMissed, missed.join(", ").constData());
 }
 
@@ -138,6 +144,24 @@ void CliLabelledKeysTest::samplingLosesNoLock()
         const CliResult sampled = cli.run(list);
         QVERIFY(sampled.json().value(u"sampled_out").toInt() > 25'000);
         QCOMPARE((alone - listedLockKeys(sampled)).values(), QByteArrayList());
+    }
+}
+
+void CliLabelledKeysTest::cachedFlagsAndIdentifiersAreNotListed()
+{
+    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    cli.ask({ "EVAL",
+        "for i = 1, 200 do"
+        " redis.call('SET', 'export:' .. i, '1', 'EX', 600)"
+        " redis.call('SET', 'backup:' .. i, redis.sha1hex('b' .. i), 'EX', 3600)"
+        " redis.call('SET', 'order:' .. i, redis.sha1hex('o' .. i), 'EX', 900)"
+        " end",
+        "0" });
+    cli.ask({ "SET", "flush:orders", "1", "EX", "600" });
+    for (const char* policy : { "noeviction", "allkeys-lru" }) {
+        cli.ask({ "CONFIG", "SET", "maxmemory-policy", policy });
+        const CliResult result = cli.run({ QStringLiteral("list"), QStringLiteral("--json") });
+        QCOMPARE(listedLockKeys(result).values(), QByteArrayList { "flush:orders" });
     }
 }
 
