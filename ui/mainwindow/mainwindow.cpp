@@ -327,6 +327,10 @@ void MainWindow::wireSession()
     connect(m_connection, &ConnectionControl::failed, this, &MainWindow::connectionFailed);
     connect(m_session, &Session::deploymentChanged, this, &MainWindow::followDeployment);
     connect(m_session, &Session::statusChanged, this, &MainWindow::updateSummary);
+    connect(m_heldLocks, &HeldLocks::lost, this, [this] {
+        m_hasUnseenLoss = !isVisible();
+        updateSummary();
+    });
     connect(model(), &LockTableModel::countsChanged, this, &MainWindow::updateSummary);
 }
 
@@ -413,7 +417,8 @@ void MainWindow::showPaused()
 
 void MainWindow::updateSummary()
 {
-    const TabSummary summary = summarizeTab(*m_session, connector().choice(), m_recording, *model(), m_alerts->watch());
+    TabSummary summary = summarizeTab(*m_session, connector().choice(), m_recording, *model(), m_alerts->watch());
+    summary.hasLostLock = m_hasUnseenLoss;
     if (std::exchange(m_summary, summary) == summary)
         return;
     m_pageBar->setAlertCount(summary.alerts.value_or(0), summary.alertTone());
@@ -493,6 +498,8 @@ bool MainWindow::event(QEvent* event)
     // Widgets that color themselves by the status do so again, in the new theme.
     if (event->type() == QEvent::PaletteChange)
         QMetaObject::invokeMethod(m_session, &Session::refreshRights, Qt::QueuedConnection);
+    if (event->type() == QEvent::Show && std::exchange(m_hasUnseenLoss, false))
+        updateSummary();
     // The hint of a menu item would cover the server's name and state.
     return event->type() == QEvent::StatusTip || QMainWindow::event(event);
 }

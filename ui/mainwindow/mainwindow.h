@@ -167,6 +167,7 @@ private:
     QString m_recording; // shown instead of a server; empty: none
     QPointer<WallBoard> m_board;
     std::unique_ptr<WatchSession> m_watch; // null without a deployment
+    bool m_hasUnseenLoss = false;
     bool m_mayClose = false; // nothing is held or under way, or the operator has said what becomes of it
 };
 

@@ -39,6 +39,7 @@ struct TabSummary {
     std::optional<qsizetype> stuck;
     std::optional<qsizetype> alerts;
     bool hasCriticalAlert = false;
+    bool hasLostLock = false; ///< one of the user's own, while the tab was in the background
 
     [[nodiscard]] Tone alertTone() const { return hasCriticalAlert ? Tone::Danger : Tone::Warning; }
     friend bool operator==(const TabSummary&, const TabSummary&) = default;

@@ -8,7 +8,6 @@
 #include "common/livetext.h"
 #include "common/locktext.h"
 #include "common/messagestrip.h"
-#include "common/screenroom.h"
 #include "server/rateplot.h"
 #include "server/serverfactstext.h"
 
@@ -33,6 +32,7 @@ namespace {
 constexpr int ticksPerReport = 2;
 constexpr std::array spans { 1, 5, 15 }; // minutes
 constexpr int factsWidth = 400;
+constexpr int narrowServerPage = 860; // the plots go below the facts
 
 qint64 nowMs() { return QDateTime::currentMSecsSinceEpoch(); }
 
@@ -46,7 +46,7 @@ QLabel* makeValue(const QString& name)
 } // namespace
 
 ServerPage::ServerPage(const Session& session, RateHistory& history, QWidget* parent)
-    : QWidget(parent, Qt::Window)
+    : QWidget(parent)
     , m_session(session)
     , m_history(history)
     , m_message(new MessageStrip(this))
@@ -59,11 +59,11 @@ ServerPage::ServerPage(const Session& session, RateHistory& history, QWidget* pa
     area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     area->setAccessibleName(tr("Server details"));
     area->setWidget(buildFacts());
-    area->setFixedWidth(factsWidth);
-    auto* body = new QHBoxLayout;
+    auto* body = new QBoxLayout(QBoxLayout::TopToBottom);
+    m_body = body;
     body->setContentsMargins(12, 0, 12, 12);
     body->setSpacing(16);
-    body->addWidget(area);
+    body->addWidget(area, 1);
     body->addWidget(buildPlots(), 1);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -71,7 +71,6 @@ ServerPage::ServerPage(const Session& session, RateHistory& history, QWidget* pa
     layout->addWidget(buildHeader());
     layout->addWidget(m_message);
     layout->addLayout(body, 1);
-    resize(fitToScreen(*this, { 1120, 720 }));
     connect(&m_timer, &QTimer::timeout, this, &ServerPage::tick);
     connect(&session, &Session::deploymentChanged, this, &ServerPage::beginAnew);
     connect(&session, &Session::statusChanged, this, [this] {
@@ -90,6 +89,7 @@ QWidget* ServerPage::buildHeader()
     font.setWeight(QFont::DemiBold);
     m_title->setFont(font);
     m_title->setTextFormat(Qt::PlainText);
+    m_title->setMinimumWidth(1);
     m_pausedNote = new QLabel(header);
     m_pausedNote->setForegroundRole(QPalette::PlaceholderText);
     m_span = new QComboBox(header);
@@ -225,6 +225,14 @@ void ServerPage::showEvent(QShowEvent* event)
     draw();
 }
 
+void ServerPage::resizeEvent(QResizeEvent* event)
+{
+    QWidget::resizeEvent(event);
+    const bool isNarrow = width() < narrowServerPage;
+    m_body->setDirection(isNarrow ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    m_body->itemAt(0)->widget()->setMaximumWidth(isNarrow ? QWIDGETSIZE_MAX : factsWidth);
+}
+
 void ServerPage::hideEvent(QHideEvent* event)
 {
     QWidget::hideEvent(event);
@@ -233,9 +241,7 @@ void ServerPage::hideEvent(QHideEvent* event)
 
 void ServerPage::keyPressEvent(QKeyEvent* event)
 {
-    if (event->key() == Qt::Key_Escape)
-        close();
-    else if (event->key() == Qt::Key_Space)
+    if (event->key() == Qt::Key_Space)
         setPaused(!isPaused());
     else
         QWidget::keyPressEvent(event);

@@ -10,6 +10,7 @@
 #include <array>
 #include <optional>
 
+class QBoxLayout;
 class QComboBox;
 class QLabel;
 class QProgressBar;
@@ -37,6 +38,7 @@ public:
 
 protected:
     void showEvent(QShowEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
     void hideEvent(QHideEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
 
@@ -90,6 +92,7 @@ private:
     QLabel* m_libraries = nullptr;
     QProgressBar* m_progress = nullptr;
     QStackedWidget* m_plotPages = nullptr;
+    QBoxLayout* m_body = nullptr; // the facts, and the plots
     QComboBox* m_span = nullptr;
     QToolButton* m_pause = nullptr;
 };

@@ -93,8 +93,11 @@ void DeploymentTabBar::setSummary(int index, const TabSummary& summary)
     if (std::exchange(tail->summary, shown) == shown && !tabText(index).isEmpty())
         return;
     const qsizetype alerts = summary.alerts.value_or(0);
-    tail->alerts->setState(summary.alertTone(), QStringLiteral("warning"), QLocale().toString(alerts));
-    tail->alerts->setVisible(alerts > 0);
+    if (summary.hasLostLock)
+        tail->alerts->setState(Tone::Danger, QStringLiteral("danger"), tr("Lock lost"));
+    else
+        tail->alerts->setState(summary.alertTone(), QStringLiteral("warning"), QLocale().toString(alerts));
+    tail->alerts->setVisible(alerts > 0 || summary.hasLostLock);
     tail->resize(tail->layout()->sizeHint());
     const HealthLook look = healthLook(summary.health);
     setTabIcon(index, tintedPixmap(look.icon, currentColors().tone(look.tone), tabIconSize, devicePixelRatioF()));

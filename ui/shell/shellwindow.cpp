@@ -23,6 +23,7 @@
 #include "shell/preferencesdialog.h"
 #include "shell/storedtabs.h"
 
+#include <QApplication>
 #include <QCloseEvent>
 #include <QFileDialog>
 #include <QMenuBar>
@@ -160,7 +161,8 @@ void ShellWindow::wireTab(MainWindow* tab)
     connect(tab, &MainWindow::summaryChanged, this, [this, tab] { showSummary(tab); });
     connect(tab, &MainWindow::closed, this, [this, tab] { removeTab(tab); });
     connect(tab, &MainWindow::attentionWanted, this, [this, tab] {
-        setCurrentTab(tab);
+        if (!QApplication::activeModalWidget()) // it would stand in front of the wrong tab
+            setCurrentTab(tab);
         setWindowState(windowState() & ~Qt::WindowMinimized);
         raise();
         activateWindow();
@@ -466,7 +468,9 @@ bool ShellWindow::restoreTabs()
         }
         saved->environment = stricterOf(saved->environment, choice.environment);
         saved->readOnly = saved->readOnly || choice.readOnly;
-        connectSaved(tab, *saved, choice);
+        ConnectionChoice wanted; // the saved databases and patterns may have changed since
+        wanted.listen = choice.listen;
+        connectSaved(tab, *saved, wanted);
     }
     setCurrentTab(m_tabs.value(stored.current));
     storeTabs();

@@ -168,6 +168,13 @@ void TabsTest::anAcquisitionStaysWithItsServer()
     QCOMPARE(valueOn(*m_second, "lock:mine"), QByteArray());
     QCOMPARE(m_secondTab->heldLocks()->heldCount(), 0);
     QCOMPARE(m_fixture->shell->currentTab(), m_secondTab);
+
+    // A loss in the background shows on the tab until the user has looked.
+    BlockingClient(m_first->socketPath()).run({ "SET", "lock:mine", "thief" });
+    m_firstTab->heldLocks()->extend(m_firstTab->heldLocks()->locks().front().id);
+    QTRY_VERIFY_WITH_TIMEOUT(m_firstTab->summary().hasLostLock && m_fixture->visible("tabAlerts"), patience);
+    m_fixture->shell->setCurrentTab(m_firstTab);
+    QVERIFY(!m_firstTab->summary().hasLostLock);
 }
 
 void TabsTest::closingATabTakesItsDialogsAlong()
