@@ -22,8 +22,9 @@ target_compile_options(lockscope_config INTERFACE
 if(LOCKSCOPE_QUICK_BUILD)
     include(LockscopeQuickBuild)
 else()
-    # The flags and the linker are the packager's choice.
-    set(LOCKSCOPE_LIGHTLY "")
+    # Optimization and the linker are the packager's choice. As in the quick build, these targets go without a warning that
+    # GCC 14 gives wrongly when an expected that holds an error is moved.
+    set(LOCKSCOPE_LIGHTLY $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
     function(lockscope_link_program target)
     endfunction()
     function(lockscope_run_moc target)
