@@ -71,9 +71,10 @@ void FaultProxy::Pipe::connectUpstream(const ConnectionSpec& upstream)
     if (upstream.link == LinkKind::Unix) {
         auto* socket = new QLocalSocket(this);
         m_server = socket;
-        connect(socket, &QLocalSocket::connected, this, &Pipe::pump);
+        // A local socket reports success or failure inside connectToServer(), before this pipe is fully constructed.
+        connect(socket, &QLocalSocket::connected, this, &Pipe::pump, Qt::QueuedConnection);
         connect(socket, &QLocalSocket::disconnected, this, &Pipe::end);
-        connect(socket, &QLocalSocket::errorOccurred, this, &Pipe::end);
+        connect(socket, &QLocalSocket::errorOccurred, this, &Pipe::end, Qt::QueuedConnection);
         socket->connectToServer(upstream.endpoint().path);
     } else {
         auto* socket = new QTcpSocket(this);
@@ -209,6 +210,12 @@ void FaultProxy::setUpstream(const ConnectionSpec& upstream)
 {
     m_upstream = upstream;
     cutAll();
+}
+
+void FaultProxy::cutOne(quint32 chooser)
+{
+    if (!m_pipes.empty())
+        m_pipes[chooser % m_pipes.size()]->end();
 }
 
 void FaultProxy::cutAll()

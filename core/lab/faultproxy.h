@@ -37,6 +37,8 @@ public:
     void setDelay(Milliseconds delay, Milliseconds jitter);
     /// Another server from now on: connections are cut.
     void setUpstream(const ConnectionSpec& upstream);
+    /// Closes one of the open connections, if there is any.
+    void cutOne(quint32 chooser);
 
 private:
     class Pipe;
