@@ -97,6 +97,11 @@ install(FILES "${manual}/lockscope-cli.bash" DESTINATION "${CMAKE_INSTALL_DATADI
 install(FILES "${manual}/lockscope-cli.zsh" DESTINATION "${CMAKE_INSTALL_DATADIR}/zsh/site-functions" RENAME _lockscope-cli)
 install(FILES "${manual}/lockscope-cli.fish" DESTINATION "${CMAKE_INSTALL_DATADIR}/fish/vendor_completions.d")
 
+# Adapters for the stress lab: docs/test-your-own-lock.md.
+install(FILES adapters/broken.py adapters/laravel.php adapters/node_redlock.js adapters/redis_py.py
+    adapters/redis_semaphore.js adapters/redsync.go adapters/symfony_lock.php
+    DESTINATION "${CMAKE_INSTALL_DATADIR}/lockscope/adapters")
+
 # Examples of what alert rules can start.
 install(PROGRAMS hooks/alertmanager hooks/mail hooks/pagerduty hooks/slack hooks/webhook
     DESTINATION "${CMAKE_INSTALL_DATADIR}/lockscope/hooks")

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/comparison.h"
 #include "cli/clitext.h"
+#include "cli/stressverdict.h"
 
 #include "base/savefile.h"
 #include "lab/stresscomparison.h"
@@ -12,7 +13,6 @@ namespace lockscope::cli {
 
 namespace {
 
-constexpr int comparisonViolated = 4;
 constexpr Milliseconds comparisonInterval { 500 };
 
 QString interval(const Estimate& estimate, int decimals)
@@ -29,6 +29,8 @@ QString verdict(const ComparedStrategy& strategy)
 {
     if (strategy.runs.empty())
         return Cli::tr("not run");
+    if (strategy.verdict() == StressVerdict::NotTested)
+        return Cli::tr("NOT TESTED");
     if (strategy.violatedRuns() == 0)
         return Cli::tr("held");
     return Cli::tr("VIOLATED in %1 of %2 runs").arg(strategy.violatedRuns()).arg(strategy.runs.size());
@@ -69,7 +71,7 @@ Status writeFile(const QString& name, const ComparisonReport& report)
 
 } // namespace
 
-Result<int> runComparison(Session& session, const ComparisonPlan& plan, const QString& outFile)
+Result<int> runComparison(Session& session, const ComparisonPlan& plan, const QString& outFile, StressVerdict expected)
 {
     const Invocation& invocation = session.invocation();
     const auto made = StressComparison::create(plan);
@@ -102,7 +104,7 @@ Result<int> runComparison(Session& session, const ComparisonPlan& plan, const QS
     if (const Status written = writeFile(outFile, report); !written)
         return fail(written.error());
     session.write(invocation.json ? comparisonToJson(report) + '\n' : comparisonTable(report).toUtf8());
-    return session.exitStatus(report.isViolated() ? comparisonViolated : 0);
+    return session.exitStatus(stressExitStatus(report.verdict(), expected));
 }
 
 } // namespace lockscope::cli

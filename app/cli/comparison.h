@@ -7,6 +7,7 @@
 namespace lockscope::cli {
 
 /// `stress --compare`. The report goes to `outFile`, too; empty: to none.
-[[nodiscard]] Result<int> runComparison(Session& session, const ComparisonPlan& plan, const QString& outFile);
+[[nodiscard]] Result<int> runComparison(
+    Session& session, const ComparisonPlan& plan, const QString& outFile, StressVerdict expected);
 
 } // namespace lockscope::cli

@@ -2,9 +2,11 @@
 #include "base/bytetext.h"
 #include "base/durationtext.h"
 #include "base/savefile.h"
+#include "cli/adaptercheck.h"
 #include "cli/commands.h"
 #include "cli/comparison.h"
 #include "cli/session.h"
+#include "cli/stressverdict.h"
 #include "lab/stresshtml.h"
 #include "lab/stressjson.h"
 #include "lab/stressrun.h"
@@ -15,7 +17,6 @@ namespace lockscope::cli {
 
 namespace {
 
-constexpr int violatedStatus = 4;
 constexpr Milliseconds progressInterval { 500 };
 constexpr size_t violationsShown = 5;
 
@@ -31,7 +32,7 @@ public:
         , m_outFile(std::move(outFile))
     {
     }
-    [[nodiscard]] Result<int> run();
+    [[nodiscard]] Result<int> run(StressVerdict expected);
 
 private:
     void showProgress();
@@ -48,7 +49,7 @@ private:
     bool m_hasProgress = false;
 };
 
-Result<int> Stress::run()
+Result<int> Stress::run(StressVerdict expected)
 {
     QEventLoop loop;
     connect(&m_run, &StressRun::finished, &loop, &QEventLoop::quit);
@@ -72,7 +73,9 @@ Result<int> Stress::run()
     m_session.write(m_session.invocation().json ? stressReportToJson(report, false) + '\n' : text(report).toUtf8());
     for (const QString& note : report.notes)
         m_session.note(note);
-    return m_session.exitStatus(report.violationCount() > 0 ? violatedStatus : 0);
+    if (expected == StressVerdict::Violated && report.verdict() == StressVerdict::Held)
+        m_session.note(Cli::tr("A violation was expected, but none occurred."));
+    return m_session.exitStatus(stressExitStatus(report.verdict(), expected));
 }
 
 void Stress::showProgress()
@@ -131,6 +134,8 @@ QString Stress::latencyLine(const char* name, const Histogram& histogram)
 QString Stress::violationLine(const Violation& violation)
 {
     const auto party = [](const ViolationParty& one) {
+        if (one.client >= 0 && one.token.isEmpty())
+            return QString::number(one.client);
         return one.client < 0
             ? QStringLiteral("-")
             : QString::number(one.client) + QStringLiteral(" (…") + displayText(one.token).right(12) + QLatin1Char(')');
@@ -149,6 +154,8 @@ QString Stress::text(const StressReport& report) const
                        .arg(counters.sections)
                        .arg(double(report.elapsed) / 1e9, 0, 'f', 2)
                        .arg(report.sectionsPerSecond(), 0, 'f', 0);
+    if (!report.adapterName.isEmpty())
+        text += Cli::tr("library: %1\n").arg(report.adapterName);
     text += mastersLine(report) + latencyLine("acquire", report.acquire) + latencyLine("wait", report.wait)
         + latencyLine("release", report.release);
     text += Cli::tr("%1 attempts, %2 refused, %3 timeouts, %4 lost, %5 errors, %6 with unknown outcome\n")
@@ -165,6 +172,11 @@ QString Stress::text(const StressReport& report) const
     if (report.oracle.staleWritesBlocked > 0)
         text += Cli::tr("fencing blocked %1 stale writes that would otherwise have succeeded\n")
                     .arg(report.oracle.staleWritesBlocked);
+    for (const LockHabit& habit : report.habits)
+        text += Cli::tr("bad habit (%1): %2\n  fix: %3\n")
+                    .arg(QString::fromLatin1(habit.kind), habit.evidence, habit.fix);
+    if (report.verdict() == StressVerdict::NotTested)
+        return text + Cli::tr("NOT TESTED: no critical section was checked\n");
     if (report.violationCount() == 0)
         return text + Cli::tr("no violation\n");
     text += Cli::tr(
@@ -200,6 +212,7 @@ class StressCommand final : public Command {
 public:
     StressCommand();
     [[nodiscard]] QString moreHelp() const override;
+    [[nodiscard]] Status takeRest(const QStringList& rest) override;
     [[nodiscard]] Status check() override;
     [[nodiscard]] Result<int> run(Session& session) override;
 
@@ -207,6 +220,8 @@ private:
     void addLoad();
     void addLocks();
     void addReports();
+    void addAdapter();
+    [[nodiscard]] Status settleAdapter();
     [[nodiscard]] Status checkComparison() const;
 
     StressConfig m_config; ///< without the servers until check()
@@ -215,10 +230,13 @@ private:
     std::optional<int> m_repeats;
     std::optional<Milliseconds> m_duration;
     QString m_outFile;
+    QString m_expected;
+    bool m_usesAdapter = false;
+    bool m_checksAdapter = false;
 };
 
 StressCommand::StressCommand()
-    : Command({ "stress", CommandGroup::Deployment, Argument::None, "",
+    : Command({ "stress", CommandGroup::Deployment, Argument::None, "[--adapter -- COMMAND...]",
         Cli::tr("test a locking strategy under load and faults"),
         { { QStringLiteral("lockscope-cli stress --uri sandbox: --strategy lua --duration 5s"),
               Cli::tr("run on a temporary private server") },
@@ -228,6 +246,41 @@ StressCommand::StressCommand()
     addLoad();
     addLocks();
     addReports();
+    addAdapter();
+}
+
+void StressCommand::addAdapter()
+{
+    add({ "adapter", "", Cli::tr("test your own lock code: each client runs the COMMAND after --"),
+        flag(m_usesAdapter) });
+    add({ "check-adapter", "", Cli::tr("check the COMMAND after -- for protocol mistakes, in a sandbox"),
+        flag(m_checksAdapter) });
+}
+
+Status StressCommand::takeRest(const QStringList& rest)
+{
+    if (!rest.join(u' ').isValidUtf16())
+        return usage(Cli::tr("the command after -- is not valid UTF-8"));
+    m_config.adapter = rest;
+    return {};
+}
+
+Status StressCommand::settleAdapter()
+{
+    if (!m_usesAdapter && !m_checksAdapter)
+        return m_config.adapter.isEmpty() ? Status() : usage(Cli::tr("a command after -- requires --adapter"));
+    if (m_config.adapter.isEmpty())
+        return usage(Cli::tr("the command after -- is missing"));
+    if (!m_strategy.isEmpty())
+        return usage(Cli::tr("--adapter and --strategy cannot be used together; to run both, use --compare"));
+    const bool hasRunOptions = !m_compared.isEmpty() || !m_expected.isEmpty() || !m_outFile.isEmpty()
+        || !m_config.historyFile.isEmpty() || !m_config.recordingFile.isEmpty();
+    if (m_checksAdapter && hasRunOptions)
+        return usage(Cli::tr("--check-adapter cannot be used with --compare, --expect, --out, --history or --record"));
+    m_config.strategy = adapterStrategyName;
+    if (!m_compared.isEmpty() && !m_compared.contains(m_config.strategy))
+        m_compared.prepend(m_config.strategy);
+    return {};
 }
 
 void StressCommand::addLoad()
@@ -272,7 +325,7 @@ void StressCommand::addLocks()
         [this](const QString& typed) -> Status {
             for (const QString& name : typed.split(QLatin1Char(','), Qt::SkipEmptyParts))
                 m_compared.append(name.trimmed().toUtf8());
-            return m_compared.size() > 1 ? Status() : usage(Cli::tr("expected at least two strategies: A,B"));
+            return m_compared.isEmpty() ? usage(Cli::tr("expected at least two strategies: A,B")) : Status();
         } });
     add({ "repeats", "N", Cli::tr("with --compare: runs per strategy (default: 5)"), number(m_repeats) });
     add({ "ttl", "TIME", Cli::tr("TTL of each lock (default: 10s)"),
@@ -295,7 +348,10 @@ void StressCommand::addReports()
                  = file.endsWith(QLatin1StringView(".json")) || file.endsWith(QLatin1StringView(".html"));
              return isKnown ? Status() : usage(Cli::tr("expected FILE.json or FILE.html"));
          } });
-    add({ "history", "FILE", Cli::tr("write every operation, one JSON object per line"), text(m_config.historyFile) });
+    add({ "history", "FILE", Cli::tr("write every operation, one JSON object per line; FILE.edn uses Jepsen's format"),
+        text(m_config.historyFile) });
+    add({ "expect", "VERDICT", Cli::tr("exit with 0 only for this verdict: held or violated (default: held)"),
+        oneWord({ QStringLiteral("held"), QStringLiteral("violated") }, m_expected) });
     add({ "record", "FILE", Cli::tr("save the critical sections as a recording; open it with lockscope FILE"),
         text(m_config.recordingFile) });
 }
@@ -337,6 +393,8 @@ Status StressCommand::checkComparison() const
 
 Status StressCommand::check()
 {
+    if (const Status adapter = settleAdapter(); !adapter)
+        return adapter;
     if (const Status comparison = checkComparison(); !comparison)
         return comparison;
     const DeploymentOptions& deployment = invocation().deployment;
@@ -347,19 +405,27 @@ Status StressCommand::check()
     m_config.timeout = deployment.timeout;
     m_config.readOnly = deployment.readOnly;
     m_config.servers = deployment.specs;
+    if (m_checksAdapter && !m_config.isSandbox()) {
+        ConnectionSpec sandbox;
+        sandbox.topology = Topology::Sandbox;
+        m_config.servers = { sandbox };
+    }
     m_config.production = deployment.environment == Environment::Production && !m_config.isSandbox();
     return m_compared.isEmpty() ? checkConfig(m_config) : checkPlan({ m_config, m_compared, m_repeats.value_or(5) });
 }
 
 Result<int> StressCommand::run(Session& session)
 {
+    if (m_checksAdapter)
+        return runAdapterCheck(session, m_config);
+    const StressVerdict expected = m_expected == u"violated" ? StressVerdict::Violated : StressVerdict::Held;
     m_config.servers = invocation().deployment.specs; // with a password that was asked for
     if (!m_compared.isEmpty())
-        return runComparison(session, { m_config, m_compared, m_repeats.value_or(5) }, m_outFile);
+        return runComparison(session, { m_config, m_compared, m_repeats.value_or(5) }, m_outFile, expected);
     const Result<std::unique_ptr<StressRun>> run = StressRun::create(m_config);
     if (!run)
         return fail(run.error());
-    return Stress(session, **run, m_outFile).run();
+    return Stress(session, **run, m_outFile).run(expected);
 }
 
 } // namespace

@@ -66,6 +66,7 @@ RunFigures RunFigures::of(const StressReport& report)
     figures.seed = report.config.seed;
     figures.sections = report.counters.sections;
     figures.violations = report.violationCount();
+    figures.isTested = report.verdict() != StressVerdict::NotTested;
     figures.sectionsPerSecond = report.sectionsPerSecond();
     figures.acquireP99 = double(report.acquire.valueAt(0.99)) / 1000;
     if (report.counters.sections > 0)
@@ -125,6 +126,14 @@ int ComparedStrategy::violatedRuns() const
     return int(std::count_if(runs.begin(), runs.end(), [](const RunFigures& run) { return run.violations > 0; }));
 }
 
+StressVerdict ComparedStrategy::verdict() const
+{
+    if (violatedRuns() > 0)
+        return StressVerdict::Violated;
+    const bool isTested = std::all_of(runs.begin(), runs.end(), [](const RunFigures& run) { return run.isTested; });
+    return isTested && !runs.empty() ? StressVerdict::Held : StressVerdict::NotTested;
+}
+
 void ComparedStrategy::add(const RunFigures& figures)
 {
     runs.push_back(figures);
@@ -136,6 +145,15 @@ void ComparedStrategy::add(const RunFigures& figures)
         runs.begin(), runs.end(), std::back_inserter(entered), [](const RunFigures& run) { return run.sections > 0; });
     acquireP99 = Estimate::of(collect(entered, &RunFigures::acquireP99));
     attemptsPerSection = Estimate::of(collect(entered, &RunFigures::attemptsPerSection));
+}
+
+StressVerdict ComparisonReport::verdict() const
+{
+    if (isViolated())
+        return StressVerdict::Violated;
+    const bool isHeld = std::all_of(strategies.begin(), strategies.end(),
+        [](const ComparedStrategy& strategy) { return strategy.verdict() == StressVerdict::Held; });
+    return isHeld ? StressVerdict::Held : StressVerdict::NotTested;
 }
 
 bool ComparisonReport::isViolated() const

@@ -24,6 +24,7 @@ struct RunFigures {
     quint64 seed = 0;
     quint64 sections = 0;
     quint64 violations = 0;
+    bool isTested = true; ///< false: no critical section was checked
     double sectionsPerSecond = 0;
     double acquireP99 = 0; ///< ms
     double attemptsPerSection = 0; ///< 0 without sections
@@ -66,6 +67,8 @@ struct ComparedStrategy {
 
     [[nodiscard]] quint64 violations() const;
     [[nodiscard]] int violatedRuns() const;
+    /// Violated if any run was; otherwise not tested if any run was, or if there was none.
+    [[nodiscard]] StressVerdict verdict() const;
     void add(const RunFigures& figures);
 };
 
@@ -77,6 +80,8 @@ struct ComparisonReport {
     bool interrupted = false;
 
     [[nodiscard]] bool isViolated() const;
+    /// Violated if any strategy was; held only if all were.
+    [[nodiscard]] StressVerdict verdict() const;
 };
 
 } // namespace lockscope

@@ -34,6 +34,12 @@ const std::vector<std::unique_ptr<Fault>>& faults()
     return all;
 }
 
+bool faultNeedsProxy(const StressConfig& config, const FaultSpec& spec)
+{
+    // The lab can close an adapter's connections only in the proxy.
+    return findFault(spec.name)->facts().needsProxy || (config.usesAdapter() && spec.name == "kill-connection");
+}
+
 const Fault* findFault(QByteArrayView name)
 {
     const auto& all = faults();

@@ -76,6 +76,11 @@ public:
     [[nodiscard]] const FaultFacts& facts() const { return m_facts; }
     virtual void begin(FaultContext& context, const FaultOccurrence& occurrence) const = 0;
     virtual void end(FaultContext& context, const FaultOccurrence& occurrence) const;
+    /// The least that each round trip is delayed, for a fault that slows traffic without interrupting it.
+    [[nodiscard]] virtual std::optional<Milliseconds> addedRoundTrip(const FaultOccurrence& /*occurrence*/) const
+    {
+        return std::nullopt;
+    }
 
 private:
     const FaultFacts m_facts;
@@ -85,5 +90,7 @@ private:
 [[nodiscard]] const std::vector<std::unique_ptr<Fault>>& faults();
 /// Null if there is none of that name.
 [[nodiscard]] const Fault* findFault(QByteArrayView name);
+/// Whether the fault, which exists, works only through the proxy in a run of this config.
+[[nodiscard]] bool faultNeedsProxy(const StressConfig& config, const FaultSpec& spec);
 
 } // namespace lockscope

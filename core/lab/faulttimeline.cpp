@@ -88,6 +88,7 @@ void FaultTimeline::begin(int fault, quint64 number)
         mark.from = m_plan.now();
         m_marks.push_back(std::move(mark));
         m_active.push_back({ fault, m_marks.size() - 1, number });
+        publishDelays();
         findFault(spec(fault).name)->begin(m_context, occurrence(m_active.back()));
         const qint64 length = lengthOf(fault);
         if (findFault(spec(fault).name)->facts().isInstant)
@@ -119,6 +120,26 @@ void FaultTimeline::undo(const Active& active, bool isStopping)
 {
     findFault(spec(active.fault).name)->end(m_context, occurrence(active, isStopping));
     m_marks[active.mark].until = m_plan.now();
+    publishDelays();
+}
+
+void FaultTimeline::publishDelays()
+{
+    bool isDisrupted = false;
+    qint64 roundTrip = 0;
+    for (const Active& active : m_active) {
+        const FaultSpec& fault = spec(active.fault);
+        const Fault& kind = *findFault(fault.name);
+        if (const std::optional<Milliseconds> added = kind.addedRoundTrip(occurrence(active)))
+            roundTrip = std::max<qint64>(roundTrip, added->count() * millisecond);
+        else
+            isDisrupted = isDisrupted || kind.facts().needsSandbox || faultNeedsProxy(m_plan.config, fault);
+    }
+    m_plan.addedRoundTripNs = roundTrip;
+    if (isDisrupted)
+        m_plan.disruptedUntil = std::numeric_limits<qint64>::max();
+    else if (m_plan.isDisrupted())
+        m_plan.disruptedUntil = m_plan.now();
 }
 
 void FaultTimeline::stop()

@@ -40,6 +40,8 @@ private:
     void begin(int fault, quint64 number);
     void end(int fault);
     void undo(const Active& active, bool isStopping);
+    /// Publishes in the plan how the active faults delay replies.
+    void publishDelays();
     void arm(qint64 at, int fault, quint64 number);
     [[nodiscard]] FaultOccurrence occurrence(const Active& active, bool isStopping = false);
     /// Those of the plan, then those that were fired by hand.

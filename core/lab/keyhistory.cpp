@@ -102,6 +102,8 @@ bool KeyHistory::canHappen(const State& state, const LockOperation& operation) c
         return !isRefused(state, operation.mode);
     case LockPhase::Release:
     case LockPhase::Renew:
+        if (operation.phase == LockPhase::Release && !m_model.checksReleases)
+            return true;
         return (find(state, operation.grant()) == nullptr) == refused
             || operation.outcome == LockOperation::Outcome::Unknown;
     }

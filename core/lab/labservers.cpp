@@ -13,8 +13,14 @@ LabServer::Needs needsOf(const StressConfig& config)
 {
     LabServer::Needs needs { config.proxied, config.proxied && config.isSandbox() };
     for (const FaultSpec& spec : config.faults) {
-        needs.proxy = needs.proxy || findFault(spec.name)->facts().needsProxy;
+        needs.proxy = needs.proxy || faultNeedsProxy(config, spec);
         needs.replica = needs.replica || findFault(spec.name)->facts().needsReplica;
+    }
+    // An adapter gets one TCP address that stays valid through failovers.
+    for (const ConnectionSpec& server : config.servers) {
+        const bool isIndirect = server.topology == Topology::Sentinel
+            || (server.topology == Topology::Standalone && server.link == LinkKind::Unix);
+        needs.proxy = needs.proxy || (config.usesAdapter() && isIndirect);
     }
     return needs;
 }

@@ -15,6 +15,7 @@ struct LockModel {
     qint64 slackNs = 0; ///< or this much earlier: the server's clock is coarse
     bool hasLease = true;
     bool checksRefusals = true; ///< a refusal proves that somebody held it
+    bool checksReleases = true; ///< a successful release proves that the client still held it
     int permits = 1; ///< for SectionMode::Permit
 };
 

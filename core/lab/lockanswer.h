@@ -11,7 +11,7 @@ struct LockAnswer {
     Kind kind = Kind::Nil;
     ErrorKind error = ErrorKind::Internal; ///< Failed
     bool scriptMissing = false; ///< Failed with NOSCRIPT: nothing ran
-    qint64 integer = 0;
+    qint64 integer = 0; ///< Integer; with Ok from an adapter, the fencing token or -1
 
     /// A write that may have happened.
     [[nodiscard]] bool isUnknown() const { return kind == Kind::Failed && error == ErrorKind::OutcomeUnknown; }

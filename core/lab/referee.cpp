@@ -56,10 +56,37 @@ bool Referee::excludes(const KeyState& key, const SectionStart& start) const
     });
 }
 
+bool Referee::isFenced(const SectionStart& start) const
+{
+    return m_plan.usesAdapter ? start.fence >= 0 : m_plan.strategy->facts().isFenced;
+}
+
+bool Referee::isOverdue(const SectionStart& start, qint64 now) const
+{
+    return now >= start.plannedEnd && now >= start.leaseEnd - m_plan.leaseSlackNs();
+}
+
+// A section that is already part of a violation stays, so that its late write is counted.
+void Referee::removeOverdue(KeyState& key, qint64 now)
+{
+    for (size_t i = key.inside.size(); i-- > 0;) {
+        Inside& other = key.inside[i];
+        if (!other.isInViolation && isOverdue(other.start, now))
+            remove(key, other, std::max(other.start.plannedEnd, other.start.leaseEnd - m_plan.leaseSlackNs()));
+    }
+}
+
 qint64 Referee::enter(const SectionStart& start)
 {
     const std::lock_guard guard(mutexOf(start.key));
     KeyState& key = m_keys[start.key];
+    if (key.abandonedAt >= 0)
+        settleOrphan(key, start.entered);
+    if (isOverdue(start, start.entered)) {
+        bump(m_counts.lateGrants);
+        return -1;
+    }
+    removeOverdue(key, start.entered);
     const bool overlaps = !key.inside.empty() && excludes(key, start);
     const qint64 handover = key.inside.empty() && start.wantedSince < key.lastLeft ? start.entered - key.lastLeft : -1;
     Inside& entry = key.inside.emplace_back();
@@ -72,14 +99,12 @@ qint64 Referee::enter(const SectionStart& start)
         checkFence(key, entry);
     key.fenceGranted = std::max(key.fenceGranted, start.fence);
     key.fenceAtResource = std::max(key.fenceAtResource, start.fence);
-    if (key.abandonedAt >= 0)
-        settleOrphan(key, start.entered);
     return handover;
 }
 
 void Referee::reportOverlap(KeyState& key, Inside& entry)
 {
-    if (m_plan.strategy->facts().isFenced)
+    if (isFenced(entry.start))
         return bump(m_counts.fencedOverlaps);
     bump(m_counts.overlaps);
     const auto conflicting = std::find_if(key.inside.begin(), key.inside.end(), [&](const Inside& other) {
@@ -151,7 +176,7 @@ std::vector<KeptSection> Referee::sections() const
 
 bool Referee::writeIsBlocked(KeyState& key, const Inside& entry)
 {
-    if (!m_plan.strategy->facts().isFenced || entry.start.fence >= key.fenceAtResource)
+    if (!isFenced(entry.start) || entry.start.fence >= key.fenceAtResource)
         return false;
     bump(m_counts.staleWritesBlocked);
     return true;
@@ -201,6 +226,13 @@ void Referee::paused(quint32 keyIndex, quint32 client, quint32 section)
     const std::lock_guard guard(mutexOf(keyIndex));
     if (Inside* entry = find(m_keys[keyIndex], client, section))
         entry->wasPaused = true;
+}
+
+void Referee::prolong(quint32 keyIndex, quint32 client, quint32 section, qint64 plannedEnd)
+{
+    const std::lock_guard guard(mutexOf(keyIndex));
+    if (Inside* entry = find(m_keys[keyIndex], client, section))
+        entry->start.plannedEnd = std::max(entry->start.plannedEnd, plannedEnd);
 }
 
 void Referee::renewed(quint32 keyIndex, quint32 client, quint32 section, qint64 leaseEnd)
@@ -299,7 +331,7 @@ ViolationParty Referee::party(const Inside& entry) const
     ViolationParty party;
     party.client = qint32(start.client);
     party.section = start.section;
-    party.token = m_plan.token(start.client, start.section);
+    party.token = m_plan.usesAdapter ? start.token : m_plan.token(start.client, start.section);
     party.invoked = start.invoked;
     party.entered = start.entered;
     party.leaseEnd = start.leaseEnd;
@@ -312,7 +344,8 @@ ViolationParty Referee::party(const Writer& writer) const
     ViolationParty party;
     party.client = qint32(writer.client);
     party.section = writer.section;
-    party.token = m_plan.token(writer.client, writer.section);
+    if (!m_plan.usesAdapter)
+        party.token = m_plan.token(writer.client, writer.section);
     return party;
 }
 
@@ -338,6 +371,7 @@ OracleCounts Referee::counts() const
     counts.orphans = read(m_counts.orphans);
     counts.stuckOrphans = read(m_counts.stuckOrphans);
     counts.orphanWorst = read(m_counts.orphanWorst);
+    counts.lateGrants = read(m_counts.lateGrants);
     return counts;
 }
 

@@ -24,6 +24,9 @@ struct SectionStart {
     qint64 leaseEnd = 0;
     qint64 fence = -1;
     qint64 fenceSeen = -1; ///< fenceSeen() when it asked for the lock
+    /// When the section would end if the pipe and the adapter took no time; `never` for the built-in strategies.
+    qint64 plannedEnd = LockOperation::never;
+    QByteArray token {}; ///< as an adapter reported it; built-in strategies use RunPlan::token()
 };
 
 /// A critical section from its wish to its end.
@@ -40,6 +43,11 @@ struct KeptSection {
 /// granted the lock and the sending of its release, on one monotonic clock: what overlaps here did overlap. Guards a
 /// counter for each key that every exclusive section reads at its start and writes at its end. Any thread; a lock a
 /// stripe of keys, held for a handful of instructions.
+///
+/// With an adapter, grants and releases pass through a pipe. The section then lies within the time for which the
+/// process holds the lock, so a delay cannot make two sections overlap while their leases last. A delay could still
+/// push a section past its lease. A section therefore counts only until the later of the earliest end of its lease and
+/// its planned end, and no delay can move either of these.
 class Referee {
 public:
     explicit Referee(const RunPlan& plan);
@@ -52,6 +60,8 @@ public:
     void leave(quint32 key, quint32 client, quint32 section, qint64 now, bool writes);
     /// A fault makes the holder stand still from now on.
     void paused(quint32 key, quint32 client, quint32 section);
+    /// The scenario keeps the holder inside until at least `plannedEnd`.
+    void prolong(quint32 key, quint32 client, quint32 section, qint64 plannedEnd);
     /// The holder renewed: its lease ends later.
     void renewed(quint32 key, quint32 client, quint32 section, qint64 leaseEnd);
     /// A renewal that compared no token, sent at `sent`, succeeded.
@@ -99,6 +109,10 @@ private:
 
     [[nodiscard]] std::mutex& mutexOf(quint32 key) { return m_mutexes[key % m_mutexes.size()]; }
     [[nodiscard]] bool excludes(const KeyState& key, const SectionStart& start) const;
+    [[nodiscard]] bool isFenced(const SectionStart& start) const;
+    /// Whether only a delay of the adapter or its pipe can have kept the section open until `now`.
+    [[nodiscard]] bool isOverdue(const SectionStart& start, qint64 now) const;
+    void removeOverdue(KeyState& key, qint64 now);
     void reportOverlap(KeyState& key, Inside& second);
     void checkFence(const KeyState& key, const Inside& entry);
     void write(KeyState& key, const Inside& entry, qint64 now);
@@ -124,6 +138,7 @@ private:
         std::atomic<quint64> orphans { 0 };
         std::atomic<quint64> stuckOrphans { 0 };
         std::atomic<qint64> orphanWorst { 0 };
+        std::atomic<quint64> lateGrants { 0 };
     };
 
     const RunPlan& m_plan;

@@ -4,6 +4,7 @@
 
 #include "base/jsonwriter.h"
 #include "base/savefile.h"
+#include "lab/ednhistory.h"
 #include "lab/linearizability.h"
 #include "lab/runrecording.h"
 #include "lab/stresstext.h"
@@ -72,6 +73,18 @@ QLatin1StringView outcomeName(LockOperation::Outcome outcome)
                                                      : QLatin1StringView("unknown");
 }
 
+/// Libraries differ in what a refusal and the result of a release mean, so only an adapter's grants are evidence.
+void keepAdapterEvidence(std::vector<LockOperation>& history)
+{
+    std::erase_if(history, [](const LockOperation& operation) {
+        return operation.phase == LockPhase::Acquire && operation.outcome != LockOperation::Outcome::Ok;
+    });
+    for (LockOperation& operation : history) {
+        if (operation.phase == LockPhase::Release && operation.outcome == LockOperation::Outcome::Refused)
+            operation.outcome = LockOperation::Outcome::Ok;
+    }
+}
+
 } // namespace
 
 void classify(std::vector<Violation>& violations, const std::vector<FaultMark>& faults, const RunPlan& plan)
@@ -121,6 +134,8 @@ void ReportMaker::complete(StressReport& report, const std::atomic<bool>& endChe
     if (m_plan.config.recording)
         checkHistory(report, std::move(history), endChecks);
     addNotes(report);
+    if (m_plan.usesAdapter)
+        addAdapterNotes(report);
 }
 
 void ReportMaker::addStats(StressReport& report) const
@@ -161,10 +176,12 @@ void ReportMaker::checkHistory(
     const bool complete = report.linearizability.complete;
     LockModel model;
     model.ttlNs = m_plan.ttlNs;
-    // The server keeps time in milliseconds, and not anew for each command.
-    model.slackNs = 10 * millisecond + m_plan.ttlNs / 100;
+    model.slackNs = m_plan.leaseSlackNs();
     model.hasLease = !m_plan.strategy->facts().takesNoLease;
     model.checksRefusals = !m_plan.strategy->facts().mayRefuseFreeLock;
+    model.checksReleases = !m_plan.usesAdapter;
+    if (m_plan.usesAdapter)
+        keepAdapterEvidence(history);
     model.permits = m_plan.config.permits;
     const LinearizabilityChecker checker(
         model, [this](quint32 key) { return m_plan.keys[key]; },
@@ -182,7 +199,8 @@ QString ReportMaker::describe(const LockOperation& operation) const
     return QStringLiteral("client %1 %2 %3: %4, %5 to %6")
         .arg(operation.client)
         .arg(phaseName(operation.phase))
-        .arg(QString::fromLatin1(m_plan.token(operation.client, operation.section)))
+        .arg(m_plan.usesAdapter ? QStringLiteral("#%1").arg(operation.section)
+                                : QString::fromLatin1(m_plan.token(operation.client, operation.section)))
         .arg(outcomeName(operation.outcome))
         .arg(time(operation.invoked), time(operation.returned));
 }
@@ -221,8 +239,12 @@ void ReportMaker::addHistory(StressReport& report, std::vector<LockOperation>& h
     });
     if (!m_plan.config.historyFile.isEmpty()) {
         SaveFile file(m_plan.config.historyFile);
-        for (const LockOperation& operation : history)
-            file.write(json(operation) + '\n');
+        if (m_plan.config.historyFile.endsWith(QLatin1StringView(".edn"))) {
+            writeEdnHistory(history, m_plan.config.clients, [&file](const QByteArray& line) { file.write(line); });
+        } else {
+            for (const LockOperation& operation : history)
+                file.write(json(operation) + '\n');
+        }
         if (const Status written = file.commit(); !written)
             report.notes.append(StressText::tr("The history was not written: %1").arg(written.error().detail));
     }
@@ -253,6 +275,20 @@ void ReportMaker::cutLanes(StressReport& report) const
     }
     const auto first = last - std::min<ptrdiff_t>(last - report.lanes.begin(), ptrdiff_t(lanesInReport));
     report.lanes = std::vector<LaneSpan>(first, last);
+}
+
+void ReportMaker::addAdapterNotes(StressReport& report) const
+{
+    for (const QString& error : std::as_const(m_threads.front()->stats().adapterErrors))
+        report.notes.append(StressText::tr("The adapter reported an error in %1").arg(error));
+    if (report.oracle.lateGrants > 0)
+        report.notes.append(StressText::tr("%1 of %2 sections were not checked, because the adapter reported the grant "
+                                           "after the lease may have ended. Use a longer TTL or fewer clients.")
+                                .arg(report.oracle.lateGrants)
+                                .arg(report.counters.sections));
+    if (report.verdict() == StressVerdict::Held && report.counters.refused == 0)
+        report.notes.append(StressText::tr(
+            "No attempt was refused, so the lock was never contended. Use more clients, fewer keys or a longer hold."));
 }
 
 void ReportMaker::addNotes(StressReport& report) const

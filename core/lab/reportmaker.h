@@ -25,6 +25,7 @@ private:
     void addHistory(StressReport& report, std::vector<LockOperation>& history) const;
     void cutLanes(StressReport& report) const;
     void addNotes(StressReport& report) const;
+    void addAdapterNotes(StressReport& report) const;
     [[nodiscard]] QByteArray json(const LockOperation& operation) const;
     [[nodiscard]] QString describe(const LockOperation& operation) const;
 

@@ -10,7 +10,7 @@
 
 namespace lockscope {
 
-/// Everything about one run that all threads read and nobody changes, but for the two counters at its end.
+/// Everything about one run that all threads read and nobody changes, but for the atomics at its end.
 struct RunPlan {
     StressConfig config; ///< with the seed
     const Strategy* strategy = nullptr;
@@ -22,12 +22,20 @@ struct RunPlan {
     int connections = 1; ///< to each server, all threads together
     qint64 ttlNs = 0;
     bool wantsWakeUps = false;
+    bool usesAdapter = false;
 
     /// Sections that may still begin; only counted with `config.sections`.
     mutable std::atomic<qint64> sectionsLeft { 0 };
     /// Start of the load; nanoseconds of the steady clock. Written before the first client begins.
     mutable std::atomic<qint64> start { 0 };
+    /// When the last fault that stalls or breaks connections ended; the maximum while one is active, -1 before any.
+    mutable std::atomic<qint64> disruptedUntil { -1 };
+    /// What the latency fault adds to one round trip at present.
+    mutable std::atomic<qint64> addedRoundTripNs { 0 };
 
+    [[nodiscard]] bool isDisrupted() const { return disruptedUntil == std::numeric_limits<qint64>::max(); }
+    /// How much earlier than its TTL a lease may end: the server keeps time in milliseconds and caches the time.
+    [[nodiscard]] qint64 leaseSlackNs() const { return 10'000'000 + ttlNs / 100; }
     /// steadyNow() in nanoseconds.
     [[nodiscard]] static qint64 clockNow() { return steadyNow().time_since_epoch() / std::chrono::nanoseconds(1); }
     /// What falls to one thread of `total` clients or connections that all of them share.

@@ -74,6 +74,8 @@ public:
     virtual void sendScript(LockPhase phase, int node, int step, const LuaScript& script,
         std::initializer_list<QByteArrayView> keysAndArguments, int keyCount)
         = 0;
+    /// Sends the phase to the client's adapter process; the reply comes to Strategy::onAnswer. Adapter runs only.
+    virtual void callAdapter(LockPhase /*phase*/) { }
     /// Calls Strategy::onTimer after a while.
     virtual void later(LockPhase phase, int step, Milliseconds delay) = 0;
     /// The phase is over. Exactly once.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/strategyregistry.h"
 
+#include "lab/adapters/adapterstrategy.h"
 #include "lab/strategies/strategies.h"
 
 #include <algorithm>
@@ -23,6 +24,8 @@ const std::vector<std::unique_ptr<Strategy>>& strategies()
 
 const Strategy* findStrategy(QByteArrayView name)
 {
+    if (name == QByteArrayView(adapterStrategy().facts().name))
+        return &adapterStrategy();
     const auto& all = strategies();
     const auto found = std::find_if(all.begin(), all.end(),
         [&](const std::unique_ptr<Strategy>& strategy) { return name == QByteArrayView(strategy->facts().name); });

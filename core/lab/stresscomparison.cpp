@@ -81,9 +81,7 @@ void ComparisonWriter::strategy(const ComparedStrategy& strategy)
     m_writer.name("strategy");
     m_writer.string(QByteArrayView(strategy.name));
     m_writer.name("verdict");
-    m_writer.string(strategy.runs.empty() ? QLatin1StringView("not_run")
-            : strategy.violatedRuns() > 0 ? QLatin1StringView("violated")
-                                          : QLatin1StringView("held"));
+    m_writer.string(strategy.runs.empty() ? QLatin1StringView("not_run") : stressVerdictName(strategy.verdict()));
     count("violation_count", strategy.violations());
     count("violated_runs", quint64(strategy.violatedRuns()));
     estimate("sections_per_s", strategy.sectionsPerSecond);

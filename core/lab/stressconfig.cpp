@@ -52,27 +52,36 @@ Status setParameter(FaultSpec& spec, const FaultFacts& facts, const QByteArray& 
     return {};
 }
 
-/// As far as the URIs tell.
-int nodesOf(const StressConfig& config)
+Status checkAdapterConfig(const StressConfig& config)
 {
-    int nodes = 0;
-    for (const ConnectionSpec& server : config.servers)
-        nodes += server.topology == Topology::Sandbox ? server.sandbox.masters : 1;
-    return nodes;
+    constexpr int mostProcesses = 128; // each needs several file descriptors
+    if (config.adapter.isEmpty() || config.adapter.first().isEmpty())
+        return usage(StressText::tr("enter the command that starts the adapter"));
+    if (config.clients > mostProcesses)
+        return usage(
+            StressText::tr("clients: at most %1 with an adapter, because each client is a process").arg(mostProcesses));
+    if (config.connections > 0 || config.threads > 1)
+        return usage(StressText::tr("connections and threads cannot be set for an adapter"));
+    for (const ConnectionSpec& server : config.servers) {
+        if (server.topology == Topology::Cluster || server.link == LinkKind::Tls || !server.endpoint().via.isEmpty())
+            return fail(ErrorKind::NotSupported,
+                StressText::tr("adapters do not support Cluster, TLS or SSH; use a sandbox or a plain connection"));
+    }
+    return {};
 }
 
 Status checkServers(const StressConfig& config, const Strategy& strategy)
 {
     if (config.servers.isEmpty())
         return usage(StressText::tr("no server was specified"));
-    if (config.isFollowed() && strategy.facts().usesQuorum)
+    if (config.isFollowed() && strategy.facts().usesQuorum && !config.usesAdapter())
         return usage(StressText::tr(
             "%1 requires independent masters, one URI each: with Sentinel or Cluster, a lock has only one master")
                          .arg(text(config.strategy)));
     if (config.isFollowed() && config.servers.size() > 1)
         return usage(StressText::tr(
             "a Sentinel or cluster URI cannot be combined with others: multiple URIs mean independent masters"));
-    if (nodesOf(config) > 1 && !strategy.facts().usesQuorum)
+    if (config.masterCount() > 1 && !strategy.facts().usesQuorum)
         return usage(StressText::tr("%1 uses one server; multiple servers require redlock").arg(text(config.strategy)));
     return {};
 }
@@ -113,6 +122,14 @@ bool StressConfig::isSandbox() const
     return !servers.isEmpty() && std::all_of(servers.begin(), servers.end(), [](const ConnectionSpec& server) {
         return server.topology == Topology::Sandbox;
     });
+}
+
+int StressConfig::masterCount() const
+{
+    int nodes = 0;
+    for (const ConnectionSpec& server : servers)
+        nodes += server.topology == Topology::Sandbox ? server.sandbox.masters : 1;
+    return nodes;
 }
 
 bool StressConfig::isFollowed() const
@@ -186,8 +203,10 @@ Status checkFault(const StressConfig& config, const FaultSpec& spec)
         return fail(ErrorKind::Usage,
             StressText::tr("%1 disrupts the server and is allowed only in a sandbox (--uri sandbox:)")
                 .arg(text(spec.name)));
+    if (config.usesAdapter() && spec.name == "clock-jump")
+        return usage(StressText::tr("clock-jump shifts simulated clocks and cannot affect an adapter process"));
     const bool isCluster = !config.servers.isEmpty() && config.servers.first().topology == Topology::Cluster;
-    return isCluster ? Status() : checkFaultNode(spec, nodesOf(config));
+    return isCluster ? Status() : checkFaultNode(spec, config.masterCount());
 }
 
 Status checkFaultNode(const FaultSpec& spec, int nodes)
@@ -217,6 +236,8 @@ Status checkConfig(const StressConfig& config)
         return numbers;
     if (const Status servers = checkServers(config, *strategy); !servers)
         return servers;
+    if (const Status adapter = config.usesAdapter() ? checkAdapterConfig(config) : Status(); !adapter)
+        return adapter;
     for (const FaultSpec& spec : config.faults) {
         if (const Status usable = checkFault(config, spec); !usable)
             return usable;

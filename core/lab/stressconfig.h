@@ -65,13 +65,15 @@ struct StressConfig {
     quint64 seed = 0; ///< 0: a fresh one, told in the report
     Milliseconds timeout { 5000 }; ///< of one command
     qint64 historyLimit = 2'000'000; ///< operations kept for the check of linearizability
-    QString historyFile; ///< gets every kept operation, one JSON object a line; empty: none
+    QString historyFile; ///< gets every kept operation, as JSON lines or, for `.edn`, for Jepsen; empty: none
     QString recordingFile; ///< gets who was inside when, as a recording (docs/recordings.md); empty: none
     bool production = false; ///< the servers are marked as production: nothing is started
     bool readOnly = false; ///< the connection may not write: nothing is started
     bool recording = true; ///< false: no oracles; for measuring what they cost
 
     [[nodiscard]] bool isSandbox() const;
+    /// How many independent masters the URIs name.
+    [[nodiscard]] int masterCount() const;
     /// Each client is a process that runs the `adapter` command.
     [[nodiscard]] bool usesAdapter() const { return strategy == adapterStrategyName; }
     /// Sentinel or a cluster names the masters, others in the course of time.

@@ -3,6 +3,8 @@
 #include "lab/labtime.h"
 
 #include "base/randomtoken.h"
+#include "lab/adapters/adapterhabits.h"
+#include "lab/adapters/adapterpreflight.h"
 #include "lab/reportmaker.h"
 #include "lab/strategyregistry.h"
 #include "lab/stresstext.h"
@@ -24,6 +26,8 @@ constexpr qint64 startDelay = 2'000'000; // ns: the threads wake up meanwhile
 /// One thread more than the server and the director need; on small machines there is only one.
 int chooseThreads(const StressConfig& config)
 {
+    if (config.usesAdapter())
+        return 1; // the adapters' processes do the work
     const int wanted = config.threads > 0 ? config.threads : std::clamp(QThread::idealThreadCount() - 2, 1, 4);
     return std::min({ wanted, config.clients, config.connections > 0 ? config.connections : config.clients });
 }
@@ -54,6 +58,7 @@ StressDirector::StressDirector(StressConfig config, RunProgress& box)
 StressDirector::~StressDirector()
 {
     m_timeline.reset();
+    m_isStopping = true;
     endThreads();
     for (const auto& thread : m_threads)
         thread->join();
@@ -64,6 +69,25 @@ void StressDirector::start()
     publish(StressProgress::Stage::Preparing);
     if (m_plan.config.seed == 0)
         m_plan.config.seed = QRandomGenerator::system()->generate64() | 1U;
+    if (m_plan.config.usesAdapter())
+        checkAdapter();
+    else
+        openServers();
+}
+
+void StressDirector::checkAdapter()
+{
+    m_adapterCheck
+        = startAdapterCheck(m_plan.config, AdapterCheckDepth::Preflight, [this](const AdapterCheckReport& check) {
+              if (const Status admitted = admitAdapter(check, m_plan.config, m_report); !admitted)
+                  fail(admitted.error());
+              else if (!m_isOver)
+                  openServers();
+          });
+}
+
+void StressDirector::openServers()
+{
     m_servers.open([this](const Status& status) {
         if (!status)
             fail(status.error());
@@ -88,6 +112,7 @@ void StressDirector::planRun()
     m_plan.connections = chooseConnections(config, m_plan.threads);
     m_plan.ttlNs = std::max<qint64>(1, config.ttl.count() / facts.ttlDivisor) * 1'000'000;
     m_plan.wantsWakeUps = facts.wake != WakeStyle::Poll;
+    m_plan.usesAdapter = config.usesAdapter();
     m_plan.sectionsLeft = config.sections;
     m_referee = std::make_unique<Referee>(m_plan);
 }
@@ -95,14 +120,20 @@ void StressDirector::planRun()
 void StressDirector::startThreads()
 {
     planRun();
+    if (m_plan.usesAdapter && m_plan.config.isSandbox() && m_plan.config.recording) {
+        QList<ConnectionSpec> sandboxes;
+        for (int node = 0; node < m_servers.count(); ++node)
+            sandboxes.append(m_servers.at(node).sandbox()->tcpSpec());
+        m_habits = std::make_unique<AdapterHabits>(sandboxes, m_plan.config.timeout);
+    }
     for (int number = 0; number < m_plan.threads; ++number) {
         auto thread = std::make_unique<WorkerThread>(m_plan, number, *m_referee);
         connect(thread.get(), &WorkerThread::connected, this, &StressDirector::onConnected, Qt::QueuedConnection);
         connect(
             thread.get(), &WorkerThread::failureNoted, this,
             [this, raw = thread.get()] {
-                if (const std::optional<Error> error = raw->takeFailure(); error && !m_loadBegan)
-                    fail(*error);
+                if (const std::optional<Error> error = raw->takeFailure())
+                    onWorkerFailed(*error);
             },
             Qt::QueuedConnection);
         connect(
@@ -123,6 +154,17 @@ void StressDirector::onConnected()
 {
     if (++m_connected == m_threads.size() && !m_isOver)
         beginLoad();
+}
+
+void StressDirector::onWorkerFailed(const Error& error)
+{
+    if (!m_loadBegan)
+        return fail(error);
+    if (!m_plan.usesAdapter || m_adapterFailure)
+        return; // a lost connection is part of the run
+    m_adapterFailure = error;
+    m_isStopping = true;
+    endThreads();
 }
 
 void StressDirector::beginLoad()
@@ -169,7 +211,7 @@ void StressDirector::stop()
     m_report.interrupted = true;
     if (m_loadBegan)
         endThreads();
-    else if (m_threads.empty())
+    else if (m_threads.empty() || m_plan.usesAdapter)
         fail(makeError(ErrorKind::Cancelled));
 }
 
@@ -179,7 +221,10 @@ void StressDirector::endThreads()
     if (m_timeline)
         m_timeline->stop();
     m_end.stop();
-    postAll([](StressWorker& worker) { worker.stop(); });
+    if (m_isStopping)
+        postAll([](StressWorker& worker) { worker.abort(); });
+    else
+        postAll([](StressWorker& worker) { worker.stop(); });
 }
 
 void StressDirector::pauseClient(quint32 client, qint64 lengthNs)
@@ -199,7 +244,10 @@ void StressDirector::jumpClocks(qint64 byNs)
 
 void StressDirector::killConnections(quint32 chooser)
 {
-    postAll([=](StressWorker& worker) { worker.killConnections(chooser); });
+    if (!m_plan.usesAdapter)
+        return postAll([=](StressWorker& worker) { worker.killConnections(chooser); });
+    for (int node = 0; node < nodeCount(); ++node)
+        proxy(node)->cutOne(chooser);
 }
 
 void StressDirector::holdReplication(int node, bool held) { m_servers.at(node).holdReplication(held); }
@@ -352,6 +400,8 @@ void StressDirector::onThreadEnded()
     for (const auto& thread : m_threads)
         thread->join();
     sample();
+    if (m_habits)
+        m_habits->stop();
     sweep();
 }
 
@@ -367,6 +417,8 @@ void StressDirector::sweep()
 
 void StressDirector::report()
 {
+    if (m_adapterFailure)
+        return fail(*m_adapterFailure);
     publish(StressProgress::Stage::Checking);
     m_report.startedAt = m_startedAt;
     m_report.faults = m_timeline->marks();
@@ -378,6 +430,8 @@ void StressDirector::report()
             StressText::tr("Faults were injected manually, so the seed alone does not reproduce this run."));
     ReportMaker maker(m_plan, *m_referee, m_threads);
     maker.complete(m_report, m_box.endChecks);
+    if (m_habits)
+        m_habits->addTo(m_report);
     m_isOver = true;
     m_box.finish(std::make_shared<const StressReport>(std::move(m_report)));
     publish(StressProgress::Stage::Done);

@@ -11,6 +11,8 @@
 
 namespace lockscope {
 
+class AdapterHabits;
+
 /// Leads one run from the first connection to the report: servers, threads of clients, faults, samples, the clean-up
 /// and the checks at the end. Lives in a thread of its own; reached from others through its RunProgress only.
 class StressDirector final : public QObject, public FaultContext {
@@ -45,9 +47,12 @@ private:
     void holdReplication(int node, bool held) override;
     void failOver(int node) override;
 
+    void checkAdapter();
+    void openServers();
     void planRun();
     void startThreads();
     void onConnected();
+    void onWorkerFailed(const Error& error);
     void beginLoad();
     void sample();
     void collectLanes(qint64 now);
@@ -67,6 +72,9 @@ private:
     RunPlan m_plan;
     RunProgress& m_box;
     LabServers m_servers;
+    std::unique_ptr<QObject> m_adapterCheck;
+    std::unique_ptr<AdapterHabits> m_habits; ///< only for an adapter in a sandbox
+    std::optional<Error> m_adapterFailure; ///< replaces the report, once the keys are removed
     std::unique_ptr<Referee> m_referee;
     std::vector<std::unique_ptr<WorkerThread>> m_threads;
     std::unique_ptr<FaultTimeline> m_timeline;

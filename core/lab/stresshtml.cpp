@@ -44,6 +44,9 @@ QString pair(const QString& name, const QString& value)
 
 QString verdict(const StressReport& report)
 {
+    if (report.verdict() == StressVerdict::NotTested)
+        return QStringLiteral("<p class=\"verdict bad\">%1</p>\n")
+            .arg(StressText::tr("Not tested: no critical section was checked.").toHtmlEscaped());
     const quint64 count = report.violationCount();
     const QString text = count == 0
         ? StressText::tr("No violation in %1 critical sections.").arg(report.counters.sections)
@@ -108,6 +111,8 @@ QString latencyTable(const StressReport& report)
 
 QString partyText(const ViolationParty& party)
 {
+    if (party.client >= 0 && party.token.isEmpty())
+        return QString::number(party.client);
     return party.client < 0
         ? QStringLiteral("-")
         : QString::number(party.client) + QStringLiteral(" · …") + displayText(party.token).right(12);
@@ -134,6 +139,16 @@ QString violationTable(const StressReport& report)
             + cell(partyText(one.second)) + cell(milliseconds(one.from / 1000) + QStringLiteral(" – ") + until)
             + QStringLiteral("</tr>\n");
     }
+    return html + QStringLiteral("</table>\n");
+}
+
+QString habitTable(const StressReport& report)
+{
+    if (report.habits.isEmpty())
+        return {};
+    QString html = heading(StressText::tr("Bad habits")) + QStringLiteral("<table>\n");
+    for (const LockHabit& habit : report.habits)
+        html += pair(QString::fromLatin1(habit.kind), habit.evidence + u' ' + habit.fix);
     return html + QStringLiteral("</table>\n");
 }
 
@@ -166,6 +181,10 @@ QString scenario(const StressReport& report)
 {
     const StressConfig& config = report.config;
     QString html = heading(StressText::tr("Scenario")) + QStringLiteral("<table>\n");
+    if (config.usesAdapter())
+        html += pair(StressText::tr("Adapter"), displayText(config.adapter.join(u' ').toUtf8()));
+    if (!report.adapterName.isEmpty())
+        html += pair(StressText::tr("Library"), report.adapterName);
     html += pair(StressText::tr("Load"),
         StressText::tr("%1 clients, %2 keys, TTL %3 ms, hold %4 to %5 ms")
             .arg(config.clients)
@@ -202,7 +221,7 @@ QByteArray stressReportToHtml(const StressReport& report)
     html
         += QStringLiteral("<p>%1 · %2 s · lockscope %3</p>\n")
                .arg(rfc3339(report.startedAt), QString::number(double(report.elapsed) / 1e9, 'f', 1), productVersion());
-    html += verdict(report) + figures(report);
+    html += verdict(report) + figures(report) + habitTable(report);
     html += heading(StressText::tr("Over time")) + plots::throughput(report) + plots::waitOverTime(report);
     html += heading(StressText::tr("Latency")) + latencyTable(report) + plots::percentiles(report);
     html += heading(StressText::tr("Clients")) + plots::lanes(report);

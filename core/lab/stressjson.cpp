@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/stressjson.h"
 
+#include "base/bytetext.h"
 #include "base/jsonwriter.h"
 #include "base/version.h"
 
@@ -43,6 +44,7 @@ private:
     void party(const char* name, const ViolationParty& party);
     void violation(const Violation& violation);
     void violations();
+    void adapter();
     void counters();
     void oracles();
     void linearizability();
@@ -108,11 +110,30 @@ void ReportWriter::violation(const Violation& violation)
 
 void ReportWriter::violations()
 {
+    m_writer.name("verdict");
+    m_writer.string(stressVerdictName(m_report.verdict()));
     count("violation_count", m_report.violationCount());
     m_writer.name("violations");
     m_writer.beginArray();
     for (const Violation& one : m_report.violations)
         violation(one);
+    m_writer.endArray();
+}
+
+void ReportWriter::adapter()
+{
+    m_writer.name("adapter_name");
+    m_writer.stringOrNull(m_report.adapterName);
+    count("late_grants", m_report.oracle.lateGrants);
+    m_writer.name("habits");
+    m_writer.beginArray();
+    for (const LockHabit& habit : m_report.habits) {
+        m_writer.beginObject();
+        text("kind", QString::fromLatin1(habit.kind));
+        text("evidence", habit.evidence);
+        text("fix", habit.fix);
+        m_writer.endObject();
+    }
     m_writer.endArray();
 }
 
@@ -286,6 +307,8 @@ QByteArray ReportWriter::write(bool withHistory)
     violations();
     oracles();
     linearizability();
+    if (m_report.config.usesAdapter())
+        adapter();
     faults();
     m_writer.name("keys_left");
     m_writer.integerOrNull(m_report.keysLeft < 0 ? std::nullopt : std::optional(m_report.keysLeft));
@@ -329,6 +352,13 @@ void writeStressConfig(JsonWriter& writer, const StressConfig& config)
     writer.beginObject();
     writer.name("strategy");
     writer.string(QByteArrayView(config.strategy));
+    if (config.usesAdapter()) {
+        writer.name("adapter");
+        writer.beginArray();
+        for (const QString& word : config.adapter)
+            writer.string(displayText(word.toUtf8()));
+        writer.endArray();
+    }
     count("clients", quint64(config.clients));
     count("keys", quint64(config.keys));
     count("ttl_ms", quint64(config.ttl.count()));

@@ -10,23 +10,32 @@
 
 namespace lockscope {
 
+namespace {
+
+StressChoice strategyChoice(const StrategyFacts& facts)
+{
+    StressChoice choice;
+    choice.name = facts.name;
+    choice.summary = StressText::tr(facts.summary);
+    choice.promises = StressText::tr(facts.promises);
+    choice.doesNot = StressText::tr(facts.doesNot);
+    choice.isSafe = facts.isSafe;
+    choice.usesQuorum = facts.usesQuorum;
+    choice.demonstration = facts.demonstration;
+    return choice;
+}
+
+} // namespace
+
 QList<StressChoice> stressStrategies()
 {
     QList<StressChoice> choices;
-    for (const auto& strategy : strategies()) {
-        const StrategyFacts& facts = strategy->facts();
-        StressChoice choice;
-        choice.name = facts.name;
-        choice.summary = StressText::tr(facts.summary);
-        choice.promises = StressText::tr(facts.promises);
-        choice.doesNot = StressText::tr(facts.doesNot);
-        choice.isSafe = facts.isSafe;
-        choice.usesQuorum = facts.usesQuorum;
-        choice.demonstration = facts.demonstration;
-        choices.append(choice);
-    }
+    for (const auto& strategy : strategies())
+        choices.append(strategyChoice(strategy->facts()));
     return choices;
 }
+
+StressChoice stressAdapterChoice() { return strategyChoice(findStrategy(adapterStrategyName)->facts()); }
 
 QList<StressChoice> stressFaults()
 {
@@ -81,11 +90,12 @@ Status checkFire(const StressConfig& config, const FaultSpec& fault)
     if (const Status usable = checkFault(config, fault); !usable)
         return usable;
     const FaultFacts& wanted = findFault(fault.name)->facts();
-    const auto brings = [&wanted](const FaultSpec& spec) {
-        const FaultFacts& facts = findFault(spec.name)->facts();
-        return (facts.needsProxy || !wanted.needsProxy) && (facts.needsReplica || !wanted.needsReplica);
+    const bool needsProxy = faultNeedsProxy(config, fault);
+    const auto brings = [&](const FaultSpec& spec) {
+        return (faultNeedsProxy(config, spec) || !needsProxy)
+            && (findFault(spec.name)->facts().needsReplica || !wanted.needsReplica);
     };
-    if (config.proxied || (!wanted.needsProxy && !wanted.needsReplica)
+    if (config.proxied || (!needsProxy && !wanted.needsReplica)
         || std::any_of(config.faults.begin(), config.faults.end(), brings))
         return {};
     return fail(ErrorKind::Usage,

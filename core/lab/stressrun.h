@@ -27,6 +27,8 @@ struct StressChoice {
     QByteArrayList parameters; ///< faults: beside `at`, `for` and `every`
 };
 [[nodiscard]] QList<StressChoice> stressStrategies();
+/// The strategy that runs StressConfig::adapter; it is not among the built-in ones above.
+[[nodiscard]] StressChoice stressAdapterChoice();
 [[nodiscard]] QList<StressChoice> stressFaults();
 
 /// Whether a fault may be fired by hand in a run of that config. Errors: those of checkFault(), and Usage without the
@@ -52,7 +54,8 @@ public:
     void endFault(const QByteArray& name);
     /// The state of the last tenth of a second; null before the first.
     [[nodiscard]] std::shared_ptr<const StressProgress> progress() const;
-    /// Nothing while the run goes on; an error where it could not begin, Cancelled if it was stopped before that.
+    /// Nothing while the run goes on; an error if it could not begin or its adapter failed, Cancelled if it was stopped
+    /// before that.
     [[nodiscard]] std::optional<Result<std::shared_ptr<const StressReport>>> result() const;
 
 Q_SIGNALS:

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/stressworker.h"
 
+#include "lab/adapters/adapterpool.h"
+
 namespace lockscope {
 
 namespace {
@@ -34,6 +36,12 @@ StressWorker::~StressWorker() { m_isOver = true; }
 
 void StressWorker::open()
 {
+    if (m_plan.usesAdapter) {
+        m_adapters = std::make_unique<AdapterPool>(m_plan,
+            AdapterPool::Hooks {
+                [this] { Q_EMIT connected(); }, [this](const Error& error) { Q_EMIT failed(error); } });
+        return m_adapters->open();
+    }
     connect(&m_links, &WorkerLinks::ready, this, &StressWorker::connected);
     connect(&m_links, &WorkerLinks::failed, this, &StressWorker::failed);
     if (m_plan.routes.isCluster()) {
@@ -45,7 +53,7 @@ void StressWorker::open()
 
 void StressWorker::follow(const LabRoutes& routes)
 {
-    if (!m_isOver)
+    if (!m_isOver && !m_plan.usesAdapter)
         m_links.follow(routes);
 }
 
@@ -214,13 +222,21 @@ void StressWorker::startPlanned()
 
 void StressWorker::stop()
 {
-    if (m_isStopping)
+    if (m_isStopping || m_isOver)
         return;
     m_isStopping = true;
-    m_drain.start(drainLimit);
+    if (!m_plan.usesAdapter || !m_hasBegun)
+        m_drain.start(drainLimit);
     for (const auto& one : m_clients)
         one->stop();
     maybeFinish();
+}
+
+void StressWorker::abort()
+{
+    stop();
+    if (!m_drain.isActive())
+        m_drain.start(drainLimit);
 }
 
 void StressWorker::maybeFinish()
@@ -244,6 +260,9 @@ void StressWorker::finish()
     m_stats.putSpans(m_spans, {});
     m_links.close();
     m_courier.reset();
+    if (m_adapters)
+        m_stats.adapterErrors = m_adapters->errors();
+    m_adapters.reset();
     Q_EMIT finished();
 }
 
@@ -268,13 +287,23 @@ void StressWorker::addSpan(const LaneSpan& span)
 
 void StressWorker::pauseClient(quint32 index, qint64 lengthNs)
 {
-    if (!m_isStopping && owns(index))
-        client(index).pauseInSection(lengthNs);
+    if (m_isStopping || m_isOver || !owns(index))
+        return;
+    if (!m_adapters)
+        return client(index).pauseInSection(lengthNs);
+    for (size_t i = 0; i < m_clients.size(); ++i) {
+        VirtualClient& candidate = *m_clients[(index + i) % m_clients.size()];
+        if (candidate.state() == VirtualClient::State::Holding && !candidate.isPaused())
+            return candidate.pauseInSection(lengthNs);
+    }
+    m_adapters->addPause(lengthNs);
 }
 
 void StressWorker::crashClient(quint32 index, qint64 downNs)
 {
-    if (!m_isStopping && owns(index))
+    if (m_adapters)
+        m_adapters->addCrash(downNs);
+    else if (!m_isStopping && owns(index))
         client(index).crashAtGrant(downNs);
 }
 

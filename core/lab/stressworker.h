@@ -23,7 +23,10 @@ public:
     /// Starts the load, which begins at `plan.start`.
     void begin();
     /// No new sections; what is under way is ended and released. `finished` follows, after `drainLimit` at the latest.
+    /// Adapters get their usual time to reply instead, so that one that hangs is reported.
     void stop();
+    /// Like stop(), but `drainLimit` applies to adapters too.
+    void abort();
     /// Masters have changed, or slots of a cluster have.
     void follow(const LabRoutes& routes);
 
@@ -51,6 +54,7 @@ private:
     [[nodiscard]] bool isStopping() const override { return m_isStopping; }
     void arm(quint32 local, TimerKind kind, qint64 due, quint32 sequence, quint8 phase, quint8 step) override;
     void send(quint32 local, const PendingAnswer& envelope, std::span<const QByteArrayView> arguments) override;
+    [[nodiscard]] AdapterPool* adapters() override { return m_adapters.get(); }
     [[nodiscard]] quint64 wakeCount(quint32 key) const override { return m_wakes[key].count; }
     [[nodiscard]] const QByteArray& lastWoken(quint32 key) const override { return m_wakes[key].token; }
     void addWaiter(quint32 key, quint32 local) override { m_wakes[key].waiters.push_back(local); }
@@ -84,6 +88,7 @@ private:
     OperationLog& m_log;
     std::unique_ptr<ClusterSender> m_courier; ///< only in a cluster
     WorkerLinks m_links;
+    std::unique_ptr<AdapterPool> m_adapters; ///< replaces the links in an adapter run
     std::vector<std::unique_ptr<VirtualClient>> m_clients;
     std::vector<quint64> m_sectionsBegun; ///< by client: what the schedule counts
     std::vector<Wakes> m_wakes; ///< by key, where the strategy wakes

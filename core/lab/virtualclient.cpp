@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/virtualclient.h"
+#include "lab/adapters/adapterpool.h"
 #include "lab/labtime.h"
 
 #include <QVarLengthArray>
@@ -67,7 +68,7 @@ void VirtualClient::attempt()
 {
     setState(State::Acquiring);
     m_host.stats().bump(WorkerStats::Attempts);
-    if (facts().isFenced)
+    if (facts().isFenced || m_host.plan().usesAdapter)
         m_fenceSeen = m_host.referee().fenceSeen(m_choice.key);
     if (m_host.plan().wantsWakeUps)
         m_wakeMark = m_host.wakeCount(m_choice.key);
@@ -104,6 +105,14 @@ void VirtualClient::sendScript(LockPhase which, int node, int step, const LuaScr
     m_host.send(m_local, envelope, { arguments.data(), size_t(arguments.size()) });
 }
 
+void VirtualClient::callAdapter(LockPhase which)
+{
+    m_host.adapters()->call(
+        m_local, which, m_choice.key, [this, which, sequence = phase(which).sequence](const LockAnswer& answer) {
+            deliver({ which, 0, 0, sequence, m_host.plan().now(), answer });
+        });
+}
+
 void VirtualClient::later(LockPhase which, int step, Milliseconds delay)
 {
     m_host.arm(m_local, TimerKind::Strategy, m_host.plan().now() + delay.count() * millisecond, phase(which).sequence,
@@ -127,6 +136,8 @@ void VirtualClient::handle(const PendingAnswer& letter)
     const LockAnswer& answer = letter.answer;
     const bool gives = letter.phase == LockPhase::Acquire && m_state == State::Acquiring
         && (answer.kind == LockAnswer::Kind::Ok || (answer.kind == LockAnswer::Kind::Integer && answer.integer > 0));
+    if (gives && m_host.plan().usesAdapter)
+        m_crashPending = m_host.adapters()->takeCrash();
     if (gives && m_crashPending > 0)
         return die(m_host.plan().now());
     m_host.plan().strategy->onAnswer(letter.phase, *this, letter.step, letter.node, answer);
@@ -164,7 +175,7 @@ void VirtualClient::onAcquired(const LockOutcome& outcome)
         m_host.stats().bump(WorkerStats::Refused);
         record(LockPhase::Acquire, Outcome::Refused, m_answeredAt);
         if (m_host.plan().config.recording)
-            m_host.referee().refused(m_choice.key, m_index, m_section, m_answeredAt);
+            noteRefusal();
         m_isFirstAttempt = false;
         m_revokeIsLogged = false;
         return outcome.mustRevoke ? revoke() : wait(outcome.holderTtl);
@@ -172,6 +183,10 @@ void VirtualClient::onAcquired(const LockOutcome& outcome)
         // It may hold the lock: take it back, by the token that nobody else has.
         record(LockPhase::Acquire, Outcome::Unknown, LockOperation::never);
         m_isFirstAttempt = false;
+        if (m_host.plan().usesAdapter) { // a library gives no handle to a lock that it failed to acquire
+            m_host.referee().abandoned(m_choice.key, m_index, m_section, m_answeredAt);
+            return wait(-1);
+        }
         m_revokeIsLogged = true;
         return revoke();
     case LockOutcome::Kind::Failed:
@@ -179,6 +194,25 @@ void VirtualClient::onAcquired(const LockOutcome& outcome)
         setState(State::Waiting);
         return armMain(m_host.plan().now() + pauseAfterFailure);
     }
+}
+
+void VirtualClient::noteRefusal()
+{
+    const qint64 invoked = phase(LockPhase::Acquire).invoked;
+    if (!m_host.plan().usesAdapter)
+        m_host.referee().refused(m_choice.key, m_index, m_section, m_answeredAt);
+    else if (m_host.adapters()->wasUnclaimed(m_choice.key, invoked))
+        m_host.referee().refused(m_choice.key, m_index, m_section, invoked); // the reply may be late
+}
+
+// See Referee. With renewals, the plan is to stay within the lease, and a late renewal must not count as an overrun.
+void VirtualClient::planAdapterSection(SectionStart& start)
+{
+    const RunPlan& plan = m_host.plan();
+    const qint64 explained = std::max(start.invoked + plan.addedRoundTripNs, plan.disruptedUntil.load());
+    m_grantDelay = std::max<qint64>(0, m_enteredAt - explained);
+    start.plannedEnd = m_enteredAt - m_grantDelay + (plan.config.renew ? 0 : m_choice.holdNs);
+    start.token = m_host.adapters()->token(m_local);
 }
 
 void VirtualClient::grant(const LockOutcome& outcome)
@@ -202,6 +236,8 @@ void VirtualClient::grant(const LockOutcome& outcome)
             record(LockPhase::Acquire, LockOperation::Outcome::Ok, m_answeredAt);
         SectionStart start { m_index, m_section, m_choice.key, m_choice.mode, outcome.refusalIgnored, m_wantedAt,
             state.invoked, m_enteredAt, m_leaseEnd, outcome.fence, m_fenceSeen };
+        if (plan.usesAdapter)
+            planAdapterSection(start);
         if (const qint64 handover = m_host.referee().enter(start); handover >= 0)
             stats.handover.record(handover / 1000);
     }
@@ -212,6 +248,8 @@ void VirtualClient::grant(const LockOutcome& outcome)
 void VirtualClient::enterSection()
 {
     setState(State::Holding);
+    if (m_host.plan().usesAdapter)
+        m_pausePending = m_host.adapters()->takePause();
     if (m_pausePending > 0 && !m_host.isStopping())
         pause(m_host.plan().now() + std::exchange(m_pausePending, 0));
     if (m_host.plan().config.renew || facts().alwaysRenews)
@@ -397,6 +435,8 @@ void VirtualClient::onRenewed(const LockOutcome& outcome)
         m_host.referee().renewed(m_choice.key, m_index, m_section, m_leaseEnd);
         if (facts().heedsLease)
             scheduleEnd();
+    } else if (m_host.plan().usesAdapter) {
+        m_host.referee().prolong(m_choice.key, m_index, m_section, m_enteredAt - m_grantDelay + m_choice.holdNs);
     }
     armRenewal();
 }

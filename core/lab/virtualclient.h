@@ -9,6 +9,8 @@
 
 namespace lockscope {
 
+class AdapterPool;
+
 /// An answer on its way to a client, which may be paused when it comes.
 struct PendingAnswer {
     LockPhase phase = LockPhase::Acquire;
@@ -31,6 +33,8 @@ public:
     /// `due` in ns since the start of the load.
     virtual void arm(quint32 local, TimerKind kind, qint64 due, quint32 sequence, quint8 phase, quint8 step) = 0;
     virtual void send(quint32 local, const PendingAnswer& envelope, std::span<const QByteArrayView> arguments) = 0;
+    /// Null unless the run uses an adapter.
+    [[nodiscard]] virtual AdapterPool* adapters() = 0;
     /// Messages seen for a key, and the token that the last one named.
     [[nodiscard]] virtual quint64 wakeCount(quint32 key) const = 0;
     [[nodiscard]] virtual const QByteArray& lastWoken(quint32 key) const = 0;
@@ -91,6 +95,7 @@ public:
     void send(LockPhase phase, int node, int step, std::initializer_list<QByteArrayView> arguments) override;
     void sendScript(LockPhase phase, int node, int step, const LuaScript& script,
         std::initializer_list<QByteArrayView> keysAndArguments, int keyCount) override;
+    void callAdapter(LockPhase phase) override;
     void later(LockPhase phase, int step, Milliseconds delay) override;
     void finish(LockPhase phase, const LockOutcome& outcome) override;
 
@@ -114,7 +119,9 @@ private:
     void handle(const PendingAnswer& letter);
     void attempt();
     void onAcquired(const LockOutcome& outcome);
+    void noteRefusal();
     void grant(const LockOutcome& outcome);
+    void planAdapterSection(SectionStart& start);
     void enterSection();
     void onReleased(const LockOutcome& outcome);
     void onRevoked(const LockOutcome& outcome);
@@ -155,6 +162,7 @@ private:
     qint64 m_wantedAt = 0;
     qint64 m_ownInvoked = 0; ///< by the own clock
     qint64 m_enteredAt = 0;
+    qint64 m_grantDelay = 0; ///< adapters: the part of the acquire latency that no fault explains
     qint64 m_leaseEnd = 0;
     qint64 m_ownLeaseEnd = 0; ///< by the own clock
     qint64 m_fenceSeen = -1;

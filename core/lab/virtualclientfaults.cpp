@@ -3,6 +3,9 @@
 // What befalls a virtual client: timers, the end of the run, pauses, death, a clock that jumps.
 #include "lab/virtualclient.h"
 
+#include "lab/adapters/adapterpool.h"
+#include "lab/labtime.h"
+
 namespace lockscope {
 
 void VirtualClient::onTimer(const DueTimer& timer)
@@ -39,6 +42,8 @@ void VirtualClient::onTimer(const DueTimer& timer)
         open(LockPhase::Renew);
         return m_host.plan().strategy->begin(LockPhase::Renew, *this);
     case State::Crashed:
+        if (m_host.plan().usesAdapter && !m_host.adapters()->restart(m_local))
+            return armMain(m_host.plan().now() + 20 * millisecond);
         return endSection();
     default:
         return;
@@ -91,6 +96,10 @@ void VirtualClient::pause(qint64 until)
     m_pausedUntil = until;
     if (m_host.plan().config.recording)
         m_host.referee().paused(m_choice.key, m_index, m_section);
+    if (m_host.plan().usesAdapter) {
+        m_host.referee().prolong(m_choice.key, m_index, m_section, until - m_grantDelay);
+        m_host.adapters()->setPaused(m_local, true);
+    }
     m_host.arm(m_local, TimerKind::Resume, until, 0, 0, 0);
 }
 
@@ -101,6 +110,8 @@ void VirtualClient::resume()
         return;
     span(LaneSpan::Kind::Paused, m_pausedAt, m_host.plan().now());
     m_pausedUntil = 0;
+    if (m_host.plan().usesAdapter)
+        m_host.adapters()->setPaused(m_local, false);
     for (const PendingAnswer& letter : std::exchange(m_deferred, {}))
         deliver(letter);
     for (const DueTimer& timer : std::exchange(m_deferredTimers, {}))
@@ -115,6 +126,8 @@ void VirtualClient::die(qint64 now)
     record(LockPhase::Acquire, LockOperation::Outcome::Unknown, LockOperation::never);
     for (PhaseState& state : m_phases)
         state.isOpen = false;
+    if (m_host.plan().usesAdapter)
+        m_host.adapters()->crash(m_local);
     m_host.stats().bump(WorkerStats::Crashes);
     m_host.referee().abandoned(m_choice.key, m_index, m_section, now);
     span(LaneSpan::Kind::Crashed, now, now + down);

@@ -24,5 +24,7 @@ foreach(source IN LISTS bench_sources)
         add_dependencies(${name} lockscope)
     elseif(name STREQUAL "bench_stress")
         target_link_libraries(${name} PRIVATE PkgConfig::hiredis) # the plain client that it is measured against
+    elseif(name STREQUAL "bench_adapters")
+        target_link_libraries(${name} PRIVATE PkgConfig::hiredis) # the lock in its adapter
     endif()
 endforeach()

@@ -234,6 +234,7 @@ std::span<const FuzzTarget> fuzzTargets()
         FuzzTarget { "recording", &fuzz::recording },
         FuzzTarget { "serverwords", &fuzz::serverwords },
         FuzzTarget { "monitor", &fuzz::monitor },
+        FuzzTarget { "adapter", &fuzz::adapter },
         FuzzTarget { "connectionexport", &fuzz::connectionexport },
         FuzzTarget { "savedconnections", &fuzz::savedconnections },
     };

@@ -26,6 +26,7 @@ void glob(QByteArrayView bytes); ///< patterns of keys: pattern, line feed, key
 void connectionexport(QByteArrayView bytes); ///< exports of other programs with connections
 void savedconnections(QByteArrayView bytes); ///< the file of the saved connections
 void monitor(QByteArrayView bytes); ///< MONITOR output, through the analysis and every report format
+void adapter(QByteArrayView bytes); ///< one reply line of a stress lab adapter
 void recording(QByteArrayView bytes); ///< what a segment of a recording says
 void serverwords(QByteArrayView bytes); ///< lists of clients, error replies, redirects, words of ssh
 

@@ -17,6 +17,12 @@ quint32 victimOf(const FaultContext& context, const FaultOccurrence& occurrence,
     return schedule::victim(context.config(), occurrence.fault, number, quint32(context.config().clients));
 }
 
+/// With an adapter, the worker chooses among the clients that hold a lock.
+qint32 markedVictim(const FaultContext& context, quint32 victim)
+{
+    return context.config().usesAdapter() ? -1 : qint32(victim);
+}
+
 class PauseClientFault final : public Fault {
 public:
     using Fault::Fault;
@@ -25,7 +31,7 @@ public:
         for (int i = 0; i < occurrence.count("clients", 1); ++i) {
             const quint32 victim = victimOf(context, occurrence, i);
             context.pauseClient(victim, occurrence.lengthNs);
-            occurrence.mark.client = qint32(victim);
+            occurrence.mark.client = markedVictim(context, victim);
         }
     }
 };
@@ -38,7 +44,7 @@ public:
         for (int i = 0; i < occurrence.count("clients", 1); ++i) {
             const quint32 victim = victimOf(context, occurrence, i);
             context.crashClient(victim, occurrence.lengthNs);
-            occurrence.mark.client = qint32(victim);
+            occurrence.mark.client = markedVictim(context, victim);
         }
     }
 };

@@ -25,7 +25,7 @@ public:
     using Fault::Fault;
     void begin(FaultContext& context, const FaultOccurrence& occurrence) const override
     {
-        const Milliseconds delay = occurrence.duration("add", 20ms);
+        const Milliseconds delay = delayOf(occurrence);
         const Milliseconds jitter = occurrence.duration("jitter", 0ms);
         eachProxy(context, occurrence, [=](FaultProxy& proxy) { proxy.setDelay(delay, jitter); });
     }
@@ -33,6 +33,13 @@ public:
     {
         eachProxy(context, occurrence, [](FaultProxy& proxy) { proxy.setDelay(0ms, 0ms); });
     }
+    [[nodiscard]] std::optional<Milliseconds> addedRoundTrip(const FaultOccurrence& occurrence) const override
+    {
+        return 2 * delayOf(occurrence);
+    }
+
+private:
+    static Milliseconds delayOf(const FaultOccurrence& occurrence) { return occurrence.duration("add", 20ms); }
 };
 
 class ProxyModeFault final : public Fault {

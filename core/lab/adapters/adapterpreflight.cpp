@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "lab/adapters/adapterpreflight.h"
+
+#include "lab/stresstext.h"
+
+namespace lockscope {
+
+Status admitAdapter(const AdapterCheckReport& check, const StressConfig& config, StressReport& report)
+{
+    using Kind = AdapterCheckStep::Kind;
+    if (check.failure)
+        return fail(*check.failure);
+    report.adapterName = check.name;
+    for (const AdapterCheckStep& step : check.steps) {
+        if (step.outcome == AdapterCheckStep::Outcome::Passed)
+            continue;
+        if (step.kind == Kind::Extend)
+            return fail(ErrorKind::Adapter, StressText::tr("renewal requires the extend request. %1").arg(step.text));
+        if (!config.isSandbox() && (step.kind == Kind::Prefix || step.kind == Kind::Acquire))
+            return fail(ErrorKind::Adapter,
+                StressText::tr("the check in a sandbox failed, so the adapter was not run on your server. %1")
+                    .arg(step.text));
+        if (step.kind == Kind::Ttl && check.setsNoTtl)
+            report.habits.append({ "no_ttl", step.text,
+                StressText::tr("Acquire the lock with one command: SET key token NX PX milliseconds.") });
+        else
+            report.notes.append(StressText::tr("Adapter check: %1").arg(step.text));
+    }
+    return {};
+}
+
+} // namespace lockscope

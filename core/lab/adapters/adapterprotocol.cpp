@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "lab/adapters/adapterprotocol.h"
+
+#include "base/jsonwriter.h"
+#include "lab/stresstext.h"
+
+#include <QJsonDocument>
+#include <QJsonObject>
+
+namespace lockscope {
+
+namespace {
+
+QByteArray adapterServerUrl(const ConnectionSpec& server)
+{
+    QByteArray credentials = server.user.toUtf8().toPercentEncoding();
+    if (!server.password.isEmpty())
+        credentials += ':' + server.password.reveal().toPercentEncoding();
+    if (!credentials.isEmpty())
+        credentials += '@';
+    return "redis://" + credentials + server.endpoint().text().toUtf8() + '/' + QByteArray::number(server.database);
+}
+
+void writeAdapterServer(JsonWriter& json, const ConnectionSpec& server)
+{
+    json.beginObject();
+    json.name("url");
+    json.string(QByteArrayView(adapterServerUrl(server)));
+    json.name("host");
+    json.string(server.endpoint().host);
+    json.name("port");
+    json.integer(server.endpoint().port);
+    json.name("db");
+    json.integer(server.database);
+    json.name("username");
+    json.stringOrNull(server.user);
+    json.name("password");
+    json.stringOrNull(QString::fromUtf8(server.password.reveal()));
+    json.endObject();
+}
+
+void beginAdapterRequest(JsonWriter& json, qint64 id, QLatin1StringView operation, Milliseconds ttl)
+{
+    json.beginObject();
+    json.name("id");
+    json.integer(id);
+    json.name("op");
+    json.string(operation);
+    json.name("ttl_ms");
+    json.integer(ttl.count());
+}
+
+bool isAbsentFromReply(const QJsonValue& value) { return value.isUndefined() || value.isNull(); }
+
+Status readAdapterOutcome(const QJsonObject& object, AdapterReply& reply)
+{
+    const QJsonValue ok = object.value(QLatin1StringView("ok"));
+    const QJsonValue error = object.value(QLatin1StringView("error"));
+    if (isAbsentFromReply(error)) {
+        if (!ok.isBool())
+            return fail(ErrorKind::Adapter, StressText::tr(R"(a reply needs "ok" (true or false) or "error")"));
+        reply.kind = ok.toBool() ? AdapterReply::Kind::Yes : AdapterReply::Kind::No;
+        return {};
+    }
+    if (!error.isString())
+        return fail(ErrorKind::Adapter, StressText::tr(R"("%1" must be a string)").arg(QLatin1StringView("error")));
+    if (ok.toBool())
+        return fail(ErrorKind::Adapter, StressText::tr(R"(a reply cannot have both "ok": true and "error")"));
+    reply.error = error.toString().toUtf8();
+    return {};
+}
+
+Status readAdapterDetails(const QJsonObject& object, AdapterReply& reply)
+{
+    for (const auto& [field, place] : { std::pair("name", &reply.name), std::pair("token", &reply.token) }) {
+        const QJsonValue value = object.value(QLatin1StringView(field));
+        if (!isAbsentFromReply(value) && !value.isString())
+            return fail(ErrorKind::Adapter, StressText::tr(R"("%1" must be a string)").arg(QLatin1StringView(field)));
+        *place = value.toString().toUtf8();
+    }
+    const QJsonValue fence = object.value(QLatin1StringView("fence"));
+    reply.fence = fence.toInteger(-1);
+    if (!isAbsentFromReply(fence) && reply.fence < 0)
+        return fail(ErrorKind::Adapter, StressText::tr(R"("fence" must be an integer of at least 0)"));
+    return {};
+}
+
+} // namespace
+
+QLatin1StringView adapterOperationName(LockPhase phase)
+{
+    return phase == LockPhase::Acquire ? QLatin1StringView("acquire")
+        : phase == LockPhase::Release  ? QLatin1StringView("release")
+                                       : QLatin1StringView("extend");
+}
+
+QByteArray adapterInitRequest(qint64 id, const AdapterSetup& setup)
+{
+    JsonWriter json;
+    beginAdapterRequest(json, id, QLatin1StringView("init"), setup.ttl);
+    json.name("protocol");
+    json.integer(adapterProtocolVersion);
+    json.name("client");
+    json.integer(setup.client);
+    json.name("prefix");
+    json.string(QByteArrayView(setup.prefix));
+    json.name("servers");
+    json.beginArray();
+    for (const ConnectionSpec& server : setup.servers)
+        writeAdapterServer(json, server);
+    json.endArray();
+    json.endObject();
+    return json.take() + '\n';
+}
+
+QByteArray adapterLockRequest(qint64 id, LockPhase phase, const QByteArray& key, Milliseconds ttl)
+{
+    JsonWriter json;
+    beginAdapterRequest(json, id, adapterOperationName(phase), ttl);
+    json.name("key");
+    json.string(QByteArrayView(key));
+    json.endObject();
+    return json.take() + '\n';
+}
+
+Result<AdapterReply> parseAdapterReply(const QByteArray& line)
+{
+    const QJsonDocument document = QJsonDocument::fromJson(line);
+    if (!document.isObject())
+        return fail(ErrorKind::Adapter,
+            StressText::tr("each line on standard output must be one JSON object; write logs to standard error"));
+    const QJsonObject object = document.object();
+    AdapterReply reply;
+    reply.id = object.value(QLatin1StringView("id")).toInteger(0);
+    if (reply.id <= 0)
+        return fail(ErrorKind::Adapter, StressText::tr(R"(a reply must repeat the numeric "id" of its request)"));
+    Status status = readAdapterOutcome(object, reply);
+    if (status)
+        status = readAdapterDetails(object, reply);
+    if (!status)
+        return fail(status.error());
+    return reply;
+}
+
+} // namespace lockscope

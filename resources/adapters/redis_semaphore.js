@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// redis-semaphore's Mutex, whose watchdog renews the lock. In a folder with `npm install ioredis redis-semaphore`, run:
+// lockscope-cli stress --uri sandbox: --adapter -- node redis_semaphore.js
+const load = require('node:module').createRequire(`${process.cwd()}/`);
+const Redis = load('ioredis');
+const { Mutex } = load('redis-semaphore');
+let client, mutex;
+
+const operations = {
+  async init({ servers, prefix }) {
+    // The library puts "mutex:" before each key, so the lab's prefix has to go in front of that.
+    client = new Redis(servers[0].url, { keyPrefix: prefix, retryStrategy: () => 200 }).on('error', () => {});
+    await client.ping();
+    return { name: `redis-semaphore ${load('redis-semaphore/package.json').version}` };
+  },
+  async acquire({ key, ttl_ms }) {
+    mutex = new Mutex(client, key, { lockTimeout: ttl_ms, acquireAttemptsLimit: 1, retryInterval: 0, onLockLost() {} });
+    return { ok: await mutex.tryAcquire(), token: mutex.identifier };
+  },
+  extend: async () => ({ error: 'the library renews its locks automatically' }),
+  release: () => mutex.release(),
+};
+
+process.on('unhandledRejection', console.error); // a failed renewal would otherwise end the process
+(async () => {
+  for await (const line of require('node:readline').createInterface({ input: process.stdin })) {
+    const request = JSON.parse(line);
+    const reply = await operations[request.op](request).then((fields) => ({ ok: true, ...fields }),
+      (error) => ({ error: String(error) }));
+    console.log(JSON.stringify({ id: request.id, ...reply }));
+  }
+  process.exit();
+})();
