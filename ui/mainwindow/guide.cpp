@@ -6,6 +6,7 @@
 #include "base/workerpool.h"
 #include "common/messagestrip.h"
 #include "connections/connector.h"
+#include "connections/savedconnections.h"
 #include "jump/jumpdialog.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "locktable/filterbar.h"

@@ -14,6 +14,7 @@ class FilterBar;
 class GroupsPanel;
 class LockTableModel;
 class LockTableView;
+struct LockDelta;
 struct LockRecord;
 class ViewsMenu;
 
