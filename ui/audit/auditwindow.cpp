@@ -6,19 +6,17 @@
 #include "audit/auditmodel.h"
 #include "audit/restoredialog.h"
 #include "common/characterwidth.h"
-#include "common/environmentstrip.h"
 #include "common/icons.h"
 #include "common/messagestrip.h"
 #include "common/savedialog.h"
-#include "common/screenroom.h"
 #include "common/sentacts.h"
 #include "common/session.h"
-#include "common/settings.h"
 #include "deployment/deployment.h"
 
 #include <QComboBox>
 #include <QFileDialog>
 #include <QHeaderView>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
@@ -31,22 +29,21 @@ namespace lockscope {
 
 namespace {
 
-constexpr QSize defaultSize { 1260, 640 };
+constexpr int sideBySideWidth = 900; // in a narrower page, the entry is below the list
 constexpr std::chrono::milliseconds searchPause { 250 };
 constexpr qint64 hourMs = 3'600'000;
 
 } // namespace
 
-AuditWindow::AuditWindow(const Session& session, const QString& auditFile, Settings& settings, QWidget* parent)
-    : QDialog(parent)
+AuditWindow::AuditWindow(const Session& session, const QString& auditFile, QWidget* parent)
+    : QWidget(parent)
     , m_book(auditFile)
-    , m_settings(settings)
     , m_session(session)
     , m_model(new AuditModel(m_book, this))
     , m_view(new QTableView(this))
     , m_details(new AuditDetails(this))
     , m_message(new MessageStrip(this))
-    , m_strip(new EnvironmentStrip(this))
+    , m_splitter(new QSplitter(this))
     , m_text(new QLineEdit(this))
     , m_action(new QComboBox(this))
     , m_outcome(new QComboBox(this))
@@ -54,11 +51,10 @@ AuditWindow::AuditWindow(const Session& session, const QString& auditFile, Setti
     , m_typing(new QTimer(this))
     , m_empty(new QLabel(m_view->viewport()))
     , m_count(new QLabel(this))
-    , m_verify(new QPushButton(themedIcon(QStringLiteral("check")), tr("&Verify the chain"), this))
+    , m_verify(new QPushButton(themedIcon(QStringLiteral("check")), tr("Verif&y the chain"), this))
     , m_export(new QPushButton(themedIcon(QStringLiteral("copy")), tr("&Export…"), this))
     , m_restore(new QPushButton(themedIcon(QStringLiteral("restore")), tr("&Restore…"), this))
-    , m_reload(new QPushButton(themedIcon(QStringLiteral("refresh")), tr("Re&load"), this))
-    , m_close(new QPushButton(tr("&Close"), this))
+    , m_reload(new QPushButton(themedIcon(QStringLiteral("refresh")), tr("Rel&oad"), this))
 {
     build();
     wire();
@@ -66,28 +62,46 @@ AuditWindow::AuditWindow(const Session& session, const QString& auditFile, Setti
     m_view->setFocus();
 }
 
-AuditWindow::~AuditWindow() { m_settings.setValue(Setting::AuditGeometry, saveGeometry()); }
-
 void AuditWindow::build()
 {
-    setWindowTitle(tr("Audit log"));
-    setWindowFlag(Qt::WindowMaximizeButtonHint);
-    resize(fitToScreen(*this, defaultSize));
-    restoreGeometry(m_settings.bytes(Setting::AuditGeometry));
+    setAccessibleName(tr("Audit log"));
     buildView();
     m_message->setClosable(true);
-    auto* splitter = new QSplitter(this);
-    splitter->addWidget(m_view);
-    splitter->addWidget(m_details);
-    splitter->setStretchFactor(0, 1);
-    splitter->setSizes({ defaultSize.width() - 320, 320 });
-    splitter->setChildrenCollapsible(false);
+    m_splitter->addWidget(m_view);
+    m_splitter->addWidget(m_details);
+    m_splitter->setChildrenCollapsible(false);
     auto* layout = new QVBoxLayout(this);
-    layout->addWidget(m_strip);
     layout->addWidget(buildFilters());
     layout->addWidget(m_message);
-    layout->addWidget(splitter, 1);
+    layout->addWidget(m_splitter, 1);
     layout->addWidget(buildButtons());
+}
+
+// Other programs write to the log while the page is hidden.
+void AuditWindow::showEvent(QShowEvent* event)
+{
+    QWidget::showEvent(event);
+    if (!event->spontaneous() && !m_model->isLoading())
+        reload();
+}
+
+void AuditWindow::resizeEvent(QResizeEvent* event)
+{
+    QWidget::resizeEvent(event);
+    const Qt::Orientation orientation = width() < sideBySideWidth ? Qt::Vertical : Qt::Horizontal;
+    if (orientation == m_splitter->orientation() && event->oldSize().isValid())
+        return;
+    m_splitter->setOrientation(orientation);
+    // The splitter scales these sizes to the room that it has.
+    m_splitter->setSizes({ orientation == Qt::Horizontal ? 3000 : 1500, 1000 });
+}
+
+void AuditWindow::keyPressEvent(QKeyEvent* event)
+{
+    if (event->matches(QKeySequence::Cancel))
+        close(); // returns to the Locks page
+    else
+        QWidget::keyPressEvent(event);
 }
 
 QWidget* AuditWindow::buildFilters()
@@ -129,10 +143,8 @@ QWidget* AuditWindow::buildButtons()
         button->setAutoDefault(false);
         layout->addWidget(button);
     }
-    m_close->setAutoDefault(false);
     layout->addStretch();
     layout->addWidget(m_count);
-    layout->addWidget(m_close);
     return box;
 }
 
@@ -182,7 +194,6 @@ void AuditWindow::wire()
     connect(m_export, &QPushButton::clicked, this, &AuditWindow::chooseExport);
     connect(m_restore, &QPushButton::clicked, this, &AuditWindow::openRestore);
     connect(m_reload, &QPushButton::clicked, this, &AuditWindow::reload);
-    connect(m_close, &QPushButton::clicked, this, &QDialog::reject);
     connect(&m_session, &Session::deploymentChanged, this, &AuditWindow::followDeployment);
     // Also of a restore whose dialog was closed meanwhile.
     connect(&m_session.sentActs(), &SentActs::changed, this, [this] {
@@ -196,12 +207,8 @@ void AuditWindow::followDeployment()
 {
     if (m_restoreDialog)
         m_restoreDialog->reject();
-    if (const Deployment* deployment = m_session.deployment()) {
-        m_strip->setEnvironment(deployment->writeAccess().environment, deployment->title());
+    if (const Deployment* deployment = m_session.deployment())
         connect(deployment, &Deployment::writeAccessChanged, this, &AuditWindow::updateSelection);
-    } else {
-        m_strip->setEnvironment(Environment::Unspecified);
-    }
     updateSelection();
 }
 

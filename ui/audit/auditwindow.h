@@ -3,13 +3,14 @@
 
 #include "deployment/auditbook.h"
 
-#include <QDialog>
 #include <QPointer>
+#include <QWidget>
 
 class QComboBox;
 class QLabel;
 class QLineEdit;
 class QPushButton;
+class QSplitter;
 class QTableView;
 class QTimer;
 
@@ -17,20 +18,17 @@ namespace lockscope {
 
 class AuditDetails;
 class AuditModel;
-class EnvironmentStrip;
 class MessageStrip;
 class RestoreDialog;
 class Session;
-class Settings;
 
-/// The audit log: what operators did, the newest first, with filters, all of one entry, the check of the chain, export,
-/// and restore. Reads the file only; needs no connection but for restore.
-class AuditWindow final : public QDialog {
+/// The Audit page: what operators did, the newest first, with filters, all of one entry, the check of the chain,
+/// export, and restore. Reads the file only; needs no connection but for restore.
+class AuditWindow final : public QWidget {
     Q_OBJECT
 public:
-    /// `auditFile` empty: the standard place. Session and settings outlive it.
-    AuditWindow(const Session& session, const QString& auditFile, Settings& settings, QWidget* parent = nullptr);
-    ~AuditWindow() override;
+    /// `auditFile` empty: the standard place. The session outlives it.
+    AuditWindow(const Session& session, const QString& auditFile, QWidget* parent = nullptr);
 
     /// Reads again and selects this entry, where the filters let it through.
     void showEntry(qint64 id);
@@ -43,6 +41,11 @@ public:
     [[nodiscard]] QTableView* view() const { return m_view; }
     [[nodiscard]] MessageStrip* message() const { return m_message; }
     [[nodiscard]] RestoreDialog* restoreDialog() const;
+
+protected:
+    void showEvent(QShowEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
 
 private:
     void build();
@@ -62,13 +65,12 @@ private:
     void selectWanted();
 
     AuditBook m_book;
-    Settings& m_settings;
     const Session& m_session;
     AuditModel* m_model;
     QTableView* m_view;
     AuditDetails* m_details;
     MessageStrip* m_message;
-    EnvironmentStrip* m_strip;
+    QSplitter* m_splitter;
     QLineEdit* m_text;
     QComboBox* m_action;
     QComboBox* m_outcome;
@@ -80,7 +82,6 @@ private:
     QPushButton* m_export;
     QPushButton* m_restore;
     QPushButton* m_reload;
-    QPushButton* m_close;
     QPointer<RestoreDialog> m_restoreDialog;
     qint64 m_wantedId = 0; // to be selected when it has come
     bool m_restoreWanted = false; // and then to be restored

@@ -72,7 +72,7 @@ QWidget* ServerWindows::makeStressLab()
 
 QWidget* ServerWindows::makeAuditWindow()
 {
-    return new AuditWindow(m_context.session, m_context.auditFile, m_context.settings, m_context.window);
+    return new AuditWindow(m_context.session, m_context.auditFile, m_context.window);
 }
 
 } // namespace lockscope

@@ -6,7 +6,6 @@
 #include "audit/restoredialog.h"
 #include "common/messagestrip.h"
 #include "common/session.h"
-#include "common/settings.h"
 #include "connections/armstrip.h"
 #include "deployment/livedeployment.h"
 #include "operations/armdialog.h"
@@ -75,7 +74,6 @@ private:
     }
 
     std::unique_ptr<QTemporaryDir> m_folder;
-    Settings m_settings = Settings::inMemory();
 };
 
 void AuditWindowTest::init() { m_folder = std::make_unique<QTemporaryDir>(); }
@@ -111,7 +109,7 @@ void AuditWindowTest::fill(int count)
 void AuditWindowTest::anEmptyLogSaysSo()
 {
     const Session session;
-    AuditWindow window(session, file(), m_settings);
+    AuditWindow window(session, file());
     window.show();
     QTRY_VERIFY(says(window, QStringLiteral("The audit log is empty")));
     QVERIFY(!named<QPushButton>(window, QStringLiteral("&Restore…"))->isEnabled());
@@ -123,7 +121,7 @@ void AuditWindowTest::entriesAreShownNewestFirst()
 {
     fill();
     const Session session;
-    AuditWindow window(session, file(), m_settings);
+    AuditWindow window(session, file());
     window.show();
     QTRY_COMPARE(window.model()->rowCount(), 3);
     QCOMPARE(window.model()->entryAt(0)->key, QByteArray("lock:2"));
@@ -136,7 +134,7 @@ void AuditWindowTest::filtersNarrow()
 {
     fill();
     const Session session;
-    AuditWindow window(session, file(), m_settings);
+    AuditWindow window(session, file());
     window.show();
     QTRY_COMPARE(window.model()->rowCount(), 3);
     QTest::keyClicks(window.findChild<QLineEdit*>(), QStringLiteral("INC-1"));
@@ -160,7 +158,7 @@ void AuditWindowTest::anEntryTellsEverything()
 {
     fill();
     const Session session;
-    AuditWindow window(session, file(), m_settings);
+    AuditWindow window(session, file());
     window.show();
     QTRY_COMPARE(window.model()->rowCount(), 3);
     select(window, 0);
@@ -173,10 +171,10 @@ void AuditWindowTest::theVerdictIsClear()
 {
     fill();
     const Session session;
-    AuditWindow window(session, file(), m_settings);
+    AuditWindow window(session, file());
     window.show();
     QTRY_COMPARE(window.model()->rowCount(), 3);
-    QTest::mouseClick(named<QPushButton>(window, QStringLiteral("&Verify the chain")), Qt::LeftButton);
+    QTest::mouseClick(named<QPushButton>(window, QStringLiteral("Verif&y the chain")), Qt::LeftButton);
     QTRY_VERIFY(window.message()->tone() == Tone::Positive);
     QVERIFY2(window.message()->text().contains(QStringLiteral("intact: 3")), qPrintable(window.message()->text()));
 }
@@ -193,9 +191,9 @@ void AuditWindowTest::aBrokenChainIsNamed()
     }
     QSqlDatabase::removeDatabase(QStringLiteral("raw"));
     const Session session;
-    AuditWindow window(session, file(), m_settings);
+    AuditWindow window(session, file());
     window.show();
-    QTest::mouseClick(named<QPushButton>(window, QStringLiteral("&Verify the chain")), Qt::LeftButton);
+    QTest::mouseClick(named<QPushButton>(window, QStringLiteral("Verif&y the chain")), Qt::LeftButton);
     QTRY_VERIFY(window.message()->tone() == Tone::Danger);
     QVERIFY2(window.message()->text().contains(QStringLiteral("row 2")), qPrintable(window.message()->text()));
 }
@@ -204,7 +202,7 @@ void AuditWindowTest::exportWritesAFile()
 {
     fill();
     const Session session;
-    AuditWindow window(session, file(), m_settings);
+    AuditWindow window(session, file());
     window.show();
     QTRY_COMPARE(window.model()->rowCount(), 3);
     const QString path = m_folder->filePath(QStringLiteral("out.csv"));
@@ -230,7 +228,7 @@ void AuditWindowTest::restoreAsksAndActs()
     deployment.setRestoreResult(done);
     Session session;
     session.setDeployment(&deployment);
-    AuditWindow window(session, file(), m_settings);
+    AuditWindow window(session, file());
     window.show();
     QTRY_COMPARE(window.model()->rowCount(), 3);
     select(window, 0);
@@ -325,7 +323,7 @@ void AuditWindowTest::enterNeverRestores()
     deployment.setRestoreResult(done);
     Session session;
     session.setDeployment(&deployment);
-    AuditWindow window(session, file(), m_settings);
+    AuditWindow window(session, file());
     window.show();
     QTRY_COMPARE(window.model()->rowCount(), 3);
     select(window, 0);
@@ -349,7 +347,7 @@ void AuditWindowTest::whatCannotComeBackIsGrey()
     FakeDeployment deployment({});
     Session session;
     session.setDeployment(&deployment);
-    AuditWindow window(session, file(), m_settings);
+    AuditWindow window(session, file());
     window.show();
     QTRY_COMPARE(window.model()->rowCount(), 3);
     auto* restore = named<QPushButton>(window, QStringLiteral("&Restore…"));
@@ -373,7 +371,7 @@ void AuditWindowTest::aReadOnlyConnectionRefuses()
     deployment.setRestoreResult(done);
     Session session;
     session.setDeployment(&deployment);
-    AuditWindow window(session, file(), m_settings);
+    AuditWindow window(session, file());
     window.show();
     QTRY_COMPARE(window.model()->rowCount(), 3);
     select(window, 0);
@@ -400,7 +398,7 @@ void AuditWindowTest::aHundredThousandEntriesDoNotStutter()
     intent.reason = QStringLiteral("r");
     VERIFY_RESULT(AuditAppender(log.file()).appendIntents(QList<AuditIntent>(100'000, intent)));
     const Session session;
-    AuditWindow window(session, file(), m_settings);
+    AuditWindow window(session, file());
     window.show();
     QTRY_VERIFY(window.model()->rowCount() > 0);
     QTRY_COMPARE_WITH_TIMEOUT(window.model()->total(), 100'000, 30000);
@@ -409,7 +407,7 @@ void AuditWindowTest::aHundredThousandEntriesDoNotStutter()
     const int before = window.model()->rowCount();
     window.view()->scrollToBottom();
     QTRY_VERIFY_WITH_TIMEOUT(window.model()->rowCount() > before, 30000);
-    QTest::mouseClick(named<QPushButton>(window, QStringLiteral("&Verify the chain")), Qt::LeftButton);
+    QTest::mouseClick(named<QPushButton>(window, QStringLiteral("Verif&y the chain")), Qt::LeftButton);
     QTRY_VERIFY_WITH_TIMEOUT(window.message()->tone() == Tone::Positive, 60000);
 }
 
