@@ -7,6 +7,7 @@
 #include "stresslab/lanesmeasures.h"
 #include "stresslab/lanesview.h"
 
+#include <QCoreApplication>
 #include <QLocale>
 #include <QPainter>
 #include <QScrollBar>
