@@ -119,6 +119,8 @@ QString CompareModel::text(const ComparedRow& row, CompareColumn column) const
     case CompareColumn::Verdict:
         if (runs == 0)
             return tr("not run yet");
+        if (row.figures.verdict() == StressVerdict::NotTested)
+            return tr("not tested");
         if (violated == 0)
             return tr("held");
         return row.isSingleRun ? tr("%1 violations").arg(countText(double(row.figures.violations())))
@@ -140,6 +142,8 @@ QVariant CompareModel::data(const QModelIndex& index, int role) const
     case Qt::DecorationRole:
         if (column != CompareColumn::Verdict || row.figures.runs.empty())
             return {};
+        if (row.figures.verdict() == StressVerdict::NotTested)
+            return verdictIcon(QStringLiteral("warning"), currentColors().warning);
         return row.figures.violatedRuns() > 0 ? verdictIcon(QStringLiteral("danger"), currentColors().danger)
                                               : verdictIcon(QStringLiteral("check"), currentColors().positive);
     case Qt::ToolTipRole:

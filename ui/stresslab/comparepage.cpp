@@ -73,7 +73,8 @@ ComparePage::~ComparePage() = default;
 QWidget* ComparePage::buildChoice()
 {
     m_strategies->setAccessibleName(tr("Strategies to compare"));
-    for (const StressChoice& choice : stressStrategies()) {
+    const QList<StressChoice> choices = stressStrategies() << stressAdapterChoice();
+    for (const StressChoice& choice : choices) {
         auto* item = new QListWidgetItem(QString::fromLatin1(choice.name), m_strategies);
         item->setFlags(item->flags() | Qt::ItemIsUserCheckable);
         item->setCheckState(choice.name == "set-nx" || choice.name == "redlock" ? Qt::Checked : Qt::Unchecked);

@@ -59,6 +59,8 @@ void FaultButtons::setRun(const StressConfig& config, bool isRunning)
             refusal = tr("Available during a run");
         else if (choice.needsSandbox && !config.isSandbox())
             refusal = tr("This fault disrupts the server and is available only in a sandbox");
+        else if (const Status allowed = checkFault(config, fault); !allowed)
+            refusal = allowed.error().detail;
         else if (!checkFire(config, fault))
             refusal = tr("Select “Allow manual network faults” before you start the run");
         m_buttons[i]->setEnabled(refusal.isEmpty());

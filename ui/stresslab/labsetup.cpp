@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "stresslab/labsetup.h"
 
+#include "base/urlpasswords.h"
 #include "common/badge.h"
 #include "stresslab/faulteditor.h"
 #include "stresslab/labsetupparts.h"
@@ -13,6 +14,7 @@
 #include <QJsonObject>
 #include <QLabel>
 #include <QLineEdit>
+#include <QProcess>
 #include <QPushButton>
 #include <QSpinBox>
 #include <QToolButton>
@@ -65,8 +67,9 @@ ConnectionSpec sandboxSpec(int masters)
 
 LabSetup::LabSetup(QWidget* parent)
     : QWidget(parent)
-    , m_strategies(stressStrategies())
+    , m_strategies(stressStrategies() << stressAdapterChoice())
     , m_strategy(new QComboBox(this))
+    , m_adapter(new QLineEdit(this))
     , m_badge(new Badge(this))
     , m_summary(labparts::note())
     , m_promises(labparts::note())
@@ -114,6 +117,11 @@ QWidget* LabSetup::buildStrategy()
     m_strategy->setAccessibleName(tr("Strategy"));
     for (const StressChoice& choice : m_strategies)
         m_strategy->addItem(QString::fromLatin1(choice.name), QString::fromLatin1(choice.name));
+    m_adapter->setObjectName(QStringLiteral("adapterCommand"));
+    m_adapter->setAccessibleName(tr("Adapter command"));
+    m_adapter->setPlaceholderText(QStringLiteral("python3 /path/to/adapter.py"));
+    m_adapter->setToolTip(tr("The command that starts your adapter, without a shell. Put double quotes around an "
+                             "argument that contains spaces. Examples are in /usr/share/lockscope/adapters."));
     m_demonstration->setAutoDefault(false);
     m_demonstration->setToolTip(tr("Load an example scenario that demonstrates this strategy"));
     auto* row = new QHBoxLayout;
@@ -123,6 +131,7 @@ QWidget* LabSetup::buildStrategy()
     auto* section = new QWidget;
     auto* layout = labparts::section(section, tr("Strategy"));
     layout->addWidget(m_strategy);
+    layout->addWidget(m_adapter);
     layout->addLayout(row);
     for (QLabel* label : { m_summary, m_promises, m_doesNot })
         layout->addWidget(label);
@@ -275,7 +284,7 @@ QList<std::pair<QString, QWidget*>> LabSetup::fields() const
         { QStringLiteral("connections"), m_connections }, { QStringLiteral("readers"), m_readers },
         { QStringLiteral("permits"), m_permits }, { QStringLiteral("seed"), m_seed },
         { QStringLiteral("renew"), m_renew }, { QStringLiteral("stopAtViolation"), m_stopAtViolation },
-        { QStringLiteral("proxied"), m_proxied } };
+        { QStringLiteral("proxied"), m_proxied }, { QStringLiteral("adapter"), m_adapter } };
 }
 
 const StressChoice& LabSetup::strategy() const { return m_strategies.at(std::max(0, m_strategy->currentIndex())); }
@@ -295,6 +304,10 @@ void LabSetup::showStrategy()
     m_promises->setText(tr("Guarantees: %1.").arg(choice.promises));
     m_doesNot->setText(tr("Does not: %1.").arg(choice.doesNot));
     m_demonstration->setEnabled(!choice.demonstration.isEmpty());
+    const bool isAdapter = choice.name == adapterStrategyName;
+    m_adapter->setVisible(isAdapter);
+    m_promises->setVisible(!isAdapter);
+    m_connections->setEnabled(!isAdapter);
     m_readers->setEnabled(choice.name == "read-write");
     m_permits->setEnabled(choice.name == "semaphore");
 }
@@ -333,6 +346,7 @@ StressConfig LabSetup::config() const
     config.production = isCurrent && m_connection.production;
     config.readOnly = isCurrent && m_connection.readOnly;
     config.strategy = m_strategy->currentText().toLatin1();
+    config.adapter = QProcess::splitCommand(m_adapter->text());
     config.clients = m_clients->value();
     config.keys = m_keys->value();
     config.ttl = Milliseconds(m_ttl->value());
@@ -343,7 +357,7 @@ StressConfig LabSetup::config() const
     config.wait = Milliseconds(m_wait->value());
     config.retry = { Milliseconds(m_retryLeast->value()), Milliseconds(m_retryMost->value()) };
     config.rate = m_rate->value();
-    config.connections = m_connections->value();
+    config.connections = config.usesAdapter() ? 0 : m_connections->value();
     config.readers = m_readers->value();
     config.permits = m_permits->value();
     config.seed = m_seed->text().trimmed().toULongLong();
@@ -375,7 +389,8 @@ void LabSetup::useDemonstration()
     findChild<QToolButton*>(QStringLiteral("moreSettings"))->setChecked(true); // what it fills in is to be seen
     const QStringList words = QString::fromLatin1(strategy().demonstration).split(QLatin1Char(' '), Qt::SkipEmptyParts);
     QList<FaultSpec> faults;
-    m_server->setCurrentIndex(m_server->findData(strategy().usesQuorum ? 3 : 1));
+    if (strategy().name != adapterStrategyName) // only the user knows how many masters an adapter needs
+        m_server->setCurrentIndex(m_server->findData(strategy().usesQuorum ? 3 : 1));
     for (qsizetype i = 0; i < words.size(); ++i) {
         const bool hasValue = i + 1 < words.size() && !words[i + 1].startsWith(QLatin1StringView("--"));
         applyOption(words[i], hasValue ? words[i + 1] : QString(), faults);
@@ -418,6 +433,7 @@ QByteArray LabSetup::saved() const
     QJsonObject object;
     for (const auto& [name, field] : fields())
         object.insert(name, valueOf(field));
+    object.insert(QStringLiteral("adapter"), QString::fromUtf8(withMaskedUrls(m_adapter->text().toUtf8())));
     QJsonArray faults;
     for (const FaultSpec& fault : m_faults->faults())
         faults.append(QString::fromUtf8(fault.text()));

@@ -74,6 +74,7 @@ private:
     const QList<StressChoice> m_strategies;
     LabConnection m_connection;
     QComboBox* m_strategy;
+    QLineEdit* m_adapter;
     Badge* m_badge;
     QLabel* m_summary;
     QLabel* m_promises;

@@ -70,6 +70,9 @@ QString causeAndFix(const StressReport& report, const Violation& violation)
     case ViolationCause::NoLease:
         return LabVerdict::tr("A lock outlived its holder because it had no TTL. Acquire with one SET NX PX command.");
     case ViolationCause::GrantedTwice:
+        if (report.config.usesAdapter())
+            return LabVerdict::tr("Two clients were granted the same lock. Check that your code tests the reply to "
+                                  "the acquire, and that only the holder can release the lock.");
         return LabVerdict::tr(
             "Two clients were granted the same lock. Make the acquire atomic, and check for eviction.");
     case ViolationCause::Unknown:
@@ -88,7 +91,8 @@ QString verdictSentence(const StressReport& report)
         return LabVerdict::tr("Nothing was tested, because no critical section was checked.");
     case StressVerdict::Held:
         return LabVerdict::tr("%1 held: no violation in %2 sections.")
-            .arg(QString::fromLatin1(report.config.strategy), countText(double(report.counters.sections)));
+            .arg(report.adapterName.isEmpty() ? QString::fromLatin1(report.config.strategy) : report.adapterName,
+                countText(double(report.counters.sections - report.oracle.lateGrants)));
     case StressVerdict::Violated:
         break;
     }

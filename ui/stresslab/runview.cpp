@@ -318,6 +318,9 @@ void RunView::showError(const Error& error)
     m_buttons->setRun({}, false);
     if (error.kind == ErrorKind::Cancelled)
         m_verdict->showMessage(Tone::Neutral, tr("Stopped before the load started."));
+    else if (error.kind == ErrorKind::Adapter) // the detail continues with the adapter's standard error
+        m_verdict->showMessage(Tone::Danger, tr("The adapter failed: %1").arg(error.detail.section(u'\n', 0, 0)),
+            error.detail.section(u'\n', 1).trimmed());
     else
         m_verdict->showError(error);
 }
@@ -352,6 +355,8 @@ void RunView::showVerdict(const StressReport& report)
         details.append(tr("The run was stopped early."));
     if (report.keysLeft == 0)
         details.append(tr("No keys were left behind."));
+    for (const LockHabit& habit : report.habits)
+        details.append(tr("Bad habit: %1 %2").arg(habit.evidence, habit.fix));
     details.append(report.notes);
     details.append(tr("Seed %1.").arg(report.config.seed));
     const StressVerdict verdict = report.verdict();
