@@ -8,6 +8,7 @@
 #include "common/clipboard.h"
 #include "common/messagestrip.h"
 #include "common/screenroom.h"
+#include "common/separatorline.h"
 #include "common/sessiontrace.h"
 #include "common/settings.h"
 #include "connections/armstrip.h"
@@ -224,6 +225,7 @@ void MainWindow::buildCentre()
     layout->setSpacing(0);
     layout->addWidget(m_connection->armStrip());
     layout->addLayout(row, 1);
+    layout->addWidget(separatorLine(centre));
     setCentralWidget(centre);
 }
 

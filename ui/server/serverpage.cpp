@@ -32,6 +32,7 @@ namespace {
 constexpr int ticksPerReport = 2;
 constexpr std::array spans { 1, 5, 15 }; // minutes
 constexpr int factsWidth = 400;
+constexpr int narrowFactsHeight = 260;
 constexpr int narrowServerPage = 860; // the plots go below the facts
 
 qint64 nowMs() { return QDateTime::currentMSecsSinceEpoch(); }
@@ -171,7 +172,7 @@ QWidget* ServerPage::buildPlots()
     const std::array<QString, rateCount> tips { tr("Notifications for watched keys, per second"),
         tr("Commands that Lockscope sends, per second"), tr("Bytes that Lockscope sends and receives, per second"),
         tr("Changed keys that have not been read yet"),
-        tr("Measured with a PING every two seconds while this window is open") };
+        tr("Measured with a PING every two seconds while this page is open") };
     auto* grid = new QWidget;
     auto* layout = new QGridLayout(grid);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -231,6 +232,7 @@ void ServerPage::resizeEvent(QResizeEvent* event)
     const bool isNarrow = width() < narrowServerPage;
     m_body->setDirection(isNarrow ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
     m_body->itemAt(0)->widget()->setMaximumWidth(isNarrow ? QWIDGETSIZE_MAX : factsWidth);
+    m_body->itemAt(0)->widget()->setMinimumHeight(isNarrow ? narrowFactsHeight : 0);
 }
 
 void ServerPage::hideEvent(QHideEvent* event)

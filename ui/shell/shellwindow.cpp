@@ -5,6 +5,7 @@
 #include "common/messagestrip.h"
 #include "common/presentation.h"
 #include "common/screenroom.h"
+#include "common/separatorline.h"
 #include "common/settings.h"
 #include "connections/connectionopener.h"
 #include "connections/connector.h"
@@ -88,7 +89,7 @@ void ShellWindow::build()
     add->setAutoRaise(true);
     const QAction* action = m_overview->registry().action(ActionId::NewWindow);
     add->setToolTip(action->toolTip());
-    add->setAccessibleName(actionTitle(action));
+    add->setText(actionTitle(action));
     connect(add, &QToolButton::clicked, action, &QAction::trigger);
     auto* row = new QHBoxLayout;
     row->setContentsMargins(4, 2, 4, 0);
@@ -96,17 +97,13 @@ void ShellWindow::build()
     row->addWidget(m_bar);
     row->addWidget(add);
     row->addStretch(1);
-    auto* line = new QWidget(this);
-    line->setFixedHeight(1);
-    line->setBackgroundRole(QPalette::Mid);
-    line->setAutoFillBackground(true);
     m_stack->addWidget(m_overview);
     auto* centre = new QWidget(this);
     auto* layout = new QVBoxLayout(centre);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addLayout(row);
-    layout->addWidget(line);
+    layout->addWidget(separatorLine(centre));
     layout->addWidget(m_stack, 1);
     setCentralWidget(centre);
 }

@@ -245,7 +245,11 @@ void SecretServiceTest::theEndOfTheProgramForgetsIt()
     KeychainSecretStore store;
     VERIFY_RESULT(writeInto(store, connection.id, secretWord));
     TypedProgram program(QStringLiteral(LOCKSCOPE_GUI_PROGRAM), QStringLiteral(LOCKSCOPE_BINARY_DIR));
-    program.start({}, home.environment()); // there are saved ones, so it begins with them
+    // Without an argument, the program would probe the default server.
+    program.start(
+        { QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/recording/samples/version1.lockrec") }, home.environment());
+    program.type("click New tab");
+    program.type("click Saved connections");
     program.type("click Delete");
     QTRY_COMPARE_WITH_TIMEOUT(file.load()->connections.size(), 0, longWait);
     QCOMPARE(wordOf(readFrom(store, connection.id)), secretWord);

@@ -80,7 +80,7 @@ void ProgramTest::refusesWithAWord_data()
         "--deployment");
     add("deployment and connection", { QStringLiteral("--deployment=a"), QStringLiteral("--connection=b") },
         "--connection");
-    add("unknown deployment", { QStringLiteral("--deployment"), QStringLiteral("nowhere") }, "nowhere");
+    add("unknown deployment", { QStringLiteral("--deployment"), QStringLiteral("nowhere") }, "saved connection");
     add("bad option", { QStringLiteral("--nonsense") }, "nonsense");
 }
 

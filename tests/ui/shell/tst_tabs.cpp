@@ -11,6 +11,7 @@
 #include "past/recordingkeeper.h"
 #include "recording/lockrecorder.h"
 #include "redis/sandboxserver.h"
+#include "shell/deploymenttabbar.h"
 #include "shell/storedtabs.h"
 #include "support/await.h"
 #include "support/blockingclient.h"
@@ -247,6 +248,11 @@ void TabsTest::aBackgroundTabRecordsAndAlerts()
     const auto* count = m_fixture->visible<Badge>("tabAlerts");
     QVERIFY(count);
     QCOMPARE(count->text(), QStringLiteral("1"));
+    // The bar grows with the count, instead of scrolling.
+    const auto* bar = m_fixture->shell->findChild<DeploymentTabBar*>();
+    QTRY_VERIFY_WITH_TIMEOUT(
+        bar->rect().contains(bar->tabRect(0).united(bar->tabRect(2)).adjusted(0, 1, 0, -1)), patience);
+    keepPicture(*m_fixture->shell, QStringLiteral("shell-background-alert"));
 }
 
 void TabsTest::anOutageBelongsToOneTabAndIsRetried()
