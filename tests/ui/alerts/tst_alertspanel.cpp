@@ -129,6 +129,8 @@ void AlertsPanelTest::aLockInTroubleIsToldQuietly()
     QVERIFY2(locks->item(0)->text().contains(QStringLiteral("lock:payments")), qPrintable(locks->item(0)->text()));
     Q_EMIT locks->itemActivated(locks->item(0));
     QCOMPARE(m_fixture->window.view()->currentLock(), id);
+    QVERIFY(m_fixture->window.view()->isVisible());
+    badge()->click();
     m_fixture->fake->remove("lock:payments");
     QTRY_VERIFY_WITH_TIMEOUT(!badge()->isVisible(), patience);
     QTRY_COMPARE_WITH_TIMEOUT(notices()->topLevelItem(0)->text(0), QStringLiteral("resolved"), patience);
