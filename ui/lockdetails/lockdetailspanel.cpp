@@ -349,7 +349,7 @@ void LockDetailsPanel::showExplanation()
     m_more->setChecked(true);
     for (QWidget* above = m_reason->parentWidget(); above; above = above->parentWidget()) {
         if (auto* area = qobject_cast<QScrollArea*>(above))
-            area->ensureWidgetVisible(m_reason);
+            QTimer::singleShot(0, m_reason, [this, area] { area->ensureWidgetVisible(m_reason); }); // after the layout
     }
     m_reason->setFocus(Qt::OtherFocusReason);
     m_reason->setSelection(0, int(m_reason->text().size()));

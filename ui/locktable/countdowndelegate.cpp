@@ -70,7 +70,7 @@ int CountdownDelegate::labelWidth(const QFontMetrics& metrics)
     int width = 0;
     for (const Milliseconds sample : { Milliseconds(9'900), Milliseconds(59min + 59s), Milliseconds(23h + 59min) })
         width = std::max(width, metrics.horizontalAdvance(durationText(sample)));
-    return width;
+    return width + 1; // the advance is rounded, but eliding compares fractions of a pixel
 }
 
 void CountdownDelegate::paintCell(

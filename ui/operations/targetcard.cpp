@@ -43,7 +43,7 @@ QLabel* makeValue(QWidget* parent, bool wraps = false)
 
 QString withColon(const QString& subject)
 {
-    return subject.endsWith(QLatin1Char('?')) ? subject : TargetCard::tr("%1:").arg(subject);
+    return subject.endsWith(u'?') || subject.endsWith(u'\uff1f') ? subject : TargetCard::tr("%1:").arg(subject);
 }
 
 /// What each master of a quorum has, a line each.

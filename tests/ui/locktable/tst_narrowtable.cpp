@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/durationtext.h"
 #include "locktable/countdowndelegate.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
@@ -15,6 +16,7 @@ class NarrowTableTest final : public QObject {
 private Q_SLOTS:
     void keyHolderAndTtlStayVisible_data();
     void keyHolderAndTtlStayVisible();
+    void theLongestTtlIsNotElided();
     void droppedColumnsAreNotSavedAsHidden();
     void aColumnChosenByHandStays();
 };
@@ -65,6 +67,18 @@ void NarrowTableTest::keyHolderAndTtlStayVisible()
         columns.append(shownColumnsOf(view));
     }
     QCOMPARE(columns.at(1), columns.at(0));
+}
+
+void NarrowTableTest::theLongestTtlIsNotElided()
+{
+    using namespace std::chrono_literals;
+    const QString text = durationText(23h + 58min);
+    for (int size = 8; size <= 20; ++size) {
+        QFont font;
+        font.setPixelSize(size);
+        const QFontMetrics metrics(font);
+        QCOMPARE(metrics.elidedText(text, Qt::ElideRight, CountdownDelegate::labelWidth(metrics)), text);
+    }
 }
 
 void NarrowTableTest::droppedColumnsAreNotSavedAsHidden()
