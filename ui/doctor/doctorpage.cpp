@@ -4,13 +4,11 @@
 #include "base/savefile.h"
 #include "common/clipboard.h"
 #include "common/elidedlabel.h"
-#include "common/environmentstrip.h"
 #include "common/icons.h"
 #include "common/labels.h"
 #include "common/locktext.h"
 #include "common/messagestrip.h"
 #include "common/savedialog.h"
-#include "common/screenroom.h"
 #include "common/wraplayout.h"
 #include "doctor/capabilitycard.h"
 #include "doctor/findingcard.h"
@@ -36,9 +34,8 @@ constexpr int verdictIconSize = 22;
 } // namespace
 
 DoctorPage::DoctorPage(const Session& session, QWidget* parent)
-    : QWidget(parent, Qt::Window)
+    : QWidget(parent)
     , m_session(session)
-    , m_strip(new EnvironmentStrip(this))
     , m_message(new MessageStrip(this))
     , m_progress(new QProgressBar(this))
     , m_pages(new QStackedWidget(this))
@@ -60,12 +57,10 @@ DoctorPage::DoctorPage(const Session& session, QWidget* parent)
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    layout->addWidget(m_strip);
     layout->addWidget(buildHeader());
     layout->addWidget(m_message);
     layout->addWidget(m_progress);
     layout->addWidget(m_pages, 1);
-    resize(fitToScreen(*this, { 1000, 780 }));
     connect(&session, &Session::deploymentChanged, this, &DoctorPage::beginAnew);
     connect(&session, &Session::statusChanged, this, &DoctorPage::followLink);
     beginAnew();
@@ -149,13 +144,10 @@ void DoctorPage::beginAnew()
     ++m_run;
     m_message->clear();
     if (deployment) {
-        m_strip->setEnvironment(deployment->writeAccess().environment, deployment->title());
         connect(deployment, &Deployment::examinationProgressed, this, [this](int done, int parts) {
             m_progress->setRange(0, parts);
             m_progress->setValue(done);
         });
-    } else {
-        m_strip->setEnvironment(Environment::Unspecified);
     }
     showReport();
 }

@@ -18,7 +18,6 @@ class QToolButton;
 namespace lockscope {
 
 class ElidedLabel;
-class EnvironmentStrip;
 class FindingCard;
 class MessageStrip;
 
@@ -67,7 +66,6 @@ private:
     std::optional<DoctorReport> m_report;
     bool m_running = false;
     quint32 m_run = 0; // answers of earlier ones are not shown
-    EnvironmentStrip* m_strip;
     MessageStrip* m_message;
     ElidedLabel* m_title = nullptr;
     QLabel* m_verdict = nullptr;

@@ -109,6 +109,7 @@ void DetailsControl::updateActions()
     enable({ ActionId::Why, ActionId::CopyKey, ActionId::CopyLink }, isShown);
     // They would say what is no more.
     enable({ ActionId::CopyJson, ActionId::CopyRedisCli, ActionId::CopyNote }, isPresent);
+    enable({ ActionId::ShowLockHistory }, lock.has_value());
     enable({ ActionId::CopyToken, ActionId::ShowHolder }, isShown && lock->hasToken);
     enable({ ActionId::Look, ActionId::ShowValue }, isPresent && m_context.session.status().link == LinkState::Ready);
 }

@@ -45,8 +45,8 @@ QMenu* makeViewMenu(const ActionRegistry& registry, const SharedMenus& shared, Q
         for (QMenu* menu : { shared.columns, shared.order, shared.views })
             table->addMenu(menu);
     }
-    withActions(
-        view->addMenu(MainWindow::tr("Ti&me")), registry, { { Id::PreviousChange, Id::NextChange, Id::ShowPresent } });
+    withActions(view->addMenu(MainWindow::tr("Ti&me")), registry,
+        { { Id::GoToTime, Id::PreviousChange, Id::NextChange, Id::ShowPresent } });
     view->addSeparator();
     for (const Id id : { Id::Presentation, Id::WallBoard, Id::FullScreen })
         view->addAction(registry.action(id));
@@ -62,13 +62,14 @@ QList<QMenu*> makeMainMenus(const ActionRegistry& registry, const SharedMenus& s
         { { Id::NewWindow, Id::Connect, Id::Connections, Id::OpenRecording, Id::TrySandbox },
             { Id::SaveConnection, Id::ArmWrites }, { Id::Preferences }, { Id::CloseTab, Id::Quit } });
     QMenu* lock = withActions(new QMenu(MainWindow::tr("&Lock"), owner), registry,
-        { { Id::Acquire, Id::ForceRelease, Id::Trace }, { Id::Look, Id::Why, Id::ShowValue, Id::ShowHolder } });
+        { { Id::Acquire, Id::ForceRelease, Id::Trace },
+            { Id::Look, Id::Why, Id::ShowValue, Id::ShowHolder, Id::ShowLockHistory } });
     if (shared.copy) {
         lock->addSeparator();
         lock->addMenu(shared.copy);
     }
     QMenu* tools = withActions(new QMenu(MainWindow::tr("&Tools"), owner), registry,
-        { { Id::FindLocks, Id::LockFamilies }, { Id::DeepScan, Id::EnableNotifications } });
+        { { Id::FindLocks, Id::LockFamilies, Id::AlertOnFilter }, { Id::DeepScan, Id::EnableNotifications } });
     QMenu* help = withActions(
         new QMenu(MainWindow::tr("&Help"), owner), registry, { { Id::Manual, Id::Shortcuts }, { Id::About } });
     return { file, lock, makeViewMenu(registry, shared, owner), tools, help };

@@ -246,7 +246,7 @@ void MainWindow::buildMenus()
 {
     auto* lockMenu = new QMenu(this);
     for (const ActionId id : { ActionId::ForceRelease, ActionId::Acquire, ActionId::Trace, ActionId::Look,
-             ActionId::Why, ActionId::ShowValue, ActionId::ShowHolder })
+             ActionId::Why, ActionId::ShowValue, ActionId::ShowHolder, ActionId::ShowLockHistory })
         lockMenu->addAction(m_registry->action(id));
     lockMenu->addSeparator();
     lockMenu->addMenu(m_details->copyMenu());
@@ -300,7 +300,13 @@ void MainWindow::wireGuide()
 
 void MainWindow::wireAlerts()
 {
-    connect(filterBar(), &FilterBar::filterChanged, this, [this] { m_alerts->setFilter(filterBar()->text()); });
+    QAction* onFilter = m_registry->action(ActionId::AlertOnFilter);
+    onFilter->setEnabled(false);
+    connect(onFilter, &QAction::triggered, m_alerts, &AlertControl::alertOnFilter);
+    connect(filterBar(), &FilterBar::filterChanged, this, [this, onFilter] {
+        m_alerts->setFilter(filterBar()->text());
+        onFilter->setEnabled(!filterBar()->text().trimmed().isEmpty());
+    });
     m_alerts->panel()->hide();
     m_pages->addPage(ActionId::ShowAlerts, [this] { return m_alerts->panel(); });
     connect(m_alerts, &AlertControl::panelWanted, this, [this] {
@@ -339,6 +345,12 @@ void MainWindow::wireSession()
 void MainWindow::wirePast()
 {
     m_pages->addPage(ActionId::ShowHistory, [this] { return m_past->makeHistory(); });
+    connect(m_registry->action(ActionId::ShowLockHistory), &QAction::triggered, this, [this] {
+        m_pages->open(ActionId::ShowHistory);
+        m_past->showLockHistory();
+    });
+    connect(
+        filterBar(), &FilterBar::filterChanged, this, [this] { m_past->timeline()->setFilter(filterBar()->text()); });
     connect(m_past, &PastControl::momentRead, this, [this](LockDelta all) {
         m_pages->open(ActionId::FocusTable);
         showLocks(std::move(all));

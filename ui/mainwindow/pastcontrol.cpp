@@ -95,6 +95,7 @@ void PastControl::wire(const ActionRegistry& registry, Settings& settings)
     m_unfold->setChecked(settings.value(Setting::ShowTimeline).toBool());
     connect(registry.action(ActionId::PreviousChange), &QAction::triggered, this, [this] { goToChange(false); });
     connect(registry.action(ActionId::NextChange), &QAction::triggered, this, [this] { goToChange(true); });
+    connect(registry.action(ActionId::GoToTime), &QAction::triggered, this, &PastControl::askForTime);
     QAction* present = registry.action(ActionId::ShowPresent);
     connect(present, &QAction::triggered, this, &PastControl::goToPresent);
     connect(&m_session, &Session::statusChanged, present,
@@ -147,20 +148,24 @@ QWidget* PastControl::makeHistory()
     connect(m_historyPage, &HistoryPage::momentWanted, this, [this](qint64 ms, const LockName& lock) {
         m_wantedLock = lock;
         go(ms);
-        Q_EMIT tableWanted();
     });
     connect(m_historyPage, &HistoryPage::timeEntryWanted, this, &PastControl::askForTime);
     return m_historyPage;
 }
 
+void PastControl::showLockHistory()
+{
+    if (m_historyPage)
+        m_historyPage->showOnlyLock();
+}
+
 void PastControl::askForTime()
 {
+    if (m_reader->file().isEmpty())
+        return; // neither a server nor a recording
     auto* dialog = new GoToTimeDialog(m_window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &GoToTimeDialog::timeChosen, this, [this](qint64 ms) {
-        go(ms);
-        Q_EMIT tableWanted();
-    });
+    connect(dialog, &GoToTimeDialog::timeChosen, this, &PastControl::go);
     dialog->open();
 }
 

@@ -39,6 +39,8 @@ public:
     [[nodiscard]] RecordingKeeper& keeper() const { return *m_keeper; }
     /// The page that lists who held what.
     [[nodiscard]] QWidget* makeHistory();
+    /// Limits that page to the selected lock.
+    void showLockHistory();
     /// Opens a recording instead of a server. Errors come with failed().
     void openFile(const QString& file);
     void go(qint64 atMs);
@@ -55,7 +57,6 @@ public:
 Q_SIGNALS:
     void momentRead(lockscope::LockDelta all); ///< the locks of the moment that is shown now
     void lockWanted(const lockscope::LockName& lock);
-    void tableWanted(); ///< a moment was chosen elsewhere than on the Locks page
     void fileOpened(const QString& file); ///< or closed: empty
     void failed(const lockscope::Error& error); ///< the file can't be read
 

@@ -17,7 +17,7 @@ namespace {
 constexpr std::initializer_list<ActionId> resting { ActionId::Connections, ActionId::Connect, ActionId::SaveConnection,
     ActionId::FindLocks, ActionId::LockFamilies, ActionId::ArmWrites, ActionId::ShowAudit, ActionId::Acquire,
     ActionId::ForceRelease, ActionId::ShowValue, ActionId::ShowHolder, ActionId::ShowGroups, ActionId::ShowServer,
-    ActionId::ShowDoctor, ActionId::ShowStressLab, ActionId::ShowHoldings };
+    ActionId::ShowDoctor, ActionId::ShowStressLab, ActionId::ShowHoldings, ActionId::AlertOnFilter };
 
 } // namespace
 

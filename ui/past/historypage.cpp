@@ -7,7 +7,6 @@
 #include "common/listkeys.h"
 #include "common/messagestrip.h"
 #include "common/savedialog.h"
-#include "common/screenroom.h"
 #include "common/taborder.h"
 #include "past/pasttext.h"
 #include "recording/recordingcut.h"
@@ -56,7 +55,7 @@ QByteArray globOf(const QString& typed)
 } // namespace
 
 HistoryPage::HistoryPage(const QString& auditFile, QWidget* parent)
-    : QWidget(parent, Qt::Window)
+    : QWidget(parent)
     , m_reader(new HistoryReader(auditFile, this))
     , m_model(new HistoryModel(this))
     , m_message(new MessageStrip(this))
@@ -83,7 +82,6 @@ HistoryPage::HistoryPage(const QString& auditFile, QWidget* parent)
     layout->addWidget(m_view, 1);
     layout->addWidget(m_coverage);
     layout->addWidget(buildButtons());
-    resize(fitToScreen(*this, { 1120, 640 }));
     m_typing->setSingleShot(true);
     m_typing->setInterval(typingRest);
     connect(m_typing, &QTimer::timeout, this, &HistoryPage::reload);
@@ -151,14 +149,12 @@ QWidget* HistoryPage::buildFilters()
 QWidget* HistoryPage::buildButtons()
 {
     auto* read = new QPushButton(tr("&Reload"), this);
-    auto* close = new QPushButton(tr("&Close"), this);
     m_save->setObjectName(QStringLiteral("saveHistory"));
     m_save->setToolTip(tr(
         "Exports these locks for the selected period, with all their holders and with fingerprints instead of tokens"));
     m_hidesNames->setToolTip(tr("Replaces keys, holders and servers with consistent pseudonyms"));
     m_count->setForegroundRole(QPalette::PlaceholderText);
     connect(read, &QPushButton::clicked, this, &HistoryPage::reload);
-    connect(close, &QPushButton::clicked, this, &QWidget::close);
     connect(m_save, &QPushButton::clicked, this, &HistoryPage::chooseFile);
     auto* row = new QWidget(this);
     auto* layout = new QHBoxLayout(row);
@@ -168,7 +164,6 @@ QWidget* HistoryPage::buildButtons()
     layout->addWidget(read);
     layout->addStretch();
     layout->addWidget(m_count);
-    layout->addWidget(close);
     return row;
 }
 
@@ -268,6 +263,8 @@ void HistoryPage::setLock(const std::optional<LockName>& lock)
     if (lock == m_lock && !m_onlyLock->text().isEmpty())
         return;
     m_lock = lock;
+    if (!lock)
+        m_onlyLock->setChecked(false);
     m_onlyLock->setEnabled(lock.has_value());
     m_onlyLock->setText(lock ? tr("Only %1").arg(
                             displayText(lock->key, longestNameOfLock).replace(QLatin1Char('&'), QLatin1String("&&")))

@@ -6,7 +6,6 @@
 #include "common/icons.h"
 #include "common/messagestrip.h"
 #include "common/savedialog.h"
-#include "common/screenroom.h"
 #include "common/settings.h"
 #include "lab/stresshtml.h"
 #include "lab/stressjson.h"
@@ -32,7 +31,6 @@ namespace lockscope {
 
 namespace {
 
-constexpr QSize defaultSize { 1360, 900 };
 constexpr int sideWidth = 380;
 constexpr int narrowestLabWithSide = 1260;
 constexpr int widestServerChoice = 420;
@@ -61,7 +59,7 @@ QWidget* makeScrollable(QWidget* page)
 } // namespace
 
 StressLabWindow::StressLabWindow(Settings& settings, QWidget* parent)
-    : QWidget(parent, Qt::Window)
+    : QWidget(parent)
     , m_settings(settings)
     , m_setup(new LabSetup)
     , m_view(new RunView)
@@ -76,8 +74,6 @@ StressLabWindow::StressLabWindow(Settings& settings, QWidget* parent)
 {
     setObjectName(QStringLiteral("stressLab"));
     setWindowTitle(tr("Stress lab"));
-    resize(fitToScreen(*this, defaultSize));
-    restoreGeometry(m_settings.bytes(Setting::LabGeometry));
     m_tabs->setDocumentMode(true);
     m_tabs->addTab(makeScrollable(m_view), tr("&Run"));
     m_tabs->addTab(makeScrollable(m_compare), tr("Co&mpare"));
@@ -100,7 +96,6 @@ StressLabWindow::StressLabWindow(Settings& settings, QWidget* parent)
 StressLabWindow::~StressLabWindow()
 {
     m_run.reset();
-    m_settings.setValue(Setting::LabGeometry, saveGeometry());
     m_settings.setValue(Setting::StressLab, m_setup->saved());
 }
 

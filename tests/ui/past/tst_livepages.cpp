@@ -11,7 +11,6 @@
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
 #include "mainwindow/pastcontrol.h"
-#include "past/gototimedialog.h"
 #include "past/historypage.h"
 #include "past/recordingkeeper.h"
 #include "stresslab/runview.h"
@@ -20,13 +19,10 @@
 #include "ui/livewindow.h"
 
 #include <QApplication>
-#include <QDir>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
-#include <QPushButton>
 #include <QScrollArea>
-#include <QScrollBar>
 #include <QTabWidget>
 #include <QToolButton>
 
@@ -41,6 +37,8 @@ private Q_SLOTS:
     void init();
     void cleanup();
     void goToTimeShowsWhoHeldTheLock();
+    void lanesFollowTheFilter();
+    void theRowMenuOpensTheLocksHistory();
     void presentationModeHidesRecordedHolders();
     void vulnerabilitiesAreFolded();
     void pagesFitASmallWindow_data();
@@ -95,6 +93,35 @@ void LivePagesTest::goToTimeShowsWhoHeldTheLock()
     QTRY_VERIFY_WITH_TIMEOUT(session().past().has_value(), patienceMs);
     QCOMPARE(session().past().value_or(PastMoment()).atMs, wanted);
     QTRY_COMPARE_WITH_TIMEOUT(m_live->window->model()->totalCount(), 2, patienceMs);
+}
+
+void LivePagesTest::lanesFollowTheFilter()
+{
+    m_live->window->filterBar()->setText(u"order"_s);
+    QTRY_COMPARE_WITH_TIMEOUT(timeline().lanes().count(), size_t(1), patienceMs);
+    QCOMPARE(timeline().textAt({ 10, timeline().laneRect(0).center().y() }), u"lock:order:7"_s);
+    m_live->action(ActionId::AlertOnFilter)->trigger();
+    QVERIFY(m_live->part<AlertRulesDialog>());
+    m_live->window->filterBar()->setText({});
+    QTRY_COMPARE_WITH_TIMEOUT(timeline().lanes().count(), size_t(2), patienceMs);
+}
+
+void LivePagesTest::theRowMenuOpensTheLocksHistory()
+{
+    QAction* history = m_live->action(ActionId::ShowLockHistory);
+    QVERIFY(!history->isEnabled());
+    QTRY_COMPARE_WITH_TIMEOUT(m_live->window->model()->rowCount(), 2, patienceMs);
+    const LockRecord lock = *m_live->window->model()->recordAt(1);
+    m_live->window->view()->selectLock(lock.id);
+    Q_EMIT m_live->window->view()->lockMenuRequested({});
+    auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
+    QVERIFY(menu && menu->actions().contains(history));
+    menu->close();
+    history->trigger();
+    const auto* page = m_live->part<HistoryPage>();
+    QVERIFY(page && page->isVisible());
+    QTRY_COMPARE_WITH_TIMEOUT(page->model()->rowCount(), 1, patienceMs);
+    QCOMPARE(page->model()->index(0, HistoryModel::Key).data().toString(), QString::fromUtf8(lock.key));
 }
 
 void LivePagesTest::presentationModeHidesRecordedHolders()
@@ -192,9 +219,6 @@ void LivePagesTest::pagesFitASmallWindow()
     checkFit(rules, u"rules"_s);
     checkFit(history, u"history"_s);
     checkFit(doctor, u"doctor"_s);
-    timeline().showAll();
-    if (const QString folder = qEnvironmentVariable("LOCKSCOPE_SCREENS_DIR"); !folder.isEmpty())
-        m_live->window->grab().save(folder + u"/timeline.png"_s);
 }
 
 } // namespace lockscope
