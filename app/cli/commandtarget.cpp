@@ -46,7 +46,8 @@ Error withKeychainNote(Error error, const Invocation& invocation)
         return error;
     error.detail += QStringLiteral("; ")
         + Cli::tr("the password for %1 is stored in the desktop keychain, which lockscope-cli does not read. Configure "
-                  "a password command (such as secret-tool or pass) instead; password commands also work in the window")
+                  "a password command (such as secret-tool or pass) instead. Password commands work in both the CLI "
+                  "and the Lockscope window")
               .arg(invocation.keychainConnection);
     return error;
 }

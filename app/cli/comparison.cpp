@@ -56,7 +56,8 @@ QString comparisonTable(const ComparisonReport& report)
         text += row.last() + QLatin1Char('\n');
     }
     return text
-        + Cli::tr("mean of %1 interleaved runs each, with 95% confidence intervals (Student's t); seeds start at %2\n")
+        + Cli::tr("each value is the mean of %1 interleaved runs, with a 95% confidence interval (Student's t); seeds "
+                  "start at %2\n")
               .arg(report.plan.repeats)
               .arg(report.plan.load.seed);
 }

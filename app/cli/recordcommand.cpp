@@ -48,7 +48,8 @@ private:
 RecordCommand::RecordCommand()
     : Command({ "record", CommandGroup::Past, Argument::None, "", Cli::tr("record lock events for later analysis"),
         { { QStringLiteral("lockscope-cli record"),
-              Cli::tr("record until stopped; history and the window can read the recording at the same time") },
+              Cli::tr("record until stopped; the history command and the Lockscope window can read the file while "
+                      "recording continues") },
             { QStringLiteral("lockscope-cli record --out night.lockrec --duration 8h"),
                 Cli::tr("record overnight to a separate file") },
             { QStringLiteral("lockscope-cli record --alerts"),
@@ -58,18 +59,21 @@ RecordCommand::RecordCommand()
             { QStringLiteral("lockscope-cli record --deployment orders --deployment billing"),
                 Cli::tr("record two saved connections in one process") } } })
 {
-    add({ "deployment", "NAME", Cli::tr("record this saved connection, and retry if it is unreachable; repeatable"),
+    add({ "deployment", "NAME",
+        Cli::tr(
+            "record this saved connection, and keep retrying if it is unreachable; can be specified more than once"),
         texts(invocation().typed.deployments), true });
     add({ "out", "FILE", Cli::tr("file to write (default: the connection's recording)"), text(m_options.file) });
-    add({ "max-size", "MIB", Cli::tr("retention size in MiB; the oldest data is deleted first (default: 256)"),
+    add({ "max-size", "MIB",
+        Cli::tr("maximum size of the recording in MiB; the oldest data is deleted first (default: 256)"),
         number(m_mebibytes, 1, 1024 * 1024) });
-    add({ "max-age", "TIME", Cli::tr("retention time (default: 7d); a number without a unit means seconds"),
+    add({ "max-age", "TIME", Cli::tr("retention time (in seconds if no unit is given; default: 7d)"),
         duration(m_options.limits.age, { Milliseconds(1000), Milliseconds(1000) }) });
     add({ "token-prefix", "N",
         Cli::tr("record the first N bytes (typically 8) of each token so that you can search for the token in "
                 "application logs"),
         number(m_tokenPrefix, 0, longestTokenPrefix) });
-    add({ "duration", "TIME", Cli::tr("stop after this time; a number without a unit means seconds"),
+    add({ "duration", "TIME", Cli::tr("stop after this duration (in seconds if no unit is given)"),
         duration(m_duration, { Milliseconds(1000) }) });
     add({ "metrics", "[HOST:]PORT",
         Cli::tr("serve Prometheus metrics at /metrics on this port (default host: 127.0.0.1)"),
@@ -80,7 +84,8 @@ RecordCommand::RecordCommand()
             m_metricsAddress = *read;
             return {};
         } });
-    add({ "wait-for-port", "", Cli::tr("--metrics: if the port is in use, keep recording and retry instead of exiting"),
+    add({ "wait-for-port", "",
+        Cli::tr("with --metrics: if the port is in use, keep recording and retry instead of exiting"),
         flag(m_waitsForPort) });
     add({ "alerts", "", Cli::tr("evaluate alert rules while recording"), flag(m_judges) });
     add(rulesOption(m_rulesFile));

@@ -25,8 +25,8 @@ Status checkDeploymentOptions(const TypedTargets& typed)
     const CredentialOptions& given = typed.credentials;
     if (typed.deployments.size() > 1
         && (!given.passwordFiles.isEmpty() || given.passwordCommand || !given.sentinelPasswordFile.isEmpty()))
-        return usage(Cli::tr("a password option would send one password to all deployments: give each saved "
-                             "connection a password command instead"));
+        return usage(Cli::tr("password options are not allowed here, because the same password would be sent to every "
+                             "deployment. Configure a password command for each saved connection instead"));
     return {};
 }
 
@@ -34,9 +34,9 @@ Status checkDistinct(const NamedDeployment& earlier, const NamedDeployment& late
 {
     const QString name = displayText(later.name.toUtf8());
     if (earlier.name == later.name || (!later.saved.id.isEmpty() && earlier.saved.id == later.saved.id))
-        return usage(Cli::tr("--deployment %1 is given more than once").arg(name));
+        return usage(Cli::tr("--deployment %1 is specified more than once").arg(name));
     if (standardRecording(earlier.invocation.deployment.specs) == standardRecording(later.invocation.deployment.specs))
-        return usage(Cli::tr("--deployment %1 and %2 have the same servers and database: remove one of them")
+        return usage(Cli::tr("the deployments %1 and %2 use the same servers and database; remove one of them")
                          .arg(displayText(earlier.name.toUtf8()), name));
     return {};
 }

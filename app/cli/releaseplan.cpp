@@ -32,7 +32,7 @@ QString outcomeText(ReleaseOutcome outcome)
     case ReleaseOutcome::Done:
         return Cli::tr("done");
     case ReleaseOutcome::Unneeded:
-        return Cli::tr("no change needed: the TTL already satisfies the request");
+        return Cli::tr("no change needed: the lock already has a suitable TTL");
     case ReleaseOutcome::NotSent:
         return Cli::tr("not sent: the batch was stopped before it reached this lock");
     case ReleaseOutcome::AlreadyGone:
@@ -114,7 +114,7 @@ QString otherHoldersText(const QList<ForceReleaseResult>& expected, qsizetype ke
     if (expected.size() > mostHolders + 1)
         text += Cli::tr("  and %1 more holders").arg(expected.size() - mostHolders - 1) + QLatin1Char('\n');
     if (kept > 0)
-        text += Cli::tr("  other holders that keep the lock: %1").arg(kept) + QLatin1Char('\n');
+        text += Cli::tr("  other holders that will keep the lock: %1").arg(kept) + QLatin1Char('\n');
     return text;
 }
 
@@ -195,7 +195,7 @@ QString restoreOutcomeText(const RestoreResult& result)
             .arg(result.server, QString::number(result.database), restoredTtlText(result.ttlMs));
     case RestoreOutcome::KeyExists:
         if (result.isOneHolder)
-            return Cli::tr("not restored: the lock has been acquired since the release");
+            return Cli::tr("not restored: the lock has been acquired again since it was released");
         return Cli::tr("left alone: the key exists and has a holder");
     case RestoreOutcome::Expired:
         return Cli::tr("left alone: the lock would already have expired");

@@ -47,7 +47,7 @@ Status checkOwnFamily(const QStringList& names, const QList<ConnectionSpec>& spe
         if (name == QLatin1StringView("redlock") && masters == 1)
             return usage(Cli::tr("--family redlock requires several independent masters: repeat --uri"));
         if (name != QLatin1StringView("plain") && name != QLatin1StringView("redlock"))
-            return usage(Cli::tr("--family must be plain or redlock for your own locks, not '%1'").arg(name));
+            return usage(Cli::tr("to lock a key yourself, --family must be plain or redlock, not '%1'").arg(name));
     }
     return {};
 }
@@ -196,7 +196,7 @@ Status settleDatabases(Invocation& invocation)
         return {};
     }
     if (databases->isSeveral())
-        return usage(Cli::tr("%1 works on one database: --db requires a single number").arg(invocation.command));
+        return usage(Cli::tr("%1 uses a single database, so --db must be a single number").arg(invocation.command));
     if (databases->numbers.isEmpty())
         return {};
     for (ConnectionSpec& spec : invocation.deployment.specs)
@@ -215,13 +215,13 @@ Status checkConsent(const Invocation& invocation)
                          .arg(listenChoiceName(watch.listen)));
     if (invocation.deployment.readOnly && !invocation.typed.readOnly)
         return usage(Cli::tr("--enable-notifications changes the server's configuration, but the saved connection is "
-                             "read-only: remove the option, or change the connection's read_only setting"));
+                             "read-only. Remove the option, or change the connection's read_only setting"));
     if (invocation.deployment.readOnly)
         return usage(Cli::tr("--enable-notifications changes the server's configuration, which --read-only does not "
                              "allow: remove one of the two options"));
     if (invocation.deployment.environment == Environment::Production && !invocation.arm)
-        return usage(Cli::tr("--enable-notifications changes the server's configuration, which a production connection "
-                             "does not allow: remove the option, or set notify-keyspace-events on the server"));
+        return usage(Cli::tr("--enable-notifications changes the server's configuration, which is not allowed on a "
+                             "production connection. Remove the option, or set notify-keyspace-events on the server"));
     return {};
 }
 
@@ -253,33 +253,39 @@ std::vector<Option> sharedOptions(Invocation& invocation)
             [&typed](Milliseconds read) { typed.credentials.passwordRefresh = read; });
     };
     return {
-        { "uri", "URI", Cli::tr("server URI (default: $LOCKSCOPE_URI); repeat for a Redlock"), texts(typed.uris),
-            true },
+        { "uri", "URI", Cli::tr("server URI (default: $LOCKSCOPE_URI); for Redlock, specify once per master"),
+            texts(typed.uris), true },
         { "connection", "NAME", Cli::tr("use a saved connection instead of --uri: NAME or GROUP/NAME"),
             text(typed.connection) },
         { "password-file", "FILE", Cli::tr("read the password from the first line of a file"),
             texts(typed.credentials.passwordFiles), true },
         { "password-command", "COMMAND",
-            Cli::tr("run this command to get the password; the command is rerun if the password is rejected"),
+            Cli::tr("run this command to get the password, and run it again if the password is rejected"),
             text(typed.credentials.passwordCommand) },
-        { "password-refresh", "TIME", Cli::tr("how often to rerun the password command, or off (default: 4m)"),
-            readRefresh },
+        { "password-refresh", "TIME",
+            Cli::tr("how often to rerun the password command; use off to disable (default: 4m)"), readRefresh },
         { "sentinel-password-file", "FILE", Cli::tr("read the Sentinels' password from this file"),
             text(typed.credentials.sentinelPasswordFile) },
-        { "match", "GLOB", Cli::tr("treat only keys that match this pattern as locks; repeatable"), addMatch, true },
-        { "family", "NAME", Cli::tr("only locks of this library; repeatable"), texts(typed.families), true },
-        { "families-file", "FILE", Cli::tr("file with your own lock families (default: $LOCKSCOPE_FAMILIES_FILE)"),
+        { "match", "GLOB", Cli::tr("treat only keys that match this pattern as locks; can be specified more than once"),
+            addMatch, true },
+        { "family", "NAME", Cli::tr("include only locks from this library; can be specified more than once"),
+            texts(typed.families), true },
+        { "families-file", "FILE",
+            Cli::tr("file that declares your own lock families (default: $LOCKSCOPE_FAMILIES_FILE)"),
             text(typed.familiesFile) },
         { "timeout", "TIME", Cli::tr("how long to wait for the server (default: 5s)"),
             duration(deployment.timeout, { Milliseconds(1), Milliseconds(1), longestTimeout }) },
-        { "json", "", Cli::tr("print one JSON document, or one JSON object per line"), flag(invocation.json) },
+        { "json", "", Cli::tr("print JSON: a single document, or one object per line for streaming output"),
+            flag(invocation.json) },
         { "pace", "auto|gentle|full", Cli::tr("how much load a scan may put on the server (default: auto)"),
             oneOf({ QStringLiteral("auto"), QStringLiteral("gentle"), QStringLiteral("full") }, deployment.watch.pace,
                 &paceByName) },
         { "enable-notifications", "", Cli::tr("enable the keyspace notifications needed for watching"),
             flag(deployment.watch.enableNotifications) },
-        { "read-only", "", Cli::tr("refuse all writes before they are sent"), flag(typed.readOnly) },
-        { "environment", "NAME", Cli::tr("production (refuses writes without --arm), staging or development"),
+        { "read-only", "", Cli::tr("block all write commands before they are sent to the server"),
+            flag(typed.readOnly) },
+        { "environment", "NAME",
+            Cli::tr("environment of the server: production (writes require --arm), staging or development"),
             text(typed.environment) },
         { "quiet", "", Cli::tr("print only results and errors"), flag(invocation.quiet) },
         { "verbose", "", Cli::tr("write a diagnostic log to standard error"), flag(invocation.verbose) },
@@ -304,7 +310,7 @@ Option oneDatabaseOption(Invocation& invocation)
 Option budgetOption(Invocation& invocation)
 {
     return { "budget", "KEYS_PER_S",
-        Cli::tr("maximum keys read per second for verification (default: adapts to server load)"),
+        Cli::tr("maximum number of keys to verify per second (default: adapts to server load)"),
         number(invocation.deployment.watch.verifyRate, 1, largestVerifyRate) };
 }
 
@@ -334,7 +340,7 @@ Option ttlOption(Invocation& invocation, std::optional<Milliseconds>& ttl, const
             return fail(lease.error());
         ttl = *lease;
         if (*lease < hardlyMeant && typed.back().isDigit())
-            invocation.remarks += Cli::tr("--ttl %1 means %1 milliseconds; to specify %1 seconds, use %1s").arg(typed);
+            invocation.remarks += Cli::tr("--ttl %1 means %1 milliseconds; for seconds, use %1s").arg(typed);
         return {};
     };
     return { "ttl", "TIME", summary, read };
@@ -360,7 +366,8 @@ std::vector<Option> tokenOptions(Invocation& invocation, std::optional<QByteArra
                        .arg(file);
         return take(typed);
     };
-    return { { "token", "TOKEN", Cli::tr("the token; visible in the process list, so prefer --token-file"),
+    return { { "token", "TOKEN",
+                 Cli::tr("the lock's token; prefer --token-file, because arguments are visible in the process list"),
                  [take](const QString& typed) -> Status { return take(argumentBytes(typed)); } },
         { "token-file", "FILE", Cli::tr("read the token from a file (use - for standard input)"), readFile } };
 }

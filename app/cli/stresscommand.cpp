@@ -270,7 +270,7 @@ Status StressCommand::settleAdapter()
     if (!m_usesAdapter && !m_checksAdapter)
         return m_config.adapter.isEmpty() ? Status() : usage(Cli::tr("a command after -- requires --adapter"));
     if (m_config.adapter.isEmpty())
-        return usage(Cli::tr("the command after -- is missing"));
+        return usage(Cli::tr("a command is required after --"));
     if (!m_strategy.isEmpty())
         return usage(Cli::tr("--adapter and --strategy cannot be used together; to run both, use --compare"));
     const bool hasRunOptions = !m_compared.isEmpty() || !m_expected.isEmpty() || !m_outFile.isEmpty()
@@ -287,18 +287,20 @@ void StressCommand::addLoad()
 {
     add({ "clients", "N", Cli::tr("number of virtual clients (default: 16)"), number(m_config.clients) });
     add({ "keys", "N", Cli::tr("number of shared locks (default: 4)"), number(m_config.keys) });
-    add({ "hold", "TIME[..TIME]", Cli::tr("time spent holding the lock (default: 0)"),
+    add({ "hold", "TIME[..TIME]", Cli::tr("how long each client holds a lock (default: 0)"),
         durationRange(m_config.hold, { Milliseconds(1), Milliseconds(0), Milliseconds(86'400'000) }) });
-    add({ "duration", "TIME", Cli::tr("stop after this time; a number without a unit means seconds (default: 10s)"),
+    add({ "duration", "TIME", Cli::tr("stop after this duration (in seconds if no unit is given; default: 10s)"),
         duration(m_duration, { Milliseconds(1000) }) });
     add({ "sections", "N", Cli::tr("stop after this many critical sections"), number(m_config.sections) });
-    add({ "rate", "N", Cli::tr("schedule this many sections per second, regardless of latency"), rate(m_config.rate) });
+    add({ "rate", "N", Cli::tr("start this many critical sections per second, regardless of latency"),
+        rate(m_config.rate) });
     add({ "connections", "N",
-        Cli::tr("number of connections; use the same value as --clients to give each client its own connection"),
+        Cli::tr("number of connections; set this equal to --clients to give each client a dedicated connection"),
         number(m_config.connections) });
     add({ "threads", "N", Cli::tr("number of client threads"), number(m_config.threads) });
     add({ "fault", "NAME[:P=V,...]",
-        Cli::tr("inject a fault; accepts at=5s, for=2s, every=10s and fault-specific parameters; repeatable"),
+        Cli::tr("inject a fault, with optional parameters such as at=5s, for=2s or every=10s; can be specified more "
+                "than once"),
         [this](const QString& typed) -> Status {
             const Result<FaultSpec> fault = parseFault(typed.toUtf8());
             if (!fault)
@@ -331,12 +333,12 @@ void StressCommand::addLocks()
     add({ "ttl", "TIME", Cli::tr("TTL of each lock (default: 10s)"),
         duration(m_config.ttl, { Milliseconds(1), Milliseconds(1) }) });
     add({ "wait", "TIME", Cli::tr("how long a client waits for a lock (default: 10s)"), duration(m_config.wait) });
-    add({ "renew", "", Cli::tr("renew the lock at intervals of one third of the TTL"), flag(m_config.renew) });
-    add({ "retry", "TIME[..TIME]", Cli::tr("delay between attempts of polling clients (default: 50ms..250ms)"),
+    add({ "renew", "", Cli::tr("renew the lock each time one third of its TTL has elapsed"), flag(m_config.renew) });
+    add({ "retry", "TIME[..TIME]", Cli::tr("delay between attempts for clients that poll (default: 50ms..250ms)"),
         durationRange(m_config.retry, { Milliseconds(1), Milliseconds(1), Milliseconds(60'000) }) });
-    add({ "readers", "PERCENT", Cli::tr("with read-write: percentage of read-only sections (default: 80)"),
+    add({ "readers", "PERCENT", Cli::tr("with the read-write strategy: percentage of read-only sections (default: 80)"),
         number(m_config.readers) });
-    add({ "permits", "N", Cli::tr("with semaphore: number of concurrent holders (default: 3)"),
+    add({ "permits", "N", Cli::tr("with the semaphore strategy: number of concurrent holders (default: 3)"),
         number(m_config.permits) });
 }
 
@@ -350,9 +352,10 @@ void StressCommand::addReports()
          } });
     add({ "history", "FILE", Cli::tr("write every operation, one JSON object per line; FILE.edn uses Jepsen's format"),
         text(m_config.historyFile) });
-    add({ "expect", "VERDICT", Cli::tr("exit with 0 only for this verdict: held or violated (default: held)"),
+    add({ "expect", "VERDICT",
+        Cli::tr("expected verdict: held or violated (default: held); any other verdict gives a nonzero exit code"),
         oneWord({ QStringLiteral("held"), QStringLiteral("violated") }, m_expected) });
-    add({ "record", "FILE", Cli::tr("save the critical sections as a recording; open it with lockscope FILE"),
+    add({ "record", "FILE", Cli::tr("save the critical sections as a recording that you can open with lockscope FILE"),
         text(m_config.recordingFile) });
 }
 

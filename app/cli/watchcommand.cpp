@@ -34,7 +34,8 @@ constexpr size_t mostEvents = 100'000;
 QString consequence(const WatchStatus& status)
 {
     if (status.listening == ListenMode::Tracking)
-        return Cli::tr("using client tracking: release, expiry and eviction are inferred from each lock's expiry time");
+        return Cli::tr("using client tracking: each lock's expiry time is used to infer whether it was released, "
+                       "expired or evicted");
     return Cli::tr("polling; short holds can be missed");
 }
 
@@ -57,9 +58,8 @@ QString listenNote(const WatchStatus& status)
     if (status.notifications == NotificationSetting::Forbidden && status.missingNotifyFlags.isEmpty())
         return status.notificationsRefusal
             ? Cli::tr("this user is not permitted to subscribe to keyspace events: %1").arg(result)
-            : Cli::tr(
-                "CONFIG GET is not available, so it is unknown whether keyspace events are enabled; they are used "
-                "if they arrive. Until then: %1")
+            : Cli::tr("cannot check whether keyspace events are enabled, because CONFIG GET is not available. "
+                      "Lockscope will switch to events if it receives any. Until then: %1")
                   .arg(result);
     if (status.notifications == NotificationSetting::Forbidden)
         return Cli::tr("the server sends no keyspace events, and this user is not permitted to enable them: %1")
@@ -173,8 +173,8 @@ Result<int> Watch::run()
     if (m_onScreen)
         openBoard();
     else if (m_wishes.choice.sort || !m_wishes.choice.columns.empty())
-        m_session.note(Cli::tr("--sort and --columns apply only to the table shown in a terminal; events are printed "
-                               "in the order they occur"));
+        m_session.note(Cli::tr("--sort and --columns apply only to the table in the terminal UI; events are always "
+                               "printed in the order in which they occur"));
     m_session.run(m_loop);
     if (m_board)
         closeBoard(m_session, std::exchange(m_board, nullptr));
@@ -303,8 +303,8 @@ void Watch::lookAtSilence(const WatchStatus& status)
         : status.gapSinceMs > 0                ? QDateTime::fromMSecsSinceEpoch(status.gapSinceMs)
                                                : clock.wallNow();
     const QString text = isRefused
-        ? Cli::tr("Lockscope has been disconnected since %1: lock changes since then are unknown")
-        : Cli::tr("the server has not replied since %1: any later changes to locks are unknown");
+        ? Cli::tr("Lockscope has been disconnected since %1, so any later changes to locks are unknown")
+        : Cli::tr("the server has not replied since %1, so any later changes to locks are unknown");
     m_session.note(text.arg(since.toLocalTime().toString(QStringLiteral("HH:mm:ss"))));
 }
 
@@ -462,7 +462,7 @@ public:
         const TableChoice& choice = m_wishes.choice;
         invocation().remarks += filterRemarks(choice.typedFilter);
         return invocation().json && (choice.sort || !choice.columns.empty())
-            ? usage(Cli::tr("--sort and --columns apply only to the table, but --json prints events"))
+            ? usage(Cli::tr("--sort and --columns cannot be used with --json, which prints events instead of a table"))
             : Status();
     }
     [[nodiscard]] Result<int> run(Session& session) override
@@ -478,9 +478,9 @@ private:
 
 WatchCommand::WatchCommand()
     : Command({ "watch", CommandGroup::Look, Argument::None, "",
-        Cli::tr("watch locks live in a table, or as an event stream"),
+        Cli::tr("watch locks in real time, as a table or an event stream"),
         { { QStringLiteral("lockscope-cli watch --filter family:redisson"),
-              Cli::tr("open the terminal UI; ? shows the keys, q quits") },
+              Cli::tr("open the terminal UI (press ? for shortcuts, q to quit)") },
             { QStringLiteral("lockscope-cli watch --json --duration 60s --snapshot-at-end locks.json"),
                 Cli::tr("print events for one minute, then save the locks that are still held") } } })
 {
@@ -488,9 +488,10 @@ WatchCommand::WatchCommand()
     add(tableOptions(m_wishes.choice));
     add({ "possible", "", Cli::tr("include possible locks, and show why each may not be a lock"),
         flag(watch.possible) });
-    add({ "duration", "TIME", Cli::tr("stop after this time; a number without a unit means seconds"),
+    add({ "duration", "TIME", Cli::tr("stop after this duration (in seconds if no unit is given)"),
         duration(m_wishes.duration, { Milliseconds(1000) }) });
-    add({ "snapshot-at-end", "FILE", Cli::tr("on exit, write the current locks in the format of list --json"),
+    add({ "snapshot-at-end", "FILE",
+        Cli::tr("on exit, write the current locks to this file in the same format as list --json"),
         text(m_wishes.snapshotFile) });
     add({ "in", "FILE", Cli::tr("replay a recording instead of watching a server"), text(m_wishes.recording) });
     add({ "speed", "N", Cli::tr("with --in: replay speed (default: 1)"), rate(m_wishes.speed) });

@@ -29,41 +29,46 @@ void addOptions(QCommandLineParser& parser)
     };
     add("uri",
         QT_TRANSLATE_NOOP("lockscope::GuiOptions",
-            "Server to watch (default: $LOCKSCOPE_URI, then redis://127.0.0.1:6379/0). Repeat for the independent "
-            "masters of a Redlock."),
+            "Server to watch (default: $LOCKSCOPE_URI, or redis://127.0.0.1:6379/0 if it is not set). For Redlock, "
+            "specify once per master."),
         "URI");
     add("connection",
         QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Use a saved connection instead of --uri: NAME or GROUP/NAME."),
         "NAME");
-    add("deployment", QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Open a saved connection in its own tab; repeatable."),
+    add("deployment",
+        QT_TRANSLATE_NOOP(
+            "lockscope::GuiOptions", "Open a saved connection in its own tab. Can be specified more than once."),
         "NAME");
     add("db", QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Databases, such as 0,3-5 or all (default: from the URI)."),
         "LIST");
-    add("sandbox", QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Open a private server with demo locks."));
-    add("read-only", QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Refuse all writes before they are sent."));
+    add("sandbox", QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Start a temporary local server with demo locks."));
+    add("read-only",
+        QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Block all write commands before they are sent to the server."));
     add("environment",
         QT_TRANSLATE_NOOP("lockscope::GuiOptions",
-            "production, staging or development (default: $LOCKSCOPE_ENVIRONMENT, or the last used setting if the "
-            "variable is not set). Production is read-only unless you enable writes."),
+            "Environment of the server: production, staging or development (default: $LOCKSCOPE_ENVIRONMENT, or the "
+            "last used setting). Production is read-only unless you enable writes."),
         "NAME");
     add("match",
-        QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Treat only keys that match this pattern as locks; repeatable."),
+        QT_TRANSLATE_NOOP("lockscope::GuiOptions",
+            "Treat only keys that match this pattern as locks. Can be specified more than once."),
         "GLOB");
     add("pace",
         QT_TRANSLATE_NOOP("lockscope::GuiOptions", "How much load a scan may put on the server: auto, gentle or full."),
         "PACE");
     add("listen",
         QT_TRANSLATE_NOOP("lockscope::GuiOptions",
-            "Change detection method: auto, notifications, tracking or poll (default: the last setting)."),
+            "Change detection method: auto, notifications, tracking or poll (default: the last used setting)."),
         "MODE");
     add("budget",
         QT_TRANSLATE_NOOP("lockscope::GuiOptions",
-            "Maximum number of keys read per second for verification (default: the last used setting). If no limit has "
-            "been set, the rate adapts to server load."),
+            "Maximum number of keys to verify per second (default: the last used setting). Without a limit, the rate "
+            "adapts to server load."),
         "KEYS_PER_S");
     add("timeout", QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Command timeout in milliseconds."), "MS");
     add("enable-notifications",
-        QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Enable the minimum set of keyspace notifications on the server."));
+        QT_TRANSLATE_NOOP(
+            "lockscope::GuiOptions", "Enable the keyspace notifications that Lockscope needs on the server."));
     add("password-file",
         QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Read the password from the first line of this file."), "FILE");
     add("password-command",
@@ -71,7 +76,8 @@ void addOptions(QCommandLineParser& parser)
             "Run this command to get the password. The command is rerun if the server rejects the password."),
         "COMMAND");
     add("password-refresh",
-        QT_TRANSLATE_NOOP("lockscope::GuiOptions", "How often to rerun the password command, or off. Default: 4m."),
+        QT_TRANSLATE_NOOP(
+            "lockscope::GuiOptions", "How often to rerun the password command (default: 4m). Use off to disable."),
         "TIME");
     add("sentinel-password-file",
         QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Read the Sentinels' password from the first line of this file."),
@@ -81,7 +87,7 @@ void addOptions(QCommandLineParser& parser)
             "File that declares your own lock families (default: $LOCKSCOPE_FAMILIES_FILE, or lockscope/families.conf "
             "if the variable is not set)."),
         "FILE");
-    add("theme", QT_TRANSLATE_NOOP("lockscope::GuiOptions", "light, dark or system."), "THEME");
+    add("theme", QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Color theme: light, dark or system."), "THEME");
     add("screenshot",
         QT_TRANSLATE_NOOP(
             "lockscope::GuiOptions", "Save the window as a PNG after the first complete scan, then exit."),
@@ -222,7 +228,8 @@ Status readPositional(GuiOptions& options, const QCommandLineParser& parser)
         || parser.isSet(QStringLiteral("connection"));
     if (arguments.size() > 1 || isAddressed)
         return fail(ErrorKind::Usage,
-            QCoreApplication::translate("lockscope::GuiOptions", "specify either one recording or a server, not both"));
+            QCoreApplication::translate(
+                "lockscope::GuiOptions", "specify either a single recording or a server, but not both"));
     const QUrl address(arguments.first());
     options.recording = address.isLocalFile() ? address.toLocalFile() : arguments.first();
     return {};
@@ -368,8 +375,8 @@ Result<GuiOptions> parseGuiOptions(
     const QStringList& arguments, const QByteArray& environmentUri, const QByteArray& environmentPassword)
 {
     QCommandLineParser parser;
-    parser.setApplicationDescription(QCoreApplication::translate(
-        "lockscope::GuiOptions", "See, understand and safely release distributed locks in Redis."));
+    parser.setApplicationDescription(
+        QCoreApplication::translate("lockscope::GuiOptions", "Inspect and safely release distributed locks in Redis."));
     addOptions(parser);
     if (!parser.parse(arguments))
         return fail(ErrorKind::Usage, parser.errorText());

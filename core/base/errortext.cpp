@@ -203,7 +203,7 @@ QString hintOfKind(ErrorKind kind)
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "check the file's name, permissions and contents"));
     case ErrorKind::Adapter:
         return translated(
-            QT_TRANSLATE_NOOP("lockscope::ErrorText", "docs/test-your-own-lock.md describes the adapter protocol"));
+            QT_TRANSLATE_NOOP("lockscope::ErrorText", "see docs/test-your-own-lock.md for the adapter protocol"));
     case ErrorKind::Internal:
         break;
     }

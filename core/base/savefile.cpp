@@ -85,7 +85,7 @@ QString whoseText(const QByteArray& target)
                 .arg(userName(found.st_uid));
         return SavingText::tr("the folder is read-only");
     }
-    return SavingText::tr("the system does not allow replacing the file");
+    return SavingText::tr("the operating system does not allow the file to be replaced");
 }
 
 QString causeText(int errorNumber, const QByteArray& target)
@@ -96,7 +96,7 @@ QString causeText(int errorNumber, const QByteArray& target)
     case EDQUOT:
         return SavingText::tr("your disk quota is exceeded");
     case EFBIG:
-        return SavingText::tr("no space is left: the file size limit was reached (ulimit -f)");
+        return SavingText::tr("no space is left because the file size limit was reached (ulimit -f)");
     case EROFS:
         return SavingText::tr("the file system is read-only");
     case EACCES:

@@ -18,7 +18,7 @@ constexpr int longestShownProgram = 200;
 
 tl::unexpected<Error> noPassword(const QString& program, const QString& why)
 {
-    return fail(ErrorKind::Authentication, ConnectionText::tr("the password command %1: %2").arg(program, why));
+    return fail(ErrorKind::Authentication, ConnectionText::tr("the password command %1 failed: %2").arg(program, why));
 }
 
 /// One run of a password command. It may prompt on the terminal, and may leave an agent running.
@@ -52,7 +52,7 @@ public:
         if (line.endsWith('\r'))
             line.chop(1);
         if (line.isEmpty())
-            return noPassword(m_name, ConnectionText::tr("printed no password"));
+            return noPassword(m_name, ConnectionText::tr("no password was printed"));
         return Secret(line);
     }
 
@@ -109,7 +109,8 @@ Result<Milliseconds> parsePasswordRefresh(const QString& text)
     const std::optional<Milliseconds> interval
         = text == QLatin1StringView("off") ? std::optional(0ms) : typedDuration(text, 1s);
     if (!interval || (*interval != 0ms && (*interval < 1s || *interval > 24h)))
-        return fail(ErrorKind::Usage, ConnectionText::tr("the password refresh interval must be 1s to 24h, or off"));
+        return fail(
+            ErrorKind::Usage, ConnectionText::tr("the password refresh interval must be between 1s and 24h, or off"));
     return *interval;
 }
 

@@ -143,7 +143,7 @@ bool readReadOnly(const QJsonValue& value, bool otherwise, QStringList& doubts)
     const std::optional<bool> truth = truthOf(value.isString() ? value.toString() : value.toVariant().toString());
     if (!truth)
         doubts.append(
-            ConnectionText::tr("'read_only' must be true or false: the connection is read-only until this is fixed"));
+            ConnectionText::tr("'read_only' must be true or false. The connection is read-only until you fix this"));
     return truth.value_or(true);
 }
 
@@ -172,7 +172,7 @@ bool doubtUnknownFields(const QJsonObject& object, QStringList& doubts)
         isGuarded = isGuarded || guards;
         const QString shown = displayText(key.toUtf8(), longestShownName);
         doubts.append(guards ? ConnectionText::tr(
-                          "unknown field '%1' (did you mean '%2'?): the connection is read-only until this is fixed")
+                          "unknown field '%1' (did you mean '%2'?). The connection is read-only until you fix this")
                                    .arg(shown, QString::fromLatin1(meant))
                              : ConnectionText::tr("unknown field '%1'").arg(shown));
     }
@@ -237,7 +237,7 @@ void readPasswordOptions(const QJsonObject& object, SavedConnection& connection,
         = textOf(object, "sentinel_password") == passwordSourceName(PasswordSource::Keychain);
     if (!connection.hasSentinelPassword && !keyOf(object, "sentinel_password").isEmpty())
         doubts.append(
-            ConnectionText::tr("'sentinel_password' must be keychain; passwords are not read from this file"));
+            ConnectionText::tr("'sentinel_password' must be set to keychain; passwords are not read from this file"));
 }
 
 /// `doubts`: what was not understood, though the connection can be used.
@@ -249,15 +249,16 @@ Result<SavedConnection> readConnection(const QJsonObject& object, QStringList& d
     connection.group = cleanGroup(textOf(object, "group"));
     const std::optional<PasswordSource> source = passwordSourceByName(textOf(object, "password").trimmed().toLower());
     if (!source && !keyOf(object, "password").isEmpty()) // not quoted: it may be a password
-        doubts.append(ConnectionText::tr(
-            "'password' must be none, ask, keychain or command: you will be prompted for the password"));
+        doubts.append(ConnectionText::tr("'password' must be none, ask, keychain or command. Until you fix this, you "
+                                         "will be prompted for the password"));
     connection.passwordSource = source.value_or(PasswordSource::Ask);
     Result<QList<ConnectionSpec>> specs = readSpecs(listOf(fieldOf(object, "uris")), connection.passwordSource);
     if (!specs)
         return fail(specs.error());
     connection.specs = std::move(*specs);
     if (wantsOtherTls(object, connection.specs))
-        return fail(ErrorKind::Usage, ConnectionText::tr("the connection requests TLS: use rediss:// in its address"));
+        return fail(ErrorKind::Usage,
+            ConnectionText::tr("the connection has TLS enabled, so its address must start with rediss://"));
     // Whoever dropped it has to be asked for it.
     const auto isHidden = [](const ConnectionSpec& spec) { return spec.isLoneWord; };
     if (connection.passwordSource == PasswordSource::None && std::ranges::any_of(connection.specs, isHidden))

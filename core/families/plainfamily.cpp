@@ -21,44 +21,46 @@ namespace {
 constexpr const char* namedByOperator = QT_TRANSLATE_NOOP("lockscope::Rules", "specified by the operator");
 constexpr const char* namedWithTtl
     = QT_TRANSLATE_NOOP("lockscope::Rules", "the key was specified by the operator and has a TTL");
-constexpr const char* namedWithToken
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "specified by the operator, with a TTL and a token-like value");
+constexpr const char* namedWithToken = QT_TRANSLATE_NOOP(
+    "lockscope::Rules", "the key was specified by the operator and has a TTL and a token-like value");
 constexpr const char* lockLikeName = QT_TRANSLATE_NOOP("lockscope::Rules", "a lock-like name");
 constexpr const char* plainNameAndTtl = QT_TRANSLATE_NOOP("lockscope::Rules", "a lock-like name and a TTL");
 constexpr const char* plainNameAndToken
     = QT_TRANSLATE_NOOP("lockscope::Rules", "a lock-like name, a TTL and a token-like value");
 constexpr const char* tokenAndTtl = QT_TRANSLATE_NOOP("lockscope::Rules", "a token-like value and a TTL");
-constexpr const char* workAndHolder
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "the name suggests work in progress, and the value identifies a holder");
+constexpr const char* workAndHolder = QT_TRANSLATE_NOOP(
+    "lockscope::Rules", "the key name suggests work in progress, and the value identifies a holder");
 
 constexpr const char* valueIsData
-    = QT_TRANSLATE_NOOP("lockscope::Doubts", "its value is data (an object, a list or text) rather than a token");
+    = QT_TRANSLATE_NOOP("lockscope::Doubts", "the value is data (an object, a list or text) rather than a token");
 constexpr const char* valueIsNumber
-    = QT_TRANSLATE_NOOP("lockscope::Doubts", "its value is a number, which may be a counter or a setting");
+    = QT_TRANSLATE_NOOP("lockscope::Doubts", "the value is a number, which may be a counter or a setting");
 constexpr const char* valueIsState
-    = QT_TRANSLATE_NOOP("lockscope::Doubts", "its value is a status rather than a holder, and it has no TTL");
-constexpr const char* saysNobody = QT_TRANSLATE_NOOP("lockscope::Doubts", "its value indicates that it is not held");
+    = QT_TRANSLATE_NOOP("lockscope::Doubts", "the value is a status rather than a holder, and the key has no TTL");
+constexpr const char* saysNobody
+    = QT_TRANSLATE_NOOP("lockscope::Doubts", "the value indicates that the lock is not held");
 constexpr const char* nameIsOfMeasure
-    = QT_TRANSLATE_NOOP("lockscope::Doubts", "its name suggests a lock setting or statistic");
+    = QT_TRANSLATE_NOOP("lockscope::Doubts", "the key name suggests a setting or statistic about locks");
 constexpr const char* nameIsOfSecret = QT_TRANSLATE_NOOP(
-    "lockscope::Doubts", "its name suggests a session, token, checksum or other data that resembles a lock");
-constexpr const char* onlyOneWord = QT_TRANSLATE_NOOP(
-    "lockscope::Doubts", "'lock' is only part of a word in its name, and its value identifies no holder");
+    "lockscope::Doubts", "the key name suggests a session, token, checksum or other data that only resembles a lock");
+constexpr const char* onlyOneWord = QT_TRANSLATE_NOOP("lockscope::Doubts",
+    "'lock' is only part of a longer word in the key name, and the value does not identify a holder");
 constexpr const char* livesLong = QT_TRANSLATE_NOOP(
-    "lockscope::Doubts", "its name does not suggest a lock, and its TTL is longer than is usual for locks");
-constexpr const char* onlyWork = QT_TRANSLATE_NOOP("lockscope::Rules", "the name suggests work in progress");
-constexpr const char* nameAndRecord
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "the name indicates a lock, and the value describes its holder or purpose");
+    "lockscope::Doubts", "the key name does not suggest a lock, and the TTL is unusually long for a lock");
+constexpr const char* onlyWork = QT_TRANSLATE_NOOP("lockscope::Rules", "the key name suggests work in progress");
+constexpr const char* nameAndRecord = QT_TRANSLATE_NOOP(
+    "lockscope::Rules", "the key name indicates a lock, and the value describes its holder or purpose");
 constexpr const char* valueSaysLocked
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "the value says that the key is locked, and the key has a TTL");
-constexpr const char* processAsValue = QT_TRANSLATE_NOOP("lockscope::Rules", "the value names a host and a process");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "the value indicates a locked state, and the key has a TTL");
+constexpr const char* processAsValue
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "the value identifies a host and a process");
 constexpr const char* jobAndHolder
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "the name indicates a job or an exclusive role, and the key has a TTL");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "the key name indicates a job or an exclusive role, and the key has a TTL");
 constexpr const char* operationAndTtl
-    = QT_TRANSLATE_NOOP("lockscope::Rules", "the name indicates an operation, and the key has a TTL");
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "the key name indicates an operation, and the key has a TTL");
 constexpr const char* mayBeFlag
     = QT_TRANSLATE_NOOP("lockscope::Doubts", "the key may also be a cached flag or a rate limit counter");
-constexpr const char* nameIsNeutral = QT_TRANSLATE_NOOP("lockscope::Doubts", "the name does not indicate a lock");
+constexpr const char* nameIsNeutral = QT_TRANSLATE_NOOP("lockscope::Doubts", "the key name does not indicate a lock");
 
 /// Longer values under a name without a lock, and without a TTL, are not looked at.
 constexpr qsizetype longestHolder = 96;
@@ -433,7 +435,7 @@ FamilyFacts PlainFamily::facts() const
 {
     return { "SET NX PX as documented, and any other lock that stores a token in a string", "`NAME`: string",
         "any; it may contain a host, process or time", "set by the application",
-        QT_TRANSLATE_NOOP("lockscope::Afterwards", "the old holder will not notice") };
+        QT_TRANSLATE_NOOP("lockscope::Afterwards", "the holder keeps running and does not detect the release") };
 }
 
 bool PlainFamily::isAuxiliary(QByteArrayView key, KeyType type) const
@@ -457,8 +459,8 @@ ReleaseRecipe PlainFamily::releaseRecipe() const
     return { source,
         QT_TRANSLATE_NOOP("lockscope::Recipes",
             "Deletes the key if it still holds this token. Also wakes any Spring Integration or python-redis-lock "
-            "waiters, because the locks of those libraries can look the same as this one. The holder is not notified "
-            "and may continue as if it held the lock.") };
+            "waiters, because this lock could belong to either library. The holder is not notified and may continue as "
+            "if it held the lock.") };
 }
 
 ActRecipe PlainFamily::actRecipe(LockAct act) const

@@ -97,7 +97,7 @@ Status checkPlan(const ComparisonPlan& plan)
     if (QSet<QByteArray>(plan.strategies.begin(), plan.strategies.end()).size() != plan.strategies.size())
         return usage(QT_TRANSLATE_NOOP("lockscope::Stress", "each strategy can appear only once in a comparison"));
     if (plan.repeats < 1 || plan.repeats > mostRepeats)
-        return usage(QT_TRANSLATE_NOOP("lockscope::Stress", "repeats: 1 to 100"));
+        return usage(QT_TRANSLATE_NOOP("lockscope::Stress", "the number of repeats must be from 1 to 100"));
     for (const QByteArray& strategy : plan.strategies) {
         if (const Status usable = checkConfig(plan.config(strategy, 0)); !usable)
             return usable;

@@ -21,7 +21,7 @@ Status setParameter(FaultSpec& spec, const FaultFacts& facts, const QByteArray& 
         const Result<Milliseconds> time = parseDuration(value);
         if (!time || time->count() < 0)
             return usage(
-                StressText::tr("%1: '%2' is not a duration (250ms, 2s, 1m)").arg(text(spec.name), text(value)));
+                StressText::tr("%1: '%2' is not a duration such as 250ms, 2s or 1m").arg(text(spec.name), text(value)));
         if (name != "at" && time->count() == 0)
             return usage(StressText::tr("%1: '%2' must not be 0").arg(text(spec.name), text(name)));
         (name == "at" ? spec.at : name == "for" ? spec.length : spec.every) = *time;
@@ -58,8 +58,8 @@ Status checkAdapterConfig(const StressConfig& config)
     if (config.adapter.isEmpty() || config.adapter.first().isEmpty())
         return usage(StressText::tr("enter the command that starts the adapter"));
     if (config.clients > mostProcesses)
-        return usage(
-            StressText::tr("clients: at most %1 with an adapter, because each client is a process").arg(mostProcesses));
+        return usage(StressText::tr("an adapter supports at most %1 clients, because each client is a separate process")
+                         .arg(mostProcesses));
     if (config.connections > 0 || config.threads > 1)
         return usage(StressText::tr("connections and threads cannot be set for an adapter"));
     for (const ConnectionSpec& server : config.servers) {
@@ -75,14 +75,15 @@ Status checkServers(const StressConfig& config, const Strategy& strategy)
     if (config.servers.isEmpty())
         return usage(StressText::tr("no server was specified"));
     if (config.isFollowed() && strategy.facts().usesQuorum && !config.usesAdapter())
-        return usage(StressText::tr(
-            "%1 requires independent masters, one URI each: with Sentinel or Cluster, a lock has only one master")
+        return usage(StressText::tr("%1 requires independent masters, each with its own URI. With Sentinel or Cluster, "
+                                    "each lock is stored on only one master")
                          .arg(text(config.strategy)));
     if (config.isFollowed() && config.servers.size() > 1)
-        return usage(StressText::tr(
-            "a Sentinel or cluster URI cannot be combined with others: multiple URIs mean independent masters"));
+        return usage(StressText::tr("a Sentinel or cluster URI cannot be combined with other URIs, because multiple "
+                                    "URIs are treated as independent masters"));
     if (config.masterCount() > 1 && !strategy.facts().usesQuorum)
-        return usage(StressText::tr("%1 uses one server; multiple servers require redlock").arg(text(config.strategy)));
+        return usage(StressText::tr("%1 uses a single server; to use multiple servers, choose the redlock strategy")
+                         .arg(text(config.strategy)));
     return {};
 }
 
@@ -91,27 +92,29 @@ Status checkNumbers(const StressConfig& config)
     const auto between = [](qint64 value, qint64 least, qint64 most) { return value >= least && value <= most; };
     const char* what = nullptr;
     if (!between(config.clients, 1, 100'000))
-        what = QT_TRANSLATE_NOOP("lockscope::Stress", "clients: 1 to 100000");
+        what = QT_TRANSLATE_NOOP("lockscope::Stress", "the number of clients must be from 1 to 100000");
     else if (!between(config.keys, 1, 1'000'000))
-        what = QT_TRANSLATE_NOOP("lockscope::Stress", "keys: 1 to 1000000");
+        what = QT_TRANSLATE_NOOP("lockscope::Stress", "the number of keys must be from 1 to 1000000");
     else if (!between(config.ttl.count(), 1, 86'400'000))
-        what = QT_TRANSLATE_NOOP("lockscope::Stress", "TTL: 1 ms to one day");
+        what = QT_TRANSLATE_NOOP("lockscope::Stress", "the TTL must be between 1 ms and one day");
     else if (config.hold.least.count() < 0 || config.hold.most < config.hold.least
         || config.hold.most.count() > 86'400'000)
-        what = QT_TRANSLATE_NOOP("lockscope::Stress", "hold: MIN..MAX, from 0 to one day");
+        what = QT_TRANSLATE_NOOP("lockscope::Stress", "the hold time must be a range MIN..MAX between 0 and one day");
     else if (config.retry.least.count() < 1 || config.retry.most < config.retry.least
         || config.retry.most.count() > 60'000)
-        what = QT_TRANSLATE_NOOP("lockscope::Stress", "retry: MIN..MAX, from 1 ms to one minute");
+        what = QT_TRANSLATE_NOOP(
+            "lockscope::Stress", "the retry delay must be a range MIN..MAX between 1 ms and one minute");
     else if (!between(config.duration.count(), 1, 86'400'000) || config.sections < 0)
-        what = QT_TRANSLATE_NOOP("lockscope::Stress", "duration: 1 ms to one day");
+        what = QT_TRANSLATE_NOOP("lockscope::Stress", "the duration must be between 1 ms and one day");
     else if (!(config.rate >= 0 && config.rate <= 1e6))
-        what = QT_TRANSLATE_NOOP("lockscope::Stress", "rate: up to 1000000 sections per second");
+        what = QT_TRANSLATE_NOOP("lockscope::Stress", "the rate must be at most 1000000 sections per second");
     else if (!between(config.connections, 0, 10'000))
-        what = QT_TRANSLATE_NOOP("lockscope::Stress", "connections: up to 10000");
+        what = QT_TRANSLATE_NOOP("lockscope::Stress", "the number of connections must be at most 10000");
     else if (!between(config.threads, 0, 64))
-        what = QT_TRANSLATE_NOOP("lockscope::Stress", "threads: up to 64");
+        what = QT_TRANSLATE_NOOP("lockscope::Stress", "the number of threads must be at most 64");
     else if (!between(config.readers, 0, 100) || !between(config.permits, 1, 1000))
-        what = QT_TRANSLATE_NOOP("lockscope::Stress", "readers: 0 to 100 percent; permits: 1 to 1000");
+        what = QT_TRANSLATE_NOOP("lockscope::Stress",
+            "the percentage of readers must be from 0 to 100, and the number of permits from 1 to 1000");
     return what ? Status(usage(StressText::tr(what))) : Status();
 }
 
@@ -166,7 +169,7 @@ Result<Milliseconds> parseDuration(const QByteArray& value)
             return Milliseconds(qint64(number));
         break;
     }
-    return usage(StressText::tr("'%1' is not a duration (250ms, 2s, 1m)").arg(QString::fromUtf8(value)));
+    return usage(StressText::tr("'%1' is not a duration such as 250ms, 2s or 1m").arg(QString::fromUtf8(value)));
 }
 
 Result<FaultSpec> parseFault(const QByteArray& written)
@@ -179,7 +182,8 @@ Result<FaultSpec> parseFault(const QByteArray& written)
         QByteArrayList names;
         for (const auto& known : faults())
             names.append(known->facts().name);
-        return usage(StressText::tr("unknown fault '%1'; known: %2").arg(text(spec.name), text(names.join(", "))));
+        return usage(
+            StressText::tr("unknown fault '%1'; valid faults: %2").arg(text(spec.name), text(names.join(", "))));
     }
     if (colon < 0)
         return spec;
@@ -187,7 +191,7 @@ Result<FaultSpec> parseFault(const QByteArray& written)
     for (const QByteArray& part : parts) {
         const qsizetype equals = part.indexOf('=');
         if (equals <= 0)
-            return usage(StressText::tr("%1: '%2' should be NAME=VALUE").arg(text(spec.name), text(part)));
+            return usage(StressText::tr("%1: '%2' must have the form NAME=VALUE").arg(text(spec.name), text(part)));
         if (const Status set = setParameter(spec, fault->facts(), part.left(equals), part.mid(equals + 1)); !set)
             return fail(set.error());
     }
@@ -204,7 +208,7 @@ Status checkFault(const StressConfig& config, const FaultSpec& spec)
             StressText::tr("%1 disrupts the server and is allowed only in a sandbox (--uri sandbox:)")
                 .arg(text(spec.name)));
     if (config.usesAdapter() && spec.name == "clock-jump")
-        return usage(StressText::tr("clock-jump shifts simulated clocks and cannot affect an adapter process"));
+        return usage(StressText::tr("clock-jump only shifts simulated clocks, so it cannot affect an adapter process"));
     const bool isCluster = !config.servers.isEmpty() && config.servers.first().topology == Topology::Cluster;
     return isCluster ? Status() : checkFaultNode(spec, config.masterCount());
 }
@@ -212,8 +216,9 @@ Status checkFault(const StressConfig& config, const FaultSpec& spec)
 Status checkFaultNode(const FaultSpec& spec, int nodes)
 {
     if (spec.parameters.value("node", "0").toInt() >= nodes)
-        return usage(
-            StressText::tr("%1: there are %2 servers, and numbering starts at node=0").arg(text(spec.name)).arg(nodes));
+        return usage(StressText::tr("%1: no such node; there are %2 servers, numbered from node=0")
+                         .arg(text(spec.name))
+                         .arg(nodes));
     return {};
 }
 
@@ -224,8 +229,8 @@ Status checkConfig(const StressConfig& config)
         QByteArrayList names;
         for (const auto& known : strategies())
             names.append(known->facts().name);
-        return usage(
-            StressText::tr("unknown strategy '%1'; known: %2").arg(text(config.strategy), text(names.join(", "))));
+        return usage(StressText::tr("unknown strategy '%1'; valid strategies: %2")
+                         .arg(text(config.strategy), text(names.join(", "))));
     }
     if (config.readOnly)
         return fail(ErrorKind::ReadOnly, QStringLiteral("stress"));

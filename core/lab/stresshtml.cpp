@@ -49,7 +49,7 @@ QString verdict(const StressReport& report)
             .arg(StressText::tr("Not tested: no critical section was checked.").toHtmlEscaped());
     const quint64 count = report.violationCount();
     const QString text = count == 0
-        ? StressText::tr("No violation in %1 critical sections.").arg(report.counters.sections)
+        ? StressText::tr("No violations in %1 critical sections.").arg(report.counters.sections)
         : StressText::tr("%1 violations in %2 critical sections.").arg(count).arg(report.counters.sections);
     return QStringLiteral("<p class=\"verdict %1\">%2</p>\n")
         .arg(count == 0 ? QStringLiteral("good") : QStringLiteral("bad"), text.toHtmlEscaped());
@@ -64,7 +64,7 @@ QString figures(const StressReport& report)
     html += pair(StressText::tr("Attempts"),
         StressText::tr("%1, %2 refused, %3 timed out").arg(c.attempts).arg(c.refused).arg(c.timeouts));
     html += pair(StressText::tr("Leases"),
-        StressText::tr("%1 lost before release, %2 overrun (worst: %3 ms), %4 renewals")
+        StressText::tr("%1 lost before release, %2 held past the TTL (by up to %3 ms), %4 renewals")
             .arg(c.lost)
             .arg(c.overruns)
             .arg(milliseconds(c.overrunWorst))
@@ -77,7 +77,7 @@ QString figures(const StressReport& report)
             .arg(report.oracle.staleWritesBlocked)
             .arg(report.oracle.lostUpdates));
     html += pair(StressText::tr("Orphans"),
-        StressText::tr("%1, of which %2 outlived their lease; longest time until the lock became available: %3 ms")
+        StressText::tr("%1, of which %2 remained after their TTL; longest time until a lock became available: %3 ms")
             .arg(report.oracle.orphans)
             .arg(report.oracle.stuckOrphans)
             .arg(milliseconds(report.oracle.orphanWorst / 1000)));
@@ -165,7 +165,8 @@ QString orderText(const StressReport& report)
         text = StressText::tr("All %1 operations are linearizable.").arg(verdict.operations);
         break;
     case LinearizabilityVerdict::Kind::Violated:
-        text = StressText::tr("No valid ordering of these operations is consistent with the replies:");
+        text = StressText::tr(
+            "These operations cannot be put in any order that is consistent with the server's replies:");
         break;
     case LinearizabilityVerdict::Kind::Undecided:
         text = StressText::tr("The check was inconclusive.");

@@ -69,7 +69,7 @@ QString listenText(const WatchStatus& status)
         return QCoreApplication::translate("lockscope::Listening", "Notifications on");
     case ListenMode::Tracking:
         return QCoreApplication::translate("lockscope::Listening", "Client tracking") + QStringLiteral(" \u2013 ")
-            + QCoreApplication::translate("lockscope::Listening", "release and expiry are inferred");
+            + QCoreApplication::translate("lockscope::Listening", "releases and expirations are inferred");
     case ListenMode::Polling:
         return pollingText(status);
     case ListenMode::None:

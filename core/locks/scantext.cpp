@@ -67,8 +67,8 @@ QStringList scanTexts(const WatchStatus& status)
     }
     if (onReplica)
         lines += QCoreApplication::translate("lockscope::Scan",
-            "Each lock found on a replica is confirmed on its master before it is shown. Locks not yet replicated are "
-            "detected through the master's notifications or a later scan.");
+            "Locks found on a replica are confirmed on the master before they are shown. Locks that have not been "
+            "replicated yet are detected through the master's notifications or by a later scan.");
     return lines;
 }
 

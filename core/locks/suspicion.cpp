@@ -98,16 +98,19 @@ QString noTtlText(const LockRecord& record, SteadyTime now)
     const QString held = durationText(record.heldFor(now));
     switch (record.heldBound(now)) {
     case HeldBound::AtLeast:
-        return SuspicionText::tr("The lock has no TTL and never expires if its holder dies. Held for at least %1.")
+        return SuspicionText::tr(
+            "The lock has no TTL and never expires, even if its holder crashes. It has been held for at least %1.")
             .arg(held);
     case HeldBound::AtMost:
         return SuspicionText::tr(
-            "The lock has no TTL and never expires if its holder dies. It was acquired no more than %1 ago.")
+            "The lock has no TTL and never expires, even if its holder crashes. It has been held for at most %1.")
             .arg(held);
     case HeldBound::Exact:
         break;
     }
-    return SuspicionText::tr("The lock has no TTL and never expires if its holder dies. Held for %1.").arg(held);
+    return SuspicionText::tr(
+        "The lock has no TTL and never expires, even if its holder crashes. It has been held for %1.")
+        .arg(held);
 }
 
 QString missedText(const RenewalRhythm& rhythm, SteadyTime now)

@@ -214,7 +214,7 @@ QString releaseOutcomeText(ReleaseOutcome outcome)
     case ReleaseOutcome::AlreadyGone:
         return ImpactText::tr("already gone");
     case ReleaseOutcome::HolderChanged:
-        return ImpactText::tr("another holder, skipped");
+        return ImpactText::tr("skipped: different holder");
     case ReleaseOutcome::Refused:
         return ImpactText::tr("refused");
     case ReleaseOutcome::NotSent:

@@ -94,7 +94,7 @@ QString listenersText(const AskReport& report)
     QString text = report.listeners == 0
         ? OperationText::tr("No client is subscribed to %1, so the holder is unlikely to receive the request.")
               .arg(channel)
-        : OperationText::tr("Number of subscribers to %2: %1. The holder may or may not be among them.")
+        : OperationText::tr("Clients subscribed to %2: %1. Lockscope cannot tell whether the holder is one of them.")
               .arg(report.listeners)
               .arg(channel);
     if (report.nodesCounted < report.nodes)

@@ -72,13 +72,14 @@ QString forcedByText(const LockEvent& event)
 QString doubtText(const LockEvent& event)
 {
     if (event.kind == LockEventKind::Acquired)
-        return ActivityModel::tr("The hold ended before its holder could be read");
+        return ActivityModel::tr("The lock was released or expired before its holder could be identified");
     if (isLoss(event))
         return ActivityModel::tr("Inferred from the server's state: the lock disappeared before its TTL expired");
     if (event.kind == LockEventKind::HolderChanged)
-        return ActivityModel::tr("The server did not report whether the previous hold was released or expired");
+        return ActivityModel::tr(
+            "The server did not report whether the previous holder released the lock or let it expire");
     return event.kind == LockEventKind::Expired
-        ? ActivityModel::tr("Inferred: the lock was gone after its expiry time")
+        ? ActivityModel::tr("Inferred: the lock no longer existed after its expiry time")
         : ActivityModel::tr("Inferred: the lock disappeared before its expiry time, so it was released or evicted");
 }
 

@@ -127,7 +127,7 @@ void ActivityPanel::updateHint()
     else if (m_selectedOnlyAction->isChecked())
         hint = tr("Select a lock to see only its events");
     else if (m_model->rowCount() == 0)
-        hint = tr("Earlier events are on the timeline");
+        hint = tr("See the timeline for earlier events");
     else
         hint = tr("Newest first: %1").arg(m_model->rowCount());
     setFigureAmongWords(m_hint, hint);

@@ -312,7 +312,7 @@ void AlertRulesDialog::reject()
     if (m_editor->document()->isModified() && !m_askedToClose) {
         m_askedToClose = true;
         return m_message->showMessage(Tone::Warning, tr("You have unsaved changes."),
-            tr("Click Save to keep them, or close again to discard them."));
+            tr("Click Save to keep your changes, or close the dialog again to discard them."));
     }
     QDialog::reject();
 }

@@ -31,18 +31,17 @@ QString restoreOutcomeText(const RestoreResult& result)
     case RestoreOutcome::Possible:
         if (result.isOneHolder)
             return QCoreApplication::translate(
-                "lockscope::Audit", "This holder can be restored. The rest of the key is not changed.");
+                "lockscope::Audit", "This holder can be restored without affecting the other holders.");
         return result.ttlMs < 0 ? QCoreApplication::translate(
                    "lockscope::Audit", "The key is free. The lock will be restored without a TTL.")
                                 : QCoreApplication::translate(
-                                    "lockscope::Audit", "The key is free. The lock will be restored with %1 remaining.")
+                                    "lockscope::Audit", "The key is free. The lock will be restored with a TTL of %1.")
                                       .arg(durationText(Milliseconds(result.ttlMs)));
     case RestoreOutcome::KeyExists:
         if (result.isOneHolder)
-            return QCoreApplication::translate(
-                "lockscope::Audit", "This holder cannot be restored: the lock has been acquired since the release.");
-        return QCoreApplication::translate(
-            "lockscope::Audit", "The key exists and has a new holder, so it is left unchanged.");
+            return QCoreApplication::translate("lockscope::Audit",
+                "This holder cannot be restored, because the lock has been acquired again since it was released.");
+        return QCoreApplication::translate("lockscope::Audit", "The lock has a new holder, so it will not be changed.");
     case RestoreOutcome::Expired:
         return QCoreApplication::translate(
             "lockscope::Audit", "The lock would already have expired, so there is nothing to restore.");

@@ -137,7 +137,7 @@ QWidget* AuditWindow::buildButtons()
     auto* box = new QWidget(this);
     auto* layout = new QHBoxLayout(box);
     layout->setContentsMargins(0, 0, 0, 0);
-    m_verify->setToolTip(tr("Checks that no entry was changed, removed, moved or inserted"));
+    m_verify->setToolTip(tr("Check that no entry was changed, removed, reordered or inserted"));
     m_count->setForegroundRole(QPalette::PlaceholderText);
     for (QPushButton* button : { m_verify, m_export, m_restore, m_reload }) {
         button->setAutoDefault(false);
@@ -314,7 +314,8 @@ void AuditWindow::showVerdict(const Result<AuditVerdict>& verdict)
             tr("The chain is intact: %Ln entries.", nullptr, int(verdict->entries)),
             verdict->rows == 0
                 ? QString()
-                : tr("The log has %1 rows. To detect truncation later, store the last hash elsewhere: %2")
+                : tr(
+                    "The log has %1 rows. To detect truncation later, keep a copy of the last hash in a safe place: %2")
                       .arg(verdict->rows)
                       .arg(QString::fromLatin1(verdict->head)));
     m_message->showMessage(Tone::Danger,

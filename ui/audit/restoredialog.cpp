@@ -68,9 +68,10 @@ void RestoreDialog::build(const AuditEntry& entry)
     setWindowTitle(tr("Restore a lock"));
     setMinimumWidth(dialogWidth);
     m_strip->setEnvironment(m_deployment->writeAccess().environment, m_deployment->title());
-    auto* explanation = new QLabel(tr("Restores the key with its previous value and remaining TTL, provided that the "
-                                      "key is free. The holder is not notified and may have stopped in the meantime."),
-        this);
+    auto* explanation
+        = new QLabel(tr("Restores the lock with its previous value and remaining TTL if no other client has acquired "
+                        "it. The original holder is not notified and may no longer be running."),
+            this);
     explanation->setWordWrap(true);
     m_reason->setAccessibleName(tr("Reason"));
     m_reason->setPlaceholderText(tr("for example: the worker was still running"));

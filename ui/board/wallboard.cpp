@@ -113,7 +113,7 @@ void WallBoard::showFigures(const LockFigures& figures)
     m_held->show(number(figures.locks), Tone::Neutral, status.tellsAll() ? QString() : tr("so far"));
     m_stuck->show(number(figures.stuck), figures.stuck > 0 ? Tone::Danger : Tone::Neutral);
     m_waiting->show(figures.isWaitingKnown ? number(figures.waiting) : QStringLiteral("–"), Tone::Neutral,
-        figures.isWaitingKnown ? tr("only for locks whose waiters can be counted")
+        figures.isWaitingKnown ? tr("includes only locks whose waiters can be counted")
                                : tr("not available for these locks"));
     if (figures.oldestLock)
         m_oldest->show(lockCellText(*figures.oldestLock, LockColumn::Held, m_model.now()), Tone::Neutral,

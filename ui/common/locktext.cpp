@@ -26,7 +26,7 @@ QString heldWord() { return QCoreApplication::translate("lockscope::LockColumns"
 QString heldReason(const LockRecord& record, SteadyTime now)
 {
     QString reason
-        = QCoreApplication::translate("lockscope::LockText", "The key exists, with %1 of its %2 TTL remaining.")
+        = QCoreApplication::translate("lockscope::LockText", "The key exists. Its remaining TTL is %1 out of %2.")
               .arg(durationText(record.remaining(now)), durationText(record.lease));
     if (record.extras->rhythm && record.extras->rhythm->overdue > 0) {
         reason += QLatin1Char(' ')
@@ -126,7 +126,7 @@ QString lockStateReason(const LockRecord& record, LinkState link, SteadyTime now
             "The key has no TTL and never expires. If the holder is dead, the lock remains until it is deleted.");
     case LockState::Due:
         return QCoreApplication::translate("lockscope::LockText",
-            "The expiry time passed %1 ago according to the local clock. Waiting for the server to confirm.")
+            "According to this machine's clock, the lock expired %1 ago. Waiting for the server to confirm.")
             .arg(ageText(record.deadline, now));
     case LockState::Stale:
         break;

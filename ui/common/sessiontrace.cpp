@@ -25,11 +25,12 @@ SessionTrace::SessionTrace(Session* session)
 QString SessionTrace::refusal() const
 {
     if (m_session.past())
-        return tr("A trace needs the live view. Press Esc to return to it.");
+        return tr("A trace can only run in the live view. Press Esc to return to it.");
     if (Presentation::isOn())
-        return tr("A trace shows client addresses. Press F8 to leave presentation mode.");
+        return tr("Traces are disabled in presentation mode because they show client addresses. Press F8 to leave "
+                  "presentation mode.");
     if (!m_session.deployment() || m_session.status().link != LinkState::Ready)
-        return tr("A trace needs a connection to the server.");
+        return tr("Connect to a server to run a trace.");
     return {};
 }
 

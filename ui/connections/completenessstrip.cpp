@@ -80,7 +80,8 @@ QString completenessText(const WatchStatus& status, SteadyTime now)
     else if (!status.scan.whyMaster.isEmpty())
         parts += CompletenessStrip::tr("on the master, not on a replica");
     if (status.listening == ListenMode::Tracking && !status.gapOpen)
-        parts += CompletenessStrip::tr("live updates since the scan; release and expiry cannot be distinguished");
+        parts += CompletenessStrip::tr(
+            "updated live since the last scan; released locks cannot be distinguished from expired ones");
     if (status.gapOpen)
         parts += CompletenessStrip::tr("changes since %1 may be missing").arg(wallTimeText(status.gapSinceMs));
     return parts.join(QStringLiteral(", "));
@@ -102,8 +103,8 @@ CompletenessStrip::CompletenessStrip(const Session& session, QAction* enableActi
     m_progress->setTextVisible(false);
     m_progress->setFixedSize(progressWidth, 8);
     m_progress->setAccessibleName(tr("Scan progress"));
-    m_paused->setToolTip(tr("The table is paused. This is the number of locks that have changed since you paused it. "
-                            "Press Space in the table to resume."));
+    m_paused->setToolTip(
+        tr("The number of locks that have changed since you paused the table. To resume, press Space in the table."));
     m_paused->hide();
     m_enable->setDefaultAction(enableAction);
     m_enable->setToolButtonStyle(Qt::ToolButtonIconOnly);

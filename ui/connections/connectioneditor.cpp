@@ -159,7 +159,8 @@ void ConnectionEditor::buildScope()
     add(ListenChoice::Notifications, tr("Keyspace notifications"),
         tr("Reports whether each lock was released or expired. Falls back to polling if notifications are off."));
     add(ListenChoice::Tracking, tr("Client tracking"),
-        tr("Puts the least load on the server and needs no CONFIG. Release and expiry are inferred."));
+        tr("Puts the least load on the server and does not require the CONFIG command. Releases and expirations are "
+           "inferred."));
     add(ListenChoice::Poll, tr("Polling"),
         tr("Scans the keyspace repeatedly without subscribing. Short holds can be missed."));
     m_listen->setObjectName(QStringLiteral("listen"));
@@ -362,21 +363,21 @@ void ConnectionEditor::showPasswordRows()
     m_command->setVisible(chosen == PasswordSource::Command);
     showFormRow(m_foot, m_refresh, chosen == PasswordSource::Command);
     const bool isKept = m_connection.passwordSource == PasswordSource::Keychain && !m_connection.id.isEmpty();
-    m_password->setPlaceholderText(chosen == PasswordSource::Ask ? tr("used only now; not stored")
+    m_password->setPlaceholderText(chosen == PasswordSource::Ask ? tr("used for this session only; not stored")
             : isKept                                             ? tr("stored; type to replace it")
                                                                  : QString());
     switch (chosen) {
     case PasswordSource::Keychain:
         m_sourceNote->setText(
-            tr("The password is not stored in the connections file. lockscope-cli cannot read the keychain, so use a "
-               "password command if you also use this connection with lockscope-cli."));
+            tr("The password is not stored in the connections file. If you also use this connection with "
+               "lockscope-cli, use a password command instead, because the CLI cannot read the keychain."));
         break;
     case PasswordSource::Ask:
         m_sourceNote->setText(tr("The password is not stored. Lockscope asks for it when the server requires one."));
         break;
     case PasswordSource::Command:
-        m_sourceNote->setText(tr("The command runs without a shell, and its first line of output is the password. The "
-                                 "command is stored in the connections file, so do not include secrets in it."));
+        m_sourceNote->setText(tr("The command runs without a shell and must print the password on its first line. The "
+                                 "command itself is stored in the connections file, so do not include secrets in it."));
         break;
     case PasswordSource::None:
         m_sourceNote->setText(tr("The server accepts connections without a password."));
@@ -424,7 +425,7 @@ void ConnectionEditor::keepSentinelSecret(const SavedConnection& connection)
         else
             m_message->showMessage(Tone::Danger,
                 tr("The Sentinel password could not be saved: %1").arg(status.error().detail),
-                tr("Clear the field and save again. Lockscope then asks for the password when it connects."));
+                tr("Clear the field and save again. Lockscope will ask for the password when it connects."));
     });
 }
 

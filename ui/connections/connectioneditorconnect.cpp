@@ -22,7 +22,8 @@ void ConnectionEditor::offerConnect(const ConnectOptions& options)
 {
     setWindowTitle(tr("Connect"));
     m_name->setPlaceholderText(tr("needed only to save the connection, for example orders-production"));
-    m_environment->setToolTip(tr("Remembered for this server. Production is read-only unless you enable writes."));
+    m_environment->setToolTip(
+        tr("This setting is saved for this server. Production is read-only unless you enable writes."));
     // Ticking the box automatically would make it impossible to enable writes on production later.
     m_readOnlyTouched = true;
     m_readOnly->setChecked(m_readOnly->isChecked() || options.isAlwaysReadOnly);

@@ -196,7 +196,8 @@ void ConnectionsDialog::showFaults()
             m_book.doubts.join(QLatin1Char('\n')));
     else
         m_fault->showMessage(Tone::Warning,
-            tr("%Ln connections cannot be read and were left in the file.", nullptr, int(m_book.faults.size())),
+            tr("%Ln connections could not be read and were left unchanged in the file.", nullptr,
+                int(m_book.faults.size())),
             (m_book.faults + m_book.doubts).join(QLatin1Char('\n')));
 }
 

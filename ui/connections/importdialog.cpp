@@ -142,7 +142,7 @@ void ImportDialog::take()
         hasDropped = hasDropped || (!imported.password.isEmpty() && !keeps);
     }
     if (hasDropped)
-        m_note = tr("The passwords were discarded. Lockscope asks for them when you connect.");
+        m_note = tr("The passwords were discarded. Lockscope will ask for them when you connect.");
     m_take->setEnabled(false);
     keepNext(connections, 0);
 }
@@ -170,7 +170,7 @@ void ImportDialog::keepNext(QList<SavedConnection> connections, int index)
             else if (status)
                 connections[index / 2].passwordSource = PasswordSource::Keychain;
             else
-                m_note = tr("The passwords were discarded, so Lockscope asks for them when you connect (%1).")
+                m_note = tr("The passwords were discarded (%1). Lockscope will ask for them when you connect.")
                              .arg(status.error().detail);
             keepNext(connections, index + 1);
         });

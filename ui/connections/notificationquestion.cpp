@@ -40,8 +40,8 @@ void NotificationQuestion::ask()
     const QString after = before + QString::fromLatin1(status.missingNotifyFlags);
     m_strip->showMessage(Tone::Info, tr("Enable keyspace notifications?"),
         tr("notify-keyspace-events will change from “%1” to “%2”. This setting affects the whole server: changes to "
-           "all keys are published to subscribers, which adds a small cost to each write. After Lockscope exits, the "
-           "setting remains in effect until it is changed or the server restarts.")
+           "all keys are published to subscribers, which adds a small cost to each write. The setting stays in effect "
+           "after Lockscope exits, until you change it or the server restarts.")
             .arg(before, after));
     show();
 }

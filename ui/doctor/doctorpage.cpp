@@ -251,7 +251,8 @@ void DoctorPage::addSection(Severity severity)
 void DoctorPage::addCapabilities()
 {
     QLayout* layout = m_area->widget()->layout();
-    layout->addWidget(headingLabel(tr("Server permissions, and the effect of each missing one")));
+    layout->addWidget(
+        headingLabel(tr("Your permissions on the server, and what does not work without the missing ones")));
     for (const NodeCapabilities& node : std::as_const(m_report->nodes))
         layout->addWidget(new CapabilityCard(node));
 }
@@ -283,7 +284,7 @@ void DoctorPage::updateState()
     m_verdict->setVisible(m_report.has_value());
     m_emptyText->setText(m_running ? tr("Checking the server and sampling its keys…")
             : isReady              ? tr("The checks have not run yet. They are read-only and take a few seconds.")
-            : isAwaited            ? tr("The server is not responding. The checks will run when the server responds.")
+            : isAwaited            ? tr("The server is not responding. The checks will run as soon as it responds.")
                                    : tr("Connect to a server to run the checks."));
     if (!m_report)
         return;

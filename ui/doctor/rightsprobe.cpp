@@ -57,7 +57,7 @@ void RightsProbe::probe()
         for (const Capability& capability : report->lost())
             titles.append(capability.title);
         m_strip.showMessage(Tone::Info, tr("This server does not allow %1.").arg(titles.join(QStringLiteral(", "))),
-            tr("Open Doctor to see the effects."));
+            tr("Open Doctor to see which features are affected."));
     });
 }
 

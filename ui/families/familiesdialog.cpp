@@ -247,7 +247,7 @@ void FamiliesDialog::readFile()
         m_editor->setReadOnly(true);
     } else if (m_isTemplate) {
         m_message->showMessage(Tone::Info, tr("There is no families file yet."),
-            tr("Saving creates the file. The examples have no effect until you uncomment them."));
+            tr("Saving creates the file. The example rules have no effect until you uncomment them."));
     } else {
         m_message->clear();
     }
@@ -347,7 +347,7 @@ void FamiliesDialog::reject()
         m_askedToClose = true;
         m_tabs->setCurrentIndex(1);
         m_message->showMessage(Tone::Warning, tr("You have unsaved changes."),
-            tr("Click Save to keep them, or close again to discard them."));
+            tr("Click Save to keep your changes, or close the dialog again to discard them."));
         return;
     }
     QDialog::reject();

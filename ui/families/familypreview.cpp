@@ -110,7 +110,7 @@ void FamilyPreview::setRegistry(std::shared_ptr<const FamilyRegistry> registry)
     setBusy(m_busy);
     if (!m_registry) {
         m_pause.stop();
-        say(m_list->topLevelItemCount() > 0 ? tr("Matches for the last valid declarations:")
+        say(m_list->topLevelItemCount() > 0 ? tr("Matches for the last valid version of your declarations:")
                                             : tr("Fix the errors to see matches."));
         return;
     }

@@ -286,8 +286,8 @@ void JumpDialog::addLocks(const QString& typed)
             themedIcon(QStringLiteral("holder")), true, [this, holder] { Q_EMIT ownerChosen(holder.owner, false); } });
     }
     if (m_found.holders.size() > shownOwners)
-        add({ typed, tr("all locks whose holder contains this text"), {}, themedIcon(QStringLiteral("holder")), true,
-            [this, typed] { Q_EMIT ownerChosen(typed, true); } });
+        add({ typed, tr("all locks whose holder name contains this text"), {}, themedIcon(QStringLiteral("holder")),
+            true, [this, typed] { Q_EMIT ownerChosen(typed, true); } });
 }
 
 void JumpDialog::addLocksOfOtherTabs()

@@ -409,8 +409,9 @@ QString LockDetailsPanel::tokenNote() const
         return tr("This is a fingerprint. Recordings do not store full tokens.");
     if (m_record->hasToken)
         return tr("fingerprint %1").arg(tokenFingerprint(m_record->token));
-    return m_record->mode == LockMode::Semaphore ? tr("This semaphore counts its holders but does not identify them.")
-                                                 : tr("The value is too long for a token and was not read.");
+    return m_record->mode == LockMode::Semaphore
+        ? tr("This semaphore stores the number of holders, but not their identities.")
+        : tr("The value is too long for a token and was not read.");
 }
 
 void LockDetailsPanel::showOwner(const QList<OwnerHint>& hints)
@@ -462,11 +463,11 @@ QString LockDetailsPanel::goneText() const
                 .arg(tokenText(event->forcedBy.toUtf8()), wallTimeText(event->atMs));
         if (event->kind == LockEventKind::Released || event->kind == LockEventKind::Expired
             || event->kind == LockEventKind::Evicted || event->kind == LockEventKind::Forgotten)
-            return next
-                ? tr("This hold has ended, and the lock was acquired again (%1). Select the new row to see the holder.")
-                      .arg(wallTimeText(next->atMs))
-                : tr("The lock is gone. Last event: %1 at %2.")
-                      .arg(lockEventTitle(*event).toLower(), wallTimeText(event->atMs));
+            return next ? tr("This holder no longer has the lock, which has since been acquired again (%1). Select the "
+                             "new row to see the current holder.")
+                              .arg(wallTimeText(next->atMs))
+                        : tr("The lock is gone. Last event: %1 at %2.")
+                              .arg(lockEventTitle(*event).toLower(), wallTimeText(event->atMs));
         if (event->id == m_record->id)
             break; // how it ended is not told
         next = event;

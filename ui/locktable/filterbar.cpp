@@ -78,19 +78,20 @@ FilterBar::FilterBar(QWidget* returnFocusTo, QWidget* parent)
     connect(m_stuck, &QToolButton::clicked, this, &FilterBar::toggleStuck);
     m_row->addWidget(m_possible);
     m_possible->setCheckable(true);
-    m_possible->setToolTip(tr(
-        "Keys that may or may not be locks. Click to show them in the table, and hover over one to see the evidence."));
+    m_possible->setToolTip(
+        tr("Keys that might be locks. Click to show them in the table, and hover over a key to see the evidence."));
     m_possible->hide();
     connect(m_possible, &QToolButton::toggled, this, &FilterBar::possibleToggled);
     m_edit->setClearButtonEnabled(true);
     m_edit->setMinimumWidth(characterWidth(m_edit->fontMetrics()) * leastCharacters);
     m_edit->setPlaceholderText(tr("Filter: a word, orders:*, holder:worker-7, held>1m"));
     m_edit->setAccessibleName(tr("Filter locks"));
-    m_edit->setToolTip(tr("<p>All terms must match. Plain words are searched in the key, token and holder; <b>*</b> "
-                          "and <b>?</b> match against the whole key.</p><p>state:held, no_ttl, due, stale, quorum, "
-                          "minority · family:plain · mode:read · type:hash · key:orders · holder:worker-7 · "
-                          "holder:=worker-7 (exact match) · ttl&lt;5s · ttl&gt;1m · held&gt;1m · renewals&gt;10 · "
-                          "waiters&gt;0 · missed&gt;0 · stuck: (all possibly stuck locks) · stuck:no_ttl</p>"));
+    m_edit->setToolTip(
+        tr("<p>All terms must match. Plain words are matched against the key, token and holder; patterns with <b>*</b> "
+           "or <b>?</b> must match the whole key.</p><p>state:held, no_ttl, due, stale, quorum, minority · "
+           "family:plain · mode:read · type:hash · key:orders · holder:worker-7 · holder:=worker-7 (exact match) · "
+           "ttl&lt;5s · ttl&gt;1m · held&gt;1m · renewals&gt;10 · waiters&gt;0 · missed&gt;0 · stuck: (all possibly "
+           "stuck locks) · stuck:no_ttl</p>"));
     m_edit->installEventFilter(this);
     m_counts->setAccessibleName(tr("Number of locks"));
     m_remarks->setObjectName(QStringLiteral("filterRemarks"));

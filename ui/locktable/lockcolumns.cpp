@@ -40,7 +40,7 @@ constexpr std::array<LockColumnInfo, lockColumnCount> columns { {
         leading, 32, 16, 2, false },
     { LockColumn::Remaining, "remaining", QT_TRANSLATE_NOOP("lockscope::LockColumns", "Remaining"),
         QT_TRANSLATE_NOOP(
-            "lockscope::LockColumns", "The remaining TTL. Sorts by deadline, with locks that have no TTL last."),
+            "lockscope::LockColumns", "The remaining TTL. Sorts by expiry time; locks without a TTL come last."),
         leading, 20, 13, 4, false },
     { LockColumn::Held, "held", QT_TRANSLATE_NOOP("lockscope::LockColumns", "Held for"),
         QT_TRANSLATE_NOOP("lockscope::LockColumns",

@@ -83,7 +83,7 @@ void ViewsMenu::askToSave(const SavedView& present)
     QDialog* dialog = makePlainDialog(QStringLiteral("saveViewDialog"), tr("Save view"), m_window);
     auto* name = new QLineEdit(dialog);
     name->setMaxLength(int(SavedViews::maximumNameLength));
-    auto* label = new QLabel(tr("&Name for this filter, sort order and set of columns:"), dialog);
+    auto* label = new QLabel(tr("&Name of this view (filter, sort order and columns):"), dialog);
     label->setBuddy(name);
     auto* note = new QLabel(dialog);
     note->setWordWrap(true);

@@ -38,7 +38,7 @@ EmptyText emptyText(const WatchStatus& status, EmptyReason reason, bool sandbox,
     const Completeness& pass = status.completeness;
     if (reason == EmptyReason::Filtered && !pass.complete && pass.keysExpected > pass.keysScanned)
         return { QCoreApplication::translate(
-                     "lockscope::EmptyText", "Not found yet: %1% of the keys remain to be scanned")
+                     "lockscope::EmptyText", "No matches yet; %1% of the keys have not been scanned")
                      .arg(100 - pass.keysScanned * 100 / pass.keysExpected),
             QCoreApplication::translate("lockscope::EmptyText", "Press Ctrl+K to look up a key immediately.") };
     if (reason == EmptyReason::Filtered)
@@ -56,7 +56,7 @@ EmptyText emptyText(const WatchStatus& status, EmptyReason reason, bool sandbox,
     if (status.sampledOut > 0)
         return { QCoreApplication::translate("lockscope::EmptyText", "No locks among the keys that were read"),
             QCoreApplication::translate(
-                "lockscope::EmptyText", "Deep scan (Shift+F5) also reads the keys that sampling skipped.") };
+                "lockscope::EmptyText", "Use Deep scan (Shift+F5) to read the keys that were skipped by sampling.") };
     if (sandbox)
         return { QCoreApplication::translate("lockscope::EmptyText", "No locks at the moment"),
             QCoreApplication::translate("lockscope::EmptyText",

@@ -107,7 +107,7 @@ void showAbout(QWidget* parent)
         QStringLiteral("<h2>Lockscope %1</h2><p>%2</p><p>%3</p><p>%4</p>")
             .arg(productVersion(),
                 QCoreApplication::translate(
-                    "lockscope::HelpDialogs", "See, understand and safely release distributed locks in Redis."),
+                    "lockscope::HelpDialogs", "Inspect and safely release distributed locks in Redis."),
                 QCoreApplication::translate("lockscope::HelpDialogs",
                     "Free software under the GNU General Public License, version 3 or later, without any warranty."),
                 QCoreApplication::translate("lockscope::HelpDialogs", "Built with Qt %1.")

@@ -285,8 +285,9 @@ void PastControl::showWords()
             tr("Violated: %1").arg(displayText(m_history->locks[overlap.lock].key, longestName)),
             overlapSentence(*m_history, overlap));
     }
-    const QString calm = m_openedFile.isEmpty() ? tr("History is read-only. Watching continues in the background.")
-                                                : tr("This is a recording, so locks cannot be changed.");
+    const QString calm = m_openedFile.isEmpty()
+        ? tr("History is read-only. Lockscope keeps watching the server in the background.")
+        : tr("This is a recording, so locks cannot be changed.");
     m_strip->showMessage(Tone::Warning, tr("History: %1, %2 ago.").arg(wallTimeText(past->atMs), durationText(ago)),
         past->gap                 ? gapSentence(*past->gap)
             : m_omitted.isEmpty() ? calm

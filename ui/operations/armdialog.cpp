@@ -42,9 +42,10 @@ void ArmDialog::build()
     setMinimumWidth(armDialogWidth);
     auto* strip = new EnvironmentStrip(this);
     strip->setEnvironment(m_deployment->writeAccess().environment, m_deployment->title());
-    auto* explanation = new QLabel(tr("This window can change locks on this server for the selected time. Each action "
-                                      "still requires confirmation. The reason is recorded in the audit log."),
-        this);
+    auto* explanation
+        = new QLabel(tr("Allows this window to change locks on this server for the selected duration. Each action "
+                        "still requires confirmation. The reason is recorded in the audit log."),
+            this);
     explanation->setWordWrap(true);
     m_reason->setPlaceholderText(tr("for example INC-118, stuck deploy lock"));
     m_reason->setAccessibleName(tr("Reason"));

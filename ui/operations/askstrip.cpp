@@ -20,8 +20,8 @@ AskStrip::AskStrip(Ask ask, const QByteArray& key, const LockLocation& place, QW
 {
     m_button->setObjectName(QStringLiteral("askHolder"));
     m_button->setAutoDefault(false);
-    m_button->setToolTip(
-        tr("Publishes a release request. A holder that subscribes to these requests can release the lock itself."));
+    m_button->setToolTip(tr("Publishes a request to release the lock. If the holder subscribes to these requests, it "
+                            "can release the lock itself."));
     m_text->setObjectName(QStringLiteral("askedText"));
     m_text->setAccessibleName(tr("Subscribers"));
     m_text->setTextFormat(Qt::PlainText);

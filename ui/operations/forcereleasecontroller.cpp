@@ -53,7 +53,8 @@ QString ForceReleaseController::refusal() const
     if (!deployment)
         return tr("Not connected");
     if (Presentation::isOn())
-        return tr("Presentation mode hides the holder. Press F8 to leave presentation mode first.");
+        return tr("Force-release is disabled in presentation mode because the holder is hidden. Press F8 to leave "
+                  "presentation mode.");
     if (deployment->isReadOnly() && deployment->writeAccess().needsArming())
         return tr("Production is read-only. Enable writes first.");
     if (deployment->isReadOnly())

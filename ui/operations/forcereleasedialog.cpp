@@ -256,8 +256,8 @@ void ForceReleaseDialog::refreshWarning()
 {
     if (!review().finished() && review().anyToken() && !areAllHoldersChosen(review()))
         m_anyWarning->showMessage(Tone::Danger,
-            tr("The token is not checked. If another client acquires the lock just before the release, that client "
-               "loses the lock."));
+            tr("The token is not checked. If another client acquires the lock just before the release, its lock is "
+               "released instead."));
     else if (m_release.differs())
         m_anyWarning->showMessage(Tone::Warning, tr("The lock has changed since you selected it. Nothing was sent."),
             review().targetCount() > 0 ? tr("Review the change and confirm again.") : QString());
@@ -276,7 +276,7 @@ void ForceReleaseDialog::refreshConfirmation()
     if (m_isProduction)
         m_confirmationLabel->setText(review().targets().size() == 1
                 ? tr("the last four characters of the fingerprint %1").arg(confirmationFingerprint(review().targets()))
-                : tr("the last four characters of %1, the combined fingerprint of these locks and tokens")
+                : tr("the last four characters of %1 (the combined fingerprint of these locks and their tokens)")
                       .arg(confirmationFingerprint(review().targets())));
 }
 

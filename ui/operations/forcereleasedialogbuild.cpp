@@ -91,7 +91,7 @@ void ForceReleaseDialog::buildLimit(const Options& options)
     if (m_leftCount == 0)
         return;
     m_limit->showMessage(Tone::Warning,
-        tr("This batch covers %1 of the %2 selected locks. Left after this batch: %3.")
+        tr("This batch covers %1 of the %2 selected locks (%3 remaining).")
             .arg(review().count())
             .arg(options.selectedCount)
             .arg(m_leftCount),

@@ -57,7 +57,7 @@ HeldLocksQuestion::HeldLocksQuestion(HeldLocks* locks, QWidget* parent)
     : QDialog(parent)
     , m_locks(locks)
     , m_release(new QPushButton(themedIcon(QStringLiteral("release")), tr("&Release and continue"), this))
-    , m_keep(new QPushButton(tr("&Keep until the TTL expires"), this))
+    , m_keep(new QPushButton(tr("&Keep until they expire"), this))
     , m_cancel(new QPushButton(tr("&Cancel"), this))
     , m_message(new MessageStrip(this))
 {
@@ -70,7 +70,7 @@ HeldLocksQuestion::HeldLocksQuestion(HeldLocks* locks, QWidget* parent)
             return accept();
         m_release->setEnabled(true);
         m_message->showMessage(Tone::Danger, tr("Some locks could not be released."),
-            tr("Try again, or keep the locks until their TTL expires."));
+            tr("Try again, or keep the locks until they expire."));
     });
 }
 

@@ -131,11 +131,11 @@ void KeyField::lookForShortened()
             }
             if (keys.size() > 1)
                 settle(std::nullopt,
-                    tr("%Ln locks match this shortened name. Type the full key.", nullptr, int(keys.size())));
+                    tr("%Ln locks match this truncated name. Type the full key.", nullptr, int(keys.size())));
             else if (keys.size() == 1)
                 settle(keys.first(), noteOf(keys.first()));
             else
-                settle(m_typed, tr("No lock matches this shortened name. The text is used exactly as typed."));
+                settle(m_typed, tr("No lock matches this truncated name. The text is used exactly as typed."));
         });
 }
 

@@ -114,9 +114,8 @@ QString releaseResultText(const ForceReleaseResult& result)
     case ReleaseOutcome::Done:
         return doneText(result);
     case ReleaseOutcome::Unneeded:
-        return QCoreApplication::translate("lockscope::ReleaseReview",
-            "No change was needed: the lock already has a TTL or, if you were shortening the TTL, it is already short "
-            "enough.");
+        return QCoreApplication::translate(
+            "lockscope::ReleaseReview", "No change was needed. The lock already has a suitable TTL.");
     case ReleaseOutcome::NotSent:
         return QCoreApplication::translate(
             "lockscope::ReleaseReview", "Not sent: the batch was stopped before it reached this lock.");

@@ -273,9 +273,9 @@ void TargetCard::showDifference(const ReleaseCandidate& candidate)
     QStringList changes;
     const bool same = candidate.look == ReleaseCandidate::Look::Same && !candidate.result;
     if (same && candidate.seen.hasDeadline() && candidate.found.ttlMs < 0)
-        changes.append(tr("The lock's TTL was removed after you selected the lock. The lock will never expire."));
+        changes.append(tr("The TTL was removed after you selected the lock, so the lock will never expire."));
     if (same && !candidate.seen.hasDeadline() && candidate.found.ttlMs >= 0)
-        changes.append(tr("The lock was given a TTL after you selected it. It will expire automatically."));
+        changes.append(tr("A TTL was set after you selected the lock, so the lock will expire automatically."));
     if (same && isRenewed(candidate))
         changes.append(tr("The lock was renewed after you selected it. The holder or its watchdog is alive."));
     m_difference->setText(changes.join(QLatin1Char('\n')));
@@ -337,9 +337,8 @@ void TargetCard::showLook()
         }
         m_badge->setState(
             Tone::Positive, QStringLiteral("check"), m_candidate.adopted ? tr("New holder") : tr("Unchanged"));
-        m_note->setText(
-            m_candidate.adopted ? tr(
-                "This holder acquired the lock after you selected the lock. The release will apply to the new holder.")
+        m_note->setText(m_candidate.adopted ? tr("This holder acquired the lock after you made your selection. The "
+                                                 "release will apply to this new holder.")
                 : concernsOneHolder(m_candidate) ? tr("Still held with this token.")
                                                  : tr("The lock is still held."));
         return;
@@ -366,8 +365,8 @@ void TargetCard::showChange()
     m_badge->setState(Tone::Warning, QStringLiteral("warning"), tr("Holder changed"));
     m_note->setText(m_anyToken
             ? tr("The lock is now held by %1. It will be released regardless of the holder.").arg(newHolder)
-            : tr("The holder changed after you selected the lock: %1. The lock is released only if you select the new "
-                 "holder.")
+            : tr("The holder changed after you selected the lock, and is now %1. The lock will be released only if you "
+                 "select the new holder.")
                   .arg(newHolder));
 }
 

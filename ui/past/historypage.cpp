@@ -150,8 +150,8 @@ QWidget* HistoryPage::buildButtons()
 {
     auto* read = new QPushButton(tr("&Reload"), this);
     m_save->setObjectName(QStringLiteral("saveHistory"));
-    m_save->setToolTip(tr(
-        "Exports these locks for the selected period, with all their holders and with fingerprints instead of tokens"));
+    m_save->setToolTip(tr("Exports the history of these locks for the selected period, including all holders. Tokens "
+                          "are replaced with fingerprints."));
     m_hidesNames->setToolTip(tr("Replaces keys, holders and servers with consistent pseudonyms"));
     m_count->setForegroundRole(QPalette::PlaceholderText);
     connect(read, &QPushButton::clicked, this, &HistoryPage::reload);
@@ -310,10 +310,10 @@ void HistoryPage::showState()
     else if (!m_isRead)
         m_empty->setText(tr("Reading…"));
     else if (m_error || !history || history->firstMs == 0)
-        m_empty->setText(tr("Nothing was recorded at that time. The window records only while it is open; use "
-                            "lockscope-cli record for continuous recording."));
+        m_empty->setText(tr("Nothing was recorded at that time. Lockscope records only while this window is open. For "
+                            "continuous recording, use lockscope-cli record."));
     else if (!limitTexts(*history).isEmpty() || std::ranges::any_of(history->gaps, &RecordedGap::sinceMs))
-        m_empty->setText(tr("No matching hold was recorded, but the recording is incomplete. See below."));
+        m_empty->setText(tr("No matching holds were recorded, but the recording is incomplete (see below)."));
     else if (isFiltered)
         m_empty->setText(tr("No matching holds were recorded. Try a longer period or a different filter."));
     else

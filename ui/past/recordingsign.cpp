@@ -55,7 +55,7 @@ void RecordingSign::refresh()
         m_growth->start();
     if (!status)
         return say(Tone::Neutral, QStringLiteral("recording-off"), tr("Not recorded"),
-            tr("Lock events are not being recorded. Click to change this."));
+            tr("Lock events are not being recorded. Click for recording options."));
     const QString since = wallTimeText(status->sinceMs);
     if (status->isWriting)
         return say(Tone::Neutral, QStringLiteral("recording"), tr("Recording: %1").arg(sizeText(status->fileBytes)),

@@ -114,7 +114,7 @@ QString clientEvidenceText(ClientEvidence evidence)
 {
     switch (evidence) {
     case ClientEvidence::Available:
-        return ServerText::tr("listed every few seconds to find holders");
+        return ServerText::tr("listed every few seconds to identify holders");
     case ClientEvidence::Refused:
         return ServerText::tr("the server does not permit CLIENT LIST");
     case ClientEvidence::TooMany:
@@ -146,7 +146,7 @@ QString passText(const WatchStatus& status)
         = ServerText::tr("%1 of %2 keys")
               .arg(locale.toString(qulonglong(whole.keysScanned)), locale.toString(qulonglong(whole.keysExpected)));
     if (whole.passRunning)
-        return ServerText::tr("scan %1 is running: %2").arg(whole.pass).arg(keys);
+        return ServerText::tr("scan %1 in progress: %2").arg(whole.pass).arg(keys);
     return ServerText::tr("scan %1: %2 in %3").arg(whole.pass).arg(keys, durationText(whole.passTime));
 }
 

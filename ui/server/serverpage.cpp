@@ -159,7 +159,7 @@ QWidget* ServerPage::buildLibraries()
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(2);
     auto* heading = headingLabel(tr("Lock libraries seen"));
-    heading->setToolTip(tr("Based on the scripts cached since the server started (SCRIPT EXISTS)"));
+    heading->setToolTip(tr("Based on the scripts that the server has cached since it started (SCRIPT EXISTS)"));
     layout->addWidget(heading);
     layout->addWidget(m_libraries);
     return section;
@@ -185,7 +185,7 @@ QWidget* ServerPage::buildPlots()
         else
             layout->addWidget(m_plots[size_t(i)], 1 + (i - 1) / 2, (i - 1) % 2);
     }
-    auto* empty = new QLabel(tr("No metrics yet. They appear one second after connecting."));
+    auto* empty = new QLabel(tr("No metrics yet. Metrics appear one second after Lockscope connects."));
     empty->setAlignment(Qt::AlignCenter);
     empty->setWordWrap(true);
     empty->setForegroundRole(QPalette::PlaceholderText);

@@ -152,7 +152,7 @@ QLayout* OverviewPage::buildHeader()
     font.setBold(true);
     font.setPointSizeF(font.pointSizeF() * 2);
     title->setFont(font);
-    auto* motto = new QLabel(tr("See, understand and safely release distributed locks in Redis."), this);
+    auto* motto = new QLabel(tr("Inspect and safely release distributed locks in Redis."), this);
     motto->setForegroundRole(QPalette::PlaceholderText);
     auto* texts = new QVBoxLayout;
     texts->setSpacing(0);

@@ -159,9 +159,11 @@ QGroupBox* PreferencesDialog::buildServers()
     auto* group = new QGroupBox(tr("Load and safety"));
     QFormLayout* form = preferenceForm(group);
     addPreferenceRow(form, tr("Load &budget:"), m_budget, "loadBudget");
-    form->addRow(preferenceNote(tr("The maximum read rate of scans and verification, for each deployment.")));
+    form->addRow(
+        preferenceNote(tr("The maximum rate at which keys are read for scans and verification, per deployment.")));
     addPreferenceRow(form, tr("&Safety limit:"), m_safetyLimit, "safetyLimit");
-    form->addRow(preferenceNote(tr("The maximum number of locks in one force-release, also for lockscope-cli.")));
+    form->addRow(preferenceNote(
+        tr("The maximum number of locks in one force-release. This limit also applies to lockscope-cli.")));
     return group;
 }
 

@@ -130,8 +130,8 @@ QWidget* ComparePage::buildResult()
     auto* top = new QHBoxLayout;
     top->addWidget(m_figure);
     QLabel* note = labparts::note();
-    note->setText(tr("Mean values with 95% confidence intervals (Student's t-distribution). Select rows to limit the "
-                     "plot to those rows."));
+    note->setText(tr(
+        "Mean values with 95% confidence intervals (Student's t-distribution). Select rows to plot only those rows."));
     top->addWidget(note, 1);
     auto* box = new QWidget(this);
     auto* layout = labparts::section(box, tr("Comparison and runs in this session"));
@@ -188,7 +188,7 @@ void ComparePage::updateState()
     for (int i = 0; i < m_strategies->count(); ++i)
         chosen += m_strategies->item(i)->checkState() == Qt::Checked ? 1 : 0;
     m_start->setEnabled(!m_comparison && !m_isBusy && chosen >= 2);
-    m_start->setToolTip(m_isBusy ? tr("Not available during a run or with invalid settings")
+    m_start->setToolTip(m_isBusy ? tr("Not available during a run or while the settings are invalid")
             : chosen < 2         ? tr("Select at least two strategies")
                                  : tr("%Ln runs", nullptr, chosen * m_repeats->value()));
     m_stop->setEnabled(m_comparison != nullptr);

@@ -29,12 +29,12 @@ LabFigures::LabFigures(QWidget* parent)
         tr("Wait p50 / p99"), tr("Attempts/section"), tr("Leases lost"), tr("Fairness"), tr("Orphans"),
         tr("Errors / unknown") };
     const std::array<QString, figureCount> tips { tr("Critical sections entered"),
-        tr("Measured over the last second while the run is in progress, and over the whole run after it ends"),
+        tr("During a run, this shows the last second; afterward, it shows the whole run"),
         tr("Median and p99 latency of successful acquisition attempts"), tr("Total time spent waiting for a lock"),
         tr("Acquisition attempts per critical section; the minimum is 1"),
-        tr("Leases that were lost before their release"),
+        tr("Locks that were lost before their holder released them"),
         tr("Jain's fairness index for critical sections per client; 1 means that all clients had an equal share"),
-        tr("Locks left behind by clients that crashed or lost a reply"),
+        tr("Locks left behind by clients that crashed or never received a reply"),
         tr("Failed commands / writes with an unknown outcome (reply lost)") };
     auto* layout = new WrapLayout(this, { 18, 6 });
     layout->setContentsMargins(0, 4, 0, 4);

@@ -120,8 +120,8 @@ QWidget* LabSetup::buildStrategy()
     m_adapter->setObjectName(QStringLiteral("adapterCommand"));
     m_adapter->setAccessibleName(tr("Adapter command"));
     m_adapter->setPlaceholderText(QStringLiteral("python3 /path/to/adapter.py"));
-    m_adapter->setToolTip(tr("The command that starts your adapter, without a shell. Put double quotes around an "
-                             "argument that contains spaces. Examples are in /usr/share/lockscope/adapters."));
+    m_adapter->setToolTip(tr("The command that starts your adapter. It runs without a shell, so enclose arguments that "
+                             "contain spaces in double quotes. For examples, see /usr/share/lockscope/adapters."));
     m_demonstration->setAutoDefault(false);
     m_demonstration->setToolTip(tr("Load an example scenario that demonstrates this strategy"));
     auto* row = new QHBoxLayout;
@@ -147,9 +147,8 @@ void LabSetup::buildServer()
     m_server->addItem(tr("The current connection"), currentConnection);
     m_server->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_serverNote->setParent(this);
-    m_serverNote->setText(
-        tr("Writes only keys that begin with lockscope-lab:, and removes them afterwards. Faults that "
-           "disrupt the server require a sandbox."));
+    m_serverNote->setText(tr("The test writes only keys that begin with “lockscope-lab:” and removes them afterward. "
+                             "Faults that disrupt the server require a sandbox."));
 }
 
 QFormLayout* LabSetup::makeForm()
@@ -220,8 +219,8 @@ QWidget* LabSetup::buildDetails()
     m_seed->setPlaceholderText(tr("random"));
     m_seed->setToolTip(tr("The same seed produces the same schedule"));
     m_proxied->setToolTip(
-        tr("Adds a proxy between the clients and the server. In a sandbox, also adds a replica. The run is slower, but "
-           "you can inject delays, disconnections and failovers while it is in progress."));
+        tr("Routes the clients through a proxy so that you can inject delays, disconnections and failovers during the "
+           "run. In a sandbox, this option also adds a replica. The run is slower as a result."));
     auto* section = new QWidget;
     auto* layout = labparts::section(section, tr("Leases and rate"));
     QFormLayout* form = makeForm();
@@ -373,14 +372,16 @@ Status LabSetup::check() const
     bool isNumber = true;
     const QString seed = m_seed->text().trimmed();
     if (!seed.isEmpty() && (seed.toULongLong(&isNumber) == 0 || !isNumber))
-        return fail(
-            ErrorKind::Usage, tr("seed: enter a whole number of at least 1, or leave it empty for a random seed"));
+        return fail(ErrorKind::Usage,
+            tr("enter a whole number of at least 1 as the seed, or leave the field empty for a random seed"));
     const bool isCurrent = m_server->currentData().toInt() == currentConnection;
     if (isCurrent && m_connection.servers.isEmpty())
-        return fail(ErrorKind::Usage, tr("the main window is not connected: select a sandbox, or connect first"));
-    if (isCurrent && m_connection.servers.first().topology == Topology::Sandbox)
         return fail(
-            ErrorKind::Usage, tr("the current connection is a sandbox: select one of the lab's own sandboxes instead"));
+            ErrorKind::Usage, tr("the main window is not connected to a server; connect first, or select a sandbox"));
+    if (isCurrent && m_connection.servers.first().topology == Topology::Sandbox)
+        return fail(ErrorKind::Usage,
+            tr("the current connection is a demo sandbox, which the stress lab cannot use; select one of the Sandbox "
+               "options instead"));
     return checkConfig(config());
 }
 

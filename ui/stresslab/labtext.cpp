@@ -26,13 +26,12 @@ constexpr std::array violationTitles {
 };
 
 constexpr std::array violationSentences {
-    QT_TRANSLATE_NOOP(
-        "lockscope::StressLab", "Both clients were in mutually exclusive critical sections at the same time."),
+    QT_TRANSLATE_NOOP("lockscope::StressLab", "Both clients were inside the critical section at the same time."),
     QT_TRANSLATE_NOOP("lockscope::StressLab", "The second client overwrote an update that it had not read."),
     QT_TRANSLATE_NOOP("lockscope::StressLab", "The second client deleted a lock held by the first client."),
     QT_TRANSLATE_NOOP("lockscope::StressLab", "The second client extended a lock that it no longer held."),
     QT_TRANSLATE_NOOP("lockscope::StressLab", "A new fencing token was not greater than a previously issued token."),
-    QT_TRANSLATE_NOOP("lockscope::StressLab", "A lock without a holder did not expire when its lease ended."),
+    QT_TRANSLATE_NOOP("lockscope::StressLab", "A lock that had no holder did not expire at the end of its lease."),
 };
 
 constexpr std::array causeTitles {
@@ -54,8 +53,9 @@ constexpr std::array causeSentences {
     QT_TRANSLATE_NOOP("lockscope::StressLab", "The work took longer than the lease."),
     QT_TRANSLATE_NOOP("lockscope::StressLab", "The client was paused until after its lease expired."),
     QT_TRANSLATE_NOOP("lockscope::StressLab", "The client relied on a clock that had jumped."),
-    QT_TRANSLATE_NOOP("lockscope::StressLab", "An earlier deletion removed the lock without checking the token."),
-    QT_TRANSLATE_NOOP("lockscope::StressLab", "A renewal extended the wrong lock because it did not check the token."),
+    QT_TRANSLATE_NOOP("lockscope::StressLab", "Another client had deleted the lock without checking the token."),
+    QT_TRANSLATE_NOOP(
+        "lockscope::StressLab", "A client renewed another client's lock because it did not check the token."),
     QT_TRANSLATE_NOOP("lockscope::StressLab",
         "The server restarted without its data, or a replica that did not have the lock was promoted."),
     QT_TRANSLATE_NOOP("lockscope::StressLab", "The lock was acquired without a TTL, so it never expires."),

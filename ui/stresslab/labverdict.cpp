@@ -47,9 +47,9 @@ QString causeAndFix(const StressReport& report, const Violation& violation)
     switch (violation.cause) {
     case ViolationCause::ClientPaused:
         if (const std::optional<Milliseconds> pause = pauseBefore(report, violation))
-            return LabVerdict::tr("A client paused for %1, outliving its %2 TTL. Use fencing tokens.")
+            return LabVerdict::tr("A client paused for %1, which is longer than its TTL of %2. Use fencing tokens.")
                 .arg(settingText(*pause), ttl);
-        return LabVerdict::tr("A client paused beyond its %1 TTL. Use fencing tokens.").arg(ttl);
+        return LabVerdict::tr("A client paused for longer than its TTL of %1. Use fencing tokens.").arg(ttl);
     case ViolationCause::LeaseTooShort:
         return LabVerdict::tr("A client kept working after its lease expired. Raise the TTL, or renew the lock.");
     case ViolationCause::RefusalIgnored:
@@ -59,22 +59,24 @@ QString causeAndFix(const StressReport& report, const Violation& violation)
         return LabVerdict::tr(
             "A clock jump made a client trust an expired lease. Use a monotonic clock and fencing tokens.");
     case ViolationCause::DeletedByAnother:
-        return LabVerdict::tr("A client deleted another client's lock. Check the token and delete in one script.");
+        return LabVerdict::tr(
+            "A client deleted another client's lock. Use one script to check the token and delete the key.");
     case ViolationCause::RenewedForAnother:
         return LabVerdict::tr(
-            "A client renewed a lock that it no longer held. Check the token and renew in one script.");
+            "A client renewed a lock that it no longer held. Use one script to check the token and renew the lock.");
     case ViolationCause::ServerLostData:
         return LabVerdict::tr(
             "The server lost a held lock in a restart or failover. Use Redlock with persistence, or a "
             "consensus store.");
     case ViolationCause::NoLease:
-        return LabVerdict::tr("A lock outlived its holder because it had no TTL. Acquire with one SET NX PX command.");
+        return LabVerdict::tr(
+            "A lock outlived its holder because it had no TTL. Acquire the lock with a single SET NX PX command.");
     case ViolationCause::GrantedTwice:
         if (report.config.usesAdapter())
-            return LabVerdict::tr("Two clients were granted the same lock. Check that your code tests the reply to "
-                                  "the acquire, and that only the holder can release the lock.");
+            return LabVerdict::tr("Two clients were granted the same lock. Make sure that your code checks the reply "
+                                  "to the acquire command, and that only the holder can release the lock.");
         return LabVerdict::tr(
-            "Two clients were granted the same lock. Make the acquire atomic, and check for eviction.");
+            "Two clients were granted the same lock. Acquire the lock atomically, and check whether keys are evicted.");
     case ViolationCause::Unknown:
         break;
     }
@@ -90,15 +92,15 @@ QString verdictSentence(const StressReport& report)
     case StressVerdict::NotTested:
         return LabVerdict::tr("Nothing was tested, because no critical section was checked.");
     case StressVerdict::Held:
-        return LabVerdict::tr("%1 held: no violation in %2 sections.")
+        return LabVerdict::tr("%1 passed: no violations in %2 sections.")
             .arg(report.adapterName.isEmpty() ? QString::fromLatin1(report.config.strategy) : report.adapterName,
                 countText(double(report.counters.sections - report.oracle.lateGrants)));
     case StressVerdict::Violated:
         break;
     }
     if (report.violations.empty())
-        return LabVerdict::tr("The lock gave replies that no valid order of operations explains. Export the report to "
-                              "see the operations.");
+        return LabVerdict::tr("The lock's replies are not consistent with any valid order of operations. Export the "
+                              "report to see the operations.");
     // Later violations are often consequences of the first.
     const auto known = std::ranges::find_if(
         report.violations, [](const Violation& one) { return one.cause != ViolationCause::Unknown; });

@@ -74,7 +74,7 @@ void LanesView::paintEvent(QPaintEvent*)
     if (m_clients.empty()) {
         painter.setPen(colors.theme.muted);
         painter.drawText(viewport()->rect().adjusted(24, 0, -24, 0), Qt::AlignCenter | Qt::TextWordWrap,
-            tr("During a run, each client has a lane here that shows when it waits and when it holds a lock."));
+            tr("During a run, each client gets a lane that shows when it is waiting for or holding a lock."));
         return;
     }
     const QRect body(0, lanes::ruler, viewport()->width(), viewport()->height() - lanes::ruler - lanes::legend);

@@ -347,8 +347,9 @@ void RunView::showVerdict(const StressReport& report)
     QStringList details;
     const bool isDisordered = report.linearizability.kind == LinearizabilityVerdict::Kind::Violated;
     if (isDisordered)
-        details.append(tr("No valid order of operations explains the replies of the lock service: %1.")
-                           .arg(report.linearizability.counterExample.join(QStringLiteral("; "))));
+        details.append(
+            tr("These operations cannot be put in any order that is consistent with the lock service's replies: %1.")
+                .arg(report.linearizability.counterExample.join(QStringLiteral("; "))));
     if (report.oracle.staleWritesBlocked > 0)
         details.append(tr("Fencing blocked %1 stale writes.").arg(countText(double(report.oracle.staleWritesBlocked))));
     if (report.interrupted)

@@ -122,7 +122,7 @@ void BlockingTreeView::fill(const TraceReport& report)
         ++shown;
     }
     if (rows.isEmpty() && report.isFinal)
-        addRemark(invisibleRootItem(), tr("The trace saw no lock."));
+        addRemark(invisibleRootItem(), tr("The trace found no locks."));
 }
 
 QTreeWidgetItem* BlockingTreeView::addLock(QTreeWidgetItem* above, const TraceReport& report, const BlockingRow& row)

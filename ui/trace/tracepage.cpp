@@ -154,7 +154,7 @@ QWidget* TracePage::buildOffer()
     connect(mark, &QPushButton::clicked, this, &TracePage::markOfferedKey);
     auto* row = new QHBoxLayout(m_offer);
     row->setContentsMargins(0, 0, 0, 0);
-    row->addWidget(textLabel(tr("Clients use these keys as locks, but a scan does not recognize them:"), m_offer), 1);
+    row->addWidget(textLabel(tr("Clients use these keys as locks, but scans do not recognize them:"), m_offer), 1);
     row->addWidget(m_offeredKeys, 1);
     row->addWidget(mark);
     return m_offer;
@@ -310,7 +310,7 @@ void TracePage::markOfferedKey()
         return m_message->showError(marked.error());
     m_marked += lock.id;
     m_message->showMessage(Tone::Positive,
-        tr("The table now lists %1 whenever the key exists.").arg(displayText(lock.key, longestTracePageKey)));
+        tr("The lock table will now list %1 whenever the key exists.").arg(displayText(lock.key, longestTracePageKey)));
     showOffer();
 }
 

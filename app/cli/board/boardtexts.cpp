@@ -37,7 +37,7 @@ QString hearingText(const WatchStatus& status)
         return status.listening == ListenMode::None         ? Cli::tr("connecting")
             : status.listening == ListenMode::Notifications ? Cli::tr("live")
             : status.listening == ListenMode::Tracking
-            ? Cli::tr("live (client tracking): release and expiry are inferred")
+            ? Cli::tr("live (client tracking): releases and expirations are inferred")
             : Cli::tr("polling every %1: short holds can be missed").arg(durationText(status.pollInterval));
     case LinkState::Connecting:
         return Cli::tr("connecting");
@@ -69,39 +69,45 @@ struct KeyHelp {
 
 constexpr std::array keyHelps {
     KeyHelp { "j k",
-        QT_TRANSLATE_NOOP("lockscope::Cli", "move down or up (also arrows, PgUp, PgDn, Home, End and the mouse)") },
-    KeyHelp {
-        "Enter", QT_TRANSLATE_NOOP("lockscope::Cli", "show details: holder, age, signs of life, effect of a release") },
+        QT_TRANSLATE_NOOP("lockscope::Cli",
+            "move down or up (you can also use the arrow keys, PgUp, PgDn, Home, End or the mouse)") },
+    KeyHelp { "Enter",
+        QT_TRANSLATE_NOOP(
+            "lockscope::Cli", "show the lock's holder, age and recent activity, and the effect of releasing it") },
     KeyHelp { "x", QT_TRANSLATE_NOOP("lockscope::Cli", "select or deselect this lock"), KeyHelp::Where::Present },
-    KeyHelp { "a", QT_TRANSLATE_NOOP("lockscope::Cli", "select all locks that match the filter, or none"),
+    KeyHelp { "a", QT_TRANSLATE_NOOP("lockscope::Cli", "select or deselect all locks that match the filter"),
         KeyHelp::Where::Present },
     KeyHelp { "r",
-        QT_TRANSLATE_NOOP("lockscope::Cli", "force-release this lock or the selected locks, after a preview"),
+        QT_TRANSLATE_NOOP("lockscope::Cli", "force-release this lock or the selected locks (shows a preview first)"),
         KeyHelp::Where::Present },
-    KeyHelp { "n",
-        QT_TRANSLATE_NOOP("lockscope::Cli", "after a batch: continue with the next batch and the same reason"),
+    KeyHelp { "n", QT_TRANSLATE_NOOP("lockscope::Cli", "release the next batch, using the same reason"),
         KeyHelp::Where::Present },
-    KeyHelp { "u", QT_TRANSLATE_NOOP("lockscope::Cli", "undo: restore the locks of the last force-release"),
+    KeyHelp { "u", QT_TRANSLATE_NOOP("lockscope::Cli", "undo the last force-release by restoring its locks"),
         KeyHelp::Where::Present },
-    KeyHelp { "t T", QT_TRANSLATE_NOOP("lockscope::Cli", "trace this lock, or all locks: holders, waiters and bugs"),
+    KeyHelp { "t T",
+        QT_TRANSLATE_NOOP(
+            "lockscope::Cli", "trace this lock (t) or all locks (T) to find holders, waiters and locking bugs"),
         KeyHelp::Where::Present },
-    KeyHelp {
-        "/", QT_TRANSLATE_NOOP("lockscope::Cli", "filter as you type: orders, holder:web-3, held>10m, state:no_ttl") },
+    KeyHelp { "/",
+        QT_TRANSLATE_NOOP(
+            "lockscope::Cli", "filter as you type, for example orders, holder:web-3, held>10m or state:no_ttl") },
     KeyHelp { "!", QT_TRANSLATE_NOOP("lockscope::Cli", "show only possibly stuck locks") },
     KeyHelp { "s", QT_TRANSLATE_NOOP("lockscope::Cli", "change the sort column or direction") },
     KeyHelp { "g", QT_TRANSLATE_NOOP("lockscope::Cli", "group by holder or name; Enter opens a group") },
     KeyHelp { "Space", QT_TRANSLATE_NOOP("lockscope::Cli", "freeze or unfreeze the rows"), KeyHelp::Where::Present },
     KeyHelp { "Space", QT_TRANSLATE_NOOP("lockscope::Cli", "pause or resume"), KeyHelp::Where::Past },
     KeyHelp { ".", QT_TRANSLATE_NOOP("lockscope::Cli", "skip to the next change"), KeyHelp::Where::Past },
-    KeyHelp { "Left Right", QT_TRANSLATE_NOOP("lockscope::Cli", "back or forward ten seconds; < and > move one minute"),
+    KeyHelp { "Left Right",
+        QT_TRANSLATE_NOOP("lockscope::Cli", "move back or forward ten seconds (use < and > to move one minute)"),
         KeyHelp::Where::Past },
     KeyHelp { "+ -", QT_TRANSLATE_NOOP("lockscope::Cli", "double or halve the speed"), KeyHelp::Where::Past },
-    KeyHelp { "Esc", QT_TRANSLATE_NOOP("lockscope::Cli", "go back, or clear the selection, or clear the filter") },
+    KeyHelp { "Esc", QT_TRANSLATE_NOOP("lockscope::Cli", "go back, clear the selection, or clear the filter") },
     KeyHelp { "Ctrl+L", QT_TRANSLATE_NOOP("lockscope::Cli", "redraw the screen") },
     KeyHelp { "q", QT_TRANSLATE_NOOP("lockscope::Cli", "quit") },
     KeyHelp { "", "" },
-    KeyHelp { ">20 m", QT_TRANSLATE_NOOP("lockscope::Cli", "already held when watching started") },
-    KeyHelp { "stuck?", QT_TRANSLATE_NOOP("lockscope::Cli", "possibly stuck; Enter shows the evidence") },
+    KeyHelp {
+        ">20 m", QT_TRANSLATE_NOOP("lockscope::Cli", "the lock was already held when Lockscope started watching") },
+    KeyHelp { "stuck?", QT_TRANSLATE_NOOP("lockscope::Cli", "possibly stuck; press Enter to see why") },
     KeyHelp {
         "released?", QT_TRANSLATE_NOOP("lockscope::Cli", "inferred: the server did not report how the hold ended") },
 };

@@ -38,7 +38,7 @@ QList<LockAnswer> whoHolds(const LockRecord* watched, const ReleaseImpact* impac
     if (!seen.held)
         return { { question, Cli::tr("the lock is not held at this time") } };
     QList<LockAnswer> answers { { question,
-        seen.hasToken ? tokenAndHints(seen.token, seen.owner) : Cli::tr("the holder cannot be read"),
+        seen.hasToken ? tokenAndHints(seen.token, seen.owner) : Cli::tr("the holder could not be read"),
         TextStyle::Strong } };
     if (const LookedVotes votes = lookedVotes(seen); votes.winning < votes.quorum)
         answers += { {},
@@ -65,7 +65,7 @@ QString heldSinceText(const LockRecord* watched, const ReleaseImpact* impact, St
     const bool mayBeOver = watched && watched->state == LockState::Stale;
     const QString held = wholeSeconds(watched ? watched->heldFor(now) : age);
     if (watched ? watched->acquiredAt == unknownTime : bound == HeldBound::AtLeast)
-        return Cli::tr("more than %1: the lock was already held when watching started").arg(held);
+        return Cli::tr("more than %1 (the lock was already held when Lockscope started watching)").arg(held);
     if (bound == HeldBound::AtMost)
         return Cli::tr("at most %1, based on the timestamp in the token").arg(held);
     const QDateTime then = QDateTime::fromMSecsSinceEpoch(nowMs - age.count());

@@ -529,7 +529,8 @@ QString LockBoard::stateText() const
         return wallTimeText(m_player->nowMs()) + QStringLiteral(" - ") + pace;
     }
     const QString still = m_table.isStill()
-        ? QString(Cli::tr("PAUSED, %1 changes pending (Space resumes)").arg(m_table.heldBack()) + QStringLiteral(" - "))
+        ? QString(Cli::tr("PAUSED, %1 changes pending (press Space to resume)").arg(m_table.heldBack())
+            + QStringLiteral(" - "))
         : QString();
     return still + linkText(m_status);
 }
@@ -584,7 +585,7 @@ void LockBoard::drawBottom(const RowRun& rows)
         m_terminal.write(topLines + 1, 0, size.width(),
             m_status.completeness.complete
                 ? Cli::tr("No locks match. Press Enter to look up the key '%1' on the server").arg(m_filter.trimmed())
-                : Cli::tr("No locks match so far: the scan is not complete"));
+                : Cli::tr("No locks match yet. The scan is still in progress"));
     if (m_filterLine) {
         const auto [text, cursor] = m_filterLine->window(width - 2);
         m_terminal.write(line, 0, width, QLatin1Char('/') + text);

@@ -141,8 +141,8 @@ QString LockPage::whyNot() const
     if (!m_release)
         return Cli::tr("History is read-only: locks cannot be released here.");
     if (m_deployment->writeAccess().readOnly && !m_commandTarget.savedName.isEmpty())
-        return Cli::tr("This connection is read-only. To release locks, turn off the saved connection's read_only "
-                       "setting and do not pass --read-only.");
+        return Cli::tr("This connection is read-only. To release locks, turn off read_only for the saved connection, "
+                       "and run watch without --read-only.");
     if (m_deployment->writeAccess().readOnly)
         return Cli::tr("This connection is read-only. To release locks, run watch without --read-only.");
     const ReleaseReview& review = m_release->review();
@@ -284,7 +284,7 @@ void LockPage::answer(const QString& text)
         ? confirmationOf(m_release->review(), m_deployment->writeAccess().environment).expected
         : QByteArray("yes");
     if (typed.toUtf8() != expected)
-        return stopAsking(Cli::tr("Canceled: you did not type %1.").arg(QString::fromUtf8(expected)));
+        return stopAsking(Cli::tr("Canceled because you did not type %1.").arg(QString::fromUtf8(expected)));
     if (m_question == Question::Arm || m_question == Question::ArmForRestore)
         return arm();
     if (m_question == Question::Restore) {

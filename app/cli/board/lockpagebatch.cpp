@@ -77,7 +77,7 @@ QList<LockAnswer> LockPage::batchAnswers() const
     QList<LockAnswer> answers;
     if (!m_batches->left.isEmpty()) {
         answers += { Cli::tr("Batch"),
-            Cli::tr("%1 of the %2 selected locks. Left after this batch: %3.")
+            Cli::tr("This batch covers %1 of the %2 selected locks (%3 remaining).")
                 .arg(review.count())
                 .arg(m_batches->selected)
                 .arg(m_batches->left.size()),

@@ -67,7 +67,8 @@ private:
         }
         const QString left = open.isEmpty()
             ? QString()
-            : DoctorText::tr("it is unknown whether this branch fixes %1").arg(open.join(QStringLiteral(", ")));
+            : DoctorText::tr("it is not known whether this release branch includes fixes for %1")
+                  .arg(open.join(QStringLiteral(", ")));
         if (!known.isEmpty())
             tell(shown, known, left, findings);
         else if (!open.isEmpty())
@@ -80,8 +81,8 @@ private:
         Finding& finding = findings.add(
             Severity::Unknown, DoctorText::tr("Known vulnerabilities"), server + QStringLiteral(": ") + left);
         finding.why = DoctorText::tr("This setting could not be verified and may be unsafe.");
-        finding.mend
-            = DoctorText::tr("Search for these IDs in the release notes of this branch or the package changelog.");
+        finding.mend = DoctorText::tr(
+            "Search for these IDs in the release notes for this branch, or in your package's changelog.");
     }
     static void tell(
         const QString& server, const QList<VulnerabilityMatch>& matches, const QString& left, FindingList& findings)
@@ -106,8 +107,8 @@ private:
             = DoctorText::tr("%1. Lock libraries release locks with scripts, so disabling EVAL is not a workaround.")
                   .arg(effects.join(QStringLiteral("; ")));
         finding.mend = isHelpless
-            ? DoctorText::tr("No release of this branch has the fixes. Upgrade to a newer branch. Your distribution or "
-                             "provider may have backported the fixes, so check the package changelog.")
+            ? DoctorText::tr("This release branch has no fixed version. Upgrade to a newer branch. Your distribution "
+                             "or provider may have backported the fixes, so check the package changelog.")
             : DoctorText::tr("Upgrade to %1 or a later release of this branch. Your distribution or provider may have "
                              "backported the fixes, so check the package changelog.")
                   .arg(QString::fromLatin1(versionText(*target)));

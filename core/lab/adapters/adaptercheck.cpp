@@ -144,9 +144,10 @@ void AdapterCheck::acquire()
     add(Kind::Init, Outcome::Passed, StressText::tr("The adapter starts and replies to init."));
     m_askedAt = steadyNow();
     m_processes.front()->request(LockPhase::Acquire, m_key, [this](const AdapterReply& reply) {
-        if (!expect(Kind::Acquire, reply, AdapterReply::Kind::Yes, StressText::tr("A free lock was refused.")))
+        if (!expect(Kind::Acquire, reply, AdapterReply::Kind::Yes,
+                StressText::tr("The adapter failed to acquire a free lock.")))
             return collectWrites();
-        add(Kind::Acquire, Outcome::Passed, StressText::tr("A free lock is acquired."));
+        add(Kind::Acquire, Outcome::Passed, StressText::tr("The adapter acquires a free lock."));
         readKeys(0);
     });
 }
@@ -173,8 +174,8 @@ void AdapterCheck::judgeKeys()
 {
     if (m_serversUsed == 0) {
         add(Kind::Server, Outcome::Warning,
-            StressText::tr("The adapter wrote no key to the server that init named, so network and server faults may "
-                           "not reach its lock. Connect to the address in \"servers\"."));
+            StressText::tr("The adapter wrote no keys to the server specified in the init request, so network and "
+                           "server faults may not affect its lock. Connect to the address in \"servers\"."));
         return contend();
     }
     if (m_serversUsed < m_servers.size())
@@ -198,8 +199,8 @@ void AdapterCheck::judgeTtl()
         add(Kind::Ttl, Outcome::Passed, StressText::tr("The lock has the requested TTL."));
     else
         add(Kind::Ttl, Outcome::Warning,
-            StressText::tr("The adapter was asked for a TTL of %1 and set about %2. Use \"ttl_ms\", or set --ttl to "
-                           "the TTL that your code uses.")
+            StressText::tr("The adapter was asked for a TTL of %1, but set a TTL of about %2. Use \"ttl_ms\", or set "
+                           "--ttl to the TTL that your code uses.")
                 .arg(durationText(adapterCheckTtl), durationText(left)));
 }
 
@@ -211,7 +212,8 @@ void AdapterCheck::contend()
         if (!expect(Kind::Exclusion, reply, AdapterReply::Kind::No,
                 StressText::tr("A second process acquired the lock while the first process held it.")))
             return collectWrites();
-        add(Kind::Exclusion, Outcome::Passed, StressText::tr("A second process is refused while the lock is held."));
+        add(Kind::Exclusion, Outcome::Passed,
+            StressText::tr("A second process cannot acquire the lock while it is held."));
         extend();
     });
 }
@@ -221,8 +223,9 @@ void AdapterCheck::extend()
     if (!m_config.renew)
         return release();
     m_processes.front()->request(LockPhase::Renew, m_key, [this](const AdapterReply& reply) {
-        if (expect(Kind::Extend, reply, AdapterReply::Kind::Yes, StressText::tr("A held lock was not extended.")))
-            add(Kind::Extend, Outcome::Passed, StressText::tr("A held lock is extended."));
+        if (expect(Kind::Extend, reply, AdapterReply::Kind::Yes,
+                StressText::tr("The adapter failed to extend a lock that it held.")))
+            add(Kind::Extend, Outcome::Passed, StressText::tr("The adapter extends a lock that it holds."));
         release();
     });
 }
@@ -230,8 +233,8 @@ void AdapterCheck::extend()
 void AdapterCheck::release()
 {
     m_processes.front()->request(LockPhase::Release, m_key, [this](const AdapterReply& reply) {
-        const bool isReleased = expect(
-            Kind::Release, reply, AdapterReply::Kind::Yes, StressText::tr("The release of a held lock was refused."));
+        const bool isReleased = expect(Kind::Release, reply, AdapterReply::Kind::Yes,
+            StressText::tr("The adapter failed to release a lock that it held."));
         if (isReleased && m_processCount > 1)
             acquireAgain();
         else

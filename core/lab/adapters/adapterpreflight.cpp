@@ -18,7 +18,7 @@ Status admitAdapter(const AdapterCheckReport& check, const StressConfig& config,
             return fail(ErrorKind::Adapter, StressText::tr("renewal requires the extend request. %1").arg(step.text));
         if (!config.isSandbox() && (step.kind == Kind::Prefix || step.kind == Kind::Acquire))
             return fail(ErrorKind::Adapter,
-                StressText::tr("the check in a sandbox failed, so the adapter was not run on your server. %1")
+                StressText::tr("the adapter failed its check in a sandbox, so it was not run on your server. %1")
                     .arg(step.text));
         if (step.kind == Kind::Ttl && check.setsNoTtl)
             report.habits.append({ "no_ttl", step.text,

@@ -152,11 +152,10 @@ void AdapterProcess::checkSilence()
     const QString silence
         = StressText::tr("no reply to %1 within %2.").arg(m_open.front().operation, durationText(*limit));
     abort(silence + u' '
-        + (m_partialLine.isEmpty()
-                ? StressText::tr("Flush standard output after each reply, and do not wait for a lock that is held. If "
-                                 "the adapter is only slow, raise --timeout")
-                : StressText::tr("A reply must end with a line feed. The adapter wrote '%1'")
-                      .arg(quoted(m_partialLine))));
+        + (m_partialLine.isEmpty() ? StressText::tr("Flush standard output after each reply, and do not block when a "
+                                                    "lock is held. If the adapter is just slow, increase --timeout")
+                                   : StressText::tr("A reply must end with a line feed. The adapter wrote '%1'")
+                                         .arg(quoted(m_partialLine))));
 }
 
 void AdapterProcess::onExit(int status, QProcess::ExitStatus how)

@@ -80,7 +80,7 @@ std::unique_ptr<Fault> makeLatencyFault()
     FaultFacts facts;
     facts.name = "latency";
     facts.summary = QT_TRANSLATE_NOOP(
-        "lockscope::Stress", "adds latency in each direction (add: 20ms, jitter: 0; for: the rest of the run)");
+        "lockscope::Stress", "adds latency in each direction (default: add=20ms and jitter=0 for the rest of the run)");
     facts.needsProxy = true;
     facts.parameters = { { "add", true }, { "jitter", true }, { "node", false } };
     return std::make_unique<LatencyFault>(std::move(facts));
@@ -89,22 +89,22 @@ std::unique_ptr<Fault> makeLatencyFault()
 std::unique_ptr<Fault> makePartitionFault()
 {
     return makeModeFault("partition",
-        QT_TRANSLATE_NOOP("lockscope::Stress", "holds back all traffic, then delivers it (for: 1s)"),
+        QT_TRANSLATE_NOOP("lockscope::Stress", "holds back all traffic, then delivers it (default: for=1s)"),
         FaultProxy::Mode::Stall, 1s);
 }
 
 std::unique_ptr<Fault> makeDropAnswersFault()
 {
     return makeModeFault("drop-answers",
-        QT_TRANSLATE_NOOP(
-            "lockscope::Stress", "delivers commands but drops the replies, then closes the connections (for: 100ms)"),
+        QT_TRANSLATE_NOOP("lockscope::Stress",
+            "delivers commands but drops the replies, then closes the connections (default: for=100ms)"),
         FaultProxy::Mode::DropAnswers, 100ms);
 }
 
 std::unique_ptr<Fault> makeCutFault()
 {
     return makeModeFault("cut",
-        QT_TRANSLATE_NOOP("lockscope::Stress", "closes all connections and refuses new ones (for: 1s)"),
+        QT_TRANSLATE_NOOP("lockscope::Stress", "closes all connections and refuses new ones (default: for=1s)"),
         FaultProxy::Mode::Refuse, 1s);
 }
 

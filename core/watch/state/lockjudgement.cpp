@@ -19,11 +19,11 @@ namespace lockscope {
 namespace {
 
 constexpr const char* othersLiveLong = QT_TRANSLATE_NOOP(
-    "lockscope::Doubts", "similar keys live longer than locks usually do, so they probably store identifiers");
+    "lockscope::Doubts", "similar keys last longer than is usual for locks, so they probably store identifiers");
 constexpr const char* othersAreData
-    = QT_TRANSLATE_NOOP("lockscope::Doubts", "keys with similar names are too many or live too long to be locks");
-constexpr const char* littleSpeaks
-    = QT_TRANSLATE_NOOP("lockscope::Doubts", "it matches this lock format, but other data can look the same");
+    = QT_TRANSLATE_NOOP("lockscope::Doubts", "keys with similar names are too numerous or too long-lived to be locks");
+constexpr const char* littleSpeaks = QT_TRANSLATE_NOOP(
+    "lockscope::Doubts", "the key matches this lock format, but other data can have the same format");
 
 // A job has a few locks with a long TTL or weak evidence; many such keys of one form are data. Both limits are below
 // the number of similar keys that KeySelector reads where reads affect eviction.

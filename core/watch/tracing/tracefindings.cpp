@@ -160,8 +160,9 @@ TraceFinding cycleFinding(const std::vector<TracedLockSummary>& locks, const Wai
         finding.cycle.clear();
     } else {
         if (cycle.link == WaitEdge::Link::Connection) {
-            sentences += TraceFindingText::tr("This assumes one thread per connection. If these clients multiplex "
-                                              "threads over one connection, confirm with thread dumps.");
+            sentences
+                += TraceFindingText::tr("This finding assumes that each connection is used by a single thread. If "
+                                        "several threads share a connection, confirm the finding with thread dumps.");
         }
         finding.kind = FindingKind::Deadlock;
         finding.severity = TraceSeverity::Critical;

@@ -198,7 +198,7 @@ void CliGroupsTest::aDryRunTellsOfEachMaster()
         QVERIFY2(text.contains(QByteArray(fixture.server(0).socketPath().toUtf8() + ": t, ")), text.constData());
         QVERIFY2(text.contains("(to be released)"), text.constData());
         QVERIFY2(text.contains(QByteArray(fixture.server(1).socketPath().toUtf8() + ": nothing")), text.constData());
-        QVERIFY2(text.contains("(another holder, skipped)"), text.constData());
+        QVERIFY2(text.contains("(skipped: "), text.constData());
     }
     QCOMPARE(fixture.run(0, { "GET", "lock:a" }).text, QByteArray("t"));
     fixture.server(1).kill();

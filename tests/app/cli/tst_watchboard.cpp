@@ -284,7 +284,7 @@ void WatchBoardTest::noOtherAnswerEndsIt()
     board->terminal.type("rreason\r");
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("Type yes:")));
     board->terminal.type("y\r");
-    QVERIFY(board->terminal.waitForScreen(QStringLiteral("Canceled: you did not type yes.")));
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("you did not type yes")));
     board->terminal.type("rreason\r");
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("Type yes:")));
     board->terminal.type("\x1b");

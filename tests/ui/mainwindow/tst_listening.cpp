@@ -68,8 +68,8 @@ void ListeningTest::trackingSaysWhatItCannotSee()
     };
     QTRY_VERIFY(badge());
     const QString tip = fixture.window.findChild<CompletenessStrip*>()->toolTip();
-    for (const char* word : { "release and expiry are inferred", "between two reads", "SWAPDB",
-             "Keyspace notifications are off", "release and expiry cannot be distinguished" })
+    for (const char* word :
+        { "are inferred", "between two reads", "SWAPDB", "Keyspace notifications are off", "cannot be distinguished" })
         QVERIFY2(tip.contains(QLatin1StringView(word)), word);
     QVERIFY(allText(fixture.window).contains(QStringLiteral("Data age: live")));
     // The question stays on offer.
@@ -111,7 +111,7 @@ void ListeningTest::aReplicaThatIsScannedIsNamed()
     QTRY_VERIFY(strip->toolTip().contains(QStringLiteral("on replica db-2:6379")));
     QVERIFY2(strip->toolTip().contains(QStringLiteral("scanned on the replica db-2:6379 (1.5 kB behind")),
         qPrintable(strip->toolTip()));
-    QVERIFY(strip->toolTip().contains(QStringLiteral("confirmed on its master before it is shown")));
+    QVERIFY(strip->toolTip().contains(QStringLiteral("confirmed on the master")));
     change({ true, {}, {}, {}, {}, QStringLiteral("db-2:6379 is behind") });
     QTRY_VERIFY(strip->toolTip().contains(QStringLiteral("on the master, not on a replica")));
     QVERIFY2(strip->toolTip().contains(QStringLiteral("scanned on the MASTER: db-2:6379 is behind")),

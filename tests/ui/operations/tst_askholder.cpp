@@ -23,8 +23,8 @@ void AskHolderTest::saysWhoWouldHearIt()
 {
     m_fake->setListeners(2);
     openFor({ "lock:a" });
-    QTRY_VERIFY(visibleText().contains(QStringLiteral("Number of subscribers to lockscope:please-release:lock:a: 2")));
-    QVERIFY(visibleText().contains(QStringLiteral("may or may not be among them")));
+    QTRY_VERIFY(visibleText().contains(QStringLiteral("Clients subscribed to lockscope:please-release:lock:a: 2")));
+    QVERIFY(visibleText().contains(QStringLiteral("whether the holder is one of them")));
     QVERIFY(m_fake->asks().isEmpty());
 }
 
@@ -66,7 +66,7 @@ void AskHolderTest::countsOnceTheServerIsBack()
     QTRY_VERIFY(text->text().contains(QStringLiteral("is unknown")));
     answer = AskReport { "lockscope:please-release:lock:a", 2, 1, 1, 0 };
     strip.setAllowed(true);
-    QTRY_VERIFY2(text->text().startsWith(QStringLiteral("Number of subscribers to lockscope:please-release:lock:a: 2")),
+    QTRY_VERIFY2(text->text().startsWith(QStringLiteral("Clients subscribed to lockscope:please-release:lock:a: 2")),
         qPrintable(text->text()));
 }
 

@@ -150,7 +150,7 @@ void TargetCardTest::everyMasterIsTold()
         { QStringLiteral("d:6379"), ReleaseOutcome::Refused, {}, makeError(ErrorKind::Connect) } };
     card.show(quorum, false);
     const QString told = visibleText(card);
-    for (const char* line : { "a:6379: released", "b:6379: already gone", "c:6379: another holder, skipped (theirs)",
+    for (const char* line : { "a:6379: released", "b:6379: already gone", "c:6379: skipped: different holder (theirs)",
              "d:6379: refused: cannot connect" })
         QVERIFY2(told.contains(QLatin1StringView(line)), qPrintable(told));
 }
