@@ -83,6 +83,23 @@
     </message>
 </context>
 <context>
+    <name>lockscope::BatchRestoreDialog</name>
+    <message numerus="yes">
+        <source>Restore %n locks</source>
+        <translation>
+            <numerusform>Restore %n lock</numerusform>
+            <numerusform>Restore %n locks</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Re&amp;store %n locks</source>
+        <translation>
+            <numerusform>Re&amp;store %n lock</numerusform>
+            <numerusform>Re&amp;store %n locks</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>lockscope::Cli</name>
     <message numerus="yes">
         <source>%n locks</source>
@@ -96,6 +113,20 @@
         <translation>
             <numerusform>left out: %n matching key that may not be a lock (use --possible to include it)</numerusform>
             <numerusform>left out: %n matching keys that may not be locks (use --possible to include them)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Restore %n locks with their previous values and remaining TTLs? Type yes: </source>
+        <translation>
+            <numerusform>Restore %n lock with its previous value and remaining TTL? Type yes: </numerusform>
+            <numerusform>Restore %n locks with their previous values and remaining TTLs? Type yes: </numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The safety limit is %n locks per action (maximum-locks-per-act).</source>
+        <translation>
+            <numerusform>The safety limit is %n lock per action (maximum-locks-per-act).</numerusform>
+            <numerusform>The safety limit is %n locks per action (maximum-locks-per-act).</numerusform>
         </translation>
     </message>
 </context>
@@ -153,13 +184,6 @@
 <context>
     <name>lockscope::ConnectionsDialog</name>
     <message numerus="yes">
-        <source>%Ln connections cannot be read and were left in the file.</source>
-        <translation>
-            <numerusform>%Ln connection cannot be read and was left in the file.</numerusform>
-            <numerusform>%Ln connections cannot be read and were left in the file.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln connections were deleted.</source>
         <translation>
             <numerusform>%Ln connection was deleted.</numerusform>
@@ -171,6 +195,40 @@
         <translation>
             <numerusform>%Ln connection was imported.</numerusform>
             <numerusform>%Ln connections were imported.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln connections could not be read and were left unchanged in the file.</source>
+        <translation>
+            <numerusform>%Ln connection could not be read and was left unchanged in the file.</numerusform>
+            <numerusform>%Ln connections could not be read and were left unchanged in the file.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::DeploymentTabBar</name>
+    <message numerus="yes">
+        <source>%Ln alerts</source>
+        <translation>
+            <numerusform>%Ln alert</numerusform>
+            <numerusform>%Ln alerts</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::Doctor</name>
+    <message numerus="yes">
+        <source>%Ln vulnerabilities. Upgrade to a newer branch.</source>
+        <translation>
+            <numerusform>%Ln vulnerability. Upgrade to a newer branch.</numerusform>
+            <numerusform>%Ln vulnerabilities. Upgrade to a newer branch.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln vulnerabilities. Upgrade to %1 or later.</source>
+        <translation>
+            <numerusform>%Ln vulnerability. Upgrade to %1 or later.</numerusform>
+            <numerusform>%Ln vulnerabilities. Upgrade to %1 or later.</numerusform>
         </translation>
     </message>
 </context>
@@ -241,6 +299,23 @@
         <translation>
             <numerusform>%Ln possible lock</numerusform>
             <numerusform>%Ln possible locks</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::ForceReleaseDialog</name>
+    <message numerus="yes">
+        <source>The safety limit is %n locks per action. You can change it in Preferences.</source>
+        <translation>
+            <numerusform>The safety limit is %n lock per action. You can change it in Preferences.</numerusform>
+            <numerusform>The safety limit is %n locks per action. You can change it in Preferences.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Next %n locks…</source>
+        <translation>
+            <numerusform>Next %n lock…</numerusform>
+            <numerusform>Next %n locks…</numerusform>
         </translation>
     </message>
 </context>
@@ -332,17 +407,17 @@
 <context>
     <name>lockscope::KeyField</name>
     <message numerus="yes">
-        <source>%Ln locks match this shortened name. Type the full key.</source>
-        <translation>
-            <numerusform>%Ln lock matches this shortened name. Type the full key.</numerusform>
-            <numerusform>%Ln locks match this shortened name. Type the full key.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Interpreted as the existing key with this display name (%Ln bytes).</source>
         <translation>
             <numerusform>Interpreted as the existing key with this display name (%Ln byte).</numerusform>
             <numerusform>Interpreted as the existing key with this display name (%Ln bytes).</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln locks match this truncated name. Type the full key.</source>
+        <translation>
+            <numerusform>%Ln lock matches this truncated name. Type the full key.</numerusform>
+            <numerusform>%Ln locks match this truncated name. Type the full key.</numerusform>
         </translation>
     </message>
 </context>
@@ -383,13 +458,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n keys could not be read and may include locks: %1. This user lacks a permission; to grant it, run ACL SETUSER %2 &apos;%3&apos;</source>
-        <translation>
-            <numerusform>%n key could not be read and may be a lock: %1. This user lacks a permission; to grant it, run ACL SETUSER %2 &apos;%3&apos;</numerusform>
-            <numerusform>%n keys could not be read and may include locks: %1. This user lacks a permission; to grant it, run ACL SETUSER %2 &apos;%3&apos;</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n databases with keys were not scanned: %1. Select them with --db</source>
         <translation>
             <numerusform>%n database with keys was not scanned: %1. Select it with --db</numerusform>
@@ -403,14 +471,11 @@
             <numerusform>%n keys were skipped because a sample of similar keys contained no locks</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>lockscope::RecordingSign</name>
     <message numerus="yes">
-        <source>%Ln days</source>
+        <source>%n keys could not be read and may include locks: %1. To grant this user the missing permission, run ACL SETUSER %2 &apos;%3&apos;</source>
         <translation>
-            <numerusform>%Ln day</numerusform>
-            <numerusform>%Ln days</numerusform>
+            <numerusform>%n key could not be read and may be a lock: %1. To grant this user the missing permission, run ACL SETUSER %2 &apos;%3&apos;</numerusform>
+            <numerusform>%n keys could not be read and may include locks: %1. To grant this user the missing permission, run ACL SETUSER %2 &apos;%3&apos;</numerusform>
         </translation>
     </message>
 </context>

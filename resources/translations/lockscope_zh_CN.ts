@@ -68,20 +68,8 @@
         <translation>键空间通知已关闭</translation>
     </message>
     <message>
-        <source>keyspace notifications %1, %2 keys</source>
-        <translation>键空间通知 %1，%2 个键</translation>
-    </message>
-    <message>
-        <source>the password command %1: %2</source>
-        <translation>密码命令 %1：%2</translation>
-    </message>
-    <message>
         <source>the password command is empty</source>
         <translation>密码命令为空</translation>
-    </message>
-    <message>
-        <source>printed no password</source>
-        <translation>没有输出密码</translation>
     </message>
     <message>
         <source>Read locks</source>
@@ -106,10 +94,6 @@
         <translation>这不是可读取的 RedisInsight、RESP.app、Another Redis Desktop Manager 或 Tiny RDM 的导出文件，也不是 Lockscope 的列表</translation>
     </message>
     <message>
-        <source>The connection uses SSH (%1) with your own keys. Keys in the export are not imported.</source>
-        <translation>它经由 SSH（%1）连接，使用您自己的密钥；导出文件中的密钥不会被导入。</translation>
-    </message>
-    <message>
         <source>The SSH settings (%1) cannot be imported. Enter them manually.</source>
         <translation>它经由 SSH（%1）连接，无法导入：请自行填写 SSH 目标。</translation>
     </message>
@@ -132,10 +116,6 @@
     <message>
         <source>the file contains more than %1 connections</source>
         <translation>它包含超过 %1 个连接</translation>
-    </message>
-    <message>
-        <source>the groups contain no connections</source>
-        <translation>其分组中没有连接</translation>
     </message>
     <message>
         <source>Resolve the address</source>
@@ -254,10 +234,6 @@
         <translation>其中没有任何节点拥有槽位</translation>
     </message>
     <message>
-        <source>The node has left its cluster or never joined one. Run CLUSTER NODES in redis-cli for details.</source>
-        <translation>它已失去其集群，或从未加入：在 redis-cli 中用 CLUSTER NODES 可查看。</translation>
-    </message>
-    <message>
         <source>%1; %2 slots are not served</source>
         <translation>%1；有 %2 个槽位无人服务</translation>
     </message>
@@ -276,14 +252,6 @@
     <message>
         <source>exited with status %1</source>
         <translation>以状态 %1 结束</translation>
-    </message>
-    <message>
-        <source>the password refresh interval must be 1s to 24h, or off</source>
-        <translation>密码刷新间隔必须为 1s 到 24h，或 off</translation>
-    </message>
-    <message>
-        <source>line %1 is not valid or supported YAML</source>
-        <translation>第 %1 行不是可以读取的 YAML</translation>
     </message>
     <message>
         <source>Install ssh on this machine and try again.</source>
@@ -312,10 +280,6 @@
     <message>
         <source>The server accepts only local connections (protected mode). Set a password on the server, or connect through SSH.</source>
         <translation>服务器只接受来自其本机的连接（保护模式）：请在服务器上设置密码，或经由 SSH 连接。</translation>
-    </message>
-    <message>
-        <source>The Sentinel requires its own credentials. Check the Sentinel user and the Sentinel password of this connection.</source>
-        <translation>Sentinel 需要单独的凭据。请检查此连接的 Sentinel 用户和 Sentinel 密码。</translation>
     </message>
     <message>
         <source>No password was sent. Select a password source, or enter the password.</source>
@@ -350,10 +314,6 @@
         <translation>其他 Sentinel 可以代替它。</translation>
     </message>
     <message>
-        <source>Other nodes can also provide the cluster layout. If this node was removed permanently, remove it from the list.</source>
-        <translation>其他节点也能提供集群的信息；如果此节点已永久移除，请将其从列表中删除。</translation>
-    </message>
-    <message>
         <source>Check the host name. If the name resolves only on another machine, connect through SSH.</source>
         <translation>请检查主机名称。只有另一台机器才认识的主机，可经由 SSH 到达。</translation>
     </message>
@@ -366,32 +326,12 @@
         <translation>它没有 URI</translation>
     </message>
     <message>
-        <source>&apos;read_only&apos; must be true or false: the connection is read-only until this is fixed</source>
-        <translation>&apos;read_only&apos; 为 true 或 false：在更正之前保持只读</translation>
-    </message>
-    <message>
-        <source>unknown field &apos;%1&apos; (did you mean &apos;%2&apos;?): the connection is read-only until this is fixed</source>
-        <translation>未知字段“%1”（您是指“%2”吗？）：在更正之前保持只读</translation>
-    </message>
-    <message>
         <source>&apos;databases&apos; must be a list such as 0,3-5, or all</source>
         <translation>&apos;databases&apos; 必须是 0,3-5 这样的列表，或 all</translation>
     </message>
     <message>
         <source>&apos;match&apos; must be a list of key patterns</source>
         <translation>&apos;match&apos; 必须是键模式的列表</translation>
-    </message>
-    <message>
-        <source>&apos;sentinel_password&apos; must be keychain; passwords are not read from this file</source>
-        <translation>&apos;sentinel_password&apos; 必须为 keychain；不会从此文件读取密码</translation>
-    </message>
-    <message>
-        <source>&apos;password&apos; must be none, ask, keychain or command: you will be prompted for the password</source>
-        <translation>&apos;password&apos; 为 none、ask、keychain 或 command：将会询问密码</translation>
-    </message>
-    <message>
-        <source>the connection requests TLS: use rediss:// in its address</source>
-        <translation>它要求 TLS：请将其地址写为 rediss://</translation>
     </message>
     <message>
         <source>unknown environment: use development, staging, production or unspecified</source>
@@ -426,20 +366,8 @@
         <translation>它的标识出现了两次</translation>
     </message>
     <message>
-        <source>The original connection accepted any certificate. Lockscope verifies the certificate unless you turn off certificate verification.</source>
-        <translation>它原先接受任何证书；在这里证书会被校验，除非您另行指定。</translation>
-    </message>
-    <message>
-        <source>The following items are embedded in the export: %1. Save each item to a file, and then select that file.</source>
-        <translation>不是文件，请保存为文件后再选择：%1。</translation>
-    </message>
-    <message>
         <source>Some settings were not recognized: %1. The connection is read-only until you review it.</source>
         <translation>有内容未被理解，因此在您查看之前保持只读：%1。</translation>
-    </message>
-    <message>
-        <source>Lockscope assumes that the credentials are for the master and is reconnecting to the Sentinel without credentials.</source>
-        <translation>那么它们属于主节点。将不带用户和密码再次尝试该 Sentinel。</translation>
     </message>
     <message>
         <source>only this node&apos;s part of the cluster is visible</source>
@@ -448,26 +376,6 @@
     <message>
         <source>Client tracking is used instead, but it cannot distinguish a released lock from an expired one.</source>
         <translation>改用客户端跟踪；它不说明锁是如何结束的。</translation>
-    </message>
-    <message>
-        <source>The host key is unknown or has changed. Run %1 in a terminal, and accept the key only if its fingerprint matches the fingerprint provided by the administrator.</source>
-        <translation>此处不认识该主机的密钥，或密钥已改变。请在终端运行 %1，将指纹与其管理员提供的指纹比对，不要接受其他指纹。</translation>
-    </message>
-    <message>
-        <source>%1 must connect without prompting. Add your key to the SSH agent (ssh-add) or to ~/.ssh/config, and authorize the key on the SSH host.</source>
-        <translation>%1 必须无需询问即可登录：请将密钥载入代理（ssh-add），或写入 ~/.ssh/config，并让远端允许它。</translation>
-    </message>
-    <message>
-        <source>Run %1 in a terminal. If the command connects, the problem is that the SSH host cannot reach the server. Check that the server address is valid from the SSH host and that sshd allows forwarding.</source>
-        <translation>请在终端运行 %1。如果能够登录，则说明从那里无法到达服务器：请检查该主机所见的地址，以及其 sshd 是否允许转发。</translation>
-    </message>
-    <message>
-        <source>Check that this port uses TLS. If it does, the server may require a client certificate and key, or it may have rejected the client certificate that you provided.</source>
-        <translation>此端口是否支持 TLS？如果支持，它可能要求客户端证书及其密钥，或拒绝了所提供的证书。</translation>
-    </message>
-    <message>
-        <source>Use the host name from the certificate, or enter that name in the Server name (SNI) field. If you do not recognize the name, someone may be intercepting the connection.</source>
-        <translation>请按证书中的名称填写主机，或将该名称填入“服务器名称（SNI）”。如果是陌生的名称，中间可能有人冒充。</translation>
     </message>
     <message>
         <source>This connection&apos;s username and password are for the master, not the Sentinels. Check that the master accepts these credentials.</source>
@@ -482,10 +390,6 @@
         <translation>请检查路径、服务器是否在运行，以及您是否可以读写其套接字。</translation>
     </message>
     <message>
-        <source>The servers announce this address, so it must be reachable from this machine. If the address is internal, connect through SSH or configure the servers to announce a different address.</source>
-        <translation>此地址由服务器自己告知，必须能从这里到达。如果它只在远端可用，请经由 SSH 连接，或让服务器公布另一个地址。</translation>
-    </message>
-    <message>
         <source>There is no reply. Check that the address is correct and that no firewall is dropping the connection.</source>
         <translation>那里毫无响应：地址是否正确，还是被防火墙丢弃了？</translation>
     </message>
@@ -498,8 +402,108 @@
         <translation>在此之前，其槽位中的锁无法看到。</translation>
     </message>
     <message>
-        <source>The connection is open, but there is no reply. The server may be stopped or blocked by a slow script, or this port may not be a Redis port.</source>
-        <translation>已连接但没有任何响应：服务器被阻塞（慢脚本、被停止的进程），或这不是 Redis 端口。</translation>
+        <source>The original connection accepted any certificate. Lockscope will verify the certificate unless you turn verification off.</source>
+        <translation>原连接接受任何证书。除非关闭校验，否则 Lockscope 会校验证书。</translation>
+    </message>
+    <message>
+        <source>The export contains these embedded items: %1. Save each one to a file, and select the file in the connection settings.</source>
+        <translation>导出文件内嵌了以下内容：%1。请分别保存为文件，然后在连接设置中选择。</translation>
+    </message>
+    <message>
+        <source>The connection uses SSH (%1). Lockscope uses your own SSH keys and does not import keys from the export.</source>
+        <translation>该连接使用 SSH（%1）。Lockscope 使用您自己的 SSH 密钥，不导入导出文件中的密钥。</translation>
+    </message>
+    <message>
+        <source>the groups in the file contain no connections</source>
+        <translation>文件中的分组不包含任何连接</translation>
+    </message>
+    <message>
+        <source>Lockscope assumes that the credentials are meant for the master, and is reconnecting to the Sentinel without them.</source>
+        <translation>Lockscope 假定这些凭据用于主节点，正在不带凭据重新连接 Sentinel。</translation>
+    </message>
+    <message>
+        <source>keyspace notification flags: %1; keys: %2</source>
+        <translation>键空间通知标志：%1；键数：%2</translation>
+    </message>
+    <message>
+        <source>The node does not belong to a cluster. Run CLUSTER NODES in redis-cli for details.</source>
+        <translation>该节点不属于任何集群。详情请在 redis-cli 中运行 CLUSTER NODES 查看。</translation>
+    </message>
+    <message>
+        <source>the password command %1 failed: %2</source>
+        <translation>密码命令 %1 失败：%2</translation>
+    </message>
+    <message>
+        <source>no password was printed</source>
+        <translation>没有输出密码</translation>
+    </message>
+    <message>
+        <source>the password refresh interval must be between 1s and 24h, or off</source>
+        <translation>密码刷新间隔必须为 1s 到 24h，或 off</translation>
+    </message>
+    <message>
+        <source>line %1 is invalid or uses unsupported YAML syntax</source>
+        <translation>第 %1 行无效，或使用了不支持的 YAML 语法</translation>
+    </message>
+    <message>
+        <source>The host key is unknown or has changed. Run %1 in a terminal, and accept the key only if its fingerprint matches the one from your administrator.</source>
+        <translation>主机密钥未知或已更改。请在终端运行 %1，仅当指纹与管理员提供的一致时才接受该密钥。</translation>
+    </message>
+    <message>
+        <source>%1 must be able to connect without prompting. Add your key to the SSH agent (ssh-add) or to ~/.ssh/config, and authorize the key on the SSH host.</source>
+        <translation>%1 必须能在无提示的情况下连接。请将密钥添加到 SSH agent（ssh-add）或 ~/.ssh/config，并在 SSH 主机上授权该密钥。</translation>
+    </message>
+    <message>
+        <source>Run %1 in a terminal. If that works, the SSH host cannot reach the Redis server. Check that the server address is reachable from the SSH host and that sshd allows forwarding.</source>
+        <translation>请在终端运行 %1。如果成功，说明 SSH 主机无法访问 Redis 服务器。请检查从 SSH 主机能否访问该服务器地址，以及 sshd 是否允许转发。</translation>
+    </message>
+    <message>
+        <source>Check that this port uses TLS. The server may also require a client certificate and key, or may have rejected the certificate that you provided.</source>
+        <translation>请确认此端口使用 TLS。服务器也可能要求客户端证书和密钥，或拒绝了您提供的证书。</translation>
+    </message>
+    <message>
+        <source>Use the host name from the certificate, or enter that name in the Server name (SNI) field. If you do not recognize the name in the certificate, someone may be intercepting the connection.</source>
+        <translation>请使用证书中的主机名，或将该名称填入“服务器名称（SNI）”。如果您不认识证书中的名称，连接可能遭到了拦截。</translation>
+    </message>
+    <message>
+        <source>The Sentinel requires its own credentials. Check the Sentinel username and password for this connection.</source>
+        <translation>Sentinel 需要单独的凭据。请检查此连接的 Sentinel 用户和 Sentinel 密码。</translation>
+    </message>
+    <message>
+        <source>The servers direct clients to this address, so it must be reachable from this machine. If the address is internal, connect through SSH or configure the servers to announce a different address.</source>
+        <translation>服务器会将客户端引导到此地址，因此本机必须能访问它。如果是内网地址，请通过 SSH 连接，或让服务器公布其他地址。</translation>
+    </message>
+    <message>
+        <source>Lockscope can get the cluster layout from other nodes. If this node was removed permanently, delete its address from the list.</source>
+        <translation>其他节点也能提供集群的信息；如果此节点已永久移除，请将其从列表中删除。</translation>
+    </message>
+    <message>
+        <source>The connection is open, but there is no reply. The server may be suspended or blocked by a slow script, or the port may belong to another service.</source>
+        <translation>连接已建立，但没有响应。服务器可能已挂起或被慢脚本阻塞，也可能该端口属于其他服务。</translation>
+    </message>
+    <message>
+        <source>&apos;read_only&apos; must be true or false. The connection is read-only until you fix this</source>
+        <translation>“read_only”必须为 true 或 false。修复之前该连接为只读</translation>
+    </message>
+    <message>
+        <source>unknown field &apos;%1&apos; (did you mean &apos;%2&apos;?). The connection is read-only until you fix this</source>
+        <translation>未知字段“%1”（是否要输入“%2”？）。修复之前该连接为只读</translation>
+    </message>
+    <message>
+        <source>&apos;listen&apos; must be auto, notifications, tracking or poll; using auto</source>
+        <translation>&apos;listen&apos; 必须是 auto、notifications、tracking 或 poll；现使用 auto</translation>
+    </message>
+    <message>
+        <source>&apos;sentinel_password&apos; must be set to keychain; passwords are not read from this file</source>
+        <translation>&apos;sentinel_password&apos; 必须为 keychain；不会从此文件读取密码</translation>
+    </message>
+    <message>
+        <source>&apos;password&apos; must be none, ask, keychain or command. Until you fix this, you will be prompted for the password</source>
+        <translation>“password”必须为 none、ask、keychain 或 command。修复之前会提示输入密码</translation>
+    </message>
+    <message>
+        <source>the connection has TLS enabled, so its address must start with rediss://</source>
+        <translation>该连接启用了 TLS，因此地址必须以 rediss:// 开头</translation>
     </message>
 </context>
 <context>
@@ -632,10 +636,6 @@
         <translation>此处不可行</translation>
     </message>
     <message>
-        <source>Releases the lock as its library would, regardless of the current token.</source>
-        <translation>按其库的方式释放该锁，无论届时由哪个令牌持有。</translation>
-    </message>
-    <message>
         <source>Not available: %1</source>
         <translation>不可行：%1</translation>
     </message>
@@ -643,16 +643,16 @@
         <source>C&amp;hoose an action:</source>
         <translation>操作(&amp;H)：</translation>
     </message>
+    <message>
+        <source>Releases the lock in the same way as its library, regardless of the current token.</source>
+        <translation>按其库的方式释放该锁，无论届时由哪个令牌持有。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ActionRegistry</name>
     <message>
         <source>&amp;Connect…</source>
         <translation>连接（&amp;C）…</translation>
-    </message>
-    <message>
-        <source>Watch another server</source>
-        <translation>观察另一台服务器</translation>
     </message>
     <message>
         <source>&amp;Refresh</source>
@@ -703,10 +703,6 @@
         <translation>复制为 redis-cli 命令（&amp;M）</translation>
     </message>
     <message>
-        <source>F&amp;ilter</source>
-        <translation>筛选（&amp;I）</translation>
-    </message>
-    <message>
         <source>&amp;Pause</source>
         <translation>暂停（&amp;P）</translation>
     </message>
@@ -717,10 +713,6 @@
     <message>
         <source>Choose which columns are shown</source>
         <translation>选择显示哪些列</translation>
-    </message>
-    <message>
-        <source>&amp;Go to the table</source>
-        <translation>转到表格（&amp;G）</translation>
     </message>
     <message>
         <source>&amp;Details</source>
@@ -835,32 +827,12 @@
         <translation>压力实验室(&amp;B)</translation>
     </message>
     <message>
-        <source>Docto&amp;r</source>
-        <translation>诊断(&amp;R)</translation>
-    </message>
-    <message>
-        <source>C&amp;onnections…</source>
-        <translation>连接(&amp;O)…</translation>
-    </message>
-    <message>
-        <source>New &amp;window…</source>
-        <translation>新窗口(&amp;W)…</translation>
-    </message>
-    <message>
         <source>&amp;Save this connection…</source>
         <translation>保存此连接(&amp;S)…</translation>
     </message>
     <message>
-        <source>&amp;Try the sandbox</source>
-        <translation>试用沙箱(&amp;T)</translation>
-    </message>
-    <message>
         <source>Copy an incident &amp;note</source>
         <translation>复制事件记录(&amp;N)</translation>
-    </message>
-    <message>
-        <source>Go &amp;to…</source>
-        <translation>转到(&amp;T)…</translation>
     </message>
     <message>
         <source>Wall board</source>
@@ -891,18 +863,6 @@
         <translation>已保存的连接：添加、修改、测试和打开</translation>
     </message>
     <message>
-        <source>Save this window&apos;s connection under a name</source>
-        <translation>以一个名称保存此窗口的服务器</translation>
-    </message>
-    <message>
-        <source>Watch another server in a new window</source>
-        <translation>在单独的窗口中观察另一台服务器</translation>
-    </message>
-    <message>
-        <source>Open a private server with demo locks to try features safely</source>
-        <translation>带演示锁的私有服务器，可以放心尝试一切</translation>
-    </message>
-    <message>
         <source>Sample the keyspace to find lock patterns</source>
         <translation>抽样键，找出像锁的键名模式</translation>
     </message>
@@ -929,14 +889,6 @@
     <message>
         <source>Enable keyspace notifications on the server, after confirmation</source>
         <translation>先询问，再在服务器上打开键空间通知</translation>
-    </message>
-    <message>
-        <source>Enable wr&amp;ites…</source>
-        <translation>启用写入(&amp;M)…</translation>
-    </message>
-    <message>
-        <source>Allow this window to write to production for up to 10 minutes</source>
-        <translation>让此窗口可以写入生产环境，最多十分钟</translation>
     </message>
     <message>
         <source>Show operator actions with their reasons and outcomes</source>
@@ -975,10 +927,6 @@
         <translation>按 lockscope-cli 列出的形式复制此锁</translation>
     </message>
     <message>
-        <source>Copy commands that inspect the lock and release it with compare-and-delete</source>
-        <translation>复制查看此锁并以“比较后删除”方式释放它的命令</translation>
-    </message>
-    <message>
         <source>Copy l&amp;ink</source>
         <translation>复制它的链接(&amp;I)</translation>
     </message>
@@ -995,20 +943,12 @@
         <translation>在筛选框中输入</translation>
     </message>
     <message>
-        <source>Freeze the table while watching continues (Space in the table)</source>
-        <translation>让表格保持不动；观察仍在继续（在表格中：空格键）</translation>
-    </message>
-    <message>
         <source>Gr&amp;oup short-lived locks</source>
         <translation>折叠短暂的锁（&amp;O）</translation>
     </message>
     <message>
         <source>Save the current filter, sort order and columns</source>
         <translation>以名称保存当前的筛选、排序和列选择</translation>
-    </message>
-    <message>
-        <source>Move the focus to the lock table</source>
-        <translation>把键盘焦点移到锁的表格</translation>
     </message>
     <message>
         <source>Search for a key, holder, host, command, saved connection or view</source>
@@ -1029,10 +969,6 @@
     <message>
         <source>Show or hide the locks that you hold</source>
         <translation>显示或隐藏您自己持有的锁</translation>
-    </message>
-    <message>
-        <source>Show or hide alerts</source>
-        <translation>显示或隐藏锁的问题</translation>
     </message>
     <message>
         <source>Pause the event stream; new events are buffered</source>
@@ -1065,10 +1001,6 @@
     <message>
         <source>&amp;Timeline</source>
         <translation>时间线(&amp;T)</translation>
-    </message>
-    <message>
-        <source>Show the holders of each lock over time; drag to go back in time</source>
-        <translation>展开谁持有过什么，逐个锁显示；拖动即可查看过去</translation>
     </message>
     <message>
         <source>Go to the previous acquisition or release of the selected lock</source>
@@ -1107,10 +1039,6 @@
         <translation>刷新锁(&amp;L)</translation>
     </message>
     <message>
-        <source>Connection</source>
-        <translation>连接</translation>
-    </message>
-    <message>
         <source>Lock</source>
         <translation>锁</translation>
     </message>
@@ -1131,12 +1059,160 @@
         <translation>查找所选锁或所有锁的持有者、等待者和加锁缺陷</translation>
     </message>
     <message>
-        <source>Group similar short-lived locks into one row, excluding locks that have problems</source>
-        <translation>几秒内来去的锁按名称模式合为一行；有问题的锁从不折叠</translation>
-    </message>
-    <message>
         <source>Show or hide the panel that groups locks by holder or key prefix</source>
         <translation>显示或隐藏按持有者或键前缀分组的锁</translation>
+    </message>
+    <message>
+        <source>Saved c&amp;onnections…</source>
+        <translation>已保存的连接(&amp;O)…</translation>
+    </message>
+    <message>
+        <source>Change the server or the connection options of this tab</source>
+        <translation>更改此标签页的服务器或连接选项</translation>
+    </message>
+    <message>
+        <source>Save this tab&apos;s connection under a name</source>
+        <translation>命名并保存此标签页的连接</translation>
+    </message>
+    <message>
+        <source>&amp;New tab</source>
+        <translation>新建标签页(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Show the Overview to open another deployment</source>
+        <translation>显示概览，以便打开其他部署</translation>
+    </message>
+    <message>
+        <source>Open &amp;recording…</source>
+        <translation>打开录制文件(&amp;R)…</translation>
+    </message>
+    <message>
+        <source>Open a recording in a new tab</source>
+        <translation>在新标签页中打开录制文件</translation>
+    </message>
+    <message>
+        <source>Try the &amp;demo</source>
+        <translation>试用演示(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Start a temporary local server with demo locks to try features safely</source>
+        <translation>启动带演示锁的临时本地服务器，安全地试用各项功能</translation>
+    </message>
+    <message>
+        <source>Enable &amp;writes…</source>
+        <translation>启用写入(&amp;W)…</translation>
+    </message>
+    <message>
+        <source>Allow this tab to write to production for up to 10 minutes</source>
+        <translation>允许此标签页写入生产环境，最长 10 分钟</translation>
+    </message>
+    <message>
+        <source>&amp;Preferences…</source>
+        <translation>首选项(&amp;P)…</translation>
+    </message>
+    <message>
+        <source>Settings for language, theme, recording, server load and the safety limit</source>
+        <translation>设置语言、主题、录制、服务器负载和安全上限</translation>
+    </message>
+    <message>
+        <source>Close &amp;tab</source>
+        <translation>关闭标签页(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Stop watching this deployment</source>
+        <translation>停止监视此部署</translation>
+    </message>
+    <message>
+        <source>Histor&amp;y of this lock</source>
+        <translation>此锁的历史(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>List who held the selected lock</source>
+        <translation>列出所选锁的历次持有者</translation>
+    </message>
+    <message>
+        <source>Copy commands that inspect the lock and release it if the token still matches</source>
+        <translation>复制用于查看该锁、并在令牌仍匹配时释放它的命令</translation>
+    </message>
+    <message>
+        <source>Fil&amp;ter</source>
+        <translation>筛选(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Freeze the table without stopping the watch (or press Space in the table)</source>
+        <translation>冻结表格但不停止监视（也可在表格中按空格）</translation>
+    </message>
+    <message>
+        <source>Group similar short-lived locks into one row; locks with problems are still listed separately</source>
+        <translation>将相似的短时锁合并为一行；有问题的锁仍单独列出</translation>
+    </message>
+    <message>
+        <source>Alert &amp;on this filter…</source>
+        <translation>按此筛选条件告警(&amp;O)…</translation>
+    </message>
+    <message>
+        <source>Create an alert rule from the filter</source>
+        <translation>根据筛选条件创建告警规则</translation>
+    </message>
+    <message>
+        <source>&amp;Locks</source>
+        <translation>锁(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Show the lock table</source>
+        <translation>显示锁列表</translation>
+    </message>
+    <message>
+        <source>&amp;Go to…</source>
+        <translation>转到(&amp;G)…</translation>
+    </message>
+    <message>
+        <source>Doct&amp;or</source>
+        <translation>诊断(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Show current alerts, rules and silences</source>
+        <translation>显示当前告警、规则和静默</translation>
+    </message>
+    <message>
+        <source>Show the holders of each lock over time; drag the timeline to go back in time</source>
+        <translation>显示每个锁在不同时间的持有者；拖动时间线可回看过去</translation>
+    </message>
+    <message>
+        <source>&amp;Go to time…</source>
+        <translation>跳转到时间(&amp;G)…</translation>
+    </message>
+    <message>
+        <source>Show the locks as they were at a past time</source>
+        <translation>查看过去某一时刻的锁</translation>
+    </message>
+    <message>
+        <source>Next tab</source>
+        <translation>下一个标签页</translation>
+    </message>
+    <message>
+        <source>Switch to the next tab</source>
+        <translation>切换到下一个标签页</translation>
+    </message>
+    <message>
+        <source>Previous tab</source>
+        <translation>上一个标签页</translation>
+    </message>
+    <message>
+        <source>Switch to the previous tab</source>
+        <translation>切换到上一个标签页</translation>
+    </message>
+    <message>
+        <source>&amp;Manual</source>
+        <translation>手册(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Open the manual at the section for the current page</source>
+        <translation>打开手册中与当前页面对应的章节</translation>
+    </message>
+    <message>
+        <source>Deployment</source>
+        <translation>部署</translation>
     </message>
 </context>
 <context>
@@ -1170,20 +1246,8 @@
         <translation>客户端跟踪报出了该键，随后读取了它</translation>
     </message>
     <message>
-        <source>The hold ended before its holder could be read</source>
-        <translation>在读取到持有者之前，此次持有就已结束</translation>
-    </message>
-    <message>
         <source>Inferred from the server&apos;s state: the lock disappeared before its TTL expired</source>
         <translation>根据服务器状态推断：锁在 TTL 过期前消失</translation>
-    </message>
-    <message>
-        <source>The server did not report whether the previous hold was released or expired</source>
-        <translation>没有人说明它在此期间是被释放了，还是到期了</translation>
-    </message>
-    <message>
-        <source>Inferred: the lock was gone after its expiry time</source>
-        <translation>没有人说明它是怎样过期的：它已不在，而且时间已到</translation>
     </message>
     <message>
         <source>Inferred: the lock disappeared before its expiry time, so it was released or evicted</source>
@@ -1213,6 +1277,18 @@
         <source>Detected by a scan; the change occurred before the time shown</source>
         <translation>由一轮键空间扫描发现；实际发生在此之前</translation>
     </message>
+    <message>
+        <source>The lock was released or expired before its holder could be identified</source>
+        <translation>在识别出持有者之前，锁已被释放或过期</translation>
+    </message>
+    <message>
+        <source>The server did not report whether the previous holder released the lock or let it expire</source>
+        <translation>服务器未报告上一个持有者是释放了锁还是任其过期</translation>
+    </message>
+    <message>
+        <source>Inferred: the lock no longer existed after its expiry time</source>
+        <translation>推断：过期时间之后锁已不存在</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ActivityPanel</name>
@@ -1237,31 +1313,15 @@
         <translation>已暂停；较新的事件暂不显示</translation>
     </message>
     <message>
-        <source>Earlier events are on the timeline</source>
-        <translation>更早的事件：见时间线</translation>
+        <source>See the timeline for earlier events</source>
+        <translation>更早的事件请查看时间线</translation>
     </message>
 </context>
 <context>
     <name>lockscope::Afterwards</name>
     <message>
-        <source>the old holder will not notice</source>
-        <translation>原持有者不会察觉</translation>
-    </message>
-    <message>
-        <source>the worker keeps running and fails at the end of the job; the stalled-job check requeues the job</source>
-        <translation>工作进程继续运行，在作业结束时失败；停滞检查会把作业恢复队列</translation>
-    </message>
-    <message>
-        <source>the holder keeps running and later logs that it held the lock too long</source>
-        <translation>它继续运行；结束时会记录持锁时间过长</translation>
-    </message>
-    <message>
         <source>the holder&apos;s `HandleLostToken` fires at the next renewal</source>
         <translation>下次续期时触发其 `HandleLostToken`</translation>
-    </message>
-    <message>
-        <source>the holder is notified through HandleLostToken. A dead reader&apos;s ID remains while other readers keep the set alive</source>
-        <translation>由 HandleLostToken 得知。只要其他读者维持该集合，已死读者的标识就会保留</translation>
     </message>
     <message>
         <source>the holder is notified through HandleLostToken</source>
@@ -1288,76 +1348,16 @@
         <translation>它继续运行；之后 `Refresh` 和 `Release` 失败</translation>
     </message>
     <message>
-        <source>the old holder will not notice; waiters rejoin the queue automatically</source>
-        <translation>原持有者不会察觉；等待者会自行重新排队</translation>
-    </message>
-    <message>
-        <source>the holder detects the loss at its next renewal; the redlock variants may reacquire the lock on nodes that lost it</source>
-        <translation>在下次续期时得知；redlock 变体可能在失去它的节点上重新取得</translation>
-    </message>
-    <message>
-        <source>the holder keeps running; its watchdog stops within 10 s and `unlock()` throws; the lock is not recreated</source>
-        <translation>持有者继续运行；其看门狗在 10 秒内停止，`unlock()` 抛出异常；锁不会重建</translation>
-    </message>
-    <message>
-        <source>the holder keeps running; its `unlock()` throws</source>
-        <translation>继续运行；其 `unlock()` 抛出异常</translation>
-    </message>
-    <message>
         <source>the holder keeps running; its `release()` fails and `tryRelease()` returns false</source>
         <translation>继续运行；其 `release()` 失败，`tryRelease()` 返回 false</translation>
-    </message>
-    <message>
-        <source>a live waiter is notified and rejoins the queue; if the waiter is dead, the next one gets the lock</source>
-        <translation>如果它仍存活，会得到通知并重新排队；如果已死，下一个会取得锁</translation>
-    </message>
-    <message>
-        <source>the holder keeps running; its `unlock()` throws. A crashed reader&apos;s field remains while others renew the lock</source>
-        <translation>继续运行；其 `unlock()` 抛出异常。只要其他读者续期，崩溃读者的字段就会保留</translation>
-    </message>
-    <message>
-        <source>the holder keeps running; extend and unlock then fail to reach a quorum</source>
-        <translation>它继续运行；延长和解锁得不到多数</translation>
-    </message>
-    <message>
-        <source>the job keeps running. Locks without a job are reaped every 600 s</source>
-        <translation>无影响：作业继续运行。没有作业的锁每 600 秒回收一次</translation>
-    </message>
-    <message>
-        <source>the holder&apos;s next renewal reports the loss; `unlock()` throws `ConcurrentModificationException`</source>
-        <translation>其下次续期报告丢失；`unlock()` 抛出 `ConcurrentModificationException`</translation>
     </message>
     <message>
         <source>the holder keeps running; its next `refresh()` throws `LockConflictedException`</source>
         <translation>持有者继续运行；其下一次 `refresh()` 抛出 `LockConflictedException`</translation>
     </message>
     <message>
-        <source>the holder keeps restoring unacknowledged messages; another worker may do the same</source>
-        <translation>它继续恢复未被确认的消息；其他工作进程也可能这样做</translation>
-    </message>
-    <message>
-        <source>the scheduler fails at its next tick; another scheduler takes over within `max_interval`</source>
-        <translation>调度器在下一次运行时失败；下一个调度器再次询问时接管，最迟在 `max_interval` 之后</translation>
-    </message>
-    <message>
-        <source>the task keeps running and may start a second time; when it finishes, it deletes the key even if another client holds the lock</source>
-        <translation>任务继续运行，同一任务可能再次启动；结束时无论谁持有都会删除该键</translation>
-    </message>
-    <message>
         <source>the holder keeps computing the value; another process may compute it too</source>
         <translation>它继续计算该值；其他进程也可能同时计算</translation>
-    </message>
-    <message>
-        <source>the holder keeps scheduling, and its heartbeat extends the next holder&apos;s lock; on exit, it deletes the key even if another client holds the lock</source>
-        <translation>它继续调度，其心跳会延长下一个持有者的锁；结束时无论谁持有都会删除该键</translation>
-    </message>
-    <message>
-        <source>the holder keeps running; its renewal fails</source>
-        <translation>它继续运行；续期会失败</translation>
-    </message>
-    <message>
-        <source>the holder keeps running; its release then throws `LockReleaseException`</source>
-        <translation>它继续运行；之后释放时抛出 `LockReleaseException`</translation>
     </message>
     <message>
         <source>a slow holder may delete the next holder&apos;s lock when it finishes</source>
@@ -1372,24 +1372,8 @@
         <translation>无影响：它只是防止同一任务再次入队</translation>
     </message>
     <message>
-        <source>the holder keeps running until `Unlock` or `Extend` fails; with `WithSetNXOnExtend`, it recreates a missing key</source>
-        <translation>它继续运行，直到 `Unlock` 或 `Extend` 失败；使用 `WithSetNXOnExtend` 时会重新取得缺失的键</translation>
-    </message>
-    <message>
         <source>the holder keeps running; its `release` then raises `LockNotOwnedError`</source>
         <translation>它继续运行；之后 `release` 抛出 `LockNotOwnedError`</translation>
-    </message>
-    <message>
-        <source>the job keeps running; without `safeUpdate`, it deletes the key or shortens its TTL when it finishes, even if another client holds the lock</source>
-        <translation>作业继续运行；没有 `safeUpdate` 时，其结束会删除或缩短该键，无论谁持有</translation>
-    </message>
-    <message>
-        <source>the holder keeps running; its release then throws `LostLockException`</source>
-        <translation>它继续运行；之后释放时抛出 `LostLockException`</translation>
-    </message>
-    <message>
-        <source>the lock may reappear: the holder&apos;s timer recreates a missing key after half of the TTL, unless another client has acquired it</source>
-        <translation>它可能回来：除非已被他人持有，其定时器会在租约下一个一半处重新创建缺失的键</translation>
     </message>
     <message>
         <source>the holder keeps running; its `release` then raises `ReleaseUnlockedLock`</source>
@@ -1404,14 +1388,6 @@
         <translation>它继续运行；除非另有设置，延长会重新创建缺失的键</translation>
     </message>
     <message>
-        <source>the lock may reappear: the holder&apos;s renewal recreates a missing key within 6 s</source>
-        <translation>它可能回来：续期会在 6 秒内重新创建缺失的键</translation>
-    </message>
-    <message>
-        <source>the holder&apos;s watcher notifies the application at the next renewal</source>
-        <translation>其监视线程在下次续期时通知程序</translation>
-    </message>
-    <message>
         <source>the holder keeps running; another request may write to the same session</source>
         <translation>它会继续运行；另一个请求可能写入同一会话</translation>
     </message>
@@ -1422,10 +1398,6 @@
     <message>
         <source>the holder keeps running; its `unlock` then fails</source>
         <translation>它会继续运行；之后它的 `unlock` 会失败</translation>
-    </message>
-    <message>
-        <source>the job keeps running, and another may start alongside it</source>
-        <translation>任务继续运行，旁边可能再启动一个</translation>
     </message>
     <message>
         <source>the job keeps running, and a duplicate may be queued</source>
@@ -1440,20 +1412,12 @@
         <translation>它会继续运行；下一次 `refresh()` 会失败</translation>
     </message>
     <message>
-        <source>the request keeps running; it cannot write the session once another request has locked it</source>
-        <translation>请求继续运行；另一个请求锁定会话后，它将无法写入会话</translation>
-    </message>
-    <message>
         <source>the request keeps running, and another request can rebuild the same cache entry</source>
         <translation>请求继续运行，另一个请求可以重建同一缓存项</translation>
     </message>
     <message>
         <source>the task keeps running, and another worker can start it or use its resources</source>
         <translation>任务继续运行，另一个 worker 可以启动它或使用其资源</translation>
-    </message>
-    <message>
-        <source>the task keeps running; an exclusive task can start when no holder is left</source>
-        <translation>任务继续运行；没有持有者后，独占任务即可启动</translation>
     </message>
     <message>
         <source>the job keeps running, and the same query can be queued again</source>
@@ -1476,10 +1440,6 @@
         <translation>进程继续运行，且不会收到通知</translation>
     </message>
     <message>
-        <source>the request keeps running; its release then reports a failure</source>
-        <translation>请求继续运行；其释放操作随后报告失败</translation>
-    </message>
-    <message>
         <source>the refresh continues, and another process can refresh the same entry</source>
         <translation>刷新继续进行，另一个进程可以刷新同一条目</translation>
     </message>
@@ -1488,52 +1448,8 @@
         <translation>任务继续运行，同一任务可以再次启动</translation>
     </message>
     <message>
-        <source>the job keeps running, and one more job can start</source>
-        <translation>作业继续运行，并且可以再启动一个作业</translation>
-    </message>
-    <message>
         <source>the fetch continues, but its result is not stored</source>
         <translation>获取继续进行，但其结果不会保存</translation>
-    </message>
-    <message>
-        <source>In versions 1.9.4 to 1.12, the worker then retries the renewal tens of thousands of times per second until it exits. Close its connection, or let the lock expire</source>
-        <translation>在 1.9.4 到 1.12 版本中，工作进程随后会不停地续期已不存在的锁，每秒数万次，直到程序结束。请关闭其连接，或让租约自行到期</translation>
-    </message>
-    <message>
-        <source>Releasing the lock stalls the job, and a job that stalls twice fails permanently (`maxStalledCount` is 1 by default). If the worker is dead, the lock expires within its TTL</source>
-        <translation>第二次停滞的任务会永久失败（`maxStalledCount` 默认为 1），而释放会使它停滞。如果工作进程已死，其锁会在租约内自动过期</translation>
-    </message>
-    <message>
-        <source>the holder keeps running, and its `refresh` fails; before Laravel 13.24, a unique job deletes the key on completion, even if another client holds the lock</source>
-        <translation>它继续运行，其 `refresh` 会失败；13.24 之前，唯一任务结束时无论由谁持有都会删除该键</translation>
-    </message>
-    <message>
-        <source>the holder keeps using the file; when it later unlocks the file, it removes another holder&apos;s lock if one exists</source>
-        <translation>它继续处理文件；归还自己的锁时，会从届时的持有者那里减去一个</translation>
-    </message>
-    <message>
-        <source>the holder keeps running; when it finishes, it deletes the key even if another client holds the lock. It skips the deletion only if its own clock shows that the lock has expired</source>
-        <translation>它继续运行；结束时若其自身时钟认为尚未过期，则无论谁持有都会删除该键</translation>
-    </message>
-    <message>
-        <source>the holder also returns its permit later, which creates an extra permit</source>
-        <translation>它也会归还许可：于是会多出一个</translation>
-    </message>
-    <message>
-        <source>the holder keeps running; if another client has acquired the same token, the old holder&apos;s `unlock` still returns that token, which allows one holder too many</source>
-        <translation>继续运行；如果届时别人取得了相同的令牌，它的 `unlock` 也会归还那个令牌：多出一个持有者</translation>
-    </message>
-    <message>
-        <source>the holder&apos;s context is canceled as soon as the holder no longer has a majority of the keys</source>
-        <translation>一旦失去多数，其上下文立即被取消</translation>
-    </message>
-    <message>
-        <source>the holder keeps running; its attempt to release the lock then reports a different holder</source>
-        <translation>它继续运行；之后释放时报告另一个所有者</translation>
-    </message>
-    <message>
-        <source>the holder detects the loss at its next renewal, which throws an exception by default</source>
-        <translation>它在下次续期时得知，默认会抛出异常</translation>
     </message>
     <message>
         <source>the holder keeps running; waiters detect the release within 3 s</source>
@@ -1542,6 +1458,178 @@
     <message>
         <source>the job keeps running, and another job from the same queue can start</source>
         <translation>作业继续运行，队列中的另一个作业可以启动</translation>
+    </message>
+    <message>
+        <source>the worker keeps running and reports an error when the job finishes; the stalled-job check requeues the job</source>
+        <translation>工作进程继续运行，并在作业结束时报错；停滞检查会将作业重新入队</translation>
+    </message>
+    <message>
+        <source>Releasing the lock marks the job as stalled, and a job that stalls twice fails permanently (`maxStalledCount` is 1 by default). If the worker is dead, the lock expires when its TTL elapses</source>
+        <translation>释放锁会使作业被标记为停滞，停滞两次的作业将永久失败（`maxStalledCount` 默认为 1）。如果工作进程已退出，锁会在 TTL 到期后过期</translation>
+    </message>
+    <message>
+        <source>the holder keeps running and later logs a warning that it held the lock too long</source>
+        <translation>持有者继续运行，之后会记录一条持锁过久的警告</translation>
+    </message>
+    <message>
+        <source>the holder is notified through HandleLostToken. A crashed reader&apos;s ID stays in the set as long as other readers renew the lock</source>
+        <translation>持有者会通过 HandleLostToken 收到通知。只要其他读取者仍在续期，已崩溃读取者的 ID 就会留在集合中</translation>
+    </message>
+    <message>
+        <source>the holder keeps running, and its `refresh` call fails. Before Laravel 13.24, a unique job deletes the key when it finishes, even if another client holds the lock</source>
+        <translation>持有者继续运行，其 `refresh` 调用会失败。在 Laravel 13.24 之前，唯一作业结束时会删除该键，即使锁已由其他客户端持有</translation>
+    </message>
+    <message>
+        <source>the holder keeps using the file. When it later unlocks the file, it may remove another holder&apos;s lock</source>
+        <translation>持有者继续使用该文件。之后解锁文件时，可能移除其他持有者的锁</translation>
+    </message>
+    <message>
+        <source>the holder keeps running. When it finishes, it deletes the key even if another client holds the lock, unless the lock has already expired according to the holder&apos;s clock</source>
+        <translation>持有者继续运行。结束时，即使锁已由其他客户端持有，它也会删除该键，除非按它的时钟锁已过期</translation>
+    </message>
+    <message>
+        <source>the holder keeps running and does not detect the release</source>
+        <translation>持有者继续运行，不会发现锁已被释放</translation>
+    </message>
+    <message>
+        <source>the holder does not detect the release; waiters rejoin the queue automatically</source>
+        <translation>原持有者不会察觉；等待者会自行重新排队</translation>
+    </message>
+    <message>
+        <source>the holder detects the loss at its next renewal; the library&apos;s Redlock variants may reacquire the lock on nodes that lost it</source>
+        <translation>持有者会在下次续期时发现锁已丢失；该库的 Redlock 变体可能在丢失锁的节点上重新获取</translation>
+    </message>
+    <message>
+        <source>the holder keeps running, but its watchdog stops within 10 s and `unlock()` throws an exception. The lock is not recreated</source>
+        <translation>持有者继续运行；其看门狗在 10 秒内停止，`unlock()` 抛出异常；锁不会重建</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; its `unlock()` call throws an exception</source>
+        <translation>持有者继续运行；其 `unlock()` 调用会抛出异常</translation>
+    </message>
+    <message>
+        <source>if the waiter is still running, it is notified and rejoins the queue; otherwise, the next waiter gets the lock</source>
+        <translation>如果该等待者仍在运行，它会收到通知并重新排队；否则由下一个等待者获得锁</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; its `unlock()` call throws an exception. A crashed reader&apos;s field remains as long as other readers renew the lock</source>
+        <translation>持有者继续运行；其 `unlock()` 调用会抛出异常。只要其他读取者仍在续期，已崩溃读取者的字段就会保留</translation>
+    </message>
+    <message>
+        <source>if the holder later returns its permit, the semaphore ends up with an extra permit</source>
+        <translation>如果持有者之后归还许可，信号量会多出一个许可</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; its attempts to extend or release the lock then fail to reach a quorum</source>
+        <translation>持有者继续运行；之后续期或释放锁时将无法达到法定人数</translation>
+    </message>
+    <message>
+        <source>the holder keeps running. If another client acquires the same token, the original holder&apos;s `unlock` call still returns that token to the pool, which admits an extra holder</source>
+        <translation>持有者继续运行。如果其他客户端获取了同一令牌，原持有者的 `unlock` 调用仍会归还该令牌，导致多出一个持有者</translation>
+    </message>
+    <message>
+        <source>the holder&apos;s context is canceled as soon as it loses a majority of the keys</source>
+        <translation>持有者一旦失去过半数的键，其 context 会立即被取消</translation>
+    </message>
+    <message>
+        <source>the job keeps running. Every 600 s, the gem removes locks that have no matching job</source>
+        <translation>作业继续运行。该 gem 每 600 秒清除一次没有对应作业的锁</translation>
+    </message>
+    <message>
+        <source>the holder detects the loss at its next renewal; `unlock()` throws `ConcurrentModificationException`</source>
+        <translation>持有者会在下次续期时发现锁已丢失；`unlock()` 抛出 `ConcurrentModificationException`</translation>
+    </message>
+    <message>
+        <source>the holder keeps restoring unacknowledged messages, and another worker may start restoring them too</source>
+        <translation>持有者继续恢复未确认的消息，其他工作进程也可能开始恢复这些消息</translation>
+    </message>
+    <message>
+        <source>the scheduler fails on its next tick, and another scheduler takes over within `max_interval`</source>
+        <translation>调度器会在下一个周期失败，其他调度器会在 `max_interval` 内接管</translation>
+    </message>
+    <message>
+        <source>the task keeps running, and a second instance may start. When the first instance finishes, it deletes the key even if another client holds the lock</source>
+        <translation>任务继续运行，并可能启动第二个实例。第一个实例结束时会删除该键，即使锁已由其他客户端持有</translation>
+    </message>
+    <message>
+        <source>the holder keeps scheduling jobs, and its heartbeat extends the next holder&apos;s lock. When it exits, it deletes the key even if another client holds the lock</source>
+        <translation>持有者继续调度作业，其心跳会延长下一个持有者的锁。它退出时会删除该键，即使锁已由其他客户端持有</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; when it tries to release the lock, it reports that the lock has a different holder</source>
+        <translation>持有者继续运行；释放锁时会报告锁属于其他持有者</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; its next renewal fails</source>
+        <translation>持有者继续运行；其下次续期会失败</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; releasing the lock then throws `LockReleaseException`</source>
+        <translation>持有者继续运行；之后释放锁时会抛出 `LockReleaseException`</translation>
+    </message>
+    <message>
+        <source>the holder detects the loss at its next renewal and, by default, throws an exception</source>
+        <translation>持有者会在下次续期时发现锁已丢失，默认会抛出异常</translation>
+    </message>
+    <message>
+        <source>the holder keeps running until `Unlock` or `Extend` fails. If `WithSetNXOnExtend` is set, `Extend` recreates the key</source>
+        <translation>持有者继续运行，直到 `Unlock` 或 `Extend` 失败。如果设置了 `WithSetNXOnExtend`，`Extend` 会重建该键</translation>
+    </message>
+    <message>
+        <source>the job keeps running. Unless `safeUpdate` is enabled, the job deletes the key or shortens its TTL when it finishes, even if another client holds the lock</source>
+        <translation>作业继续运行。除非启用了 `safeUpdate`，否则作业结束时会删除该键或缩短其 TTL，即使锁已由其他客户端持有</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; releasing the lock then throws `LostLockException`</source>
+        <translation>持有者继续运行；之后释放锁时会抛出 `LostLockException`</translation>
+    </message>
+    <message>
+        <source>the lock may reappear: unless another client has acquired it, the holder recreates the key at its next renewal, after half of the TTL</source>
+        <translation>锁可能重新出现：除非已被其他客户端获取，持有者会在 TTL 过半时的下次续期中重建该键</translation>
+    </message>
+    <message>
+        <source>the lock may reappear, because the holder&apos;s next renewal recreates a missing key within 6 s</source>
+        <translation>锁可能重新出现，因为持有者的下次续期会在 6 秒内重建缺失的键</translation>
+    </message>
+    <message>
+        <source>the library notifies the application of the loss at the next renewal</source>
+        <translation>锁库会在下次续期时通知应用锁已丢失</translation>
+    </message>
+    <message>
+        <source>the job keeps running, and another job may start at the same time</source>
+        <translation>作业继续运行，并可能同时启动另一个作业</translation>
+    </message>
+    <message>
+        <source>the request keeps running, but cannot save the session after another request has locked it</source>
+        <translation>请求继续运行；另一个请求锁定会话后，它将无法写入会话</translation>
+    </message>
+    <message>
+        <source>the task keeps running; once no holders remain, a task that needs exclusive access can start</source>
+        <translation>任务继续运行；没有持有者后，独占任务即可启动</translation>
+    </message>
+    <message>
+        <source>the request keeps running; its attempt to release the lock then fails</source>
+        <translation>请求继续运行；其释放操作随后报告失败</translation>
+    </message>
+    <message>
+        <source>the job keeps running, and an additional job can start</source>
+        <translation>作业继续运行，并且可以再启动一个作业</translation>
+    </message>
+    <message>
+        <source>the holder keeps running and reacquires the lock at its next renewal</source>
+        <translation>持有者会继续运行，并在下次续期时重新获得锁</translation>
+    </message>
+    <message>
+        <source>the holder keeps running; its next renewal or release then reports a failure</source>
+        <translation>持有者会继续运行；其下次续期或释放会报告失败</translation>
+    </message>
+    <message>
+        <source>the holder keeps running, and another node can deliver the same message or run the same task</source>
+        <translation>持有者会继续运行，其他节点可能投递同一封邮件或运行同一个任务</translation>
+    </message>
+    <message>
+        <source>In versions 1.9.4 to 1.12, a worker that loses its lock retries the renewal tens of thousands of times per second until the worker exits. Close the worker&apos;s connection, or let the lock expire</source>
+        <translation>在 1.9.4 到 1.12 版本中，丢失锁的工作进程会每秒重试续期数万次，直到退出。请关闭该工作进程的连接，或等待锁过期</translation>
     </message>
 </context>
 <context>
@@ -1604,14 +1692,6 @@
         <translation>此文件不是 UTF-8 文本：无法在此编辑。</translation>
     </message>
     <message>
-        <source>There is no rules file yet. The default rules are in use.</source>
-        <translation>尚无规则文件：正在使用内置规则。</translation>
-    </message>
-    <message>
-        <source>Saving creates the file. The examples have no effect until you uncomment them.</source>
-        <translation>保存即可创建。示例在注释状态下不起作用。</translation>
-    </message>
-    <message>
         <source>Fix the errors to see the preview.</source>
         <translation>请先改正错误，才能看到现在会触发什么。</translation>
     </message>
@@ -1638,8 +1718,36 @@
         <translation>您的更改尚未保存。</translation>
     </message>
     <message>
-        <source>Click Save to keep them, or close again to discard them.</source>
-        <translation>“保存”会保留更改；再次关闭则会丢弃更改。</translation>
+        <source>Rules</source>
+        <translation>规则</translation>
+    </message>
+    <message>
+        <source>File and hooks</source>
+        <translation>文件和钩子</translation>
+    </message>
+    <message>
+        <source>The default rules are in use. Saving creates the rules file.</source>
+        <translation>正在使用默认规则。保存后将创建规则文件。</translation>
+    </message>
+    <message>
+        <source>%1, held for %2</source>
+        <translation>%1，已持有 %2</translation>
+    </message>
+    <message>
+        <source>The rules file was changed by another program.</source>
+        <translation>规则文件已被其他程序修改。</translation>
+    </message>
+    <message>
+        <source>Click Revert to load that version, or Save again to overwrite it.</source>
+        <translation>点击“还原”加载该版本，或再次点击“保存”将其覆盖。</translation>
+    </message>
+    <message>
+        <source>Saved, but the changes take effect only after you fix the errors below.</source>
+        <translation>已保存，但修正下方错误后更改才会生效。</translation>
+    </message>
+    <message>
+        <source>Click Save to keep your changes, or close the dialog again to discard them.</source>
+        <translation>点击“保存”保留更改，或再次关闭对话框放弃更改。</translation>
     </message>
 </context>
 <context>
@@ -1700,24 +1808,12 @@
         <translation>%1 已不在</translation>
     </message>
     <message>
-        <source>many holders at the same time</source>
-        <translation>许多持有者同时出现问题</translation>
-    </message>
-    <message>
-        <source>a section must be [rule NAME] or [hook NAME]; a name can have up to 40 letters, digits, -, _ and .</source>
-        <translation>节的形式为 [rule 名称] 或 [hook 名称]；名称最多 40 个字母、数字、-、_ 和 .</translation>
-    </message>
-    <message>
         <source>[%1] is already defined on line %2</source>
         <translation>[%1] 已在第 %2 行</translation>
     </message>
     <message>
         <source>expected KEY = VALUE, [SECTION] or a # comment</source>
         <translation>一行应为 KEY = VALUE、[SECTION] 或 # 注释</translation>
-    </message>
-    <message>
-        <source>this line must be inside a section: start with [rule NAME]</source>
-        <translation>这应属于某一节：请以 [rule 名称] 开始</translation>
     </message>
     <message>
         <source>&apos;%1&apos; is already set on line %2</source>
@@ -1742,10 +1838,6 @@
     <message>
         <source>&apos;%1&apos; is unknown (did you mean &apos;%2&apos;?)</source>
         <translation>未知的“%1”（是否指“%2”？）</translation>
-    </message>
-    <message>
-        <source>a condition is one word; renewals-missed, waiters, lease-expired, more-than and fewer-than take a number</source>
-        <translation>条件是一个单词；renewals-missed、waiters、lease-expired、more-than 和 fewer-than 后接一个数字</translation>
     </message>
     <message>
         <source>&apos;%1&apos;: expected a duration such as 500ms, 30s, 5m, 2h or 1d</source>
@@ -1776,16 +1868,8 @@
         <translation>另一个程序已在判断 %1 的锁</translation>
     </message>
     <message>
-        <source>previous alerts are unknown: %1 is damaged and was saved as %1.damaged</source>
-        <translation>此前的告警未知：%1 已损坏，保留为 %1.damaged</translation>
-    </message>
-    <message>
         <source>the scan is not complete yet</source>
         <translation>尚未读完所有锁</translation>
-    </message>
-    <message>
-        <source>Locks held for more than a minute: %1. Passive watching cannot distinguish a stuck holder from a busy one. Trace the oldest lock with: %2</source>
-        <translation>持有超过一分钟的锁：%1。被动监视无法区分卡住的持有者和繁忙的持有者。追踪最早的锁：%2</translation>
     </message>
     <message>
         <source>has no TTL, and its holder&apos;s connection is gone</source>
@@ -1796,16 +1880,8 @@
         <translation>因重启、故障转移、清空或淘汰而丢失</translation>
     </message>
     <message>
-        <source>has a fencing token that decreased</source>
-        <translation>的防护令牌倒退了</translation>
-    </message>
-    <message>
         <source>is no longer being renewed</source>
         <translation>不再被持有者续期</translation>
-    </message>
-    <message>
-        <source>has a growing number of waiters, and none of them acquires the lock</source>
-        <translation>的等待者越来越多，却没有一个得到它</translation>
     </message>
     <message>
         <source>has no TTL and has been held for five minutes</source>
@@ -1822,10 +1898,6 @@
     <message>
         <source>%1 was flushed</source>
         <translation>%1 已被清空</translation>
-    </message>
-    <message>
-        <source>%1 took over in a failover</source>
-        <translation>%1 在故障转移中接管</translation>
     </message>
     <message>
         <source>%1 was restarted or replaced</source>
@@ -1846,14 +1918,6 @@
     <message>
         <source>no reply from %1</source>
         <translation>%1 没有响应</translation>
-    </message>
-    <message>
-        <source>changes were missed; rescanning all locks</source>
-        <translation>错过了变化，正在重新读取所有锁</translation>
-    </message>
-    <message>
-        <source>The holder received fencing token %1 after %2 had already been issued. The protected resource may reject the new holder or accept writes from an old one.</source>
-        <translation>在给出 %2 之后，其持有者得到了防护令牌 %1。由这些编号保护的对象会拒绝新持有者，或允许迟到者写入。</translation>
     </message>
     <message>
         <source>%1 was written by a newer version</source>
@@ -1980,28 +2044,8 @@
         <translation>%1；另有 %2 个锁也有问题</translation>
     </message>
     <message>
-        <source>Passive watching cannot distinguish a stuck holder from a busy one. Run a trace before you release the lock.</source>
-        <translation>被动监视无法区分卡住的持有者和繁忙的持有者。释放锁之前请先运行追踪。</translation>
-    </message>
-    <message>
-        <source>The silence covers every alert of the rule %1.</source>
-        <translation>此静默涵盖规则 %1 的所有告警。</translation>
-    </message>
-    <message>
-        <source>The silence matches no currently held locks.</source>
-        <translation>此静默不匹配任何当前持有的锁。</translation>
-    </message>
-    <message>
         <source>Locks that currently match the silence (%1): %2</source>
         <translation>当前匹配此静默的锁（%1）：%2</translation>
-    </message>
-    <message>
-        <source>Possibly stuck locks that do not yet match any alert rule: %1. To list these locks, run: %2</source>
-        <translation>尚未匹配任何告警规则的可能卡住的锁：%1。列出命令：%2</translation>
-    </message>
-    <message>
-        <source>has been held much longer than similar locks or much longer than its TTL suggests</source>
-        <translation>持有时间远超同类锁或其 TTL 所示的时间</translation>
     </message>
     <message>
         <source>repeatedly expires without being released</source>
@@ -2016,10 +2060,6 @@
         <translation>另一个客户端立即获取了该锁。</translation>
     </message>
     <message>
-        <source>The TTL of %1 expired before the lock was released (occurrences: %2). %3 The holder may still have been working. If so, increase the TTL or renew the lock earlier. If the key is a throttle that expires by design, exclude it with a filter in this rule.</source>
-        <translation>锁在释放前，其 %1 的 TTL 已到期（次数：%2）。%3持有者当时可能仍在工作。如果是这样，请增大 TTL 或提前续期。如果该键是按设计过期的限流键，请在此规则中用过滤器将其排除。</translation>
-    </message>
-    <message>
         <source>The recorder has stopped updating the alert state. Check whether the recorder process is suspended.</source>
         <translation>记录器已停止更新告警状态。请检查其进程是否被挂起。</translation>
     </message>
@@ -2030,6 +2070,74 @@
     <message>
         <source>%1 locks repeatedly expire without being released</source>
         <translation>%1 个锁多次未经释放即过期</translation>
+    </message>
+    <message>
+        <source>a section header must be [rule NAME] or [hook NAME], where NAME has up to 40 letters, digits, hyphens, underscores or periods</source>
+        <translation>节标题必须为 [rule NAME] 或 [hook NAME]，NAME 最多包含 40 个字母、数字、连字符、下划线或句点</translation>
+    </message>
+    <message>
+        <source>this line is outside any section; add a header such as [rule NAME] above it</source>
+        <translation>此行不属于任何节；请在其上方添加 [rule NAME] 之类的节标题</translation>
+    </message>
+    <message>
+        <source>a condition must be a single word; only renewals-missed, waiters, lease-expired, more-than and fewer-than can be followed by a number</source>
+        <translation>条件必须是一个单词；只有 renewals-missed、waiters、lease-expired、more-than 和 fewer-than 后面可以跟数字</translation>
+    </message>
+    <message>
+        <source>earlier alerts could not be loaded because %1 is corrupt; the file was saved as %1.damaged</source>
+        <translation>%1 已损坏，无法加载此前的告警；该文件已另存为 %1.damaged</translation>
+    </message>
+    <message>
+        <source>Possibly stuck locks that do not match any alert rule yet: %1. To list them, run: %2</source>
+        <translation>尚未匹配任何告警规则的可能卡住的锁：%1。列出命令：%2</translation>
+    </message>
+    <message>
+        <source>Locks held for more than a minute: %1. Without a trace, Lockscope cannot tell a stuck holder from a busy one. To trace the oldest lock, run: %2</source>
+        <translation>持有超过一分钟的锁：%1。不运行追踪，Lockscope 无法区分持有者是卡住还是繁忙。追踪持有最久的锁：%2</translation>
+    </message>
+    <message>
+        <source>has a fencing token that is lower than an earlier one</source>
+        <translation>的防护令牌小于先前的令牌</translation>
+    </message>
+    <message>
+        <source>has a growing number of waiters, none of which has acquired it</source>
+        <translation>的等待者不断增多，且都未能获取该锁</translation>
+    </message>
+    <message>
+        <source>has been held much longer than similar locks, or much longer than its TTL</source>
+        <translation>的持有时间远超同类锁或其 TTL</translation>
+    </message>
+    <message>
+        <source>%1 became the master after a failover</source>
+        <translation>%1 在故障转移后成为主节点</translation>
+    </message>
+    <message>
+        <source>The lock expired before it was released (TTL: %1; occurrences: %2). %3 If the holder was still working, increase the TTL or renew the lock earlier. If the key is a rate limiter that is meant to expire, add a filter to this rule to exclude the key.</source>
+        <translation>锁未释放就已过期（TTL：%1；次数：%2）。%3如果持有者当时仍在工作，请增大 TTL 或提前续期。如果该键是本就应当过期的限流键，请为此规则添加过滤器将其排除。</translation>
+    </message>
+    <message>
+        <source>some changes were missed; rescanning all locks</source>
+        <translation>遗漏了部分变更，正在重新扫描所有锁</translation>
+    </message>
+    <message>
+        <source>The holder received fencing token %1, but the higher token %2 had already been issued. The protected resource may reject the new holder or accept writes from a previous holder.</source>
+        <translation>持有者获得了防护令牌 %1，但此前已发放过更大的令牌 %2。受保护的资源可能拒绝新持有者，或接受先前持有者的写入。</translation>
+    </message>
+    <message>
+        <source>many holders at once</source>
+        <translation>许多持有者同时出现问题</translation>
+    </message>
+    <message>
+        <source>Without a trace, Lockscope cannot tell a stuck holder from a busy one. Run a trace before you release the lock.</source>
+        <translation>不运行追踪，Lockscope 无法区分持有者是卡住还是繁忙。释放锁之前请先运行追踪。</translation>
+    </message>
+    <message>
+        <source>The silence applies to all alerts from the rule %1.</source>
+        <translation>此静默涵盖规则 %1 的所有告警。</translation>
+    </message>
+    <message>
+        <source>The silence does not match any lock that is currently held.</source>
+        <translation>此静默不匹配任何当前持有的锁。</translation>
     </message>
 </context>
 <context>
@@ -2127,10 +2235,6 @@
         <translation>没有告警</translation>
     </message>
     <message>
-        <source>Alert on this &amp;filter…</source>
-        <translation>为此筛选条件创建告警(&amp;F)…</translation>
-    </message>
-    <message>
         <source>Alert</source>
         <translation>告警</translation>
     </message>
@@ -2166,6 +2270,10 @@
         <source>The alert rules or silences have errors. The last valid rules and silences remain in effect.</source>
         <translation>告警规则或静默有错误。继续使用最后一次有效的配置。</translation>
     </message>
+    <message>
+        <source>Alert &amp;on this filter…</source>
+        <translation>按此筛选条件告警(&amp;O)…</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ArmDialog</name>
@@ -2200,16 +2308,16 @@
         <translation>启用写入</translation>
     </message>
     <message>
-        <source>This window can change locks on this server for the selected time. Each action still requires confirmation. The reason is recorded in the audit log.</source>
-        <translation>在所选时间内，此窗口可以更改该服务器上的锁。每个操作仍需确认。原因会记入审计日志。</translation>
-    </message>
-    <message>
         <source>for example INC-118, stuck deploy lock</source>
         <translation>例如 INC-118，部署锁卡住</translation>
     </message>
     <message>
         <source>Duration</source>
         <translation>时长</translation>
+    </message>
+    <message>
+        <source>Allows this window to change locks on this server for the selected duration. Each action still requires confirmation. The reason is recorded in the audit log.</source>
+        <translation>在所选时间内，此窗口可以更改该服务器上的锁。每个操作仍需确认。原因会记入审计日志。</translation>
     </message>
 </context>
 <context>
@@ -2242,10 +2350,6 @@
         <translation>先请求持有者(&amp;A)</translation>
     </message>
     <message>
-        <source>Publishes a release request. A holder that subscribes to these requests can release the lock itself.</source>
-        <translation>发送一条程序可以监听的消息，请它自行释放锁</translation>
-    </message>
-    <message>
         <source>Subscribers</source>
         <translation>订阅者</translation>
     </message>
@@ -2268,6 +2372,10 @@
     <message>
         <source>Request sent at %1. %2</source>
         <translation>于 %1 已请求。%2</translation>
+    </message>
+    <message>
+        <source>Publishes a request to release the lock. If the holder subscribes to these requests, it can release the lock itself.</source>
+        <translation>发布一条释放锁的请求。如果持有者订阅了此类请求，它可以自行释放锁。</translation>
     </message>
 </context>
 <context>
@@ -2401,24 +2509,8 @@
         <translation>已恢复；将在 %1 后自动过期。</translation>
     </message>
     <message>
-        <source>This holder can be restored. The rest of the key is not changed.</source>
-        <translation>可以恢复此持有者。键的其余部分不变。</translation>
-    </message>
-    <message>
         <source>The key is free. The lock will be restored without a TTL.</source>
         <translation>键空闲。恢复后没有 TTL。</translation>
-    </message>
-    <message>
-        <source>The key is free. The lock will be restored with %1 remaining.</source>
-        <translation>键空闲。恢复后剩余 %1。</translation>
-    </message>
-    <message>
-        <source>This holder cannot be restored: the lock has been acquired since the release.</source>
-        <translation>无法恢复此持有者：释放之后锁已被获取。</translation>
-    </message>
-    <message>
-        <source>The key exists and has a new holder, so it is left unchanged.</source>
-        <translation>键已存在：现在有人持有，不会动它。</translation>
     </message>
     <message>
         <source>The lock would already have expired, so there is nothing to restore.</source>
@@ -2451,6 +2543,22 @@
     <message>
         <source>The action changed nothing</source>
         <translation>该操作没有更改任何内容</translation>
+    </message>
+    <message>
+        <source>This holder can be restored without affecting the other holders.</source>
+        <translation>可以恢复此持有者，不影响其他持有者。</translation>
+    </message>
+    <message>
+        <source>The key is free. The lock will be restored with a TTL of %1.</source>
+        <translation>该键空闲。恢复后锁的 TTL 为 %1。</translation>
+    </message>
+    <message>
+        <source>This holder cannot be restored, because the lock has been acquired again since it was released.</source>
+        <translation>无法恢复此持有者，因为锁在释放后已被再次获取。</translation>
+    </message>
+    <message>
+        <source>The lock has a new holder, so it will not be changed.</source>
+        <translation>锁已有新的持有者，因此不会更改。</translation>
     </message>
 </context>
 <context>
@@ -2490,10 +2598,6 @@
     <message>
         <source>Key:</source>
         <translation>键：</translation>
-    </message>
-    <message>
-        <source>Token:</source>
-        <translation>令牌：</translation>
     </message>
     <message>
         <source>Outcome:</source>
@@ -2571,6 +2675,10 @@
         <source>%1 remaining at the time of the action</source>
         <translation>当时剩余 %1</translation>
     </message>
+    <message>
+        <source>Fingerprint:</source>
+        <translation>指纹：</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::AuditModel</name>
@@ -2581,10 +2689,6 @@
     <message>
         <source>Key</source>
         <translation>键</translation>
-    </message>
-    <message>
-        <source>Token</source>
-        <translation>令牌</translation>
     </message>
     <message>
         <source>Outcome</source>
@@ -2606,13 +2710,13 @@
         <source>Time</source>
         <translation>时间</translation>
     </message>
+    <message>
+        <source>Fingerprint</source>
+        <translation>指纹</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::AuditWindow</name>
-    <message>
-        <source>&amp;Verify the chain</source>
-        <translation>校验链(&amp;V)</translation>
-    </message>
     <message>
         <source>&amp;Export…</source>
         <translation>导出(&amp;E)…</translation>
@@ -2620,14 +2724,6 @@
     <message>
         <source>&amp;Restore…</source>
         <translation>恢复(&amp;R)…</translation>
-    </message>
-    <message>
-        <source>Re&amp;load</source>
-        <translation>重新读取(&amp;L)</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>关闭(&amp;C)</translation>
     </message>
     <message>
         <source>Audit log</source>
@@ -2726,10 +2822,6 @@
         <translation>操作</translation>
     </message>
     <message>
-        <source>Checks that no entry was changed, removed, moved or inserted</source>
-        <translation>检查是否有条目被更改、删除、移动或插入</translation>
-    </message>
-    <message>
         <source>No entries match the filters.</source>
         <translation>没有条目符合过滤条件。</translation>
     </message>
@@ -2758,8 +2850,103 @@ are recorded here before anything is sent to a server.</source>
         <translation>时间</translation>
     </message>
     <message>
-        <source>The log has %1 rows. To detect truncation later, store the last hash elsewhere: %2</source>
-        <translation>%1 行；请把最后的散列记在别处，以便日后证明没有被截断：%2</translation>
+        <source>Verif&amp;y the chain</source>
+        <translation>校验链(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>Rel&amp;oad</source>
+        <translation>重新加载(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Check that no entry was changed, removed, reordered or inserted</source>
+        <translation>检查是否有条目被修改、删除、重排或插入</translation>
+    </message>
+    <message>
+        <source>The log has %1 rows. To detect truncation later, keep a copy of the last hash in a safe place: %2</source>
+        <translation>日志共 %1 行。为便于日后发现截断，请妥善保存最后一个哈希值：%2</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::BatchRestoreDialog</name>
+    <message numerus="yes">
+        <source>Restore %n locks</source>
+        <translation>
+            <numerusform>恢复 %n 把锁</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Locks to restore</source>
+        <translation>要恢复的锁</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>checking…</source>
+        <translation>查看中…</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>for example: the worker was still running</source>
+        <translation>例如 worker 仍在运行</translation>
+    </message>
+    <message>
+        <source>&amp;Reason (required):</source>
+        <translation>原因（必填）(&amp;R)：</translation>
+    </message>
+    <message>
+        <source>Server: %1</source>
+        <translation>服务器：%1</translation>
+    </message>
+    <message>
+        <source>Restores each lock with its previous value and remaining TTL if no other client has acquired it. The original holders are not notified and may no longer be running.</source>
+        <translation>只要键未被占用，就按原值和剩余 TTL 恢复每把锁。持有者不会收到通知，且可能已经停止运行。</translation>
+    </message>
+    <message>
+        <source>Restored %1 of %2 locks.</source>
+        <translation>已恢复 %1 把锁，共 %2 把。</translation>
+    </message>
+    <message>
+        <source>Waiting for the server&apos;s reply</source>
+        <translation>正在等待服务器的响应</translation>
+    </message>
+    <message>
+        <source>Production is read-only. Enable writes first.</source>
+        <translation>生产环境：请先启用写入</translation>
+    </message>
+    <message>
+        <source>This connection is read-only</source>
+        <translation>此连接为只读</translation>
+    </message>
+    <message>
+        <source>Nothing to restore</source>
+        <translation>没有可恢复的锁</translation>
+    </message>
+    <message>
+        <source>A reason is required</source>
+        <translation>必须填写原因</translation>
+    </message>
+    <message numerus="yes">
+        <source>Re&amp;store %n locks</source>
+        <translation>
+            <numerusform>恢复 %n 把锁(&amp;S)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>关闭（&amp;C）</translation>
+    </message>
+    <message>
+        <source>&amp;Cancel</source>
+        <translation>取消(&amp;C)</translation>
     </message>
 </context>
 <context>
@@ -2811,10 +2998,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Waiters in total: %1</source>
         <translation>等待者总数：%1</translation>
-    </message>
-    <message>
-        <source>The trace saw no lock.</source>
-        <translation>追踪未发现锁。</translation>
     </message>
     <message>
         <source>%1 (db %2)</source>
@@ -2876,6 +3059,10 @@ are recorded here before anything is sent to a server.</source>
         <source>Some rows are omitted. Save the report as JSON to see all rows.</source>
         <translation>其余行已省略。将报告保存为 JSON 可查看全部。</translation>
     </message>
+    <message>
+        <source>The trace found no locks.</source>
+        <translation>追踪未发现锁。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::CapabilityCard</name>
@@ -2920,10 +3107,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>unknown command &apos;%1&apos;</source>
         <translation>未知命令“%1”</translation>
-    </message>
-    <message>
-        <source>the command after -- is missing</source>
-        <translation>-- 之后缺少命令</translation>
     </message>
     <message>
         <source>no TTL</source>
@@ -3154,10 +3337,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>TTL</source>
         <translation>TTL</translation>
-    </message>
-    <message>
-        <source>(next holder %1 after %2)</source>
-        <translation>（下一个持有者 %1，于 %2 后）</translation>
     </message>
     <message>
         <source>unfinished</source>
@@ -3438,14 +3617,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>“%1”未知；是否想写 %2？</translation>
     </message>
     <message>
-        <source>only locks of this library; repeatable</source>
-        <translation>只要这个库的锁；可重复</translation>
-    </message>
-    <message>
-        <source>production (refuses writes without --arm), staging or development</source>
-        <translation>production（没有 --arm 时拒绝写入）、staging 或 development</translation>
-    </message>
-    <message>
         <source>state, key, family, token, owner, remaining, held, renewals, database, node, rhythm, waiters, suspicion</source>
         <translation>state、key、family、token、owner、remaining、held、renewals、database、node、rhythm、waiters、suspicion</translation>
     </message>
@@ -3478,16 +3649,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>已强制释放</translation>
     </message>
     <message>
-        <source>gone</source>
-        <translation>已消失</translation>
-    </message>
-    <message>
         <source>token %1</source>
         <translation>令牌 %1</translation>
-    </message>
-    <message>
-        <source>Who</source>
-        <translation>操作者</translation>
     </message>
     <message>
         <source>and %1 more</source>
@@ -3507,19 +3670,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Held since</source>
-        <translation>持有始于</translation>
-    </message>
-    <message>
-        <source>Ends</source>
-        <translation>结束</translation>
+        <translation>开始持有</translation>
     </message>
     <message>
         <source>Master</source>
         <translation>主节点</translation>
-    </message>
-    <message>
-        <source>Rights</source>
-        <translation>权限</translation>
     </message>
     <message>
         <source>Keys</source>
@@ -3722,20 +3877,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>还剩 %1</translation>
     </message>
     <message>
-        <source>the lock was not acquired, because it cannot be renewed or released without scripts</source>
-        <translation>没有脚本就无法续期或归还锁，因此未取得该锁</translation>
-    </message>
-    <message>
         <source>acquire a lock, or hold one while a command runs</source>
         <translation>获取锁；带命令时，在命令运行期间持有</translation>
-    </message>
-    <message>
-        <source>run one backup at a time; the lock is renewed, then released when the command exits</source>
-        <translation>同一时间只跑一个备份；锁会自动续期，结束时归还</translation>
-    </message>
-    <message>
-        <source>keep a lock after the command exits; pass the file to the extend and release commands</source>
-        <translation>命令结束后仍然持有的锁：extend 和 release 使用这个文件</translation>
     </message>
     <message>
         <source>TTL of the lock (default: 30s; Redlock: 8s)</source>
@@ -3790,14 +3933,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>--rehearse：到那时为止</translation>
     </message>
     <message>
-        <source>duration of the silence; 0 removes it; a number without a unit means seconds</source>
-        <translation>silence：静默多久；0 表示结束静默；纯数字以秒计</translation>
-    </message>
-    <message>
-        <source>silence: show what the silence matches without saving it</source>
-        <translation>silence：显示静默匹配的内容，但不保存</translation>
-    </message>
-    <message>
         <source>--test-hook cannot be combined with --check, --rehearse or silence</source>
         <translation>--test-hook 不能与 --check、--rehearse 或 silence 同时使用</translation>
     </message>
@@ -3816,14 +3951,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>%1: no such file</source>
         <translation>%1：没有此文件</translation>
-    </message>
-    <message>
-        <source>%1: no errors; enabled rules: %2, hooks: %3</source>
-        <translation>%1：没有错误；启用的规则：%2，钩子：%3</translation>
-    </message>
-    <message>
-        <source>no recorder is running; an open Lockscope window evaluates the rules but does not run hooks</source>
-        <translation>没有记录器在运行；打开的 Lockscope 窗口会评估规则，但不运行钩子</translation>
     </message>
     <message>
         <source>No alerts for %1 as of %2.</source>
@@ -3858,10 +3985,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>说明有多少个在监听</translation>
     </message>
     <message>
-        <source>exit with 1 if the same holder still has the lock</source>
-        <translation>如果同一持有者仍然持有，状态为 1</translation>
-    </message>
-    <message>
         <source>how long to wait for the holder to release the lock</source>
         <translation>等待它释放的最长时间</translation>
     </message>
@@ -3880,10 +4003,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>(restored by entry %1)</source>
         <translation>（由条目 %1 恢复）</translation>
-    </message>
-    <message>
-        <source>(not acquired again within %1)</source>
-        <translation>（%1 内无人获取）</translation>
     </message>
     <message>
         <source>BROKEN: %1 (%2); the preceding %3 rows are intact</source>
@@ -3918,16 +4037,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>只列出该账户或 Redis 用户的操作</translation>
     </message>
     <message>
-        <source>only these actions: force_release, restore, write_armed…</source>
-        <translation>只列出这类操作：force_release、restore、write_armed…</translation>
-    </message>
-    <message>
         <source>only the newest N entries</source>
         <translation>最新的 N 个</translation>
-    </message>
-    <message>
-        <source>verify the hash chain; exit with 1 if it is broken</source>
-        <translation>校验条目链；断裂时状态为 1</translation>
     </message>
     <message>
         <source>export the entries to FILE.csv or FILE.json</source>
@@ -3948,26 +4059,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>NO REPLY: the data is %1 old</source>
         <translation>无响应：画面已是 %1 前的</translation>
-    </message>
-    <message>
-        <source>live (client tracking): release and expiry are inferred</source>
-        <translation>实时（客户端跟踪）：不会得知锁是怎样结束的</translation>
-    </message>
-    <message>
-        <source>select a lock (also PgUp, PgDn, Home, End and the mouse)</source>
-        <translation>选择；PgUp、PgDn、Home、End 和鼠标也可以</translation>
-    </message>
-    <message>
-        <source>show details: holder, age, signs of life, effect of a release</source>
-        <translation>一个锁：谁持有、从何时起、是否存活、释放它会怎样</translation>
-    </message>
-    <message>
-        <source>force-release this lock, after a preview and a reason</source>
-        <translation>释放此锁：会询问原因，并说明将发生什么</translation>
-    </message>
-    <message>
-        <source>filter as you type: orders, holder:web-3, held&gt;10m, state:no_ttl</source>
-        <translation>输入时即过滤：orders、holder:web-3、held&gt;10m、state:no_ttl</translation>
     </message>
     <message>
         <source>show only possibly stuck locks</source>
@@ -3994,16 +4085,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>到下一次变化</translation>
     </message>
     <message>
-        <source>back or forward ten seconds; &lt; and &gt; move one minute</source>
-        <translation>后退或前进十秒；&lt; 和 &gt; 为一分钟</translation>
-    </message>
-    <message>
         <source>double or halve the speed</source>
         <translation>两倍或一半速度</translation>
-    </message>
-    <message>
-        <source>go back, or clear the filter</source>
-        <translation>后退一步；清除过滤</translation>
     </message>
     <message>
         <source>redraw the screen</source>
@@ -4014,20 +4097,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>结束</translation>
     </message>
     <message>
-        <source>already held when watching started</source>
-        <translation>持有时间长于观察时间</translation>
-    </message>
-    <message>
-        <source>possibly stuck; Enter shows the evidence</source>
-        <translation>有可疑之处：按 Enter 查看</translation>
-    </message>
-    <message>
         <source>Release</source>
         <translation>释放</translation>
-    </message>
-    <message>
-        <source>%1 of %2 holders (Tab next, Space select, a all or none)</source>
-        <translation>%2 个持有者中的 %1 个（Tab 下一个，空格选择，a 全选或全不选）</translation>
     </message>
     <message>
         <source>the lock is no longer held</source>
@@ -4038,20 +4109,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>此刻无人持有</translation>
     </message>
     <message>
-        <source>the holder cannot be read</source>
-        <translation>无法读取是谁</translation>
-    </message>
-    <message>
         <source>only %1 of %2 masters agree: there is no quorum, so the lock is not held</source>
         <translation>只有 %2 个主节点中的 %1 个这样说：太少，因此没有人持有它</translation>
     </message>
     <message>
         <source>unknown: neither the key nor the token identifies the holder</source>
         <translation>未知：键和令牌都没有说明</translation>
-    </message>
-    <message>
-        <source>more than %1: the lock was already held when watching started</source>
-        <translation>超过 %1：开始观察时它已被持有</translation>
     </message>
     <message>
         <source>at most %1, based on the timestamp in the token</source>
@@ -4074,10 +4137,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>已通过参数指定了键</translation>
     </message>
     <message>
-        <source>the exact key, with \xHH escapes; it may begin with a dash</source>
-        <translation>精确的键，可使用 \xHH 转义；可以以短横线开头</translation>
-    </message>
-    <message>
         <source>pass the address with --uri, before or after the command</source>
         <translation>地址写在 --uri 之后，放在命令之前或之后均可</translation>
     </message>
@@ -4090,34 +4149,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>缺少命令</translation>
     </message>
     <message>
-        <source>mean of %1 interleaved runs each, with 95% confidence intervals (Student&apos;s t); seeds start at %2
-</source>
-        <translation>每种 %1 次运行的均值及 95% 置信区间（Student t），轮流进行；种子从 %2 起
-</translation>
-    </message>
-    <message>
-        <source>export from %1: %2 connections saved, %3 already present, %4 unusable</source>
-        <translation>%1 的导出文件：保存了 %2 个连接，%3 个已存在，%4 个无法使用</translation>
-    </message>
-    <message>
         <source>list or import saved connections</source>
         <translation>已保存的连接；也可加入其他工具的连接</translation>
     </message>
     <message>
         <source>list the names that --connection accepts</source>
         <translation>它们的名称，可直接用于 --connection</translation>
-    </message>
-    <message>
-        <source>export the connections for a colleague, without passwords</source>
-        <translation>给同事导入的文件；其中没有密码</translation>
-    </message>
-    <message>
-        <source>import connections, without passwords, from RedisInsight, RESP.app, Another Redis Desktop Manager, Tiny RDM or connections --json</source>
-        <translation>保存 RedisInsight、RESP.app、Another Redis Desktop Manager 或 Tiny RDM 的导出文件，或 connections --json 输出中的连接；不含密码</translation>
-    </message>
-    <message>
-        <source>there are no saved connections; you can save them in the window</source>
-        <translation>还没有保存的连接；可在窗口程序中保存</translation>
     </message>
     <message>
         <source>This database has no keys. Try another database: redis://HOST/1</source>
@@ -4128,20 +4165,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>用于还不熟悉的服务器</translation>
     </message>
     <message>
-        <source>search only these keys, in every database</source>
-        <translation>只看这些名称，查所有数据库</translation>
-    </message>
-    <message>
         <source>check whether the deployment is safe for locks</source>
         <translation>这套部署对锁是否安全，能否监视</translation>
     </message>
     <message>
         <source>show every finding and its fix</source>
         <translation>每一项发现，以及如何修复</translation>
-    </message>
-    <message>
-        <source>for cron: one line per finding; exit with 5 if a finding is serious</source>
-        <translation>用于 cron：每项发现一行；有严重问题时状态为 5</translation>
     </message>
     <message>
         <source>completed %1 of %2 checks</source>
@@ -4180,14 +4209,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>此服务器上没有名称像 %1 的键</translation>
     </message>
     <message>
-        <source>list lock libraries, and check your own declarations</source>
-        <translation>各种锁库；检查并预览您自己的声明</translation>
-    </message>
-    <message>
-        <source>check your file for errors</source>
-        <translation>您的文件哪里有错</translation>
-    </message>
-    <message>
         <source>always treat this key as a lock</source>
         <translation>服务器上的这个键是锁，不论它看起来像什么</translation>
     </message>
@@ -4200,16 +4221,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>显示服务器上哪些键与所声明的锁库匹配</translation>
     </message>
     <message>
-        <source>mark a key as lock or none, or forget the mark; --db selects the database</source>
-        <translation>后接 lock、none 或 forget：从现在起此服务器的这个键是什么；--db 指定其数据库</translation>
-    </message>
-    <message>
         <source>usage: --mark KEY lock|none|forget</source>
         <translation>请写 --mark KEY lock、none 或 forget</translation>
-    </message>
-    <message>
-        <source>%1 in db %2 of %3 is classified automatically again</source>
-        <translation>%3 的数据库 %2 中的 %1 重新按其内容判断</translation>
     </message>
     <message>
         <source>%1 in db %2 of %3 is now listed as a lock</source>
@@ -4224,28 +4237,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>%1：声明了 %2 个锁库，没有错误</translation>
     </message>
     <message>
-        <source>%1: only %2 of %3 holders were read. Select any other holder with KEY --expect-token TOKEN</source>
-        <translation>%1：只读取了 %3 个持有者中的 %2 个。其他持有者请用 KEY --expect-token TOKEN 选择</translation>
-    </message>
-    <message>
         <source>force-release another client&apos;s locks</source>
         <translation>释放他人的锁，并记入审计日志</translation>
     </message>
     <message>
-        <source>preview the holder, its signs of life, and the effect of a release</source>
-        <translation>谁持有它、是否像是还活着、会发生什么</translation>
-    </message>
-    <message>
-        <source>release all locks of a failed host</source>
-        <translation>一台已宕机主机的所有锁</translation>
-    </message>
-    <message>
         <source>include possible locks, and show why each may not be a lock</source>
         <translation>也显示可能是锁的键，并各附反对的理由</translation>
-    </message>
-    <message>
-        <source>release only if this token still holds the lock</source>
-        <translation>仅当此令牌仍持有它时</translation>
     </message>
     <message>
         <source>release regardless of the holder</source>
@@ -4262,14 +4259,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>how long to watch for the next holder (default: 500ms)</source>
         <translation>观察多久，看谁接着得到锁（500ms）</translation>
-    </message>
-    <message>
-        <source>release (default), shorten, add-ttl, take-over, hand-back or kill-connection; see --ttl</source>
-        <translation>release（默认）、shorten、add-ttl、take-over、hand-back 或 kill-connection；配合 --ttl</translation>
-    </message>
-    <message>
-        <source>TTL to set with the action</source>
-        <translation>操作之后的租约</translation>
     </message>
     <message>
         <source>with hand-back: the token to restore</source>
@@ -4316,10 +4305,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>--expect-token 与 --any-token 不能同时使用</translation>
     </message>
     <message>
-        <source>--expect-token requires a single KEY; --match checks the tokens found by the scan</source>
-        <translation>--expect-token 只用于单个 KEY；--match 以它所看到的令牌为准</translation>
-    </message>
-    <message>
         <source>force-release KEY requires --expect-token T or --any-token</source>
         <translation>force-release KEY 需要 --expect-token T 或 --any-token</translation>
     </message>
@@ -4334,10 +4319,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>the actions above were completed, but %1</source>
         <translation>已如上所述对锁进行了操作，但 %1</translation>
-    </message>
-    <message>
-        <source>there is no terminal for confirmation: force-release requires --yes</source>
-        <translation>没有可供询问的终端：force-release 需要 --yes</translation>
     </message>
     <message>
         <source>without --dry-run, this command would be refused: %1</source>
@@ -4374,10 +4355,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>list the locks on another server</source>
         <translation>另一台服务器上的锁</translation>
-    </message>
-    <message>
-        <source>watch a private server with demo locks</source>
-        <translation>带演示锁的私有服务器</translation>
     </message>
     <message>
         <source>show all commands</source>
@@ -4420,26 +4397,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>记录的时间段内没有匹配的持有</translation>
     </message>
     <message>
-        <source>show who held a lock, when, and how each hold ended</source>
-        <translation>谁持有过锁、何时以及如何结束</translation>
-    </message>
-    <message>
-        <source>show one lock since 03:00</source>
-        <translation>一个锁，自三点起</translation>
-    </message>
-    <message>
-        <source>show which locks are held longest, and which expired while held</source>
-        <translation>哪些名称被持有最久，哪些在持有者手中过期</translation>
-    </message>
-    <message>
-        <source>export the last hour for a ticket</source>
-        <translation>最近一小时，作为工单的文件</translation>
-    </message>
-    <message>
-        <source>only this holder: a token, a recorded token prefix, a #fingerprint or a host</source>
-        <translation>仅此持有者：令牌、已记录的令牌前缀、#指纹或主机</translation>
-    </message>
-    <message>
         <source>start time, such as 03:12, 2h, 7d or 2026-03-01T12:00:00Z</source>
         <translation>从那时起：03:12、2h、7d、2026-03-01T12:00:00Z</translation>
     </message>
@@ -4462,10 +4419,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>--hide-names requires --out</source>
         <translation>--hide-names 用于 --out</translation>
-    </message>
-    <message>
-        <source>cannot determine who force-released locks: %1</source>
-        <translation>无法得知谁强制释放了锁：%1</translation>
     </message>
     <message>
         <source>LOST</source>
@@ -4508,10 +4461,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>%1 个可能卡住，共 %2</translation>
     </message>
     <message>
-        <source>a single snapshot cannot observe renewals; use --duration 30 to watch renewals, holds and connections first</source>
-        <translation>一次查看只能发现没有 TTL 的锁；--duration 30 会先观察续期、持有时长和连接</translation>
-    </message>
-    <message>
         <source>list the current locks</source>
         <translation>列出一次当前的锁</translation>
     </message>
@@ -4522,18 +4471,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>list possibly stuck locks after watching for 30 seconds</source>
         <translation>可能卡住的锁，附半分钟内看到的证据</translation>
-    </message>
-    <message>
-        <source>list only possibly stuck locks with their evidence, most suspicious first</source>
-        <translation>只列出可能卡住的锁，最可疑的在前，并附证据</translation>
-    </message>
-    <message>
-        <source>how long to watch before listing; a number without a unit means seconds</source>
-        <translation>列出之前先观察这么久；只写数字时以秒计</translation>
-    </message>
-    <message>
-        <source>--in requires --at with a time in the recording</source>
-        <translation>--in 需要 --at：录制中的一个时刻</translation>
     </message>
     <message>
         <source>--at and --duration cannot be used together</source>
@@ -4548,20 +4485,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>可能缺少锁：当时记录器尚未读取所有键</translation>
     </message>
     <message>
-        <source>the lock was lost while the command was running; sending SIGTERM, then SIGKILL after five seconds</source>
-        <translation>命令运行期间锁已丢失；向命令发送 SIGTERM，五秒后发送 SIGKILL</translation>
-    </message>
-    <message>
         <source>the last renewal failed: %1</source>
         <translation>最后一次续期失败：%1</translation>
     </message>
     <message>
         <source>the server did not reply to the last renewal in time</source>
         <translation>服务器未及时响应最后一次续期</translation>
-    </message>
-    <message>
-        <source>the lock was not released and expires in %1</source>
-        <translation>该锁留待 TTL 到期，将在 %1 后自动过期</translation>
     </message>
     <message>
         <source>PARTIAL: %1 so far, %2 of about %3 keys scanned</source>
@@ -4600,10 +4529,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>记录锁上发生的事情，供以后查询</translation>
     </message>
     <message>
-        <source>record until stopped; history and the window can read the recording at the same time</source>
-        <translation>直到被停止；history 和窗口可同时读取</translation>
-    </message>
-    <message>
         <source>also evaluate alert rules and run the hooks in alerts.conf</source>
         <translation>并说明锁出了什么问题，显示在这里并告警 alerts.conf 中的钩子</translation>
     </message>
@@ -4616,24 +4541,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>写入此文件，而不是连接自己的录制</translation>
     </message>
     <message>
-        <source>retention size in MiB; the oldest data is deleted first (default: 256)</source>
-        <translation>保留这么多兆字节，最旧的先删除 (256)</translation>
-    </message>
-    <message>
-        <source>retention time (default: 7d); a number without a unit means seconds</source>
-        <translation>保留这么长时间 (7d)；纯数字以秒计</translation>
-    </message>
-    <message>
-        <source>stop after this time; a number without a unit means seconds</source>
-        <translation>这段时间后结束；只写数字时以秒计</translation>
-    </message>
-    <message>
         <source>serve Prometheus metrics at /metrics on this port (default host: 127.0.0.1)</source>
         <translation>在该处的 /metrics 为 Prometheus 提供指标；不写 HOST 则为 127.0.0.1</translation>
-    </message>
-    <message>
-        <source>--metrics: if the port is in use, keep recording and retry instead of exiting</source>
-        <translation>--metrics：端口被占用时继续记录并重试，而不是退出</translation>
     </message>
     <message>
         <source>evaluate alert rules while recording</source>
@@ -4660,10 +4569,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>%2 内 %1 个事件，保存在 %3</translation>
     </message>
     <message>
-        <source>the shortened key matches several locks; history --json prints full keys</source>
-        <translation>缩写的键匹配多把锁；history --json 会输出完整的键</translation>
-    </message>
-    <message>
         <source>release a lock using its token</source>
         <translation>释放您持有其令牌的锁</translation>
     </message>
@@ -4674,10 +4579,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>outcome unknown, not retried</source>
         <translation>结果未知，没有重发</translation>
-    </message>
-    <message>
-        <source>  other holders that keep the lock: %1</source>
-        <translation>  继续持有锁的其他持有者：%1</translation>
     </message>
     <message>
         <source>the lock is now gone</source>
@@ -4698,10 +4599,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>to be restored on %1, database %2; remaining %3</source>
         <translation>将恢复 %1，数据库 %2；剩余 %3</translation>
-    </message>
-    <message>
-        <source>not restored: the lock has been acquired since the release</source>
-        <translation>未恢复：释放之后锁已被获取</translation>
     </message>
     <message>
         <source>left alone: the key exists and has a holder</source>
@@ -4742,10 +4639,6 @@ are recorded here before anything is sent to a server.</source>
         </translation>
     </message>
     <message>
-        <source>Restore the lock? Waiters will stay blocked, and the holder may no longer be running. Type yes: </source>
-        <translation>要恢复吗？等待者会继续等待；其持有者可能已经离开。输入 yes：</translation>
-    </message>
-    <message>
         <source>restore a force-released lock from the audit log</source>
         <translation>恢复审计日志中某条记录所释放的锁</translation>
     </message>
@@ -4766,10 +4659,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>restore 需要条目的 AUDIT_ID：一个数</translation>
     </message>
     <message>
-        <source>there is no terminal for confirmation: restore requires --yes</source>
-        <translation>没有可询问的终端：restore 需要 --yes</translation>
-    </message>
-    <message>
         <source>nothing was restored</source>
         <translation>没有恢复任何内容</translation>
     </message>
@@ -4782,16 +4671,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>--family redlock 需要多台独立主节点：请多次给出 --uri</translation>
     </message>
     <message>
-        <source>--family must be plain or redlock for your own locks, not &apos;%1&apos;</source>
-        <translation>自己的锁只能是 plain 或 redlock，不能是“%1”类型</translation>
-    </message>
-    <message>
         <source>--connection and --uri cannot be used together</source>
         <translation>--connection 与 --uri 不能同时使用</translation>
-    </message>
-    <message>
-        <source>%1 works on one database: --db requires a single number</source>
-        <translation>%1 只在一个数据库中操作：--db 需要一个数字</translation>
     </message>
     <message>
         <source>--enable-notifications and --listen %1 cannot be used together</source>
@@ -4802,14 +4683,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>--enable-notifications 会更改服务器配置，而 --read-only 拒绝更改：请去掉其中一个</translation>
     </message>
     <message>
-        <source>--enable-notifications changes the server&apos;s configuration, which a production connection does not allow: remove the option, or set notify-keyspace-events on the server</source>
-        <translation>--enable-notifications 会更改服务器配置，而生产连接拒绝更改：请去掉该选项，或在服务器上设置 notify-keyspace-events</translation>
-    </message>
-    <message>
-        <source>server URI (default: $LOCKSCOPE_URI); repeat for a Redlock</source>
-        <translation>服务器（否则用 $LOCKSCOPE_URI）；多个组成 Redlock</translation>
-    </message>
-    <message>
         <source>use a saved connection instead of --uri: NAME or GROUP/NAME</source>
         <translation>用已保存的连接代替 --uri：名称，或 分组/名称</translation>
     </message>
@@ -4818,28 +4691,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>从文件的第一行读取密码</translation>
     </message>
     <message>
-        <source>how often to rerun the password command, or off (default: 4m)</source>
-        <translation>重新运行密码命令的间隔，或 off（默认：4m）</translation>
-    </message>
-    <message>
         <source>read the Sentinels&apos; password from this file</source>
         <translation>从此文件读取 Sentinel 的密码</translation>
     </message>
     <message>
-        <source>treat only keys that match this pattern as locks; repeatable</source>
-        <translation>只有这样的键才算锁；可重复</translation>
-    </message>
-    <message>
-        <source>file with your own lock families (default: $LOCKSCOPE_FAMILIES_FILE)</source>
-        <translation>您自己的锁库；否则用 $LOCKSCOPE_FAMILIES_FILE</translation>
-    </message>
-    <message>
         <source>how long to wait for the server (default: 5s)</source>
         <translation>等待服务器多久（5s）</translation>
-    </message>
-    <message>
-        <source>print one JSON document, or one JSON object per line</source>
-        <translation>一个 JSON 文档，或每行一个 JSON 对象</translation>
     </message>
     <message>
         <source>how much load a scan may put on the server (default: auto)</source>
@@ -4848,10 +4705,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>enable the keyspace notifications needed for watching</source>
         <translation>打开观察所需的键空间事件</translation>
-    </message>
-    <message>
-        <source>refuse all writes before they are sent</source>
-        <translation>在发送之前拒绝一切写入</translation>
     </message>
     <message>
         <source>print only results and errors</source>
@@ -4878,10 +4731,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>数据库；否则用 URI 中的</translation>
     </message>
     <message>
-        <source>maximum keys read per second for verification (default: adapts to server load)</source>
-        <translation>每秒最多读取多少个仅用于核对的键（以服务器所能承受为准）</translation>
-    </message>
-    <message>
         <source>read every candidate key instead of sampling large groups of similar keys</source>
         <translation>读取每个候选键，而不是对大量相似的键抽样</translation>
     </message>
@@ -4900,10 +4749,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>the token in %1 begins or ends with a space, which is treated as part of the token</source>
         <translation>%1 中的令牌以空格开头或结尾，该空格属于令牌</translation>
-    </message>
-    <message>
-        <source>the token; visible in the process list, so prefer --token-file</source>
-        <translation>令牌；他人可在进程列表中看到：宜用 --token-file</translation>
     </message>
     <message>
         <source>show what would be done without doing it</source>
@@ -4946,10 +4791,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>谁持有它，到什么时候</translation>
     </message>
     <message>
-        <source>extract holder details from the token, for a script</source>
-        <translation>令牌说明的持有者信息，供脚本使用</translation>
-    </message>
-    <message>
         <source>write an incident note with the holder, evidence and actions</source>
         <translation>工单应写明的内容：持有者、依据、所做的操作</translation>
     </message>
@@ -4960,10 +4801,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>--note and --json cannot be used together</source>
         <translation>--note 与 --json 互斥</translation>
-    </message>
-    <message>
-        <source>Cannot show which locks the silence matches: %1</source>
-        <translation>无法显示静默匹配的锁：%1</translation>
     </message>
     <message>
         <source>Dry run: nothing was saved.</source>
@@ -5016,20 +4853,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>它们共用的锁数（4）</translation>
     </message>
     <message>
-        <source>time spent holding the lock (default: 0)</source>
-        <translation>持锁工作的时长（0）</translation>
-    </message>
-    <message>
-        <source>stop after this time; a number without a unit means seconds (default: 10s)</source>
-        <translation>这段时间后结束；只写数字时以秒计（10s）</translation>
-    </message>
-    <message>
         <source>stop after this many critical sections</source>
         <translation>完成这么多临界区后结束</translation>
-    </message>
-    <message>
-        <source>schedule this many sections per second, regardless of latency</source>
-        <translation>每秒计划这么多临界区，不论响应多慢</translation>
     </message>
     <message>
         <source>number of client threads</source>
@@ -5072,36 +4897,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>客户端为一把锁尝试多久（10s）</translation>
     </message>
     <message>
-        <source>renew the lock at intervals of one third of the TTL</source>
-        <translation>每过三分之一 TTL 续期一次</translation>
-    </message>
-    <message>
-        <source>delay between attempts of polling clients (default: 50ms..250ms)</source>
-        <translation>轮询的客户端两次尝试之间的停顿（50ms..250ms）</translation>
-    </message>
-    <message>
-        <source>with read-write: percentage of read-only sections (default: 80)</source>
-        <translation>read-write：只读临界区所占百分比（80）</translation>
-    </message>
-    <message>
-        <source>with semaphore: number of concurrent holders (default: 3)</source>
-        <translation>semaphore：同时持有者数（3）</translation>
-    </message>
-    <message>
         <source>write the report to FILE.json or FILE.html</source>
         <translation>写出报告：FILE.json 供程序使用，FILE.html 供人阅读</translation>
     </message>
     <message>
         <source>expected FILE.json or FILE.html</source>
         <translation>需要 FILE.json 或 FILE.html</translation>
-    </message>
-    <message>
-        <source>write every operation, one JSON object per line</source>
-        <translation>写出每个操作，每行一个 JSON 对象</translation>
-    </message>
-    <message>
-        <source>save the critical sections as a recording; open it with lockscope FILE</source>
-        <translation>将谁在何时处于锁内写成录制文件：可用 lockscope FILE 查看</translation>
     </message>
     <message>
         <source>--repeats requires --compare</source>
@@ -5128,10 +4929,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>按这一列排序；带 - 时最大的在前</translation>
     </message>
     <message>
-        <source>trace when the load is lower, or accept the risk with --force</source>
-        <translation>请在负载较低时追踪，或使用 --force 接受风险</translation>
-    </message>
-    <message>
         <source>trace refused: %1 (%2)</source>
         <translation>追踪被拒绝：%1（%2）</translation>
     </message>
@@ -5152,28 +4949,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>MONITOR 的运行时长（默认：10s；最长 5m）</translation>
     </message>
     <message>
-        <source>stop after this much MONITOR output (default: 256)</source>
-        <translation>MONITOR 输出达到此大小后停止（默认：256）</translation>
-    </message>
-    <message>
         <source>start without asking for confirmation</source>
         <translation>不请求确认，直接开始</translation>
     </message>
     <message>
         <source>start even if traffic, CPU or memory usage makes MONITOR risky</source>
         <translation>即使流量、CPU 或内存使用使 MONITOR 存在风险也开始</translation>
-    </message>
-    <message>
-        <source>analyze saved redis-cli MONITOR output instead of a server (- for standard input)</source>
-        <translation>分析已保存的 redis-cli MONITOR 输出，而不是服务器（- 表示标准输入）</translation>
-    </message>
-    <message>
-        <source>show host or pod names from a file in hosts format</source>
-        <translation>从 hosts 格式的文件读取并显示主机名或 Pod 名</translation>
-    </message>
-    <message>
-        <source>also save the report: as HTML if the name ends in .html, otherwise as JSON</source>
-        <translation>同时保存报告：文件名以 .html 结尾时为 HTML，否则为 JSON</translation>
     </message>
     <message>
         <source>exit with code 5 if there is a warning or a critical finding</source>
@@ -5200,36 +4981,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>追踪未开始</translation>
     </message>
     <message>
-        <source>the shortened key matches %1 locks: use list --json to see the full keys</source>
-        <translation>该键已缩短，有 %1 个锁这样显示：list --json 有它们完整的键</translation>
-    </message>
-    <message>
         <source>wait until a lock is free, without acquiring it</source>
         <translation>无人持有该锁时立即结束，自己不取锁</translation>
     </message>
     <message>
-        <source>continue when the migration has finished</source>
-        <translation>迁移完成后继续</translation>
-    </message>
-    <message>
-        <source>exit with 1 if the lock is still held after the timeout</source>
-        <translation>到时仍被持有则状态为 1</translation>
-    </message>
-    <message>
-        <source>maximum time to wait; a number without a unit means seconds</source>
-        <translation>最多等多久；只写数字时以秒计</translation>
-    </message>
-    <message>
         <source>%1: free after %2</source>
         <translation>%1：%2 后无人持有</translation>
-    </message>
-    <message>
-        <source>Waiters are unknown for %1 of %2 locks. Most libraries do not store waiters in Redis; the trace command finds them.</source>
-        <translation>%2 把锁中有 %1 把的等待者未知。大多数锁库不在 Redis 中保存等待者；trace 命令可以找到它们。</translation>
-    </message>
-    <message>
-        <source>using client tracking: release, expiry and eviction are inferred from each lock&apos;s expiry time</source>
-        <translation>用客户端跟踪收听：锁是被释放、到期还是被驱逐，由其期限推断</translation>
     </message>
     <message>
         <source>polling; short holds can be missed</source>
@@ -5246,10 +5003,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>this user is not permitted to subscribe to keyspace events: %1</source>
         <translation>此用户无权订阅键空间事件：%1</translation>
-    </message>
-    <message>
-        <source>CONFIG GET is not available, so it is unknown whether keyspace events are enabled; they are used if they arrive. Until then: %1</source>
-        <translation>CONFIG GET 不可用，因此不知道是否已启用键空间事件；收到事件后即会使用。在此之前：%1</translation>
     </message>
     <message>
         <source>the server sends no keyspace events, and this user is not permitted to enable them: %1</source>
@@ -5280,22 +5033,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>略过了 %1 个事件：到来的数量超出了可保存的数量</translation>
     </message>
     <message>
-        <source>--sort and --columns apply only to the table, but --json prints events</source>
-        <translation>--sort 和 --columns 用于表格，而 --json 输出事件</translation>
-    </message>
-    <message>
-        <source>watch locks live in a table, or as an event stream</source>
-        <translation>实时跟踪锁：终端中为表格，否则为事件</translation>
-    </message>
-    <message>
-        <source>open the terminal UI; ? shows the keys, q quits</source>
-        <translation>看板；? 列出按键，q 结束</translation>
-    </message>
-    <message>
-        <source>on exit, write the current locks in the format of list --json</source>
-        <translation>结束时像 list --json 那样写出当前的锁</translation>
-    </message>
-    <message>
         <source>replay a recording instead of watching a server</source>
         <translation>重放一个录制，而不是服务器的现状</translation>
     </message>
@@ -5312,10 +5049,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>如何得知变化（auto）</translation>
     </message>
     <message>
-        <source>trace this lock, or all locks: holders, waiters and bugs</source>
-        <translation>追踪此锁或所有锁：持有者、等待者和缺陷</translation>
-    </message>
-    <message>
         <source>t trace</source>
         <translation>t 追踪</translation>
     </message>
@@ -5330,10 +5063,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Press y to start the trace.</source>
         <translation>按 y 开始追踪。</translation>
-    </message>
-    <message>
-        <source>A trace is risky now. Press F to trace despite the risk.</source>
-        <translation>现在追踪有风险。按 F 不顾风险进行追踪。</translation>
     </message>
     <message>
         <source>Press y to continue without MONITOR, or F to run MONITOR without the load check.</source>
@@ -5380,26 +5109,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>附带防护令牌，取自锁旁的计数器</translation>
     </message>
     <message>
-        <source>send a test alert through this hook, then resolve the alert</source>
-        <translation>通过此钩子发送测试告警，然后将其解除</translation>
-    </message>
-    <message>
-        <source>No alert is firing, but the rules were evaluated for only some of the locks on %1.</source>
-        <translation>仅对 %1 上的部分锁评估了规则，没有触发的告警。</translation>
-    </message>
-    <message>
-        <source>alerts that would have fired by %1: %2</source>
-        <translation>截至 %1：会发出 %2 条告警</translation>
-    </message>
-    <message>
-        <source>only these outcomes: released, outcome_unknown… (use unfinished for entries with no recorded outcome)</source>
-        <translation>只列出结果如此的操作：released、outcome_unknown…；unfinished：没有结果</translation>
-    </message>
-    <message>
-        <source>no entries match: %1 has no entries</source>
-        <translation>没有符合的条目：%1 没有任何条目</translation>
-    </message>
-    <message>
         <source>%1 of %2 holders (press Esc to change the selection)</source>
         <translation>%1 个持有者，共 %2 个（按 Esc 更改选择）</translation>
     </message>
@@ -5428,10 +5137,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>%1 倍速</translation>
     </message>
     <message>
-        <source>PAUSED, %1 changes pending (Space resumes)</source>
-        <translation>已暂停，%1 个变化在等待（空格继续）</translation>
-    </message>
-    <message>
         <source>%1 matching (total: %2)</source>
         <translation>%1 把符合过滤器，共 %2</translation>
     </message>
@@ -5456,10 +5161,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>这里没有符合的锁。按 Enter 向服务器询问键“%1”</translation>
     </message>
     <message>
-        <source>No locks match so far: the scan is not complete</source>
-        <translation>目前没有符合的锁：尚未读完所有键</translation>
-    </message>
-    <message>
         <source>Enter details</source>
         <translation>Enter 查看</translation>
     </message>
@@ -5478,10 +5179,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>History is read-only: locks cannot be released here.</source>
         <translation>这是过去：不能释放任何锁。</translation>
-    </message>
-    <message>
-        <source>This connection is read-only. To release locks, turn off the saved connection&apos;s read_only setting and do not pass --read-only.</source>
-        <translation>此连接为只读。如需释放锁，请关闭已保存连接的 read_only 设置，并且不要指定 --read-only。</translation>
     </message>
     <message>
         <source>This connection is read-only. To release locks, run watch without --read-only.</source>
@@ -5512,10 +5209,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>正在开放写入…</translation>
     </message>
     <message>
-        <source>Canceled: you did not type %1.</source>
-        <translation>没有执行任何操作：回答不是 %1。</translation>
-    </message>
-    <message>
         <source>Canceled. Nothing was changed.</source>
         <translation>没有执行任何操作。</translation>
     </message>
@@ -5536,10 +5229,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>u 恢复它</translation>
     </message>
     <message>
-        <source>passwords were not imported, so you will be prompted for them; delete the export file when you are done</source>
-        <translation>导出文件中的密码未被采用：将会询问密码；完成后请删除该文件</translation>
-    </message>
-    <message>
         <source>No lock patterns were found. Try again while locks are held, try another database (redis://HOST/1), or specify the keys: %1</source>
         <translation>未找到锁模式。请在有锁被持有时重试、尝试其他数据库（redis://HOST/1），或指定键：%1</translation>
     </message>
@@ -5548,28 +5237,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>这里哪些名称是锁，该用怎样的 --match</translation>
     </message>
     <message>
-        <source>set the lock to expire five minutes from now, using the output of acquire</source>
-        <translation>从现在起五分钟，使用 acquire 输出的内容</translation>
-    </message>
-    <message>
-        <source>Skipped because the age is not proven: %1. To release such a lock, pass its KEY and --expect-token TOKEN.</source>
-        <translation>因持有时长未经证实而跳过：%1。如需释放此类锁，请指定其 KEY 和 --expect-token TOKEN。</translation>
-    </message>
-    <message>
-        <source>this dry run used the idle time of keys to prove their age. Before Redis 7.2, or without the permission +client|no-touch, the dry run resets that time and the real run may skip these locks. In that case, pass each KEY and --expect-token TOKEN.</source>
-        <translation>本次试运行使用键的空闲时间来证实其持有时长。在 Redis 7.2 之前的版本中，或缺少 +client|no-touch 权限时，试运行会重置该时间，实际运行可能会跳过这些锁。此时请逐个指定 KEY 和 --expect-token TOKEN。</translation>
-    </message>
-    <message>
         <source>write the result for each lock as CSV, or as JSON if the file name ends in .json</source>
         <translation>写出每个锁的结果：CSV；FILE.json 则为 JSON</translation>
-    </message>
-    <message>
-        <source>--holder can match part of a token only if the recording was made with record --token-prefix</source>
-        <translation>只有在使用 record --token-prefix 生成的记录中，--holder 才能匹配部分令牌</translation>
-    </message>
-    <message>
-        <source>short-lived locks are easier to see with the watch command. If you know a lock&apos;s name, run show NAME to inspect the key, or run families --mark NAME lock to always list the key as a lock</source>
-        <translation>锁时有时无：watch 可跟踪它们。如果您知道某个锁的名称，show NAME 会说明它是什么，families --mark NAME lock 可将其从现在起列出</translation>
     </message>
     <message>
         <source>list the locks that were recorded at a past time, such as 03:12, 2h or 2026-03-01T12:00:00Z</source>
@@ -5580,24 +5249,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>%1（--deep 可读取它们）</translation>
     </message>
     <message>
-        <source>values that contain … are shortened; use show KEY or list --json to see the full values. Commands also accept the shortened form</source>
-        <translation>带 … 的内容已缩短：show KEY 和 list --json 有完整内容，命令也接受此处显示的形式</translation>
-    </message>
-    <message>
         <source>PARTIAL: %1 on this server, and possibly more on other servers; %2 keys scanned in %3</source>
         <translation>不完整：此处 %1，其他地方可能还有；%3 内查看了 %2 个键</translation>
     </message>
     <message>
         <source>PARTIAL: %1; %2 keys scanned in %3; some keys could not be read</source>
         <translation>不完整：%1，%3 内查看了 %2 个键，且并非全部可读</translation>
-    </message>
-    <message>
-        <source>expected a per-second rate greater than 0 and at most %1</source>
-        <translation>需要每秒的数量，大于 0，至多 %1</translation>
-    </message>
-    <message>
-        <source>there is no recording for this server yet: run %1, or watch the server in the window (%2)</source>
-        <translation>此服务器尚无录制文件：请运行 %1，或在窗口中监视该服务器（%2）</translation>
     </message>
     <message>
         <source>record overnight to a separate file</source>
@@ -5612,14 +5269,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>%1。记录继续进行；端口空闲后开始提供指标。</translation>
     </message>
     <message>
-        <source>release a lock using the output of the acquire command</source>
-        <translation>使用 acquire 输出的内容</translation>
-    </message>
-    <message>
-        <source>no change needed: the TTL already satisfies the request</source>
-        <translation>无需操作：租约已是如此</translation>
-    </message>
-    <message>
         <source>not sent: the batch was stopped before it reached this lock</source>
         <translation>未发送：轮到之前已停止</translation>
     </message>
@@ -5632,24 +5281,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>如需撤销：%1</translation>
     </message>
     <message>
-        <source>the password for %1 is stored in the desktop keychain, which lockscope-cli does not read. Configure a password command (such as secret-tool or pass) instead; password commands also work in the window</source>
-        <translation>%1 的密码保存在桌面的密钥服务中，lockscope-cli 不读取该服务：请让此连接由命令（secret-tool、pass）获取密码，窗口程序也可使用</translation>
-    </message>
-    <message>
         <source>multiple masters are treated as a Redlock, so --family plain requires a single --uri</source>
         <translation>多台主节点构成 Redlock：--family plain 只能用一个 --uri</translation>
-    </message>
-    <message>
-        <source>--enable-notifications changes the server&apos;s configuration, but the saved connection is read-only: remove the option, or change the connection&apos;s read_only setting</source>
-        <translation>--enable-notifications 会更改服务器配置，但已保存的连接为只读：请去掉该选项，或更改该连接的 read_only 设置</translation>
-    </message>
-    <message>
-        <source>run this command to get the password; the command is rerun if the password is rejected</source>
-        <translation>运行此命令获取密码；密码被拒绝时会再次运行</translation>
-    </message>
-    <message>
-        <source>--ttl %1 means %1 milliseconds; to specify %1 seconds, use %1s</source>
-        <translation>--ttl %1 是 %1 毫秒；%1 秒写作 %1s</translation>
     </message>
     <message>
         <source>read the token from a file (use - for standard input)</source>
@@ -5658,14 +5291,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>the scan is taking too long</source>
         <translation>扫描耗时过长</translation>
-    </message>
-    <message>
-        <source>number of connections; use the same value as --clients to give each client its own connection</source>
-        <translation>承载客户端的套接字数；与客户端数相同则每个客户端各一个</translation>
-    </message>
-    <message>
-        <source>inject a fault; accepts at=5s, for=2s, every=10s and fault-specific parameters; repeatable</source>
-        <translation>制造故障：at=5s、for=2s、every=10s 及其自身参数；可重复</translation>
     </message>
     <message>
         <source>requires --uri sandbox:</source>
@@ -5684,20 +5309,810 @@ are recorded here before anything is sent to a server.</source>
         <translation>%1：%2 后仍被 %3 持有</translation>
     </message>
     <message>
-        <source>--sort and --columns apply only to the table shown in a terminal; events are printed in the order they occur</source>
-        <translation>--sort 和 --columns 用于终端上的表格：这里按发生顺序输出事件</translation>
+        <source>print events for one minute, then save the locks that are still held</source>
+        <translation>一分钟的事件，最后是当时的锁</translation>
     </message>
     <message>
-        <source>Lockscope has been disconnected since %1: lock changes since then are unknown</source>
+        <source>the lock was not acquired, because renewing and releasing it would require Lua scripts, which are not allowed</source>
+        <translation>未获取该锁：续期和释放都需要 Lua 脚本，但不允许执行脚本</translation>
+    </message>
+    <message>
+        <source>run one backup at a time; the lock is renewed while the command runs and released when it exits</source>
+        <translation>同一时间只运行一个备份；命令运行期间自动续期，命令退出后释放锁</translation>
+    </message>
+    <message>
+        <source>keep the lock after lockscope-cli exits, and save the token to a file for the extend and release commands</source>
+        <translation>lockscope-cli 退出后继续持有锁，并将令牌保存到文件，供 extend 和 release 命令使用</translation>
+    </message>
+    <message>
+        <source>a command is required after --</source>
+        <translation>-- 之后缺少命令</translation>
+    </message>
+    <message>
+        <source>passed</source>
+        <translation>通过</translation>
+    </message>
+    <message>
+        <source>FAILED</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>send a test alert and its resolution through this hook</source>
+        <translation>通过此钩子发送一条测试告警及其恢复通知</translation>
+    </message>
+    <message>
+        <source>duration of the silence (in seconds if no unit is given); 0 removes the silence</source>
+        <translation>静默时长（不带单位时以秒计）；0 表示取消静默</translation>
+    </message>
+    <message>
+        <source>with silence: show the matching locks without saving the silence</source>
+        <translation>与 silence 一起使用：显示匹配的锁，但不保存静默</translation>
+    </message>
+    <message>
+        <source>%1 has no errors (enabled rules: %2, hooks: %3)</source>
+        <translation>%1 没有错误（启用的规则：%2，钩子：%3）</translation>
+    </message>
+    <message>
+        <source>no recorder is running. An open Lockscope window is evaluating the rules, but it does not run hooks</source>
+        <translation>没有记录器在运行。已打开的 Lockscope 窗口正在评估规则，但不会运行钩子</translation>
+    </message>
+    <message>
+        <source>No alerts are firing, but only some of the locks on %1 could be evaluated.</source>
+        <translation>没有正在触发的告警，但只评估了 %1 上的部分锁。</translation>
+    </message>
+    <message>
+        <source>alerts that would have fired up to %1: %2</source>
+        <translation>截至 %1 会触发的告警：%2</translation>
+    </message>
+    <message>
+        <source>exit with code 1 if the same holder still has the lock</source>
+        <translation>如果锁仍由同一持有者持有，则退出码为 1</translation>
+    </message>
+    <message>
+        <source>(acquired by %1 after %2)</source>
+        <translation>（%2 后被 %1 获取）</translation>
+    </message>
+    <message>
+        <source>(no client acquired the lock within %1)</source>
+        <translation>（%1 内没有客户端获取该锁）</translation>
+    </message>
+    <message>
+        <source>only these actions, such as force_release, restore or write_armed</source>
+        <translation>仅列出这些操作，例如 force_release、restore 或 write_armed</translation>
+    </message>
+    <message>
+        <source>only these outcomes, such as released or outcome_unknown; use unfinished for entries with no recorded outcome</source>
+        <translation>仅列出这些结果，例如 released 或 outcome_unknown；unfinished 表示未记录结果的条目</translation>
+    </message>
+    <message>
+        <source>verify the hash chain; exit with code 1 if the chain is broken</source>
+        <translation>校验哈希链；链断裂时退出码为 1</translation>
+    </message>
+    <message>
+        <source>no entries match because %1 is empty</source>
+        <translation>%1 为空，因此没有匹配的条目</translation>
+    </message>
+    <message>
+        <source>possible</source>
+        <translation>疑似锁</translation>
+    </message>
+    <message>
+        <source>unconfirmed</source>
+        <translation>未确认</translation>
+    </message>
+    <message>
+        <source>no quorum</source>
+        <translation>未达法定数</translation>
+    </message>
+    <message>
+        <source>ended</source>
+        <translation>已结束</translation>
+    </message>
+    <message>
+        <source>LIBRARY</source>
+        <translation>锁库</translation>
+    </message>
+    <message>
+        <source>HELD FOR</source>
+        <translation>已持有</translation>
+    </message>
+    <message>
+        <source>SUSPICION</source>
+        <translation>疑点</translation>
+    </message>
+    <message>
+        <source>live (client tracking): releases and expirations are inferred</source>
+        <translation>实时（客户端跟踪）：释放和过期由推断得出</translation>
+    </message>
+    <message>
+        <source>move down or up (you can also use the arrow keys, PgUp, PgDn, Home, End or the mouse)</source>
+        <translation>下移或上移（也可用方向键、PgUp、PgDn、Home、End 和鼠标）</translation>
+    </message>
+    <message>
+        <source>show the lock&apos;s holder, age and recent activity, and the effect of releasing it</source>
+        <translation>显示锁的持有者、持有时长、近期活动以及释放的影响</translation>
+    </message>
+    <message>
+        <source>select or deselect this lock</source>
+        <translation>选中或取消选中此锁</translation>
+    </message>
+    <message>
+        <source>select or deselect all locks that match the filter</source>
+        <translation>全选或全不选符合筛选条件的锁</translation>
+    </message>
+    <message>
+        <source>force-release this lock or the selected locks (shows a preview first)</source>
+        <translation>预览后强制释放此锁或选中的锁</translation>
+    </message>
+    <message>
+        <source>release the next batch, using the same reason</source>
+        <translation>使用相同的原因释放下一批</translation>
+    </message>
+    <message>
+        <source>undo the last force-release by restoring its locks</source>
+        <translation>撤销：恢复上次强制释放的锁</translation>
+    </message>
+    <message>
+        <source>trace this lock (t) or all locks (T) to find holders, waiters and locking bugs</source>
+        <translation>追踪此锁（t）或所有锁（T），查找持有者、等待者和加锁缺陷</translation>
+    </message>
+    <message>
+        <source>filter as you type, for example orders, holder:web-3, held&gt;10m or state:no_ttl</source>
+        <translation>输入即过滤，例如 orders、holder:web-3、held&gt;10m 或 state:no_ttl</translation>
+    </message>
+    <message>
+        <source>move back or forward ten seconds (use &lt; and &gt; to move one minute)</source>
+        <translation>后退或前进十秒（用 &lt; 和 &gt; 移动一分钟）</translation>
+    </message>
+    <message>
+        <source>go back, clear the selection, or clear the filter</source>
+        <translation>返回、取消选择或清除筛选</translation>
+    </message>
+    <message>
+        <source>the lock was already held when Lockscope started watching</source>
+        <translation>Lockscope 开始监视时该锁已被持有</translation>
+    </message>
+    <message>
+        <source>possibly stuck; press Enter to see why</source>
+        <translation>可能卡住；按 Enter 查看原因</translation>
+    </message>
+    <message>
+        <source>inferred: the server did not report how the hold ended</source>
+        <translation>推断：服务器未报告此次持有如何结束</translation>
+    </message>
+    <message>
+        <source>%1 of %2 holders (Tab: next, Space: select, a: select all or none)</source>
+        <translation>%2 个持有者中的 %1 个（Tab 下一个，空格选择，a 全选或全不选）</translation>
+    </message>
+    <message>
+        <source>Holder</source>
+        <translation>持有者</translation>
+    </message>
+    <message>
+        <source>the holder could not be read</source>
+        <translation>无法读取持有者</translation>
+    </message>
+    <message>
+        <source>more than %1 (the lock was already held when Lockscope started watching)</source>
+        <translation>超过 %1（Lockscope 开始监视时该锁已被持有）</translation>
+    </message>
+    <message>
+        <source>Expires</source>
+        <translation>过期时间</translation>
+    </message>
+    <message>
+        <source>Permissions</source>
+        <translation>权限</translation>
+    </message>
+    <message>
+        <source>At most %1 locks can be selected. Narrow the list with the filter first.</source>
+        <translation>最多可选中 %1 把锁。请先用筛选缩小范围。</translation>
+    </message>
+    <message>
+        <source>There is no force-release to undo.</source>
+        <translation>没有可撤销的强制释放。</translation>
+    </message>
+    <message>
+        <source>r release %1 selected</source>
+        <translation>r 释放选中的 %1 个</translation>
+    </message>
+    <message>
+        <source>x select</source>
+        <translation>x 选择</translation>
+    </message>
+    <message>
+        <source>a all</source>
+        <translation>a 全选</translation>
+    </message>
+    <message>
+        <source>Esc deselect</source>
+        <translation>Esc 取消选择</translation>
+    </message>
+    <message>
+        <source>PAUSED, %1 changes pending (press Space to resume)</source>
+        <translation>已暂停，%1 个变更待显示（按空格继续）</translation>
+    </message>
+    <message>
+        <source>No locks match yet. The scan is still in progress</source>
+        <translation>暂无匹配的锁。扫描仍在进行</translation>
+    </message>
+    <message>
+        <source>This connection is read-only. To release locks, turn off read_only for the saved connection, and run watch without --read-only.</source>
+        <translation>此连接为只读。如需释放锁，请关闭已保存连接的 read_only 设置，并且不要指定 --read-only。</translation>
+    </message>
+    <message>
+        <source>None of these locks can be released.</source>
+        <translation>这些锁均无法释放。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Restore %n locks with their previous values and remaining TTLs? Type yes: </source>
+        <translation>
+            <numerusform>按原值和剩余 TTL 恢复 %n 把锁？请输入 yes：</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>undo the force-release: %1</source>
+        <translation>撤销强制释放：%1</translation>
+    </message>
+    <message>
+        <source>Canceled because you did not type %1.</source>
+        <translation>已取消，因为输入的不是 %1。</translation>
+    </message>
+    <message>
+        <source>n next batch</source>
+        <translation>n 下一批</translation>
+    </message>
+    <message>
+        <source>Force-release on %1</source>
+        <translation>在 %1 上强制释放</translation>
+    </message>
+    <message>
+        <source>… more below (Down, PgDn)</source>
+        <translation>… 下方还有更多（Down、PgDn）</translation>
+    </message>
+    <message numerus="yes">
+        <source>The safety limit is %n locks per action (maximum-locks-per-act).</source>
+        <translation>
+            <numerusform>安全上限为每次操作 %n 把锁（maximum-locks-per-act）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Batch</source>
+        <translation>批次</translation>
+    </message>
+    <message>
+        <source>This batch covers %1 of the %2 selected locks (%3 remaining).</source>
+        <translation>本批包含所选 %2 个锁中的 %1 个（剩余 %3 个）。</translation>
+    </message>
+    <message>
+        <source>Restore</source>
+        <translation>恢复</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>结论</translation>
+    </message>
+    <message>
+        <source>Locks</source>
+        <translation>锁</translation>
+    </message>
+    <message>
+        <source>Released %1 of %2 locks.</source>
+        <translation>已释放 %1 把锁，共 %2 把。</translation>
+    </message>
+    <message>
+        <source>The server&apos;s current load makes a trace risky. Press F to trace anyway.</source>
+        <translation>服务器当前负载较高，追踪有风险。按 F 仍然追踪。</translation>
+    </message>
+    <message>
+        <source>the exact key, with \xHH escapes; use this option for keys that begin with a dash</source>
+        <translation>精确的键名，可使用 \xHH 转义；以短横线开头的键请用此选项</translation>
+    </message>
+    <message>
+        <source>the password for %1 is stored in the desktop keychain, which lockscope-cli does not read. Configure a password command (such as secret-tool or pass) instead. Password commands work in both the CLI and the Lockscope window</source>
+        <translation>%1 的密码保存在桌面密钥环中，lockscope-cli 不读取密钥环。请改为配置密码命令（如 secret-tool 或 pass）。命令行和 Lockscope 窗口都支持密码命令</translation>
+    </message>
+    <message>
+        <source>NOT TESTED</source>
+        <translation>未测试</translation>
+    </message>
+    <message>
+        <source>each value is the mean of %1 interleaved runs, with a 95% confidence interval (Student&apos;s t); seeds start at %2
+</source>
+        <translation>每个值为 %1 次交替运行的均值，附 95% 置信区间（t 分布）；种子从 %2 开始
+</translation>
+    </message>
+    <message>
+        <source>passwords were not imported, so you will be prompted for them. Delete the export file when you no longer need it</source>
+        <translation>未导入密码，连接时会提示输入。不再需要导出文件时请将其删除</translation>
+    </message>
+    <message>
+        <source>imported from %1: %2 connections saved, %3 already present, %4 unusable</source>
+        <translation>已从 %1 导入：保存 %2 个连接，%3 个已存在，%4 个无法使用</translation>
+    </message>
+    <message>
+        <source>export the connections without passwords, to share them with a colleague</source>
+        <translation>导出连接（不含密码），以便分享给同事</translation>
+    </message>
+    <message>
+        <source>import connections (without passwords) that were exported by RedisInsight, RESP.app, Another Redis Desktop Manager, Tiny RDM or connections --json</source>
+        <translation>导入由 RedisInsight、RESP.app、Another Redis Desktop Manager、Tiny RDM 或 connections --json 导出的连接（不含密码）</translation>
+    </message>
+    <message>
+        <source>there are no saved connections; you can create them in the Lockscope window</source>
+        <translation>没有已保存的连接；可在 Lockscope 窗口中创建</translation>
+    </message>
+    <message>
+        <source>search every database, but only for keys that match a pattern</source>
+        <translation>搜索所有数据库，但只查找与模式匹配的键</translation>
+    </message>
+    <message>
+        <source>for cron jobs: print one line per finding, and exit with code 5 if any finding is serious</source>
+        <translation>用于 cron 任务：每项发现输出一行；有严重问题时退出码为 5</translation>
+    </message>
+    <message>
+        <source>set the lock to expire five minutes from now, using the token saved by the acquire command</source>
+        <translation>使用 acquire 命令保存的令牌，将锁设为五分钟后过期</translation>
+    </message>
+    <message>
+        <source>list lock libraries and check your family declarations</source>
+        <translation>列出支持的锁库，并检查自定义的锁库声明</translation>
+    </message>
+    <message>
+        <source>check your families file for errors</source>
+        <translation>检查锁库声明文件是否有错误</translation>
+    </message>
+    <message>
+        <source>mark a key as a lock (lock) or as not a lock (none), or remove the mark (forget); --db selects the database</source>
+        <translation>将键标记为锁（lock）或非锁（none），或清除标记（forget）；用 --db 选择数据库</translation>
+    </message>
+    <message>
+        <source>%1 in db %2 of %3 is no longer marked and will be classified automatically</source>
+        <translation>已清除 %3 数据库 %2 中 %1 的标记，将自动识别</translation>
+    </message>
+    <message>
+        <source>%1: only %2 of %3 holders were read. To release a holder that is not listed, pass the KEY and --expect-token TOKEN</source>
+        <translation>%1：只读取了 %3 个持有者中的 %2 个。其他持有者请用 KEY --expect-token TOKEN 选择</translation>
+    </message>
+    <message>
+        <source>These locks were skipped because their age could not be verified: %1. To release one of them, pass its KEY and --expect-token TOKEN.</source>
+        <translation>以下锁因无法确认持有时长而被跳过：%1。如需释放其中某个锁，请指定其 KEY 和 --expect-token TOKEN。</translation>
+    </message>
+    <message>
+        <source>this dry run determined the age of locks from their idle time. Reading a key resets its idle time if the server is older than Redis 7.2 or the user lacks the +client|no-touch permission, so the real run may skip these locks. If that happens, pass each KEY and --expect-token TOKEN.</source>
+        <translation>本次试运行根据空闲时间判断锁的持有时长。如果服务器版本低于 Redis 7.2，或用户缺少 +client|no-touch 权限，读取键会重置其空闲时间，实际运行时可能跳过这些锁。此时请逐个指定 KEY 和 --expect-token TOKEN。</translation>
+    </message>
+    <message>
+        <source>preview the holder, its recent activity, and the effect of a release</source>
+        <translation>预览持有者、其近期活动以及释放的影响</translation>
+    </message>
+    <message>
+        <source>release all locks held by a failed host</source>
+        <translation>释放故障主机持有的所有锁</translation>
+    </message>
+    <message>
+        <source>release only if the lock is still held with this token</source>
+        <translation>仅当锁仍由此令牌持有时才释放</translation>
+    </message>
+    <message>
+        <source>action to perform: release (default), shorten, add-ttl, take-over, hand-back or kill-connection; see also --ttl</source>
+        <translation>要执行的操作：release（默认）、shorten、add-ttl、take-over、hand-back 或 kill-connection；另见 --ttl</translation>
+    </message>
+    <message>
+        <source>new TTL, for actions that set one</source>
+        <translation>新的 TTL，用于需要设置 TTL 的操作</translation>
+    </message>
+    <message>
+        <source>--expect-token requires a single KEY; with --match, each lock is checked against the token that the scan found</source>
+        <translation>--expect-token 只能用于单个 KEY；使用 --match 时，按扫描到的令牌逐个校验</translation>
+    </message>
+    <message>
+        <source>force-release requires --yes when there is no terminal to ask for confirmation</source>
+        <translation>没有终端可供确认时，force-release 需要 --yes</translation>
+    </message>
+    <message>
+        <source>watch demo locks on a temporary local server</source>
+        <translation>在临时的本地服务器上查看演示锁</translation>
+    </message>
+    <message>
+        <source>--holder can match part of a token only if the recording was made with the --token-prefix option</source>
+        <translation>只有在使用 record --token-prefix 生成的记录中，--holder 才能匹配部分令牌</translation>
+    </message>
+    <message>
+        <source>show who held each lock, when, and how each hold ended</source>
+        <translation>显示锁的历任持有者、持有时间及每次持有的结束方式</translation>
+    </message>
+    <message>
+        <source>show the history of one lock since 03:00</source>
+        <translation>显示某个锁自 03:00 以来的历史</translation>
+    </message>
+    <message>
+        <source>show which locks were held the longest and which expired before they were released</source>
+        <translation>显示哪些锁持有最久，哪些锁未释放就已过期</translation>
+    </message>
+    <message>
+        <source>export the last hour of history to attach to a ticket</source>
+        <translation>导出最近一小时的历史，以便附到工单中</translation>
+    </message>
+    <message>
+        <source>show only this holder, identified by a token, a recorded token prefix, a #fingerprint or a host</source>
+        <translation>仅此持有者：令牌、已记录的令牌前缀、#指纹或主机</translation>
+    </message>
+    <message>
+        <source>cannot determine who force-released the locks: %1</source>
+        <translation>无法得知谁强制释放了锁：%1</translation>
+    </message>
+    <message>
+        <source>short-lived locks are easier to see with the watch command. If you know a lock&apos;s name, inspect the key with &apos;show NAME&apos;. To always list the key as a lock, run &apos;families --mark NAME lock&apos;</source>
+        <translation>用 watch 命令更容易看到短时锁。如果知道锁的名称，可用“show NAME”查看该键。要始终将该键列为锁，请运行“families --mark NAME lock”</translation>
+    </message>
+    <message>
+        <source>renewals cannot be detected from a single snapshot; use --duration 30 to observe renewals, hold times and connections before listing</source>
+        <translation>单次快照无法发现续期；使用 --duration 30 可在列出前观察续期、持有时长和连接</translation>
+    </message>
+    <message>
+        <source>list only possibly stuck locks and the evidence for each, starting with the most suspicious</source>
+        <translation>只列出可能卡住的锁，最可疑的在前，并附证据</translation>
+    </message>
+    <message>
+        <source>how long to watch before listing (in seconds if no unit is given)</source>
+        <translation>列出前监视的时长（不带单位时以秒计）</translation>
+    </message>
+    <message>
+        <source>--in requires --at to select a time within the recording</source>
+        <translation>--in 需要用 --at 指定记录中的时间点</translation>
+    </message>
+    <message>
+        <source>values that contain … are truncated; use show KEY or list --json to see the full values. You can also pass a truncated value to other commands</source>
+        <translation>含 … 的值已被截断；用 show KEY 或 list --json 可查看完整值。截断的值也可以直接传给其他命令</translation>
+    </message>
+    <message>
+        <source>the lock was lost while the command was running; sending SIGTERM now and SIGKILL in five seconds</source>
+        <translation>命令运行期间锁已丢失；向命令发送 SIGTERM，五秒后发送 SIGKILL</translation>
+    </message>
+    <message>
+        <source>the lock was not released and will expire in %1</source>
+        <translation>锁未释放，将在 %1 后过期</translation>
+    </message>
+    <message>
+        <source>expected a rate per second that is greater than 0 and at most %1</source>
+        <translation>应为每秒速率，大于 0 且不超过 %1</translation>
+    </message>
+    <message>
+        <source>there is no recording for this server yet (%2). To create one, run %1, or open the server in the Lockscope window</source>
+        <translation>此服务器还没有记录文件（%2）。如需创建，请运行 %1，或在 Lockscope 窗口中打开该服务器</translation>
+    </message>
+    <message>
+        <source>record until stopped; the history command and the Lockscope window can read the file while recording continues</source>
+        <translation>持续记录直到停止；记录期间 history 命令和 Lockscope 窗口可以读取该文件</translation>
+    </message>
+    <message>
+        <source>record two saved connections in one process</source>
+        <translation>在一个进程中录制两个已保存的连接</translation>
+    </message>
+    <message>
+        <source>record this saved connection, and keep retrying if it is unreachable; can be specified more than once</source>
+        <translation>记录此已保存的连接，无法访问时持续重试；可多次指定</translation>
+    </message>
+    <message>
+        <source>maximum size of the recording in MiB; the oldest data is deleted first (default: 256)</source>
+        <translation>记录文件的大小上限（MiB）；先删除最旧的数据（默认：256）</translation>
+    </message>
+    <message>
+        <source>retention time (in seconds if no unit is given; default: 7d)</source>
+        <translation>保留时长（不带单位时以秒计；默认：7d）</translation>
+    </message>
+    <message>
+        <source>stop after this duration (in seconds if no unit is given)</source>
+        <translation>经过此时长后停止（不带单位时以秒计）</translation>
+    </message>
+    <message>
+        <source>with --metrics: if the port is in use, keep recording and retry instead of exiting</source>
+        <translation>与 --metrics 一起使用：端口被占用时继续记录并重试，而不是退出</translation>
+    </message>
+    <message>
+        <source>--out requires a single --deployment, because each deployment has its own recording</source>
+        <translation>--out 只能与单个 --deployment 一起使用，因为每个部署都有各自的录制文件</translation>
+    </message>
+    <message>
+        <source>--deployment cannot be combined with --connection or --uri</source>
+        <translation>--deployment 不能与 --connection 或 --uri 同时使用</translation>
+    </message>
+    <message>
+        <source>password options are not allowed here, because the same password would be sent to every deployment. Configure a password command for each saved connection instead</source>
+        <translation>此处不允许使用密码选项，因为同一个密码会被发送到所有部署。请改为给每个已保存的连接配置密码命令</translation>
+    </message>
+    <message>
+        <source>--deployment %1 is specified more than once</source>
+        <translation>--deployment %1 指定了多次</translation>
+    </message>
+    <message>
+        <source>the deployments %1 and %2 use the same servers and database; remove one of them</source>
+        <translation>部署 %1 和 %2 使用相同的服务器和数据库；请去掉其中一个</translation>
+    </message>
+    <message>
+        <source>the truncated key matches several locks; use history --json to see the full keys</source>
+        <translation>截断的键匹配多个锁；用 history --json 可查看完整的键</translation>
+    </message>
+    <message>
+        <source>connected to %1; recording continues</source>
+        <translation>已连接到 %1；继续录制</translation>
+    </message>
+    <message>
+        <source>%1. Its locks are not being recorded. Reconnecting…</source>
+        <translation>%1。该服务器上的锁当前未被录制。正在重连…</translation>
+    </message>
+    <message>
+        <source>%1. Recording is paused. Retrying…</source>
+        <translation>%1。录制已暂停。正在重试…</translation>
+    </message>
+    <message>
+        <source>nothing was recorded</source>
+        <translation>未录制任何内容</translation>
+    </message>
+    <message>
+        <source>release a lock using the token saved by the acquire command</source>
+        <translation>使用 acquire 命令保存的令牌释放锁</translation>
+    </message>
+    <message>
+        <source>no change needed: the lock already has a suitable TTL</source>
+        <translation>无需更改：锁的 TTL 已符合要求</translation>
+    </message>
+    <message>
+        <source>  other holders that will keep the lock: %1</source>
+        <translation>  继续持有锁的其他持有者：%1</translation>
+    </message>
+    <message>
+        <source>not restored: the lock has been acquired again since it was released</source>
+        <translation>未恢复：锁在释放后已被再次获取</translation>
+    </message>
+    <message>
+        <source>Restore the lock? Its holder may no longer be running, and waiters will remain blocked. Type yes: </source>
+        <translation>要恢复该锁吗？其持有者可能已不在运行，等待者将继续被阻塞。请输入 yes：</translation>
+    </message>
+    <message>
+        <source>restore requires --yes when there is no terminal to ask for confirmation</source>
+        <translation>没有终端可供确认时，restore 需要 --yes</translation>
+    </message>
+    <message>
+        <source>to lock a key yourself, --family must be plain or redlock, not &apos;%1&apos;</source>
+        <translation>自行加锁时，--family 必须为 plain 或 redlock，不能为“%1”</translation>
+    </message>
+    <message>
+        <source>%1 uses a single database, so --db must be a single number</source>
+        <translation>%1 只使用一个数据库，因此 --db 必须是单个数字</translation>
+    </message>
+    <message>
+        <source>--enable-notifications changes the server&apos;s configuration, but the saved connection is read-only. Remove the option, or change the connection&apos;s read_only setting</source>
+        <translation>--enable-notifications 会更改服务器配置，但已保存的连接为只读：请去掉该选项，或更改该连接的 read_only 设置</translation>
+    </message>
+    <message>
+        <source>--enable-notifications changes the server&apos;s configuration, which is not allowed on a production connection. Remove the option, or set notify-keyspace-events on the server</source>
+        <translation>--enable-notifications 会更改服务器配置，生产连接不允许这样做。请去掉该选项，或在服务器上设置 notify-keyspace-events</translation>
+    </message>
+    <message>
+        <source>server URI (default: $LOCKSCOPE_URI); for Redlock, specify once per master</source>
+        <translation>服务器 URI（默认：$LOCKSCOPE_URI）；使用 Redlock 时，每个主节点指定一次</translation>
+    </message>
+    <message>
+        <source>run this command to get the password, and run it again if the password is rejected</source>
+        <translation>运行此命令获取密码；密码被拒绝时会再次运行</translation>
+    </message>
+    <message>
+        <source>how often to rerun the password command; use off to disable (default: 4m)</source>
+        <translation>重新运行密码命令的间隔；off 表示禁用（默认：4m）</translation>
+    </message>
+    <message>
+        <source>treat only keys that match this pattern as locks; can be specified more than once</source>
+        <translation>仅将匹配此模式的键视为锁；可多次指定</translation>
+    </message>
+    <message>
+        <source>include only locks from this library; can be specified more than once</source>
+        <translation>仅包含此锁库的锁；可多次指定</translation>
+    </message>
+    <message>
+        <source>file that declares your own lock families (default: $LOCKSCOPE_FAMILIES_FILE)</source>
+        <translation>声明自定义锁库的文件（默认：$LOCKSCOPE_FAMILIES_FILE）</translation>
+    </message>
+    <message>
+        <source>print JSON: a single document, or one object per line for streaming output</source>
+        <translation>输出 JSON：单个文档；流式输出时每行一个对象</translation>
+    </message>
+    <message>
+        <source>block all write commands before they are sent to the server</source>
+        <translation>拦截所有写命令，不发送到服务器</translation>
+    </message>
+    <message>
+        <source>environment of the server: production (writes require --arm), staging or development</source>
+        <translation>服务器所属环境：production（写入需要 --arm）、staging 或 development</translation>
+    </message>
+    <message>
+        <source>maximum number of keys to verify per second (default: adapts to server load)</source>
+        <translation>每秒最多校验的键数（默认：随服务器负载调整）</translation>
+    </message>
+    <message>
+        <source>--ttl %1 means %1 milliseconds; for seconds, use %1s</source>
+        <translation>--ttl %1 表示 %1 毫秒；如需以秒计，请使用 %1s</translation>
+    </message>
+    <message>
+        <source>the lock&apos;s token; prefer --token-file, because arguments are visible in the process list</source>
+        <translation>锁的令牌；命令行参数在进程列表中可见，建议使用 --token-file</translation>
+    </message>
+    <message>
+        <source>extract the holder&apos;s details from the token for use in a script</source>
+        <translation>从令牌中提取持有者信息，供脚本使用</translation>
+    </message>
+    <message>
+        <source>Cannot list the locks that match the silence: %1</source>
+        <translation>无法显示静默匹配的锁：%1</translation>
+    </message>
+    <message>
+        <source>A violation was expected, but none occurred.</source>
+        <translation>预期会出现违规，但实际没有发生。</translation>
+    </message>
+    <message>
+        <source>library: %1
+</source>
+        <translation>锁库：%1
+</translation>
+    </message>
+    <message>
+        <source>bad habit (%1): %2
+  fix: %3
+</source>
+        <translation>不良用法（%1）：%2
+  修复方法：%3
+</translation>
+    </message>
+    <message>
+        <source>NOT TESTED: no critical section was checked
+</source>
+        <translation>未测试：没有检查任何临界区
+</translation>
+    </message>
+    <message>
+        <source>test your own lock code: each client runs the COMMAND after --</source>
+        <translation>测试自己的加锁代码：每个客户端运行 -- 之后的 COMMAND</translation>
+    </message>
+    <message>
+        <source>check the COMMAND after -- for protocol mistakes, in a sandbox</source>
+        <translation>在沙箱中检查 -- 之后的 COMMAND 是否有协议错误</translation>
+    </message>
+    <message>
+        <source>a command after -- requires --adapter</source>
+        <translation>-- 之后的命令需要配合 --adapter 使用</translation>
+    </message>
+    <message>
+        <source>--adapter and --strategy cannot be used together; to run both, use --compare</source>
+        <translation>--adapter 与 --strategy 不能同时使用；要运行两者，请使用 --compare</translation>
+    </message>
+    <message>
+        <source>--check-adapter cannot be used with --compare, --expect, --out, --history or --record</source>
+        <translation>--check-adapter 不能与 --compare、--expect、--out、--history 或 --record 同时使用</translation>
+    </message>
+    <message>
+        <source>how long each client holds a lock (default: 0)</source>
+        <translation>每个客户端持有锁的时长（默认：0）</translation>
+    </message>
+    <message>
+        <source>stop after this duration (in seconds if no unit is given; default: 10s)</source>
+        <translation>经过此时长后停止（不带单位时以秒计；默认：10s）</translation>
+    </message>
+    <message>
+        <source>start this many critical sections per second, regardless of latency</source>
+        <translation>每秒启动的临界区数，不受延迟影响</translation>
+    </message>
+    <message>
+        <source>number of connections; set this equal to --clients to give each client a dedicated connection</source>
+        <translation>连接数；设为与 --clients 相同可让每个客户端独占一个连接</translation>
+    </message>
+    <message>
+        <source>inject a fault, with optional parameters such as at=5s, for=2s or every=10s; can be specified more than once</source>
+        <translation>注入故障，可带 at=5s、for=2s 或 every=10s 等参数；可多次指定</translation>
+    </message>
+    <message>
+        <source>renew the lock each time one third of its TTL has elapsed</source>
+        <translation>每过三分之一 TTL 续期一次</translation>
+    </message>
+    <message>
+        <source>delay between attempts for clients that poll (default: 50ms..250ms)</source>
+        <translation>轮询客户端的重试间隔（默认：50ms..250ms）</translation>
+    </message>
+    <message>
+        <source>with the read-write strategy: percentage of read-only sections (default: 80)</source>
+        <translation>用于 read-write 策略：只读临界区的百分比（默认：80）</translation>
+    </message>
+    <message>
+        <source>with the semaphore strategy: number of concurrent holders (default: 3)</source>
+        <translation>用于 semaphore 策略：并发持有者数（默认：3）</translation>
+    </message>
+    <message>
+        <source>write every operation, one JSON object per line; FILE.edn uses Jepsen&apos;s format</source>
+        <translation>写出每个操作，每行一个 JSON 对象；FILE.edn 使用 Jepsen 格式</translation>
+    </message>
+    <message>
+        <source>expected verdict: held or violated (default: held); any other verdict gives a nonzero exit code</source>
+        <translation>预期的结论：held 或 violated（默认：held）；结论不符时退出码非零</translation>
+    </message>
+    <message>
+        <source>save the critical sections as a recording that you can open with lockscope FILE</source>
+        <translation>将临界区保存为记录文件，可用 lockscope FILE 打开</translation>
+    </message>
+    <message>
+        <source>run the trace when the load is lower, or use --force to accept the risk</source>
+        <translation>请在负载较低时追踪，或使用 --force 接受风险</translation>
+    </message>
+    <message>
+        <source>stop after this many MiB of MONITOR output (default: 256)</source>
+        <translation>MONITOR 输出达到此大小（MiB）后停止（默认：256）</translation>
+    </message>
+    <message>
+        <source>analyze saved output of redis-cli MONITOR instead of tracing a server (use - for standard input)</source>
+        <translation>分析已保存的 redis-cli MONITOR 输出，而不是服务器（- 表示标准输入）</translation>
+    </message>
+    <message>
+        <source>look up host or pod names in this file, which uses the /etc/hosts format</source>
+        <translation>从此文件（/etc/hosts 格式）查找主机名或 Pod 名</translation>
+    </message>
+    <message>
+        <source>also save the report to this file (HTML if the name ends in .html, otherwise JSON)</source>
+        <translation>同时保存报告：文件名以 .html 结尾时为 HTML，否则为 JSON</translation>
+    </message>
+    <message>
+        <source>the truncated key matches %1 locks; use list --json to see the full keys</source>
+        <translation>截断的键匹配 %1 个锁；用 list --json 可查看完整的键</translation>
+    </message>
+    <message>
+        <source>wait for a migration to finish before continuing</source>
+        <translation>等待迁移完成后再继续</translation>
+    </message>
+    <message>
+        <source>exit with code 1 if the lock is still held after the timeout</source>
+        <translation>超时后锁仍被持有则退出码为 1</translation>
+    </message>
+    <message>
+        <source>maximum time to wait (in seconds if no unit is given)</source>
+        <translation>最长等待时间（不带单位时以秒计）</translation>
+    </message>
+    <message>
+        <source>Waiters are unknown for %1 of %2 locks because most libraries do not store waiters in Redis. Use the trace command to find waiters.</source>
+        <translation>%2 把锁中有 %1 把的等待者未知。大多数锁库不在 Redis 中保存等待者；trace 命令可以找到它们。</translation>
+    </message>
+    <message>
+        <source>using client tracking: each lock&apos;s expiry time is used to infer whether it was released, expired or evicted</source>
+        <translation>正在使用客户端跟踪：根据锁的过期时间推断它是被释放、过期还是被驱逐</translation>
+    </message>
+    <message>
+        <source>cannot check whether keyspace events are enabled, because CONFIG GET is not available. Lockscope will switch to events if it receives any. Until then: %1</source>
+        <translation>CONFIG GET 不可用，因此不知道是否已启用键空间事件；收到事件后即会使用。在此之前：%1</translation>
+    </message>
+    <message>
+        <source>--sort and --columns apply only to the table in the terminal UI; events are always printed in the order in which they occur</source>
+        <translation>--sort 和 --columns 仅适用于终端界面中的表格；事件始终按发生顺序输出</translation>
+    </message>
+    <message>
+        <source>Lockscope has been disconnected since %1, so any later changes to locks are unknown</source>
         <translation>Lockscope 自 %1 起已断开连接：此后的锁变化未知</translation>
     </message>
     <message>
-        <source>the server has not replied since %1: any later changes to locks are unknown</source>
-        <translation>服务器自 %1 起没有响应：其间锁的变化无从得知</translation>
+        <source>the server has not replied since %1, so any later changes to locks are unknown</source>
+        <translation>服务器自 %1 起没有响应，此后的锁变更未知</translation>
     </message>
     <message>
-        <source>print events for one minute, then save the locks that are still held</source>
-        <translation>一分钟的事件，最后是当时的锁</translation>
+        <source>--sort and --columns cannot be used with --json, which prints events instead of a table</source>
+        <translation>--sort 和 --columns 不能与 --json 同时使用，因为 --json 输出的是事件而非表格</translation>
+    </message>
+    <message>
+        <source>watch locks in real time, as a table or an event stream</source>
+        <translation>以表格或事件流的形式实时监视锁</translation>
+    </message>
+    <message>
+        <source>open the terminal UI (press ? for shortcuts, q to quit)</source>
+        <translation>打开终端界面（按 ? 查看快捷键，按 q 退出）</translation>
+    </message>
+    <message>
+        <source>on exit, write the current locks to this file in the same format as list --json</source>
+        <translation>退出时将当前的锁写入此文件，格式与 list --json 相同</translation>
     </message>
 </context>
 <context>
@@ -5786,6 +6201,10 @@ are recorded here before anything is sent to a server.</source>
         <source>hold time %1 to %2</source>
         <translation>持有 %1 至 %2</translation>
     </message>
+    <message>
+        <source>not tested</source>
+        <translation>未测试</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ComparePage</name>
@@ -5848,10 +6267,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>图中的指标</translation>
     </message>
     <message>
-        <source>Not available during a run or with invalid settings</source>
-        <translation>运行进行中，或负载无法运行时不可比较</translation>
-    </message>
-    <message>
         <source>Select at least two strategies</source>
         <translation>请选择两种或更多策略</translation>
     </message>
@@ -5872,16 +6287,20 @@ are recorded here before anything is sent to a server.</source>
         <translation>比较结果已写出。</translation>
     </message>
     <message>
-        <source>All strategies use the load and fault settings on the left. Runs are interleaved so that changes in machine load affect all strategies equally. Single-server strategies use one master.</source>
-        <translation>全部使用左侧的负载和故障；轮流进行，使机器上的变化同样影响每一种。用于单个服务器的策略只得到一个主节点。</translation>
+        <source>Comparison and runs in this session</source>
+        <translation>比较结果与本次会话的运行</translation>
     </message>
     <message>
-        <source>Mean values with 95% confidence intervals (Student&apos;s t-distribution). Select rows to limit the plot to those rows.</source>
+        <source>All strategies use the same load and fault settings. Runs are interleaved so that changes in machine load affect all strategies equally. Single-server strategies use one master.</source>
+        <translation>所有策略使用相同的负载和故障设置。各策略交替运行，使机器负载的变化对它们的影响相同。单服务器策略使用一个主节点。</translation>
+    </message>
+    <message>
+        <source>Mean values with 95% confidence intervals (Student&apos;s t-distribution). Select rows to plot only those rows.</source>
         <translation>均值及 95 % 置信区间（Student t）；选中若干行则只画这些行。</translation>
     </message>
     <message>
-        <source>Comparison and runs in this session</source>
-        <translation>比较结果与本次会话的运行</translation>
+        <source>Not available during a run or while the settings are invalid</source>
+        <translation>运行期间或设置无效时不可用</translation>
     </message>
 </context>
 <context>
@@ -5966,16 +6385,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>略过了 %1 个数据库</translation>
     </message>
     <message>
-        <source>live updates since the scan; release and expiry cannot be distinguished</source>
-        <translation>此后为实时；无法区分释放与过期</translation>
-    </message>
-    <message>
         <source>Scan progress</source>
         <translation>扫描进度</translation>
-    </message>
-    <message>
-        <source>The table is paused. This is the number of locks that have changed since you paused it. Press Space in the table to resume.</source>
-        <translation>表格保持不动。期间发生变化的锁，每个只计一次；在表格中按空格即可显示。</translation>
     </message>
     <message numerus="yes">
         <source>Paused · %Ln changes pending</source>
@@ -5995,154 +6406,13 @@ are recorded here before anything is sent to a server.</source>
         <source>The server is not responding. The data shown is %1 old.</source>
         <translation>服务器没有响应：所示内容是 %1 前的情况。</translation>
     </message>
-</context>
-<context>
-    <name>lockscope::ConnectDialog</name>
     <message>
-        <source>Connect</source>
-        <translation>连接</translation>
+        <source>updated live since the last scan; released locks cannot be distinguished from expired ones</source>
+        <translation>自上次扫描起实时更新；无法区分锁是被释放还是过期</translation>
     </message>
     <message>
-        <source>Connection URI</source>
-        <translation>连接 URI</translation>
-    </message>
-    <message>
-        <source>Co&amp;nnect</source>
-        <translation>连接（&amp;N）</translation>
-    </message>
-    <message>
-        <source>Open the &amp;sandbox</source>
-        <translation>打开沙箱（&amp;S）</translation>
-    </message>
-    <message>
-        <source>&amp;URI:</source>
-        <translation>URI（&amp;U）：</translation>
-    </message>
-    <message>
-        <source>&amp;Password:</source>
-        <translation>密码（&amp;P）：</translation>
-    </message>
-    <message>
-        <source>Keyspace notifications</source>
-        <translation>键空间通知</translation>
-    </message>
-    <message>
-        <source>Client tracking</source>
-        <translation>客户端跟踪</translation>
-    </message>
-    <message>
-        <source>Polling</source>
-        <translation>轮询</translation>
-    </message>
-    <message>
-        <source>&amp;Databases:</source>
-        <translation>数据库(&amp;D)：</translation>
-    </message>
-    <message>
-        <source>&amp;Environment:</source>
-        <translation>环境(&amp;E)：</translation>
-    </message>
-    <message>
-        <source>Not specified</source>
-        <translation>未指定</translation>
-    </message>
-    <message>
-        <source>Development</source>
-        <translation>开发</translation>
-    </message>
-    <message>
-        <source>Staging</source>
-        <translation>预发布</translation>
-    </message>
-    <message>
-        <source>Production</source>
-        <translation>生产</translation>
-    </message>
-    <message>
-        <source>Environment</source>
-        <translation>环境</translation>
-    </message>
-    <message>
-        <source>Interpreted as %1</source>
-        <translation>理解为 %1</translation>
-    </message>
-    <message>
-        <source>Automatic</source>
-        <translation>自动</translation>
-    </message>
-    <message>
-        <source>Reports whether each lock was released or expired. Falls back to polling if notifications are off.</source>
-        <translation>会说明每把锁是怎样结束的。没有通知时轮询。</translation>
-    </message>
-    <message>
-        <source>Puts the least load on the server and needs no CONFIG. Release and expiry are inferred.</source>
-        <translation>服务器负担最轻，也不需要 CONFIG，但不会得知锁是怎样结束的。</translation>
-    </message>
-    <message>
-        <source>Scans the keyspace repeatedly without subscribing. Short holds can be missed.</source>
-        <translation>不订阅任何内容：反复读取键空间，可能错过短暂的持有。</translation>
-    </message>
-    <message>
-        <source>Change detection</source>
-        <translation>变更检测</translation>
-    </message>
-    <message>
-        <source>&amp;Read-only: refuse all writes</source>
-        <translation>只读：拒绝一切写入命令（&amp;R）</translation>
-    </message>
-    <message>
-        <source>for example 0,3-5 or all; default: from the URI</source>
-        <translation>URI 中的数据库；或 0,3-5；或 all</translation>
-    </message>
-    <message>
-        <source>needed only if not in the URI; never stored</source>
-        <translation>URI 中没有时填写；绝不保存</translation>
-    </message>
-    <message>
-        <source>for example lock:* orders:lock:*; default: detect automatically</source>
-        <translation>例如 lock:* orders:lock:*；留空：凡是像锁的都算</translation>
-    </message>
-    <message>
-        <source>redis://[user[:password]@]host[:port][/db]   rediss://…
-redis-sentinel://host[,host…]/[db]?master=NAME   redis-cluster://host[,host…]
-unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]host
-For a Redlock, separate the URIs of the independent masters with spaces.</source>
-        <translation>redis://[user[:password]@]host[:port][/db]   rediss://…
-redis-sentinel://host[,host…]/[db]?master=NAME   redis-cluster://host[,host…]
-unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]host
-以空格分隔的多个 URI 是同一法定人数组的独立主节点。</translation>
-    </message>
-    <message>
-        <source>&amp;Key patterns:</source>
-        <translation>键模式(&amp;K)：</translation>
-    </message>
-    <message>
-        <source>C&amp;hange detection:</source>
-        <translation>变更检测(&amp;H)：</translation>
-    </message>
-    <message>
-        <source>default</source>
-        <translation>按惯例</translation>
-    </message>
-    <message>
-        <source>Sentinel user:</source>
-        <translation>Sentinel 用户：</translation>
-    </message>
-    <message>
-        <source>Sentinel password:</source>
-        <translation>Sentinel 密码：</translation>
-    </message>
-    <message>
-        <source>Remembered for this server. Production is read-only unless you enable writes.</source>
-        <translation>会为该服务器记住。生产环境在您启用写入之前为只读。</translation>
-    </message>
-    <message>
-        <source>Uses keyspace notifications if they are enabled. Otherwise, falls back to client tracking and then to polling.</source>
-        <translation>服务器发布得足够时用键空间通知，否则用客户端跟踪，再否则轮询。</translation>
-    </message>
-    <message>
-        <source>needed only if different from the master&apos;s password; never stored</source>
-        <translation>仅在与主节点不同时填写；不会保存</translation>
+        <source>The number of locks that have changed since you paused the table. To resume, press Space in the table.</source>
+        <translation>暂停表格以来发生变更的锁数。在表格中按空格可继续。</translation>
     </message>
 </context>
 <context>
@@ -6279,10 +6549,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>请填写输出密码的命令</translation>
     </message>
     <message>
-        <source>used only for this test; not stored</source>
-        <translation>仅用于本次测试；不会保存</translation>
-    </message>
-    <message>
         <source>stored; type to replace it</source>
         <translation>已保存；在此输入可替换</translation>
     </message>
@@ -6291,20 +6557,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>不保存任何内容。服务器需要密码时窗口会询问。</translation>
     </message>
     <message>
-        <source>The command runs without a shell, and its first line of output is the password. The command is stored in the connections file, so do not include secrets in it.</source>
-        <translation>不经过 shell 运行；它输出的第一行就是密码。命令本身保存在列表中：请勿在其中写入机密。</translation>
-    </message>
-    <message>
         <source>The server accepts connections without a password.</source>
         <translation>任何能连到该服务器的人都可以进入。</translation>
     </message>
     <message>
         <source>The Sentinel password could not be saved: %1</source>
         <translation>无法保存 Sentinel 密码：%1</translation>
-    </message>
-    <message>
-        <source>Clear the field and save again. Lockscope then asks for the password when it connects.</source>
-        <translation>请清空该字段后重新保存。Lockscope 会在连接时询问密码。</translation>
     </message>
     <message>
         <source>The password could not be stored: %1</source>
@@ -6323,8 +6581,92 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>重新运行命令的间隔。已打开的连接会使用新密码认证。</translation>
     </message>
     <message>
-        <source>The password is not stored in the connections file. lockscope-cli cannot read the keychain, so use a password command if you also use this connection with lockscope-cli.</source>
-        <translation>连接列表中绝不包含密码。lockscope-cli 无法从那里读取：若两个程序都要使用，请选择命令。</translation>
+        <source>Password</source>
+        <translation>密码</translation>
+    </message>
+    <message>
+        <source>Password command</source>
+        <translation>密码命令</translation>
+    </message>
+    <message>
+        <source>Automatic</source>
+        <translation>自动</translation>
+    </message>
+    <message>
+        <source>Uses keyspace notifications if they are enabled. Otherwise, falls back to client tracking and then to polling.</source>
+        <translation>服务器发布得足够时用键空间通知，否则用客户端跟踪，再否则轮询。</translation>
+    </message>
+    <message>
+        <source>Keyspace notifications</source>
+        <translation>键空间通知</translation>
+    </message>
+    <message>
+        <source>Reports whether each lock was released or expired. Falls back to polling if notifications are off.</source>
+        <translation>会说明每把锁是怎样结束的。没有通知时轮询。</translation>
+    </message>
+    <message>
+        <source>Client tracking</source>
+        <translation>客户端跟踪</translation>
+    </message>
+    <message>
+        <source>Puts the least load on the server and does not require the CONFIG command. Releases and expirations are inferred.</source>
+        <translation>对服务器负载最小，且不需要 CONFIG 命令。释放和过期由推断得出。</translation>
+    </message>
+    <message>
+        <source>Polling</source>
+        <translation>轮询</translation>
+    </message>
+    <message>
+        <source>Scans the keyspace repeatedly without subscribing. Short holds can be missed.</source>
+        <translation>不订阅任何内容：反复读取键空间，可能错过短暂的持有。</translation>
+    </message>
+    <message>
+        <source>Change detection:</source>
+        <translation>变更来源：</translation>
+    </message>
+    <message>
+        <source>used for this session only; not stored</source>
+        <translation>仅本次使用，不会保存</translation>
+    </message>
+    <message>
+        <source>The password is not stored in the connections file. If you also use this connection with lockscope-cli, use a password command instead, because the CLI cannot read the keychain.</source>
+        <translation>密码不保存在连接文件中。如果还要在 lockscope-cli 中使用此连接，请改用密码命令，因为命令行无法读取密钥环。</translation>
+    </message>
+    <message>
+        <source>The command runs without a shell and must print the password on its first line. The command itself is stored in the connections file, so do not include secrets in it.</source>
+        <translation>该命令不经 shell 运行，必须在第一行输出密码。命令本身保存在连接文件中，请勿在其中包含机密。</translation>
+    </message>
+    <message>
+        <source>Clear the field and save again. Lockscope will ask for the password when it connects.</source>
+        <translation>请清空该字段后重新保存。Lockscope 会在连接时询问密码。</translation>
+    </message>
+    <message>
+        <source>Connect</source>
+        <translation>连接</translation>
+    </message>
+    <message>
+        <source>needed only to save the connection, for example orders-production</source>
+        <translation>仅保存连接时需要，例如 orders-production</translation>
+    </message>
+    <message>
+        <source>This setting is saved for this server. Production is read-only unless you enable writes.</source>
+        <translation>此设置会为该服务器保存。除非启用写入，生产环境为只读。</translation>
+    </message>
+    <message>
+        <source>&amp;Save and connect</source>
+        <translation>保存并连接(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Connect</source>
+        <translation>连接(&amp;C)</translation>
+    </message>
+    <message>
+        <source>The connection was not saved.</source>
+        <translation>连接未保存。</translation>
+    </message>
+    <message>
+        <source>Interpreted as %1</source>
+        <translation>理解为 %1</translation>
     </message>
 </context>
 <context>
@@ -6470,20 +6812,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>user@host，或 ssh 配置中的别名；留空：直接连接</translation>
     </message>
     <message>
-        <source>All connections go through SSH, which must connect without prompting. Host names and addresses are resolved on the SSH host.</source>
-        <translation>每条链路都由 ssh 承载，且必须无需询问即可登录。主机和地址以远端所知的为准。</translation>
-    </message>
-    <message>
         <source>default: the host name</source>
         <translation>留空：使用主机名</translation>
     </message>
     <message>
         <source>SSH tunnel:</source>
         <translation>SSH 隧道：</translation>
-    </message>
-    <message>
-        <source>Locks found on a replica are confirmed on the master before they are shown. If the replica is unreachable or lagging, Lockscope scans the master instead and reports the fallback.</source>
-        <translation>在那里找到的内容，会先在其主节点上读取再显示。不在线或落后的副本不会被使用，窗口中会说明。</translation>
     </message>
     <message>
         <source>default: system certificates</source>
@@ -6520,6 +6854,18 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>the master name configured in Sentinel, for example mymaster</source>
         <translation>Sentinel 使用的名称，例如 mymaster</translation>
+    </message>
+    <message>
+        <source>All traffic goes through SSH, which must be able to connect without prompting. Host names and addresses are resolved on the SSH host.</source>
+        <translation>所有流量都经过 SSH，SSH 必须能在无提示的情况下连接。主机名和地址在 SSH 主机上解析。</translation>
+    </message>
+    <message>
+        <source>Locks found on a replica are confirmed on the master before they are shown. If the replica is unreachable or lagging, Lockscope scans the master instead and tells you.</source>
+        <translation>在副本上找到的锁会先在主节点上确认再显示。如果副本无法访问或滞后，Lockscope 会改为扫描主节点并给出提示。</translation>
+    </message>
+    <message>
+        <source>Recent servers</source>
+        <translation>最近使用的服务器</translation>
     </message>
 </context>
 <context>
@@ -6589,16 +6935,16 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>无法连接</translation>
     </message>
     <message>
-        <source>All writes are refused before they are sent.</source>
-        <translation>一切写入命令在发送任何内容之前就被拒绝。</translation>
-    </message>
-    <message>
-        <source>A private server with demo locks. It stops when you close the window.</source>
-        <translation>Lockscope 的私有服务器，带演示用的锁。这里没有任何真实数据；它随窗口一起结束。</translation>
-    </message>
-    <message>
         <source>The certificate is not verified, so traffic can be intercepted and modified.</source>
         <translation>接受任何证书：您与服务器之间的任何人都可能读取并更改一切内容。</translation>
+    </message>
+    <message>
+        <source>All write commands are blocked before they are sent to the server.</source>
+        <translation>所有写命令都会被拦截，不会发送到服务器。</translation>
+    </message>
+    <message>
+        <source>A temporary local server with demo locks. It stops when you close the tab.</source>
+        <translation>带演示锁的临时本地服务器。关闭标签页时停止。</translation>
     </message>
 </context>
 <context>
@@ -6746,10 +7092,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>其他服务器(&amp;A)…</translation>
     </message>
     <message>
-        <source>Open in a new &amp;window</source>
-        <translation>在新窗口中打开(&amp;W)</translation>
-    </message>
-    <message>
         <source>&amp;Connect</source>
         <translation>连接(&amp;C)</translation>
     </message>
@@ -6793,12 +7135,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <source>Some saved connection settings were not recognized.</source>
         <translation>保存的连接并未全部被理解。</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln connections cannot be read and were left in the file.</source>
-        <translation>
-            <numerusform>%Ln 个连接无法读取；它们保留在文件中。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Another program is updating the connections. Waiting to save your change…</source>
         <translation>另一个程序正在修改列表，随后写入您的更改。</translation>
@@ -6839,6 +7175,16 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <source>The connection&apos;s password will be removed when this window closes.</source>
         <translation>关闭此窗口时会忘记它的密码。</translation>
     </message>
+    <message>
+        <source>Open in a ne&amp;w tab</source>
+        <translation>在新标签页中打开(&amp;W)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln connections could not be read and were left unchanged in the file.</source>
+        <translation>
+            <numerusform>有 %Ln 个连接无法读取，已在文件中原样保留。</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Connector</name>
@@ -6854,32 +7200,36 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <source>The list of marked keys could not be read, so your marks are not applied.</source>
         <translation>无法读取已标记的键，对它们的标记不生效。</translation>
     </message>
+    <message>
+        <source>Another program is updating the connections. Try again.</source>
+        <translation>另一个程序正在更新连接列表，请重试。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Counts</name>
     <message>
-        <source>not a lock: this counter holds the free permits of a semaphore. Without it, no client can get a permit</source>
-        <translation>不是锁，而是数字：信号量的空闲许可数量。没有它，谁也无法再取得许可</translation>
-    </message>
-    <message>
-        <source>not a lock: this counter holds the number of running jobs. Without it, the concurrency limit can be exceeded</source>
-        <translation>不是锁，而是数字：正在运行的此类任务数量。没有它，运行的任务会超出允许的数量</translation>
-    </message>
-    <message>
         <source>not a lock: this number is a limit, size or setting that applications read</source>
         <translation>不是锁，而是程序读取的数字：上限、大小或设置</translation>
-    </message>
-    <message>
-        <source>not a lock: this number is a version or sequence, which restarts if it is deleted</source>
-        <translation>不是锁，而是必须延续的数字：没有它，版本或序列会重新开始</translation>
     </message>
     <message>
         <source>not a lock: this number is a counter</source>
         <translation>不是锁，而是数字：它在计数</translation>
     </message>
     <message>
-        <source>not a lock: this key marks a semaphore as initialized. Without it, the next client recreates the semaphore, which allows one holder too many</source>
-        <translation>不是锁，而是信号量已建立的标记。没有它，下一个程序会重新建立，多出一个持有者</translation>
+        <source>not a lock: this key counts the free permits of a semaphore. If it is deleted, no client can acquire a permit</source>
+        <translation>不是锁：此键记录信号量的空闲许可数。删除后，任何客户端都无法获取许可</translation>
+    </message>
+    <message>
+        <source>not a lock: this key marks a semaphore as initialized. If it is deleted, the next client recreates the semaphore, which admits an extra holder</source>
+        <translation>不是锁：此键表示信号量已初始化。删除后，下一个客户端会重建信号量，导致多出一个持有者</translation>
+    </message>
+    <message>
+        <source>not a lock: this key counts running jobs. If it is deleted, the concurrency limit can be exceeded</source>
+        <translation>不是锁：此键记录正在运行的作业数。删除后，可能超出并发上限</translation>
+    </message>
+    <message>
+        <source>not a lock: this key stores a version or sequence number, which is reset if the key is deleted</source>
+        <translation>不是锁：此键保存版本号或序列号，删除后会被重置</translation>
     </message>
 </context>
 <context>
@@ -6920,8 +7270,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>数据库写作编号和范围，如 0,3-5，或写 all</translation>
     </message>
     <message>
-        <source>at most %1 databases can be listed; use all instead</source>
-        <translation>最多可指定 %1 个数据库；请写 all</translation>
+        <source>you can specify at most %1 databases; to select every database, use &apos;all&apos;</source>
+        <translation>最多可指定 %1 个数据库；要选择所有数据库，请使用“all”</translation>
     </message>
 </context>
 <context>
@@ -6973,8 +7323,33 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>沙箱需要 redis-server 程序（Debian：apt install redis-server）</translation>
     </message>
     <message>
-        <source>%1 locks exceed the limit of %2 per action; select fewer, or set maximum-locks-per-act in the [safety] section of %3</source>
-        <translation>一次 %1 个锁超过了上限 %2；请减少数量，或在 %3 的 [safety] 节中设置 maximum-locks-per-act</translation>
+        <source>%1 locks are selected, but the limit is %2 per action. Select fewer locks, or raise maximum-locks-per-act in the [safety] section of %3</source>
+        <translation>已选择 %1 个锁，但每次操作的上限为 %2 个。请减少数量，或在 %3 的 [safety] 节中提高 maximum-locks-per-act</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::DeploymentTabBar</name>
+    <message>
+        <source>Close tab</source>
+        <translation>关闭标签页</translation>
+    </message>
+    <message>
+        <source>Deployments</source>
+        <translation>部署</translation>
+    </message>
+    <message>
+        <source>Overview</source>
+        <translation>概览</translation>
+    </message>
+    <message>
+        <source>Lock lost</source>
+        <translation>锁已丢失</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln alerts</source>
+        <translation>
+            <numerusform>%Ln 个告警</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -7074,20 +7449,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>服务器拒绝写入，因为状态良好的副本太少</translation>
     </message>
     <message>
-        <source>restore the replicas; to allow writes until then, run this command</source>
-        <translation>请恢复副本；在此之前，此命令可放行写入</translation>
-    </message>
-    <message>
         <source>the server&apos;s memory is full, so no lock can be acquired</source>
         <translation>服务器内存已满：无法取得任何锁</translation>
     </message>
     <message>
         <source>locks can still be released, and they still expire after their TTL</source>
         <translation>仍可释放锁，它们也会随 TTL 结束</translation>
-    </message>
-    <message>
-        <source>writes are paused, for example for a failover: no lock can be acquired or released until the pause ends</source>
-        <translation>写入已暂停，与故障转移时相同：在暂停结束之前无法取得或释放锁</translation>
     </message>
     <message>
         <source>wait, or cancel the pause</source>
@@ -7104,10 +7471,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>the cluster does not serve this key&apos;s slot</source>
         <translation>集群不提供其键的这一部分</translation>
-    </message>
-    <message>
-        <source>restore the failed nodes; this command lists them</source>
-        <translation>请恢复故障节点；此命令说明是哪些</translation>
     </message>
     <message>
         <source>the server has reached its client limit</source>
@@ -7138,14 +7501,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>服务器给出的地址从此处无法到达</translation>
     </message>
     <message>
-        <source>%2 announced the address: connect through SSH (ssh=HOST in the URI), or configure a reachable address (cluster-announce-ip, replica-announce-ip)</source>
-        <translation>该地址由 %2 给出：请像它们那样访问，通过 ssh（URI 中的 ssh=HOST），或让它们公布此处可达的地址（cluster-announce-ip、replica-announce-ip）</translation>
-    </message>
-    <message>
-        <source>the server rejected the password from the password command</source>
-        <translation>服务器拒绝了密码命令给出的密码</translation>
-    </message>
-    <message>
         <source>authentication with the Sentinel failed</source>
         <translation>Sentinel 认证失败</translation>
     </message>
@@ -7158,16 +7513,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>此处无法使用 %1</translation>
     </message>
     <message>
-        <source>%1 is not available: the connection is closed when it is sent</source>
-        <translation>连接在 %1 处被关闭，因此此处无法使用它</translation>
-    </message>
-    <message>
         <source>you can still inspect a lock by name with show KEY</source>
         <translation>已知名称的锁仍然可以查看：show KEY</translation>
-    </message>
-    <message>
-        <source>locks cannot be listed without this command: bypass the proxy and connect to the server directly</source>
-        <translation>没有它就无法搜索锁：请绕过中间环节直接连接服务器</translation>
     </message>
     <message>
         <source>Lockscope polls the keys instead</source>
@@ -7178,36 +7525,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>要立即得知更改，请绕过中间环节直接连接服务器</translation>
     </message>
     <message>
-        <source>shown by INFO replication</source>
-        <translation>由 INFO replication 给出</translation>
-    </message>
-    <message>
         <source>check that the master, %2, is running, and connect to that master</source>
         <translation>请查看其主节点 %2 是否在运行，并询问那一台</translation>
     </message>
     <message>
-        <source>the server restarted and lost locks that were held: these locks are now free, but their holders may still be running</source>
-        <translation>服务器恢复后丢失了曾被持有的锁：它们已空闲，而其持有者可能仍在工作</translation>
-    </message>
-    <message>
-        <source>check whether those holders are still running, because work may be duplicated; run doctor to see which data is lost when the server restarts</source>
-        <translation>请先照管那些持有者的工作，再让别人开始同样的工作；doctor 会说明重新启动会遗忘什么</translation>
-    </message>
-    <message>
-        <source>free up disk space on the server and save the snapshot again; to allow writes in the meantime, run this command</source>
-        <translation>请在其磁盘上腾出空间并再次保存；在此之前，此命令可放行写入</translation>
-    </message>
-    <message>
         <source>free up disk space on the server; writes will resume automatically</source>
         <translation>请在其磁盘上腾出空间：能够写入后它会自行继续</translation>
-    </message>
-    <message>
-        <source>free up memory or raise the memory limit; this command shows memory usage</source>
-        <translation>请释放内存，或在机器允许的范围内提高上限；此命令说明已用多少</translation>
-    </message>
-    <message>
-        <source>retrying increases the load; use an existing connection to disconnect unused clients or to raise the client limit</source>
-        <translation>反复尝试只会更糟：请在已打开的连接上结束无用的客户端，或提高上限</translation>
     </message>
     <message>
         <source>the port may require TLS (try rediss://), or it may belong to a load balancer that has no backend server</source>
@@ -7218,12 +7541,64 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>请检查用户名，并确认命令输出的是有效密码</translation>
     </message>
     <message>
-        <source>scripts are required to renew any lock and to release most locks: bypass the proxy and connect to the server directly</source>
+        <source>the server restarted and lost its locks. Other clients can now acquire them, although the original holders may still be running</source>
+        <translation>服务器重启后丢失了锁。其他客户端现在可以获取这些锁，而原持有者可能仍在运行</translation>
+    </message>
+    <message>
+        <source>check whether those holders are still running, because work may be duplicated. Run the doctor command to check the server&apos;s persistence settings</source>
+        <translation>请检查这些持有者是否仍在运行，以免工作被重复执行。运行 doctor 命令可检查服务器的持久化设置</translation>
+    </message>
+    <message>
+        <source>free up disk space on the server and save the snapshot again. To allow writes in the meantime, run this command</source>
+        <translation>请释放服务器的磁盘空间并重新保存快照。如需在此期间允许写入，请运行此命令</translation>
+    </message>
+    <message>
+        <source>bring the replicas back online. To allow writes in the meantime, run this command</source>
+        <translation>请恢复副本。如需在此期间允许写入，请运行此命令</translation>
+    </message>
+    <message>
+        <source>free up memory or raise the memory limit. To see memory usage, run this command</source>
+        <translation>请释放内存或提高内存上限。如需查看内存用量，请运行此命令</translation>
+    </message>
+    <message>
+        <source>writes are paused (for example, during a failover), so no lock can be acquired or released until the pause ends</source>
+        <translation>写入已暂停（例如正在故障转移），暂停结束前无法获取或释放锁</translation>
+    </message>
+    <message>
+        <source>bring the failed nodes back online. To list them, run this command</source>
+        <translation>请恢复故障节点。如需列出这些节点，请运行此命令</translation>
+    </message>
+    <message>
+        <source>retrying only adds load. Use an existing connection to disconnect unused clients or raise the client limit</source>
+        <translation>重试只会增加负载。请通过现有连接断开闲置的客户端，或提高客户端数上限</translation>
+    </message>
+    <message>
+        <source>the address was announced by %2. Connect through SSH (ssh=HOST in the URI), or configure the servers to announce a reachable address (cluster-announce-ip, replica-announce-ip)</source>
+        <translation>该地址由 %2 公布。请通过 SSH 连接（在 URI 中加 ssh=HOST），或让服务器公布可访问的地址（cluster-announce-ip、replica-announce-ip）</translation>
+    </message>
+    <message>
+        <source>the server rejected the password that the password command returned</source>
+        <translation>服务器拒绝了密码命令给出的密码</translation>
+    </message>
+    <message>
+        <source>%1 is not available: sending this command causes the connection to be closed</source>
+        <translation>%1 不可用：发送此命令会导致连接被关闭</translation>
+    </message>
+    <message>
+        <source>locks cannot be listed without this command. Bypass the proxy and connect to the server directly</source>
+        <translation>没有此命令就无法列出锁。请绕过代理，直接连接服务器</translation>
+    </message>
+    <message>
+        <source>scripts are required to renew locks and to release most types of lock. Bypass the proxy and connect to the server directly</source>
         <translation>为锁续期以及释放大多数锁都需要脚本：请绕过代理，直接连接服务器</translation>
     </message>
     <message>
-        <source>the command is blocked by a proxy or has been renamed: connect to the server directly, or allow the command</source>
-        <translation>代理拒绝了它，或者它已被重命名：请直接连接服务器，或让其允许该命令</translation>
+        <source>the command has been renamed or is blocked by a proxy. Allow the command, or connect to the server directly</source>
+        <translation>该命令已被重命名或被代理拦截。请放行该命令，或直接连接服务器</translation>
+    </message>
+    <message>
+        <source>whose address is shown by INFO replication</source>
+        <translation>其地址可通过 INFO replication 查看</translation>
     </message>
 </context>
 <context>
@@ -7251,10 +7626,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>The server&apos;s clock differs from this machine&apos;s</source>
         <translation>服务器的时钟与本机不一致</translation>
-    </message>
-    <message>
-        <source>%1 is %2 ms ± %3 ms ahead of %4</source>
-        <translation>%1 比 %4 快 %2 毫秒 ± %3 毫秒</translation>
     </message>
     <message>
         <source>cluster_state %1, %2 of %3 slots assigned, %4 on failing nodes</source>
@@ -7287,10 +7658,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Locks can be evicted</source>
         <translation>锁可能被驱逐</translation>
-    </message>
-    <message>
-        <source>Locks would be evicted if memory were limited</source>
-        <translation>若限制了内存，锁会被驱逐</translation>
     </message>
     <message>
         <source>Memory is almost full</source>
@@ -7369,10 +7736,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>主节点构成法定人数</translation>
     </message>
     <message>
-        <source>Two masters are the same server</source>
-        <translation>两个主节点是同一台服务器</translation>
-    </message>
-    <message>
         <source>Most masters are on one machine</source>
         <translation>多数主节点在同一台机器上</translation>
     </message>
@@ -7407,10 +7770,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>connected_slaves 0</source>
         <translation>connected_slaves 0</translation>
-    </message>
-    <message>
-        <source>A failover may lose the newest locks</source>
-        <translation>故障转移可能丢失最新的锁</translation>
     </message>
     <message>
         <source>%1 replicas, replication is asynchronous</source>
@@ -7461,16 +7820,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>服务器没有此设置</translation>
     </message>
     <message>
-        <source>changes are detected by CLIENT TRACKING: release and expiry are inferred</source>
-        <translation>通过 CLIENT TRACKING 得知变化：锁如何结束只能推断，没有人告知</translation>
-    </message>
-    <message>
         <source>if CLIENT TRACKING is also refused, Lockscope polls and may miss short-lived locks</source>
         <translation>若 CLIENT TRACKING 也被拒绝，则一遍接一遍地扫描：可能看不到短暂的锁</translation>
-    </message>
-    <message>
-        <source>the notification setting is unknown until an event arrives, and doctor runs fewer checks; %1</source>
-        <translation>收到通知之前不知道通知是否打开，诊断能检查的也较少；%1</translation>
     </message>
     <message>
         <source>Lockscope cannot enable notifications</source>
@@ -7507,10 +7858,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>the cluster state is unknown</source>
         <translation>不知道集群的状态</translation>
-    </message>
-    <message>
-        <source>locks cannot be extended, and only string locks can be released (with WATCH and MULTI)</source>
-        <translation>无法为锁续期，且只能释放字符串锁（使用 WATCH 和 MULTI）</translation>
     </message>
     <message>
         <source>locks cannot be acquired</source>
@@ -7569,18 +7916,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>有客户端因读取过慢而被断开</translation>
     </message>
     <message>
-        <source>A stalled subscriber can fill the server&apos;s memory, after which locks are refused or evicted.</source>
-        <translation>挂起的订阅者会占满服务器内存，随后锁会被拒绝或驱逐。</translation>
-    </message>
-    <message>
-        <source>A disconnected subscriber misses messages. Waiters and watchers then miss releases.</source>
-        <translation>被断开者听不到期间发生的事：本应由消息唤醒的等待者和所有监视都会错过释放。</translation>
-    </message>
-    <message>
-        <source>Set limits that can absorb a burst.</source>
-        <translation>设置能承受突发的限制。</translation>
-    </message>
-    <message>
         <source>Server clock</source>
         <translation>服务器的时钟</translation>
     </message>
@@ -7593,10 +7928,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>%1 毫秒 ± %2 毫秒（TIME）</translation>
     </message>
     <message>
-        <source>Configure NTP to slew both clocks instead of stepping them.</source>
-        <translation>让 NTP 平缓地校正两台机器的时钟，不要跳变。</translation>
-    </message>
-    <message>
         <source>The server clocks match</source>
         <translation>各服务器的时钟一致</translation>
     </message>
@@ -7605,24 +7936,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>各服务器的时钟不一致</translation>
     </message>
     <message>
-        <source>Replicas store expiry times as absolute timestamps. After a failover to a replica with a different clock, locks expire early or late by that difference.</source>
-        <translation>副本以钟表时间保存租约：如果接管的副本时钟不同，租约会提前或推迟相应的差值过期。</translation>
-    </message>
-    <message>
-        <source>Synchronize all servers with NTP, using slewing instead of steps.</source>
-        <translation>让 NTP 使所有服务器的时间一致，不要跳变。</translation>
-    </message>
-    <message>
         <source>Cluster state</source>
         <translation>集群状态</translation>
     </message>
     <message>
         <source>Locks on other nodes are not visible, and actions on them are refused (MOVED).</source>
         <translation>看不到其他节点的锁，对它们的操作会被拒绝（MOVED）。</translation>
-    </message>
-    <message>
-        <source>Locks in those slots cannot be acquired or released. If full coverage is required, this applies to all locks.</source>
-        <translation>这些槽中的锁既不能获取也不能释放；若要求完整覆盖，则所有锁都如此。</translation>
     </message>
     <message>
         <source>Restore the failed nodes, or assign the slots.</source>
@@ -7669,20 +7988,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>内存满时，此策略会丢弃任意键，包括锁。持有者仍以为自己持有，而别人会取得锁。</translation>
     </message>
     <message>
-        <source>Store locks separately from caches, on a server that refuses writes when memory is full.</source>
-        <translation>请将锁与缓存分开，放在内存满时拒绝写入的服务器上。</translation>
-    </message>
-    <message>
         <source>No lock can be acquired (OOM), so all jobs are blocked. Locks can still be released.</source>
         <translation>无法取得任何锁（OOM），因此所有任务都停滞。释放仍然有效。</translation>
     </message>
     <message>
         <source>When memory is full, new locks are refused (OOM). Locks can still be released.</source>
         <translation>内存满时会拒绝新的锁（OOM）。释放仍可进行。</translation>
-    </message>
-    <message>
-        <source>Free memory, or raise the limit if the machine has more available.</source>
-        <translation>释放内存，或将限制提高到机器所能提供的大小。</translation>
     </message>
     <message>
         <source>Authentication of the default user</source>
@@ -7721,10 +8032,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>进入者可以获取和删除任何锁，并更改配置。</translation>
     </message>
     <message>
-        <source>Set a password for the default user or disable it, and give each application its own user.</source>
-        <translation>为默认用户设置密码或停用它，并为每个程序设置各自的用户。</translation>
-    </message>
-    <message>
         <source>%1 (count %2, max %3 ms)</source>
         <translation>%1（%2 次，最长 %3 ms）</translation>
     </message>
@@ -7751,10 +8058,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>%1 PINGs: minimum %2 ms, median %3 ms, maximum %4 ms</source>
         <translation>%1 次 PING：最快 %2 毫秒，中位 %3 毫秒，最慢 %4 毫秒</translation>
-    </message>
-    <message>
-        <source>Latency reduces the usable lease time. A short TTL can expire before the client learns that it acquired the lock.</source>
-        <translation>响应所花的时间会从租约中损失：短 TTL 在持有者得知之前就已到期。</translation>
     </message>
     <message>
         <source>Check server and network load, and keep TTLs well above the latency.</source>
@@ -7805,40 +8108,16 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>服务器曾经停顿</translation>
     </message>
     <message>
-        <source>Find the cause on the server, and keep TTLs above the longest stall.</source>
-        <translation>询问服务器原因，并使 TTL 大于最长的停顿。</translation>
-    </message>
-    <message>
         <source>recreates a missing lock on renewal, so a force-released lock can reappear</source>
         <translation>续期时若锁已不在就重新获取：强制释放的锁会回来</translation>
-    </message>
-    <message>
-        <source>releases with a plain DEL, so a holder whose lock has expired can delete the next holder&apos;s lock</source>
-        <translation>用单纯的 DEL 释放：迟到的持有者会删除后继者的锁</translation>
-    </message>
-    <message>
-        <source>releases with a plain DEL and renews without checking the token, so a holder whose lock has expired can delete or extend the next holder&apos;s lock</source>
-        <translation>用单纯的 DEL 释放，续期时也不看锁属于谁：迟到的持有者会结束或延长后继者的锁</translation>
     </message>
     <message>
         <source>uses its local clock to decide whether it still holds the lock, then deletes the key without checking the token</source>
         <translation>凭自己的时钟判断锁是否仍属于自己，然后不经比较就删除</translation>
     </message>
     <message>
-        <source>stores the expiry time in a second key without a TTL, so a crashed holder&apos;s keys remain until the next client acquires the lock</source>
-        <translation>将租约的过期时间放在另一个没有 TTL 的键中：死亡的持有者留下的锁会一直留到下一个到来</translation>
-    </message>
-    <message>
-        <source>checks and deletes in two separate commands, so it can delete a lock that changed hands in between</source>
-        <translation>用两条命令比较和删除：其间的变化会被误删</translation>
-    </message>
-    <message>
         <source>recreates a missing lock when the holder acquires it again, so a force-released lock can reappear</source>
         <translation>持有者再次获取时，会重新取得已不存在的锁：被强制释放的锁会重新出现</translation>
-    </message>
-    <message>
-        <source>recreates a Redlock on masters that lost it, so a force-released lock can reappear while a quorum still has it</source>
-        <translation>Redlock 续期会在丢失锁的主节点上重新设置：只要法定人数仍有，强制释放的锁就会回来</translation>
     </message>
     <message>
         <source>Lock libraries identified by their scripts</source>
@@ -7853,10 +8132,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>这里有看起来属于它的锁</translation>
     </message>
     <message>
-        <source>Without notifications, Lockscope uses tracking or polling and must infer whether a lock was released or expired.</source>
-        <translation>没有通知，监视就不知道锁如何结束；只能改用跟踪或轮询。</translation>
-    </message>
-    <message>
         <source>Set notify-keyspace-events in the configuration file, or in your provider&apos;s console.</source>
         <translation>请在配置文件中，或在服务器所属服务的控制台中设置 notify-keyspace-events。</translation>
     </message>
@@ -7867,10 +8142,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>The server does not report lock changes</source>
         <translation>服务器不告知锁的变化</translation>
-    </message>
-    <message>
-        <source>Locks work without notifications. However, Lockscope must then infer whether a lock was released or expired, and polling can miss short-lived locks.</source>
-        <translation>锁本身不需要它。但监视因此无法区分释放和过期；若只能轮询，则看不到短暂的锁。</translation>
     </message>
     <message>
         <source>Enable the event classes needed for locks. This adds a small cost to each write. The setting is lost on restart unless it is saved in the configuration file.</source>
@@ -7885,28 +8156,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>重启会忘记什么</translation>
     </message>
     <message>
-        <source>A power failure may lose the newest quorum locks</source>
-        <translation>断电可能使法定人数组忘记最新的锁</translation>
-    </message>
-    <message>
-        <source>A power failure may lose the newest locks</source>
-        <translation>断电可能丢失最新的锁</translation>
-    </message>
-    <message>
         <source>Sync to disk every second.</source>
         <translation>请每秒写入一次。</translation>
     </message>
     <message>
-        <source>If a master restarts without a lock that it granted, a second client can reach a quorum while the first still holds the lock.</source>
-        <translation>主节点恢复后若丢失了已授予的锁，会让第二个客户端在第一个仍持有时达到法定人数。</translation>
-    </message>
-    <message>
         <source>Sync every lock to disk before granting it, or delay restarting a crashed master for longer than the longest TTL.</source>
         <translation>在授予每个锁之前先写入磁盘，或让崩溃的主节点停止的时间超过最长的 TTL 后再启动。</translation>
-    </message>
-    <message>
-        <source>A restart loses locks</source>
-        <translation>重启会忘记锁</translation>
     </message>
     <message>
         <source>appendonly no, save %1: only the last snapshot is restored</source>
@@ -7925,20 +8180,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>打开追加日志文件，或让崩溃的服务器停止的时间超过最长的 TTL 后再启动。</translation>
     </message>
     <message>
-        <source>No lock can be acquired, extended or released until saving succeeds (MISCONF). See the server log for the cause; usually the disk is full or not writable.</source>
-        <translation>在恢复保存之前，无法取得、延长或释放任何锁（MISCONF）。原因见服务器日志：通常是磁盘已满或不可写。</translation>
-    </message>
-    <message>
         <source>%1 of %2 masters are reachable; the quorum is %3</source>
         <translation>%2 个主节点中 %1 个响应，法定人数为 %3</translation>
     </message>
     <message>
         <source>No lock can be acquired, and existing locks cannot be confirmed.</source>
         <translation>无法获取任何锁，也无法将其与少数派区分。</translation>
-    </message>
-    <message>
-        <source>Restore masters until a majority is reachable.</source>
-        <translation>恢复主节点，直到过半数响应。</translation>
     </message>
     <message>
         <source>same run_id at %1</source>
@@ -7977,16 +8224,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>等待加载完成，然后再次检查。</translation>
     </message>
     <message>
-        <source>Restore the server, or remove it from the deployment.</source>
-        <translation>恢复该服务器，或将其移出部署。</translation>
-    </message>
-    <message>
         <source>A Sentinel stores no keys, so no locks are found here.</source>
         <translation>它本身没有键：此处找不到任何内容。</translation>
-    </message>
-    <message>
-        <source>reads succeed, but an empty script gets no reply</source>
-        <translation>读取有响应，而什么也不做的脚本没有响应</translation>
     </message>
     <message>
         <source>All lock operations are blocked until the pause ends (CLIENT PAUSE or a manual failover).</source>
@@ -8021,14 +8260,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>法定人数组的主节点有副本</translation>
     </message>
     <message>
-        <source>A lock is granted before it is replicated. If the master fails at that moment, the promoted replica can grant the same lock to a second client.</source>
-        <translation>锁在任何副本得到之前就已授予。若主节点此时失效，接管的副本会再次授予：出现两个持有者。</translation>
-    </message>
-    <message>
-        <source>Disable automatic failover for the masters of a quorum.</source>
-        <translation>不要让法定人数组的主节点自动故障转移。</translation>
-    </message>
-    <message>
         <source>min-replicas-to-write %1, healthy replicas %2</source>
         <translation>min-replicas-to-write %1，正常的副本 %2</translation>
     </message>
@@ -8051,10 +8282,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Replicas are lagging</source>
         <translation>副本落后</translation>
-    </message>
-    <message>
-        <source>Changes that a replica has not received, including acquisitions and releases, are lost if it is promoted.</source>
-        <translation>副本接管时，它没有收到的内容会丢失：其后授予的锁，以及释放。</translation>
     </message>
     <message>
         <source>Check the network and the load on the replicas.</source>
@@ -8105,10 +8332,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>此用户不能获取或释放锁</translation>
     </message>
     <message>
-        <source>An observer does not need these permissions, but cannot release a stuck lock during an incident.</source>
-        <translation>作为观察者不需要。但发生事故时它无法释放卡住的锁。</translation>
-    </message>
-    <message>
         <source>Restore the original command names (rename-command in the configuration file), and restrict access with ACLs instead.</source>
         <translation>请恢复这些命令的名称（配置文件中的 rename-command），并用 ACL 禁止不需要它们的用户使用。</translation>
     </message>
@@ -8153,16 +8376,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>如果主节点此刻宕机，没有副本会接管：在有人介入之前，任何锁都无法获取或释放。</translation>
     </message>
     <message>
-        <source>Restore the missing Sentinels. The reachable Sentinels must form a majority of all known Sentinels and meet the configured quorum. Remove decommissioned Sentinels by resetting each remaining Sentinel in turn.</source>
-        <translation>恢复缺失的 Sentinel：所有曾经已知的 Sentinel 中须有过半数可达，并且达到法定人数。永久离开的必须被遗忘（在每个 Sentinel 上逐一进行）。</translation>
-    </message>
-    <message>
         <source>A Sentinel is in TILT mode</source>
         <translation>有一个 Sentinel 处于静止状态（TILT 模式）</translation>
-    </message>
-    <message>
-        <source>This Sentinel does not start failovers or confirm that the master is down. If the master fails now, failover can be delayed by 30 seconds, during which no lock can be acquired.</source>
-        <translation>它既不会发起故障转移，也不会确认主节点已下线。如果主节点现在宕机，副本可能晚半分钟才接管，在此之前无法获取任何锁。</translation>
     </message>
     <message>
         <source>A Sentinel in the URI is unreachable</source>
@@ -8209,16 +8424,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>%1（漏洞清单截至 %2）</translation>
     </message>
     <message>
-        <source>it is unknown whether this branch fixes %1</source>
-        <translation>没有资料说明该分支是否修补了 %1</translation>
-    </message>
-    <message>
         <source>No known vulnerability affects this version</source>
         <translation>没有涉及此版本的已知安全漏洞</translation>
-    </message>
-    <message>
-        <source>Search for these IDs in the release notes of this branch or the package changelog.</source>
-        <translation>请在该分支的发行说明或软件包的变更日志中查找这些名称。</translation>
     </message>
     <message>
         <source>This version has known vulnerabilities</source>
@@ -8227,10 +8434,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>%1. Lock libraries release locks with scripts, so disabling EVAL is not a workaround.</source>
         <translation>%1。锁靠脚本释放，因此不能简单地禁止 EVAL。</translation>
-    </message>
-    <message>
-        <source>No release of this branch has the fixes. Upgrade to a newer branch. Your distribution or provider may have backported the fixes, so check the package changelog.</source>
-        <translation>该分支没有包含修补的版本：请换用更新的分支。发行版或服务商可能已修补而未改变版本号：请查看其软件包的变更日志。</translation>
     </message>
     <message>
         <source>Upgrade to %1 or a later release of this branch. Your distribution or provider may have backported the fixes, so check the package changelog.</source>
@@ -8281,24 +8484,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>用户可能使服务器崩溃</translation>
     </message>
     <message>
-        <source>with TLS, any client that can reach the server could execute arbitrary code on it</source>
-        <translation>使用 TLS 时，能连到服务器的任何人可能在其上运行代码</translation>
-    </message>
-    <message>
         <source>waiters cannot be notified, so locks cannot be force-released if their library uses Pub/Sub</source>
         <translation>无法唤醒靠消息唤醒的等待者：那些库的锁无法强制释放</translation>
-    </message>
-    <message>
-        <source>missing permissions are detected only when a command fails, so actions that are not permitted cannot be disabled in advance</source>
-        <translation>只有尝试时才知道不允许什么：不会预先变灰</translation>
-    </message>
-    <message>
-        <source>Expiry uses the server&apos;s clock. If that clock is adjusted, locks expire early or late. Libraries that store timestamps in locks compare times from different clocks.</source>
-        <translation>过期使用服务器的时钟：一旦有人校正它，租约就会提前或推迟过期。在锁中保存时间的库会比较不同的时钟。</translation>
-    </message>
-    <message>
-        <source>Quorum leases do not depend on synchronized clocks. However, libraries that store timestamps in locks compare times from different clocks, and adjusting a clock shifts expiry times.</source>
-        <translation>法定人数组的租约不依赖于此，但在锁中保存时间的库会比较不同的时钟，而且校正时钟会移动其租约的过期时间。</translation>
     </message>
     <message>
         <source>The slow log contains slow commands</source>
@@ -8309,16 +8496,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>服务器停顿时租约仍在流逝：续期来迟，锁在持有者手中过期。</translation>
     </message>
     <message>
-        <source>uses no TTL and no token, so any client can release the lock, and the lock is held forever if its holder crashes</source>
-        <translation>没有 TTL 也没有令牌：谁释放都会释放任何人的锁，持有者死亡后锁永远留下</translation>
-    </message>
-    <message>
         <source>has locks on this server, but none of its safeUpdate scripts are cached. The library probably releases locks with a plain DEL, so a holder whose lock has expired can delete the next holder&apos;s lock</source>
         <translation>这里有它的锁，但没有 safeUpdate 的脚本：它很可能用单纯的 DEL 释放，迟到的持有者会删除后继者的锁</translation>
-    </message>
-    <message>
-        <source>Make sure that the work finishes well within the TTL, and switch to a library or mode that checks the token in a script.</source>
-        <translation>让工作时间远小于 TTL，并改用在脚本中比较令牌的库或模式。</translation>
     </message>
     <message>
         <source>The operating system decides when to write to disk, usually within 30 seconds. If a lock is lost, another client can acquire it while the original holder is still running.</source>
@@ -8327,26 +8506,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>After a server crash, the lock becomes available immediately while its holder is still running, so two clients can hold it at once.</source>
         <translation>崩溃后锁立即空闲，而持有者仍在工作：出现两个持有者。</translation>
-    </message>
-    <message>
-        <source>A quorum of %1 masters tolerates no more failures than a quorum of %2, and votes can be tied.</source>
-        <translation>%1 个主节点所能承受的故障并不比 %2 个多，而且票数可能对半分。</translation>
-    </message>
-    <message>
-        <source>These masters fail together. If that machine restarts, a majority of the masters lose their locks at once.</source>
-        <translation>它们会一起失效：那台机器重启时，多数会同时忘记。</translation>
-    </message>
-    <message>
-        <source>A replica cannot grant locks. It shows locks with a delay and relies on its master to expire them.</source>
-        <translation>副本不接受锁，显示有延迟，也从不自行使锁过期。</translation>
-    </message>
-    <message>
-        <source>After acquiring a critical lock, wait for a replica to acknowledge the write. If no replica does, release the lock. Alternatively, use fencing tokens or a quorum of independent masters.</source>
-        <translation>获取重要的锁之后等待副本确认，无响应则归还锁；或用栅栏令牌保护资源；或使用由独立主节点组成的法定人数组。</translation>
-    </message>
-    <message>
-        <source>Configure the master to refuse writes when no replica is connected. Locks then cannot be acquired or released until a replica connects.</source>
-        <translation>让它在没有副本时拒绝写入。代价：没有副本时锁既不能获取也不能释放。</translation>
     </message>
     <message>
         <source>%1: %2, behind by %3 s and %4</source>
@@ -8361,36 +8520,264 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>此用户的权限超出锁的需要</translation>
     </message>
     <message>
-        <source>Until the limit is reached, the server does not respond to any client and ignores SCRIPT KILL. Locks expire in the meantime.</source>
-        <translation>在限制时间之前，服务器不响应任何人，也听不到 SCRIPT KILL：其间锁会过期。</translation>
-    </message>
-    <message>
         <source>Set the limit to five seconds (the default) or less.</source>
         <translation>设置通常的五秒或更短。</translation>
-    </message>
-    <message>
-        <source>The Sentinel&apos;s clock jumped, or the Sentinel stalled for two seconds. It recovers automatically after 30 seconds. Investigate if this happens again.</source>
-        <translation>平稳 30 秒后它会自行恢复。原因是其所在机器的时钟发生跳变，或进程停顿了两秒；如果反复出现，请查找原因。</translation>
     </message>
     <message>
         <source>Clients configured with the same addresses must rely on the other Sentinels, and one fewer Sentinel can vote on a failover.</source>
         <translation>配置了相同地址的客户端只能通过其他 Sentinel 找到主节点，故障转移也少了一票。</translation>
     </message>
     <message>
-        <source>a sample of %1 out of about %2 keys (%3 sampled keys were read)</source>
-        <translation>样本：约 %2 个键中的 %1 个，其中读取了 %3 个</translation>
-    </message>
-    <message>
         <source>%1 of %2 locks (%3), found in %4</source>
         <translation>%2 个锁中的 %1 个：%3；%4</translation>
     </message>
     <message>
-        <source>a Lua script could send forged replies to other users who share its connection</source>
+        <source>changes are detected with CLIENT TRACKING, so releases and expirations are inferred</source>
+        <translation>通过 CLIENT TRACKING 检测变更，因此释放和过期由推断得出</translation>
+    </message>
+    <message>
+        <source>Lockscope cannot tell whether notifications are enabled until an event arrives, and doctor runs fewer checks; %1</source>
+        <translation>收到事件之前，Lockscope 无法确定通知是否已启用，doctor 的检查项也会减少；%1</translation>
+    </message>
+    <message>
+        <source>locks cannot be extended, and only locks stored as strings can be released (using WATCH and MULTI)</source>
+        <translation>无法为锁续期，且只能释放字符串锁（使用 WATCH 和 MULTI）</translation>
+    </message>
+    <message>
+        <source>missing permissions are detected only when a command fails, so Lockscope cannot disable unavailable actions in advance</source>
+        <translation>只有命令失败时才能发现缺少权限，因此 Lockscope 无法预先禁用不可用的操作</translation>
+    </message>
+    <message>
+        <source>A stalled subscriber can fill the server&apos;s memory. The server then rejects new locks or evicts existing ones.</source>
+        <translation>停滞的订阅者可能占满服务器内存，导致服务器拒绝新锁或驱逐现有的锁。</translation>
+    </message>
+    <message>
+        <source>A disconnected subscriber misses messages, so waiters and monitoring tools are not notified when a lock is released.</source>
+        <translation>被断开的订阅者会漏掉消息，因此锁释放时等待者和监控工具收不到通知。</translation>
+    </message>
+    <message>
+        <source>Set limits that are high enough to absorb a burst of messages.</source>
+        <translation>请将上限设得足以容纳突发消息。</translation>
+    </message>
+    <message>
+        <source>TTLs depend on the server&apos;s clock, so adjusting that clock makes locks expire early or late. Clock differences also affect libraries that store timestamps in their locks.</source>
+        <translation>TTL 取决于服务器时钟，调整该时钟会使锁提前或推迟过期。时钟偏差还会影响在锁中保存时间戳的锁库。</translation>
+    </message>
+    <message>
+        <source>Synchronize both clocks with NTP, and configure NTP to adjust them gradually (slew) rather than in steps.</source>
+        <translation>请用 NTP 同步两台机器的时钟，并配置为平滑调整（slew）而非跳变。</translation>
+    </message>
+    <message>
+        <source>%1 is ahead of %4 by %2 ms ± %3 ms</source>
+        <translation>%1 比 %4 快 %2 毫秒 ± %3 毫秒</translation>
+    </message>
+    <message>
+        <source>Replicas store expiry times as absolute timestamps. If a replica with a different clock is promoted, locks expire early or late by the difference between the clocks.</source>
+        <translation>副本以绝对时间戳保存过期时间。如果提升了时钟不同的副本，锁会按时钟差提前或推迟过期。</translation>
+    </message>
+    <message>
+        <source>Redlock does not require synchronized clocks. However, adjusting a clock shifts expiry times, and clock differences affect libraries that store timestamps in their locks.</source>
+        <translation>Redlock 不要求时钟同步。但调整时钟会改变过期时间，时钟偏差也会影响在锁中保存时间戳的锁库。</translation>
+    </message>
+    <message>
+        <source>Synchronize all servers with NTP, and configure NTP to adjust the clocks gradually (slew) rather than in steps.</source>
+        <translation>请用 NTP 同步所有服务器，并配置为平滑调整（slew）而非跳变。</translation>
+    </message>
+    <message>
+        <source>Locks in those slots cannot be acquired or released. If cluster-require-full-coverage is enabled, all locks are affected.</source>
+        <translation>这些槽中的锁无法获取或释放。如果启用了 cluster-require-full-coverage，所有锁都会受影响。</translation>
+    </message>
+    <message>
+        <source>Locks could be evicted if a memory limit is set</source>
+        <translation>设置内存上限后，锁可能被驱逐</translation>
+    </message>
+    <message>
+        <source>Keep locks on a separate server from caches, and configure that server to reject writes when its memory is full.</source>
+        <translation>请将锁与缓存分开，放在内存满时拒绝写入的服务器上。</translation>
+    </message>
+    <message>
+        <source>Free up memory, or raise the limit if the machine has memory to spare.</source>
+        <translation>请释放内存；如果机器还有空闲内存，也可提高上限。</translation>
+    </message>
+    <message>
+        <source>Set a password for the default user, or disable that user. Give each application its own user.</source>
+        <translation>为默认用户设置密码或停用它，并为每个程序设置各自的用户。</translation>
+    </message>
+    <message>
+        <source>High latency reduces the usable time of each lock. A lock with a short TTL can expire before the client learns that it was acquired.</source>
+        <translation>高延迟会缩短锁的可用时间。TTL 较短的锁可能在客户端得知获取成功之前就已过期。</translation>
+    </message>
+    <message>
+        <source>Investigate the cause of the stalls, and keep TTLs longer than the longest stall.</source>
+        <translation>请排查停顿的原因，并让 TTL 大于最长的停顿时间。</translation>
+    </message>
+    <message>
+        <source>releases locks with a plain DEL, so a holder whose lock has expired can delete the next holder&apos;s lock</source>
+        <translation>直接用 DEL 释放锁，因此锁已过期的持有者可能删除下一个持有者的锁</translation>
+    </message>
+    <message>
+        <source>does not check the token when it releases or renews a lock, so a holder whose lock has expired can delete or extend the next holder&apos;s lock</source>
+        <translation>释放和续期时不校验令牌，因此锁已过期的持有者可能删除或延长下一个持有者的锁</translation>
+    </message>
+    <message>
+        <source>uses neither a TTL nor a token, so any client can release the lock, and the lock is never released if its holder crashes</source>
+        <translation>既不使用 TTL 也不使用令牌，因此任何客户端都能释放锁，且持有者崩溃后锁永远不会释放</translation>
+    </message>
+    <message>
+        <source>stores the expiry time in a second key instead of setting a TTL, so a crashed holder&apos;s keys remain until the next client acquires the lock</source>
+        <translation>将过期时间保存在另一个键中而不设置 TTL，因此持有者崩溃后，其键会一直保留到下一个客户端获取该锁</translation>
+    </message>
+    <message>
+        <source>checks the token and deletes the key in separate commands, so it can delete a lock that another client acquired in between</source>
+        <translation>分两条命令校验令牌和删除键，因此可能删除其他客户端在此期间获取的锁</translation>
+    </message>
+    <message>
+        <source>recreates a Redlock on masters that have lost it, so a force-released lock can reappear if it still exists on a majority of the masters</source>
+        <translation>会在丢失了 Redlock 的主节点上重建该锁，因此只要过半数主节点上仍有该锁，强制释放的锁就可能重新出现</translation>
+    </message>
+    <message>
+        <source>Make sure that the work finishes well within the TTL, and switch to a library or mode that checks the token atomically in a script.</source>
+        <translation>让工作时间远小于 TTL，并改用在脚本中比较令牌的库或模式。</translation>
+    </message>
+    <message>
+        <source>Without notifications, Lockscope uses client tracking or polling and must infer whether a lock expired or was released.</source>
+        <translation>没有通知时，Lockscope 使用客户端跟踪或轮询，只能推断锁是过期还是被释放。</translation>
+    </message>
+    <message>
+        <source>Your locks work without notifications, but Lockscope must infer whether a lock expired or was released, and polling can miss short-lived locks.</source>
+        <translation>没有通知，锁也能正常工作，但 Lockscope 只能推断锁是过期还是被释放，且轮询可能漏掉短时锁。</translation>
+    </message>
+    <message>
+        <source>A power failure may lose recently acquired Redlock locks</source>
+        <translation>断电可能丢失最近获取的 Redlock 锁</translation>
+    </message>
+    <message>
+        <source>A power failure may lose recently acquired locks</source>
+        <translation>断电可能丢失最近获取的锁</translation>
+    </message>
+    <message>
+        <source>If a master loses a lock when it restarts, a second client can reach a quorum while the first client still holds the lock.</source>
+        <translation>主节点恢复后若丢失了已授予的锁，会让第二个客户端在第一个仍持有时达到法定人数。</translation>
+    </message>
+    <message>
+        <source>Locks are lost on restart</source>
+        <translation>重启会丢失锁</translation>
+    </message>
+    <message>
+        <source>No lock can be acquired, extended or released until the server can save its data again (MISCONF). Check the server log for the cause, which is usually a full or read-only disk.</source>
+        <translation>在恢复保存之前，无法取得、延长或释放任何锁（MISCONF）。原因见服务器日志：通常是磁盘已满或不可写。</translation>
+    </message>
+    <message>
+        <source>Bring masters back online until a majority is reachable.</source>
+        <translation>恢复主节点，直到过半数响应。</translation>
+    </message>
+    <message>
+        <source>%1 masters tolerate no more failures than %2 masters do, and an even number allows tied votes.</source>
+        <translation>%1 个主节点的容错能力并不比 %2 个更高，而且偶数个节点可能出现平票。</translation>
+    </message>
+    <message>
+        <source>Two of the master addresses point to the same server</source>
+        <translation>两个主节点地址指向同一台服务器</translation>
+    </message>
+    <message>
+        <source>These masters share a single point of failure. If that machine restarts, a majority of the masters lose their locks at once.</source>
+        <translation>这些主节点存在单点故障。该机器重启时，过半数主节点会同时丢失锁。</translation>
+    </message>
+    <message>
+        <source>Bring the server back online, or remove it from the deployment.</source>
+        <translation>恢复该服务器，或将其移出部署。</translation>
+    </message>
+    <message>
+        <source>reads succeed, but the server does not reply to an empty test script</source>
+        <translation>读取成功，但服务器不响应空的测试脚本</translation>
+    </message>
+    <message>
+        <source>Locks cannot be acquired on a replica. A replica lags behind its master and relies on the master to expire locks.</source>
+        <translation>无法在副本上获取锁。副本滞后于主节点，并依赖主节点使锁过期。</translation>
+    </message>
+    <message>
+        <source>A failover may lose recently acquired locks</source>
+        <translation>故障转移可能丢失最近获取的锁</translation>
+    </message>
+    <message>
+        <source>If a replica is promoted before a lock has been replicated to it, another client can acquire the same lock on that node. Redlock assumes that masters fail independently.</source>
+        <translation>如果副本在锁复制过来之前被提升，其他客户端就能在该节点上获取同一个锁。Redlock 假定各主节点独立故障。</translation>
+    </message>
+    <message>
+        <source>The master grants a lock before replicating it. If the master fails in between, the promoted replica can grant the same lock to a second client.</source>
+        <translation>主节点先授予锁，再进行复制。如果主节点在此期间故障，被提升的副本可能将同一个锁授予第二个客户端。</translation>
+    </message>
+    <message>
+        <source>Disable automatic failover for Redlock masters.</source>
+        <translation>请禁用 Redlock 主节点的自动故障转移。</translation>
+    </message>
+    <message>
+        <source>After acquiring a critical lock, wait for a replica to acknowledge the write, and release the lock if no acknowledgment arrives. Alternatively, use fencing tokens or a quorum of independent masters.</source>
+        <translation>获取关键的锁后，请等待副本确认写入；未收到确认则释放锁。也可以使用防护令牌，或由独立主节点组成的法定人数。</translation>
+    </message>
+    <message>
+        <source>Configure the master to refuse writes when no replica is connected. With this setting, locks cannot be acquired or released until a replica connects.</source>
+        <translation>请将主节点配置为没有副本连接时拒绝写入。这样设置后，在有副本连接之前无法获取或释放锁。</translation>
+    </message>
+    <message>
+        <source>If a lagging replica is promoted, any acquisitions and releases that it has not yet received are lost.</source>
+        <translation>如果提升了滞后的副本，它尚未收到的获取和释放操作都会丢失。</translation>
+    </message>
+    <message>
+        <source>These permissions are not needed to watch locks, but without them you cannot release a stuck lock during an incident.</source>
+        <translation>监视锁不需要这些权限，但缺少它们就无法在故障期间释放卡住的锁。</translation>
+    </message>
+    <message>
+        <source>Until the time limit is reached, the server does not respond to any command, including SCRIPT KILL. Locks can expire in the meantime.</source>
+        <translation>达到时限之前，服务器不响应任何命令，包括 SCRIPT KILL。锁可能在此期间过期。</translation>
+    </message>
+    <message>
+        <source>Bring the missing Sentinels back online. The reachable Sentinels must form a majority of all known Sentinels and meet the configured quorum. To remove decommissioned Sentinels, reset the remaining ones one at a time.</source>
+        <translation>请恢复缺失的 Sentinel。可访问的 Sentinel 必须超过所有已知 Sentinel 的半数，并达到配置的法定人数。要移除已下线的 Sentinel，请逐个重置其余的 Sentinel。</translation>
+    </message>
+    <message>
+        <source>In TILT mode, a Sentinel does not start failovers or confirm that the master is down. If the master fails now, the failover may be delayed by 30 seconds, and no lock can be acquired during that time.</source>
+        <translation>处于 TILT 模式的 Sentinel 不会发起故障转移，也不会确认主节点已下线。如果主节点此时故障，故障转移可能推迟 30 秒，期间无法获取锁。</translation>
+    </message>
+    <message>
+        <source>The Sentinel&apos;s clock jumped, or its process stalled for two seconds. The Sentinel leaves TILT mode automatically after 30 seconds. Investigate if this happens again.</source>
+        <translation>Sentinel 的时钟发生了跳变，或其进程停顿了两秒。30 秒后它会自动退出 TILT 模式。如果再次发生，请排查原因。</translation>
+    </message>
+    <message>
+        <source>a sample of %1 out of about %2 keys (values read: %3)</source>
+        <translation>样本：约 %2 个键中的 %1 个，其中读取了 %3 个</translation>
+    </message>
+    <message>
+        <source>it is not known whether this release branch includes fixes for %1</source>
+        <translation>不确定此版本分支是否已修复 %1</translation>
+    </message>
+    <message>
+        <source>Search for these IDs in the release notes for this branch, or in your package&apos;s changelog.</source>
+        <translation>请在此分支的发行说明或软件包的变更日志中搜索这些编号。</translation>
+    </message>
+    <message>
+        <source>This release branch has no fixed version. Upgrade to a newer branch. Your distribution or provider may have backported the fixes, so check the package changelog.</source>
+        <translation>该分支没有包含修补的版本：请换用更新的分支。发行版或服务商可能已修补而未改变版本号：请查看其软件包的变更日志。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln vulnerabilities. Upgrade to a newer branch.</source>
+        <translation>
+            <numerusform>%Ln 个漏洞。请升级到更新的分支。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln vulnerabilities. Upgrade to %1 or later.</source>
+        <translation>
+            <numerusform>%Ln 个漏洞。请升级到 %1 或更高版本。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>a Lua script could send forged replies to other users who share the same connection</source>
         <translation>Lua 脚本可能向共用同一连接的其他人伪造响应</translation>
     </message>
     <message>
-        <source>If a replica is promoted before it receives a lock, the holder loses that node&apos;s vote, and another client can obtain it. Redlock assumes that masters fail independently.</source>
-        <translation>若接管的副本缺少某个锁，这一票就会丢失或投两次；Redlock 依赖于各自独立失效的主节点。</translation>
+        <source>if TLS is enabled, any client that can reach the server could execute arbitrary code on the server</source>
+        <translation>如果启用了 TLS，任何能访问服务器的客户端都可能在服务器上执行任意代码</translation>
     </message>
 </context>
 <context>
@@ -8452,10 +8839,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>立即再次检查部署（F5）</translation>
     </message>
     <message>
-        <source>Server permissions, and the effect of each missing one</source>
-        <translation>服务器允许什么，以及不允许时会失去什么</translation>
-    </message>
-    <message>
         <source>Run chec&amp;ks</source>
         <translation>检查(&amp;A)</translation>
     </message>
@@ -8476,7 +8859,11 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>%1。检查于 %2。</translation>
     </message>
     <message>
-        <source>The server is not responding. The checks will run when the server responds.</source>
+        <source>Your permissions on the server, and what does not work without the missing ones</source>
+        <translation>您在服务器上的权限，以及缺少权限导致不可用的功能</translation>
+    </message>
+    <message>
+        <source>The server is not responding. The checks will run as soon as it responds.</source>
         <translation>服务器目前没有响应。一旦响应，就会进行检查。</translation>
     </message>
 </context>
@@ -8578,56 +8965,68 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
 <context>
     <name>lockscope::Doubts</name>
     <message>
-        <source>its value is data (an object, a list or text) rather than a token</source>
-        <translation>其值是数据（对象、列表、文本），而锁应有令牌</translation>
-    </message>
-    <message>
-        <source>its value is a number, which may be a counter or a setting</source>
-        <translation>其值是数字：可能是计数，也可能是设置</translation>
-    </message>
-    <message>
-        <source>its value is a status rather than a holder, and it has no TTL</source>
-        <translation>其值说明的是状态而不是持有者，而且没有 TTL</translation>
-    </message>
-    <message>
-        <source>its value indicates that it is not held</source>
-        <translation>其值表示没有人持有</translation>
-    </message>
-    <message>
-        <source>its name suggests a lock setting or statistic</source>
-        <translation>其名称说的是与锁有关的设置或数字</translation>
-    </message>
-    <message>
-        <source>its name suggests a session, token, checksum or other data that resembles a lock</source>
-        <translation>其名称说的是其他带有此类值的东西：会话、令牌、校验和</translation>
-    </message>
-    <message>
-        <source>&apos;lock&apos; is only part of a word in its name, and its value identifies no holder</source>
-        <translation>lock 只是其名称中某个词的一部分，且其值没有指明持有者</translation>
-    </message>
-    <message>
-        <source>its name does not suggest a lock, and its TTL is longer than is usual for locks</source>
-        <translation>其名称与锁无关，且存活时间比锁通常更长</translation>
-    </message>
-    <message>
-        <source>the name does not indicate a lock</source>
-        <translation>名称未表明这是锁</translation>
-    </message>
-    <message>
         <source>the elements may be locked resources rather than holders</source>
         <translation>这些元素可能是被锁定的资源，而不是持有者</translation>
     </message>
     <message>
-        <source>similar keys live longer than locks usually do, so they probably store identifiers</source>
-        <translation>其他同类名称的键比锁存活得更久：它们似乎保存的是标识符</translation>
-    </message>
-    <message>
-        <source>it matches this lock format, but other data can look the same</source>
-        <translation>它具有这种锁的形式，但其他数据也有这种形式</translation>
-    </message>
-    <message>
         <source>the key is renewed regularly like a lock, but its name and value do not suggest a lock</source>
         <translation>该键像锁一样定期续期，但其名称和值未表明这是锁</translation>
+    </message>
+    <message>
+        <source>the value is data (an object, a list or text) rather than a token</source>
+        <translation>值是数据（对象、列表或文本），而不是令牌</translation>
+    </message>
+    <message>
+        <source>the value is a number, which may be a counter or a setting</source>
+        <translation>值是数字，可能是计数器或设置</translation>
+    </message>
+    <message>
+        <source>the value is a status rather than a holder, and the key has no TTL</source>
+        <translation>值是状态而非持有者，且键没有 TTL</translation>
+    </message>
+    <message>
+        <source>the value indicates that the lock is not held</source>
+        <translation>值表明锁未被持有</translation>
+    </message>
+    <message>
+        <source>the key name suggests a setting or statistic about locks</source>
+        <translation>键名表明这是与锁有关的设置或统计数据</translation>
+    </message>
+    <message>
+        <source>the key name suggests a session, token, checksum or other data that only resembles a lock</source>
+        <translation>键名表明这是会话、令牌、校验和或其他只是形似锁的数据</translation>
+    </message>
+    <message>
+        <source>&apos;lock&apos; is only part of a longer word in the key name, and the value does not identify a holder</source>
+        <translation>“lock”只是键名中某个单词的一部分，且值未标识持有者</translation>
+    </message>
+    <message>
+        <source>the key name does not suggest a lock, and the TTL is unusually long for a lock</source>
+        <translation>键名不像锁，且 TTL 对锁而言过长</translation>
+    </message>
+    <message>
+        <source>the key may also be a cached flag or a rate limit counter</source>
+        <translation>该键也可能是缓存的标志或限流计数器</translation>
+    </message>
+    <message>
+        <source>the key name does not indicate a lock</source>
+        <translation>名称未表明这是锁</translation>
+    </message>
+    <message>
+        <source>no field of the hash identifies a holder</source>
+        <translation>哈希中没有能标识持有者的字段</translation>
+    </message>
+    <message>
+        <source>similar keys last longer than is usual for locks, so they probably store identifiers</source>
+        <translation>同类键的存活时间比通常的锁更长，可能保存的是标识符</translation>
+    </message>
+    <message>
+        <source>keys with similar names are too numerous or too long-lived to be locks</source>
+        <translation>名称相似的键数量过多或存活过久，不像是锁</translation>
+    </message>
+    <message>
+        <source>the key matches this lock format, but other data can have the same format</source>
+        <translation>该键符合此锁格式，但其他数据也可能有相同格式</translation>
     </message>
 </context>
 <context>
@@ -8708,10 +9107,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>连接已断开；正在自动重试</translation>
     </message>
     <message>
-        <source>Not found yet: %1% of the keys remain to be scanned</source>
-        <translation>尚未找到：还有 %1 % 的键未读</translation>
-    </message>
-    <message>
         <source>Press Ctrl+K to look up a key immediately.</source>
         <translation>按 Ctrl+K 可立即向服务器询问一个键。</translation>
     </message>
@@ -8738,10 +9133,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>No locks among the keys that were read</source>
         <translation>已读取的键中没有锁</translation>
-    </message>
-    <message>
-        <source>Deep scan (Shift+F5) also reads the keys that sampling skipped.</source>
-        <translation>深度扫描（Shift+F5）还会读取抽样时跳过的键。</translation>
     </message>
     <message>
         <source>The scan is complete. Use Find my locks to search for locks with unusual names.</source>
@@ -8774,6 +9165,14 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Lockscope is polling, so it can miss locks that are held briefly between scans.</source>
         <translation>听不到变化，因此两次扫描之间可能错过短暂的持有。</translation>
+    </message>
+    <message>
+        <source>No matches yet; %1% of the keys have not been scanned</source>
+        <translation>暂无匹配项；还有 %1% 的键未扫描</translation>
+    </message>
+    <message>
+        <source>Use Deep scan (Shift+F5) to read the keys that were skipped by sampling.</source>
+        <translation>使用深度扫描（Shift+F5）可读取抽样时跳过的键。</translation>
     </message>
 </context>
 <context>
@@ -8854,10 +9253,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>结果未知</translation>
     </message>
     <message>
-        <source>cancelled</source>
-        <translation>已取消</translation>
-    </message>
-    <message>
         <source>cannot write the file</source>
         <translation>无法写入文件</translation>
     </message>
@@ -8868,10 +9263,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>the server may be blocked or stopped; try a longer --timeout</source>
         <translation>服务器可能被阻塞或已停止；可尝试更长的 --timeout</translation>
-    </message>
-    <message>
-        <source>connect to the master, or wait for its replicas</source>
-        <translation>请连接主节点，或等待其副本</translation>
     </message>
     <message>
         <source>check free space and permissions</source>
@@ -8934,10 +9325,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>提供用户和密码</translation>
     </message>
     <message>
-        <source>nothing was sent; to write, reconnect with Read-only turned off</source>
-        <translation>没有发送任何命令；取消勾选“只读”后重新连接即可写入</translation>
-    </message>
-    <message>
         <source>nothing was sent; enable writes first (Ctrl+Shift+W)</source>
         <translation>没有发送任何命令；请先开放写入 (Ctrl+Shift+W)</translation>
     </message>
@@ -8948,14 +9335,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>check that the server is running, listens on this address, and is not blocked by a firewall</source>
         <translation>请检查服务器是否在运行、是否监听此地址，以及中间是否有防火墙</translation>
-    </message>
-    <message>
-        <source>check the certificate, cacert= and the host name; for a port without TLS, use redis:// instead of rediss://</source>
-        <translation>请检查证书、cacert= 和主机名；未加密的端口应使用 redis:// 而不是 rediss://</translation>
-    </message>
-    <message>
-        <source>run ssh to the same host manually: it must connect without prompting (check the agent, key and known hosts)</source>
-        <translation>请手动用 ssh 连接同一主机：必须无需询问即可登录（代理、密钥、已知主机）</translation>
     </message>
     <message>
         <source>provide the username and password in the URI, in $REDISCLI_AUTH or with --password-file</source>
@@ -8978,16 +9357,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>请检查该键和服务器的状态</translation>
     </message>
     <message>
-        <source>nothing was sent; to write, run without --read-only</source>
-        <translation>没有发送任何命令；需要写入时请不带 --read-only 启动</translation>
-    </message>
-    <message>
         <source>wait until the server has loaded its data or reconnected to its master</source>
         <translation>请等待服务器载入数据或找到其主节点</translation>
-    </message>
-    <message>
-        <source>a script is blocking the server; SCRIPT KILL stops a script that has not written anything</source>
-        <translation>有脚本阻塞了服务器；SCRIPT KILL 可以结束尚未写入的脚本</translation>
     </message>
     <message>
         <source>check the current holder before you continue</source>
@@ -9000,10 +9371,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>another client may now hold the lock; use a longer TTL, or renew earlier</source>
         <translation>锁可能已被他人持有；请选择更长的 TTL 或更早续期</translation>
-    </message>
-    <message>
-        <source>restore the failed masters; a majority must be reachable</source>
-        <translation>请恢复失效的主节点；必须有超过半数响应</translation>
     </message>
     <message>
         <source>the command may have run and was not retried; check the lock before you continue</source>
@@ -9042,20 +9409,60 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>需要另换服务器、文件、程序或设置</translation>
     </message>
     <message>
-        <source>the lock was released or has expired, or it has a different name or is in a different database</source>
-        <translation>无人持有：已释放、已过期，或名称或数据库不同</translation>
+        <source>nothing was sent because writes are disabled; use --arm, or click Enable writes in the window</source>
+        <translation>没有发送任何内容；请先启用写入：--arm，或窗口中的“启用写入”</translation>
     </message>
     <message>
-        <source>nothing was sent; the saved connection %1 is read-only, and --arm does not override that setting. To write, clear Read-only in the connection dialog, or set &quot;read_only&quot;: false in connections.json</source>
+        <source>canceled</source>
+        <translation>已取消</translation>
+    </message>
+    <message>
+        <source>the adapter failed</source>
+        <translation>适配器出错</translation>
+    </message>
+    <message>
+        <source>nothing was sent; to allow writes, turn off Read-only and reconnect</source>
+        <translation>没有发送任何命令；取消勾选“只读”后重新连接即可写入</translation>
+    </message>
+    <message>
+        <source>check the certificate, the cacert option and the host name. If the port does not use TLS, use redis:// instead of rediss://</source>
+        <translation>请检查证书、cacert= 和主机名；未加密的端口应使用 redis:// 而不是 rediss://</translation>
+    </message>
+    <message>
+        <source>check that you can connect to the host with ssh without being prompted (check the SSH agent, your key and known_hosts)</source>
+        <translation>请确认用 ssh 连接该主机时不会出现提示（检查 SSH agent、密钥和 known_hosts）</translation>
+    </message>
+    <message>
+        <source>nothing was sent; to allow writes, run the command without --read-only</source>
+        <translation>未发送任何命令；如需写入，请去掉 --read-only 后运行</translation>
+    </message>
+    <message>
+        <source>connect to the master, or wait until the master has enough replicas</source>
+        <translation>请连接主节点，或等待主节点有足够的副本</translation>
+    </message>
+    <message>
+        <source>a script is blocking the server; if the script has not written any data, you can stop it with SCRIPT KILL</source>
+        <translation>有脚本正在阻塞服务器；若其尚未写入数据，可用 SCRIPT KILL 停止</translation>
+    </message>
+    <message>
+        <source>the lock may have expired or been released; also check the key name and the database</source>
+        <translation>锁可能已过期或已被释放；也请检查键名和数据库</translation>
+    </message>
+    <message>
+        <source>bring the failed masters back online; a majority must be reachable</source>
+        <translation>请恢复故障的主节点；必须有过半数可访问</translation>
+    </message>
+    <message>
+        <source>see docs/test-your-own-lock.md for the adapter protocol</source>
+        <translation>适配器协议见 docs/test-your-own-lock.md</translation>
+    </message>
+    <message>
+        <source>nothing was sent because the saved connection %1 is read-only, and --arm does not override that setting. To allow writes, turn off Read-only in the connection dialog, or set &quot;read_only&quot;: false in connections.json</source>
         <translation>未发送任何内容；已保存的连接 %1 为只读，--arm 不会覆盖该设置。如需写入，请在连接对话框中取消勾选“只读”，或在 connections.json 中设置 &quot;read_only&quot;: false</translation>
     </message>
     <message>
-        <source>a function is blocking the server; FUNCTION KILL stops a function that has not written any data</source>
+        <source>a function is blocking the server; if the function has not written any data, you can stop it with FUNCTION KILL</source>
         <translation>有函数正在阻塞服务器；若其尚未写入数据，可用 FUNCTION KILL 停止</translation>
-    </message>
-    <message>
-        <source>nothing was sent because writes are disabled; use --arm, or click Enable writes in the window</source>
-        <translation>没有发送任何内容；请先启用写入：--arm，或窗口中的“启用写入”</translation>
     </message>
 </context>
 <context>
@@ -9140,10 +9547,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <source>This file is not valid UTF-8 and cannot be edited here.</source>
         <translation>此文件不是 UTF-8 文本：无法在此编辑。</translation>
     </message>
-    <message>
-        <source>Saving creates the file. The examples have no effect until you uncomment them.</source>
-        <translation>保存即可创建。示例在注释状态下不起作用。</translation>
-    </message>
     <message numerus="yes">
         <source>Saved. %Ln of your families are active.</source>
         <translation>
@@ -9167,16 +9570,20 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>您的更改尚未保存。</translation>
     </message>
     <message>
-        <source>Click Save to keep them, or close again to discard them.</source>
-        <translation>“保存”会保留更改；再次关闭则会丢弃更改。</translation>
-    </message>
-    <message>
         <source>Family</source>
         <translation>锁库</translation>
     </message>
     <message>
         <source>Click Save to overwrite those changes, or Revert to load them.</source>
         <translation>“保存”会以此处内容替换文件；“还原”会显示文件内容。</translation>
+    </message>
+    <message>
+        <source>Saving creates the file. The example rules have no effect until you uncomment them.</source>
+        <translation>保存时会创建该文件。示例规则在取消注释之前不起作用。</translation>
+    </message>
+    <message>
+        <source>Click Save to keep your changes, or close the dialog again to discard them.</source>
+        <translation>点击“保存”保留更改，或再次关闭对话框放弃更改。</translation>
     </message>
 </context>
 <context>
@@ -9275,16 +9682,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>令牌与所声明的形式不符</translation>
     </message>
     <message>
-        <source>no holder was found at the declared location</source>
-        <translation>声明的位置没有持有者</translation>
-    </message>
-    <message>
         <source>unknown family &apos;%1&apos;</source>
         <translation>没有锁库“%1”</translation>
-    </message>
-    <message>
-        <source>a section must be [family NAME] or [owner NAME]; a name can have up to 40 letters, digits, -, _ and .</source>
-        <translation>小节应为 [family NAME] 或 [owner NAME]；名称最多 40 个字母、数字、-、_ 和 .</translation>
     </message>
     <message>
         <source>the family &apos;%1&apos; is already declared on line %2</source>
@@ -9293,14 +9692,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>expected KEY = VALUE, [SECTION] or a # comment</source>
         <translation>一行应为 KEY = VALUE、[SECTION] 或 # 注释</translation>
-    </message>
-    <message>
-        <source>this line must be inside a section: start with [family NAME]</source>
-        <translation>这属于某个小节：请以 [family NAME] 开始</translation>
-    </message>
-    <message>
-        <source>too many family names have been declared since startup: restart Lockscope</source>
-        <translation>自启动以来声明过的锁库名称太多，已无可用编号：请重新启动</translation>
     </message>
     <message>
         <source>the line contains %1: save the file as UTF-8, or write the byte as \xHH if it is part of the name</source>
@@ -9323,10 +9714,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>正则表达式：%1，位于第 %2 个字符</translation>
     </message>
     <message>
-        <source>&apos;token&apos; must be one of: %1, or /a regular expression/</source>
-        <translation>“token”只能是：%1，或 /正则表达式/</translation>
-    </message>
-    <message>
         <source>&apos;length&apos; must be a number of bytes from 0 to 1024, or a range such as 16-32</source>
         <translation>“length”是字节数，0 到 1024，或用 - 连接的两个数</translation>
     </message>
@@ -9335,20 +9722,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>“confidence”是 0.5 到 1 之间的数</translation>
     </message>
     <message>
-        <source>&apos;script&apos; must be a SHA1, a description, a comma and a version</source>
-        <translation>“script”的写法是：SHA1、用途、逗号、版本</translation>
-    </message>
-    <message>
         <source>&apos;wake-ttl&apos; must be from 1 to 86400000 milliseconds</source>
         <translation>“wake-ttl”是毫秒数，1 到 86400000</translation>
-    </message>
-    <message>
-        <source>this name refers to the lock itself</source>
-        <translation>这就是锁本身</translation>
-    </message>
-    <message>
-        <source>this pattern matches every key: at least one character must be literal</source>
-        <translation>这会匹配任何键：至少要有一个固定字符</translation>
     </message>
     <message>
         <source>&apos;%1&apos; can be used only with %2</source>
@@ -9361,10 +9736,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>\x must be followed by two hexadecimal digits</source>
         <translation>\x 需要两位十六进制数字</translation>
-    </message>
-    <message>
-        <source>&apos;&lt;&apos; starts a placeholder such as &lt;name&gt;, made of letters, digits, - and _; write \&lt; for a literal &apos;&lt;&apos;</source>
-        <translation>“&lt;”开始一个占位符，如 &lt;name&gt;：字母、数字、- 和 _；要写此符号本身请用 \&lt;</translation>
     </message>
     <message>
         <source>&lt;key&gt; is reserved for the whole key: choose another name</source>
@@ -9383,12 +9754,48 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>模式有 1 到 1024 个字符</translation>
     </message>
     <message>
-        <source>the placeholder &lt;%1&gt; does not appear in every key pattern of this family; &lt;key&gt; is always available</source>
-        <translation>占位符 &lt;%1&gt; 并非出现在此锁库的每个键模式中；&lt;key&gt; 总是可用</translation>
-    </message>
-    <message>
         <source>the line contains an invisible character: %1. Remove the character or, if it is part of the name, write its bytes as \xHH</source>
         <translation>存在看不见的内容：%1。请去掉它；若它属于名称，请将其字节写作 \xHH</translation>
+    </message>
+    <message>
+        <source>no holder was found in the part of the key that the family declares</source>
+        <translation>在锁库声明的位置未找到持有者</translation>
+    </message>
+    <message>
+        <source>a section header must be [family NAME] or [owner NAME], where NAME has up to 40 letters, digits, hyphens, underscores or periods</source>
+        <translation>节标题必须为 [family NAME] 或 [owner NAME]，NAME 最多包含 40 个字母、数字、连字符、下划线或句点</translation>
+    </message>
+    <message>
+        <source>this line is outside any section; add a header such as [family NAME] above it</source>
+        <translation>此行不属于任何节；请在其上方添加 [family NAME] 之类的节标题</translation>
+    </message>
+    <message>
+        <source>too many different family names have been declared since Lockscope started; restart Lockscope</source>
+        <translation>Lockscope 启动以来声明的锁库名称过多；请重启 Lockscope</translation>
+    </message>
+    <message>
+        <source>&apos;token&apos; must be a regular expression between slashes, or one of: %1</source>
+        <translation>“token”必须是用斜杠括起的正则表达式，或以下值之一：%1</translation>
+    </message>
+    <message>
+        <source>&apos;script&apos; must have the form: SHA1 DESCRIPTION, VERSION</source>
+        <translation>“script”的格式必须为：SHA1 说明, 版本</translation>
+    </message>
+    <message>
+        <source>this name refers to the lock&apos;s own key, but must refer to a different key</source>
+        <translation>此名称指向锁自身的键，但必须指向其他键</translation>
+    </message>
+    <message>
+        <source>this pattern matches every key; include at least one literal character</source>
+        <translation>此模式匹配所有键；请至少包含一个字面字符</translation>
+    </message>
+    <message>
+        <source>&apos;&lt;&apos; starts a placeholder such as &lt;name&gt;, whose name can contain only letters, digits, hyphens and underscores; write \&lt; for a literal &apos;&lt;&apos;</source>
+        <translation>“&lt;”表示占位符（如 &lt;name&gt;）的开始，其名称只能包含字母、数字、连字符和下划线；字面的“&lt;”请写作 \&lt;</translation>
+    </message>
+    <message>
+        <source>the placeholder &lt;%1&gt; is missing from some of this family&apos;s key patterns; use &lt;key&gt;, which is always available</source>
+        <translation>占位符 &lt;%1&gt; 并非出现在此锁库的每个键模式中；&lt;key&gt; 总是可用</translation>
     </message>
 </context>
 <context>
@@ -9464,10 +9871,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>正在查找匹配的键</translation>
     </message>
     <message>
-        <source>Matches for the last valid declarations:</source>
-        <translation>出现错误之前的声明的结果：</translation>
-    </message>
-    <message>
         <source>Fix the errors to see matches.</source>
         <translation>改正错误后会显示匹配的键。</translation>
     </message>
@@ -9494,6 +9897,10 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Family</source>
         <translation>锁库</translation>
+    </message>
+    <message>
+        <source>Matches for the last valid version of your declarations:</source>
+        <translation>上一版有效声明的匹配结果：</translation>
     </message>
 </context>
 <context>
@@ -9658,14 +10065,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>有疑点的锁：无 TTL、持有者已不在、续期缺失。按下则只显示它们。</translation>
     </message>
     <message>
-        <source>Keys that may or may not be locks. Click to show them in the table, and hover over one to see the evidence.</source>
-        <translation>可能是锁的键：有支持的理由，也有反对的理由。按下可在表中查看；将指针停在某个键上可阅读原因。</translation>
-    </message>
-    <message>
-        <source>&lt;p&gt;All terms must match. Plain words are searched in the key, token and holder; &lt;b&gt;*&lt;/b&gt; and &lt;b&gt;?&lt;/b&gt; match against the whole key.&lt;/p&gt;&lt;p&gt;state:held, no_ttl, due, stale, quorum, minority · family:plain · mode:read · type:hash · key:orders · holder:worker-7 · holder:=worker-7 (exact match) · ttl&amp;lt;5s · ttl&amp;gt;1m · held&amp;gt;1m · renewals&amp;gt;10 · waiters&amp;gt;0 · missed&amp;gt;0 · stuck: (all possibly stuck locks) · stuck:no_ttl&lt;/p&gt;</source>
-        <translation>&lt;p&gt;所有词都必须满足。普通词在键、令牌和所有者中查找；&lt;b&gt;*&lt;/b&gt; 和 &lt;b&gt;?&lt;/b&gt; 匹配整个键。&lt;/p&gt;&lt;p&gt;state:held, no_ttl, due, stale, quorum, minority · family:plain · mode:read · type:hash · key:orders · holder:worker-7 · holder:=worker-7（完整匹配） · ttl&amp;lt;5s · ttl&amp;gt;1m · held&amp;gt;1m · renewals&amp;gt;10 · waiters&amp;gt;0 · missed&amp;gt;0 · stuck:（可能卡住的） · stuck:no_ttl&lt;/p&gt;</translation>
-    </message>
-    <message>
         <source>How the filter was interpreted</source>
         <translation>过滤条件的理解方式</translation>
     </message>
@@ -9691,6 +10090,14 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <source>Invalid filter: %1</source>
         <translation>无效的筛选条件：%1</translation>
     </message>
+    <message>
+        <source>Keys that might be locks. Click to show them in the table, and hover over a key to see the evidence.</source>
+        <translation>可能是锁的键：有支持的理由，也有反对的理由。按下可在表中查看；将指针停在某个键上可阅读原因。</translation>
+    </message>
+    <message>
+        <source>&lt;p&gt;All terms must match. Plain words are matched against the key, token and holder; patterns with &lt;b&gt;*&lt;/b&gt; or &lt;b&gt;?&lt;/b&gt; must match the whole key.&lt;/p&gt;&lt;p&gt;state:held, no_ttl, due, stale, quorum, minority · family:plain · mode:read · type:hash · key:orders · holder:worker-7 · holder:=worker-7 (exact match) · ttl&amp;lt;5s · ttl&amp;gt;1m · held&amp;gt;1m · renewals&amp;gt;10 · waiters&amp;gt;0 · missed&amp;gt;0 · stuck: (all possibly stuck locks) · stuck:no_ttl&lt;/p&gt;</source>
+        <translation>&lt;p&gt;所有词都必须满足。普通词在键、令牌和所有者中查找；&lt;b&gt;*&lt;/b&gt; 和 &lt;b&gt;?&lt;/b&gt; 匹配整个键。&lt;/p&gt;&lt;p&gt;state:held, no_ttl, due, stale, quorum, minority · family:plain · mode:read · type:hash · key:orders · holder:worker-7 · holder:=worker-7（完整匹配） · ttl&amp;lt;5s · ttl&amp;gt;1m · held&amp;gt;1m · renewals&amp;gt;10 · waiters&amp;gt;0 · missed&amp;gt;0 · stuck:（可能卡住的） · stuck:no_ttl&lt;/p&gt;</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::FilterRemarks</name>
@@ -9699,16 +10106,16 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>%1 以秒计；分钟写作 %1m。</translation>
     </message>
     <message>
-        <source>%1 is matched as text against keys and holders. For possibly stuck locks, use stuck:</source>
-        <translation>在键和持有者中查找 %1。所有可能卡住的锁：stuck:</translation>
-    </message>
-    <message>
-        <source>%1 is matched as text against keys and holders. To filter by state, use state:%1</source>
-        <translation>在键和持有者中查找 %1。状态写作 state:%1</translation>
-    </message>
-    <message>
-        <source>%1: is not a field. Did you mean %2:? To search for the text, put it in double quotes.</source>
+        <source>&apos;%1:&apos; is not a filter field. Did you mean &apos;%2:&apos;? To search for this text, enclose it in double quotes.</source>
         <translation>%1: 不是字段。是否要输入 %2:？如需搜索该文本，请用双引号将其括起来。</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is treated as text to search for in keys and holders. To show possibly stuck locks, use the filter stuck:</source>
+        <translation>“%1”被视为要在键和持有者中搜索的文本。要显示可能卡住的锁，请使用过滤器 stuck:</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is treated as text to search for in keys and holders. To filter by state, use state:%1</source>
+        <translation>“%1”被视为要在键和持有者中搜索的文本。要按状态过滤，请使用 state:%1</translation>
     </message>
 </context>
 <context>
@@ -9730,10 +10137,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>%1 支持的运算符：%2</translation>
     </message>
     <message>
-        <source>write %1:NAME</source>
-        <translation>请写成 %1:NAME</translation>
-    </message>
-    <message>
         <source>the value is missing</source>
         <translation>缺少值</translation>
     </message>
@@ -9742,28 +10145,32 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>应为以下之一：%1</translation>
     </message>
     <message>
-        <source>unknown field; comparisons support ttl, held, renewals, waiters, missed or db. Put text in double quotes to search for it</source>
-        <translation>未知字段；比较支持 ttl、held、renewals、waiters、missed 或 db。要搜索文本，请加双引号</translation>
-    </message>
-    <message>
-        <source>&apos;or&apos; is not supported: all terms of a filter must match</source>
-        <translation>不支持 &apos;or&apos;：筛选条件的所有项都必须匹配</translation>
-    </message>
-    <message>
-        <source>write ! directly before a term to negate it</source>
-        <translation>要对某项取反，请将 ! 紧接在该项之前</translation>
-    </message>
-    <message>
-        <source>not a valid term. Separate terms with spaces, or put text in double quotes to search for it</source>
-        <translation>不是有效的项。请用空格分隔各项，或加双引号以搜索文本</translation>
-    </message>
-    <message>
         <source>separate terms with spaces only</source>
         <translation>只能用空格分隔各项</translation>
     </message>
     <message>
         <source>unknown family; run &apos;lockscope-cli families&apos; to list the valid names</source>
         <translation>未知的锁库；lockscope-cli families 可列出名称</translation>
+    </message>
+    <message>
+        <source>expected %1:NAME</source>
+        <translation>请写成 %1:NAME</translation>
+    </message>
+    <message>
+        <source>unknown field; you can compare ttl, held, renewals, waiters, missed or db. To search for text, enclose it in double quotes</source>
+        <translation>未知字段；比较支持 ttl、held、renewals、waiters、missed 或 db。要搜索文本，请加双引号</translation>
+    </message>
+    <message>
+        <source>&apos;or&apos; is not supported; a lock must match all terms of the filter</source>
+        <translation>不支持 &apos;or&apos;：筛选条件的所有项都必须匹配</translation>
+    </message>
+    <message>
+        <source>to negate a term, put ! directly in front of it</source>
+        <translation>要对某项取反，请将 ! 紧接在该项之前</translation>
+    </message>
+    <message>
+        <source>not a valid term. Separate terms with spaces. To search for text, enclose it in double quotes</source>
+        <translation>不是有效的项。请用空格分隔各项，或加双引号以搜索文本</translation>
     </message>
 </context>
 <context>
@@ -9885,6 +10292,10 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <source>Copy the commands for use in redis-cli</source>
         <translation>复制命令，以便粘贴到 redis-cli</translation>
     </message>
+    <message>
+        <source>Details</source>
+        <translation>详情</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ForceReleaseController</name>
@@ -9897,10 +10308,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>显示的是过去，无法更改：按 Esc 回到现在</translation>
     </message>
     <message>
-        <source>Presentation mode hides the holder. Press F8 to leave presentation mode first.</source>
-        <translation>演示模式隐藏了持有者：请先退出 (F8)</translation>
-    </message>
-    <message>
         <source>Production is read-only. Enable writes first.</source>
         <translation>生产环境：请先启用写入</translation>
     </message>
@@ -9911,6 +10318,10 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Not connected to the server</source>
         <translation>目前没有与服务器的连接</translation>
+    </message>
+    <message>
+        <source>Force-release is disabled in presentation mode because the holder is hidden. Press F8 to leave presentation mode.</source>
+        <translation>演示模式会隐藏持有者，因此无法强制释放。按 F8 退出演示模式。</translation>
     </message>
 </context>
 <context>
@@ -10052,10 +10463,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>请查看差异，然后再次确认。</translation>
     </message>
     <message>
-        <source>the last four characters of %1, the combined fingerprint of these locks and tokens</source>
-        <translation>%1 的最后四个字符，即所有这些锁和令牌的指纹</translation>
-    </message>
-    <message>
         <source>Waiting for the server&apos;s reply</source>
         <translation>正在等待服务器的响应</translation>
     </message>
@@ -10096,10 +10503,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>其他客户端可能仍在使用这 %1 把锁。</translation>
     </message>
     <message>
-        <source>The limit is %1 locks per action. Only the first %1 of the %2 selected locks are listed.</source>
-        <translation>每次最多 %1 把锁：此处列出所选 %2 把中的前 %1 把。</translation>
-    </message>
-    <message>
         <source>The holder is not notified and keeps running as if it still held the lock.</source>
         <translation>其持有者不会得到通知，会像仍持有此锁一样继续工作。</translation>
     </message>
@@ -10132,12 +10535,71 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>若您的令牌仍在，则恢复旧令牌</translation>
     </message>
     <message>
-        <source>The token is not checked. If another client acquires the lock just before the release, that client loses the lock.</source>
-        <translation>不比较令牌：在下一刻取得此锁的持有者也会失去它。</translation>
-    </message>
-    <message>
         <source>for example: worker-3 crashed</source>
         <translation>例如 worker-3 已崩溃</translation>
+    </message>
+    <message>
+        <source>The token is not checked. If another client acquires the lock just before the release, its lock is released instead.</source>
+        <translation>不校验令牌。如果其他客户端恰好在释放前获取了该锁，被释放的将是它的锁。</translation>
+    </message>
+    <message>
+        <source>the last four characters of %1 (the combined fingerprint of these locks and their tokens)</source>
+        <translation>%1 的最后四个字符，即所有这些锁和令牌的指纹</translation>
+    </message>
+    <message>
+        <source>Server: %1</source>
+        <translation>服务器：%1</translation>
+    </message>
+    <message>
+        <source>This batch covers %1 of the %2 selected locks (%3 remaining).</source>
+        <translation>本批包含所选 %2 个锁中的 %1 个（剩余 %3 个）。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The safety limit is %n locks per action. You can change it in Preferences.</source>
+        <translation>
+            <numerusform>安全上限为每次操作 %n 把锁，可在“首选项”中修改。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The safety limit is one lock until this setting is fixed: %1</source>
+        <translation>修正此设置之前，安全上限为 1 把锁：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Next %n locks…</source>
+        <translation>
+            <numerusform>下一批 %n 把锁…</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Other actions and details</source>
+        <translation>其他操作和详情</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::GoToTimeDialog</name>
+    <message>
+        <source>Go to time</source>
+        <translation>跳转到时间</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>&amp;Go</source>
+        <translation>跳转(&amp;G)</translation>
+    </message>
+    <message>
+        <source>Enter a time or an age, or paste a timestamp from a log.</source>
+        <translation>输入时间或距今时长，也可以粘贴日志中的时间戳。</translation>
+    </message>
+    <message>
+        <source>%1 is in the future.</source>
+        <translation>%1 是未来的时间。</translation>
+    </message>
+    <message>
+        <source>%1, %2 ago</source>
+        <translation>%1，%2 前</translation>
     </message>
 </context>
 <context>
@@ -10325,24 +10787,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
 <context>
     <name>lockscope::GuiOptions</name>
     <message>
-        <source>Open a private server with demo locks.</source>
-        <translation>打开带演示用锁的私有服务器。</translation>
-    </message>
-    <message>
         <source>Read the password from the first line of this file.</source>
         <translation>从此文件的第一行读取密码。</translation>
-    </message>
-    <message>
-        <source>light, dark or system.</source>
-        <translation>light、dark 或 system。</translation>
-    </message>
-    <message>
-        <source>See, understand and safely release distributed locks in Redis.</source>
-        <translation>查看、了解并安全地释放 Redis 中的分布式锁。</translation>
-    </message>
-    <message>
-        <source>Server to watch (default: $LOCKSCOPE_URI, then redis://127.0.0.1:6379/0). Repeat for the independent masters of a Redlock.</source>
-        <translation>要监视的对象；未给出时为 $LOCKSCOPE_URI，否则为 redis://127.0.0.1:6379/0。给出多个时，它们是同一法定人数组的独立主节点。</translation>
     </message>
     <message>
         <source>Use a saved connection instead of --uri: NAME or GROUP/NAME.</source>
@@ -10353,32 +10799,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>数据库，如 0,3-5，或 all；否则为 URI 中的数据库。</translation>
     </message>
     <message>
-        <source>Refuse all writes before they are sent.</source>
-        <translation>在发送任何内容之前拒绝一切写入命令。</translation>
-    </message>
-    <message>
-        <source>Treat only keys that match this pattern as locks; repeatable.</source>
-        <translation>哪些键算作锁；可多次给出。</translation>
-    </message>
-    <message>
         <source>How much load a scan may put on the server: auto, gentle or full.</source>
         <translation>列出时可给服务器多大负担：auto、gentle 或 full。</translation>
     </message>
     <message>
-        <source>Change detection method: auto, notifications, tracking or poll (default: the last setting).</source>
-        <translation>如何得知变化：auto、notifications、tracking 或 poll；不给出时沿用上次的选择。</translation>
-    </message>
-    <message>
         <source>Command timeout in milliseconds.</source>
         <translation>单条命令的截止时间，以毫秒为单位。</translation>
-    </message>
-    <message>
-        <source>Enable the minimum set of keyspace notifications on the server.</source>
-        <translation>同意打开最小的一组键空间事件类别。</translation>
-    </message>
-    <message>
-        <source>How often to rerun the password command, or off. Default: 4m.</source>
-        <translation>重新运行密码命令的间隔，或 off。默认：4m。</translation>
     </message>
     <message>
         <source>Read the Sentinels&apos; password from the first line of this file.</source>
@@ -10407,10 +10833,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>--%1 cannot be used with a link, which already specifies a server</source>
         <translation>链接不能与 --%1 同用：它已指明服务器</translation>
-    </message>
-    <message>
-        <source>specify either one recording or a server, not both</source>
-        <translation>一个录制或一台服务器：不能两者都有</translation>
     </message>
     <message>
         <source>--sandbox and --uri cannot be used together</source>
@@ -10449,20 +10871,72 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>--pace 只能是 auto、gentle 或 full</translation>
     </message>
     <message>
-        <source>production, staging or development (default: $LOCKSCOPE_ENVIRONMENT, or the last used setting if the variable is not set). Production is read-only unless you enable writes.</source>
-        <translation>production、staging 或 development；否则取 $LOCKSCOPE_ENVIRONMENT，再否则按记住的。生产环境在启用写入之前为只读。</translation>
-    </message>
-    <message>
-        <source>Maximum number of keys read per second for verification (default: the last used setting). If no limit has been set, the rate adapts to server load.</source>
-        <translation>每秒最多读取多少个仅用于核对的键；不指定时沿用上次的选择，最初以服务器所能承受为准。</translation>
-    </message>
-    <message>
         <source>Run this command to get the password. The command is rerun if the server rejects the password.</source>
         <translation>运行此命令获取密码。服务器拒绝密码时会再次运行。</translation>
     </message>
     <message>
         <source>File that declares your own lock families (default: $LOCKSCOPE_FAMILIES_FILE, or lockscope/families.conf if the variable is not set).</source>
         <translation>您自己的锁库；未给出时用 $LOCKSCOPE_FAMILIES_FILE，再否则用 lockscope/families.conf。</translation>
+    </message>
+    <message>
+        <source>Server to watch (default: $LOCKSCOPE_URI, or redis://127.0.0.1:6379/0 if it is not set). For Redlock, specify once per master.</source>
+        <translation>要监视的服务器（默认：$LOCKSCOPE_URI；未设置时为 redis://127.0.0.1:6379/0）。使用 Redlock 时，每个主节点指定一次。</translation>
+    </message>
+    <message>
+        <source>Open a saved connection in its own tab. Can be specified more than once.</source>
+        <translation>在单独的标签页中打开已保存的连接；可重复指定。</translation>
+    </message>
+    <message>
+        <source>Start a temporary local server with demo locks.</source>
+        <translation>启动带演示锁的临时本地服务器。</translation>
+    </message>
+    <message>
+        <source>Block all write commands before they are sent to the server.</source>
+        <translation>拦截所有写命令，不发送到服务器。</translation>
+    </message>
+    <message>
+        <source>Environment of the server: production, staging or development (default: $LOCKSCOPE_ENVIRONMENT, or the last used setting). Production is read-only unless you enable writes.</source>
+        <translation>服务器所属环境：production、staging 或 development（默认：$LOCKSCOPE_ENVIRONMENT，或上次使用的设置）。除非启用写入，生产环境为只读。</translation>
+    </message>
+    <message>
+        <source>Treat only keys that match this pattern as locks. Can be specified more than once.</source>
+        <translation>仅将匹配此模式的键视为锁。可多次指定。</translation>
+    </message>
+    <message>
+        <source>Change detection method: auto, notifications, tracking or poll (default: the last used setting).</source>
+        <translation>变更检测方式：auto、notifications、tracking 或 poll（默认：上次使用的设置）。</translation>
+    </message>
+    <message>
+        <source>Maximum number of keys to verify per second (default: the last used setting). Without a limit, the rate adapts to server load.</source>
+        <translation>每秒最多校验的键数（默认：上次使用的设置）。未设上限时，速率随服务器负载调整。</translation>
+    </message>
+    <message>
+        <source>Enable the keyspace notifications that Lockscope needs on the server.</source>
+        <translation>在服务器上启用 Lockscope 所需的键空间通知。</translation>
+    </message>
+    <message>
+        <source>How often to rerun the password command (default: 4m). Use off to disable.</source>
+        <translation>重新运行密码命令的间隔（默认：4m）。off 表示禁用。</translation>
+    </message>
+    <message>
+        <source>Color theme: light, dark or system.</source>
+        <translation>配色主题：light、dark 或 system。</translation>
+    </message>
+    <message>
+        <source>--deployment cannot be used with %1</source>
+        <translation>--deployment 不能与 %1 同时使用</translation>
+    </message>
+    <message>
+        <source>a URI, a link or a recording</source>
+        <translation>URI、链接或录制文件</translation>
+    </message>
+    <message>
+        <source>specify either a single recording or a server, but not both</source>
+        <translation>请指定一个记录文件或一台服务器，不能同时指定</translation>
+    </message>
+    <message>
+        <source>Inspect and safely release distributed locks in Redis.</source>
+        <translation>查看并安全释放 Redis 中的分布式锁。</translation>
     </message>
 </context>
 <context>
@@ -10527,20 +11001,20 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>释放并继续(&amp;R)</translation>
     </message>
     <message>
-        <source>&amp;Keep until the TTL expires</source>
-        <translation>保留到 TTL 过期(&amp;K)</translation>
-    </message>
-    <message>
         <source>Some locks could not be released.</source>
         <translation>未能全部释放。</translation>
     </message>
     <message>
-        <source>Try again, or keep the locks until their TTL expires.</source>
-        <translation>请重试，或予以保留：它们会随 TTL 过期。</translation>
-    </message>
-    <message>
         <source>If you release the locks, other clients can acquire them immediately. If you keep the locks, renewal stops and they expire within %1.</source>
         <translation>释放后，他人可立即获取。保留则不再续期：它们将在 %1 内结束。</translation>
+    </message>
+    <message>
+        <source>&amp;Keep until they expire</source>
+        <translation>保留到 TTL 过期(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Try again, or keep the locks until they expire.</source>
+        <translation>请重试，或保留这些锁直到过期。</translation>
     </message>
 </context>
 <context>
@@ -10560,10 +11034,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>About Lockscope</source>
         <translation>关于 Lockscope</translation>
-    </message>
-    <message>
-        <source>See, understand and safely release distributed locks in Redis.</source>
-        <translation>查看、了解并安全地释放 Redis 中的分布式锁。</translation>
     </message>
     <message>
         <source>Built with Qt %1.</source>
@@ -10597,6 +11067,10 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <source>Free software under the GNU General Public License, version 3 or later, without any warranty.</source>
         <translation>自由软件，遵循 GNU 通用公共许可证第 3 版或更高版本。不提供任何担保。</translation>
     </message>
+    <message>
+        <source>Inspect and safely release distributed locks in Redis.</source>
+        <translation>查看并安全释放 Redis 中的分布式锁。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::History</name>
@@ -10625,28 +11099,28 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>%1 将其锁定</translation>
     </message>
     <message>
-        <source>entry %1 does not follow the previous entry</source>
-        <translation>条目 %1 与前一条不相接</translation>
-    </message>
-    <message>
         <source>entry %1 and all later entries were removed</source>
         <translation>条目 %1 及其后的内容被截断</translation>
-    </message>
-    <message>
-        <source>the file is missing; it had %1 rows</source>
-        <translation>文件不见了；它曾有 %1 行</translation>
-    </message>
-    <message>
-        <source>truncation cannot be detected because %1, the file that records where the log ends, is damaged. This file will be recreated when the next entry is written</source>
-        <translation>%1 记录日志进行到哪里，它已损坏：无法判断末尾是否有条目被截掉。下一个条目会重新写入它</translation>
     </message>
     <message>
         <source>the rows after row %1 were removed; the log previously had %2 rows</source>
         <translation>第 %1 行之后被截断；原有 %2 行</translation>
     </message>
     <message>
-        <source>the log has been replaced: entry %1 differs from the entry originally written here</source>
-        <translation>这不是在此写入的日志：条目 %1 不同</translation>
+        <source>entry %1 is not linked to the previous entry in the hash chain</source>
+        <translation>条目 %1 在哈希链中未链接到前一条目</translation>
+    </message>
+    <message>
+        <source>the file is missing; it previously contained %1 rows</source>
+        <translation>文件缺失；它此前包含 %1 行</translation>
+    </message>
+    <message>
+        <source>cannot check whether the log was truncated, because its checkpoint file %1 is corrupt. The checkpoint file will be recreated when the next entry is written</source>
+        <translation>检查点文件 %1 已损坏，无法检查日志是否被截断。写入下一个条目时会重建检查点文件</translation>
+    </message>
+    <message>
+        <source>the log has been replaced: entry %1 differs from the entry that was originally written</source>
+        <translation>日志已被替换：条目 %1 与最初写入的不同</translation>
     </message>
 </context>
 <context>
@@ -10704,8 +11178,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>强制</translation>
     </message>
     <message>
-        <source>From</source>
-        <translation>来源</translation>
+        <source>Held since</source>
+        <translation>开始持有</translation>
     </message>
 </context>
 <context>
@@ -10733,14 +11207,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Last 7 days</source>
         <translation>最近 7 天</translation>
-    </message>
-    <message>
-        <source>Re&amp;load</source>
-        <translation>重新读取(&amp;L)</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>关闭（&amp;C）</translation>
     </message>
     <message>
         <source>Holds</source>
@@ -10801,24 +11267,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>按持有者合计</translation>
     </message>
     <message>
-        <source>Exports these locks for the selected period, with all their holders and with fingerprints instead of tokens</source>
-        <translation>把这些锁在这段时间的记录写入文件供他人查看：包含所有持有者，令牌以指纹表示</translation>
-    </message>
-    <message>
         <source>Replaces keys, holders and servers with consistent pseudonyms</source>
         <translation>用其他名称代替键、持有者和服务器，相同者保持相同</translation>
     </message>
     <message>
         <source>Connect to a server or open a recording to see its history.</source>
         <translation>连接到服务器或打开录制：其历史会显示在这里。</translation>
-    </message>
-    <message>
-        <source>Nothing was recorded at that time. The window records only while it is open; use lockscope-cli record for continuous recording.</source>
-        <translation>那段时间没有录制。窗口在观察时录制；lockscope-cli record 可日夜录制。</translation>
-    </message>
-    <message>
-        <source>No matching hold was recorded, but the recording is incomplete. See below.</source>
-        <translation>没有记录到匹配的持有，但记录不完整。见下文。</translation>
     </message>
     <message>
         <source>No matching holds were recorded. Try a longer period or a different filter.</source>
@@ -10847,6 +11301,26 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Holder: a token, a host or #fingerprint</source>
         <translation>持有者：令牌、主机或 #指纹</translation>
+    </message>
+    <message>
+        <source>&amp;Go to time…</source>
+        <translation>跳转到时间(&amp;G)…</translation>
+    </message>
+    <message>
+        <source>&amp;Reload</source>
+        <translation>重新加载(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Exports the history of these locks for the selected period, including all holders. Tokens are replaced with fingerprints.</source>
+        <translation>导出这些锁在所选时段内的历史，包括所有持有者。令牌会替换为指纹。</translation>
+    </message>
+    <message>
+        <source>Nothing was recorded at that time. Lockscope records only while this window is open. For continuous recording, use lockscope-cli record.</source>
+        <translation>该时段没有记录。Lockscope 只在此窗口打开时记录。如需持续记录，请使用 lockscope-cli record。</translation>
+    </message>
+    <message>
+        <source>No matching holds were recorded, but the recording is incomplete (see below).</source>
+        <translation>没有记录到匹配的持有，但记录不完整。见下文。</translation>
     </message>
 </context>
 <context>
@@ -11084,10 +11558,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>没有看到等待者。</translation>
     </message>
     <message>
-        <source>The counter is at %1. Resources that check it reject the old holder.</source>
-        <translation>计数器位于 %1：检查它的一方会拒绝原持有者。</translation>
-    </message>
-    <message>
         <source>No protection: if the old holder is still running, two clients could write at once.</source>
         <translation>如果原持有者仍在运行则没有保护：双方都可能写入。</translation>
     </message>
@@ -11102,14 +11572,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>%1. Safer alternative: %2</source>
         <translation>%1。更温和的做法：%2</translation>
-    </message>
-    <message>
-        <source>These related keys are in other slots, which one script cannot reach: %1. They are left unchanged, and their waiters are not notified.</source>
-        <translation>锁的这些键位于其他槽，没有单个脚本能全部触及：%1。它们不会被动，在那里等待者不会被唤醒。</translation>
-    </message>
-    <message>
-        <source>another holder, skipped</source>
-        <translation>持有者不同，未处理</translation>
     </message>
     <message>
         <source>a value that is not a token</source>
@@ -11146,6 +11608,18 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Acquired by %2 after %1</source>
         <translation>%1 后的下一个持有者：%2</translation>
+    </message>
+    <message>
+        <source>The fencing counter is at %1. Resources that check fencing tokens will reject the old holder.</source>
+        <translation>防护计数器当前为 %1。校验防护令牌的资源会拒绝原持有者。</translation>
+    </message>
+    <message>
+        <source>These related keys are in other cluster slots and cannot be updated atomically with the lock: %1. They will be left unchanged, and their waiters will not be notified.</source>
+        <translation>以下相关键位于集群的其他槽，无法与锁一起原子更新：%1。它们将保持不变，其等待者也不会收到通知。</translation>
+    </message>
+    <message>
+        <source>skipped: different holder</source>
+        <translation>已跳过：持有者不同</translation>
     </message>
 </context>
 <context>
@@ -11213,14 +11687,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>其中含有明文密码：完成后请删除该文件。</translation>
     </message>
     <message>
-        <source>The passwords were discarded. Lockscope asks for them when you connect.</source>
-        <translation>密码已丢弃；窗口会询问。</translation>
-    </message>
-    <message>
-        <source>The passwords were discarded, so Lockscope asks for them when you connect (%1).</source>
-        <translation>密码已丢弃；窗口会询问（%1）。</translation>
-    </message>
-    <message>
         <source>Store imported &amp;passwords in the system keychain (otherwise they are discarded)</source>
         <translation>将它们的密码保存在桌面的密钥服务中(&amp;P)；否则丢弃</translation>
     </message>
@@ -11229,6 +11695,14 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>
             <numerusform>%1 的导出文件，含 %Ln 个连接。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The passwords were discarded. Lockscope will ask for them when you connect.</source>
+        <translation>密码已丢弃。连接时 Lockscope 会提示输入。</translation>
+    </message>
+    <message>
+        <source>The passwords were discarded (%1). Lockscope will ask for them when you connect.</source>
+        <translation>密码已丢弃（%1）。连接时 Lockscope 会提示输入。</translation>
     </message>
 </context>
 <context>
@@ -11294,10 +11768,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>自行结束：</translation>
     </message>
     <message>
-        <source>in %1 unless it is renewed</source>
-        <translation>%1 后，除非被续期</translation>
-    </message>
-    <message>
         <source>Master:</source>
         <translation>主节点：</translation>
     </message>
@@ -11328,18 +11798,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>no current holder</source>
         <translation>此刻没有人</translation>
-    </message>
-    <message>
-        <source>the holder cannot be read</source>
-        <translation>无法读取是谁</translation>
-    </message>
-    <message>
-        <source>%1 or later, for at most %2</source>
-        <translation>%1 或之后，最多 %2</translation>
-    </message>
-    <message>
-        <source>%1 or earlier, for at least %2</source>
-        <translation>%1 或更早，至少已 %2</translation>
     </message>
     <message>
         <source>No client acquired the lock within %1.</source>
@@ -11422,8 +11880,24 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>修复：</translation>
     </message>
     <message>
-        <source>The next holder (token %2) acquired the lock after %1.</source>
-        <translation>下一个持有者在 %1 后出现：令牌 %2。</translation>
+        <source>the holder could not be read</source>
+        <translation>无法读取持有者</translation>
+    </message>
+    <message>
+        <source>%1 or later (held for at most %2)</source>
+        <translation>%1 或之后（最多持有 %2）</translation>
+    </message>
+    <message>
+        <source>%1 or earlier (held for at least %2)</source>
+        <translation>%1 或更早（至少持有 %2）</translation>
+    </message>
+    <message>
+        <source>Another holder (token %2) acquired the lock %1 later.</source>
+        <translation>%1 后，另一个持有者（令牌 %2）获取了该锁。</translation>
+    </message>
+    <message>
+        <source>in %1, unless it is renewed</source>
+        <translation>%1 后，除非被续期</translation>
     </message>
 </context>
 <context>
@@ -11459,10 +11933,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         </translation>
     </message>
     <message>
-        <source>all locks whose holder contains this text</source>
-        <translation>持有者名称中含有它的所有锁</translation>
-    </message>
-    <message>
         <source>exact key: %1</source>
         <translation>就是这个键：%1</translation>
     </message>
@@ -11473,6 +11943,15 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>look up this exact key when the server responds</source>
         <translation>待服务器响应后，查找这个确切的键</translation>
+    </message>
+    <message>
+        <source>all locks whose holder name contains this text</source>
+        <translation>持有者名称中含有它的所有锁</translation>
+    </message>
+    <message>
+        <source>in %1</source>
+        <comment>a tab</comment>
+        <translation>%1后</translation>
     </message>
 </context>
 <context>
@@ -11498,16 +11977,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>无法查询：按字面采用。</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln locks match this shortened name. Type the full key.</source>
-        <translation>
-            <numerusform>有 %Ln 个锁显示为这样：请输入完整的键。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>No lock matches this shortened name. The text is used exactly as typed.</source>
-        <translation>没有锁显示为这样：按字面采用。</translation>
-    </message>
-    <message numerus="yes">
         <source>Interpreted as the existing key with this display name (%Ln bytes).</source>
         <translation>
             <numerusform>理解为显示成这样的键，共 %Ln 字节。</numerusform>
@@ -11516,6 +11985,16 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Interpreted as %1</source>
         <translation>理解为 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln locks match this truncated name. Type the full key.</source>
+        <translation>
+            <numerusform>有 %Ln 个锁与此截断的名称匹配。请输入完整的键。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No lock matches this truncated name. The text is used exactly as typed.</source>
+        <translation>没有锁与此截断的名称匹配。将按输入的原文使用。</translation>
     </message>
 </context>
 <context>
@@ -11569,18 +12048,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>从想要锁到拿到锁</translation>
     </message>
     <message>
-        <source>Leases that were lost before their release</source>
-        <translation>在释放之前就已释放的租约</translation>
-    </message>
-    <message>
-        <source>Locks left behind by clients that crashed or lost a reply</source>
-        <translation>客户端死亡或丢失响应后遗留的锁</translation>
-    </message>
-    <message>
-        <source>Measured over the last second while the run is in progress, and over the whole run after it ends</source>
-        <translation>最近一秒；结束时为整次运行</translation>
-    </message>
-    <message>
         <source>Median and p99 latency of successful acquisition attempts</source>
         <translation>获准的那次尝试用时：一半比这快，以及百分之九十九比这快</translation>
     </message>
@@ -11595,6 +12062,18 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Failed commands / writes with an unknown outcome (reply lost)</source>
         <translation>失败的命令 / 响应丢失的写操作：可能发生了，也可能没有</translation>
+    </message>
+    <message>
+        <source>During a run, this shows the last second; afterward, it shows the whole run</source>
+        <translation>运行期间显示最近一秒的值；结束后显示整次运行的值</translation>
+    </message>
+    <message>
+        <source>Locks that were lost before their holder released them</source>
+        <translation>持有者释放之前就已丢失的锁</translation>
+    </message>
+    <message>
+        <source>Locks left behind by clients that crashed or never received a reply</source>
+        <translation>客户端死亡或丢失响应后遗留的锁</translation>
     </message>
 </context>
 <context>
@@ -11622,10 +12101,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Permits</source>
         <translation>许可数</translation>
-    </message>
-    <message>
-        <source>Stop at the first &amp;violation</source>
-        <translation>遇到第一个破坏即停止(&amp;V)</translation>
     </message>
     <message>
         <source>Strategy</source>
@@ -11746,10 +12221,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>至</translation>
     </message>
     <message>
-        <source>Server, leases, faults</source>
-        <translation>服务器、租约、故障</translation>
-    </message>
-    <message>
         <source>Load exam&amp;ple</source>
         <translation>加载示例(&amp;P)</translation>
     </message>
@@ -11814,28 +12285,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>重试间隔：</translation>
     </message>
     <message>
-        <source>safe within its guarantees</source>
-        <translation>在承诺范围内可靠</translation>
-    </message>
-    <message>
         <source>deliberately unsafe</source>
         <translation>故意有缺陷</translation>
-    </message>
-    <message>
-        <source>Writes only keys that begin with lockscope-lab:, and removes them afterwards. Faults that disrupt the server require a sandbox.</source>
-        <translation>只写以 lockscope-lab: 开头的键，并在结束时删除。触及服务器的故障仅限沙箱。</translation>
-    </message>
-    <message>
-        <source>seed: enter a whole number of at least 1, or leave it empty for a random seed</source>
-        <translation>种子：1 或更大的整数；留空则取新的</translation>
-    </message>
-    <message>
-        <source>the main window is not connected: select a sandbox, or connect first</source>
-        <translation>主窗口尚未连接：请选择沙箱，或先连接</translation>
-    </message>
-    <message>
-        <source>the current connection is a sandbox: select one of the lab&apos;s own sandboxes instead</source>
-        <translation>当前连接本身就是沙箱：请选择实验室自己的沙箱</translation>
     </message>
     <message>
         <source>Faults</source>
@@ -11846,12 +12297,111 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>每秒计划开始的次数，不管响应多慢；闭环：每个客户端在上一个临界区结束后开始下一个</translation>
     </message>
     <message>
-        <source>Adds a proxy between the clients and the server. In a sandbox, also adds a replica. The run is slower, but you can inject delays, disconnections and failovers while it is in progress.</source>
-        <translation>在客户端与服务器之间放一个代理，并给沙箱一个副本：较慢，但运行中可以触发延迟、断线和故障转移</translation>
+        <source>Stop at the f&amp;irst violation</source>
+        <translation>首次违规时停止(&amp;I)</translation>
     </message>
     <message>
-        <source>The sandbox runs on this machine for the duration of the test.</source>
-        <translation>为本次运行在本机启动，并随之结束。</translation>
+        <source>Adapter command</source>
+        <translation>适配器命令</translation>
+    </message>
+    <message>
+        <source>The command that starts your adapter. It runs without a shell, so enclose arguments that contain spaces in double quotes. For examples, see /usr/share/lockscope/adapters.</source>
+        <translation>启动适配器的命令，不经过 shell。含空格的参数请加双引号。示例位于 /usr/share/lockscope/adapters。</translation>
+    </message>
+    <message>
+        <source>The test writes only keys that begin with “lockscope-lab:” and removes them afterward. Faults that disrupt the server require a sandbox.</source>
+        <translation>测试只写入以“lockscope-lab:”开头的键，结束后将其删除。会干扰服务器的故障需要使用沙箱。</translation>
+    </message>
+    <message>
+        <source>Leases, rate and faults</source>
+        <translation>租约、速率和故障</translation>
+    </message>
+    <message>
+        <source>Routes the clients through a proxy so that you can inject delays, disconnections and failovers during the run. In a sandbox, this option also adds a replica. The run is slower as a result.</source>
+        <translation>让客户端经代理连接，以便在运行期间注入延迟、断连和故障转移。在沙箱中还会添加一个副本。运行会因此变慢。</translation>
+    </message>
+    <message>
+        <source>enter a whole number of at least 1 as the seed, or leave the field empty for a random seed</source>
+        <translation>请输入不小于 1 的整数作为种子，或留空以使用随机种子</translation>
+    </message>
+    <message>
+        <source>the main window is not connected to a server; connect first, or select a sandbox</source>
+        <translation>主窗口尚未连接：请选择沙箱，或先连接</translation>
+    </message>
+    <message>
+        <source>the current connection is a demo sandbox, which the stress lab cannot use; select one of the Sandbox options instead</source>
+        <translation>当前连接是演示沙箱，压测实验室无法使用；请改选一个“沙箱”选项</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::LabVerdict</name>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 秒</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 毫秒</translation>
+    </message>
+    <message>
+        <source>A client paused for %1, which is longer than its TTL of %2. Use fencing tokens.</source>
+        <translation>一个客户端暂停了 %1，超过了 %2 的 TTL。请使用防护令牌。</translation>
+    </message>
+    <message>
+        <source>A client paused for longer than its TTL of %1. Use fencing tokens.</source>
+        <translation>一个客户端的暂停时间超过了 %1 的 TTL。请使用防护令牌。</translation>
+    </message>
+    <message>
+        <source>A client kept working after its lease expired. Raise the TTL, or renew the lock.</source>
+        <translation>一个客户端在租约过期后仍在工作。请增大 TTL，或为锁续期。</translation>
+    </message>
+    <message>
+        <source>A client continued although the server refused the lock. Check the reply to the acquire.</source>
+        <translation>服务器拒绝加锁后，客户端仍继续执行。请检查加锁命令的返回值。</translation>
+    </message>
+    <message>
+        <source>A clock jump made a client trust an expired lease. Use a monotonic clock and fencing tokens.</source>
+        <translation>时钟跳变使客户端误以为已过期的租约仍然有效。请使用单调时钟和防护令牌。</translation>
+    </message>
+    <message>
+        <source>A client deleted another client&apos;s lock. Use one script to check the token and delete the key.</source>
+        <translation>一个客户端删除了其他客户端的锁。请在同一个脚本中校验令牌并删除。</translation>
+    </message>
+    <message>
+        <source>A client renewed a lock that it no longer held. Use one script to check the token and renew the lock.</source>
+        <translation>一个客户端为已不再持有的锁续期。请在同一个脚本中校验令牌并续期。</translation>
+    </message>
+    <message>
+        <source>The server lost a held lock in a restart or failover. Use Redlock with persistence, or a consensus store.</source>
+        <translation>服务器在重启或故障转移中丢失了被持有的锁。请使用开启持久化的 Redlock，或基于共识的存储。</translation>
+    </message>
+    <message>
+        <source>A lock outlived its holder because it had no TTL. Acquire the lock with a single SET NX PX command.</source>
+        <translation>锁没有 TTL，持有者退出后仍然存在。请用一条 SET NX PX 命令加锁。</translation>
+    </message>
+    <message>
+        <source>Two clients were granted the same lock. Make sure that your code checks the reply to the acquire command, and that only the holder can release the lock.</source>
+        <translation>两个客户端获得了同一把锁。请确认代码检查了加锁的返回值，并且只有持有者才能释放锁。</translation>
+    </message>
+    <message>
+        <source>Two clients were granted the same lock. Acquire the lock atomically, and check whether keys are evicted.</source>
+        <translation>两个客户端获得了同一把锁。请保证加锁的原子性，并检查是否发生了键淘汰。</translation>
+    </message>
+    <message>
+        <source>%1 Select the violation below to look for the cause.</source>
+        <translation>%1请在下方选择该违规以查找原因。</translation>
+    </message>
+    <message>
+        <source>Nothing was tested, because no critical section was checked.</source>
+        <translation>没有检查任何临界区，因此未得出测试结论。</translation>
+    </message>
+    <message>
+        <source>%1 passed: no violations in %2 sections.</source>
+        <translation>%1 通过：%2 个临界区中没有违规。</translation>
+    </message>
+    <message>
+        <source>The lock&apos;s replies are not consistent with any valid order of operations. Export the report to see the operations.</source>
+        <translation>锁的响应无法用任何合法的操作顺序解释。请导出报告查看这些操作。</translation>
     </message>
 </context>
 <context>
@@ -11919,10 +12469,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>停顿</translation>
     </message>
     <message>
-        <source>During a run, each client has a lane here that shows when it waits and when it holds a lock.</source>
-        <translation>运行开始后，每个客户端在此有一条泳道：何时等待，何时持有锁。</translation>
-    </message>
-    <message>
         <source>paused</source>
         <translation>停顿</translation>
     </message>
@@ -11933,6 +12479,10 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>%1 for %2, starting at %3</source>
         <translation>%1 %2，从 %3 起</translation>
+    </message>
+    <message>
+        <source>During a run, each client gets a lane that shows when it is waiting for or holding a lock.</source>
+        <translation>运行开始后，每个客户端在此有一条泳道：何时等待，何时持有锁。</translation>
     </message>
 </context>
 <context>
@@ -11992,22 +12542,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>客户端跟踪</translation>
     </message>
     <message>
-        <source>FLUSHDB and FLUSHALL send no notifications. The next scan detects them.</source>
-        <translation>FLUSHDB 和 FLUSHALL 不会被通告：由下一次扫描发现。</translation>
-    </message>
-    <message>
-        <source>SWAPDB sends no notifications. The next scan detects it.</source>
-        <translation>SWAPDB 不会被通告：由下一次扫描发现。</translation>
-    </message>
-    <message>
-        <source>The server does not report why a lock disappeared. Release, expiry and eviction are inferred from the lock&apos;s expiry time.</source>
-        <translation>没有人说明锁是怎样结束的：它是被释放、到期还是被驱逐，由其期限推断。</translation>
-    </message>
-    <message>
-        <source>A hold that starts and ends between two reads can be missed.</source>
-        <translation>在两次读取同一个键之间来去的持有者不会被看到。</translation>
-    </message>
-    <message>
         <source>Locks held for less than %1 may be missed.</source>
         <translation>持有不到 %1 的锁可能永远不会出现。</translation>
     </message>
@@ -12016,16 +12550,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>持有时间短于两次扫描间隔的锁可能永远不会出现。</translation>
     </message>
     <message>
-        <source>This user receives no keyspace notifications from the server, or the notification setting cannot be read.</source>
-        <translation>服务器没有发布此用户可以收听的键空间通知，或者没有说明是否发布。</translation>
-    </message>
-    <message>
         <source>Keyspace notifications are off, or do not include the required event classes.</source>
         <translation>键空间通知已关闭，或缺少锁所需的类别。</translation>
-    </message>
-    <message>
-        <source>release and expiry are inferred</source>
-        <translation>不会得知锁是怎样结束的</translation>
     </message>
     <message>
         <source>Selected manually.</source>
@@ -12036,55 +12562,32 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>客户端跟踪被服务器拒绝，或此用户未获许可。</translation>
     </message>
     <message>
-        <source>Keys are changing faster than they can be read within the read budget. Short-lived locks without a lock-like name may be missed. Specify these locks with --match, or declare their family.</source>
-        <translation>变化的键多于可立即读取的数量：名称看不出是锁的键，若只被短暂持有，可能永远不会出现。请用 --match 指明它们，或声明其锁库。</translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::LoadMeter</name>
-    <message>
-        <source>keys/s</source>
-        <translation>键/秒</translation>
+        <source>FLUSHDB and FLUSHALL send no notifications, so a flush is detected only by the next scan.</source>
+        <translation>FLUSHDB 和 FLUSHALL 不发送通知，要到下一次扫描才能发现。</translation>
     </message>
     <message>
-        <source>&amp;Default</source>
-        <translation>默认值（&amp;D）</translation>
+        <source>SWAPDB sends no notifications, so a swap is detected only by the next scan.</source>
+        <translation>SWAPDB 不发送通知，要到下一次扫描才能发现。</translation>
     </message>
     <message>
-        <source>&amp;Budget:</source>
-        <translation>预算（&amp;B）：</translation>
+        <source>The server does not report why a lock disappeared. Lockscope uses the lock&apos;s expiry time to infer whether it was released, expired or evicted.</source>
+        <translation>服务器不报告锁消失的原因。Lockscope 根据锁的过期时间推断它是被释放、过期还是被驱逐。</translation>
     </message>
     <message>
-        <source>%1 keys/s</source>
-        <translation>%1 键/秒</translation>
+        <source>A lock that is acquired and released between two reads can be missed.</source>
+        <translation>在两次读取之间获取并释放的锁可能被漏掉。</translation>
     </message>
     <message>
-        <source>no limit</source>
-        <translation>不设限</translation>
+        <source>Keys are changing faster than the read rate limit allows Lockscope to read them. Short-lived locks may be missed unless they have a lock-like name. Select such locks with --match, or declare their family.</source>
+        <translation>键的变更速度超过了 Lockscope 的读取速率上限。键名不像锁的短时锁可能被漏掉。请用 --match 选择这些锁，或声明其锁库。</translation>
     </message>
     <message>
-        <source>Lockscope load: %1 commands/s, %2/s</source>
-        <translation>Lockscope 负载：%1 条命令/秒，%2/秒</translation>
+        <source>This user is not receiving keyspace notifications, or the server&apos;s notification setting cannot be read.</source>
+        <translation>此用户收不到键空间通知，或无法读取服务器的通知设置。</translation>
     </message>
     <message>
-        <source>adapts to server load</source>
-        <translation>以服务器所能承受为准</translation>
-    </message>
-    <message>
-        <source>Current:</source>
-        <translation>当前：</translation>
-    </message>
-    <message>
-        <source>Commands and traffic that Lockscope generates on the server</source>
-        <translation>Lockscope 自身给服务器造成的负担：命令数，以及双向字节数</translation>
-    </message>
-    <message>
-        <source>Current budget: %1. Click to change it.</source>
-        <translation>目前的预算：%1。点击可更改。</translation>
-    </message>
-    <message>
-        <source>The maximum number of keys read per second for scans and verification. Keys that change or reach their expiry time are read immediately, and these reads count against the budget. The rate is reduced while the server is slow.</source>
-        <translation>每秒至多读取这么多键来核实已知内容和进行扫描。变化和到期的锁会立即读取，并计入其中。服务器响应缓慢时会更少。</translation>
+        <source>releases and expirations are inferred</source>
+        <translation>释放和过期由推断得出</translation>
     </message>
 </context>
 <context>
@@ -12230,10 +12733,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>持有者用来证明此锁归其所有的值。</translation>
     </message>
     <message>
-        <source>The remaining TTL. Sorts by deadline, with locks that have no TTL last.</source>
-        <translation>租约的剩余时间。按截止时间排序；无 TTL 的锁排在最后。</translation>
-    </message>
-    <message>
         <source>Renewals observed for the current holder.</source>
         <translation>看到的同一持有者的续期次数。</translation>
     </message>
@@ -12292,6 +12791,10 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Locks that match %1 are held for only a few seconds (%2). Press Enter or double-click to show the individual locks.</source>
         <translation>类似 %1 的锁几秒内来去：%2。按 Enter 或双击可逐个查看。</translation>
+    </message>
+    <message>
+        <source>The remaining TTL. Sorts by expiry time; locks without a TTL come last.</source>
+        <translation>租约的剩余时间。按截止时间排序；无 TTL 的锁排在最后。</translation>
     </message>
 </context>
 <context>
@@ -12381,10 +12884,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>指纹：录制中不含令牌。</translation>
     </message>
     <message>
-        <source>This semaphore counts its holders but does not identify them.</source>
-        <translation>这个信号量只统计持有者数量，不记录其名称。</translation>
-    </message>
-    <message>
         <source>The token does not identify its holder.</source>
         <translation>从令牌看不出所有者。</translation>
     </message>
@@ -12397,12 +12896,16 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>此锁于 %2 被 %1 强制释放。</translation>
     </message>
     <message>
-        <source>This hold has ended, and the lock was acquired again (%1). Select the new row to see the holder.</source>
-        <translation>此次持有已结束，锁又被重新获取（%1）。选择它的新行即可查看持有者。</translation>
-    </message>
-    <message>
         <source>No events since watching started.</source>
         <translation>观察以来没有事件。</translation>
+    </message>
+    <message>
+        <source>This semaphore stores the number of holders, but not their identities.</source>
+        <translation>这个信号量只统计持有者数量，不记录其名称。</translation>
+    </message>
+    <message>
+        <source>This holder no longer has the lock, which has since been acquired again (%1). Select the new row to see the current holder.</source>
+        <translation>此持有者已不再持有该锁，锁随后被再次获取（%1）。选择新的一行可查看当前持有者。</translation>
     </message>
 </context>
 <context>
@@ -12412,16 +12915,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>%1（%2前）</translation>
     </message>
     <message>
-        <source>Remaining:</source>
-        <translation>剩余时间：</translation>
-    </message>
-    <message>
         <source>Lease:</source>
         <translation>租约：</translation>
-    </message>
-    <message>
-        <source>Held for:</source>
-        <translation>已持有：</translation>
     </message>
     <message>
         <source>Acquired:</source>
@@ -12446,10 +12941,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Idle:</source>
         <translation>空闲时间：</translation>
-    </message>
-    <message>
-        <source>gone</source>
-        <translation>已消失</translation>
     </message>
     <message>
         <source>none</source>
@@ -12591,10 +13082,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
 <context>
     <name>lockscope::LockLink</name>
     <message>
-        <source>the link is damaged: copy it again</source>
-        <translation>链接已损坏：请重新复制</translation>
-    </message>
-    <message>
         <source>the database in the link is not a number</source>
         <translation>链接中的数据库不是数字</translation>
     </message>
@@ -12606,13 +13093,13 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <source>this is not a Lockscope link (expected lockscope://open?uri=…&amp;key=…)</source>
         <translation>这不是 Lockscope 的链接：lockscope://open?uri=…&amp;key=…</translation>
     </message>
+    <message>
+        <source>the link is incomplete or corrupt; copy it again</source>
+        <translation>链接不完整或已损坏；请重新复制</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::LockShare</name>
-    <message>
-        <source>You cannot link to a sandbox, because it stops when this window closes.</source>
-        <translation>没有指向沙箱的链接：它随此窗口结束。</translation>
-    </message>
     <message>
         <source>Link copied.</source>
         <translation>链接已复制。</translation>
@@ -12632,6 +13119,10 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>The audit log could not be read, so the note does not include operator actions.</source>
         <translation>无法读取审计日志：缺少所做的操作。</translation>
+    </message>
+    <message>
+        <source>You cannot link to a sandbox, because it stops when its tab closes.</source>
+        <translation>无法链接到沙箱，因为它会随标签页关闭而停止。</translation>
     </message>
 </context>
 <context>
@@ -12661,18 +13152,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>可能存活：%1 已连接。</translation>
     </message>
     <message>
-        <source>Holder status unknown: no renewal observed.</source>
-        <translation>持有者状态未知：未观察到续期。</translation>
-    </message>
-    <message>
-        <source>After a force-release: %1.</source>
-        <translation>强制释放后：%1。</translation>
-    </message>
-    <message>
-        <source>Waiters: %1.</source>
-        <translation>%1 个在等待它。</translation>
-    </message>
-    <message>
         <source>This key may not be a lock.</source>
         <translation>这可能根本不是锁。</translation>
     </message>
@@ -12681,40 +13160,60 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>请等待连接恢复：这是最后所知的情况。</translation>
     </message>
     <message>
-        <source>No signs of a problem.</source>
-        <translation>没有异常迹象。</translation>
-    </message>
-    <message>
-        <source>No action is needed. If the holder crashes, the lock expires within %1.</source>
-        <translation>不必处理：若持有者死亡，它会在 %1 内自动过期。</translation>
-    </message>
-    <message>
-        <source>Holder status</source>
-        <translation>持有者状态</translation>
-    </message>
-    <message>
         <source>Action</source>
         <translation>操作</translation>
     </message>
     <message>
-        <source>Effect of a force-release</source>
-        <translation>强制释放的影响</translation>
+        <source>Unknown: the server has not confirmed this lock.</source>
+        <translation>未知：服务器尚未确认此锁。</translation>
     </message>
     <message>
-        <source>Held for %1</source>
-        <translation>已持有 %1</translation>
+        <source>Unknown: the last renewal was %1 ago.</source>
+        <translation>未知：上次续期在 %1 前。</translation>
     </message>
     <message>
-        <source>No longer held</source>
-        <translation>已无人持有</translation>
+        <source>Unknown: no renewal observed.</source>
+        <translation>未知：未观察到续期。</translation>
     </message>
     <message>
-        <source>This lock never expires. Check whether the holder is still running. If the holder has stopped, force-release the lock.</source>
-        <translation>它不会自动过期。请询问持有者的负责人；若已死亡，再强制释放。</translation>
+        <source>Too few masters report this holder, so the lock is not held.</source>
+        <translation>报告此持有者的主节点不足，因此该锁未被持有。</translation>
     </message>
     <message>
-        <source>The lock expires in %1 unless it is renewed. Before you release the lock, check whether the holder is still running.</source>
-        <translation>若不续期，它将在 %1 后自动过期。结束它之前请询问持有者的负责人。</translation>
+        <source>This lock may be stuck. Use Trace to check the holder before you force-release the lock.</source>
+        <translation>此锁可能已卡住。强制释放前，请先用“追踪”检查持有者。</translation>
+    </message>
+    <message>
+        <source>Use Trace to see whether the holder is active and who is waiting.</source>
+        <translation>用“追踪”查看持有者是否活跃以及谁在等待。</translation>
+    </message>
+    <message>
+        <source>Holder</source>
+        <translation>持有者</translation>
+    </message>
+    <message>
+        <source>Remaining</source>
+        <translation>剩余</translation>
+    </message>
+    <message>
+        <source>Waiters</source>
+        <translation>等待者</translation>
+    </message>
+    <message>
+        <source>Signs of life</source>
+        <translation>存活迹象</translation>
+    </message>
+    <message>
+        <source>no TTL</source>
+        <translation>无 TTL</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>See the trace results below.</source>
+        <translation>见下方的追踪结果。</translation>
     </message>
 </context>
 <context>
@@ -12817,10 +13316,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>可能已到期</translation>
     </message>
     <message>
-        <source>The key exists, with %1 of its %2 TTL remaining.</source>
-        <translation>键存在，其 %2 的租约还剩 %1。</translation>
-    </message>
-    <message>
         <source>Renewals by this holder: %1. Renewals have since stopped.</source>
         <translation>看到同一持有者续期 %1 次，随后停止。</translation>
     </message>
@@ -12847,10 +13342,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>The key has no TTL and never expires. If the holder is dead, the lock remains until it is deleted.</source>
         <translation>此键没有 TTL：永远不会自行过期。如果持有者已死，它会一直存在，直到有人删除。</translation>
-    </message>
-    <message>
-        <source>The expiry time passed %1 ago according to the local clock. Waiting for the server to confirm.</source>
-        <translation>按本地时钟，其期限已过去 %1；已询问服务器，尚未收到答复。</translation>
     </message>
     <message>
         <source>The server last confirmed this lock %1 ago, before the connection was interrupted or the server became unavailable. Checking again.</source>
@@ -12916,6 +13407,14 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <source>This evidence is not conclusive. Before you release the lock, contact the team responsible for the holder.</source>
         <translation>这不是证明：释放它之前请先询问持有者的负责人。</translation>
     </message>
+    <message>
+        <source>The key exists. Its remaining TTL is %1 out of %2.</source>
+        <translation>键存在。剩余 TTL 为 %1（共 %2）。</translation>
+    </message>
+    <message>
+        <source>According to this machine&apos;s clock, the lock expired %1 ago. Waiting for the server to confirm.</source>
+        <translation>按本机时钟，锁已于 %1 前过期。正在等待服务器确认。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::LockTraceBox</name>
@@ -12925,18 +13424,17 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     </message>
 </context>
 <context>
+    <name>lockscope::LocksPage</name>
+    <message>
+        <source>Close this panel</source>
+        <translation>关闭此面板</translation>
+    </message>
+</context>
+<context>
     <name>lockscope::MainWindow</name>
     <message>
-        <source>&amp;Connection</source>
-        <translation>连接（&amp;C）</translation>
-    </message>
-    <message>
         <source>&amp;Lock</source>
-        <translation>锁（&amp;L）</translation>
-    </message>
-    <message>
-        <source>&amp;Table</source>
-        <translation>表格（&amp;T）</translation>
+        <translation>锁(&amp;L)</translation>
     </message>
     <message>
         <source>&amp;Columns shown</source>
@@ -12944,23 +13442,54 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     </message>
     <message>
         <source>&amp;View</source>
-        <translation>视图（&amp;V）</translation>
+        <translation>视图(&amp;V)</translation>
     </message>
     <message>
         <source>&amp;Help</source>
-        <translation>帮助（&amp;H）</translation>
-    </message>
-    <message>
-        <source>Actions</source>
-        <translation>操作</translation>
+        <translation>帮助(&amp;H)</translation>
     </message>
     <message>
         <source>&amp;Sort by</source>
         <translation>排序依据(&amp;S)</translation>
     </message>
     <message>
-        <source>&amp;Windows</source>
-        <translation>窗口(&amp;W)</translation>
+        <source>&amp;Page</source>
+        <translation>页面(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Pa&amp;nels</source>
+        <translation>面板(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Ta&amp;ble</source>
+        <translation>表格(&amp;B)</translation>
+    </message>
+    <message>
+        <source>Ti&amp;me</source>
+        <translation>时间(&amp;M)</translation>
+    </message>
+    <message>
+        <source>&amp;File</source>
+        <translation>文件(&amp;F)</translation>
+    </message>
+    <message>
+        <source>&amp;Tools</source>
+        <translation>工具(&amp;T)</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::ManualWindow</name>
+    <message>
+        <source>Manual</source>
+        <translation>手册</translation>
+    </message>
+    <message>
+        <source>Search the manual</source>
+        <translation>搜索手册（英文）</translation>
+    </message>
+    <message>
+        <source>Contents</source>
+        <translation>目录</translation>
     </message>
 </context>
 <context>
@@ -12974,8 +13503,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>它由更新的版本写入</translation>
     </message>
     <message>
-        <source>entry %1 is invalid: an entry requires server, db, key and mark fields, and the mark must be lock or none</source>
-        <translation>无法理解第 %1 项：需要 server、db、key,且 mark 为 lock 或 none</translation>
+        <source>entry %1 is invalid: the fields server, db, key and mark are required, and mark must be &apos;lock&apos; or &apos;none&apos;</source>
+        <translation>条目 %1 无效：必须包含 server、db、key 和 mark 字段，且 mark 必须为“lock”或“none”</translation>
     </message>
 </context>
 <context>
@@ -13007,10 +13536,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>Lockscope 被挂起了 %1，其间服务器缓冲了 MONITOR 输出。</translation>
     </message>
     <message>
-        <source>MONITOR output from %1 is delayed by more than %2, so the server is buffering it.</source>
-        <translation>来自 %1 的 MONITOR 输出延迟超过 %2，说明服务器正在缓冲输出。</translation>
-    </message>
-    <message>
         <source>%1 did not reply for %2.</source>
         <translation>%1 已有 %2 未响应。</translation>
     </message>
@@ -13019,12 +13544,16 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>%1 的延迟升至 %2。</translation>
     </message>
     <message>
-        <source>%1 had buffered %2 of MONITOR output, because the connection is too slow for this traffic.</source>
-        <translation>%1 已缓冲 %2 的 MONITOR 输出，因为连接速度跟不上当前流量。</translation>
-    </message>
-    <message>
         <source>Free memory on %1 dropped to %2.</source>
         <translation>%1 的可用内存降至 %2。</translation>
+    </message>
+    <message>
+        <source>MONITOR output from %1 is delayed by more than %2, which means that the server is buffering the output.</source>
+        <translation>来自 %1 的 MONITOR 输出延迟超过 %2，说明服务器正在缓冲输出。</translation>
+    </message>
+    <message>
+        <source>%1 buffered %2 of MONITOR output because the connection could not keep up with the traffic.</source>
+        <translation>%1 已缓冲 %2 的 MONITOR 输出，因为连接速度跟不上当前流量。</translation>
     </message>
 </context>
 <context>
@@ -13042,7 +13571,7 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>要打开键空间通知吗？</translation>
     </message>
     <message>
-        <source>notify-keyspace-events will change from “%1” to “%2”. This setting affects the whole server: changes to all keys are published to subscribers, which adds a small cost to each write. After Lockscope exits, the setting remains in effect until it is changed or the server restarts.</source>
+        <source>notify-keyspace-events will change from “%1” to “%2”. This setting affects the whole server: changes to all keys are published to subscribers, which adds a small cost to each write. The setting stays in effect after Lockscope exits, until you change it or the server restarts.</source>
         <translation>notify-keyspace-events 将从“%1”改为“%2”。这是整个服务器的设置：此后服务器会把每个键的这些变化发布给订阅者，每次写入因此要多花一点时间。Lockscope 退出后它仍然有效，直到有人改回或服务器重启。</translation>
     </message>
 </context>
@@ -13065,12 +13594,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>其他数据库中有键：%1</translation>
     </message>
     <message numerus="yes">
-        <source>%n keys could not be read and may include locks: %1. This user lacks a permission; to grant it, run ACL SETUSER %2 &apos;%3&apos;</source>
-        <translation>
-            <numerusform>有 %n 个键无法读取，其中可能有锁：%1。此用户缺少权限；ACL SETUSER %2 &apos;%3&apos; 可授予</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n databases with keys were not scanned: %1. Select them with --db</source>
         <translation>
             <numerusform>有 %n 个含键的数据库未查看：%1。用 --db 指定它们</numerusform>
@@ -13080,6 +13603,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <source>%n keys were skipped because a sample of similar keys contained no locks</source>
         <translation>
             <numerusform>已跳过 %n 个键，因为相似键的样本中没有锁</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n keys could not be read and may include locks: %1. To grant this user the missing permission, run ACL SETUSER %2 &apos;%3&apos;</source>
+        <translation>
+            <numerusform>有 %n 个键无法读取，其中可能有锁：%1。要为此用户授予缺少的权限，请运行 ACL SETUSER %2 &apos;%3&apos;</numerusform>
         </translation>
     </message>
 </context>
@@ -13117,10 +13646,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
 <context>
     <name>lockscope::Operations</name>
     <message>
-        <source>a lock needs a key and a TTL of at least 1 ms</source>
-        <translation>锁需要一个键和至少 1 毫秒的 TTL</translation>
-    </message>
-    <message>
         <source>the TTL must be at least 1 ms</source>
         <translation>TTL 至少为 1 毫秒</translation>
     </message>
@@ -13141,10 +13666,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>在服务器响应之前就已放弃等待</translation>
     </message>
     <message>
-        <source>; the lock was acquired and has been released again</source>
-        <translation>；锁曾被取得，随后已释放</translation>
-    </message>
-    <message>
         <source>; the lock is not held with this request&apos;s token</source>
         <translation>；此请求的令牌并未持有它</translation>
     </message>
@@ -13153,28 +13674,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>；如果锁仍已取得，其令牌为 %1</translation>
     </message>
     <message>
-        <source>%1 holders share the TTL of this key, so changing it would affect all of them</source>
-        <translation>%1 个持有者共用该键的租约：设置它也会结束其他持有者</translation>
-    </message>
-    <message>
-        <source>this holder is a reader: taking its place would block writers, but not other readers</source>
-        <translation>该持有者是读者：取代它只能挡住写者，其他读者仍会进入</translation>
-    </message>
-    <message>
         <source>the key that stores the lock&apos;s expiry time is in another cluster slot</source>
         <translation>记录锁何时过期的键位于集群的另一个槽</translation>
     </message>
     <message>
-        <source>the key is a %1, a type that this library never uses</source>
-        <translation>此键的类型为 %1，这类锁从不留下这种键</translation>
-    </message>
-    <message>
         <source>this action requires a Lua script, but the server does not allow EVAL. Without scripts, Lockscope can release only locks that store a token in a string key. Enable EVAL (+eval for an ACL user), or release the lock from its application</source>
         <translation>此操作需要 Lua 脚本，但服务器不允许 EVAL。没有脚本时，Lockscope 只能释放将令牌保存在字符串键中的锁。请启用 EVAL（ACL 用户为 +eval），或从应用中释放锁</translation>
-    </message>
-    <message>
-        <source>this is not a lock: its name or related keys show that the number %1 is a counter. Deleting or changing it would affect clients that depend on it</source>
-        <translation>这不是锁：如其名称或旁边的键所示，其中的数字 %1 在计数。删除或更改它会夺走别人等待的东西</translation>
     </message>
     <message>
         <source>unexpected reply from the script</source>
@@ -13187,14 +13692,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>closing a connection requires its ID and address</source>
         <translation>关闭连接需要其编号和地址</translation>
-    </message>
-    <message>
-        <source>a take-over requires a token that differs from the holder&apos;s</source>
-        <translation>接管需要与持有者不同的令牌</translation>
-    </message>
-    <message>
-        <source>these related keys are in other cluster slots, so one script cannot update them all: %1. The action can be limited to the lock&apos;s own key, but then the related keys are left unchanged and waiters are not notified</source>
-        <translation>在此集群中锁的这些键位于其他槽，一个脚本无法全部完成：%1。可以只对锁自身的键操作；这些键的内容会保留，在那里等待者不会被唤醒</translation>
     </message>
     <message>
         <source>the connection with this ID and address no longer exists</source>
@@ -13221,24 +13718,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>其名称包含持有者的主机和进程</translation>
     </message>
     <message>
-        <source>the client name contains the holder&apos;s host, which may run several programs</source>
-        <translation>其名称包含持有者的主机；该主机上可能有多个程序</translation>
-    </message>
-    <message>
-        <source>the client connects from the holder&apos;s address, which several programs may share</source>
-        <translation>它来自持有者的地址；该地址上可能有多个程序</translation>
-    </message>
-    <message>
         <source>there is no connection to this server</source>
         <translation>没有通往此服务器的连接</translation>
-    </message>
-    <message>
-        <source>the lock contains no token to compare: use force-release</source>
-        <translation>其中没有任何内容说明由谁持有，因此没有可比较的令牌：可用 force-release 释放它</translation>
-    </message>
-    <message>
-        <source>a connection belongs to one server: connect to that master directly to close it</source>
-        <translation>连接只属于一台服务器：请单独连接该主节点再关闭它</translation>
     </message>
     <message>
         <source>this master accepted the new token, but the change was rolled back because too few other masters accepted it</source>
@@ -13289,24 +13770,72 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>%2 个主节点中只有 %1 个接受了新令牌，因此没有人以它持有该锁</translation>
     </message>
     <message>
-        <source>the lock was modified during each attempt to release it, so its holder is still running. Nothing was deleted</source>
-        <translation>每次尝试释放时锁都被修改，说明其持有者仍在运行。未删除任何内容</translation>
-    </message>
-    <message>
         <source>%1 (continue only if the value is %2)</source>
         <translation>%1（仅当值为 %2 时继续）</translation>
     </message>
     <message>
-        <source>this is an auxiliary key of a lock, not the lock itself: release the lock instead. Lockscope then handles the auxiliary keys in the same way as the library</source>
-        <translation>不是锁，而是库放在锁旁边的键：请释放锁本身，它会按该库的意愿消失或保留</translation>
-    </message>
-    <message>
-        <source>Number of subscribers to %2: %1. The holder may or may not be among them.</source>
-        <translation>%2 上有 %1 个在监听。持有者是否在其中，无从得知。</translation>
-    </message>
-    <message>
         <source>the server allows neither scripts (EVAL) nor transactions (WATCH, MULTI and EXEC), so the token cannot be checked atomically. Enable scripts or transactions, or release the lock from its application</source>
         <translation>服务器既不允许 EVAL，也不允许 WATCH、MULTI 和 EXEC，因此无法原子地检查令牌。请启用其中之一，或从应用中释放锁</translation>
+    </message>
+    <message>
+        <source>; the lock was acquired and then released</source>
+        <translation>；锁曾被取得，随后已释放</translation>
+    </message>
+    <message>
+        <source>the TTL of this key is shared by %1 holders, so changing it would affect all of them</source>
+        <translation>此键的 TTL 由 %1 个持有者共用，更改它会影响所有持有者</translation>
+    </message>
+    <message>
+        <source>this holder is a reader, so taking over its lock would block writers but not other readers</source>
+        <translation>此持有者是读取者，接管其锁只能阻止写入者，无法阻止其他读取者</translation>
+    </message>
+    <message>
+        <source>the key has the type %1, which this library never uses</source>
+        <translation>此键的类型为 %1，该锁库从不使用此类型</translation>
+    </message>
+    <message>
+        <source>this key only stores auxiliary data for a lock. Release the lock itself, and Lockscope will update the auxiliary keys as the library does</source>
+        <translation>此键只保存锁的辅助数据。请释放锁本身，Lockscope 会像锁库那样更新辅助键</translation>
+    </message>
+    <message>
+        <source>this key is not a lock: its name or related keys show that its value, %1, is a counter. Deleting or changing the key would affect the clients that depend on it</source>
+        <translation>此键不是锁：键名或相关的键表明其值 %1 是计数器。删除或更改此键会影响依赖它的客户端</translation>
+    </message>
+    <message>
+        <source>to take over a lock, you need a token that differs from the holder&apos;s token</source>
+        <translation>接管需要与持有者不同的令牌</translation>
+    </message>
+    <message>
+        <source>these related keys are in other cluster slots, so they cannot be updated atomically with the lock: %1. You can apply the action to the lock&apos;s own key only, but the related keys will be left unchanged and waiters will not be notified</source>
+        <translation>以下相关键位于集群的其他槽，无法与锁一起原子更新：%1。可以只对锁自身的键执行操作，但相关键将保持不变，等待者也不会收到通知</translation>
+    </message>
+    <message>
+        <source>Clients subscribed to %2: %1. Lockscope cannot tell whether the holder is one of them.</source>
+        <translation>订阅 %2 的客户端数：%1。Lockscope 无法确定持有者是否在其中。</translation>
+    </message>
+    <message>
+        <source>the client name contains the holder&apos;s host name, but several programs may run on that host</source>
+        <translation>客户端名称包含持有者的主机名，但该主机上可能运行着多个程序</translation>
+    </message>
+    <message>
+        <source>the client is connected from the holder&apos;s address, but several programs may share that address</source>
+        <translation>客户端从持有者的地址连接，但可能有多个程序共用该地址</translation>
+    </message>
+    <message>
+        <source>a lock requires a key and a TTL of at least 1 ms</source>
+        <translation>锁需要一个键和至少 1 毫秒的 TTL</translation>
+    </message>
+    <message>
+        <source>the lock has no token to check; use force-release instead</source>
+        <translation>该锁没有可校验的令牌；请改用 force-release</translation>
+    </message>
+    <message>
+        <source>to close a client connection, connect directly to the master that the client is connected to</source>
+        <translation>要关闭客户端连接，请直接连接该客户端所连的主节点</translation>
+    </message>
+    <message>
+        <source>the lock changed during every attempt to release it, which means that its holder is still running. Nothing was deleted</source>
+        <translation>每次尝试释放时锁都被修改，说明其持有者仍在运行。未删除任何内容</translation>
     </message>
 </context>
 <context>
@@ -13324,16 +13853,138 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>%1 保存着告警或静默。请选择其他文件</translation>
     </message>
     <message>
-        <source>%1 is a connection&apos;s recording file. Choose another file</source>
+        <source>%1 is in use by an active recording. Choose another file</source>
+        <translation>%1 正在被记录。请选择其他文件</translation>
+    </message>
+    <message>
+        <source>%1 is the recording of a connection. Choose another file</source>
         <translation>%1 是某个连接的记录文件。请选择其他文件</translation>
     </message>
     <message>
-        <source>%1 is also an input of this operation. Choose another file</source>
+        <source>%1 is also an input file for this operation. Choose another file</source>
         <translation>%1 同时是此操作的输入。请选择其他文件</translation>
     </message>
+</context>
+<context>
+    <name>lockscope::OverviewPage</name>
     <message>
-        <source>%1 is in use by an active recording. Choose another file</source>
-        <translation>%1 正在被记录。请选择其他文件</translation>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>Open deployments</source>
+        <translation>已打开的部署</translation>
+    </message>
+    <message>
+        <source>Saved and recent connections</source>
+        <translation>已保存和最近使用的连接</translation>
+    </message>
+    <message>
+        <source>Inspect and safely release distributed locks in Redis.</source>
+        <translation>查看并安全释放 Redis 中的分布式锁。</translation>
+    </message>
+    <message>
+        <source>Redis URI</source>
+        <translation>Redis URI</translation>
+    </message>
+    <message>
+        <source>Paste a URI, such as redis://user:password@host:6379/0</source>
+        <translation>粘贴 URI，例如 redis://user:password@host:6379/0</translation>
+    </message>
+    <message>
+        <source>Connect</source>
+        <translation>连接</translation>
+    </message>
+    <message>
+        <source>New connection…</source>
+        <translation>新建连接…</translation>
+    </message>
+    <message>
+        <source>Saved connections…</source>
+        <translation>已保存的连接…</translation>
+    </message>
+    <message>
+        <source>Open recording…</source>
+        <translation>打开录制文件…</translation>
+    </message>
+    <message>
+        <source>Try the demo</source>
+        <translation>试用演示</translation>
+    </message>
+    <message>
+        <source>Lockscope also accepts host:port, a redis-cli command, and URIs for TLS, Sentinel, Cluster and Unix sockets. Press F1 for the manual.</source>
+        <translation>也可以输入 host:port、redis-cli 命令，或 TLS、哨兵、集群和 Unix 套接字的 URI。按 F1 查看手册。</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Environment</source>
+        <translation>环境</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Locks</source>
+        <translation>锁</translation>
+    </message>
+    <message>
+        <source>Stuck</source>
+        <translation>疑似卡住</translation>
+    </message>
+    <message>
+        <source>Alerts</source>
+        <translation>告警</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>地址</translation>
+    </message>
+    <message>
+        <source>Tokens and hosts are hidden until you press F8 again.</source>
+        <translation>令牌和主机已隐藏，直到您再次按 F8。</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::PageBar</name>
+    <message>
+        <source>Locks</source>
+        <translation>锁</translation>
+    </message>
+    <message>
+        <source>Trace</source>
+        <translation>追踪</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>历史</translation>
+    </message>
+    <message>
+        <source>Alerts</source>
+        <translation>告警</translation>
+    </message>
+    <message>
+        <source>Audit</source>
+        <translation>审计</translation>
+    </message>
+    <message>
+        <source>Doctor</source>
+        <translation>诊断</translation>
+    </message>
+    <message>
+        <source>Stress</source>
+        <translation>压测</translation>
+    </message>
+    <message>
+        <source>Server</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>Pages</source>
+        <translation>页面</translation>
     </message>
 </context>
 <context>
@@ -13373,10 +14024,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>正在读取…</translation>
     </message>
     <message>
-        <source>Next &amp;violation</source>
-        <translation>下一处违例(&amp;V)</translation>
-    </message>
-    <message>
         <source>Violated: %1</source>
         <translation>违例：%1</translation>
     </message>
@@ -13397,10 +14044,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>此连接未被录制。可用状态栏中的标志更改。</translation>
     </message>
     <message>
-        <source>History is read-only. Watching continues in the background.</source>
-        <translation>不能对这些锁做任何操作；观察仍在继续。</translation>
-    </message>
-    <message>
         <source>This is a recording, so locks cannot be changed.</source>
         <translation>这是录制：不能对这些锁做任何操作。</translation>
     </message>
@@ -13411,6 +14054,14 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Show periods when an exclusive lock had several holders at once</source>
         <translation>显示只允许一个持有者的锁在何处同时有多个持有者</translation>
+    </message>
+    <message>
+        <source>Ne&amp;xt violation</source>
+        <translation>下一个违规(&amp;X)</translation>
+    </message>
+    <message>
+        <source>History is read-only. Lockscope keeps watching the server in the background.</source>
+        <translation>历史为只读。Lockscope 仍在后台监视服务器。</translation>
     </message>
 </context>
 <context>
@@ -13423,12 +14074,131 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <source>earlier gaps: %1</source>
         <translation>更早的缺口：%1</translation>
     </message>
+    <message>
+        <source>Two holders overlapped.</source>
+        <translation>两个持有者同时持有该锁。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::PlainThread</name>
     <message>
         <source>cannot start a thread. Raise the limit on processes (ulimit -u, TasksMax) or on memory (ulimit -v)</source>
         <translation>无法启动线程。请提高进程数限制（ulimit -u、TasksMax）或内存限制（ulimit -v）</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::PreferencesDialog</name>
+    <message>
+        <source>Reduce &amp;motion</source>
+        <translation>减少动画(&amp;M)</translation>
+    </message>
+    <message>
+        <source>&amp;Record the history of open deployments</source>
+        <translation>录制已打开部署的历史(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Record the first %1 characters of to&amp;kens</source>
+        <translation>录制令牌的前 %1 个字符(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Preferences</source>
+        <translation>首选项</translation>
+    </message>
+    <message>
+        <source>System language</source>
+        <translation>跟随系统</translation>
+    </message>
+    <message>
+        <source>System theme</source>
+        <translation>跟随系统</translation>
+    </message>
+    <message>
+        <source>Light</source>
+        <translation>浅色</translation>
+    </message>
+    <message>
+        <source>Dark</source>
+        <translation>深色</translation>
+    </message>
+    <message>
+        <source>Appearance</source>
+        <translation>外观</translation>
+    </message>
+    <message>
+        <source>&amp;Language:</source>
+        <translation>语言(&amp;L)：</translation>
+    </message>
+    <message>
+        <source>A new language takes effect when you restart Lockscope.</source>
+        <translation>更改语言后，重启 Lockscope 即可生效。</translation>
+    </message>
+    <message>
+        <source>LOCKSCOPE_LANGUAGE is set and overrides this setting.</source>
+        <translation>已设置 LOCKSCOPE_LANGUAGE，它优先于此设置。</translation>
+    </message>
+    <message>
+        <source>&amp;Theme:</source>
+        <translation>主题(&amp;T)：</translation>
+    </message>
+    <message>
+        <source>days</source>
+        <translation>天</translation>
+    </message>
+    <message>
+        <source>Recording</source>
+        <translation>录制</translation>
+    </message>
+    <message>
+        <source>Rete&amp;ntion:</source>
+        <translation>保留时长(&amp;N)：</translation>
+    </message>
+    <message>
+        <source>Maximum si&amp;ze:</source>
+        <translation>大小上限(&amp;Z)：</translation>
+    </message>
+    <message>
+        <source>The limits apply to each deployment. Lowering a limit deletes older history.</source>
+        <translation>上限按每个部署分别计算。调低上限会删除较早的历史。</translation>
+    </message>
+    <message>
+        <source>keys/s</source>
+        <translation>键/秒</translation>
+    </message>
+    <message>
+        <source>Adapt to server load</source>
+        <translation>随服务器负载自动调整</translation>
+    </message>
+    <message>
+        <source>locks</source>
+        <translation>个锁</translation>
+    </message>
+    <message>
+        <source>The settings file has errors.</source>
+        <translation>设置文件中有错误。</translation>
+    </message>
+    <message>
+        <source>Load and safety</source>
+        <translation>负载与安全</translation>
+    </message>
+    <message>
+        <source>Load &amp;budget:</source>
+        <translation>负载预算(&amp;B)：</translation>
+    </message>
+    <message>
+        <source>The maximum rate at which keys are read for scans and verification, per deployment.</source>
+        <translation>每个部署中扫描和校验的最大读取速率。</translation>
+    </message>
+    <message>
+        <source>&amp;Safety limit:</source>
+        <translation>安全上限(&amp;S)：</translation>
+    </message>
+    <message>
+        <source>The maximum number of locks in one force-release. This limit also applies to lockscope-cli.</source>
+        <translation>一次最多强制释放的锁数量，对 lockscope-cli 同样有效。</translation>
+    </message>
+    <message>
+        <source>The safety limit is still %1 because of another line in %2.</source>
+        <translation>由于 %2 中的另一行设置，安全上限仍为 %1。</translation>
     </message>
 </context>
 <context>
@@ -13450,6 +14220,29 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     </message>
 </context>
 <context>
+    <name>lockscope::PresentedAlert</name>
+    <message>
+        <source>Locks are visible again</source>
+        <translation>又能看到锁了</translation>
+    </message>
+    <message>
+        <source>Lock state is unknown</source>
+        <translation>锁状态未知</translation>
+    </message>
+    <message>
+        <source>%1 matches the rule %2</source>
+        <translation>%1 符合规则 %2</translation>
+    </message>
+    <message>
+        <source>Rule %1</source>
+        <translation>规则 %1</translation>
+    </message>
+    <message>
+        <source>Holders, servers and commands are hidden in presentation mode.</source>
+        <translation>演示模式下隐藏持有者、服务器和命令。</translation>
+    </message>
+</context>
+<context>
     <name>lockscope::RatePlot</name>
     <message>
         <source>%1/s</source>
@@ -13463,10 +14256,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
 <context>
     <name>lockscope::Recipes</name>
     <message>
-        <source>A lock of a declared family can be modified only if it is a string that holds the token. Other locks can only be released.</source>
-        <translation>在自行声明的锁库中，只有键为字符串且其值为令牌的锁可以更改；其他的只能释放。</translation>
-    </message>
-    <message>
         <source>Deletes the lock&apos;s field if it still contains this token, and wakes waiters as declared in the families file. The other fields of the hash are kept. The holder is not notified.</source>
         <translation>若锁的字段仍包含此令牌，则删除该字段，并按锁库文件中的声明唤醒等待者。哈希的其他字段保持不变。不会通知持有者。</translation>
     </message>
@@ -13479,18 +14268,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>如果键仍持有此令牌，则删除它。持有者会在下一次续期时得知。</translation>
     </message>
     <message>
-        <source>The lock is one field of a hash that also stores results. It has no TTL, and its value is never compared.</source>
-        <translation>该锁是一个同时存放结果的哈希中的一个字段：它没有租约，也没有谁比较其值。</translation>
-    </message>
-    <message>
-        <source>Shortens the TTL if this token still holds the lock. The TTL is never extended. If the holder renews the lock, the full TTL is set again.</source>
-        <translation>若该令牌仍持有锁，则租约提前结束；绝不会比现在更晚。会续期的持有者在下次续期时会恢复其完整长度。</translation>
-    </message>
-    <message>
-        <source>Restores the previous token and its remaining TTL if the lock still has your token. A holder that has already noticed the loss stops renewing, so the lock then expires.</source>
-        <translation>若您的令牌仍在，则旧令牌带着剩余的租约回来。期间察觉丢失的持有者不再续期：锁将随该租约结束。</translation>
-    </message>
-    <message>
         <source>Closes one client connection by ID and address. The lock remains until it expires. The client may reconnect immediately and continue as the holder.</source>
         <translation>按编号和地址关闭一个客户端的连接。锁不会被动：它一直保留到租约过期。程序可能立即重新连接，并仍以为自己持有锁。</translation>
     </message>
@@ -13499,16 +14276,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>如果键中仍是此令牌，则删除该键。持有者不会得到通知：它可能仍以为自己持有此锁。</translation>
     </message>
     <message>
-        <source>Deletes the key if it still holds this token, along with its expiry key. In a cluster, the expiry key is deleted only if both keys are in the same slot. The holder is not notified.</source>
-        <translation>如果键仍持有此令牌，则删除它以及存有到期时间的键；在集群中，后者仅在两个键位于同一槽时才删除。持有者不会得到通知。</translation>
-    </message>
-    <message>
         <source>The value is a reader count or an exclusive marker, so it cannot be replaced with a token.</source>
         <translation>该值表示有多少人在读取文件，或有人在写入：换成令牌就不再有此含义。</translation>
-    </message>
-    <message>
-        <source>Removes one reader, or the writer, if the value is unchanged. Other readers remain. The removed holder cannot be identified.</source>
-        <translation>如果值仍与所示相同，则减去文件的一个读者或唯一的写者。其他读者保留。无法得知该锁属于谁。</translation>
     </message>
     <message>
         <source>Removes this holder if it is still there. All other elements are kept. The holder is not notified.</source>
@@ -13519,24 +14288,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>如果键仍持有此令牌，则删除它，并向信号列表放入一个元素，使一个等待者醒来；在集群中，仅当两个键位于同一槽时才会唤醒等待者。持有者不会得到通知。</translation>
     </message>
     <message>
-        <source>Waiters sleep until a release wakes them, with no timeout by default. Expiry does not wake them.</source>
-        <translation>等待此锁者会一直休眠，直到被一次释放唤醒，默认永远等待：租约到期不会唤醒任何人。</translation>
-    </message>
-    <message>
-        <source>Empties the queue and deletes the lock if it still has this holder, as the library does when it releases a lock by name. Waiters rejoin the queue automatically, possibly in a different order.</source>
-        <translation>如果锁仍由此持有者持有，则清空队列并删除锁，与该库按名称释放锁的做法相同。等待者会自行重新排队，顺序可能不同。</translation>
-    </message>
-    <message>
         <source>Deletes the lock if it still has this holder, regardless of the reentrancy count. Removes dead waiters from a fair lock&apos;s queue and wakes the next waiter, as Redisson does. The fencing counter is kept. The holder keeps running, and its unlock() will fail.</source>
         <translation>如果锁仍由此持有者持有，则无论其重入多少次都删除锁，清除公平锁队列中已失效的等待者，并像 Redisson 那样唤醒下一个等待者。防护令牌计数器保留。持有者继续运行，其 unlock() 将失败。</translation>
     </message>
     <message>
         <source>A latch is a counter that clients wait on. It has no holder, TTL or token.</source>
         <translation>闩锁是他人等待的计数：没有持有者，也没有租约和令牌。</translation>
-    </message>
-    <message>
-        <source>Opens the latch if its count is unchanged: deletes the key and notifies all waiters, like the final countDown(). The waiters continue even though the work they waited for is unfinished.</source>
-        <translation>如果计数仍是所显示的值，则打开此闭锁：像最后一次 countDown() 那样删除它并通知所有等待者。他们所等待的事并未发生。</translation>
     </message>
     <message>
         <source>Every holder already has its own expiry time in the key.</source>
@@ -13547,24 +14304,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>只收回这一个许可，将其加入空闲许可，并像 Redisson 那样把新的数目告知等待者。其他许可保留。</translation>
     </message>
     <message>
-        <source>This lock has no holder. The first waiter has a queue position, but no TTL.</source>
-        <translation>没有人持有此锁：只有一个队列，排在最前者没有租约，只有一个位置。</translation>
-    </message>
-    <message>
         <source>The key stores only the number of free permits. It has no holders, TTL or token.</source>
         <translation>该键只保存空闲许可数，不记录其余许可归谁：既无租约也无令牌。</translation>
-    </message>
-    <message>
-        <source>Adds one permit if the number of free permits is unchanged, and notifies waiters of the new count, as Redisson does. The permit&apos;s holder cannot be identified. If that holder returns the permit later, there will be one too many.</source>
-        <translation>如果空闲许可数仍与所显示的相同，则增加一个许可，并像 Redisson 那样把新的数目告知等待者。无从得知是谁的许可：如果其持有者之后再归还，就会多出一个。</translation>
-    </message>
-    <message>
-        <source>The key stores acquired tokens and their times, without a TTL. If the keys expired, the semaphore would be recreated while its tokens are in use.</source>
-        <translation>该键保存已取出的令牌及取出时间：没有租约；若信号量的键到期，它会在令牌仍被使用时重新建立。</translation>
-    </message>
-    <message>
-        <source>The value is the lock&apos;s expiry time. An operator&apos;s token would be interpreted as a timestamp, which would let other clients acquire the lock.</source>
-        <translation>该值是锁的过期时间：换成操作者的令牌会被当作时间读取，从而让他人进入。</translation>
     </message>
     <message>
         <source>Deletes the key if it still holds this token, so that the same task can be queued again. The task itself is not affected.</source>
@@ -13573,18 +14314,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Deletes the key if it is still empty. The library writes no token, so a change of holder cannot be detected. The holder is not notified.</source>
         <translation>如果键仍为空，则删除它：该库不写入令牌，因此无法区分其他持有者。持有者不会得到通知。</translation>
-    </message>
-    <message>
-        <source>Deletes the key if it still holds this token. The job may already have finished, with the lock kept only for lockAtLeastFor. A running job is not notified, and the same job may start again.</source>
-        <translation>如果键仍持有此令牌，则删除它。作业可能已经结束：此时锁只是为 lockAtLeastFor 而保留。仍在运行的作业不会得到通知，同一作业可能再次启动。</translation>
-    </message>
-    <message>
-        <source>Deletes the key if it still holds this token. The holder is not notified, and the lock may reappear: the holder&apos;s timer recreates a missing key after half of the TTL.</source>
-        <translation>如果键仍持有此令牌，则删除它。持有者不会得到通知，而且可能重新出现：租约过半时，它的定时器会再次创建缺失的键。</translation>
-    </message>
-    <message>
-        <source>Deletes the key if it still holds this token. The holder is not notified, and the lock may reappear: the holder&apos;s renewal recreates a missing key within 6 s.</source>
-        <translation>如果键仍持有此令牌，则删除它。持有者不会得到通知，而且可能重新出现：它的续期会在 6 秒内再次创建缺失的键。</translation>
     </message>
     <message>
         <source>Deletes the fields `lock` and `pid` if this process still holds the session. The session data is kept, and the next request acquires the lock.</source>
@@ -13599,16 +14328,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>若此令牌仍持有锁，则删除字段 `lockOwner` 和 `lockUntil`。缓存的值保持不变。</translation>
     </message>
     <message>
-        <source>Deletes the job&apos;s lock if it still has this token. The queue&apos;s stalled-job check then requeues the job within two check intervals (30 s each). If the worker is still running, the job runs twice.</source>
-        <translation>如果作业的锁仍持有此令牌，则删除该锁。这并不会释放作业：队列的停滞检查最多在两个间隔（每个 30 秒）之后将其恢复。如果工作进程仍在运行，该作业会运行两次。</translation>
-    </message>
-    <message>
         <source>Deletes the lock and its auxiliary keys if the lock still has this token, and wakes waiters as declared in the families file. The holder is not notified.</source>
         <translation>如果锁仍是此令牌，则删除它及其辅助键，并按锁库文件的声明唤醒等待者。持有者不会得到通知。</translation>
-    </message>
-    <message>
-        <source>Taking over a read lock blocks only writers, so other readers could still acquire the lock. Take over the write lock instead.</source>
-        <translation>读者的位置只能挡住写者：其他读者仍会进入。请改为占据写者的位置。</translation>
     </message>
     <message>
         <source>Removes this reader and keeps the others. A waiting writer detects the change on its next attempt. The removed reader detects the loss at its next renewal.</source>
@@ -13631,20 +14352,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>若该令牌仍持有锁且锁没有 TTL，则加上 TTL。此后它会自动过期。</translation>
     </message>
     <message>
-        <source>Replaces the holder&apos;s token with yours, so that no other client acquires the lock while you investigate. The lock expires after the time you set, and you can hand it back earlier. The old holder keeps running and detects the change only when it tries to renew or release the lock.</source>
-        <translation>您的令牌取代持有者的令牌，使您调查期间无人能进入。它在您给定的时间自动过期，也可提前归还。旧持有者继续运行，只有在续期或释放时才会得知。</translation>
-    </message>
-    <message>
         <source>This lock has no TTL by design: a second key stores its expiry time. Use the &apos;Shorten the TTL&apos; action instead.</source>
         <translation>该锁按设计没有 TTL：由另一个键说明何时过期。请改为缩短租约。</translation>
-    </message>
-    <message>
-        <source>Deletes the key if it still holds this token. Also wakes any Spring Integration or python-redis-lock waiters, because the locks of those libraries can look the same as this one. The holder is not notified and may continue as if it held the lock.</source>
-        <translation>如果该键仍持有此令牌，则将其删除，并像 Spring Integration 和 python-redis-lock 那样唤醒等待者，因为它们的锁看起来可能相同。持有者不会收到通知：它可能仍以为自己持有该锁。</translation>
-    </message>
-    <message>
-        <source>Deletes the hash if it still names this holder and contains only lock details. If the hash contains other data, only the holder&apos;s field is deleted. The holder is not notified.</source>
-        <translation>若哈希仍指向此持有者且只包含锁信息，则删除该哈希。若包含其他数据，则只删除持有者字段。不会通知持有者。</translation>
     </message>
     <message>
         <source>The key stores the time at which each holder acquired or renewed its permit. Only the application knows the lease length, so an expiry time cannot be set.</source>
@@ -13655,44 +14364,136 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>移除此持有者及其拥有的全部许可；其他持有者保留。等待者在下次询问时得知。持有者在下一次续期时得知。</translation>
     </message>
     <message>
-        <source>Removes the lock on one value in the group if that lock still has this holder, and wakes the waiters as Redisson does. The other values in the group remain locked.</source>
-        <translation>如果该值的锁仍由此持有者持有，则将其从组中移除，并像 Redisson 那样唤醒等待者。组中其他值仍被锁定。</translation>
-    </message>
-    <message>
-        <source>Removes this reader and its holds, or removes the writer and any read locks held by the same thread. When no holder remains, the lock is deleted and waiters are woken, as in Redisson. The holder keeps running, and its unlock() will fail.</source>
-        <translation>移除这一个读取者及其持有记录，或移除写入者及其线程的全部读锁。当不再有任何持有者时，删除锁并像 Redisson 那样唤醒等待者。持有者继续运行，其 unlock() 将失败。</translation>
-    </message>
-    <message>
-        <source>Returns this token to the free list, as the gem does, so that a waiter can acquire it. The other holders and the semaphore are kept.</source>
-        <translation>收回这一个令牌并恢复空闲令牌中，由等待者取得，与该 gem 自身的做法相同。其他持有者和信号量保留。</translation>
-    </message>
-    <message>
         <source>Deletes the key and its sibling keys if they still hold this token. Once a majority of the keys are deleted, the holder&apos;s context is canceled immediately. In a cluster, the sibling keys are in other slots and must be released individually.</source>
         <translation>如果键仍持有此令牌，则删除它以及同样持有该令牌的兄弟键：多数键消失后，持有者的上下文会立即取消。在集群中，兄弟键位于其他槽，需要逐个释放。</translation>
-    </message>
-    <message>
-        <source>Every 600 s, the gem removes locks that have no matching job, so it would also remove a lock held with an operator&apos;s token.</source>
-        <translation>该 gem 每 600 秒回收找不到作业的锁：操作者的令牌会被当成这样的锁。</translation>
     </message>
     <message>
         <source>Removes this job from the lock. If no other job holds the lock, the lock&apos;s digest, description and index entries are also deleted. In version 8 of the gem, a waiting job is woken. The removed job keeps running.</source>
         <translation>将此任务从锁中移除。如果没有其他任务持有该锁，其摘要、描述以及索引中的条目也一并删除。等待中的版本 8 任务将获准进入。任务本身继续运行。</translation>
     </message>
     <message>
-        <source>Deletes the key if it still holds this token, and publishes the key name on the registry&apos;s channel to wake waiters. If the name contains several colons, it is published on every possible registry channel. The holder detects the loss at its next renewal.</source>
-        <translation>如果键仍持有此令牌则将其删除，并在注册表的通道上发布其名称以唤醒等待者：名称中有多个冒号时，在注册表可能使用的每个通道上发布。持有者在下一次续期之前不会得知。</translation>
-    </message>
-    <message>
         <source>Deletes the key if it still holds this token. Also deletes the lock&apos;s other keys that hold the same token. The holder is not notified and may continue as if it held the lock.</source>
         <translation>如果键仍持有此令牌则将其删除，并一同删除同一个锁的其他键，它们持有相同的令牌。持有者不会得知：它可能仍以为自己持有该锁。</translation>
     </message>
     <message>
-        <source>Removes this token and the exclusive marker. Other readers are kept, and the key&apos;s TTL is set to the longest TTL remaining among them. Waiters detect the change on their next attempt.</source>
-        <translation>移除此令牌和独占标记；其他读取者保留，租约取其中最长者。等待者在下次询问时得知。</translation>
+        <source>Deletes the job&apos;s lock if it still has this token. Bull&apos;s stalled-job check, which runs every 30 s, then requeues the job within two checks. If the worker is still running, the job runs twice.</source>
+        <translation>如果作业的锁仍为此令牌，则删除该锁。Bull 每 30 秒检查一次停滞作业，会在两次检查内将该作业重新入队。如果工作进程仍在运行，该作业会运行两次。</translation>
     </message>
     <message>
-        <source>Removes the first waiter from the queue and notifies it. Without a token check, removes and notifies all waiters. Live waiters rejoin the queue, and dead ones stop blocking it. Nothing happens if the lock has been acquired in the meantime.</source>
-        <translation>将第一个等待者移出队列，若为任意令牌则移出全部，并逐一通知：仍存活的会重新排队，已死的不再阻挡别人。如果届时有人持有该锁，则什么也不做。</translation>
+        <source>In a declared family, only locks that store their token in a string key can be modified. Other locks can only be released.</source>
+        <translation>在自定义锁库中，只有将令牌保存在字符串键中的锁可以修改，其他锁只能释放。</translation>
+    </message>
+    <message>
+        <source>Taking over a read lock would block only writers, and other readers could still acquire the lock. Take over the write lock instead.</source>
+        <translation>接管读锁只能阻止写入者，其他读取者仍可获取该锁。请改为接管写锁。</translation>
+    </message>
+    <message>
+        <source>The lock is a single field in a hash that also stores task results. The field has no TTL, and Huey never checks its value.</source>
+        <translation>该锁是哈希中的一个字段，此哈希还保存任务结果。该字段没有 TTL，Huey 也从不检查其值。</translation>
+    </message>
+    <message>
+        <source>Shortens the TTL if the lock is still held with this token. This action never extends the TTL. If the holder renews the lock, the TTL returns to its full length.</source>
+        <translation>如果锁仍由此令牌持有，则缩短 TTL。此操作不会延长 TTL。如果持有者续期，TTL 会恢复为完整时长。</translation>
+    </message>
+    <message>
+        <source>Replaces the holder&apos;s token with yours, so that no other client can acquire the lock while you investigate. The lock expires after the time that you set, unless you hand it back earlier. The original holder keeps running and detects the change only when it tries to renew or release the lock.</source>
+        <translation>用您的令牌替换持有者的令牌，使其他客户端在您排查期间无法获取该锁。除非提前交还，锁会在您设置的时间后过期。原持有者继续运行，只有在续期或释放时才会发现变化。</translation>
+    </message>
+    <message>
+        <source>Restores the previous token and its remaining TTL if the lock still has your token. If the original holder has already detected the loss, it will not renew the lock, and the lock will expire.</source>
+        <translation>如果锁仍为您的令牌，则恢复原令牌及其剩余 TTL。如果原持有者已发现锁丢失，它不会再续期，锁将过期。</translation>
+    </message>
+    <message>
+        <source>Deletes the lock and its expiry key if the lock still has this token. In a cluster, the expiry key is deleted only if both keys are in the same slot. The holder is not notified.</source>
+        <translation>如果键仍持有此令牌，则删除它以及存有到期时间的键；在集群中，后者仅在两个键位于同一槽时才删除。持有者不会得到通知。</translation>
+    </message>
+    <message>
+        <source>Removes one reader or the writer if the value has not changed. Other readers keep the lock. Lockscope cannot tell which client was removed.</source>
+        <translation>如果值未改变，则移除一个读取者或写入者。其他读取者继续持有锁。Lockscope 无法确定移除的是哪个客户端。</translation>
+    </message>
+    <message>
+        <source>Deletes the key if it still holds this token. Also wakes any Spring Integration or python-redis-lock waiters, because this lock could belong to either library. The holder is not notified and may continue as if it held the lock.</source>
+        <translation>如果键仍为此令牌，则将其删除。由于此锁可能属于 Spring Integration 或 python-redis-lock，还会唤醒这两个库的等待者。持有者不会收到通知，可能仍以为自己持有该锁。</translation>
+    </message>
+    <message>
+        <source>Deletes the hash if it still belongs to this holder and contains only lock details. If the hash also contains other data, only the holder&apos;s field is deleted. The holder is not notified.</source>
+        <translation>若哈希仍指向此持有者且只包含锁信息，则删除该哈希。若包含其他数据，则只删除持有者字段。不会通知持有者。</translation>
+    </message>
+    <message>
+        <source>By default, waiters block indefinitely until the lock is released. They are not woken when the lock expires.</source>
+        <translation>默认情况下，等待者会一直阻塞到锁被释放。锁过期时不会唤醒它们。</translation>
+    </message>
+    <message>
+        <source>Deletes the lock and empties its queue if the lock still has this holder. The library does the same when it releases a lock by name. Waiters rejoin the queue automatically, possibly in a different order.</source>
+        <translation>如果锁仍由此持有者持有，则清空队列并删除锁，与该库按名称释放锁的做法相同。等待者会自行重新排队，顺序可能不同。</translation>
+    </message>
+    <message>
+        <source>Opens the latch if its count has not changed. Like the final countDown() call, this deletes the key and notifies all waiters. The waiters then continue, even though the work that they were waiting for is unfinished.</source>
+        <translation>如果计数未改变，则打开闭锁。与最后一次 countDown() 调用一样，这会删除该键并通知所有等待者。即使所等待的工作尚未完成，等待者也会继续执行。</translation>
+    </message>
+    <message>
+        <source>Unlocks one value in the group if it still has this holder, and wakes the waiters as Redisson does. The other values in the group remain locked.</source>
+        <translation>如果该值的锁仍由此持有者持有，则将其从组中移除，并像 Redisson 那样唤醒等待者。组中其他值仍被锁定。</translation>
+    </message>
+    <message>
+        <source>This lock has no holder. The first waiter only has a position in the queue, so there is no TTL to change.</source>
+        <translation>此锁没有持有者。第一个等待者只占有队列中的位置，没有可更改的 TTL。</translation>
+    </message>
+    <message>
+        <source>Removes the first waiter from the queue and notifies it. If you skip the token check, all waiters are removed and notified. Waiters that are still running rejoin the queue. Nothing is changed if a client has acquired the lock in the meantime.</source>
+        <translation>将第一个等待者移出队列并通知它。如果跳过令牌校验，则移出并通知所有等待者。仍在运行的等待者会重新排队。如果此期间已有客户端获取该锁，则不做任何更改。</translation>
+    </message>
+    <message>
+        <source>Removes this reader and all its reentrant holds, or removes the writer and any read locks held by the same thread. If no holders remain, the lock is deleted and waiters are woken, as Redisson does. The holder keeps running, and its unlock() will fail.</source>
+        <translation>移除这一个读取者及其持有记录，或移除写入者及其线程的全部读锁。当不再有任何持有者时，删除锁并像 Redisson 那样唤醒等待者。持有者继续运行，其 unlock() 将失败。</translation>
+    </message>
+    <message>
+        <source>Adds one permit if the number of free permits has not changed, and notifies waiters of the new count, as Redisson does. Lockscope cannot tell which client holds the permit. If that client returns it later, the semaphore will have an extra permit.</source>
+        <translation>如果空闲许可数仍与所显示的相同，则增加一个许可，并像 Redisson 那样把新的数目告知等待者。无从得知是谁的许可：如果其持有者之后再归还，就会多出一个。</translation>
+    </message>
+    <message>
+        <source>The key stores the tokens in use and must not have a TTL. If the semaphore&apos;s keys expired, the semaphore would be recreated while its tokens are still in use.</source>
+        <translation>该键保存使用中的令牌，不能设置 TTL。如果信号量的键过期，信号量会在令牌仍被使用时重建。</translation>
+    </message>
+    <message>
+        <source>Returns this token to the list of free tokens, as the gem does, so that a waiter can acquire it. The other holders are not affected.</source>
+        <translation>像该 gem 那样将此令牌归还到空闲令牌列表，供等待者获取。其他持有者不受影响。</translation>
+    </message>
+    <message>
+        <source>Every 600 s, the gem removes locks that have no matching job. It would therefore remove a lock that you had taken over.</source>
+        <translation>该 gem 每 600 秒清除一次没有对应作业的锁，因此会清除您接管的锁。</translation>
+    </message>
+    <message>
+        <source>Deletes the key if it still holds this token, and publishes the key name on the registry&apos;s channel to wake waiters. If the key name contains several colons, the registry is ambiguous, so every possible channel is notified. The holder detects the loss at its next renewal.</source>
+        <translation>如果键仍持有此令牌则将其删除，并在注册表的通道上发布其名称以唤醒等待者：名称中有多个冒号时，在注册表可能使用的每个通道上发布。持有者在下一次续期之前不会得知。</translation>
+    </message>
+    <message>
+        <source>This lock stores its expiry time as its value. Other clients would misread your token as a timestamp and could then acquire the lock.</source>
+        <translation>此锁的值就是其过期时间。其他客户端会把您的令牌误读为时间戳，从而可能获取该锁。</translation>
+    </message>
+    <message>
+        <source>Removes this token and the exclusive marker. Other readers keep the lock, and the key&apos;s TTL is set to the longest of their remaining TTLs. Waiters detect the change on their next attempt.</source>
+        <translation>移除此令牌和独占标记。其他读取者继续持有锁，键的 TTL 设为它们剩余 TTL 中的最大值。等待者会在下次尝试时发现变化。</translation>
+    </message>
+    <message>
+        <source>Deletes the key if it still holds this token. The job may already have finished, because lockAtLeastFor can keep the lock for longer. If the job is still running, it is not notified, and a second instance may start.</source>
+        <translation>如果键仍持有此令牌，则删除它。作业可能已经结束：此时锁只是为 lockAtLeastFor 而保留。仍在运行的作业不会得到通知，同一作业可能再次启动。</translation>
+    </message>
+    <message>
+        <source>Deletes the key if it still holds this token. The holder is not notified. The lock may reappear, because the holder recreates a missing key when it renews the lock after half of the TTL.</source>
+        <translation>如果键仍为此令牌，则将其删除。持有者不会收到通知。锁可能重新出现，因为持有者在 TTL 过半续期时会重建缺失的键。</translation>
+    </message>
+    <message>
+        <source>Deletes the key if it still holds this token. The holder is not notified. The lock may reappear, because the holder&apos;s next renewal recreates a missing key within 6 s.</source>
+        <translation>如果键仍为此令牌，则将其删除。持有者不会收到通知。锁可能重新出现，因为持有者的下次续期会在 6 秒内重建缺失的键。</translation>
+    </message>
+    <message>
+        <source>Deletes the key if its value is unchanged. This releases all holders of a semaphore.</source>
+        <translation>如果键的值未变，则删除该键。这会释放信号量的所有持有者。</translation>
+    </message>
+    <message>
+        <source>Deletes the field `index` if it still holds this number. Waiting clients are not notified and retry when the original TTL elapses.</source>
+        <translation>如果字段 `index` 仍是该编号，则删除该字段。等待中的客户端不会收到通知，会在原 TTL 到期时重试。</translation>
     </message>
 </context>
 <context>
@@ -13762,10 +14563,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>%2 中没有文件 %1</translation>
     </message>
     <message>
-        <source>recording stopped: the size limit is too small for this many locks; increase the limit</source>
-        <translation>录制无法继续：其上限对这么多锁来说太小：请允许更大的空间</translation>
-    </message>
-    <message>
         <source>force-released</source>
         <translation>被强制释放</translation>
     </message>
@@ -13810,24 +14607,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>所选的锁</translation>
     </message>
     <message>
-        <source>other locks are unknown: this export contains only %1</source>
-        <translation>其他锁未知：此导出只包含%1</translation>
-    </message>
-    <message>
-        <source>other locks are unknown: the recorder watched only %1</source>
-        <translation>其他锁未知：记录器只监视了%1</translation>
-    </message>
-    <message>
         <source>short holds may be missing: the server sent no change notifications, so the recorder used polling</source>
         <translation>可能缺少短暂的持有：服务器未发送变更通知，因此记录器使用了轮询</translation>
     </message>
     <message>
         <source>locks may be missing: the recorder lacked permission to read some keys: %1</source>
         <translation>可能缺少锁：记录器无权读取部分键：%1</translation>
-    </message>
-    <message>
-        <source>holds that ended before their holder could be read: at least %1</source>
-        <translation>在读取到持有者之前就已结束的持有：至少 %1</translation>
     </message>
     <message>
         <source>the results cover the period %1</source>
@@ -13850,10 +14635,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>可能缺少短暂的持有：%1的变化多于可保存的数量</translation>
     </message>
     <message>
-        <source>unknown: the file is damaged %1</source>
-        <translation>未知：%1的文件内容已损坏</translation>
-    </message>
-    <message>
         <source>%1 is not a recording</source>
         <translation>%1 不是录制</translation>
     </message>
@@ -13872,6 +14653,26 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>recorded databases: %1; locks in other databases are unknown</source>
         <translation>已记录的数据库：%1；其他数据库中的锁未知</translation>
+    </message>
+    <message>
+        <source>recording stopped because the size limit is too small for this many locks; increase the limit</source>
+        <translation>大小上限不足以容纳这么多锁，记录已停止；请提高上限</translation>
+    </message>
+    <message>
+        <source>other locks are not shown because this export contains only %1</source>
+        <translation>未显示其他锁，因为此导出只包含%1</translation>
+    </message>
+    <message>
+        <source>other locks are not shown because the recorder watched only %1</source>
+        <translation>未显示其他锁，因为记录器只监视了%1</translation>
+    </message>
+    <message>
+        <source>holds that ended before their holder could be identified: at least %1</source>
+        <translation>在识别出持有者之前就已结束的持有：至少 %1 次</translation>
+    </message>
+    <message>
+        <source>unknown: the recording is corrupt %1</source>
+        <translation>未知：%1的文件内容已损坏</translation>
     </message>
 </context>
 <context>
@@ -13893,20 +14694,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>录制此连接(&amp;R)</translation>
     </message>
     <message>
-        <source>%1 MB</source>
-        <translation>%1 MB</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln days</source>
-        <translation>
-            <numerusform>%Ln 天</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Lock events are not being recorded. Click to change this.</source>
-        <translation>此处发生的事情不会保留。单击可更改。</translation>
-    </message>
-    <message>
         <source>Lock events are being recorded for history. This window has been recording since %1.</source>
         <translation>锁上发生的事情会保留，供查询过去；自 %1 起由此窗口录制。</translation>
     </message>
@@ -13919,28 +14706,20 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>现在发生的事情没有保留；会自动重试。</translation>
     </message>
     <message>
-        <source>Record &amp;all connections</source>
-        <translation>录制所有观察的连接(&amp;W)</translation>
-    </message>
-    <message>
-        <source>Record the first %1 characters of &amp;tokens</source>
-        <translation>记录令牌的前 %1 个字符(&amp;T)</translation>
-    </message>
-    <message>
-        <source>&amp;Maximum size</source>
-        <translation>最多保留(&amp;M)</translation>
-    </message>
-    <message>
-        <source>Re&amp;tention</source>
-        <translation>保留(&amp;F)</translation>
-    </message>
-    <message>
         <source>&amp;Copy file path</source>
         <translation>复制文件名(&amp;C)</translation>
     </message>
     <message>
         <source>Another window or program is recording this connection. This window shows history from that recording.</source>
         <translation>另一个窗口或程序在录制此连接。此窗口读取它写入的内容。</translation>
+    </message>
+    <message>
+        <source>Lock events are not being recorded. Click for recording options.</source>
+        <translation>未在记录锁事件。点击查看记录选项。</translation>
+    </message>
+    <message>
+        <source>Retention and other &amp;preferences…</source>
+        <translation>保留时长及其他首选项(&amp;P)…</translation>
     </message>
 </context>
 <context>
@@ -13978,16 +14757,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>URI 的方案之后应为 ://</translation>
     </message>
     <message>
-        <source>the user name or password seems to contain / or ?; write them as %2F and %3F, or use --password-file</source>
-        <translation>用户名或密码似乎包含 / 或 ?；请写成 %2F 和 %3F，或使用 --password-file</translation>
-    </message>
-    <message>
         <source>the URI scheme must be redis, rediss, unix, redis-sentinel, redis-cluster or sandbox</source>
         <translation>URI 的方案不是 redis、rediss、unix、redis-sentinel、redis-cluster、sandbox 之一</translation>
-    </message>
-    <message>
-        <source>sandbox: can be followed only by ?NAME=VALUE</source>
-        <translation>sandbox: 之后只能是 ?NAME=VALUE</translation>
     </message>
     <message>
         <source>a Unix socket path must be absolute: unix:///run/redis.sock</source>
@@ -14010,56 +14781,20 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>主机名中含有不允许的字符</translation>
     </message>
     <message>
-        <source>the port must be a number from 1 to 65535; in a password, write / as %2F and ? as %3F</source>
-        <translation>端口必须是 1 到 65535 的数字；密码中的 / 和 ? 请写成 %2F 和 %3F</translation>
-    </message>
-    <message>
         <source>the URI has no Unix socket path</source>
         <translation>URI 中没有 Unix 套接字的路径</translation>
-    </message>
-    <message>
-        <source>the database must be a number of 0 or more</source>
-        <translation>数据库必须是不小于 0 的数字</translation>
     </message>
     <message>
         <source>URI options must have the form NAME=VALUE</source>
         <translation>URI 的选项写作 NAME=VALUE</translation>
     </message>
     <message>
-        <source>the URI has an option that its scheme does not support</source>
-        <translation>URI 中有其方案不认识的选项</translation>
-    </message>
-    <message>
         <source>the option %1 appears twice in the URI</source>
         <translation>选项 %1 在 URI 中出现了两次</translation>
     </message>
     <message>
-        <source>scan must be master or replica</source>
-        <translation>scan 为 master 或 replica</translation>
-    </message>
-    <message>
-        <source>follow must be yes or no</source>
-        <translation>follow 只能是 yes 或 no</translation>
-    </message>
-    <message>
-        <source>ssl must be true or false</source>
-        <translation>ssl 为 true 或 false</translation>
-    </message>
-    <message>
         <source>%1 must be true or false</source>
         <translation>%1 为 true 或 false</translation>
-    </message>
-    <message>
-        <source>masters must be a number from 1 to %1</source>
-        <translation>masters 是 1 到 %1 的数字</translation>
-    </message>
-    <message>
-        <source>workload must be demo or none</source>
-        <translation>workload 只能是 demo 或 none</translation>
-    </message>
-    <message>
-        <source>the sandbox supports only the options masters and workload</source>
-        <translation>沙箱的选项为 masters 和 workload</translation>
     </message>
     <message>
         <source>Sentinel credentials require a Sentinel URI: redis-sentinel://HOST?master=NAME</source>
@@ -14068,18 +14803,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>a Sentinel URI requires the master name: ?master=NAME</source>
         <translation>Sentinel URI 需要指明主节点：?master=NAME</translation>
-    </message>
-    <message>
-        <source>a cluster does not use Sentinels: for Sentinel, use redis-sentinel://HOST?master=NAME</source>
-        <translation>集群没有 Sentinel：若使用 Sentinel，请写 redis-sentinel://HOST?master=NAME</translation>
-    </message>
-    <message>
-        <source>the URI has a TLS option: use rediss://</source>
-        <translation>URI 中的某个选项属于 TLS：请写 rediss://</translation>
-    </message>
-    <message>
-        <source>cert and key must be used together</source>
-        <translation>cert 和 key 必须同时给出</translation>
     </message>
     <message>
         <source>the certificate is not signed by a trusted authority</source>
@@ -14102,10 +14825,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>它属于 %1</translation>
     </message>
     <message>
-        <source>ssh must be [USER@]HOST[:PORT], where HOST is a name, an address, or an alias from your SSH configuration</source>
-        <translation>ssh 的写法是 [USER@]HOST[:PORT]，HOST 是名称、地址或您的 ssh 配置中的别名</translation>
-    </message>
-    <message>
         <source>ssh is not installed (Debian package: openssh-client)</source>
         <translation>本机没有 ssh（Debian 软件包：openssh-client）</translation>
     </message>
@@ -14124,10 +14843,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>the text contains no server address; use redis://HOST:PORT</source>
         <translation>其中没有服务器；请写 redis://HOST:PORT</translation>
-    </message>
-    <message>
-        <source>the text contains several servers: use redis-cluster://HOST:PORT,HOST:PORT for a cluster, or only the master&apos;s address for a server with replicas</source>
-        <translation>其中有多台服务器：集群请写 redis-cluster://HOST:PORT,HOST:PORT，有副本时只写主节点</translation>
     </message>
     <message>
         <source>these settings contain several servers: paste the lines for one server only</source>
@@ -14154,28 +14869,92 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>Sentinel 不知道名为 %1 的主节点</translation>
     </message>
     <message>
-        <source>multiple URIs form a Redlock quorum: each must be a standalone server, not Sentinel, a cluster or the sandbox</source>
-        <translation>多个 URI 是独立主节点：每个都必须是单台服务器，不能是 Sentinel、集群或沙箱</translation>
-    </message>
-    <message>
-        <source>%1 is specified twice: each master in a quorum counts only once</source>
-        <translation>%1 给出了两次：法定数中的每台主节点只计一次</translation>
-    </message>
-    <message>
         <source>no server was specified</source>
         <translation>缺少服务器</translation>
     </message>
     <message>
-        <source>this redis-cli command runs in a container or on another machine, so its address is valid only there. Use redis://HOST:PORT with an address that is reachable from this machine. If you need SSH, add ?ssh=USER@MACHINE</source>
-        <translation>此 redis-cli 在容器或另一台机器上运行，其地址只在那里有效：请写从本机看到的 redis://HOST:PORT,若经 ssh 到达则加 ?ssh=USER@MACHINE</translation>
+        <source>this redis-cli command runs in a container or on another machine, so its address may not work here. Use redis://HOST:PORT with an address that is reachable from this machine. If you need SSH, add ?ssh=USER@MACHINE</source>
+        <translation>此 redis-cli 命令在容器或其他机器上运行，其地址在本机可能无效。请使用 redis://HOST:PORT 并填写本机可访问的地址。如需 SSH，请添加 ?ssh=USER@MACHINE</translation>
     </message>
     <message>
-        <source>the redis-cli command contains a shell variable: replace the variable with its value, or omit the password and enter it when prompted</source>
-        <translation>这行 redis-cli 命令含有此处未知的 shell 变量：请写出它的值；密码可以省略，届时会询问</translation>
+        <source>the redis-cli command contains a shell variable. Replace the variable with its value, or omit the password and enter it when prompted</source>
+        <translation>redis-cli 命令包含 shell 变量。请将变量替换为其值，或省略密码并在提示时输入</translation>
     </message>
     <message>
-        <source>%1 must be &apos;required&apos; or &apos;none&apos;; use insecure=true instead of &apos;none&apos;</source>
-        <translation>%1 为 required 或 none；此处 none 写作 insecure=true</translation>
+        <source>the username or password appears to contain / or ?. Encode these characters as %2F and %3F, or use --password-file</source>
+        <translation>用户名或密码似乎包含 / 或 ?；请写成 %2F 和 %3F，或使用 --password-file</translation>
+    </message>
+    <message>
+        <source>only options in the form ?NAME=VALUE can follow &apos;sandbox:&apos;</source>
+        <translation>sandbox: 之后只能是 ?NAME=VALUE</translation>
+    </message>
+    <message>
+        <source>the port must be a number from 1 to 65535. If the password contains / or ?, encode them as %2F and %3F</source>
+        <translation>端口必须是 1 到 65535 的数字；密码中的 / 和 ? 请写成 %2F 和 %3F</translation>
+    </message>
+    <message>
+        <source>the database must be a non-negative integer</source>
+        <translation>数据库必须是不小于 0 的数字</translation>
+    </message>
+    <message>
+        <source>the URI contains an option that is not supported for its scheme</source>
+        <translation>URI 包含其协议不支持的选项</translation>
+    </message>
+    <message>
+        <source>the &apos;scan&apos; option must be &apos;master&apos; or &apos;replica&apos;</source>
+        <translation>“scan”选项必须为“master”或“replica”</translation>
+    </message>
+    <message>
+        <source>the &apos;follow&apos; option must be &apos;yes&apos; or &apos;no&apos;</source>
+        <translation>“follow”选项必须为“yes”或“no”</translation>
+    </message>
+    <message>
+        <source>the &apos;ssl&apos; option must be &apos;true&apos; or &apos;false&apos;</source>
+        <translation>“ssl”选项必须为“true”或“false”</translation>
+    </message>
+    <message>
+        <source>%1 must be &apos;required&apos; or &apos;none&apos; (the equivalent of insecure=true)</source>
+        <translation>%1 必须为“required”或“none”（等同于 insecure=true）</translation>
+    </message>
+    <message>
+        <source>the &apos;masters&apos; option must be a number from 1 to %1</source>
+        <translation>“masters”选项必须是 1 到 %1 的数字</translation>
+    </message>
+    <message>
+        <source>the &apos;workload&apos; option must be &apos;demo&apos; or &apos;none&apos;</source>
+        <translation>“workload”选项必须为“demo”或“none”</translation>
+    </message>
+    <message>
+        <source>the sandbox supports only the &apos;masters&apos; and &apos;workload&apos; options</source>
+        <translation>沙箱只支持“masters”和“workload”选项</translation>
+    </message>
+    <message>
+        <source>Redis Cluster does not use Sentinels. To connect through Sentinel, use redis-sentinel://HOST?master=NAME</source>
+        <translation>集群没有 Sentinel：若使用 Sentinel，请写 redis-sentinel://HOST?master=NAME</translation>
+    </message>
+    <message>
+        <source>TLS options require the rediss:// scheme</source>
+        <translation>TLS 选项需要 rediss:// 协议</translation>
+    </message>
+    <message>
+        <source>the &apos;cert&apos; and &apos;key&apos; options must be used together</source>
+        <translation>cert 和 key 必须同时给出</translation>
+    </message>
+    <message>
+        <source>the &apos;ssh&apos; option must be [USER@]HOST[:PORT], where HOST is a name, an address, or an alias from your SSH configuration</source>
+        <translation>ssh 的写法是 [USER@]HOST[:PORT]，HOST 是名称、地址或您的 ssh 配置中的别名</translation>
+    </message>
+    <message>
+        <source>the text contains several servers. For a cluster, use redis-cluster://HOST:PORT,HOST:PORT. For a master with replicas, enter only the master&apos;s address</source>
+        <translation>文本包含多台服务器。集群请使用 redis-cluster://HOST:PORT,HOST:PORT；带副本的主节点只需输入主节点地址</translation>
+    </message>
+    <message>
+        <source>multiple URIs form a Redlock quorum, so each must refer to a standalone server rather than Sentinel, a cluster or the sandbox</source>
+        <translation>多个 URI 是独立主节点：每个都必须是单台服务器，不能是 Sentinel、集群或沙箱</translation>
+    </message>
+    <message>
+        <source>%1 is specified twice; the masters in a quorum must all be different</source>
+        <translation>%1 指定了两次；法定人数中的主节点必须各不相同</translation>
     </message>
 </context>
 <context>
@@ -14308,14 +15087,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>已释放。%1</translation>
     </message>
     <message>
-        <source>several connections may belong to the holder, and none is selected: %1</source>
-        <translation>有多个连接可能属于该持有者，未选择任何一个：%1</translation>
-    </message>
-    <message>
-        <source>it is marked as not a lock</source>
-        <translation>有人已将其标记为“非锁”</translation>
-    </message>
-    <message>
         <source>This action applies to one holder. Select only one.</source>
         <translation>此操作只适用于一个持有者。请只选择一个。</translation>
     </message>
@@ -14400,16 +15171,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>Lockscope 未将此 %1 识别为锁，无法确定其持有者。如果它是锁，请在 families.conf 中声明其结构</translation>
     </message>
     <message>
-        <source>neither its name nor its value suggests a lock; the key is treated as a lock because you specified it</source>
-        <translation>其名称和值都没有表明；因为您指定了它，才视为锁</translation>
-    </message>
-    <message>
         <source>The lock was returned to its previous holder.</source>
         <translation>已归还给旧令牌。</translation>
-    </message>
-    <message>
-        <source>No change was needed: the lock already has a TTL or, if you were shortening the TTL, it is already short enough.</source>
-        <translation>无需操作：租约已足够短，或已有 TTL。</translation>
     </message>
     <message>
         <source>Not sent: the batch was stopped before it reached this lock.</source>
@@ -14422,6 +15185,22 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Possibly not a lock: %1.</source>
         <translation>此键可能不是锁：%1。</translation>
+    </message>
+    <message>
+        <source>several connections may belong to the holder, so you must select one: %1</source>
+        <translation>有多个连接可能属于该持有者，必须选择一个：%1</translation>
+    </message>
+    <message>
+        <source>the key is marked as not a lock</source>
+        <translation>该键已被标记为非锁</translation>
+    </message>
+    <message>
+        <source>neither the name nor the value suggests a lock; the key is treated as a lock only because you specified it</source>
+        <translation>键名和值都不像锁；仅因为您指定了该键，才将其视为锁</translation>
+    </message>
+    <message>
+        <source>No change was needed. The lock already has a suitable TTL.</source>
+        <translation>无需更改。锁的 TTL 已符合要求。</translation>
     </message>
 </context>
 <context>
@@ -14477,48 +15256,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>哈希还包含其他数据，恢复操作会将其覆盖</translation>
     </message>
     <message>
-        <source>the waiters have rejoined the queue since then</source>
-        <translation>等待者已在此期间重新排队</translation>
-    </message>
-    <message>
-        <source>its readers&apos; holds are stored in separate keys, which were not saved</source>
-        <translation>其读者的持有记录是单独的键，未被保存</translation>
-    </message>
-    <message>
-        <source>its token was returned to the free list, so restoring it would create an extra token</source>
-        <translation>其令牌已回到空闲令牌中：若恢复旧令牌就会多出一个</translation>
-    </message>
-    <message>
-        <source>this lock consists of several keys, and the single saved key is not a majority</source>
-        <translation>此锁由多个键构成，而只保存了其中一个的值：不足多数</translation>
-    </message>
-    <message>
-        <source>its value was too large to save</source>
-        <translation>其值太大，没有保留</translation>
-    </message>
-    <message>
-        <source>its value could not be read before the action (for example, DUMP was not permitted)</source>
-        <translation>操作前未能读取其值（例如没有 DUMP 权限）</translation>
-    </message>
-    <message>
-        <source>it has no value to restore</source>
-        <translation>它没有可以恢复的值</translation>
-    </message>
-    <message>
         <source>entry %1 changed nothing (%2), so there is nothing to restore</source>
         <translation>条目 %1 没有更改任何内容（%2）：没有可恢复的</translation>
     </message>
     <message>
-        <source>the holder kept the lock and may have released it since; a restored lock would have no holder</source>
-        <translation>它把锁留给了持有者，持有者此后可能已自行释放：恢复后将无人持有它</translation>
-    </message>
-    <message>
         <source>entry %1 cannot be restored: %2</source>
         <translation>条目 %1 无法恢复：%2</translation>
-    </message>
-    <message>
-        <source>the lock spans several keys, so the release also deletes %1, and only one key&apos;s value can be saved</source>
-        <translation>此锁跨多个键，因此释放时还会删除 %1，且只能保存一个键的值</translation>
     </message>
     <message>
         <source>the permit was returned to the free pool, so restoring it would create an extra permit</source>
@@ -14529,16 +15272,52 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>锁的摘要及其在索引中的条目未被保存：该 gem 永远不会清理它</translation>
     </message>
     <message>
-        <source>this release would be irreversible: %1. Release the lock individually and confirm the warning</source>
-        <translation>之后无法恢复：%1。请单独释放它，并确认这一点</translation>
+        <source>the waiters have already rejoined the queue</source>
+        <translation>等待者已在此期间重新排队</translation>
     </message>
     <message>
-        <source>the server at %1 has been replaced or restarted since entry %2 was written (run_id and replication ID differ), so the lock may never have existed there. To restore the lock anyway, allow restoring on another server (--on-other-server)</source>
-        <translation>%1 处响应的服务器与条目 %2 生成时不同（run_id 和复制标识不同），或者它已重新启动：该锁可能从未存在于此。如果它属于那里，请选择恢复到另一台服务器（--on-other-server）</translation>
+        <source>each reader&apos;s holds are stored in separate keys, which were not saved</source>
+        <translation>其读者的持有记录是单独的键，未被保存</translation>
     </message>
     <message>
-        <source>entry %1 is for %2, database %3, but you are connected to %4, database %5: connect to the original server, or allow restoring on another server (--on-other-server)</source>
-        <translation>条目 %1 属于 %2 的数据库 %3，而此处是 %4 的数据库 %5：请连接到那里，或选择恢复到另一台服务器（--on-other-server）</translation>
+        <source>the token was returned to the list of free tokens, so restoring it would create a duplicate</source>
+        <translation>该令牌已归还到空闲令牌列表，恢复它会产生重复的令牌</translation>
+    </message>
+    <message>
+        <source>this lock requires a majority of several keys, but only one key was saved</source>
+        <translation>此锁需要持有多个键中的过半数，但只保存了一个键</translation>
+    </message>
+    <message>
+        <source>this release cannot be undone: %1. To proceed, release this lock on its own and confirm the warning</source>
+        <translation>此次释放无法撤销：%1。如需继续，请单独释放此锁并确认警告</translation>
+    </message>
+    <message>
+        <source>the value was too large to save</source>
+        <translation>值过大，未能保存</translation>
+    </message>
+    <message>
+        <source>the value could not be read before the action (for example, because DUMP was not permitted)</source>
+        <translation>操作前未能读取其值（例如没有 DUMP 权限）</translation>
+    </message>
+    <message>
+        <source>there is no value to restore</source>
+        <translation>没有可恢复的值</translation>
+    </message>
+    <message>
+        <source>the lock consists of several keys, and only one key&apos;s value can be saved. The release also deletes %1</source>
+        <translation>此锁跨多个键，因此释放时还会删除 %1，且只能保存一个键的值</translation>
+    </message>
+    <message>
+        <source>this action did not remove the lock, and its holder may have released it since. Restoring it could leave a lock with no holder</source>
+        <translation>此操作没有移除锁，持有者此后可能已将其释放。恢复可能留下一个没有持有者的锁</translation>
+    </message>
+    <message>
+        <source>the server at %1 has been replaced or restarted since entry %2 was written (its run_id and replication ID have changed), so the lock may never have existed there. To restore the lock anyway, allow restoring on another server (--on-other-server)</source>
+        <translation>写入条目 %2 之后，%1 处的服务器已被替换或重启（run_id 和复制 ID 已改变），该锁可能从未在其上存在过。如仍要恢复，请允许在其他服务器上恢复（--on-other-server）</translation>
+    </message>
+    <message>
+        <source>entry %1 is for %2, database %3, but you are connected to %4, database %5. Connect to the original server, or allow restoring on another server (--on-other-server)</source>
+        <translation>条目 %1 属于 %2 的数据库 %3，但当前连接的是 %4 的数据库 %5。请连接原服务器，或允许在其他服务器上恢复（--on-other-server）</translation>
     </message>
 </context>
 <context>
@@ -14562,10 +15341,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>Key:</source>
         <translation>键：</translation>
-    </message>
-    <message>
-        <source>Token:</source>
-        <translation>令牌：</translation>
     </message>
     <message>
         <source>%1 by %2: %3</source>
@@ -14592,10 +15367,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>关闭(&amp;C)</translation>
     </message>
     <message>
-        <source>Restores the key with its previous value and remaining TTL, provided that the key is free. The holder is not notified and may have stopped in the meantime.</source>
-        <translation>以旧值和剩余的 TTL 恢复该键，且仅当键空闲时。不会通知其持有者；它可能已经放弃。</translation>
-    </message>
-    <message>
         <source>Released:</source>
         <translation>释放于：</translation>
     </message>
@@ -14618,6 +15389,14 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>for example: the worker was still running</source>
         <translation>例如 worker 仍在运行</translation>
+    </message>
+    <message>
+        <source>Restores the lock with its previous value and remaining TTL if no other client has acquired it. The original holder is not notified and may no longer be running.</source>
+        <translation>如果没有其他客户端获取该锁，则以原值和剩余 TTL 恢复它。原持有者不会收到通知，且可能已不在运行。</translation>
+    </message>
+    <message>
+        <source>Fingerprint:</source>
+        <translation>指纹：</translation>
     </message>
 </context>
 <context>
@@ -14676,8 +15455,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>此服务器不允许 %1。</translation>
     </message>
     <message>
-        <source>Open Doctor to see the effects.</source>
-        <translation>诊断会说明代价。</translation>
+        <source>Open Doctor to see which features are affected.</source>
+        <translation>打开“诊断”可查看受影响的功能。</translation>
     </message>
 </context>
 <context>
@@ -14689,10 +15468,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>waiter queue of a fair lock</source>
         <translation>公平锁的等待队列</translation>
-    </message>
-    <message>
-        <source>deadlines of a fair lock&apos;s waiters</source>
-        <translation>公平锁等待者的截止时间</translation>
     </message>
     <message>
         <source>fencing counter</source>
@@ -14755,18 +15530,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>到期时间</translation>
     </message>
     <message>
-        <source>deadlines of the queued waiters</source>
-        <translation>每个等待者保留位置的期限</translation>
-    </message>
-    <message>
-        <source>initialization marker of the semaphore</source>
-        <translation>信号量已建立的标记</translation>
-    </message>
-    <message>
-        <source>another copy of the same lock; holding the lock requires a majority of the copies</source>
-        <translation>同一把锁的另一份：多数键即持有</translation>
-    </message>
-    <message>
         <source>jobs queued for the lock</source>
         <translation>接下来可以获取锁的任务</translation>
     </message>
@@ -14775,79 +15538,194 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>正在获取锁的任务</translation>
     </message>
     <message>
-        <source>explains what this key is</source>
-        <translation>说明此键是什么</translation>
+        <source>timeouts of the clients waiting for a fair lock</source>
+        <translation>公平锁等待者的截止时间</translation>
+    </message>
+    <message>
+        <source>timeouts of the queued waiters</source>
+        <translation>排队等待者的超时时间</translation>
+    </message>
+    <message>
+        <source>marker that shows that the semaphore is initialized</source>
+        <translation>表示信号量已初始化的标记</translation>
+    </message>
+    <message>
+        <source>another copy of the same lock; a client must hold a majority of the copies</source>
+        <translation>同一个锁的另一个副本；客户端必须持有过半数副本</translation>
+    </message>
+    <message>
+        <source>identifies the purpose of this key</source>
+        <translation>标识此键的用途</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::RuleForm</name>
+    <message>
+        <source>Any lock matches the filter</source>
+        <translation>有锁符合筛选条件</translation>
+    </message>
+    <message>
+        <source>A lock is held much longer than usual</source>
+        <translation>锁的持有时间远超平常</translation>
+    </message>
+    <message>
+        <source>The holder&apos;s connection is gone</source>
+        <translation>持有者的连接已断开</translation>
+    </message>
+    <message>
+        <source>Missed renewals reach</source>
+        <translation>缺失的续期次数达到</translation>
+    </message>
+    <message>
+        <source>Blocked waiters reach</source>
+        <translation>被阻塞的等待者数量达到</translation>
+    </message>
+    <message>
+        <source>A fencing token decreases</source>
+        <translation>防护令牌变小</translation>
+    </message>
+    <message>
+        <source>The server loses a held lock</source>
+        <translation>服务器丢失被持有的锁</translation>
+    </message>
+    <message>
+        <source>The number of locks is above</source>
+        <translation>锁的数量大于</translation>
+    </message>
+    <message>
+        <source>The number of locks is below</source>
+        <translation>锁的数量小于</translation>
+    </message>
+    <message>
+        <source>A lock has no TTL</source>
+        <translation>锁没有 TTL</translation>
+    </message>
+    <message>
+        <source>Consecutive expiries reach</source>
+        <translation>连续过期次数达到</translation>
+    </message>
+    <message>
+        <source>Rule</source>
+        <translation>规则</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>The name must be unique and can have up to 40 letters, digits, hyphens, underscores or periods.</source>
+        <translation>名称最多 40 个字符，可用字母、数字、-、_ 和 .，且不能与其他规则重名。</translation>
+    </message>
+    <message>
+        <source>E&amp;nabled</source>
+        <translation>启用(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Filter</source>
+        <translation>过滤</translation>
+    </message>
+    <message>
+        <source>Condition</source>
+        <translation>条件</translation>
+    </message>
+    <message>
+        <source>Threshold</source>
+        <translation>阈值</translation>
+    </message>
+    <message>
+        <source>Fire after</source>
+        <translation>持续时长</translation>
+    </message>
+    <message>
+        <source>Severity</source>
+        <translation>级别</translation>
+    </message>
+    <message>
+        <source>Description</source>
+        <translation>说明</translation>
+    </message>
+    <message>
+        <source>All locks, or a filter such as lock:invoice:* held&gt;10m</source>
+        <translation>所有锁，或筛选条件，例如 lock:invoice:* held&gt;10m</translation>
+    </message>
+    <message>
+        <source>How long the condition must hold before the alert fires, such as 30s or 5m</source>
+        <translation>条件持续多久后触发告警，例如 30s 或 5m</translation>
+    </message>
+    <message>
+        <source>Info</source>
+        <translation>提示</translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation>警告</translation>
+    </message>
+    <message>
+        <source>Critical</source>
+        <translation>严重</translation>
+    </message>
+    <message>
+        <source>Severity:</source>
+        <translation>级别：</translation>
+    </message>
+    <message>
+        <source>Rule:</source>
+        <translation>规则：</translation>
+    </message>
+    <message>
+        <source>Name:</source>
+        <translation>名称：</translation>
+    </message>
+    <message>
+        <source>Filter:</source>
+        <translation>筛选：</translation>
+    </message>
+    <message>
+        <source>Condition:</source>
+        <translation>条件：</translation>
+    </message>
+    <message>
+        <source>Fire after:</source>
+        <translation>持续时长：</translation>
+    </message>
+    <message>
+        <source>Description:</source>
+        <translation>说明：</translation>
+    </message>
+    <message>
+        <source>Ne&amp;w rule</source>
+        <translation>新建规则(&amp;W)</translation>
+    </message>
+    <message>
+        <source>%1 (default rule)</source>
+        <translation>%1（默认规则）</translation>
+    </message>
+    <message>
+        <source>%1 (default)</source>
+        <translation>%1（默认）</translation>
+    </message>
+    <message>
+        <source>Optional</source>
+        <translation>可选</translation>
+    </message>
+    <message>
+        <source>R&amp;eset</source>
+        <translation>重置(&amp;E)</translation>
+    </message>
+    <message>
+        <source>D&amp;elete</source>
+        <translation>删除(&amp;E)</translation>
     </message>
 </context>
 <context>
     <name>lockscope::Rules</name>
     <message>
-        <source>host and process in the token</source>
-        <translation>令牌中的主机和进程</translation>
-    </message>
-    <message>
         <source>fields of the JSON token</source>
         <translation>JSON 令牌中的字段</translation>
     </message>
     <message>
-        <source>a sorted set of MACHINE_PID_GUID with deadlines, and a TTL</source>
-        <translation>有序集合，成员为 MACHINE_PID_GUID，分数为截止时间，并且有 TTL</translation>
-    </message>
-    <message>
-        <source>a sorted set of MACHINE_PID_GUID with deadlines, but no TTL</source>
-        <translation>有序集合，成员为 MACHINE_PID_GUID，分数为截止时间，但没有 TTL</translation>
-    </message>
-    <message>
-        <source>a hash named rql:lock:NAME with acq_id, hst_id, ts and ini_ttl</source>
-        <translation>名为 rql:lock:NAME 的哈希，含 acq_id、hst_id、ts 和 ini_ttl</translation>
-    </message>
-    <message>
-        <source>a hash with one field CLIENT_UUID:THREAD and its count, and a TTL</source>
-        <translation>哈希，只有一个字段 CLIENT_UUID:THREAD 及其计数，并且有 TTL</translation>
-    </message>
-    <message>
-        <source>a sorted set of base64 tokens of 32 bytes (and __write__) with deadlines, and a TTL</source>
-        <translation>有序集合，成员为 32 字节的 base64 令牌（以及 __write__），分数为截止时间，并且有 TTL</translation>
-    </message>
-    <message>
-        <source>16 letters and a TTL</source>
-        <translation>16 个字母，有 TTL</translation>
-    </message>
-    <message>
-        <source>16 random bytes in base64url and a TTL</source>
-        <translation>base64url 编码的 16 个随机字节，有 TTL</translation>
-    </message>
-    <message>
-        <source>20 random bytes and a TTL</source>
-        <translation>20 个随机字节，有 TTL</translation>
-    </message>
-    <message>
-        <source>a sorted set of base64 tokens of 32 bytes (and __write__) with deadlines, but no TTL</source>
-        <translation>有序集合，成员为 32 字节的 base64 令牌（以及 __write__），分数为截止时间，但没有 TTL</translation>
-    </message>
-    <message>
-        <source>a hash named rql:lock:NAME with acq_id, ts and ini_ttl</source>
-        <translation>名为 rql:lock:NAME 的哈希，含 acq_id、ts 和 ini_ttl</translation>
-    </message>
-    <message>
-        <source>32 hexadecimal digits and a TTL</source>
-        <translation>32 位十六进制数，有 TTL</translation>
-    </message>
-    <message>
-        <source>a random UUID and a TTL</source>
-        <translation>随机 UUID，有 TTL</translation>
-    </message>
-    <message>
         <source>a random UUID in a Bull job key</source>
         <translation>Bull 作业名称下的随机 UUID</translation>
-    </message>
-    <message>
-        <source>a random UUID in a key with a Bull job key suffix</source>
-        <translation>名称结尾像 Bull 作业，值为随机 UUID</translation>
-    </message>
-    <message>
-        <source>a worker ID and counter in BullMQ&apos;s format, in a job key</source>
-        <translation>作业名称下，BullMQ 写入的工作进程和计数器</translation>
     </message>
     <message>
         <source>the worker ID in the token</source>
@@ -14866,52 +15744,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>名称、类型和值与此库留下的一致</translation>
     </message>
     <message>
-        <source>16 letters, a TTL, and a lock-like name</source>
-        <translation>16 个字母，有 TTL，且名称表明是锁</translation>
-    </message>
-    <message>
-        <source>16 letters, a TTL with an extra 500 ms, and a lock-like name</source>
-        <translation>16 个字母，TTL 为整秒加半秒，且名称表明是锁</translation>
-    </message>
-    <message>
-        <source>NAME.lock.LOCK fields in Huey&apos;s results hash</source>
-        <translation>Huey 结果中的字段 NAME.lock.LOCK</translation>
-    </message>
-    <message>
         <source>the Huey lock name in the field</source>
         <translation>字段中 Huey 锁的名称</translation>
     </message>
     <message>
-        <source>16 letters and digits in a key that follows Laravel&apos;s lock naming</source>
-        <translation>Laravel 所用名称下的 16 个字母和数字</translation>
-    </message>
-    <message>
-        <source>16 letters and digits, a TTL, and a lock-like name</source>
-        <translation>16 个字母和数字，有 TTL，且名称表明是锁</translation>
-    </message>
-    <message>
-        <source>13 digits under lock. that match the key&apos;s expiry time</source>
-        <translation>lock. 之下的 13 位数字，即该键的到期时间</translation>
-    </message>
-    <message>
-        <source>the time and node of a version 1 UUID</source>
-        <translation>UUID 版本 1：其中的时间和网络节点</translation>
-    </message>
-    <message>
-        <source>a Unix time in milliseconds in the token</source>
-        <translation>令牌中自 1970 年以来的毫秒数</translation>
-    </message>
-    <message>
-        <source>a time and host in ShedLock&apos;s format</source>
-        <translation>ShedLock 写入的时间和主机</translation>
-    </message>
-    <message>
         <source>specified by the operator</source>
         <translation>由操作者指定</translation>
-    </message>
-    <message>
-        <source>specified by the operator, with a TTL and a token-like value</source>
-        <translation>由操作者指定，有 TTL，且值的形式像令牌</translation>
     </message>
     <message>
         <source>a lock-like name</source>
@@ -14930,116 +15768,16 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>值的形式像令牌，并且有 TTL</translation>
     </message>
     <message>
-        <source>the name suggests work in progress, and the value identifies a holder</source>
-        <translation>名称表明有人正在处理，值说明是谁</translation>
-    </message>
-    <message>
-        <source>the name suggests work in progress</source>
-        <translation>名称表明有人正在处理</translation>
-    </message>
-    <message>
-        <source>the name indicates a lock, and the value describes its holder or purpose</source>
-        <translation>名称表明这是锁，且值描述了其持有者或用途</translation>
-    </message>
-    <message>
-        <source>the value says that the key is locked, and the key has a TTL</source>
-        <translation>值表明该键已锁定，且键有 TTL</translation>
-    </message>
-    <message>
-        <source>the value names a host and a process</source>
-        <translation>值包含主机和进程</translation>
-    </message>
-    <message>
-        <source>the name indicates a job or an exclusive role, and the key has a TTL</source>
-        <translation>名称表明这是作业或独占角色，且键有 TTL</translation>
-    </message>
-    <message>
-        <source>the name indicates a lock, and each element looks like a holder</source>
-        <translation>名称表明这是锁，且每个元素都像持有者</translation>
-    </message>
-    <message>
-        <source>the name indicates locks, and each field contains a token</source>
-        <translation>名称表明这是锁，且每个字段都包含令牌</translation>
-    </message>
-    <message>
-        <source>a single token with a hold count, and a short TTL</source>
-        <translation>单个带持有计数的令牌，且 TTL 较短</translation>
-    </message>
-    <message>
-        <source>the name indicates a lock, and a field of the hash names its holder</source>
-        <translation>名称表明这是锁，且哈希的某个字段指明了持有者</translation>
-    </message>
-    <message>
-        <source>16 random bytes in base64url, a TTL, and a lock-like name</source>
-        <translation>base64url 编码的 16 个随机字节，有 TTL，且名称表明是锁</translation>
-    </message>
-    <message>
-        <source>16 random bytes in base64url followed by text, a TTL, and a lock-like name</source>
-        <translation>base64url 编码的 16 个随机字节，后面有文本，有 TTL，且名称表明是锁</translation>
-    </message>
-    <message>
         <source>metadata appended to the token</source>
         <translation>程序写在令牌之后的内容</translation>
-    </message>
-    <message>
-        <source>process, thread and fiber in the acquirer ID</source>
-        <translation>获取者标识中的进程、线程和纤程</translation>
-    </message>
-    <message>
-        <source>a sorted set of UUIDs and their acquisition times, with semaphore: in its name and a TTL</source>
-        <translation>名称中含 semaphore: 的有序集合，成员为 UUID，分数为到达时间，并且有 TTL</translation>
-    </message>
-    <message>
-        <source>a hash with one field CLIENT_UUID:THREAD and its count, but without the TTL that Redisson sets</source>
-        <translation>哈希，只有一个字段 CLIENT_UUID:THREAD 及其计数；Redisson 本应设置 TTL</translation>
-    </message>
-    <message>
-        <source>Redisson&apos;s client ID, shared by all locks of one process</source>
-        <translation>Redisson 的客户端标识：同一进程的所有锁都相同</translation>
-    </message>
-    <message>
-        <source>the Java thread ID after Redisson&apos;s client ID</source>
-        <translation>Redisson 客户端标识之后的 Java 线程号</translation>
-    </message>
-    <message>
-        <source>the Redisson transaction ID after the thread ID</source>
-        <translation>线程之后是 Redisson 事务的标识</translation>
-    </message>
-    <message>
-        <source>the waiter queue of a fair lock with no holder: the first waiter blocks all others</source>
-        <translation>无人持有的公平锁的等待队列：第一个等待者阻挡了所有其他等待者</translation>
-    </message>
-    <message>
-        <source>a number in a key named HASH:semaphore, Redisson&apos;s format for map semaphores</source>
-        <translation>名为 HASH:semaphore 的键中的数字，Redisson 为映射如此命名</translation>
-    </message>
-    <message>
-        <source>20 random bytes, a TTL, and a lock-like name</source>
-        <translation>20 个随机字节，有 TTL，且名称表明是锁</translation>
     </message>
     <message>
         <source>Sidekiq job ID</source>
         <translation>Sidekiq 的任务号</translation>
     </message>
     <message>
-        <source>16 letters and digits under lock:, with Foundatio&apos;s default TTL of 20 min</source>
-        <translation>lock: 下的 16 个字母和数字，保留 20 分钟，与 Foundatio 的做法相同</translation>
-    </message>
-    <message>
-        <source>a cache record named `LOCKED_RECORD_INFO_`</source>
-        <translation>名为 `LOCKED_RECORD_INFO_` 的缓存记录</translation>
-    </message>
-    <message>
-        <source>the name of a task under `framework/crontab-`, and a TTL</source>
-        <translation>`framework/crontab-` 下的任务名称，且有 TTL</translation>
-    </message>
-    <message>
         <source>the fields `lockOwner` and `lockUntil` in a cache entry</source>
         <translation>缓存项中的字段 `lockOwner` 和 `lockUntil`</translation>
-    </message>
-    <message>
-        <source>a machine name, process ID and GUID in DistributedLock&apos;s format, and a TTL</source>
-        <translation>DistributedLock 写入的机器、进程和 GUID，有 TTL</translation>
     </message>
     <message>
         <source>a machine name, process ID and GUID in DistributedLock&apos;s format</source>
@@ -15058,30 +15796,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>DistributedLock 写入的机器名和进程号</translation>
     </message>
     <message>
-        <source>a value of 16 letters and digits in a key with a Laravel prefix</source>
-        <translation>Laravel 前缀下的 16 个字母和数字</translation>
-    </message>
-    <message>
-        <source>a value of 20 letters and digits in a key with a Laravel prefix and a TTL (Redis::funnel)</source>
-        <translation>Laravel 前缀下的 20 个字母和数字，并有 TTL：Redis::funnel</translation>
-    </message>
-    <message>
-        <source>a value of 16 letters and digits, and a TTL</source>
-        <translation>16 个字母和数字，有 TTL</translation>
-    </message>
-    <message>
-        <source>a host and process in a key prefixed with lock:owner: that has no TTL</source>
-        <translation>lock:owner: 之下的主机和进程，没有 TTL</translation>
-    </message>
-    <message>
-        <source>a host and process in a key prefixed with lock:owner:</source>
-        <translation>lock:owner: 之下的主机和进程</translation>
-    </message>
-    <message>
-        <source>a key named PREFIX/lockfiles/HASH that stores a reader count or &apos;exclusive&apos;, in Nextcloud&apos;s format</source>
-        <translation>PREFIX/lockfiles/HASH 下的读者数量或独占标记，与 Nextcloud 的做法相同</translation>
-    </message>
-    <message>
         <source>a key prefixed with &apos;lock.&apos; that has a 13-digit value and a TTL</source>
         <translation>lock. 之下的 13 位数字，有 TTL</translation>
     </message>
@@ -15098,24 +15812,12 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>lock: 下的文本，且服务器认识 python-redis-lock 的脚本</translation>
     </message>
     <message>
-        <source>a sorted set, semaphore:NAME, that has a TTL and contains UUIDs with their acquisition times</source>
-        <translation>名为 semaphore:NAME 的有序集合，成员为 UUID，分数为到达时间，并且有 TTL</translation>
-    </message>
-    <message>
-        <source>a key that has a latch-like name and no TTL, and stores a number in Redisson&apos;s format</source>
-        <translation>名称表明是闭锁且没有 TTL 的数字，如 Redisson 倒计数所写</translation>
-    </message>
-    <message>
         <source>a hash that has a TTL and stores a holder, expire_time and lock_count for each locked value</source>
         <translation>哈希，每个被锁的值都有持有者、expire_time 和 lock_count，并且有 TTL</translation>
     </message>
     <message>
         <source>a hash that stores a holder, expire_time and lock_count for each locked value, but lacks the TTL that Redisson sets</source>
         <translation>哈希，每个被锁的值都有持有者、expire_time 和 lock_count；Redisson 本应设置 TTL</translation>
-    </message>
-    <message>
-        <source>a sorted set, {NAME}:timeout, that holds 16-byte permits and their deadlines</source>
-        <translation>名为 {NAME}:timeout 的有序集合，成员为 16 字节的许可，分数为截止时间</translation>
     </message>
     <message>
         <source>a hash that has a TTL, a &apos;mode&apos; field (read or write) and CLIENT_UUID:THREAD fields</source>
@@ -15130,36 +15832,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>一个数字，且名称表明是信号量</translation>
     </message>
     <message>
-        <source>the key was specified by the operator and, like a semaphore, stores a number and has no TTL</source>
-        <translation>由操作者指定，并且是没有 TTL 的数字，与信号量留下的相同</translation>
-    </message>
-    <message>
-        <source>a hash, NAME:GRABBED, that stores tokens and their acquisition times</source>
-        <translation>名为 NAME:GRABBED 的哈希，保存令牌及其取出时间</translation>
-    </message>
-    <message>
         <source>a key prefixed with &apos;rueidislock:&apos; that has a 24-byte value and a TTL</source>
         <translation>rueidislock: 之下的 24 个字节，有 TTL</translation>
-    </message>
-    <message>
-        <source>a hash, uniquejobs:DIGEST:LOCKED, that stores job IDs</source>
-        <translation>名为 uniquejobs:DIGEST:LOCKED 的哈希，字段为任务号</translation>
-    </message>
-    <message>
-        <source>a hash, PREFIX:DIGEST:LOCKED, that stores Sidekiq job IDs, each with a time or description</source>
-        <translation>名为 PREFIX:DIGEST:LOCKED 的哈希，保存 Sidekiq 的任务标识，各带时间或说明</translation>
-    </message>
-    <message>
-        <source>a REGISTRY:PATH key with a random UUID value, a lock-like name, and a TTL of at most 60 s</source>
-        <translation>REGISTRY:PATH 之下的随机 UUID，名称表明是锁，不超过 60 秒</translation>
-    </message>
-    <message>
-        <source>a REGISTRY:PATH key with a random UUID value and a lock-like name</source>
-        <translation>REGISTRY:PATH 之下的随机 UUID，且名称表明是锁</translation>
-    </message>
-    <message>
-        <source>a REGISTRY:PATH key with a random UUID value</source>
-        <translation>REGISTRY:PATH 之下的随机 UUID</translation>
     </message>
     <message>
         <source>a Kombu key that contains a UUID</source>
@@ -15266,10 +15940,6 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>协调器任务名称下的 Seata 服务器地址</translation>
     </message>
     <message>
-        <source>a hash whose name is `lockf` or `lockp` followed by an inode number, and whose fields identify the session and lock owner</source>
-        <translation>`lockf` 或 `lockp` 加 inode 之下，以会话和锁持有者作为字段</translation>
-    </message>
-    <message>
         <source>a hash that has a TTL and fields of the form `EX:SESSION` or `SH:SESSION`</source>
         <translation>字段 `EX:SESSION` 或 `SH:SESSION`，且有 TTL</translation>
     </message>
@@ -15288,6 +15958,290 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
     <message>
         <source>a key in the `lonely_job:` namespace that contains an expiry time</source>
         <translation>`lonely_job:` 下的过期时间</translation>
+    </message>
+    <message>
+        <source>a random UUID in a key whose name ends like that of a Bull job lock</source>
+        <translation>键名后缀与 Bull 作业锁相同，值为随机 UUID</translation>
+    </message>
+    <message>
+        <source>a job key that contains a worker ID and counter in BullMQ&apos;s format</source>
+        <translation>作业键，包含 BullMQ 格式的工作进程 ID 和计数器</translation>
+    </message>
+    <message>
+        <source>a key that has a TTL and contains a machine name, process ID and GUID in DistributedLock&apos;s format</source>
+        <translation>键有 TTL，包含 DistributedLock 格式的机器名、进程 ID 和 GUID</translation>
+    </message>
+    <message>
+        <source>a sorted set that has a TTL and contains MACHINE_PID_GUID members with expiry times</source>
+        <translation>有序集合，成员为 MACHINE_PID_GUID，分数为截止时间，并且有 TTL</translation>
+    </message>
+    <message>
+        <source>a sorted set that contains MACHINE_PID_GUID members with expiry times, but has no TTL</source>
+        <translation>有序集合，成员为 MACHINE_PID_GUID，分数为截止时间，但没有 TTL</translation>
+    </message>
+    <message>
+        <source>a key with a 16-letter value, a TTL and a lock-like name</source>
+        <translation>16 个字母，有 TTL，且名称表明是锁</translation>
+    </message>
+    <message>
+        <source>a key with a 16-letter value, a lock-like name, and a TTL that includes go-zero&apos;s extra 500 ms</source>
+        <translation>值为 16 个字母，键名像锁，且 TTL 含有 go-zero 附加的 500 毫秒</translation>
+    </message>
+    <message>
+        <source>a key with a 16-letter value and a TTL</source>
+        <translation>16 个字母，有 TTL</translation>
+    </message>
+    <message>
+        <source>fields named NAME.lock.LOCK in Huey&apos;s results hash</source>
+        <translation>Huey 结果哈希中名为 NAME.lock.LOCK 的字段</translation>
+    </message>
+    <message>
+        <source>a key that is named like a Laravel lock and contains 16 alphanumeric characters</source>
+        <translation>键名符合 Laravel 锁的命名，值为 16 位字母或数字</translation>
+    </message>
+    <message>
+        <source>a key that has a Laravel prefix and contains 16 alphanumeric characters</source>
+        <translation>键有 Laravel 前缀，值为 16 位字母或数字</translation>
+    </message>
+    <message>
+        <source>a key that has a Laravel prefix and a TTL, and contains 20 alphanumeric characters (Redis::funnel)</source>
+        <translation>键有 Laravel 前缀和 TTL，值为 20 位字母或数字（Redis::funnel）</translation>
+    </message>
+    <message>
+        <source>a key that has a TTL and a lock-like name, and contains 16 alphanumeric characters</source>
+        <translation>16 个字母和数字，有 TTL，且名称表明是锁</translation>
+    </message>
+    <message>
+        <source>a key that has a TTL and contains 16 alphanumeric characters</source>
+        <translation>16 个字母和数字，有 TTL</translation>
+    </message>
+    <message>
+        <source>a key prefixed with &apos;lock:owner:&apos; that contains a host name and process ID and has no TTL</source>
+        <translation>键以“lock:owner:”开头，包含主机名和进程 ID，没有 TTL</translation>
+    </message>
+    <message>
+        <source>a key prefixed with &apos;lock:owner:&apos; that contains a host name and process ID</source>
+        <translation>键以“lock:owner:”开头，包含主机名和进程 ID</translation>
+    </message>
+    <message>
+        <source>a key named PREFIX/lockfiles/HASH that stores a reader count or the word &apos;exclusive&apos;, as Nextcloud does</source>
+        <translation>名为 PREFIX/lockfiles/HASH 的键，保存读取者数量或“exclusive”，与 Nextcloud 相同</translation>
+    </message>
+    <message>
+        <source>a key prefixed with &apos;lock.&apos; whose 13-digit value matches its expiry time</source>
+        <translation>键以“lock.”开头，其 13 位数字值与过期时间一致</translation>
+    </message>
+    <message>
+        <source>the timestamp and node ID in a version 1 UUID</source>
+        <translation>版本 1 UUID 中的时间戳和节点 ID</translation>
+    </message>
+    <message>
+        <source>the host and process ID in the token</source>
+        <translation>令牌中的主机和进程</translation>
+    </message>
+    <message>
+        <source>a Unix timestamp (in milliseconds) in the token</source>
+        <translation>令牌中的 Unix 时间戳（毫秒）</translation>
+    </message>
+    <message>
+        <source>a timestamp and host name in ShedLock&apos;s format</source>
+        <translation>ShedLock 格式的时间戳和主机名</translation>
+    </message>
+    <message>
+        <source>the key was specified by the operator and has a TTL and a token-like value</source>
+        <translation>由操作者指定，有 TTL，且值的形式像令牌</translation>
+    </message>
+    <message>
+        <source>the key name suggests work in progress, and the value identifies a holder</source>
+        <translation>键名表明有工作正在进行，且值标识了持有者</translation>
+    </message>
+    <message>
+        <source>the key name suggests work in progress</source>
+        <translation>键名表明有工作正在进行</translation>
+    </message>
+    <message>
+        <source>the key name indicates a lock, and the value describes its holder or purpose</source>
+        <translation>名称表明这是锁，且值描述了其持有者或用途</translation>
+    </message>
+    <message>
+        <source>the value indicates a locked state, and the key has a TTL</source>
+        <translation>值表明该键已锁定，且键有 TTL</translation>
+    </message>
+    <message>
+        <source>the value identifies a host and a process</source>
+        <translation>值包含主机和进程</translation>
+    </message>
+    <message>
+        <source>the key name indicates a job or an exclusive role, and the key has a TTL</source>
+        <translation>名称表明这是作业或独占角色，且键有 TTL</translation>
+    </message>
+    <message>
+        <source>the key name indicates an operation, and the key has a TTL</source>
+        <translation>名称表明这是一项操作，且键有 TTL</translation>
+    </message>
+    <message>
+        <source>the key name indicates a lock, and each element looks like a holder</source>
+        <translation>名称表明这是锁，且每个元素都像持有者</translation>
+    </message>
+    <message>
+        <source>the key name indicates a collection of locks, and each field contains a token</source>
+        <translation>名称表明这是锁，且每个字段都包含令牌</translation>
+    </message>
+    <message>
+        <source>a key that has a short TTL and contains a single token with a hold count</source>
+        <translation>单个带持有计数的令牌，且 TTL 较短</translation>
+    </message>
+    <message>
+        <source>the key name indicates a lock, and one of the hash fields identifies the holder</source>
+        <translation>名称表明这是锁，且哈希的某个字段指明了持有者</translation>
+    </message>
+    <message>
+        <source>a key that has a TTL and a lock-like name, and contains 16 random bytes encoded as base64url</source>
+        <translation>base64url 编码的 16 个随机字节，有 TTL，且名称表明是锁</translation>
+    </message>
+    <message>
+        <source>a key that has a TTL and a lock-like name, and contains 16 random bytes encoded as base64url, followed by text</source>
+        <translation>base64url 编码的 16 个随机字节，后面有文本，有 TTL，且名称表明是锁</translation>
+    </message>
+    <message>
+        <source>a key that has a TTL and contains 16 random bytes encoded as base64url</source>
+        <translation>base64url 编码的 16 个随机字节，有 TTL</translation>
+    </message>
+    <message>
+        <source>a hash named rql:lock:NAME with the fields acq_id, hst_id, ts and ini_ttl</source>
+        <translation>名为 rql:lock:NAME 的哈希，含 acq_id、hst_id、ts 和 ini_ttl</translation>
+    </message>
+    <message>
+        <source>a hash named rql:lock:NAME with the fields acq_id, ts and ini_ttl</source>
+        <translation>名为 rql:lock:NAME 的哈希，含 acq_id、ts 和 ini_ttl</translation>
+    </message>
+    <message>
+        <source>the process, thread and fiber IDs in the acquirer ID</source>
+        <translation>获取者标识中的进程、线程和纤程</translation>
+    </message>
+    <message>
+        <source>a sorted set named semaphore:NAME that has a TTL and contains UUIDs with their acquisition times</source>
+        <translation>名为 semaphore:NAME 的有序集合，成员为 UUID，分数为到达时间，并且有 TTL</translation>
+    </message>
+    <message>
+        <source>a sorted set that has a TTL and &apos;semaphore:&apos; in its name, and contains UUIDs with their acquisition times</source>
+        <translation>名称中含 semaphore: 的有序集合，成员为 UUID，分数为到达时间，并且有 TTL</translation>
+    </message>
+    <message>
+        <source>a hash that has a TTL and a single CLIENT_UUID:THREAD field with a hold count</source>
+        <translation>哈希，只有一个字段 CLIENT_UUID:THREAD 及其计数，并且有 TTL</translation>
+    </message>
+    <message>
+        <source>a hash that has a single CLIENT_UUID:THREAD field with a hold count, but lacks the TTL that Redisson sets</source>
+        <translation>哈希，只有一个字段 CLIENT_UUID:THREAD 及其计数；Redisson 本应设置 TTL</translation>
+    </message>
+    <message>
+        <source>a key that is named like a Redisson latch, stores a number and has no TTL</source>
+        <translation>键名像 Redisson 闭锁，保存数字且没有 TTL</translation>
+    </message>
+    <message>
+        <source>the Redisson client ID, which is the same for all locks held by one process</source>
+        <translation>Redisson 的客户端标识：同一进程的所有锁都相同</translation>
+    </message>
+    <message>
+        <source>the Java thread ID that follows the Redisson client ID</source>
+        <translation>Redisson 客户端标识之后的 Java 线程号</translation>
+    </message>
+    <message>
+        <source>the Redisson transaction ID that follows the thread ID</source>
+        <translation>线程 ID 之后的 Redisson 事务 ID</translation>
+    </message>
+    <message>
+        <source>a sorted set named {NAME}:timeout that contains 16-byte permit IDs with their expiry times</source>
+        <translation>名为 {NAME}:timeout 的有序集合，成员为 16 字节的许可，分数为截止时间</translation>
+    </message>
+    <message>
+        <source>the waiter queue of a fair lock that has no holder; the first waiter is blocking all the others</source>
+        <translation>无人持有的公平锁的等待队列：第一个等待者阻挡了所有其他等待者</translation>
+    </message>
+    <message>
+        <source>a number in a key named HASH:semaphore, which is how Redisson stores the semaphores of a map</source>
+        <translation>名为 HASH:semaphore 的键中的数字，Redisson 为映射如此命名</translation>
+    </message>
+    <message>
+        <source>the key was specified by the operator and looks like a semaphore: it stores a number and has no TTL</source>
+        <translation>由操作者指定，并且是没有 TTL 的数字，与信号量留下的相同</translation>
+    </message>
+    <message>
+        <source>a key that has a TTL and a lock-like name, and contains 20 random bytes</source>
+        <translation>20 个随机字节，有 TTL，且名称表明是锁</translation>
+    </message>
+    <message>
+        <source>a key that has a TTL and contains 20 random bytes</source>
+        <translation>20 个随机字节，有 TTL</translation>
+    </message>
+    <message>
+        <source>a hash named NAME:GRABBED that stores tokens and their acquisition times</source>
+        <translation>名为 NAME:GRABBED 的哈希，保存令牌及其取出时间</translation>
+    </message>
+    <message>
+        <source>a hash named uniquejobs:DIGEST:LOCKED that stores job IDs</source>
+        <translation>名为 uniquejobs:DIGEST:LOCKED 的哈希，字段为任务号</translation>
+    </message>
+    <message>
+        <source>a hash named PREFIX:DIGEST:LOCKED that stores Sidekiq job IDs, each with a timestamp or description</source>
+        <translation>名为 PREFIX:DIGEST:LOCKED 的哈希，保存 Sidekiq 的任务标识，各带时间或说明</translation>
+    </message>
+    <message>
+        <source>a key named REGISTRY:PATH that looks like a lock, contains a random UUID, and has a TTL of at most 60 s</source>
+        <translation>名为 REGISTRY:PATH 且像锁的键，包含随机 UUID，TTL 不超过 60 秒</translation>
+    </message>
+    <message>
+        <source>a key named REGISTRY:PATH that looks like a lock and contains a random UUID</source>
+        <translation>名为 REGISTRY:PATH 且像锁的键，包含随机 UUID</translation>
+    </message>
+    <message>
+        <source>a key named REGISTRY:PATH that contains a random UUID</source>
+        <translation>名为 REGISTRY:PATH 的键，包含随机 UUID</translation>
+    </message>
+    <message>
+        <source>a sorted set that has a TTL and contains 32-byte tokens in base64 (or the __write__ marker) with expiry times</source>
+        <translation>有序集合，成员为 32 字节的 base64 令牌（以及 __write__），分数为截止时间，并且有 TTL</translation>
+    </message>
+    <message>
+        <source>a sorted set that contains 32-byte tokens in base64 (or the __write__ marker) with expiry times, but has no TTL</source>
+        <translation>有序集合，成员为 32 字节的 base64 令牌（以及 __write__），分数为截止时间，但没有 TTL</translation>
+    </message>
+    <message>
+        <source>a key that has a TTL and contains 32 hexadecimal digits</source>
+        <translation>32 位十六进制数，有 TTL</translation>
+    </message>
+    <message>
+        <source>a key prefixed with &quot;lock:&quot; that contains 16 alphanumeric characters and has Foundatio&apos;s default TTL of 20 minutes</source>
+        <translation>键以“lock:”开头，值为 16 位字母或数字，TTL 为 Foundatio 默认的 20 分钟</translation>
+    </message>
+    <message>
+        <source>a key that has a TTL and contains a random UUID</source>
+        <translation>随机 UUID，有 TTL</translation>
+    </message>
+    <message>
+        <source>a cache record whose name contains `LOCKED_RECORD_INFO_`</source>
+        <translation>名称包含 `LOCKED_RECORD_INFO_` 的缓存记录</translation>
+    </message>
+    <message>
+        <source>a hash named `lockf` or `lockp` followed by an inode number, with fields that identify the session and lock owner</source>
+        <translation>名为 `lockf` 或 `lockp` 加 inode 编号的哈希，其字段标识会话和锁持有者</translation>
+    </message>
+    <message>
+        <source>a key prefixed with `framework/crontab-` that has a TTL and contains a task name</source>
+        <translation>键以 `framework/crontab-` 开头，有 TTL 且包含任务名称</translation>
+    </message>
+    <message>
+        <source>a MessagePack list of acquisition times and tokens</source>
+        <translation>由加锁时间和令牌组成的 MessagePack 列表</translation>
+    </message>
+    <message>
+        <source>a hash that has a TTL and a sequence number in the field `index`</source>
+        <translation>有 TTL 且字段 `index` 中是序号的哈希</translation>
+    </message>
+    <message>
+        <source>a key that has a binary name with a queue or task lock prefix, and stores an expiry time</source>
+        <translation>名称是带有队列锁或任务锁前缀的二进制数据，值为过期时间</translation>
     </message>
 </context>
 <context>
@@ -15373,16 +16327,8 @@ unix:///path/redis.sock   sandbox:?masters=3&amp;workload=demo   …?ssh=[user@]
         <translation>种子 %1。</translation>
     </message>
     <message>
-        <source>%1 held: no violation in %2.</source>
-        <translation>%1 守住了：%2中没有破坏。</translation>
-    </message>
-    <message>
         <source>Critical sections entered per second</source>
         <translation>每秒进入的临界区</translation>
-    </message>
-    <message>
-        <source>Follow the latest data (Home)</source>
-        <translation>跟随运行的末端（Home）</translation>
     </message>
     <message>
         <source>Zoom in (+)</source>
@@ -15421,20 +16367,12 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>%2 个客户端中 %1 个在等待，%3 个持有锁。</translation>
     </message>
     <message>
-        <source>No valid order of operations explains the replies of the lock service: %1.</source>
-        <translation>没有任何操作顺序能解释锁服务的响应：%1。</translation>
-    </message>
-    <message>
         <source>The run was stopped early.</source>
         <translation>运行被提前停止。</translation>
     </message>
     <message>
         <source>This is not proof of safety. The result applies only to this load, these faults and this seed.</source>
         <translation>这不是证明：只是这个负载、这些故障和这个种子没有破坏它。</translation>
-    </message>
-    <message>
-        <source>linearizability</source>
-        <translation>线性一致性</translation>
     </message>
     <message>
         <source>Median and p99 latency of successful acquisition attempts</source>
@@ -15453,8 +16391,20 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>被破坏：%1，共 %2。</translation>
     </message>
     <message>
-        <source>The %1 strategy violated safety: %2 in %3.</source>
-        <translation>%1 被破坏：%2，共 %3。</translation>
+        <source>Follow the latest data (End)</source>
+        <translation>跟随最新数据 (End)</translation>
+    </message>
+    <message>
+        <source>The adapter failed: %1</source>
+        <translation>适配器出错：%1</translation>
+    </message>
+    <message>
+        <source>These operations cannot be put in any order that is consistent with the lock service&apos;s replies: %1.</source>
+        <translation>没有任何操作顺序能解释锁服务的响应：%1。</translation>
+    </message>
+    <message>
+        <source>Bad habit: %1 %2</source>
+        <translation>不良用法：%1 %2</translation>
     </message>
 </context>
 <context>
@@ -15505,20 +16455,12 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>其文件夹为只读</translation>
     </message>
     <message>
-        <source>the system does not allow replacing the file</source>
-        <translation>系统不允许您替换它</translation>
-    </message>
-    <message>
         <source>no space is left on the disk</source>
         <translation>其磁盘上没有剩余空间</translation>
     </message>
     <message>
         <source>your disk quota is exceeded</source>
         <translation>您的磁盘空间配额已用完</translation>
-    </message>
-    <message>
-        <source>no space is left: the file size limit was reached (ulimit -f)</source>
-        <translation>没有空间可供写入：此处的文件不能更大（ulimit -f）</translation>
     </message>
     <message>
         <source>the file system is read-only</source>
@@ -15551,6 +16493,14 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>the file cannot be locked</source>
         <translation>无法针对其他程序将其锁定</translation>
+    </message>
+    <message>
+        <source>the operating system does not allow the file to be replaced</source>
+        <translation>操作系统不允许替换该文件</translation>
+    </message>
+    <message>
+        <source>no space is left because the file size limit was reached (ulimit -f)</source>
+        <translation>已达到文件大小上限（ulimit -f），没有可用空间</translation>
     </message>
 </context>
 <context>
@@ -15603,8 +16553,8 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>在 %1 个副本上扫描（最差：%2）</translation>
     </message>
     <message>
-        <source>Each lock found on a replica is confirmed on its master before it is shown. Locks not yet replicated are detected through the master&apos;s notifications or a later scan.</source>
-        <translation>在那里找到的每个锁，都会先在其主节点上读取再显示。副本尚未得到的内容，由主节点的通知得知，或由之后的扫描找到。</translation>
+        <source>Locks found on a replica are confirmed on the master before they are shown. Locks that have not been replicated yet are detected through the master&apos;s notifications or by a later scan.</source>
+        <translation>在副本上找到的锁会先在主节点上确认再显示。尚未复制的锁通过主节点的通知或之后的扫描发现。</translation>
     </message>
 </context>
 <context>
@@ -15656,14 +16606,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>%1 是空的</translation>
     </message>
     <message>
-        <source>the first line is empty, and only the first line is used</source>
-        <translation>其第一行为空，而只有第一行有效</translation>
-    </message>
-    <message>
-        <source>%1 is not valid UTF-8: save it as UTF-8</source>
-        <translation>%1 不是 UTF-8，而大多数密码是：请将其保存为 UTF-8</translation>
-    </message>
-    <message>
         <source>%1 begins or ends with a space</source>
         <translation>%1 以空格开头或结尾</translation>
     </message>
@@ -15674,6 +16616,14 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>%1 is enclosed in quotes, and the quotes were sent as part of the value</source>
         <translation>%1 带有引号，引号也一同发送了</translation>
+    </message>
+    <message>
+        <source>the first line is empty; the value must be on the first line</source>
+        <translation>第一行为空；值必须写在第一行</translation>
+    </message>
+    <message>
+        <source>%1 is not valid UTF-8; save the file with UTF-8 encoding</source>
+        <translation>%1 不是有效的 UTF-8；请以 UTF-8 编码保存文件</translation>
     </message>
 </context>
 <context>
@@ -15929,20 +16879,12 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>仅靠扫描：短于 %1 的持有可能被漏掉</translation>
     </message>
     <message>
-        <source>listed every few seconds to find holders</source>
-        <translation>每隔几秒列出一次以寻找持有者</translation>
-    </message>
-    <message>
         <source>not checked yet</source>
         <translation>尚未查看</translation>
     </message>
     <message>
         <source>complete: %1 locks, last scan finished %2 ago</source>
         <translation>完整：%1 个锁，上次扫描结束于 %2前</translation>
-    </message>
-    <message>
-        <source>scan %1 is running: %2</source>
-        <translation>第 %1 次扫描进行中：%2</translation>
     </message>
     <message>
         <source>scan %1: %2 in %3</source>
@@ -16001,10 +16943,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>此服务器服务过的锁库</translation>
     </message>
     <message>
-        <source>Based on the scripts cached since the server started (SCRIPT EXISTS)</source>
-        <translation>依据服务器启动以来记住的脚本（SCRIPT EXISTS）</translation>
-    </message>
-    <message>
         <source>Commands sent</source>
         <translation>我们的命令</translation>
     </message>
@@ -16019,14 +16957,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>Changed keys that have not been read yet</source>
         <translation>已变更但尚未重新读取的键</translation>
-    </message>
-    <message>
-        <source>Measured with a PING every two seconds while this window is open</source>
-        <translation>此窗口打开时每两秒一次 PING</translation>
-    </message>
-    <message>
-        <source>No metrics yet. They appear one second after connecting.</source>
-        <translation>尚无数据：连接建立后一秒出现。</translation>
     </message>
     <message>
         <source>Resume</source>
@@ -16044,20 +16974,55 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <source>too many clients to list without blocking the server</source>
         <translation>太多，列出会拖慢它们</translation>
     </message>
+    <message>
+        <source>listed every few seconds to identify holders</source>
+        <translation>每隔几秒列出一次以寻找持有者</translation>
+    </message>
+    <message>
+        <source>scan %1 in progress: %2</source>
+        <translation>第 %1 次扫描进行中：%2</translation>
+    </message>
+    <message>
+        <source>Based on the scripts that the server has cached since it started (SCRIPT EXISTS)</source>
+        <translation>依据服务器启动以来记住的脚本（SCRIPT EXISTS）</translation>
+    </message>
+    <message>
+        <source>Measured with a PING every two seconds while this page is open</source>
+        <translation>此页面打开时，每两秒用 PING 测量一次</translation>
+    </message>
+    <message>
+        <source>No metrics yet. Metrics appear one second after Lockscope connects.</source>
+        <translation>尚无数据：连接建立后一秒出现。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::SessionTrace</name>
     <message>
-        <source>A trace needs the live view. Press Esc to return to it.</source>
-        <translation>追踪需要实时视图。按 Esc 返回。</translation>
+        <source>A trace can only run in the live view. Press Esc to return to it.</source>
+        <translation>只能在实时视图中运行追踪。按 Esc 返回实时视图。</translation>
     </message>
     <message>
-        <source>A trace shows client addresses. Press F8 to leave presentation mode.</source>
-        <translation>追踪会显示客户端地址。按 F8 退出演示模式。</translation>
+        <source>Traces are disabled in presentation mode because they show client addresses. Press F8 to leave presentation mode.</source>
+        <translation>追踪会显示客户端地址，因此在演示模式下不可用。按 F8 退出演示模式。</translation>
     </message>
     <message>
-        <source>A trace needs a connection to the server.</source>
-        <translation>追踪需要连接到服务器。</translation>
+        <source>Connect to a server to run a trace.</source>
+        <translation>请先连接服务器再运行追踪。</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::ShellWindow</name>
+    <message>
+        <source>Open recording</source>
+        <translation>打开录制文件</translation>
+    </message>
+    <message>
+        <source>Recordings (*.lockrec);;All files (*)</source>
+        <translation>录制文件 (*.lockrec);;所有文件 (*)</translation>
+    </message>
+    <message>
+        <source>switch to this tab</source>
+        <translation>切换到此标签页</translation>
     </message>
 </context>
 <context>
@@ -16146,10 +17111,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>事件：%1/秒</translation>
     </message>
     <message>
-        <source>To verify: %1</source>
-        <translation>待核实：%1</translation>
-    </message>
-    <message>
         <source>Data age: %1</source>
         <translation>数据时效：%1</translation>
     </message>
@@ -16162,40 +17123,24 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>已暂停，%1</translation>
     </message>
     <message>
-        <source>Notifications for watched keys</source>
-        <translation>与所观察的键有关的通知</translation>
-    </message>
-    <message>
         <source>Total: %1</source>
         <translation>总计：%1</translation>
-    </message>
-    <message>
-        <source>Merged with a pending read: %1</source>
-        <translation>已合并（该键已在等待读取）：%1</translation>
     </message>
     <message>
         <source>Deferred to the next scan because of high traffic: %1</source>
         <translation>留给下一次扫描（变化的键太多）：%1</translation>
     </message>
     <message>
-        <source>Changed keys that have not been read yet</source>
-        <translation>已变化而尚未重新读取的键</translation>
-    </message>
-    <message>
         <source>Time since the displayed data was last updated</source>
         <translation>显示的状态最近一次更新距今多久</translation>
     </message>
     <message>
-        <source>Changes to watched keys, as reported by client tracking</source>
-        <translation>客户端跟踪报出有变化的被观察键</translation>
+        <source>Merged with an already pending read: %1</source>
+        <translation>已合并（该键已在等待读取）：%1</translation>
     </message>
 </context>
 <context>
     <name>lockscope::Stress</name>
-    <message>
-        <source>No violation in %1 critical sections.</source>
-        <translation>%1 个临界区中没有违规。</translation>
-    </message>
     <message>
         <source>Sections</source>
         <translation>临界区</translation>
@@ -16313,14 +17258,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>距开始的毫秒数</translation>
     </message>
     <message>
-        <source>Clients at the end: waiting (light), holding (dark)</source>
-        <translation>结束时的客户端：等待（浅色）、持有（深色）</translation>
-    </message>
-    <message>
-        <source>Clients around the first violation: waiting (light), holding (dark), paused (yellow), overlap (framed)</source>
-        <translation>第一次违规前后的客户端：等待（浅色）、持有（深色）、暂停（黄色）、重叠（红框）</translation>
-    </message>
-    <message>
         <source>The history was not written: %1</source>
         <translation>历史未能写出：%1</translation>
     </message>
@@ -16329,76 +17266,12 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>带前缀 %2 的 %1 个键未能删除。</translation>
     </message>
     <message>
-        <source>a majority of independent masters, one --uri each</source>
-        <translation>多数独立主节点，各用一个 --uri</translation>
-    </message>
-    <message>
-        <source>SET NX PX, released by compare-and-delete</source>
-        <translation>SET NX PX，以比较并删除来释放</translation>
-    </message>
-    <message>
-        <source>GET, compare in the client, DEL</source>
-        <translation>GET，在客户端比较，DEL</translation>
-    </message>
-    <message>
         <source>nothing</source>
         <translation>没有任何保证</translation>
     </message>
     <message>
-        <source>SET NX without a TTL</source>
-        <translation>不带 TTL 的 SET NX</translation>
-    </message>
-    <message>
-        <source>SETNX, then EXPIRE as a second command</source>
-        <translation>先 SETNX，再用第二条命令 EXPIRE</translation>
-    </message>
-    <message>
-        <source>set-nx with a TTL shorter than the work, without renewal</source>
-        <translation>TTL 短于工作且不续期的 set-nx</translation>
-    </message>
-    <message>
-        <source>nothing beyond the lease</source>
-        <translation>租约之外没有任何保证</translation>
-    </message>
-    <message>
         <source>unknown fault &apos;%1&apos;</source>
         <translation>未知的故障“%1”</translation>
-    </message>
-    <message>
-        <source>clients: 1 to 100000</source>
-        <translation>clients：1 到 100000</translation>
-    </message>
-    <message>
-        <source>keys: 1 to 1000000</source>
-        <translation>keys：1 到 1000000</translation>
-    </message>
-    <message>
-        <source>TTL: 1 ms to one day</source>
-        <translation>TTL：1 毫秒到一天</translation>
-    </message>
-    <message>
-        <source>connections: up to 10000</source>
-        <translation>connections：最多 10000</translation>
-    </message>
-    <message>
-        <source>readers: 0 to 100 percent; permits: 1 to 1000</source>
-        <translation>readers：百分之 0 到 100；permits：1 到 1000</translation>
-    </message>
-    <message>
-        <source>unknown fault &apos;%1&apos;; known: %2</source>
-        <translation>未知的故障“%1”；已知的有：%2</translation>
-    </message>
-    <message>
-        <source>%1: &apos;%2&apos; should be NAME=VALUE</source>
-        <translation>%1：“%2”应为 NAME=VALUE</translation>
-    </message>
-    <message>
-        <source>unknown strategy &apos;%1&apos;; known: %2</source>
-        <translation>未知的策略“%1”；已知的有：%2</translation>
-    </message>
-    <message>
-        <source>repeats: 1 to 100</source>
-        <translation>重复次数：1 到 100</translation>
     </message>
     <message>
         <source>The recording was not written: %1</source>
@@ -16409,14 +17282,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>压力实验室：%1</translation>
     </message>
     <message>
-        <source>duration: 1 ms to one day</source>
-        <translation>duration：1 毫秒至一天</translation>
-    </message>
-    <message>
-        <source>threads: up to 64</source>
-        <translation>threads：最多 64</translation>
-    </message>
-    <message>
         <source>a comparison requires at least two strategies</source>
         <translation>比较需要两种或更多策略</translation>
     </message>
@@ -16425,44 +17290,8 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>比较中每种策略只能出现一次</translation>
     </message>
     <message>
-        <source>pauses a client inside its critical section, like a GC pause (for: twice the TTL)</source>
-        <translation>让一个客户端在临界区内停住，如同垃圾回收（for：TTL 的两倍）</translation>
-    </message>
-    <message>
-        <source>crashes a client just as it acquires a lock (for: 1s)</source>
-        <translation>让一个客户端在取得锁的那一刻死掉（for：1s）</translation>
-    </message>
-    <message>
-        <source>shifts the simulated clocks of all clients (by: back by twice the TTL; for: the rest of the run)</source>
-        <translation>把所有客户端的时钟（模拟）拨动这么多（by：倒拨 TTL 的两倍；for：直到运行结束）</translation>
-    </message>
-    <message>
         <source>closes a connection while commands are in flight</source>
         <translation>断开一条还有命令在途的连接</translation>
-    </message>
-    <message>
-        <source>delays replication, kills the master and promotes the replica (for: replication lag, 50ms)</source>
-        <translation>让主节点的副本落后，杀死主节点，再提升副本（for：50ms，落后多少）</translation>
-    </message>
-    <message>
-        <source>adds latency in each direction (add: 20ms, jitter: 0; for: the rest of the run)</source>
-        <translation>让双向的数据延迟（add：20ms，jitter：0；for：直到运行结束）</translation>
-    </message>
-    <message>
-        <source>holds back all traffic, then delivers it (for: 1s)</source>
-        <translation>暂时什么都不放行，随后全部放行（for：1s）</translation>
-    </message>
-    <message>
-        <source>delivers commands but drops the replies, then closes the connections (for: 100ms)</source>
-        <translation>命令到达服务器但丢掉其响应，然后断开连接（for：100ms）</translation>
-    </message>
-    <message>
-        <source>closes all connections and refuses new ones (for: 1s)</source>
-        <translation>断开所有连接并拒绝新连接（for：1s）</translation>
-    </message>
-    <message>
-        <source>kills a server with SIGKILL; it restarts without its data (for: 1s)</source>
-        <translation>用 SIGKILL 杀死一台服务器；它回来时没有数据（for：1s）</translation>
     </message>
     <message>
         <source>restarts a server immediately, without its data</source>
@@ -16489,68 +17318,8 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>计划的 %2 个临界区中有 %1 个到结束时仍未取得锁：速率太高，或客户端太少。</translation>
     </message>
     <message>
-        <source>a server-side queue: first come, first served</source>
-        <translation>服务器中的队列：先到先得</translation>
-    </message>
-    <message>
-        <source>the same as set-nx, and waiters acquire the lock in order</source>
-        <translation>与 set-nx 相同，并保持等待者的次序</translation>
-    </message>
-    <message>
-        <source>recover quickly: a crashed waiter blocks the queue until it times out</source>
-        <translation>求快：死掉的等待者会拖住队列，直到被视为离开</translation>
-    </message>
-    <message>
-        <source>each acquisition issues an increasing fencing token</source>
-        <translation>每次授予都带一个递增的防护令牌</translation>
-    </message>
-    <message>
-        <source>that a stale holder cannot write, provided that the resource rejects lower tokens</source>
-        <translation>过去的持有者无法写入，只要被写入的一方拒绝较小的令牌</translation>
-    </message>
-    <message>
-        <source>prevent two clients from running at the same time, or survive the loss of the counter</source>
-        <translation>阻止两个客户端同时工作，也经不起服务器忘掉计数器</translation>
-    </message>
-    <message>
-        <source>the same as set-nx; waiters also learn the remaining TTL</source>
-        <translation>与 set-nx 相同；等待者知道租约还有多久</translation>
-    </message>
-    <message>
-        <source>many readers or one writer; each reader has its own lease</source>
-        <translation>多个读者或一个写者；每个读者有自己的租约</translation>
-    </message>
-    <message>
-        <source>prevent writer starvation: new readers can enter while others read</source>
-        <translation>让写者免于久等：有人在读时还会有读者进来</translation>
-    </message>
-    <message>
-        <source>a hash in Redisson&apos;s format; a release wakes one waiter with a message</source>
-        <translation>Redisson 式的哈希；释放时用一条消息唤醒一个等待者</translation>
-    </message>
-    <message>
-        <source>the same as set-nx; a waiter gets the lock within two round trips instead of a polling interval</source>
-        <translation>与 set-nx 相同；等待者在两次往返内取得锁，而不必轮询</translation>
-    </message>
-    <message>
         <source>one holder at a time even if a minority of masters fails, as long as clock drift and pauses stay within bounds</source>
         <translation>少数主节点失效时仍只有一个持有者，前提是时钟和停顿不越界</translation>
-    </message>
-    <message>
-        <source>a fixed number of permits, each with its own lease</source>
-        <translation>若干许可，各有自己的租约</translation>
-    </message>
-    <message>
-        <source>survive a server clock jump: leases use the server&apos;s wall clock</source>
-        <translation>在服务器时钟跳变时守住：租约按它的墙上时间计算</translation>
-    </message>
-    <message>
-        <source>one holder at a time, as long as the server keeps its data and every section finishes within its lease</source>
-        <translation>服务器保有数据且每个临界区在租约内结束时，只有一个持有者</translation>
-    </message>
-    <message>
-        <source>stop a holder that was paused past its lease, or survive the loss of the key</source>
-        <translation>拦住停顿超过租约的持有者，也经不起服务器忘掉这个键</translation>
     </message>
     <message>
         <source>one holder at a time as long as no renewal is late</source>
@@ -16565,40 +17334,8 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>没有人变慢时，只有一个持有者</translation>
     </message>
     <message>
-        <source>detect that the lease expired between GET and DEL, so the client deletes the next holder&apos;s lock</source>
-        <translation>发觉租约在 GET 与 DEL 之间过期：那时它会删掉下一个持有者的锁</translation>
-    </message>
-    <message>
-        <source>ignores the reply of SETNX and assumes success</source>
-        <translation>把 SETNX 没有报错当作成功</translation>
-    </message>
-    <message>
-        <source>provide mutual exclusion: every client enters</source>
-        <translation>起到锁的作用：谁都能进来</translation>
-    </message>
-    <message>
         <source>one holder at a time as long as the server keeps its data</source>
         <translation>服务器保有数据时，只有一个持有者</translation>
-    </message>
-    <message>
-        <source>expire when its holder crashes: the lock remains forever</source>
-        <translation>在持有者死后过期：锁永远留在那里</translation>
-    </message>
-    <message>
-        <source>the same as set-nx as long as no client crashes between the two commands</source>
-        <translation>只要没有客户端死在两条命令之间，就与 set-nx 相同</translation>
-    </message>
-    <message>
-        <source>expire if its holder crashes before the second command: the lock remains forever</source>
-        <translation>在持有者死于第二条命令之前时过期：锁永远留在那里</translation>
-    </message>
-    <message>
-        <source>protect the work after the lease expires: the next holder has entered the critical section by then</source>
-        <translation>保护工作的末尾：那时下一个持有者已经进来</translation>
-    </message>
-    <message>
-        <source>%1: &apos;%2&apos; is not a duration (250ms, 2s, 1m)</source>
-        <translation>%1：“%2”不是时间（250ms、2s、1m）</translation>
     </message>
     <message>
         <source>%1: &apos;%2&apos; must not be 0</source>
@@ -16615,34 +17352,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>no server was specified</source>
         <translation>缺少服务器</translation>
-    </message>
-    <message>
-        <source>%1 requires independent masters, one URI each: with Sentinel or Cluster, a lock has only one master</source>
-        <translation>%1 需要多台独立主节点，各用一个 URI：在 Sentinel 之后和集群中，每把锁只有一个主节点</translation>
-    </message>
-    <message>
-        <source>a Sentinel or cluster URI cannot be combined with others: multiple URIs mean independent masters</source>
-        <translation>Sentinel 或集群的 URI 只能单独使用：多个 URI 表示多台独立主节点</translation>
-    </message>
-    <message>
-        <source>%1 uses one server; multiple servers require redlock</source>
-        <translation>%1 在一台服务器上加锁；多台服务器用于 redlock</translation>
-    </message>
-    <message>
-        <source>hold: MIN..MAX, from 0 to one day</source>
-        <translation>hold：从最小到最大，0 到一天</translation>
-    </message>
-    <message>
-        <source>retry: MIN..MAX, from 1 ms to one minute</source>
-        <translation>retry：从最小到最大，1 毫秒到一分钟</translation>
-    </message>
-    <message>
-        <source>rate: up to 1000000 sections per second</source>
-        <translation>rate：每秒最多 1000000 个临界区</translation>
-    </message>
-    <message>
-        <source>&apos;%1&apos; is not a duration (250ms, 2s, 1m)</source>
-        <translation>“%1”不是时间（250ms、2s、1m）</translation>
     </message>
     <message>
         <source>%1 disrupts the server and is allowed only in a sandbox (--uri sandbox:)</source>
@@ -16671,10 +17380,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>%1, %2 refused, %3 timed out</source>
         <translation>%1，被拒 %2，放弃 %3</translation>
-    </message>
-    <message>
-        <source>%1 lost before release, %2 overrun (worst: %3 ms), %4 renewals</source>
-        <translation>%1 个在释放前失去，%2 个超期（最长 %3 毫秒），%4 次续期</translation>
     </message>
     <message>
         <source>%1 errors, %2 writes with unknown outcome</source>
@@ -16753,44 +17458,524 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>由脚本加锁，脚本会告知持有者的 TTL</translation>
     </message>
     <message>
-        <source>provide stronger guarantees than set-nx: a script makes the steps atomic, but does not make leases safe</source>
-        <translation>超出 set-nx：脚本让步骤成为原子操作，但不会让租约变得安全</translation>
-    </message>
-    <message>
-        <source>that a writer never runs alongside a reader or another writer, as long as all holders finish within their leases</source>
-        <translation>在各自租约内，写者不会与读者或另一写者同时工作</translation>
-    </message>
-    <message>
-        <source>preserve the order of waiters; if a message is lost, waiters sleep until the holder&apos;s lease expires</source>
-        <translation>保持等待者的次序；消息丢失后它们会睡到持有者的租约过期</translation>
-    </message>
-    <message>
-        <source>stop a client that was paused past the lock&apos;s validity time, or survive masters that restart without their data; this strategy has no fencing token</source>
-        <translation>拦住停顿超过有效期的客户端，主节点空着回来时也守不住；它没有防护令牌</translation>
-    </message>
-    <message>
-        <source>that there are never more holders than permits, as long as all holders finish within their leases</source>
-        <translation>在各自租约内，持有者不会多于许可数</translation>
-    </message>
-    <message>
-        <source>renews the lock with PEXPIRE without checking the token, and renews it once more after releasing it</source>
-        <translation>用 PEXPIRE 续期而不看令牌，并在释放后又续一次</translation>
-    </message>
-    <message>
-        <source>%1: there are %2 servers, and numbering starts at node=0</source>
-        <translation>%1：共有 %2 台服务器，第一台是 node=0</translation>
-    </message>
-    <message>
-        <source>%1, of which %2 outlived their lease; longest time until the lock became available: %3 ms</source>
-        <translation>%1 个，其中 %2 个超过了租约；最久 %3 毫秒后重新可用</translation>
-    </message>
-    <message>
-        <source>No valid ordering of these operations is consistent with the replies:</source>
-        <translation>这些操作的响应无法用任何次序解释：</translation>
-    </message>
-    <message>
         <source>pauses a server (default: for=1s); how=stop sends SIGSTOP, how=sleep runs DEBUG SLEEP, how=client runs CLIENT PAUSE WRITE</source>
         <translation>停住一台服务器：how=stop（SIGSTOP）、sleep（DEBUG SLEEP）或 client（针对写入的 CLIENT PAUSE）（for：1s）</translation>
+    </message>
+    <message>
+        <source>The adapter starts and replies to init.</source>
+        <translation>适配器能够启动并响应 init。</translation>
+    </message>
+    <message>
+        <source>The adapter failed to acquire a free lock.</source>
+        <translation>获取空闲的锁被拒绝。</translation>
+    </message>
+    <message>
+        <source>The adapter acquires a free lock.</source>
+        <translation>能够获取空闲的锁。</translation>
+    </message>
+    <message>
+        <source>The adapter wrote no keys to the server specified in the init request, so network and server faults may not affect its lock. Connect to the address in &quot;servers&quot;.</source>
+        <translation>适配器没有向 init 指定的服务器写入任何键，网络和服务器故障可能影响不到它的锁。请连接 &quot;servers&quot; 中的地址。</translation>
+    </message>
+    <message>
+        <source>The adapter uses only %1 of the %2 servers.</source>
+        <translation>适配器只使用了 %2 台服务器中的 %1 台。</translation>
+    </message>
+    <message>
+        <source>The lock has no TTL. If its holder crashes, the lock is never released.</source>
+        <translation>锁没有 TTL。持有者一旦崩溃，锁将永远不会释放。</translation>
+    </message>
+    <message>
+        <source>The lock has the requested TTL.</source>
+        <translation>锁的 TTL 与请求一致。</translation>
+    </message>
+    <message>
+        <source>The adapter was asked for a TTL of %1, but set a TTL of about %2. Use &quot;ttl_ms&quot;, or set --ttl to the TTL that your code uses.</source>
+        <translation>请求的 TTL 为 %1，适配器实际设置的约为 %2。请使用 &quot;ttl_ms&quot;，或将 --ttl 设为代码实际使用的 TTL。</translation>
+    </message>
+    <message>
+        <source>A second process acquired the lock while the first process held it.</source>
+        <translation>第一个进程持有锁期间，第二个进程也获取了该锁。</translation>
+    </message>
+    <message>
+        <source>A second process cannot acquire the lock while it is held.</source>
+        <translation>锁被持有期间，第二个进程会被拒绝。</translation>
+    </message>
+    <message>
+        <source>The adapter failed to extend a lock that it held.</source>
+        <translation>未能为持有的锁续期。</translation>
+    </message>
+    <message>
+        <source>The adapter extends a lock that it holds.</source>
+        <translation>能够为持有的锁续期。</translation>
+    </message>
+    <message>
+        <source>The adapter failed to release a lock that it held.</source>
+        <translation>释放持有的锁被拒绝。</translation>
+    </message>
+    <message>
+        <source>The lock was still unavailable after its release.</source>
+        <translation>锁释放后仍然无法获取。</translation>
+    </message>
+    <message>
+        <source>A released lock is available to another process.</source>
+        <translation>锁释放后可被其他进程获取。</translation>
+    </message>
+    <message>
+        <source>The adapter wrote the key %1. Every key must begin with the &quot;prefix&quot; of the init request.</source>
+        <translation>适配器写入了键 %1。所有键都必须以 init 请求中的 &quot;prefix&quot; 开头。</translation>
+    </message>
+    <message>
+        <source>Every key begins with the lab&apos;s prefix.</source>
+        <translation>所有键都以压力测试的前缀开头。</translation>
+    </message>
+    <message>
+        <source>The adapter replied with an error: %1</source>
+        <translation>适配器返回了错误：%1</translation>
+    </message>
+    <message>
+        <source>If the lock is held, reply with &quot;ok&quot;: false.</source>
+        <translation>锁已被持有时，请返回 &quot;ok&quot;: false。</translation>
+    </message>
+    <message>
+        <source>The search for bad habits ended when a server went down.</source>
+        <translation>一台服务器停止后，不良用法的检测随之结束。</translation>
+    </message>
+    <message>
+        <source>renewal requires the extend request. %1</source>
+        <translation>续期需要适配器支持 extend 请求。%1</translation>
+    </message>
+    <message>
+        <source>the adapter failed its check in a sandbox, so it was not run on your server. %1</source>
+        <translation>沙箱检查未通过，因此没有在你的服务器上运行适配器。%1</translation>
+    </message>
+    <message>
+        <source>Acquire the lock with one command: SET key token NX PX milliseconds.</source>
+        <translation>请用一条命令获取锁：SET key token NX PX milliseconds。</translation>
+    </message>
+    <message>
+        <source>Adapter check: %1</source>
+        <translation>适配器检查：%1</translation>
+    </message>
+    <message>
+        <source>cannot start %1: %2</source>
+        <translation>无法启动 %1：%2</translation>
+    </message>
+    <message>
+        <source>init failed: %1</source>
+        <translation>init 失败：%1</translation>
+    </message>
+    <message>
+        <source>a line on standard output is longer than %1 KiB</source>
+        <translation>标准输出中有一行超过 %1 KiB</translation>
+    </message>
+    <message>
+        <source>%1. The adapter wrote &apos;%2&apos;</source>
+        <translation>%1。适配器输出的是“%2”</translation>
+    </message>
+    <message>
+        <source>each request must get exactly one reply, with the id of that request</source>
+        <translation>每个请求必须恰好有一个响应，并带有该请求的 id</translation>
+    </message>
+    <message>
+        <source>expected the reply to %1 with id %2</source>
+        <translation>应收到 %1 的响应，id 为 %2</translation>
+    </message>
+    <message>
+        <source>the adapter wrote more than %1 MiB to standard error without a reply</source>
+        <translation>适配器向标准错误写入了超过 %1 MiB，却没有任何响应</translation>
+    </message>
+    <message>
+        <source>no reply to %1 within %2.</source>
+        <translation>%2 内没有收到 %1 的响应。</translation>
+    </message>
+    <message>
+        <source>Flush standard output after each reply, and do not block when a lock is held. If the adapter is just slow, increase --timeout</source>
+        <translation>请在每次响应后刷新标准输出，并且不要等待已被持有的锁。如果适配器只是较慢，请调大 --timeout</translation>
+    </message>
+    <message>
+        <source>A reply must end with a line feed. The adapter wrote &apos;%1&apos;</source>
+        <translation>响应必须以换行符结尾。适配器输出的是“%1”</translation>
+    </message>
+    <message>
+        <source>the process was killed by signal %1</source>
+        <translation>进程被信号 %1 终止</translation>
+    </message>
+    <message>
+        <source>the process exited with status %1</source>
+        <translation>进程以状态 %1 退出</translation>
+    </message>
+    <message>
+        <source>%1 before it replied to %2</source>
+        <translation>%1，此时尚未响应 %2</translation>
+    </message>
+    <message>
+        <source>Standard error of the adapter:</source>
+        <translation>适配器的标准错误：</translation>
+    </message>
+    <message>
+        <source>a reply needs &quot;ok&quot; (true or false) or &quot;error&quot;</source>
+        <translation>响应必须包含 &quot;ok&quot;（true 或 false）或 &quot;error&quot;</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; must be a string</source>
+        <translation>&quot;%1&quot; 必须是字符串</translation>
+    </message>
+    <message>
+        <source>a reply cannot have both &quot;ok&quot;: true and &quot;error&quot;</source>
+        <translation>响应不能同时包含 &quot;ok&quot;: true 和 &quot;error&quot;</translation>
+    </message>
+    <message>
+        <source>&quot;fence&quot; must be an integer of at least 0</source>
+        <translation>&quot;fence&quot; 必须是不小于 0 的整数</translation>
+    </message>
+    <message>
+        <source>each line on standard output must be one JSON object; write logs to standard error</source>
+        <translation>标准输出的每一行必须是一个 JSON 对象；日志请写到标准错误</translation>
+    </message>
+    <message>
+        <source>a reply must repeat the numeric &quot;id&quot; of its request</source>
+        <translation>响应必须带有对应请求的数字 &quot;id&quot;</translation>
+    </message>
+    <message>
+        <source>your own lock code, with one process for each client</source>
+        <translation>你自己的加锁代码，每个客户端一个进程</translation>
+    </message>
+    <message>
+        <source>whatever your library guarantees</source>
+        <translation>你的锁库所保证的内容</translation>
+    </message>
+    <message>
+        <source>support Cluster, TLS, SSH or the clock-jump fault</source>
+        <translation>支持 Cluster、TLS、SSH 或 clock-jump 故障</translation>
+    </message>
+    <message>
+        <source>the number of repeats must be from 1 to 100</source>
+        <translation>重复次数必须在 1 到 100 之间</translation>
+    </message>
+    <message>
+        <source>pauses a client inside its critical section, like a GC pause (default duration: twice the TTL)</source>
+        <translation>在临界区内暂停一个客户端，类似 GC 停顿（默认时长：TTL 的两倍）</translation>
+    </message>
+    <message>
+        <source>crashes a client just as it acquires a lock (default: for=1s)</source>
+        <translation>使一个客户端在刚获取锁时崩溃（默认：for=1s）</translation>
+    </message>
+    <message>
+        <source>shifts the simulated clocks of all clients (default: back by twice the TTL for the rest of the run; change with by= and for=)</source>
+        <translation>调整所有客户端的模拟时钟（默认：回拨两倍 TTL，直到运行结束；用 by= 和 for= 更改）</translation>
+    </message>
+    <message>
+        <source>delays replication, kills the master and promotes the replica (for= sets the replication lag; default: 50ms)</source>
+        <translation>延迟复制，终止主节点并提升副本（for= 设置复制延迟；默认：50ms）</translation>
+    </message>
+    <message>
+        <source>adds latency in each direction (default: add=20ms and jitter=0 for the rest of the run)</source>
+        <translation>增加双向延迟（默认：add=20ms、jitter=0，直到运行结束）</translation>
+    </message>
+    <message>
+        <source>holds back all traffic, then delivers it (default: for=1s)</source>
+        <translation>暂扣所有流量，随后再送达（默认：for=1s）</translation>
+    </message>
+    <message>
+        <source>delivers commands but drops the replies, then closes the connections (default: for=100ms)</source>
+        <translation>送达命令但丢弃响应，然后关闭连接（默认：for=100ms）</translation>
+    </message>
+    <message>
+        <source>closes all connections and refuses new ones (default: for=1s)</source>
+        <translation>关闭所有连接并拒绝新连接（默认：for=1s）</translation>
+    </message>
+    <message>
+        <source>kills a server with SIGKILL, then restarts it without its data (default: for=1s)</source>
+        <translation>用 SIGKILL 终止服务器，然后以空数据重启（默认：for=1s）</translation>
+    </message>
+    <message>
+        <source>The adapter reported an error in %1</source>
+        <translation>适配器报告了错误，%1</translation>
+    </message>
+    <message>
+        <source>%1 of %2 sections were not checked, because the adapter reported the grant after the lease may have ended. Use a longer TTL or fewer clients.</source>
+        <translation>%2 个临界区中有 %1 个未检查，因为适配器报告加锁成功时租约可能已经到期。请使用更长的 TTL 或更少的客户端。</translation>
+    </message>
+    <message>
+        <source>No attempt was refused, so the lock was never contended. Use more clients, fewer keys or a longer hold.</source>
+        <translation>没有任何尝试被拒绝，说明锁从未发生竞争。请增加客户端、减少键或延长持有时间。</translation>
+    </message>
+    <message>
+        <source>queues waiters on the server and serves them in order of arrival</source>
+        <translation>在服务器上将等待者排队，按到达顺序处理</translation>
+    </message>
+    <message>
+        <source>the same safety as set-nx, and that waiters acquire the lock in order of arrival</source>
+        <translation>与 set-nx 相同的安全性，且等待者按到达顺序获取锁</translation>
+    </message>
+    <message>
+        <source>recover quickly from a crashed waiter, which blocks the queue until its entry times out</source>
+        <translation>从等待者崩溃中快速恢复：崩溃的等待者会阻塞队列，直到其条目超时</translation>
+    </message>
+    <message>
+        <source>issues an increasing fencing token with each acquisition</source>
+        <translation>每次获取都发放递增的防护令牌</translation>
+    </message>
+    <message>
+        <source>that a holder whose lock has expired cannot write, as long as the resource rejects lower tokens</source>
+        <translation>只要资源拒绝较小的令牌，锁已过期的持有者就无法写入</translation>
+    </message>
+    <message>
+        <source>prevent two clients from running at the same time, or survive the loss of the fencing counter</source>
+        <translation>阻止两个客户端同时运行，或承受防护计数器丢失</translation>
+    </message>
+    <message>
+        <source>the same safety as set-nx; waiters also learn the remaining TTL</source>
+        <translation>与 set-nx 相同的安全性；等待者还能得知剩余 TTL</translation>
+    </message>
+    <message>
+        <source>provide stronger guarantees than set-nx: the script is atomic, but a lock can still expire while it is in use</source>
+        <translation>提供比 set-nx 更强的保证：脚本是原子的，但锁仍可能在使用期间过期</translation>
+    </message>
+    <message>
+        <source>allows many readers or one writer; each reader has its own TTL</source>
+        <translation>允许多个读取者或一个写入者；每个读取者有各自的 TTL</translation>
+    </message>
+    <message>
+        <source>that a writer never runs alongside a reader or another writer, as long as all holders finish before their locks expire</source>
+        <translation>只要所有持有者都在锁过期前完成，写入者就不会与读取者或其他写入者同时运行</translation>
+    </message>
+    <message>
+        <source>prevent writer starvation, because new readers can always join existing ones</source>
+        <translation>防止写入者饥饿，因为新的读取者总能加入</translation>
+    </message>
+    <message>
+        <source>stores the lock as a hash in Redisson&apos;s format; each release publishes a message that wakes one waiter</source>
+        <translation>以 Redisson 格式的哈希保存锁；每次释放发布一条消息，唤醒一个等待者</translation>
+    </message>
+    <message>
+        <source>the same safety as set-nx; a waiter gets a released lock within two round trips instead of waiting for its next poll</source>
+        <translation>与 set-nx 相同的安全性；等待者在两次往返内即可获得已释放的锁，无需等到下次轮询</translation>
+    </message>
+    <message>
+        <source>preserve the order of waiters. If a message is lost, waiters sleep until the holder&apos;s TTL elapses</source>
+        <translation>保持等待者的顺序。如果消息丢失，等待者会休眠到持有者的 TTL 到期</translation>
+    </message>
+    <message>
+        <source>acquires the lock on a majority of independent masters (specify --uri once per master)</source>
+        <translation>在过半数独立主节点上获取锁（每个主节点指定一次 --uri）</translation>
+    </message>
+    <message>
+        <source>stop a client that resumes after its lock has expired (there is no fencing token), or survive masters that restart without their data</source>
+        <translation>阻止锁过期后才恢复运行的客户端（没有防护令牌），或承受主节点丢失数据后重启</translation>
+    </message>
+    <message>
+        <source>allows a fixed number of permits, each with its own TTL</source>
+        <translation>允许固定数量的许可，每个许可有各自的 TTL</translation>
+    </message>
+    <message>
+        <source>that there are never more holders than permits, as long as all holders finish before their permits expire</source>
+        <translation>只要所有持有者都在许可过期前完成，持有者数就不会超过许可数</translation>
+    </message>
+    <message>
+        <source>survive a jump in the server&apos;s clock, which determines when permits expire</source>
+        <translation>承受服务器时钟跳变，因为许可的过期时间取决于该时钟</translation>
+    </message>
+    <message>
+        <source>acquires the lock with SET NX PX, and releases it with an atomic compare-and-delete</source>
+        <translation>用 SET NX PX 获取锁，用原子的比较并删除释放锁</translation>
+    </message>
+    <message>
+        <source>one holder at a time, as long as the server keeps its data and every holder finishes before its lock expires</source>
+        <translation>只要服务器不丢数据，且每个持有者都在锁过期前完成，同一时间就只有一个持有者</translation>
+    </message>
+    <message>
+        <source>stop a paused holder that resumes after its lock has expired, or survive the loss of the key</source>
+        <translation>阻止暂停到锁过期后才恢复的持有者，或承受键丢失</translation>
+    </message>
+    <message>
+        <source>renews the lock with PEXPIRE without checking the token, and sends one late renewal after the release</source>
+        <translation>用 PEXPIRE 续期而不校验令牌，并在释放后再发送一次迟到的续期</translation>
+    </message>
+    <message>
+        <source>releases the lock in separate steps: GET, a comparison in the client, then DEL</source>
+        <translation>分步释放锁：先 GET，在客户端比较，再 DEL</translation>
+    </message>
+    <message>
+        <source>detect that the lock expired between GET and DEL, so a client can delete the next holder&apos;s lock</source>
+        <translation>发现锁在 GET 和 DEL 之间已过期，因此客户端可能删除下一个持有者的锁</translation>
+    </message>
+    <message>
+        <source>ignores the reply to SETNX and assumes that the lock was acquired</source>
+        <translation>忽略 SETNX 的响应，假定已获取锁</translation>
+    </message>
+    <message>
+        <source>provide mutual exclusion: every client enters the critical section</source>
+        <translation>提供互斥：每个客户端都会进入临界区</translation>
+    </message>
+    <message>
+        <source>acquires the lock with SET NX and sets no TTL</source>
+        <translation>用 SET NX 获取锁，不设置 TTL</translation>
+    </message>
+    <message>
+        <source>recover from a crashed holder: the lock is never released</source>
+        <translation>从持有者崩溃中恢复：锁永远不会释放</translation>
+    </message>
+    <message>
+        <source>acquires the lock with SETNX, then sets the TTL with a separate EXPIRE command</source>
+        <translation>用 SETNX 获取锁，再用单独的 EXPIRE 命令设置 TTL</translation>
+    </message>
+    <message>
+        <source>the same safety as set-nx, as long as no client crashes between the two commands</source>
+        <translation>只要没有客户端在两条命令之间崩溃，安全性就与 set-nx 相同</translation>
+    </message>
+    <message>
+        <source>recover from a holder that crashes before it sends EXPIRE: the lock is never released</source>
+        <translation>从持有者在发送 EXPIRE 前崩溃中恢复：锁永远不会释放</translation>
+    </message>
+    <message>
+        <source>works like set-nx, but the TTL is shorter than the work and is never renewed</source>
+        <translation>与 set-nx 类似，但 TTL 短于工作时长且从不续期</translation>
+    </message>
+    <message>
+        <source>nothing after the TTL has elapsed</source>
+        <translation>TTL 到期后没有任何保证</translation>
+    </message>
+    <message>
+        <source>protect the work after the lock expires, when the next holder can enter the critical section</source>
+        <translation>在锁过期后保护工作，此时下一个持有者可以进入临界区</translation>
+    </message>
+    <message>
+        <source>%1: &apos;%2&apos; is not a duration such as 250ms, 2s or 1m</source>
+        <translation>%1：“%2”不是有效的时长（例如 250ms、2s 或 1m）</translation>
+    </message>
+    <message>
+        <source>enter the command that starts the adapter</source>
+        <translation>请输入启动适配器的命令</translation>
+    </message>
+    <message>
+        <source>an adapter supports at most %1 clients, because each client is a separate process</source>
+        <translation>客户端：使用适配器时最多 %1 个，因为每个客户端都是一个进程</translation>
+    </message>
+    <message>
+        <source>connections and threads cannot be set for an adapter</source>
+        <translation>使用适配器时不能设置连接数和线程数</translation>
+    </message>
+    <message>
+        <source>adapters do not support Cluster, TLS or SSH; use a sandbox or a plain connection</source>
+        <translation>适配器不支持 Cluster、TLS 或 SSH；请使用沙箱或普通连接</translation>
+    </message>
+    <message>
+        <source>%1 requires independent masters, each with its own URI. With Sentinel or Cluster, each lock is stored on only one master</source>
+        <translation>%1 需要多个独立主节点，每个使用单独的 URI。在 Sentinel 或集群中，每个锁只保存在一个主节点上</translation>
+    </message>
+    <message>
+        <source>a Sentinel or cluster URI cannot be combined with other URIs, because multiple URIs are treated as independent masters</source>
+        <translation>Sentinel 或集群的 URI 只能单独使用：多个 URI 表示多台独立主节点</translation>
+    </message>
+    <message>
+        <source>%1 uses a single server; to use multiple servers, choose the redlock strategy</source>
+        <translation>%1 只使用一台服务器；要使用多台服务器，请选择 redlock 策略</translation>
+    </message>
+    <message>
+        <source>the number of clients must be from 1 to 100000</source>
+        <translation>客户端数必须在 1 到 100000 之间</translation>
+    </message>
+    <message>
+        <source>the number of keys must be from 1 to 1000000</source>
+        <translation>键数必须在 1 到 1000000 之间</translation>
+    </message>
+    <message>
+        <source>the TTL must be between 1 ms and one day</source>
+        <translation>TTL 必须在 1 毫秒到一天之间</translation>
+    </message>
+    <message>
+        <source>the hold time must be a range MIN..MAX between 0 and one day</source>
+        <translation>持有时长必须是 0 到一天之间的范围 MIN..MAX</translation>
+    </message>
+    <message>
+        <source>the retry delay must be a range MIN..MAX between 1 ms and one minute</source>
+        <translation>重试间隔必须是 1 毫秒到一分钟之间的范围 MIN..MAX</translation>
+    </message>
+    <message>
+        <source>the duration must be between 1 ms and one day</source>
+        <translation>时长必须在 1 毫秒到一天之间</translation>
+    </message>
+    <message>
+        <source>the rate must be at most 1000000 sections per second</source>
+        <translation>速率不能超过每秒 1000000 个临界区</translation>
+    </message>
+    <message>
+        <source>the number of connections must be at most 10000</source>
+        <translation>连接数不能超过 10000</translation>
+    </message>
+    <message>
+        <source>the number of threads must be at most 64</source>
+        <translation>线程数不能超过 64</translation>
+    </message>
+    <message>
+        <source>the percentage of readers must be from 0 to 100, and the number of permits from 1 to 1000</source>
+        <translation>读取者百分比必须在 0 到 100 之间，许可数必须在 1 到 1000 之间</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not a duration such as 250ms, 2s or 1m</source>
+        <translation>“%1”不是有效的时长（例如 250ms、2s 或 1m）</translation>
+    </message>
+    <message>
+        <source>unknown fault &apos;%1&apos;; valid faults: %2</source>
+        <translation>未知的故障“%1”；已知的有：%2</translation>
+    </message>
+    <message>
+        <source>%1: &apos;%2&apos; must have the form NAME=VALUE</source>
+        <translation>%1：“%2”应为 NAME=VALUE</translation>
+    </message>
+    <message>
+        <source>clock-jump only shifts simulated clocks, so it cannot affect an adapter process</source>
+        <translation>clock-jump 只改变模拟时钟，无法影响适配器进程</translation>
+    </message>
+    <message>
+        <source>%1: no such node; there are %2 servers, numbered from node=0</source>
+        <translation>%1：没有此节点；共有 %2 台服务器，从 node=0 开始编号</translation>
+    </message>
+    <message>
+        <source>unknown strategy &apos;%1&apos;; valid strategies: %2</source>
+        <translation>未知的策略“%1”；已知的有：%2</translation>
+    </message>
+    <message>
+        <source>Not tested: no critical section was checked.</source>
+        <translation>未测试：没有检查任何临界区。</translation>
+    </message>
+    <message>
+        <source>No violations in %1 critical sections.</source>
+        <translation>%1 个临界区中没有违规。</translation>
+    </message>
+    <message>
+        <source>%1 lost before release, %2 held past the TTL (by up to %3 ms), %4 renewals</source>
+        <translation>%1 个在释放前丢失，%2 个持有超过 TTL（最多超出 %3 毫秒），%4 次续期</translation>
+    </message>
+    <message>
+        <source>%1, of which %2 remained after their TTL; longest time until a lock became available: %3 ms</source>
+        <translation>%1 个，其中 %2 个在 TTL 之后仍然存在；锁重新可用的最长时间：%3 毫秒</translation>
+    </message>
+    <message>
+        <source>Bad habits</source>
+        <translation>不良用法</translation>
+    </message>
+    <message>
+        <source>These operations cannot be put in any order that is consistent with the server&apos;s replies:</source>
+        <translation>这些操作不存在任何与服务器响应一致的顺序：</translation>
+    </message>
+    <message>
+        <source>Adapter</source>
+        <translation>适配器</translation>
+    </message>
+    <message>
+        <source>Library</source>
+        <translation>锁库</translation>
+    </message>
+    <message>
+        <source>Clients at the end of the run: waiting (light), holding (dark)</source>
+        <translation>结束时的客户端：等待（浅色）、持有（深色）</translation>
+    </message>
+    <message>
+        <source>Clients around the time of the first violation: waiting (light), holding (dark), paused (yellow), overlapping (outlined)</source>
+        <translation>第一次违规前后的客户端：等待（浅色）、持有（深色）、暂停（黄色）、重叠（红框）</translation>
     </message>
 </context>
 <context>
@@ -16900,10 +18085,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>防护令牌倒退</translation>
     </message>
     <message>
-        <source>Both clients were in mutually exclusive critical sections at the same time.</source>
-        <translation>两个客户端同时处于互斥的临界区内。</translation>
-    </message>
-    <message>
         <source>The second client overwrote an update that it had not read.</source>
         <translation>第二个客户端的写入覆盖了它没有读到的写入。</translation>
     </message>
@@ -16940,14 +18121,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>客户端相信了跳变的时钟。</translation>
     </message>
     <message>
-        <source>An earlier deletion removed the lock without checking the token.</source>
-        <translation>此前一次没有比较令牌的删除结束了锁。</translation>
-    </message>
-    <message>
-        <source>A renewal extended the wrong lock because it did not check the token.</source>
-        <translation>没有比较令牌的续期维持了错误的锁。</translation>
-    </message>
-    <message>
         <source>The lock was acquired without a TTL, so it never expires.</source>
         <translation>加锁时没有 TTL：没有什么能过期它。</translation>
     </message>
@@ -16978,12 +18151,24 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>出现了不大于此前的防护令牌。</translation>
     </message>
     <message>
-        <source>A lock without a holder did not expire when its lease ended.</source>
+        <source>The server restarted without its data, or a replica that did not have the lock was promoted.</source>
+        <translation>服务器重启后为空，或由没有该锁的副本接替。</translation>
+    </message>
+    <message>
+        <source>Both clients were inside the critical section at the same time.</source>
+        <translation>两个客户端同时处于临界区内。</translation>
+    </message>
+    <message>
+        <source>A lock that had no holder did not expire at the end of its lease.</source>
         <translation>没有持有者的锁没有随租约过期。</translation>
     </message>
     <message>
-        <source>The server restarted without its data, or a replica that did not have the lock was promoted.</source>
-        <translation>服务器重启后为空，或由没有该锁的副本接替。</translation>
+        <source>Another client had deleted the lock without checking the token.</source>
+        <translation>其他客户端此前未校验令牌就删除了该锁。</translation>
+    </message>
+    <message>
+        <source>A client renewed another client&apos;s lock because it did not check the token.</source>
+        <translation>某个客户端未校验令牌，续期了其他客户端的锁。</translation>
     </message>
 </context>
 <context>
@@ -16991,10 +18176,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>&amp;Start</source>
         <translation>开始(&amp;S)</translation>
-    </message>
-    <message>
-        <source>S&amp;top</source>
-        <translation>停止(&amp;T)</translation>
     </message>
     <message>
         <source>&amp;Export</source>
@@ -17033,10 +18214,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>JSON (*.json)</translation>
     </message>
     <message>
-        <source>Open in the time&amp;line</source>
-        <translation>在时间线中查看(&amp;L)</translation>
-    </message>
-    <message>
         <source>Run settings</source>
         <translation>运行的设置</translation>
     </message>
@@ -17056,6 +18233,22 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <source>The report was exported.</source>
         <translation>报告已写出。</translation>
     </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>&amp;Open in the timeline</source>
+        <translation>在时间线中打开(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>设置</translation>
+    </message>
+    <message>
+        <source>Server:</source>
+        <translation>服务器：</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Suspicions</name>
@@ -17064,24 +18257,12 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>，缺 %1 次</translation>
     </message>
     <message>
-        <source>The lock has no TTL and never expires if its holder dies. Held for at least %1.</source>
-        <translation>此锁没有 TTL，持有者崩溃后永不过期。已持有至少 %1。</translation>
-    </message>
-    <message>
-        <source>The lock has no TTL and never expires if its holder dies. Held for %1.</source>
-        <translation>此锁没有 TTL，持有者崩溃后永不过期。已持有 %1。</translation>
-    </message>
-    <message>
         <source>The lock was renewed every %1, but renewals have stopped. Last renewal: %2 ago. Missed renewals: %3. The lock will expire unless it is renewed again.</source>
         <translation>它原本每 %1 续期一次，现已停止：上次续期在 %2前，缺少 %3 次。若不再续期，它会自行结束。</translation>
     </message>
     <message>
         <source>Held for %1 without a renewal. The lock expires in %2.</source>
         <translation>已持有 %1，没有续期。锁将在 %2 后过期。</translation>
-    </message>
-    <message>
-        <source>Held for %1. Across %2 observed holds of %3, the p99 duration is %4.</source>
-        <translation>已持有 %1。在见过的 %2 次 %3 持有中，百分之九十九在 %4 内结束。</translation>
     </message>
     <message>
         <source>The token refers to the connection %1 (%2), which was last seen %3 ago and is now gone.</source>
@@ -17100,16 +18281,75 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>%1 前续期；次数太少，看不出节奏</translation>
     </message>
     <message>
-        <source>The same evidence would appear if the client had reconnected under a different name.</source>
-        <translation>以其他名称重新连接的程序看起来也是如此。</translation>
-    </message>
-    <message>
         <source>renewed every %1, most recently %2 ago</source>
         <translation>每 %1 续期一次，最近一次在 %2 前</translation>
     </message>
     <message>
-        <source>The lock has no TTL and never expires if its holder dies. It was acquired no more than %1 ago.</source>
+        <source>The lock has no TTL and never expires, even if its holder crashes. It has been held for at least %1.</source>
+        <translation>此锁没有 TTL，持有者崩溃后永不过期。已持有至少 %1。</translation>
+    </message>
+    <message>
+        <source>The lock has no TTL and never expires, even if its holder crashes. It has been held for at most %1.</source>
         <translation>此锁没有 TTL，持有者崩溃后永不过期。已持有最多 %1。</translation>
+    </message>
+    <message>
+        <source>The lock has no TTL and never expires, even if its holder crashes. It has been held for %1.</source>
+        <translation>此锁没有 TTL，持有者崩溃后永不过期。已持有 %1。</translation>
+    </message>
+    <message>
+        <source>Held for %1, compared with a p99 hold time of %4 for %3 (holds observed: %2).</source>
+        <translation>已持有 %1，而 %3 的 p99 持有时长为 %4（已观察 %2 次持有）。</translation>
+    </message>
+    <message>
+        <source>This can also happen if the client has reconnected under a different name.</source>
+        <translation>客户端以其他名称重新连接时也会出现这种情况。</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::TabSummaryText</name>
+    <message>
+        <source>Demo</source>
+        <translation>演示</translation>
+    </message>
+    <message>
+        <source>New tab</source>
+        <translation>新标签页</translation>
+    </message>
+    <message>
+        <source>Recording file</source>
+        <translation>录制文件</translation>
+    </message>
+    <message>
+        <source>Connecting</source>
+        <translation>正在连接</translation>
+    </message>
+    <message>
+        <source>Scanning</source>
+        <translation>正在读取</translation>
+    </message>
+    <message>
+        <source>Live</source>
+        <translation>实时</translation>
+    </message>
+    <message>
+        <source>Incomplete</source>
+        <translation>不完整</translation>
+    </message>
+    <message>
+        <source>Not responding</source>
+        <translation>无响应</translation>
+    </message>
+    <message>
+        <source>Unreachable</source>
+        <translation>未连上</translation>
+    </message>
+    <message>
+        <source>Connection failed</source>
+        <translation>连接失败</translation>
+    </message>
+    <message>
+        <source>Not connected</source>
+        <translation>未连接</translation>
     </message>
 </context>
 <context>
@@ -17206,10 +18446,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>键：</translation>
     </message>
     <message>
-        <source>Owner:</source>
-        <translation>所有者：</translation>
-    </message>
-    <message>
         <source>Held for:</source>
         <translation>已持有：</translation>
     </message>
@@ -17278,20 +18514,12 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>持有者：</translation>
     </message>
     <message>
-        <source>Expected holder:</source>
-        <translation>看到的持有者：</translation>
-    </message>
-    <message>
         <source>Changes</source>
         <translation>变化内容</translation>
     </message>
     <message>
         <source>The value is not a token. The lock can only be released without a token check.</source>
         <translation>该值不是令牌；只能不论由谁持有都释放。</translation>
-    </message>
-    <message>
-        <source>The lock was given a TTL after you selected it. It will expire automatically.</source>
-        <translation>自您查看后它有了 TTL：它会自动过期。</translation>
     </message>
     <message>
         <source>The lock was renewed after you selected it. The holder or its watchdog is alive.</source>
@@ -17334,20 +18562,32 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>现由 %1 持有；不论由谁持有都将释放。</translation>
     </message>
     <message>
-        <source>The holder changed after you selected the lock: %1. The lock is released only if you select the new holder.</source>
-        <translation>您查看之后持有者已变更：%1。除非您选择释放，否则不会释放它。</translation>
-    </message>
-    <message>
         <source>The command was sent, but the reply was lost. The command is not retried. Lockscope checks the lock as soon as the server responds.</source>
         <translation>命令发出后，回答丢失了。不会再次发送。服务器一响应，就会查看该锁。</translation>
     </message>
     <message>
-        <source>The lock&apos;s TTL was removed after you selected the lock. The lock will never expire.</source>
-        <translation>自您查看后它失去了 TTL：它不会自动过期。</translation>
+        <source>Holder:</source>
+        <translation>持有者：</translation>
     </message>
     <message>
-        <source>This holder acquired the lock after you selected the lock. The release will apply to the new holder.</source>
-        <translation>此持有者是在您查看期间出现的。将被释放的是它。</translation>
+        <source>Token:</source>
+        <translation>令牌：</translation>
+    </message>
+    <message>
+        <source>The TTL was removed after you selected the lock, so the lock will never expire.</source>
+        <translation>您选择该锁之后，其 TTL 被移除，因此锁永远不会过期。</translation>
+    </message>
+    <message>
+        <source>A TTL was set after you selected the lock, so the lock will expire automatically.</source>
+        <translation>您选择该锁之后，它被设置了 TTL，因此会自动过期。</translation>
+    </message>
+    <message>
+        <source>This holder acquired the lock after you made your selection. The release will apply to this new holder.</source>
+        <translation>此持有者在您选择之后才获取该锁。释放将作用于这个新持有者。</translation>
+    </message>
+    <message>
+        <source>The holder changed after you selected the lock, and is now %1. The lock will be released only if you select the new holder.</source>
+        <translation>您选择该锁之后，持有者已变为 %1。只有选择新持有者，才会释放该锁。</translation>
     </message>
 </context>
 <context>
@@ -17359,10 +18599,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>the full-width character %1 (%2) does not match the ASCII character %3</source>
         <translation>全角字符 %1（%2）不匹配 ASCII 字符 %3</translation>
-    </message>
-    <message>
-        <source>%1 is written with a decomposed accent (%2) and does not match the usual form (%3)</source>
-        <translation>%1 使用了分解形式的重音符（%2），不匹配常用形式（%3）</translation>
     </message>
     <message>
         <source>the file is empty</source>
@@ -17401,20 +18637,24 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>字节 0x%1，它不是 UTF-8</translation>
     </message>
     <message>
-        <source>the curly quote %1 is treated as part of the name: remove it</source>
-        <translation>弯引号 %1 会被当作名称的一部分：请去掉它</translation>
-    </message>
-    <message>
-        <source>the trailing %1 is treated as part of the name: remove it, or write \%1 if it is intended</source>
-        <translation>末尾的字符 %1 会被当作名称的一部分：请去掉它，若它属于名称则写作 \%1</translation>
-    </message>
-    <message>
         <source>the trailing space is treated as part of the name</source>
         <translation>末尾的空格会被当作名称的一部分</translation>
     </message>
     <message>
         <source>the text contains an invisible character: %1</source>
         <translation>存在看不见的内容：%1</translation>
+    </message>
+    <message>
+        <source>%1 contains a separate combining accent (%2), so it does not match the precomposed character (%3)</source>
+        <translation>%1 含有单独的组合重音符（%2），因此与预组合字符（%3）不匹配</translation>
+    </message>
+    <message>
+        <source>the curly quote %1 is treated as part of the name; remove the quote</source>
+        <translation>弯引号 %1 会被当作名称的一部分：请去掉它</translation>
+    </message>
+    <message>
+        <source>the trailing %1 is treated as part of the name. Remove it, or write \%1 if the name really ends with it</source>
+        <translation>末尾的字符 %1 会被当作名称的一部分：请去掉它，若它属于名称则写作 \%1</translation>
     </message>
 </context>
 <context>
@@ -17481,6 +18721,14 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <source>%1, held for %2 starting at %3: %4</source>
         <translation>%1，自 %3 起持有 %2：%4</translation>
     </message>
+    <message>
+        <source>Go to time</source>
+        <translation>跳转到时间</translation>
+    </message>
+    <message>
+        <source>No recorded hold matches the filter.</source>
+        <translation>没有符合筛选条件的持有记录。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Trace</name>
@@ -17489,16 +18737,8 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>捕获内容中没有命令</translation>
     </message>
     <message>
-        <source>the file is compressed; decompress it and pipe the text to --in -</source>
-        <translation>文件已压缩；请解压后通过管道传给 --in -</translation>
-    </message>
-    <message>
         <source>the file is UTF-16; convert it with: iconv -f UTF-16 -t UTF-8</source>
         <translation>文件为 UTF-16；请这样转换：iconv -f UTF-16 -t UTF-8</translation>
-    </message>
-    <message>
-        <source>the capture is truncated before the end of its first command</source>
-        <translation>捕获内容在第一条命令结束之前被截断</translation>
     </message>
     <message>
         <source>the file is not MONITOR output; create a capture with: redis-cli MONITOR &gt; FILE</source>
@@ -17519,14 +18759,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>Lines skipped because they are not MONITOR output: %1.</source>
         <translation>因不是 MONITOR 输出而跳过的行：%1。</translation>
-    </message>
-    <message>
-        <source>Locks that no client used during the trace may be missing from the report.</source>
-        <translation>追踪期间没有客户端使用的锁可能不在报告中。</translation>
-    </message>
-    <message>
-        <source>a trace requires the operator&apos;s consent</source>
-        <translation>追踪需要操作者同意</translation>
     </message>
     <message>
         <source>a trace can last at most 5 minutes</source>
@@ -17577,10 +18809,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>Unix 套接字客户端</translation>
     </message>
     <message>
-        <source>line %1 is not an IP address followed by a name, such as: 10.0.3.7 billing-1</source>
-        <translation>第 %1 行不是“IP 地址 名称”的格式，例如：10.0.3.7 billing-1</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>
@@ -17623,14 +18851,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>free memory unknown</source>
         <translation>可用内存未知</translation>
-    </message>
-    <message>
-        <source>%1 of memory free below maxmemory (%2)</source>
-        <translation>距 maxmemory（%2）还有 %1 可用内存</translation>
-    </message>
-    <message>
-        <source>at most %1 of memory free (no maxmemory)</source>
-        <translation>可用内存最多 %1（未设置 maxmemory）</translation>
     </message>
     <message>
         <source>db %1</source>
@@ -17725,14 +18945,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>其他锁：%1。JSON 输出会列出全部。</translation>
     </message>
     <message>
-        <source>The trace runs MONITOR for %1. MONITOR slows the server down and sends every command to this machine. Lockscope keeps lock keys and client addresses, and discards all values.</source>
-        <translation>追踪将运行 MONITOR %1。MONITOR 会拖慢服务器，并将每条命令发送到本机。Lockscope 只保留锁的键和客户端地址，丢弃所有值。</translation>
-    </message>
-    <message>
-        <source>If this machine freezes or loses its network connection, the server may keep buffering the output.</source>
-        <translation>如果本机卡死或网络中断，服务器可能会持续缓冲输出。</translation>
-    </message>
-    <message>
         <source>MONITOR did not run. Locks: %1.</source>
         <translation>MONITOR 未运行。锁：%1。</translation>
     </message>
@@ -17797,20 +19009,8 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>Unix 套接字上的所有客户端共用一个地址，因此只能通过令牌区分。</translation>
     </message>
     <message>
-        <source>Locks omitted to limit memory use: %1. Contended locks and locks with findings were kept first.</source>
-        <translation>为限制内存使用而省略的锁：%1。优先保留有竞争和有发现的锁。</translation>
-    </message>
-    <message>
         <source>%1 ms</source>
         <translation>%1 毫秒</translation>
-    </message>
-    <message>
-        <source>Restart one of these clients or force-release one of the locks. To prevent the deadlock, acquire locks in one fixed order and limit the wait time.</source>
-        <translation>请重启其中一个客户端，或强制释放其中一把锁。为避免死锁，请按固定顺序获取锁，并限制等待时间。</translation>
-    </message>
-    <message>
-        <source>Set a TTL longer than the slowest run, or renew the lock during the work. Use a fencing token if overlapping work can corrupt data.</source>
-        <translation>请将 TTL 设得比最慢的一次运行更长，或在工作期间续期（看门狗）。若重叠的工作会破坏数据，请使用防护令牌。</translation>
     </message>
     <message>
         <source>Compare and delete in one step: use a Lua script, DELEX IFEQ (Redis 8.4) or DELIFEQ (Valkey 9).</source>
@@ -17827,10 +19027,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>If the waits are too long, shorten the critical section or use finer-grained locks.</source>
         <translation>如果等待过久，请缩短临界区或使用粒度更细的锁。</translation>
-    </message>
-    <message>
-        <source>%1 deleted %2 without an atomic token check while %3 held it.</source>
-        <translation>在 %3 持有期间，%1 未经原子的令牌检查就删除了 %2。</translation>
     </message>
     <message>
         <source>%1 acquired the lock in the meantime.</source>
@@ -17851,14 +19047,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>These addresses may be shared by several threads, so the cycle does not prove a deadlock. Take thread dumps of the clients to confirm it.</source>
         <translation>这些地址可能由多个线程共用，因此环路不能证明存在死锁。请获取客户端的线程转储来确认。</translation>
-    </message>
-    <message>
-        <source>Clients wait for %1, and its holder has not used the lock for at least %2. The holder may be dead, stopped, or working without renewing.</source>
-        <translation>有客户端在等待 %1，而其持有者至少 %2 没有使用该锁。持有者可能已崩溃、已暂停，或在不续期的情况下工作。</translation>
-    </message>
-    <message>
-        <source>If the holder uses the same TTL as the waiters, it last set the TTL %1 ago.</source>
-        <translation>如果持有者使用与等待者相同的 TTL，则其最后一次设置 TTL 是在 %1 前。</translation>
     </message>
     <message>
         <source>Clients competed for %1. Failed attempts: %2. Acquisitions: %3. Still waiting: %4.</source>
@@ -17913,24 +19101,12 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>发现：%1</translation>
     </message>
     <message>
-        <source>The trace ended %1 ago and does not show later activity.</source>
-        <translation>追踪已于 %1 前结束，不包含之后的活动。</translation>
-    </message>
-    <message>
         <source>the file contains a Redis error, which indicates that the server refused MONITOR</source>
         <translation>文件包含 Redis 错误，说明服务器拒绝了 MONITOR</translation>
     </message>
     <message>
-        <source>Keys omitted because they may be one-time tokens rather than locks: %1. Clients created and deleted them without contention, renewal or a token check. To include such a key, trace it by name.</source>
-        <translation>因可能是一次性令牌而非锁而省略的键：%1 个。客户端创建并删除了这些键，期间没有争用、续期或令牌校验。如需包含此类键，请指定键名进行跟踪。</translation>
-    </message>
-    <message>
         <source>Clients that were already blocked when the trace started: %1. Redis does not report which keys they are waiting for.</source>
         <translation>追踪开始前就已阻塞的客户端：%1。Redis 不报告它们在等待哪个键。</translation>
-    </message>
-    <message>
-        <source>Give each acquisition a unique token, and release the lock only if it was acquired. Use a script that compares the token before deleting the key.</source>
-        <translation>请为每次获取使用唯一令牌，只在获取成功后释放，并使用先比较令牌再删除键的脚本。</translation>
     </message>
     <message>
         <source>Check whether the holder is still running before you force-release the lock. A longer trace can detect a holder that renews the lock infrequently.</source>
@@ -17945,28 +19121,104 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>%1 在 %2 的 TTL 过期后最长 %3 才尝试续期或释放。</translation>
     </message>
     <message>
-        <source>%1 sent GET and then DEL for %2, with up to %3 between the commands. If the lock expires in that interval, the DEL removes the next holder&apos;s lock.</source>
-        <translation>%1 对 %2 先发送 GET 再发送 DEL，间隔最长 %3。如果锁在其间过期，DEL 会删除下一个持有者的锁。</translation>
-    </message>
-    <message>
-        <source>%1 retried acquiring %2 about %3 times per second.</source>
-        <translation>%1 每秒重试 %2 约 %3 次。</translation>
-    </message>
-    <message>
-        <source>The holder of %1 is also silent, and the waiters of each lock could hold the other. A trace cannot confirm such a deadlock unless the holders renew their locks. Take thread dumps of the waiters to check.</source>
-        <translation>%1 的持有者同样处于静默状态，且两个锁的等待者可能各自持有另一个锁。除非持有者续期，否则跟踪无法确认此类死锁。请获取等待者的线程转储进行核实。</translation>
-    </message>
-    <message>
-        <source>%1 already uses %2% of a CPU core, and MONITOR would increase the load.</source>
-        <translation>%1 已占用一个 CPU 核心的 %2%，MONITOR 会进一步增加负载。</translation>
-    </message>
-    <message>
         <source>%1 receives %2 commands per second (incoming traffic: %3 per second). MONITOR could saturate the server&apos;s CPU.</source>
         <translation>%1 每秒收到 %2 条命令（每秒 %3）。MONITOR 可能使其 CPU 饱和。</translation>
     </message>
     <message>
         <source>%1 has %2 of free memory, but a stalled trace could force the server to buffer %3. The server would then reject writes or evict keys, including locks.</source>
         <translation>%1 有 %2 可用内存，但停滞的追踪可能使其缓冲 %3。届时服务器会淘汰键（包括锁）或拒绝写入。</translation>
+    </message>
+    <message>
+        <source>the file is compressed; decompress it, or pipe the decompressed text to &apos;--in -&apos;</source>
+        <translation>文件已压缩；请解压后通过管道传给 --in -</translation>
+    </message>
+    <message>
+        <source>the capture ends in the middle of its first command</source>
+        <translation>捕获内容在第一条命令结束之前被截断</translation>
+    </message>
+    <message>
+        <source>Locks that were not accessed during the trace may be missing from the report.</source>
+        <translation>追踪期间没有客户端使用的锁可能不在报告中。</translation>
+    </message>
+    <message>
+        <source>a trace must be confirmed before it starts</source>
+        <translation>追踪必须经确认后才能开始</translation>
+    </message>
+    <message>
+        <source>line %1 must contain an IP address followed by a name, such as: 10.0.3.7 billing-1</source>
+        <translation>第 %1 行不是“IP 地址 名称”的格式，例如：10.0.3.7 billing-1</translation>
+    </message>
+    <message>
+        <source>The trace ended %1 ago, so later activity is not shown.</source>
+        <translation>追踪已于 %1 前结束，不包含之后的活动。</translation>
+    </message>
+    <message>
+        <source>%1 of memory free before reaching maxmemory (policy: %2)</source>
+        <translation>距 maxmemory 还有 %1 可用内存（策略：%2）</translation>
+    </message>
+    <message>
+        <source>at most %1 of memory free (maxmemory is not set)</source>
+        <translation>可用内存最多 %1（未设置 maxmemory）</translation>
+    </message>
+    <message>
+        <source>The trace runs MONITOR for %1. MONITOR slows the server down and streams every command to this machine. Lockscope keeps only lock keys and client addresses, and discards all values.</source>
+        <translation>追踪将运行 MONITOR %1。MONITOR 会拖慢服务器，并将每条命令发送到本机。Lockscope 只保留锁的键和客户端地址，丢弃所有值。</translation>
+    </message>
+    <message>
+        <source>If this machine freezes or loses its network connection, the server may keep buffering the MONITOR output.</source>
+        <translation>如果本机卡死或网络中断，服务器可能会持续缓冲输出。</translation>
+    </message>
+    <message>
+        <source>Keys omitted because they may be one-time tokens rather than locks: %1. These keys were created and deleted without any contention, renewal or token check. To include one of them, trace it by name.</source>
+        <translation>因可能是一次性令牌而非锁而省略的键：%1 个。客户端创建并删除了这些键，期间没有争用、续期或令牌校验。如需包含此类键，请指定键名进行跟踪。</translation>
+    </message>
+    <message>
+        <source>Locks omitted to limit memory use: %1. Priority was given to contended locks and locks with findings.</source>
+        <translation>为限制内存使用而省略的锁：%1。优先保留有竞争和有发现的锁。</translation>
+    </message>
+    <message>
+        <source>Restart one of these clients or force-release one of the locks. To prevent deadlocks, always acquire locks in the same order, and set a timeout on each wait.</source>
+        <translation>请重启其中一个客户端，或强制释放其中一把锁。为避免死锁，请按固定顺序获取锁，并限制等待时间。</translation>
+    </message>
+    <message>
+        <source>Use a unique token for each acquisition, and release the lock only after acquiring it successfully. Release it with a script that checks the token before deleting the key.</source>
+        <translation>请为每次获取使用唯一令牌，只在获取成功后释放，并使用先比较令牌再删除键的脚本。</translation>
+    </message>
+    <message>
+        <source>Set a TTL that is longer than the work ever takes, or renew the lock while the work runs. Use a fencing token if overlapping work can corrupt data.</source>
+        <translation>请将 TTL 设得比最慢的一次运行更长，或在工作期间续期（看门狗）。若重叠的工作会破坏数据，请使用防护令牌。</translation>
+    </message>
+    <message>
+        <source>%1 deleted %2 without checking the token atomically, while %3 held the lock.</source>
+        <translation>在 %3 持有期间，%1 未经原子的令牌检查就删除了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 released %2 with separate GET and DEL commands, up to %3 apart. If the lock expires between the two commands, the DEL removes the next holder&apos;s lock.</source>
+        <translation>%1 对 %2 先发送 GET 再发送 DEL，间隔最长 %3。如果锁在其间过期，DEL 会删除下一个持有者的锁。</translation>
+    </message>
+    <message>
+        <source>%1 tried to acquire %2 about %3 times per second.</source>
+        <translation>%1 每秒尝试获取 %2 约 %3 次。</translation>
+    </message>
+    <message>
+        <source>This finding assumes that each connection is used by a single thread. If several threads share a connection, confirm the finding with thread dumps.</source>
+        <translation>此发现假定每个连接只由一个线程使用。如果多个线程共用一个连接，请用线程转储确认。</translation>
+    </message>
+    <message>
+        <source>Clients are waiting for %1, but its holder has not accessed the lock for at least %2. The holder may have crashed, may be suspended, or may be working without renewing the lock.</source>
+        <translation>有客户端在等待 %1，而其持有者至少 %2 没有使用该锁。持有者可能已崩溃、已暂停，或在不续期的情况下工作。</translation>
+    </message>
+    <message>
+        <source>Assuming that the holder uses the same TTL as the waiters, the lock was last acquired or renewed %1 ago.</source>
+        <translation>假定持有者使用与等待者相同的 TTL，则该锁最后一次获取或续期是在 %1 前。</translation>
+    </message>
+    <message>
+        <source>The holder of %1 is also inactive, so this may be a deadlock in which the waiters for each lock hold the other lock. A trace can confirm this only if the holders renew their locks. Take thread dumps of the waiters to check.</source>
+        <translation>%1 的持有者同样处于静默状态，且两个锁的等待者可能各自持有另一个锁。除非持有者续期，否则跟踪无法确认此类死锁。请获取等待者的线程转储进行核实。</translation>
+    </message>
+    <message>
+        <source>%1 is already using %2% of a CPU core, and MONITOR would increase the load.</source>
+        <translation>%1 已占用一个 CPU 核心的 %2%，MONITOR 会进一步增加负载。</translation>
     </message>
 </context>
 <context>
@@ -18050,10 +19302,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>新建追踪(&amp;N)…</translation>
     </message>
     <message>
-        <source>&amp;Host names…</source>
-        <translation>主机名(&amp;H)…</translation>
-    </message>
-    <message>
         <source>&amp;Save</source>
         <translation>保存（&amp;S）</translation>
     </message>
@@ -18086,10 +19334,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>标记为锁(&amp;M)</translation>
     </message>
     <message>
-        <source>Clients use these keys as locks, but a scan does not recognize them:</source>
-        <translation>客户端将这些键用作锁，但扫描无法识别它们：</translation>
-    </message>
-    <message>
         <source>All locks</source>
         <translation>所有锁</translation>
     </message>
@@ -18100,10 +19344,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>The report is incomplete. %1</source>
         <translation>报告不完整。%1</translation>
-    </message>
-    <message>
-        <source>The table now lists %1 whenever the key exists.</source>
-        <translation>现在只要键 %1 存在，表格就会列出它。</translation>
     </message>
     <message>
         <source>Save the trace</source>
@@ -18149,6 +19389,18 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <source>Additional findings: %1. Save the report to see all findings.</source>
         <translation>其他发现：%1。保存报告可查看全部。</translation>
     </message>
+    <message>
+        <source>H&amp;ost names…</source>
+        <translation>主机名(&amp;O)…</translation>
+    </message>
+    <message>
+        <source>Clients use these keys as locks, but scans do not recognize them:</source>
+        <translation>客户端将这些键用作锁，但扫描无法识别它们：</translation>
+    </message>
+    <message>
+        <source>The lock table will now list %1 whenever the key exists.</source>
+        <translation>现在只要键 %1 存在，表格就会列出它。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::TraceRun</name>
@@ -18173,10 +19425,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>该 Redis 用户缺少 ACL 权限 +monitor。管理员可以这样授予：ACL SETUSER %1 +monitor +info +client|list</translation>
     </message>
     <message>
-        <source>The server does not accept MONITOR (%1). Managed services and proxies may disable it.</source>
-        <translation>服务器不接受 MONITOR（%1）。托管服务和代理可能会禁用它。</translation>
-    </message>
-    <message>
         <source>Without MONITOR, the report is based only on idle times and CLIENT LIST. Polling waiters and locking bugs cannot be detected.</source>
         <translation>没有 MONITOR 时，报告仅基于空闲时间和 CLIENT LIST。无法检测轮询的等待者和加锁缺陷。</translation>
     </message>
@@ -18185,12 +19433,16 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>追踪已取消。</translation>
     </message>
     <message>
-        <source>Lockscope disconnected before it was suspended, to prevent the server from buffering MONITOR output.</source>
-        <translation>Lockscope 在挂起前已断开连接，以免服务器缓冲 MONITOR 输出。</translation>
-    </message>
-    <message>
         <source>This report is limited because the following ACL permissions are missing: %1</source>
         <translation>使此报告受限的缺失 ACL 权限：%1</translation>
+    </message>
+    <message>
+        <source>The server rejected MONITOR (%1). Managed services and proxies may disable this command.</source>
+        <translation>服务器不接受 MONITOR（%1）。托管服务和代理可能会禁用它。</translation>
+    </message>
+    <message>
+        <source>The trace was stopped because Lockscope was being suspended. Otherwise, the server would have kept buffering MONITOR output.</source>
+        <translation>Lockscope 即将挂起，追踪已停止，以免服务器持续缓冲 MONITOR 输出。</translation>
     </message>
 </context>
 <context>
@@ -18204,20 +19456,20 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>未知的时区 %1</translation>
     </message>
     <message>
-        <source>the date is ambiguous. Write %1 or %2</source>
+        <source>the date is ambiguous. Use %1 or %2</source>
         <translation>日期有歧义。请写成 %1 或 %2</translation>
     </message>
     <message>
-        <source>the time zone %1 is ambiguous or unknown. Write its offset, such as +0800</source>
+        <source>the time zone %1 is ambiguous or unknown. Use a UTC offset instead, such as +0800</source>
         <translation>时区 %1 有歧义或未知。请写出其偏移量，例如 +0800</translation>
     </message>
     <message>
-        <source>this time does not exist, because the clocks were set forward</source>
-        <translation>此时间不存在，因为时钟曾向前调整</translation>
+        <source>this local time does not exist because of a daylight saving time change</source>
+        <translation>由于夏令时切换，此本地时间不存在</translation>
     </message>
     <message>
-        <source>this time is ambiguous, because the clocks were set back. Write %1 or %2</source>
-        <translation>此时间有歧义，因为时钟曾向后调整。请写成 %1 或 %2</translation>
+        <source>this local time is ambiguous because of a daylight saving time change. Use %1 or %2</source>
+        <translation>由于夏令时切换，此本地时间有歧义。请使用 %1 或 %2</translation>
     </message>
 </context>
 <context>
@@ -18237,12 +19489,8 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>已强制释放：%1。</translation>
     </message>
     <message>
-        <source>You can undo this from the audit log, unless the lock has been acquired again or its TTL has elapsed.</source>
-        <translation>可以从审计日志撤销此操作，除非锁已被再次获取或其 TTL 已过。</translation>
-    </message>
-    <message>
-        <source>You can restore each lock from the audit log, unless it has been acquired again or its TTL has elapsed.</source>
-        <translation>可以从审计日志逐一恢复这些锁，除非锁已被再次获取或其 TTL 已过。</translation>
+        <source>A lock can be restored until it is acquired again or its TTL elapses.</source>
+        <translation>锁在被再次获取或 TTL 到期之前可以恢复。</translation>
     </message>
 </context>
 <context>
@@ -18448,10 +19696,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>删除(&amp;D)</translation>
     </message>
     <message>
-        <source>&amp;Name for this filter, sort order and set of columns:</source>
-        <translation>此筛选、排序和列选择的名称(&amp;N)：</translation>
-    </message>
-    <message>
         <source>Replaces the existing view with this name.</source>
         <translation>将替换同名视图。</translation>
     </message>
@@ -18462,6 +19706,10 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>Delete the selected view</source>
         <translation>删除所选视图</translation>
+    </message>
+    <message>
+        <source>&amp;Name of this view (filter, sort order and columns):</source>
+        <translation>视图名称（过滤器、排序和列）(&amp;N)：</translation>
     </message>
 </context>
 <context>
@@ -18553,10 +19801,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>作业在队列中等待，而不是等待这把锁。</translation>
     </message>
     <message>
-        <source>This family&apos;s declaration specifies no queue or channel.</source>
-        <translation>此锁库的声明没有写明队列和频道。</translation>
-    </message>
-    <message>
         <source>this type of lock has no waiter queue</source>
         <translation>这种锁不保存队列</translation>
     </message>
@@ -18571,10 +19815,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>Waiters are notified through client-side caching, and Redis does not report which key they track.</source>
         <translation>等待者通过客户端缓存得到通知：服务器不会说明是哪个键。</translation>
-    </message>
-    <message>
-        <source>In version 8, jobs block in BLMOVE, and CLIENT LIST does not show which key they wait for. Version 9 does not store waiters.</source>
-        <translation>版本 8 的任务在 BLMOVE 中等待：CLIENT LIST 会显示这些客户端，但不显示键；版本 9 不存储它们的任何信息。</translation>
     </message>
     <message>
         <source>There are no waiters: duplicate tasks are rejected while the key exists.</source>
@@ -18593,10 +19833,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>没有等待者：锁被持有时任务会被跳过。</translation>
     </message>
     <message>
-        <source>Waiters poll the lock. Only one waiting writer is recorded, as a marker in the key NAME.writer.</source>
-        <translation>等待者反复询问；只有一个等待中的写入者会在键 NAME.writer 中留下标记。</translation>
-    </message>
-    <message>
         <source>Waiters cannot be counted per lock because they either poll or subscribe to the entire registry.</source>
         <translation>等待的程序用一个模式订阅注册表的所有频道，或者反复询问：无法按单个锁计数。</translation>
     </message>
@@ -18607,6 +19843,18 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>There are no waiters: a request for the same query returns the job that is already running.</source>
         <translation>没有等待者：对同一查询的请求会得到锁所指的作业。</translation>
+    </message>
+    <message>
+        <source>No waiter queue or channel is declared for this family.</source>
+        <translation>此锁库未声明等待队列或频道。</translation>
+    </message>
+    <message>
+        <source>Waiters poll the lock. Only one waiting writer is recorded, in the key NAME.writer.</source>
+        <translation>等待者轮询该锁。只有一个等待中的写入者会记录在键 NAME.writer 中。</translation>
+    </message>
+    <message>
+        <source>In version 8 of the gem, jobs block in BLMOVE, and CLIENT LIST does not show which key they are waiting for. Version 9 does not store waiters.</source>
+        <translation>在该 gem 的版本 8 中，作业阻塞在 BLMOVE 上，CLIENT LIST 不显示它们等待的键。版本 9 不保存等待者。</translation>
     </message>
 </context>
 <context>
@@ -18692,8 +19940,8 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>列表是完整的</translation>
     </message>
     <message>
-        <source>only for locks whose waiters can be counted</source>
-        <translation>就所能统计的而言</translation>
+        <source>includes only locks whose waiters can be counted</source>
+        <translation>仅包含可统计等待者的锁</translation>
     </message>
 </context>
 <context>
