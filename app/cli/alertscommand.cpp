@@ -53,12 +53,13 @@ AlertsCommand::AlertsCommand()
         { { QStringLiteral("lockscope-cli alerts"), Cli::tr("show firing, pending and recently resolved alerts") },
             { QStringLiteral("lockscope-cli alerts --check"), Cli::tr("check alerts.conf for errors") },
             { QStringLiteral("lockscope-cli alerts --rehearse --since 12h"),
-                Cli::tr("show what would have fired last night under the current rules") },
+                Cli::tr("show which alerts would have fired last night under the current rules") },
             { QStringLiteral("lockscope-cli alerts silence 'orders:*' --for 2h --reason \"migration\""),
                 Cli::tr("silence alerts for these locks for two hours") } } })
 {
     add({ "check", "", Cli::tr("check the rules for errors"), flag(m_checks) });
-    add({ "test-hook", "NAME", Cli::tr("send a test alert and its resolution through this hook"), text(m_testedHook) });
+    add({ "test-hook", "NAME", Cli::tr("send a test alert through this hook, followed by a resolved notification"),
+        text(m_testedHook) });
     add({ "rehearse", "", Cli::tr("evaluate the rules against a recording instead of the server"), flag(m_rehearses) });
     add(rulesOption(m_rulesFile));
     add(recordingOption(m_recording));

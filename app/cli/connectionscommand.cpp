@@ -108,7 +108,7 @@ public:
                         Cli::tr("export the connections without passwords, to share them with a colleague") } } })
     {
         add({ "import", "FILE",
-            Cli::tr("import connections (without passwords) that were exported by RedisInsight, RESP.app, Another "
+            Cli::tr("import connections (without passwords) from a file exported by RedisInsight, RESP.app, Another "
                     "Redis Desktop Manager, Tiny RDM or connections --json"),
             text(m_importFile) });
     }

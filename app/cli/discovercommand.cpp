@@ -80,7 +80,7 @@ QString sampleText(const DiscoveryReport& report)
     const Completeness& whole = report.server.completeness;
     const char* text = whole.complete
         ? QT_TRANSLATE_NOOP("lockscope::Cli", "complete: %1 of %2 keys scanned, %3 read, in %4")
-        : QT_TRANSLATE_NOOP("lockscope::Cli", "a SAMPLE: %1 of about %2 keys scanned, %3 read, in %4");
+        : QT_TRANSLATE_NOOP("lockscope::Cli", "only a SAMPLE: %1 of about %2 keys scanned, %3 read, in %4");
     return Cli::tr(text)
         .arg(whole.keysScanned)
         .arg(whole.keysExpected)

@@ -95,7 +95,7 @@ Status readAllHolders(Session& session, LockRecord& lock)
     lock.extras.set(&LockExtras::holders, std::make_shared<const std::vector<LockHolder>>(seen->holders));
     if (seen->holderCount > seen->holders.size())
         session.complain(
-            Cli::tr("%1: only %2 of %3 holders were read. To release a holder that is not listed, pass the KEY and "
+            Cli::tr("%1: only %2 of %3 holders were read. To release the lock of an unlisted holder, pass the KEY and "
                     "--expect-token TOKEN")
                 .arg(displayText(lock.key), QString::number(seen->holders.size()), QString::number(seen->holderCount)));
     return {};
@@ -260,7 +260,8 @@ ForceReleaseCommand::ForceReleaseCommand()
                 Cli::tr("release all locks held by a failed host") } } })
 {
     add(filterOption(m_filter, m_typedFilter));
-    add({ "possible", "", Cli::tr("include possible locks, and show why each may not be a lock"), flag(m_possible) });
+    add({ "possible", "", Cli::tr("include possible locks, and show why each one might not be a lock"),
+        flag(m_possible) });
     add({ "expect-token", "TOKEN", Cli::tr("release only if the lock is still held with this token"),
         bytes(m_expectToken) });
     add({ "any-token", "", Cli::tr("release regardless of the holder"), flag(m_anyToken) });
@@ -505,7 +506,7 @@ Status ForceReleaseCommand::checkBefore() const
     if (const Status writable = checkWritable(); !writable && !typed.dryRun)
         return writable;
     if (!typed.dryRun && !typed.yes && !TerminalPrompt::isPossible())
-        return usage(Cli::tr("force-release requires --yes when there is no terminal to ask for confirmation"));
+        return usage(Cli::tr("force-release requires --yes when no terminal is available for confirmation"));
     return m_reportFile.isEmpty() ? Status() : canSaveFile(m_reportFile);
 }
 

@@ -161,7 +161,7 @@ HistoryCommand::HistoryCommand()
         { { QStringLiteral("lockscope-cli history orders:42 --since 03:00"),
               Cli::tr("show the history of one lock since 03:00") },
             { QStringLiteral("lockscope-cli history --stats --by prefix"),
-                Cli::tr("show which locks were held the longest and which expired before they were released") },
+                Cli::tr("show which locks were held the longest and which expired without being released") },
             { QStringLiteral("lockscope-cli history --since 1h --out incident.lockrec"),
                 Cli::tr("export the last hour of history to attach to a ticket") } } })
 {

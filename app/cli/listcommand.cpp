@@ -172,7 +172,7 @@ QString suspectNote(const LockSnapshot& snapshot, qsizetype locks, bool isWatche
     if (!isWatched)
         text += QStringLiteral(" - ")
             + Cli::tr("renewals cannot be detected from a single snapshot; use --duration 30 to observe renewals, hold "
-                      "times and connections before listing");
+                      "times and connections before the locks are listed");
     return text;
 }
 
@@ -211,12 +211,12 @@ ListCommand::ListCommand()
     add({ "stuck", "",
         Cli::tr("list only possibly stuck locks and the evidence for each, starting with the most suspicious"),
         flag(m_stuck) });
-    add({ "possible", "", Cli::tr("include possible locks, and show why each may not be a lock"),
+    add({ "possible", "", Cli::tr("include possible locks, and show why each one might not be a lock"),
         flag(invocation().deployment.watch.possible) });
     add({ "duration", "TIME", Cli::tr("how long to watch before listing (in seconds if no unit is given)"),
         duration(m_duration, { Milliseconds(1000) }) });
     add({ "at", "WHEN",
-        Cli::tr("list the locks that were recorded at a past time, such as 03:12, 2h or 2026-03-01T12:00:00Z"),
+        Cli::tr("list the locks from the recording as of a past time, such as 03:12, 2h or 2026-03-01T12:00:00Z"),
         moment(m_at) });
     add(recordingOption(m_recording));
     add(databasesOption(invocation()));

@@ -68,8 +68,7 @@ Result<int> RestoreCommand::run(Session& session)
     if (invocation().deployment.environment == Environment::Production && !invocation().arm && !invocation().dryRun)
         return fail(ErrorKind::NotArmed);
     if (!invocation().dryRun && !invocation().yes && !TerminalPrompt::isPossible())
-        return fail(
-            ErrorKind::Usage, Cli::tr("restore requires --yes when there is no terminal to ask for confirmation"));
+        return fail(ErrorKind::Usage, Cli::tr("restore requires --yes when no terminal is available for confirmation"));
     if (const Status opened = session.open(); !opened)
         return fail(opened.error());
     RestoreRequest request { m_auditId, invocation().reason, m_onOtherServer, true };

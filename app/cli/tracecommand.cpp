@@ -117,7 +117,7 @@ TraceCommand::TraceCommand()
     : Command({ "trace", CommandGroup::Look, Argument::Own, "[KEY]",
         Cli::tr("find holders, waiters and locking bugs with MONITOR"),
         { { QStringLiteral("lockscope-cli trace lock:orders:42 --duration 3s --yes"),
-              Cli::tr("show who holds this lock and who waits for it") },
+              Cli::tr("show who holds this lock and who is waiting for it") },
             { QStringLiteral("lockscope-cli trace --duration 3s --yes --fail-on-findings"),
                 Cli::tr("check an application's locking during its integration tests") } } })
 {
@@ -208,7 +208,7 @@ Result<int> TraceCommand::traceServer(Session& session)
 {
     if (!invocation().yes && !TerminalPrompt::isPossible())
         return usage(
-            Cli::tr("MONITOR slows the server down, and there is no terminal to ask for confirmation; add --yes"));
+            Cli::tr("MONITOR slows the server down, and no terminal is available for confirmation; add --yes"));
     if (const Status connected = connectAndScan(session); !connected)
         return fail(connected.error());
     // With --yes the trace's own check is enough, unless somebody can read the figures.

@@ -61,8 +61,8 @@ Status countWaitersIfUsed(Session& session, const TableChoice& choice, LockSnaps
     const auto unknown
         = std::ranges::count_if(snapshot.locks, [](const SharedLock& lock) { return lock->extras->waiters < 0; });
     if (unknown > 0)
-        session.note(Cli::tr("Waiters are unknown for %1 of %2 locks because most libraries do not store waiters in "
-                             "Redis. Use the trace command to find waiters.")
+        session.note(Cli::tr("Waiters are unknown for %1 of %2 locks because most libraries do not record them in "
+                             "Redis. Use the trace command to find them.")
                          .arg(unknown)
                          .arg(snapshot.locks.size()));
     return {};

@@ -486,7 +486,7 @@ WatchCommand::WatchCommand()
 {
     WatchOptions& watch = invocation().deployment.watch;
     add(tableOptions(m_wishes.choice));
-    add({ "possible", "", Cli::tr("include possible locks, and show why each may not be a lock"),
+    add({ "possible", "", Cli::tr("include possible locks, and show why each one might not be a lock"),
         flag(watch.possible) });
     add({ "duration", "TIME", Cli::tr("stop after this duration (in seconds if no unit is given)"),
         duration(m_wishes.duration, { Milliseconds(1000) }) });

@@ -81,7 +81,8 @@ QList<AlertRule> shippedAlertRules()
     missed.keep = 1min;
     rules += missed;
     AlertRule waiters = shippedRule("waiters",
-        QT_TRANSLATE_NOOP("lockscope::Alerts", "has a growing number of waiters, none of which has acquired it"),
+        QT_TRANSLATE_NOOP(
+            "lockscope::Alerts", "has a growing number of waiters, and none of them has acquired the lock"),
         AlertCondition::WaitersPile, 10);
     waiters.wait = 1min;
     rules += waiters;

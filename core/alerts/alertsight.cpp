@@ -258,7 +258,7 @@ void AlertJudge::noteFence(const LockEvent& event, const AlertMoment& moment)
     }
     if (*number <= known->highest && event.token != known->token) {
         addIncident(AlertCondition::FenceBack, event,
-            AlertText::tr("The holder received fencing token %1, but the higher token %2 had already been issued. The "
+            AlertText::tr("The holder received fencing token %1, but a higher token (%2) had already been issued. The "
                           "protected resource may reject the new holder or accept writes from a previous holder.")
                 .arg(*number)
                 .arg(known->highest),

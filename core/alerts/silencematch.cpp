@@ -78,7 +78,7 @@ void SilencePreview::examine(const LockRecord& lock, SteadyTime now)
 QString SilencePreview::text() const
 {
     if (const QString rule = m_matcher.onlyRule(); !rule.isEmpty())
-        return AlertText::tr("The silence applies to all alerts from the rule %1.").arg(rule);
+        return AlertText::tr("The silence applies to all alerts from rule %1.").arg(rule);
     if (m_lockCount == 0)
         return AlertText::tr("The silence does not match any lock that is currently held.");
     QStringList keys;

@@ -38,7 +38,7 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
         nullptr, QT_TRANSLATE_NOOP("lockscope::Diagnosis", "connect to its master, %2") },
     { "replica_cut_off",
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "this replica is disconnected from its master, so it shows outdated locks and misses new ones"),
+            "this replica is disconnected from its master, so it shows stale locks and does not show new ones"),
         nullptr,
         QT_TRANSLATE_NOOP(
             "lockscope::Diagnosis", "check that the master, %2, is running, and connect to that master") },
@@ -49,7 +49,7 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "bypass the load balancer and connect to each server directly") },
     { "data_lost",
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "the server restarted and lost its locks. Other clients can now acquire them, although the original "
+            "the server restarted and lost its locks. Other clients can now acquire them, even though the original "
             "holders may still be running"),
         nullptr,
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",

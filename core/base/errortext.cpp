@@ -194,7 +194,7 @@ QString hintOfKind(ErrorKind kind)
             "lockscope::ErrorText", "bring the failed masters back online; a majority must be reachable"));
     case ErrorKind::OutcomeUnknown:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
-            "the command may have run and was not retried; check the lock before you continue"));
+            "the command was not retried, but it may have run; check the lock before you continue"));
     case ErrorKind::Cancelled:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "run the command again if needed"));
     case ErrorKind::Storage:

@@ -94,7 +94,7 @@ QString causeText(int errorNumber, const QByteArray& target)
     case ENOSPC:
         return SavingText::tr("no space is left on the disk");
     case EDQUOT:
-        return SavingText::tr("your disk quota is exceeded");
+        return SavingText::tr("your disk quota has been exceeded");
     case EFBIG:
         return SavingText::tr("no space is left because the file size limit was reached (ulimit -f)");
     case EROFS:

@@ -33,7 +33,7 @@ constexpr qsizetype longestStart = 4096; ///< of a file, where its form is looke
 
 QString unknownExport()
 {
-    return ConnectionText::tr("the file is not a readable export from RedisInsight, RESP.app, Another Redis Desktop "
+    return ConnectionText::tr("the file is not a valid export from RedisInsight, RESP.app, Another Redis Desktop "
                               "Manager, Tiny RDM or Lockscope");
 }
 

@@ -35,7 +35,7 @@ QString sshAdvice(const Error& error, const ConnectionSpec& spec)
         return ConnectionText::tr("Check the SSH host name, or its entry in ~/.ssh/config.");
     if (error.detail.contains(QLatin1StringView("Host key verification failed")))
         return ConnectionText::tr("The host key is unknown or has changed. Run %1 in a terminal, and accept the key "
-                                  "only if its fingerprint matches the one from your administrator.")
+                                  "only if its fingerprint matches the one provided by your administrator.")
             .arg(sshCommand(spec));
     if (error.kind == ErrorKind::Ssh)
         return ConnectionText::tr("%1 must be able to connect without prompting. Add your key to the SSH agent "

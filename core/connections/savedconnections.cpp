@@ -199,7 +199,7 @@ Status readScope(const QJsonObject& object, SavedConnection& connection)
         = written.isArray() ? written.toVariant().toStringList() : QStringList { written.toVariant().toString() };
     const Result<DatabaseChoice> databases = parseDatabaseChoice(parts.join(QLatin1Char(',')));
     if (!databases || written.isObject())
-        return fail(ErrorKind::Usage, ConnectionText::tr("'databases' must be a list such as 0,3-5, or all"));
+        return fail(ErrorKind::Usage, ConnectionText::tr("'databases' must be 'all' or a list such as 0,3-5"));
     connection.databases = *databases;
     const QJsonValue match = fieldOf(object, "match");
     const QJsonArray patterns = match.isArray() ? match.toArray()

@@ -119,8 +119,8 @@ void TraceRun::onPreflight(const Result<TracePreflight>& preflight)
     if (!preflight->isLoadUnknown || m_request.force)
         return writeIntent();
     const QString detail
-        = tr("MONITOR was not started because the server's load could not be read with INFO. A trace requires the ACL "
-             "permissions +monitor, +info and +client|list. To skip the load check, force the trace.");
+        = tr("MONITOR was not started because INFO could not be used to check the server's load. A trace requires the "
+             "ACL permissions +monitor, +info and +client|list. To skip the load check, force the trace.");
     fallBack(makeError(ErrorKind::Permission, detail), detail);
 }
 
@@ -234,8 +234,8 @@ void TraceRun::fallBack(const Error& refusal, const QString& detail)
     m_stop = TraceStop::MonitorRefused;
     m_stopDetail = detail;
     m_refusal = refusal;
-    m_notes += tr("Without MONITOR, the report is based only on idle times and CLIENT LIST. Polling waiters and "
-                  "locking bugs cannot be detected.");
+    m_notes += tr("Without MONITOR, the report is based only on idle times and CLIENT LIST. It cannot show locking "
+                  "bugs or waiters that poll.");
     m_deadline.start(2 * m_setting.timeout);
     const std::function<void()> inspected = afterAllNodes([this] { conclude(); });
     for (const Node& node : m_nodes) {

@@ -188,7 +188,8 @@ void addActing(Capabilities& list, const NodeAnswers& node)
     list.add("set", QStringLiteral("SET"), judged(node, setCommand(node)), DoctorText::tr("locks cannot be acquired"),
         node.scope().mayEverWrite);
     list.add("publish", QStringLiteral("PUBLISH"), publishingOf(node),
-        DoctorText::tr("waiters cannot be notified, so locks cannot be force-released if their library uses Pub/Sub"));
+        DoctorText::tr(
+            "locks whose library uses Pub/Sub cannot be force-released, because waiters cannot be notified"));
     list.add("dump", QStringLiteral("DUMP"), judged(node, dumpCommand(node)),
         DoctorText::tr("the audit log cannot save the deleted value, so a force-release cannot be undone"));
     list.add("restore", QStringLiteral("RESTORE"), judged(node, restoreCommand(node)),

@@ -26,7 +26,7 @@ namespace lockscope {
 
 namespace {
 
-constexpr const char* serialisedRule = QT_TRANSLATE_NOOP("lockscope::Rules", "the content of a serialized value");
+constexpr const char* serialisedRule = QT_TRANSLATE_NOOP("lockscope::Rules", "the contents of a serialized value");
 constexpr float likely = 0.5F;
 constexpr size_t mostFamilies = FamilySet().size() - 1;
 

@@ -355,7 +355,7 @@ void FamilySection::readLength(QByteArrayView value)
     m_family.sizes = { ends.first().trimmed().toUShort(&isFirst), ends.last().trimmed().toUShort(&isLast) };
     if (!isFirst || !isLast || ends.size() > 2 || m_family.sizes.shortest > m_family.sizes.longest
         || m_family.sizes.longest > maximumTokenBytes)
-        addFault(FamilyFileText::tr("'length' must be a number of bytes from 0 to 1024, or a range such as 16-32"));
+        addFault(FamilyFileText::tr("'length' must be a byte count from 0 to 1024, or a range such as 16-32"));
 }
 
 void FamilySection::readMode(QByteArrayView value)
@@ -471,7 +471,7 @@ void FamilySection::readWakeTtl(QByteArrayView value)
     bool isNumber = false;
     const qint64 ms = value.toByteArray().toLongLong(&isNumber);
     if (!isNumber || ms < 1 || ms > 86'400'000)
-        return addFault(FamilyFileText::tr("'wake-ttl' must be from 1 to 86400000 milliseconds"));
+        return addFault(FamilyFileText::tr("'wake-ttl' must be between 1 and 86400000 milliseconds"));
     m_family.wakeTtlMs = ms;
 }
 
@@ -487,7 +487,7 @@ void FamilySection::readOwner(QByteArrayView value)
         return addFault(FamilyFileText::tr(
             "the regular expression has no named group; for example: ^(?<host>[^:]+):(?<pid>\\d+)$"));
     m_owners.append({ expression, {},
-        ruleOf(QT_TRANSLATE_NOOP("lockscope::FamilyFile", "owner pattern of %1, line %2"), m_line), m_line });
+        ruleOf(QT_TRANSLATE_NOOP("lockscope::FamilyFile", "owner pattern in %1, line %2"), m_line), m_line });
 }
 
 void FamilySection::readOwnerFamilies(QByteArrayView value)
@@ -516,7 +516,7 @@ std::optional<NameTemplate> FamilySection::templateOf(int line, QByteArrayView v
     std::optional<NameTemplate> result = NameTemplate::parse(value, commonPlaceholders(), fault);
     if (result && result->isKeyItself()) {
         result.reset();
-        fault = FamilyFileText::tr("this name refers to the lock's own key, but must refer to a different key");
+        fault = FamilyFileText::tr("this name must refer to a key other than the lock's own key");
     }
     if (!result)
         addFault(line, fault);

@@ -39,7 +39,7 @@ const char* leaseActExplanation(LockAct act)
     case LockAct::Shorten:
         return QT_TRANSLATE_NOOP("lockscope::Recipes",
             "Shortens the TTL if the lock is still held with this token. This action never extends the TTL. If the "
-            "holder renews the lock, the TTL returns to its full length.");
+            "holder renews the lock, the TTL is reset to its full value.");
     case LockAct::AddTtl:
         return QT_TRANSLATE_NOOP("lockscope::Recipes",
             "Sets a TTL if the lock is still held with this token and has no TTL. The lock then expires "

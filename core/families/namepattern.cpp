@@ -58,8 +58,8 @@ std::optional<QByteArray> placeholderName(QByteArrayView text, qsizetype& at, QS
     const qsizetype end = text.indexOf('>', at);
     const QByteArrayView name = end < 0 ? QByteArrayView() : text.sliced(at + 1, end - at - 1);
     if (name.isEmpty() || !std::all_of(name.begin(), name.end(), isNameByte)) {
-        fault = FamilyFileText::tr("'<' starts a placeholder such as <name>, whose name can contain only letters, "
-                                   "digits, hyphens and underscores; write \\< for a literal '<'");
+        fault = FamilyFileText::tr("'<' starts a placeholder such as <name>. Placeholder names can contain only "
+                                   "letters, digits, hyphens and underscores; write \\< for a literal '<'");
         return {};
     }
     at = end + 1;
@@ -162,7 +162,7 @@ std::optional<NamePattern> NamePattern::parse(QByteArrayView text, QString& faul
         }
     }
     if (pattern.m_elements.empty() || pattern.m_elements.size() > mostElements) {
-        fault = FamilyFileText::tr("a pattern must have 1 to 1024 characters");
+        fault = FamilyFileText::tr("a pattern must be 1 to 1024 characters long");
         return {};
     }
     pattern.noteEnds();

@@ -10,7 +10,7 @@ namespace lockscope {
 namespace {
 
 constexpr const char* fileLock = QT_TRANSLATE_NOOP("lockscope::Rules",
-    "a key named PREFIX/lockfiles/HASH that stores a reader count or the word 'exclusive', as Nextcloud does");
+    "a key in Nextcloud's format, PREFIX/lockfiles/HASH, that stores a reader count or the word 'exclusive'");
 constexpr const char* onlyShared = QT_TRANSLATE_NOOP(
     "lockscope::Recipes", "The value is a reader count or an exclusive marker, so it cannot be replaced with a token.");
 

@@ -64,8 +64,8 @@ public:
         return { source,
             QT_TRANSLATE_NOOP("lockscope::Recipes",
                 "Opens the latch if its count has not changed. Like the final countDown() call, this deletes the key "
-                "and notifies all waiters. The waiters then continue, even though the work that they were waiting for "
-                "is unfinished.") };
+                "and notifies all waiters. The waiters then proceed, even though the work they were waiting for has "
+                "not finished.") };
     }
     [[nodiscard]] ActRecipe actRecipe(LockAct act) const override
     {

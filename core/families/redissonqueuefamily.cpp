@@ -31,7 +31,7 @@ return {'released', waiters[1]}
 )";
 
 constexpr const char* onlyPlaces = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "This lock has no holder. The first waiter only has a position in the queue, so there is no TTL to change.");
+    "This lock has no holder. The first waiter holds only a place in the queue, so there is no TTL to change.");
 
 class RedissonQueue final : public LockFamily {
 public:

@@ -12,7 +12,7 @@ constexpr const char* grabbedTokens
     = QT_TRANSLATE_NOOP("lockscope::Rules", "a hash named NAME:GRABBED that stores tokens and their acquisition times");
 constexpr const char* freeTokensRole = QT_TRANSLATE_NOOP("lockscope::Roles", "free tokens");
 constexpr const char* existsRole
-    = QT_TRANSLATE_NOOP("lockscope::Roles", "marker that shows that the semaphore is initialized");
+    = QT_TRANSLATE_NOOP("lockscope::Roles", "marker indicating that the semaphore is initialized");
 
 constexpr QByteArrayView grabbedSuffix = ":GRABBED";
 
@@ -28,8 +28,8 @@ return {'released', token}
 )";
 
 constexpr const char* onlyTimeTaken = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "The key stores the tokens in use and must not have a TTL. If the semaphore's keys expired, the semaphore would be "
-    "recreated while its tokens are still in use.");
+    "The key stores the tokens that are in use and must not have a TTL. If the semaphore's keys expired, it would be "
+    "recreated while its tokens were still in use.");
 
 /// Seconds since 1970, as Ruby's to_f writes them.
 bool isTimeTaken(const KeyElement& field)

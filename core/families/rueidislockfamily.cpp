@@ -101,7 +101,7 @@ public:
     [[nodiscard]] const char* restoreObstacle() const override
     {
         return QT_TRANSLATE_NOOP(
-            "lockscope::Restore", "this lock requires a majority of several keys, but only one key was saved");
+            "lockscope::Restore", "this lock requires a majority of its keys, but only one key was saved");
     }
 };
 

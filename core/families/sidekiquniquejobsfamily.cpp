@@ -61,8 +61,7 @@ constexpr const char* digestKeys = R"(for _, i in ipairs({ 2, 4, 5 }) do
 end
 )";
 constexpr const char* reaped = QT_TRANSLATE_NOOP("lockscope::Recipes",
-    "Every 600 s, the gem removes locks that have no matching job. It would therefore remove a lock that you had taken "
-    "over.");
+    "Every 600 s, the gem removes locks that have no matching job, so it would remove this lock if you took it over.");
 
 /// Where `uniquejobs:` begins, at the start of the key or behind a colon; -1: nowhere, or no digest follows.
 qsizetype digestStart(QByteArrayView key)

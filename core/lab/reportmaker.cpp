@@ -282,13 +282,14 @@ void ReportMaker::addAdapterNotes(StressReport& report) const
     for (const QString& error : std::as_const(m_threads.front()->stats().adapterErrors))
         report.notes.append(StressText::tr("The adapter reported an error in %1").arg(error));
     if (report.oracle.lateGrants > 0)
-        report.notes.append(StressText::tr("%1 of %2 sections were not checked, because the adapter reported the grant "
-                                           "after the lease may have ended. Use a longer TTL or fewer clients.")
-                                .arg(report.oracle.lateGrants)
-                                .arg(report.counters.sections));
+        report.notes.append(
+            StressText::tr("%1 of %2 sections were not checked, because the lock may already have expired when the "
+                           "adapter reported acquiring it. Use a longer TTL or fewer clients.")
+                .arg(report.oracle.lateGrants)
+                .arg(report.counters.sections));
     if (report.verdict() == StressVerdict::Held && report.counters.refused == 0)
-        report.notes.append(StressText::tr(
-            "No attempt was refused, so the lock was never contended. Use more clients, fewer keys or a longer hold."));
+        report.notes.append(StressText::tr("Every attempt succeeded, so the lock was never contended. Use more "
+                                           "clients, fewer keys or a longer hold time."));
 }
 
 void ReportMaker::addNotes(StressReport& report) const
@@ -301,8 +302,8 @@ void ReportMaker::addNotes(StressReport& report) const
             StressText::tr("The linearizability check was inconclusive: too many operations were concurrent."));
     const auto behind = qint64(report.counters.planned) - qint64(report.wait.count());
     if (m_plan.config.rate > 0 && behind > qint64(report.counters.planned) / 100)
-        report.notes.append(StressText::tr("%1 of %2 scheduled sections never acquired their lock. The rate was too "
-                                           "high, or there were too few clients.")
+        report.notes.append(StressText::tr("%1 of %2 scheduled critical sections never acquired their lock. The rate "
+                                           "was too high, or there were too few clients.")
                                 .arg(behind)
                                 .arg(report.counters.planned));
     if (report.keysLeft > 0)

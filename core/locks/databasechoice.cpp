@@ -17,7 +17,7 @@ tl::unexpected<Error> wrong()
 {
     return fail(ErrorKind::Usage,
         QCoreApplication::translate(
-            "lockscope::Databases", "expected database numbers and ranges such as 0,3-5, or all"));
+            "lockscope::Databases", "expected 'all', or database numbers and ranges such as 0,3-5"));
 }
 
 /// -1 if it is no number of a database.

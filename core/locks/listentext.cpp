@@ -22,7 +22,7 @@ QString blindSpotText(BlindSpot spot, const WatchStatus& status)
     case BlindSpot::HowItEnded:
         return QCoreApplication::translate("lockscope::Listening",
             "The server does not report why a lock disappeared. Lockscope uses the lock's expiry time to infer whether "
-            "it was released, expired or evicted.");
+            "it expired, was released or was evicted.");
     case BlindSpot::BetweenReads:
         return QCoreApplication::translate(
             "lockscope::Listening", "A lock that is acquired and released between two reads can be missed.");
@@ -31,8 +31,8 @@ QString blindSpotText(BlindSpot spot, const WatchStatus& status)
     }
     if (status.listening != ListenMode::Polling)
         return QCoreApplication::translate("lockscope::Listening",
-            "Keys are changing faster than the read rate limit allows Lockscope to read them. Short-lived locks may be "
-            "missed unless they have a lock-like name. Select such locks with --match, or declare their family.");
+            "Keys are changing faster than Lockscope can read them within its rate limit. Short-lived locks may be "
+            "missed unless they have a lock-like name. Select them with --match, or declare their family.");
     return status.pollInterval.count() > 0
         ? QCoreApplication::translate("lockscope::Listening", "Locks held for less than %1 may be missed.")
               .arg(durationText(status.pollInterval))

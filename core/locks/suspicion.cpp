@@ -115,8 +115,8 @@ QString noTtlText(const LockRecord& record, SteadyTime now)
 
 QString missedText(const RenewalRhythm& rhythm, SteadyTime now)
 {
-    return SuspicionText::tr("The lock was renewed every %1, but renewals have stopped. Last renewal: %2 ago. Missed "
-                             "renewals: %3. The lock will expire unless it is renewed again.")
+    return SuspicionText::tr("The lock was being renewed every %1, but renewals have stopped. Last renewal: %2 ago. "
+                             "Missed renewals: %3. The lock will expire unless it is renewed again.")
         .arg(durationText(Milliseconds(rhythm.periodMs)), ago(rhythm.lastBeat, now))
         .arg(rhythm.overdue);
 }
@@ -127,7 +127,7 @@ QString heldLongText(const LockRecord& record, SteadyTime now)
     if (doubts.holdLength() == HoldLength::LongForItsTtl)
         return SuspicionText::tr("Held for %1 without a renewal. The lock expires in %2.")
             .arg(durationText(record.heldFor(now)), durationText(record.remaining(now)));
-    return SuspicionText::tr("Held for %1, compared with a p99 hold time of %4 for %3 (holds observed: %2).")
+    return SuspicionText::tr("Held for %1. The p99 hold time for %3 is %4 (holds observed: %2).")
         .arg(durationText(record.heldFor(now)))
         .arg(doubts.usualHolds)
         .arg(displayText(doubts.pattern, identityCharacters), durationText(Milliseconds(doubts.usualHoldMs)));

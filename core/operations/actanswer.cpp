@@ -26,7 +26,7 @@ QString declinedText(QByteArrayView word, qint64 count)
 Error wrongTypeError(const QByteArray& type)
 {
     Error error = makeError(ErrorKind::Server,
-        OperationText::tr("the key has the type %1, which this library never uses").arg(displayText(type)));
+        OperationText::tr("the key is of type %1, which this library never uses").arg(displayText(type)));
     error.serverCode = "WRONGTYPE";
     return error;
 }
@@ -46,7 +46,7 @@ Error scriptRequiredError()
     return makeError(ErrorKind::Permission,
         OperationText::tr("this action requires a Lua script, but the server does not allow EVAL. Without scripts, "
                           "Lockscope can release only locks that store a token in a string key. Enable EVAL (+eval for "
-                          "an ACL user), or release the lock from its application"));
+                          "an ACL user), or release the lock from the application that holds it"));
 }
 
 QString partOfLockText()
@@ -146,7 +146,7 @@ Error splitError(const QList<QByteArray>& others)
         names.append(displayText(key, 80));
     Error error = makeError(ErrorKind::NotSupported,
         OperationText::tr("these related keys are in other cluster slots, so they cannot be updated atomically with "
-                          "the lock: %1. You can apply the action to the lock's own key only, but the related keys "
+                          "the lock: %1. You can apply the action to just the lock's own key, but the related keys "
                           "will be left unchanged and waiters will not be notified")
             .arg(names.join(QStringLiteral(", "))));
     error.serverCode = "CROSSSLOT";

@@ -69,9 +69,9 @@ std::optional<Error> refusalWithoutScripts(
     if (!impact.transactionsDisabled)
         return std::nullopt;
     return makeError(ErrorKind::Permission,
-        OperationText::tr(
-            "the server allows neither scripts (EVAL) nor transactions (WATCH, MULTI and EXEC), so the token cannot be "
-            "checked atomically. Enable scripts or transactions, or release the lock from its application"));
+        OperationText::tr("the server allows neither scripts (EVAL) nor transactions (WATCH, MULTI and EXEC), so the "
+                          "token cannot be checked atomically. Enable scripts or transactions, or release the lock "
+                          "from the application that holds it"));
 }
 
 } // namespace lockscope

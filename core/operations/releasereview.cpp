@@ -58,7 +58,7 @@ QString clientsText(const ReleaseCandidate& candidate)
     QStringList names;
     for (const ClientSeen& client : candidate.impact->evidence.clients)
         names.append(QString::number(client.id) + QLatin1Char(' ') + displayText(client.address));
-    return ReviewText::tr("several connections may belong to the holder, so you must select one: %1")
+    return ReviewText::tr("more than one connection could belong to the holder, so you must select one: %1")
         .arg(names.join(QStringLiteral(", ")));
 }
 
@@ -391,7 +391,7 @@ std::optional<Error> ReleaseReview::obstacleFor(const ReleaseCandidate& candidat
     if (act == LockAct::HandBack && m_act.newToken.isEmpty()) {
         const auto taken = m_taken.constFind({ candidate.seen.database, candidate.seen.key });
         if (taken == m_taken.cend() || taken->operatorToken != candidate.seen.token)
-            return makeError(ErrorKind::Usage, ReviewText::tr("You have not taken over this lock in this window."));
+            return makeError(ErrorKind::Usage, ReviewText::tr("This lock was not taken over from this window."));
     }
     if (act == LockAct::KillConnection && (!candidate.impact || candidate.impact->evidence.clients.isEmpty()))
         return makeError(ErrorKind::Usage, ReviewText::tr("The holder's connection cannot be identified."));

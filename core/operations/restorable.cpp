@@ -37,7 +37,7 @@ QString restoreObstacle(const ForceReleaseTarget& target, OldValueState value)
     if (target.together.size() > mostNamed)
         names += QStringLiteral("…");
     return QCoreApplication::translate("lockscope::Restore",
-        "the lock consists of several keys, and only one key's value can be saved. The release also deletes %1")
+        "the lock consists of several keys, but only one key's value can be saved. The release also deletes %1")
         .arg(names.join(QStringLiteral(", ")));
 }
 

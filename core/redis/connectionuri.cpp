@@ -262,7 +262,7 @@ Result<Endpoint> UriReader::readEndpoint(const QString& text) const
         endpoint.port = portText.toUShort(&ok);
         if (!ok || endpoint.port == 0)
             return wrong(RedisText::tr("the port must be a number from 1 to 65535. If the password contains / or ?, "
-                                       "encode them as %2F and %3F"));
+                                       "encode these characters as %2F and %3F"));
     }
     return endpoint;
 }
@@ -452,7 +452,7 @@ Status UriReader::readVerification(const QString& name, const QString& value)
         QStringLiteral("ca"), QStringLiteral("2") };
     if (m_spec.tls.insecure || checked.contains(word) || truthOf(word) == true)
         return {};
-    return wrong(RedisText::tr("%1 must be 'required' or 'none' (the equivalent of insecure=true)").arg(name));
+    return wrong(RedisText::tr("%1 must be 'required' or 'none' ('none' is equivalent to insecure=true)").arg(name));
 }
 
 Status UriReader::readTlsText(const QString& name, const QString& value, QString& target)

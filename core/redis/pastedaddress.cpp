@@ -84,9 +84,9 @@ Result<QString> uriOfConfiguration(const QString& text)
     if (places.isEmpty())
         return wrongPaste(RedisText::tr("the text contains no server address; use redis://HOST:PORT"));
     if (places.size() > 1 && parts.master.isEmpty())
-        return wrongPaste(
-            RedisText::tr("the text contains several servers. For a cluster, use redis-cluster://HOST:PORT,HOST:PORT. "
-                          "For a master with replicas, enter only the master's address"));
+        return wrongPaste(RedisText::tr(
+            "the text contains several server addresses. For a cluster, use redis-cluster://HOST:PORT,HOST:PORT. For a "
+            "master with replicas, enter only the master's address"));
     parts.place = places.join(QLatin1Char(','));
     return parts.uri();
 }

@@ -156,7 +156,7 @@ Status SettingsReader::put(QString& part, const QString& value)
 {
     if (!part.isEmpty() && part != value)
         return wrongSetting(
-            RedisText::tr("these settings contain several servers: paste the lines for one server only"));
+            RedisText::tr("these settings describe several servers: paste the lines for one server only"));
     part = value;
     return {};
 }

@@ -71,7 +71,7 @@ QStringList holderLines(const LockInspection& seen)
             tokenFingerprint(holder.token), FamilyRegistry::instance().ownerHints(seen.family, holder.token));
     if (lines.isEmpty())
         lines += seen.hasToken ? holderLine(tokenFingerprint(seen.token), seen.owner)
-                               : NoteText::tr("the holder could not be read");
+                               : NoteText::tr("the holder information could not be read");
     if (const qsizetype others = std::max(lines.size(), qsizetype(seen.holderCount)) - mostNotedHolders; others > 0) {
         lines = lines.first(std::min(lines.size(), mostNotedHolders));
         lines += NoteText::tr("%1 more").arg(others);
@@ -97,7 +97,7 @@ QString holdLine(const NotedHold& hold)
 {
     return NoteText::tr("%1, for %2: %3 (%4)")
         .arg(instantText(hold.fromMs), durationText(Milliseconds(hold.untilMs - hold.fromMs)),
-            hold.fingerprint.isEmpty() ? NoteText::tr("the holder could not be read")
+            hold.fingerprint.isEmpty() ? NoteText::tr("the holder information could not be read")
                                        : holderLine(hold.fingerprint, hold.owner),
             holdEndText(hold.ended));
 }
@@ -151,7 +151,7 @@ QString traceSection(const LockTrace& trace)
     if (trace.lock.waiters.size() > mostNotedHolders)
         line(NoteText::tr("Waiters in total:"), QString::number(trace.lock.waiters.size()));
     if (!trace.seesWaiters)
-        line(NoteText::tr("Limitation:"), NoteText::tr("MONITOR did not run, so polling waiters are not visible."));
+        line(NoteText::tr("Limitation:"), NoteText::tr("MONITOR did not run, so waiters that poll are not visible."));
     for (const TraceFinding& problem : trace.problems) {
         line(NoteText::tr("Finding:"), traceFindingHeading(problem) + u' ' + sentence(problem.evidence));
         line(NoteText::tr("Fix:"), sentence(problem.fix));
@@ -227,7 +227,7 @@ QString incidentNote(const IncidentFacts& facts)
     if (seen.exists && seen.held) {
         line(NoteText::tr("Since:"), sinceLine(facts));
         line(NoteText::tr("Ends by itself:"),
-            seen.ttlMs < 0 ? NoteText::tr("never, the lock has no TTL")
+            seen.ttlMs < 0 ? NoteText::tr("never (the lock has no TTL)")
                            : NoteText::tr("in %1, unless it is renewed").arg(durationText(Milliseconds(seen.ttlMs))));
     }
     for (const ImpactLine& impact : impactLines(facts.impact))

@@ -216,7 +216,7 @@ QStringList tracedHolderSentences(const LockTrace& trace, qint64 nowMs)
     for (qsizetype i = 0; i < std::min(holders.size(), mostListedTraceClients); ++i)
         lines += tracedHolderSentence(holders[i], nowMs);
     if (holders.size() > mostListedTraceClients)
-        lines += LockTraceText::tr("Identified holders in total: %1").arg(holders.size());
+        lines += LockTraceText::tr("Total holders identified: %1").arg(holders.size());
     if (holders.isEmpty())
         lines += LockTraceText::tr("The trace did not identify the holder. The holder may still be running.");
     return lines;
@@ -229,9 +229,9 @@ QStringList tracedContextLines(const LockTrace& trace, qint64 nowMs)
     for (qsizetype i = 0; i < std::min(waiters.size(), mostListedTraceClients); ++i)
         lines += LockTraceText::tr("Waiter: %1").arg(tracedClientText(waiters[i].client));
     if (waiters.size() > mostListedTraceClients)
-        lines += LockTraceText::tr("Waiters in total: %1").arg(waiters.size());
+        lines += LockTraceText::tr("Total waiters: %1").arg(waiters.size());
     if (!trace.seesWaiters)
-        lines += LockTraceText::tr("MONITOR did not run, so polling waiters are not visible.");
+        lines += LockTraceText::tr("MONITOR did not run, so waiters that poll are not visible.");
     for (const TraceFinding& problem : trace.problems)
         lines += LockTraceText::tr("Finding: %1").arg(traceFindingHeading(problem));
     if (trace.isFinal && trace.seesWaiters) {

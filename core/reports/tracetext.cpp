@@ -123,7 +123,7 @@ QString tracedTreeText(const TraceReport& report, int mostLocks)
         const QList<TracedWaiter>& waiters = report.locks[row.lock].waiters;
         if (row.waiter >= mostWaiters && waiters[row.waiter].heldLocks.isEmpty()) {
             if (row.waiter == waiters.size() - 1)
-                text += indent + TraceText::tr("waiters in total: %1").arg(waiters.size()) + u'\n';
+                text += indent + TraceText::tr("total waiters: %1").arg(waiters.size()) + u'\n';
             continue;
         }
         const QStringList lines = traceRowText(report, row);

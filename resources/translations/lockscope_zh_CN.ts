@@ -90,10 +90,6 @@
         <translation>未知字段“%1”</translation>
     </message>
     <message>
-        <source>the file is not a readable export from RedisInsight, RESP.app, Another Redis Desktop Manager, Tiny RDM or Lockscope</source>
-        <translation>这不是可读取的 RedisInsight、RESP.app、Another Redis Desktop Manager 或 Tiny RDM 的导出文件，也不是 Lockscope 的列表</translation>
-    </message>
-    <message>
         <source>The SSH settings (%1) cannot be imported. Enter them manually.</source>
         <translation>它经由 SSH（%1）连接，无法导入：请自行填写 SSH 目标。</translation>
     </message>
@@ -326,10 +322,6 @@
         <translation>它没有 URI</translation>
     </message>
     <message>
-        <source>&apos;databases&apos; must be a list such as 0,3-5, or all</source>
-        <translation>&apos;databases&apos; 必须是 0,3-5 这样的列表，或 all</translation>
-    </message>
-    <message>
         <source>&apos;match&apos; must be a list of key patterns</source>
         <translation>&apos;match&apos; 必须是键模式的列表</translation>
     </message>
@@ -446,10 +438,6 @@
         <translation>第 %1 行无效，或使用了不支持的 YAML 语法</translation>
     </message>
     <message>
-        <source>The host key is unknown or has changed. Run %1 in a terminal, and accept the key only if its fingerprint matches the one from your administrator.</source>
-        <translation>主机密钥未知或已更改。请在终端运行 %1，仅当指纹与管理员提供的一致时才接受该密钥。</translation>
-    </message>
-    <message>
         <source>%1 must be able to connect without prompting. Add your key to the SSH agent (ssh-add) or to ~/.ssh/config, and authorize the key on the SSH host.</source>
         <translation>%1 必须能在无提示的情况下连接。请将密钥添加到 SSH agent（ssh-add）或 ~/.ssh/config，并在 SSH 主机上授权该密钥。</translation>
     </message>
@@ -504,6 +492,18 @@
     <message>
         <source>the connection has TLS enabled, so its address must start with rediss://</source>
         <translation>该连接启用了 TLS，因此地址必须以 rediss:// 开头</translation>
+    </message>
+    <message>
+        <source>the file is not a valid export from RedisInsight, RESP.app, Another Redis Desktop Manager, Tiny RDM or Lockscope</source>
+        <translation>这不是可读取的 RedisInsight、RESP.app、Another Redis Desktop Manager 或 Tiny RDM 的导出文件，也不是 Lockscope 的列表</translation>
+    </message>
+    <message>
+        <source>The host key is unknown or has changed. Run %1 in a terminal, and accept the key only if its fingerprint matches the one provided by your administrator.</source>
+        <translation>主机密钥未知或已更改。请在终端运行 %1，仅当指纹与管理员提供的一致时才接受该密钥。</translation>
+    </message>
+    <message>
+        <source>&apos;databases&apos; must be &apos;all&apos; or a list such as 0,3-5</source>
+        <translation>&apos;databases&apos; 必须是 0,3-5 这样的列表，或 all</translation>
     </message>
 </context>
 <context>
@@ -2100,10 +2100,6 @@
         <translation>的防护令牌小于先前的令牌</translation>
     </message>
     <message>
-        <source>has a growing number of waiters, none of which has acquired it</source>
-        <translation>的等待者不断增多，且都未能获取该锁</translation>
-    </message>
-    <message>
         <source>has been held much longer than similar locks, or much longer than its TTL</source>
         <translation>的持有时间远超同类锁或其 TTL</translation>
     </message>
@@ -2120,10 +2116,6 @@
         <translation>遗漏了部分变更，正在重新扫描所有锁</translation>
     </message>
     <message>
-        <source>The holder received fencing token %1, but the higher token %2 had already been issued. The protected resource may reject the new holder or accept writes from a previous holder.</source>
-        <translation>持有者获得了防护令牌 %1，但此前已发放过更大的令牌 %2。受保护的资源可能拒绝新持有者，或接受先前持有者的写入。</translation>
-    </message>
-    <message>
         <source>many holders at once</source>
         <translation>许多持有者同时出现问题</translation>
     </message>
@@ -2132,12 +2124,20 @@
         <translation>不运行追踪，Lockscope 无法区分持有者是卡住还是繁忙。释放锁之前请先运行追踪。</translation>
     </message>
     <message>
-        <source>The silence applies to all alerts from the rule %1.</source>
-        <translation>此静默涵盖规则 %1 的所有告警。</translation>
-    </message>
-    <message>
         <source>The silence does not match any lock that is currently held.</source>
         <translation>此静默不匹配任何当前持有的锁。</translation>
+    </message>
+    <message>
+        <source>has a growing number of waiters, and none of them has acquired the lock</source>
+        <translation>的等待者不断增多，且都未能获取该锁</translation>
+    </message>
+    <message>
+        <source>The holder received fencing token %1, but a higher token (%2) had already been issued. The protected resource may reject the new holder or accept writes from a previous holder.</source>
+        <translation>持有者获得了防护令牌 %1，但此前已发放过更大的令牌 %2。受保护的资源可能拒绝新持有者，或接受先前持有者的写入。</translation>
+    </message>
+    <message>
+        <source>The silence applies to all alerts from rule %1.</source>
+        <translation>此静默涵盖规则 %1 的所有告警。</translation>
     </message>
 </context>
 <context>
@@ -2996,10 +2996,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>时间相对于追踪结束的时刻。</translation>
     </message>
     <message>
-        <source>Waiters in total: %1</source>
-        <translation>等待者总数：%1</translation>
-    </message>
-    <message>
         <source>%1 (db %2)</source>
         <translation>%1（数据库 %2）</translation>
     </message>
@@ -3062,6 +3058,10 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>The trace found no locks.</source>
         <translation>追踪未发现锁。</translation>
+    </message>
+    <message>
+        <source>Total waiters: %1</source>
+        <translation>等待者总数：%1</translation>
     </message>
 </context>
 <context>
@@ -3307,10 +3307,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>完整：已扫描 %1 / %2 个键，读取 %3 个，用时 %4</translation>
     </message>
     <message>
-        <source>a SAMPLE: %1 of about %2 keys scanned, %3 read, in %4</source>
-        <translation>仅为抽样：已扫描约 %2 个键中的 %1 个，读取 %3 个，用时 %4</translation>
-    </message>
-    <message>
         <source>FROM</source>
         <translation>来源</translation>
     </message>
@@ -3369,10 +3365,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>REASON</source>
         <translation>原因</translation>
-    </message>
-    <message>
-        <source>whole: %1 entries in %2 rows (%3); head %4</source>
-        <translation>完整：%2 行中有 %1 个条目（%3）；末端 %4</translation>
     </message>
     <message>
         <source>%1 entries written to %2</source>
@@ -3909,10 +3901,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>alerts.conf 有什么错误</translation>
     </message>
     <message>
-        <source>show what would have fired last night under the current rules</source>
-        <translation>按现在的规则，昨夜会告警什么</translation>
-    </message>
-    <message>
         <source>silence alerts for these locks for two hours</source>
         <translation>两小时内不告警这些锁的任何情况</translation>
     </message>
@@ -4239,10 +4227,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>force-release another client&apos;s locks</source>
         <translation>释放他人的锁，并记入审计日志</translation>
-    </message>
-    <message>
-        <source>include possible locks, and show why each may not be a lock</source>
-        <translation>也显示可能是锁的键，并各附反对的理由</translation>
     </message>
     <message>
         <source>release regardless of the holder</source>
@@ -4937,10 +4921,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>使用 MONITOR 查找持有者、等待者和加锁缺陷</translation>
     </message>
     <message>
-        <source>show who holds this lock and who waits for it</source>
-        <translation>显示此锁的持有者和等待者</translation>
-    </message>
-    <message>
         <source>check an application&apos;s locking during its integration tests</source>
         <translation>在应用的集成测试期间检查其加锁行为</translation>
     </message>
@@ -4967,10 +4947,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>--names and --in cannot both read standard input</source>
         <translation>--names 和 --in 不能同时读取标准输入</translation>
-    </message>
-    <message>
-        <source>MONITOR slows the server down, and there is no terminal to ask for confirmation; add --yes</source>
-        <translation>MONITOR 会拖慢服务器，且没有可用于确认的终端；请添加 --yes</translation>
     </message>
     <message>
         <source>Start the trace? [y/N] </source>
@@ -5125,10 +5101,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>Enter 排序   Esc 返回</translation>
     </message>
     <message>
-        <source>Enter open   Tab by holder or name   Esc back</source>
-        <translation>Enter 显示   Tab 按持有者或名称   Esc 返回</translation>
-    </message>
-    <message>
         <source>real time</source>
         <translation>与发生时同速</translation>
     </message>
@@ -5241,10 +5213,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>写出每个锁的结果：CSV；FILE.json 则为 JSON</translation>
     </message>
     <message>
-        <source>list the locks that were recorded at a past time, such as 03:12, 2h or 2026-03-01T12:00:00Z</source>
-        <translation>录制中那一刻的锁：03:12、2h、2026-03-01T12:00:00Z</translation>
-    </message>
-    <message>
         <source>%1 (use --deep to read these keys)</source>
         <translation>%1（--deep 可读取它们）</translation>
     </message>
@@ -5335,10 +5303,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>FAILED</source>
         <translation>失败</translation>
-    </message>
-    <message>
-        <source>send a test alert and its resolution through this hook</source>
-        <translation>通过此钩子发送一条测试告警及其恢复通知</translation>
     </message>
     <message>
         <source>duration of the silence (in seconds if no unit is given); 0 removes the silence</source>
@@ -5489,10 +5453,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>持有者</translation>
     </message>
     <message>
-        <source>the holder could not be read</source>
-        <translation>无法读取持有者</translation>
-    </message>
-    <message>
         <source>more than %1 (the lock was already held when Lockscope started watching)</source>
         <translation>超过 %1（Lockscope 开始监视时该锁已被持有）</translation>
     </message>
@@ -5635,10 +5595,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>导出连接（不含密码），以便分享给同事</translation>
     </message>
     <message>
-        <source>import connections (without passwords) that were exported by RedisInsight, RESP.app, Another Redis Desktop Manager, Tiny RDM or connections --json</source>
-        <translation>导入由 RedisInsight、RESP.app、Another Redis Desktop Manager、Tiny RDM 或 connections --json 导出的连接（不含密码）</translation>
-    </message>
-    <message>
         <source>there are no saved connections; you can create them in the Lockscope window</source>
         <translation>没有已保存的连接；可在 Lockscope 窗口中创建</translation>
     </message>
@@ -5669,10 +5625,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>%1 in db %2 of %3 is no longer marked and will be classified automatically</source>
         <translation>已清除 %3 数据库 %2 中 %1 的标记，将自动识别</translation>
-    </message>
-    <message>
-        <source>%1: only %2 of %3 holders were read. To release a holder that is not listed, pass the KEY and --expect-token TOKEN</source>
-        <translation>%1：只读取了 %3 个持有者中的 %2 个。其他持有者请用 KEY --expect-token TOKEN 选择</translation>
     </message>
     <message>
         <source>These locks were skipped because their age could not be verified: %1. To release one of them, pass its KEY and --expect-token TOKEN.</source>
@@ -5707,10 +5659,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>--expect-token 只能用于单个 KEY；使用 --match 时，按扫描到的令牌逐个校验</translation>
     </message>
     <message>
-        <source>force-release requires --yes when there is no terminal to ask for confirmation</source>
-        <translation>没有终端可供确认时，force-release 需要 --yes</translation>
-    </message>
-    <message>
         <source>watch demo locks on a temporary local server</source>
         <translation>在临时的本地服务器上查看演示锁</translation>
     </message>
@@ -5727,10 +5675,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>显示某个锁自 03:00 以来的历史</translation>
     </message>
     <message>
-        <source>show which locks were held the longest and which expired before they were released</source>
-        <translation>显示哪些锁持有最久，哪些锁未释放就已过期</translation>
-    </message>
-    <message>
         <source>export the last hour of history to attach to a ticket</source>
         <translation>导出最近一小时的历史，以便附到工单中</translation>
     </message>
@@ -5745,10 +5689,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>short-lived locks are easier to see with the watch command. If you know a lock&apos;s name, inspect the key with &apos;show NAME&apos;. To always list the key as a lock, run &apos;families --mark NAME lock&apos;</source>
         <translation>用 watch 命令更容易看到短时锁。如果知道锁的名称，可用“show NAME”查看该键。要始终将该键列为锁，请运行“families --mark NAME lock”</translation>
-    </message>
-    <message>
-        <source>renewals cannot be detected from a single snapshot; use --duration 30 to observe renewals, hold times and connections before listing</source>
-        <translation>单次快照无法发现续期；使用 --duration 30 可在列出前观察续期、持有时长和连接</translation>
     </message>
     <message>
         <source>list only possibly stuck locks and the evidence for each, starting with the most suspicious</source>
@@ -5869,10 +5809,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Restore the lock? Its holder may no longer be running, and waiters will remain blocked. Type yes: </source>
         <translation>要恢复该锁吗？其持有者可能已不在运行，等待者将继续被阻塞。请输入 yes：</translation>
-    </message>
-    <message>
-        <source>restore requires --yes when there is no terminal to ask for confirmation</source>
-        <translation>没有终端可供确认时，restore 需要 --yes</translation>
     </message>
     <message>
         <source>to lock a key yourself, --family must be plain or redlock, not &apos;%1&apos;</source>
@@ -6075,10 +6011,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>最长等待时间（不带单位时以秒计）</translation>
     </message>
     <message>
-        <source>Waiters are unknown for %1 of %2 locks because most libraries do not store waiters in Redis. Use the trace command to find waiters.</source>
-        <translation>%2 把锁中有 %1 把的等待者未知。大多数锁库不在 Redis 中保存等待者；trace 命令可以找到它们。</translation>
-    </message>
-    <message>
         <source>using client tracking: each lock&apos;s expiry time is used to infer whether it was released, expired or evicted</source>
         <translation>正在使用客户端跟踪：根据锁的过期时间推断它是被释放、过期还是被驱逐</translation>
     </message>
@@ -6113,6 +6045,74 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>on exit, write the current locks to this file in the same format as list --json</source>
         <translation>退出时将当前的锁写入此文件，格式与 list --json 相同</translation>
+    </message>
+    <message>
+        <source>show which alerts would have fired last night under the current rules</source>
+        <translation>按现在的规则，昨夜会告警什么</translation>
+    </message>
+    <message>
+        <source>send a test alert through this hook, followed by a resolved notification</source>
+        <translation>通过此钩子发送一条测试告警及其恢复通知</translation>
+    </message>
+    <message>
+        <source>intact: %1 entries in %2 rows (%3); head %4</source>
+        <translation>完整：%2 行中有 %1 个条目（%3）；末端 %4</translation>
+    </message>
+    <message>
+        <source>the holder information could not be read</source>
+        <translation>无法读取持有者</translation>
+    </message>
+    <message>
+        <source>Enter open   Tab group by holder or name   Esc back</source>
+        <translation>Enter 显示   Tab 按持有者或名称   Esc 返回</translation>
+    </message>
+    <message>
+        <source>import connections (without passwords) from a file exported by RedisInsight, RESP.app, Another Redis Desktop Manager, Tiny RDM or connections --json</source>
+        <translation>导入由 RedisInsight、RESP.app、Another Redis Desktop Manager、Tiny RDM 或 connections --json 导出的连接（不含密码）</translation>
+    </message>
+    <message>
+        <source>only a SAMPLE: %1 of about %2 keys scanned, %3 read, in %4</source>
+        <translation>仅为抽样：已扫描约 %2 个键中的 %1 个，读取 %3 个，用时 %4</translation>
+    </message>
+    <message>
+        <source>%1: only %2 of %3 holders were read. To release the lock of an unlisted holder, pass the KEY and --expect-token TOKEN</source>
+        <translation>%1：只读取了 %3 个持有者中的 %2 个。其他持有者请用 KEY --expect-token TOKEN 选择</translation>
+    </message>
+    <message>
+        <source>include possible locks, and show why each one might not be a lock</source>
+        <translation>也显示可能是锁的键，并各附反对的理由</translation>
+    </message>
+    <message>
+        <source>force-release requires --yes when no terminal is available for confirmation</source>
+        <translation>没有终端可供确认时，force-release 需要 --yes</translation>
+    </message>
+    <message>
+        <source>show which locks were held the longest and which expired without being released</source>
+        <translation>显示哪些锁持有最久，哪些锁未释放就已过期</translation>
+    </message>
+    <message>
+        <source>renewals cannot be detected from a single snapshot; use --duration 30 to observe renewals, hold times and connections before the locks are listed</source>
+        <translation>单次快照无法发现续期；使用 --duration 30 可在列出前观察续期、持有时长和连接</translation>
+    </message>
+    <message>
+        <source>list the locks from the recording as of a past time, such as 03:12, 2h or 2026-03-01T12:00:00Z</source>
+        <translation>录制中那一刻的锁：03:12、2h、2026-03-01T12:00:00Z</translation>
+    </message>
+    <message>
+        <source>restore requires --yes when no terminal is available for confirmation</source>
+        <translation>没有终端可供确认时，restore 需要 --yes</translation>
+    </message>
+    <message>
+        <source>show who holds this lock and who is waiting for it</source>
+        <translation>显示此锁的持有者和等待者</translation>
+    </message>
+    <message>
+        <source>MONITOR slows the server down, and no terminal is available for confirmation; add --yes</source>
+        <translation>MONITOR 会拖慢服务器，且没有可用于确认的终端；请添加 --yes</translation>
+    </message>
+    <message>
+        <source>Waiters are unknown for %1 of %2 locks because most libraries do not record them in Redis. Use the trace command to find them.</source>
+        <translation>%2 把锁中有 %1 把的等待者未知。大多数锁库不在 Redis 中保存等待者；trace 命令可以找到它们。</translation>
     </message>
 </context>
 <context>
@@ -7266,12 +7266,12 @@ are recorded here before anything is sent to a server.</source>
 <context>
     <name>lockscope::Databases</name>
     <message>
-        <source>expected database numbers and ranges such as 0,3-5, or all</source>
-        <translation>数据库写作编号和范围，如 0,3-5，或写 all</translation>
-    </message>
-    <message>
         <source>you can specify at most %1 databases; to select every database, use &apos;all&apos;</source>
         <translation>最多可指定 %1 个数据库；要选择所有数据库，请使用“all”</translation>
+    </message>
+    <message>
+        <source>expected &apos;all&apos;, or database numbers and ranges such as 0,3-5</source>
+        <translation>数据库写作编号和范围，如 0,3-5，或写 all</translation>
     </message>
 </context>
 <context>
@@ -7281,16 +7281,16 @@ are recorded here before anything is sent to a server.</source>
         <translation>死锁图</translation>
     </message>
     <message>
-        <source>%1 holds %2 and waits for %3.</source>
-        <translation>%1 持有 %2，并等待 %3。</translation>
-    </message>
-    <message>
         <source>waits for</source>
         <translation>等待</translation>
     </message>
     <message>
         <source>held by</source>
         <translation>持有者</translation>
+    </message>
+    <message>
+        <source>%1 holds %2 and is waiting for %3.</source>
+        <translation>%1 持有 %2，并等待 %3。</translation>
     </message>
 </context>
 <context>
@@ -7417,10 +7417,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>这是尚未取得数据的副本：它没有显示的锁仍可能被持有</translation>
     </message>
     <message>
-        <source>this replica is disconnected from its master, so it shows outdated locks and misses new ones</source>
-        <translation>这是失去主节点的副本：它显示旧的锁，缺少新的锁</translation>
-    </message>
-    <message>
         <source>connections to this address reach different servers, each with its own locks</source>
         <translation>到此地址的连接会到达不同的服务器：每台只显示自己的锁</translation>
     </message>
@@ -7541,10 +7537,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>请检查用户名，并确认命令输出的是有效密码</translation>
     </message>
     <message>
-        <source>the server restarted and lost its locks. Other clients can now acquire them, although the original holders may still be running</source>
-        <translation>服务器重启后丢失了锁。其他客户端现在可以获取这些锁，而原持有者可能仍在运行</translation>
-    </message>
-    <message>
         <source>check whether those holders are still running, because work may be duplicated. Run the doctor command to check the server&apos;s persistence settings</source>
         <translation>请检查这些持有者是否仍在运行，以免工作被重复执行。运行 doctor 命令可检查服务器的持久化设置</translation>
     </message>
@@ -7599,6 +7591,14 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>whose address is shown by INFO replication</source>
         <translation>其地址可通过 INFO replication 查看</translation>
+    </message>
+    <message>
+        <source>this replica is disconnected from its master, so it shows stale locks and does not show new ones</source>
+        <translation>这是失去主节点的副本：它显示旧的锁，缺少新的锁</translation>
+    </message>
+    <message>
+        <source>the server restarted and lost its locks. Other clients can now acquire them, even though the original holders may still be running</source>
+        <translation>服务器重启后丢失了锁。其他客户端现在可以获取这些锁，而原持有者可能仍在运行</translation>
     </message>
 </context>
 <context>
@@ -7670,10 +7670,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>ACL GETUSER default</source>
         <translation>ACL GETUSER default</translation>
-    </message>
-    <message>
-        <source>ACL GETUSER default has the flag nopass</source>
-        <translation>ACL GETUSER default 有 nopass 标志</translation>
     </message>
     <message>
         <source>Slow scripts</source>
@@ -7904,10 +7900,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>订阅者可以暂时落后</translation>
     </message>
     <message>
-        <source>Subscribers are disconnected too early</source>
-        <translation>订阅者过早被断开</translation>
-    </message>
-    <message>
         <source>Stalled subscribers are never disconnected</source>
         <translation>停止读取的订阅者永远不会被断开</translation>
     </message>
@@ -7996,10 +7988,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>内存满时会拒绝新的锁（OOM）。释放仍可进行。</translation>
     </message>
     <message>
-        <source>Authentication of the default user</source>
-        <translation>默认用户是否需要密码</translation>
-    </message>
-    <message>
         <source>The default user cannot connect without a password</source>
         <translation>默认用户没有密码不能进入</translation>
     </message>
@@ -8084,10 +8072,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>慢日志中没有脚本</translation>
     </message>
     <message>
-        <source>%1 of the newest %2 entries; the slowest took %3 ms</source>
-        <translation>最新 %2 条中有 %1 条，最慢的用了 %3 毫秒</translation>
-    </message>
-    <message>
         <source>Find the script and split it into smaller steps.</source>
         <translation>找出该脚本并拆分其工作。</translation>
     </message>
@@ -8098,14 +8082,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Stall monitoring is disabled</source>
         <translation>没有记录停顿</translation>
-    </message>
-    <message>
-        <source>Monitor stalls longer than 100 ms.</source>
-        <translation>请记录耗时超过 100 毫秒的事件。</translation>
-    </message>
-    <message>
-        <source>The server has stalled</source>
-        <translation>服务器曾经停顿</translation>
     </message>
     <message>
         <source>recreates a missing lock on renewal, so a force-released lock can reappear</source>
@@ -8126,10 +8102,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>No lock library with a known defect was detected</source>
         <translation>没有看到有已知缺陷的锁库</translation>
-    </message>
-    <message>
-        <source>locks in its format were found</source>
-        <translation>这里有看起来属于它的锁</translation>
     </message>
     <message>
         <source>Set notify-keyspace-events in the configuration file, or in your provider&apos;s console.</source>
@@ -8160,10 +8132,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>请每秒写入一次。</translation>
     </message>
     <message>
-        <source>Sync every lock to disk before granting it, or delay restarting a crashed master for longer than the longest TTL.</source>
-        <translation>在授予每个锁之前先写入磁盘，或让崩溃的主节点停止的时间超过最长的 TTL 后再启动。</translation>
-    </message>
-    <message>
         <source>appendonly no, save %1: only the last snapshot is restored</source>
         <translation>appendonly no，save %1：只有最后一个快照中的内容会恢复</translation>
     </message>
@@ -8174,10 +8142,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>appendonly no, snapshot setting not reported</source>
         <translation>appendonly no，快照未告知</translation>
-    </message>
-    <message>
-        <source>Enable the append-only file, or delay restarting a crashed server for longer than the longest TTL.</source>
-        <translation>打开追加日志文件，或让崩溃的服务器停止的时间超过最长的 TTL 后再启动。</translation>
     </message>
     <message>
         <source>%1 of %2 masters are reachable; the quorum is %3</source>
@@ -8250,10 +8214,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Add a replica to this master.</source>
         <translation>为此主节点增加一个副本。</translation>
-    </message>
-    <message>
-        <source>No action is needed if it is acceptable for locks to be unavailable while the server is down.</source>
-        <translation>若可接受服务器故障时所有锁暂停，则无需处理。</translation>
     </message>
     <message>
         <source>A master in the quorum has replicas</source>
@@ -8384,24 +8344,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>URI 中有一个 Sentinel 无法到达</translation>
     </message>
     <message>
-        <source>Restore the Sentinel, or correct the address.</source>
-        <translation>将其恢复，或更正地址。</translation>
-    </message>
-    <message>
         <source>%1 keys, all scanned</source>
         <translation>%1 个键，全部看过</translation>
     </message>
     <message>
         <source>No locks were found</source>
         <translation>没有看到锁</translation>
-    </message>
-    <message>
-        <source>All locks found have a TTL</source>
-        <translation>看到的锁都有 TTL</translation>
-    </message>
-    <message>
-        <source>If the holder crashes, such a lock is never released and blocks all waiters.</source>
-        <translation>若持有者死亡，这样的锁会永远留下，所有人都在等待。</translation>
     </message>
     <message>
         <source>Configure the library to set a TTL when it acquires the lock. To add a TTL to a stuck lock, use force-release with the add-ttl action.</source>
@@ -8482,10 +8430,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>a user could crash the server</source>
         <translation>用户可能使服务器崩溃</translation>
-    </message>
-    <message>
-        <source>waiters cannot be notified, so locks cannot be force-released if their library uses Pub/Sub</source>
-        <translation>无法唤醒靠消息唤醒的等待者：那些库的锁无法强制释放</translation>
     </message>
     <message>
         <source>The slow log contains slow commands</source>
@@ -8572,10 +8516,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>%1 比 %4 快 %2 毫秒 ± %3 毫秒</translation>
     </message>
     <message>
-        <source>Replicas store expiry times as absolute timestamps. If a replica with a different clock is promoted, locks expire early or late by the difference between the clocks.</source>
-        <translation>副本以绝对时间戳保存过期时间。如果提升了时钟不同的副本，锁会按时钟差提前或推迟过期。</translation>
-    </message>
-    <message>
         <source>Redlock does not require synchronized clocks. However, adjusting a clock shifts expiry times, and clock differences affect libraries that store timestamps in their locks.</source>
         <translation>Redlock 不要求时钟同步。但调整时钟会改变过期时间，时钟偏差也会影响在锁中保存时间戳的锁库。</translation>
     </message>
@@ -8648,14 +8588,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>没有通知，锁也能正常工作，但 Lockscope 只能推断锁是过期还是被释放，且轮询可能漏掉短时锁。</translation>
     </message>
     <message>
-        <source>A power failure may lose recently acquired Redlock locks</source>
-        <translation>断电可能丢失最近获取的 Redlock 锁</translation>
-    </message>
-    <message>
-        <source>A power failure may lose recently acquired locks</source>
-        <translation>断电可能丢失最近获取的锁</translation>
-    </message>
-    <message>
         <source>If a master loses a lock when it restarts, a second client can reach a quorum while the first client still holds the lock.</source>
         <translation>主节点恢复后若丢失了已授予的锁，会让第二个客户端在第一个仍持有时达到法定人数。</translation>
     </message>
@@ -8696,10 +8628,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>无法在副本上获取锁。副本滞后于主节点，并依赖主节点使锁过期。</translation>
     </message>
     <message>
-        <source>A failover may lose recently acquired locks</source>
-        <translation>故障转移可能丢失最近获取的锁</translation>
-    </message>
-    <message>
         <source>If a replica is promoted before a lock has been replicated to it, another client can acquire the same lock on that node. Redlock assumes that masters fail independently.</source>
         <translation>如果副本在锁复制过来之前被提升，其他客户端就能在该节点上获取同一个锁。Redlock 假定各主节点独立故障。</translation>
     </message>
@@ -8716,20 +8644,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>获取关键的锁后，请等待副本确认写入；未收到确认则释放锁。也可以使用防护令牌，或由独立主节点组成的法定人数。</translation>
     </message>
     <message>
-        <source>Configure the master to refuse writes when no replica is connected. With this setting, locks cannot be acquired or released until a replica connects.</source>
-        <translation>请将主节点配置为没有副本连接时拒绝写入。这样设置后，在有副本连接之前无法获取或释放锁。</translation>
-    </message>
-    <message>
         <source>If a lagging replica is promoted, any acquisitions and releases that it has not yet received are lost.</source>
         <translation>如果提升了滞后的副本，它尚未收到的获取和释放操作都会丢失。</translation>
     </message>
     <message>
         <source>These permissions are not needed to watch locks, but without them you cannot release a stuck lock during an incident.</source>
         <translation>监视锁不需要这些权限，但缺少它们就无法在故障期间释放卡住的锁。</translation>
-    </message>
-    <message>
-        <source>Until the time limit is reached, the server does not respond to any command, including SCRIPT KILL. Locks can expire in the meantime.</source>
-        <translation>达到时限之前，服务器不响应任何命令，包括 SCRIPT KILL。锁可能在此期间过期。</translation>
     </message>
     <message>
         <source>Bring the missing Sentinels back online. The reachable Sentinels must form a majority of all known Sentinels and meet the configured quorum. To remove decommissioned Sentinels, reset the remaining ones one at a time.</source>
@@ -8778,6 +8698,86 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>if TLS is enabled, any client that can reach the server could execute arbitrary code on the server</source>
         <translation>如果启用了 TLS，任何能访问服务器的客户端都可能在服务器上执行任意代码</translation>
+    </message>
+    <message>
+        <source>locks whose library uses Pub/Sub cannot be force-released, because waiters cannot be notified</source>
+        <translation>无法唤醒靠消息唤醒的等待者：那些库的锁无法强制释放</translation>
+    </message>
+    <message>
+        <source>Subscribers are disconnected too easily</source>
+        <translation>订阅者过早被断开</translation>
+    </message>
+    <message>
+        <source>Replicas store expiry times as absolute timestamps. If a promoted replica&apos;s clock differs from the master&apos;s, locks expire early or late by that amount.</source>
+        <translation>副本以绝对时间戳保存过期时间。如果提升了时钟不同的副本，锁会按时钟差提前或推迟过期。</translation>
+    </message>
+    <message>
+        <source>Authentication for the default user</source>
+        <translation>默认用户是否需要密码</translation>
+    </message>
+    <message>
+        <source>ACL GETUSER default shows the nopass flag</source>
+        <translation>ACL GETUSER default 有 nopass 标志</translation>
+    </message>
+    <message>
+        <source>%1 of the %2 most recent entries; the slowest took %3 ms</source>
+        <translation>最新 %2 条中有 %1 条，最慢的用了 %3 毫秒</translation>
+    </message>
+    <message>
+        <source>Enable monitoring of stalls longer than 100 ms.</source>
+        <translation>请记录耗时超过 100 毫秒的事件。</translation>
+    </message>
+    <message>
+        <source>The server has experienced stalls</source>
+        <translation>服务器曾经停顿</translation>
+    </message>
+    <message>
+        <source>locks in this library&apos;s format were found</source>
+        <translation>这里有看起来属于它的锁</translation>
+    </message>
+    <message>
+        <source>Recently acquired Redlock locks may be lost in a power failure</source>
+        <translation>断电可能丢失最近获取的 Redlock 锁</translation>
+    </message>
+    <message>
+        <source>Recently acquired locks may be lost in a power failure</source>
+        <translation>断电可能丢失最近获取的锁</translation>
+    </message>
+    <message>
+        <source>Sync every lock to disk before granting it, or wait longer than the longest TTL before restarting a crashed master.</source>
+        <translation>在授予每个锁之前先写入磁盘，或让崩溃的主节点停止的时间超过最长的 TTL 后再启动。</translation>
+    </message>
+    <message>
+        <source>Enable the append-only file, or wait longer than the longest TTL before restarting a crashed server.</source>
+        <translation>打开追加日志文件，或让崩溃的服务器停止的时间超过最长的 TTL 后再启动。</translation>
+    </message>
+    <message>
+        <source>No action is needed if you can tolerate locks being unavailable while the server is down.</source>
+        <translation>若可接受服务器故障时所有锁暂停，则无需处理。</translation>
+    </message>
+    <message>
+        <source>Recently acquired locks may be lost in a failover</source>
+        <translation>故障转移可能丢失最近获取的锁</translation>
+    </message>
+    <message>
+        <source>Configure the master to refuse writes when no replica is connected. Locks then cannot be acquired or released until a replica connects.</source>
+        <translation>请将主节点配置为没有副本连接时拒绝写入。这样设置后，在有副本连接之前无法获取或释放锁。</translation>
+    </message>
+    <message>
+        <source>Until the time limit is reached, the server does not respond to any command, not even SCRIPT KILL. Locks can expire in the meantime.</source>
+        <translation>达到时限之前，服务器不响应任何命令，包括 SCRIPT KILL。锁可能在此期间过期。</translation>
+    </message>
+    <message>
+        <source>Bring the Sentinel back online, or correct the address.</source>
+        <translation>将其恢复，或更正地址。</translation>
+    </message>
+    <message>
+        <source>All detected locks have a TTL</source>
+        <translation>看到的锁都有 TTL</translation>
+    </message>
+    <message>
+        <source>If its holder crashes, a lock without a TTL is never released and blocks all waiters.</source>
+        <translation>若持有者死亡，这样的锁会永远留下，所有人都在等待。</translation>
     </message>
 </context>
 <context>
@@ -9373,10 +9373,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>锁可能已被他人持有；请选择更长的 TTL 或更早续期</translation>
     </message>
     <message>
-        <source>the command may have run and was not retried; check the lock before you continue</source>
-        <translation>命令可能已经执行；决定之前请先查看该锁，命令没有重发</translation>
-    </message>
-    <message>
         <source>run the command again if needed</source>
         <translation>如果仍然需要，请重新开始</translation>
     </message>
@@ -9463,6 +9459,10 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>a function is blocking the server; if the function has not written any data, you can stop it with FUNCTION KILL</source>
         <translation>有函数正在阻塞服务器；若其尚未写入数据，可用 FUNCTION KILL 停止</translation>
+    </message>
+    <message>
+        <source>the command was not retried, but it may have run; check the lock before you continue</source>
+        <translation>命令可能已经执行；决定之前请先查看该锁，命令没有重发</translation>
     </message>
 </context>
 <context>
@@ -9658,10 +9658,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>正则表达式没有命名分组；例如：^(?&lt;host&gt;[^:]+):(?&lt;pid&gt;\d+)$</translation>
     </message>
     <message>
-        <source>owner pattern of %1, line %2</source>
-        <translation>%1 第 %2 行的所有者模式</translation>
-    </message>
-    <message>
         <source>this section has no &apos;pattern&apos;</source>
         <translation>此小节没有“pattern”</translation>
     </message>
@@ -9714,16 +9710,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>正则表达式：%1，位于第 %2 个字符</translation>
     </message>
     <message>
-        <source>&apos;length&apos; must be a number of bytes from 0 to 1024, or a range such as 16-32</source>
-        <translation>“length”是字节数，0 到 1024，或用 - 连接的两个数</translation>
-    </message>
-    <message>
         <source>&apos;confidence&apos; must be a number from 0.5 to 1</source>
         <translation>“confidence”是 0.5 到 1 之间的数</translation>
-    </message>
-    <message>
-        <source>&apos;wake-ttl&apos; must be from 1 to 86400000 milliseconds</source>
-        <translation>“wake-ttl”是毫秒数，1 到 86400000</translation>
     </message>
     <message>
         <source>&apos;%1&apos; can be used only with %2</source>
@@ -9750,16 +9738,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>“[”没有对应的“]”；要写此符号本身请用 \[</translation>
     </message>
     <message>
-        <source>a pattern must have 1 to 1024 characters</source>
-        <translation>模式有 1 到 1024 个字符</translation>
-    </message>
-    <message>
         <source>the line contains an invisible character: %1. Remove the character or, if it is part of the name, write its bytes as \xHH</source>
         <translation>存在看不见的内容：%1。请去掉它；若它属于名称，请将其字节写作 \xHH</translation>
-    </message>
-    <message>
-        <source>no holder was found in the part of the key that the family declares</source>
-        <translation>在锁库声明的位置未找到持有者</translation>
     </message>
     <message>
         <source>a section header must be [family NAME] or [owner NAME], where NAME has up to 40 letters, digits, hyphens, underscores or periods</source>
@@ -9782,20 +9762,40 @@ are recorded here before anything is sent to a server.</source>
         <translation>“script”的格式必须为：SHA1 说明, 版本</translation>
     </message>
     <message>
-        <source>this name refers to the lock&apos;s own key, but must refer to a different key</source>
-        <translation>此名称指向锁自身的键，但必须指向其他键</translation>
-    </message>
-    <message>
         <source>this pattern matches every key; include at least one literal character</source>
         <translation>此模式匹配所有键；请至少包含一个字面字符</translation>
     </message>
     <message>
-        <source>&apos;&lt;&apos; starts a placeholder such as &lt;name&gt;, whose name can contain only letters, digits, hyphens and underscores; write \&lt; for a literal &apos;&lt;&apos;</source>
+        <source>the placeholder &lt;%1&gt; is missing from some of this family&apos;s key patterns; use &lt;key&gt;, which is always available</source>
+        <translation>占位符 &lt;%1&gt; 并非出现在此锁库的每个键模式中；&lt;key&gt; 总是可用</translation>
+    </message>
+    <message>
+        <source>no holder was found at the location in the key that the family specifies</source>
+        <translation>在锁库声明的位置未找到持有者</translation>
+    </message>
+    <message>
+        <source>&apos;length&apos; must be a byte count from 0 to 1024, or a range such as 16-32</source>
+        <translation>“length”是字节数，0 到 1024，或用 - 连接的两个数</translation>
+    </message>
+    <message>
+        <source>&apos;wake-ttl&apos; must be between 1 and 86400000 milliseconds</source>
+        <translation>“wake-ttl”是毫秒数，1 到 86400000</translation>
+    </message>
+    <message>
+        <source>owner pattern in %1, line %2</source>
+        <translation>%1 第 %2 行的所有者模式</translation>
+    </message>
+    <message>
+        <source>this name must refer to a key other than the lock&apos;s own key</source>
+        <translation>此名称指向锁自身的键，但必须指向其他键</translation>
+    </message>
+    <message>
+        <source>&apos;&lt;&apos; starts a placeholder such as &lt;name&gt;. Placeholder names can contain only letters, digits, hyphens and underscores; write \&lt; for a literal &apos;&lt;&apos;</source>
         <translation>“&lt;”表示占位符（如 &lt;name&gt;）的开始，其名称只能包含字母、数字、连字符和下划线；字面的“&lt;”请写作 \&lt;</translation>
     </message>
     <message>
-        <source>the placeholder &lt;%1&gt; is missing from some of this family&apos;s key patterns; use &lt;key&gt;, which is always available</source>
-        <translation>占位符 &lt;%1&gt; 并非出现在此锁库的每个键模式中；&lt;key&gt; 总是可用</translation>
+        <source>a pattern must be 1 to 1024 characters long</source>
+        <translation>模式有 1 到 1024 个字符</translation>
     </message>
 </context>
 <context>
@@ -10110,12 +10110,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>%1: 不是字段。是否要输入 %2:？如需搜索该文本，请用双引号将其括起来。</translation>
     </message>
     <message>
-        <source>&apos;%1&apos; is treated as text to search for in keys and holders. To show possibly stuck locks, use the filter stuck:</source>
-        <translation>“%1”被视为要在键和持有者中搜索的文本。要显示可能卡住的锁，请使用过滤器 stuck:</translation>
-    </message>
-    <message>
         <source>&apos;%1&apos; is treated as text to search for in keys and holders. To filter by state, use state:%1</source>
         <translation>“%1”被视为要在键和持有者中搜索的文本。要按状态过滤，请使用 state:%1</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is treated as text to search for in keys and holders. To show possibly stuck locks, add a colon, as in stuck:</source>
+        <translation>“%1”被视为要在键和持有者中搜索的文本。要显示可能卡住的锁，请使用过滤器 stuck:</translation>
     </message>
 </context>
 <context>
@@ -11812,10 +11812,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>%1 时询问过服务器，但没有响应；以上内容均为此前所知</translation>
     </message>
     <message>
-        <source>never, the lock has no TTL</source>
-        <translation>不会，它没有 TTL</translation>
-    </message>
-    <message>
         <source>no reply</source>
         <translation>无响应</translation>
     </message>
@@ -11868,20 +11864,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>限制：</translation>
     </message>
     <message>
-        <source>MONITOR did not run, so polling waiters are not visible.</source>
-        <translation>MONITOR 未运行，因此看不到轮询的等待者。</translation>
-    </message>
-    <message>
         <source>Finding:</source>
         <translation>发现：</translation>
     </message>
     <message>
         <source>Fix:</source>
         <translation>修复：</translation>
-    </message>
-    <message>
-        <source>the holder could not be read</source>
-        <translation>无法读取持有者</translation>
     </message>
     <message>
         <source>%1 or later (held for at most %2)</source>
@@ -11898,6 +11886,18 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>in %1, unless it is renewed</source>
         <translation>%1 后，除非被续期</translation>
+    </message>
+    <message>
+        <source>the holder information could not be read</source>
+        <translation>无法读取持有者</translation>
+    </message>
+    <message>
+        <source>MONITOR did not run, so waiters that poll are not visible.</source>
+        <translation>MONITOR 未运行，因此看不到轮询的等待者。</translation>
+    </message>
+    <message>
+        <source>never (the lock has no TTL)</source>
+        <translation>不会，它没有 TTL</translation>
     </message>
 </context>
 <context>
@@ -12570,16 +12570,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>SWAPDB 不发送通知，要到下一次扫描才能发现。</translation>
     </message>
     <message>
-        <source>The server does not report why a lock disappeared. Lockscope uses the lock&apos;s expiry time to infer whether it was released, expired or evicted.</source>
-        <translation>服务器不报告锁消失的原因。Lockscope 根据锁的过期时间推断它是被释放、过期还是被驱逐。</translation>
-    </message>
-    <message>
         <source>A lock that is acquired and released between two reads can be missed.</source>
         <translation>在两次读取之间获取并释放的锁可能被漏掉。</translation>
-    </message>
-    <message>
-        <source>Keys are changing faster than the read rate limit allows Lockscope to read them. Short-lived locks may be missed unless they have a lock-like name. Select such locks with --match, or declare their family.</source>
-        <translation>键的变更速度超过了 Lockscope 的读取速率上限。键名不像锁的短时锁可能被漏掉。请用 --match 选择这些锁，或声明其锁库。</translation>
     </message>
     <message>
         <source>This user is not receiving keyspace notifications, or the server&apos;s notification setting cannot be read.</source>
@@ -12588,6 +12580,14 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>releases and expirations are inferred</source>
         <translation>释放和过期由推断得出</translation>
+    </message>
+    <message>
+        <source>The server does not report why a lock disappeared. Lockscope uses the lock&apos;s expiry time to infer whether it expired, was released or was evicted.</source>
+        <translation>服务器不报告锁消失的原因。Lockscope 根据锁的过期时间推断它是被释放、过期还是被驱逐。</translation>
+    </message>
+    <message>
+        <source>Keys are changing faster than Lockscope can read them within its rate limit. Short-lived locks may be missed unless they have a lock-like name. Select them with --match, or declare their family.</source>
+        <translation>键的变更速度超过了 Lockscope 的读取速率上限。键名不像锁的短时锁可能被漏掉。请用 --match 选择这些锁，或声明其锁库。</translation>
     </message>
 </context>
 <context>
@@ -13678,10 +13678,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>记录锁何时过期的键位于集群的另一个槽</translation>
     </message>
     <message>
-        <source>this action requires a Lua script, but the server does not allow EVAL. Without scripts, Lockscope can release only locks that store a token in a string key. Enable EVAL (+eval for an ACL user), or release the lock from its application</source>
-        <translation>此操作需要 Lua 脚本，但服务器不允许 EVAL。没有脚本时，Lockscope 只能释放将令牌保存在字符串键中的锁。请启用 EVAL（ACL 用户为 +eval），或从应用中释放锁</translation>
-    </message>
-    <message>
         <source>unexpected reply from the script</source>
         <translation>脚本得到了无法识别的响应</translation>
     </message>
@@ -13774,10 +13770,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>%1（仅当值为 %2 时继续）</translation>
     </message>
     <message>
-        <source>the server allows neither scripts (EVAL) nor transactions (WATCH, MULTI and EXEC), so the token cannot be checked atomically. Enable scripts or transactions, or release the lock from its application</source>
-        <translation>服务器既不允许 EVAL，也不允许 WATCH、MULTI 和 EXEC，因此无法原子地检查令牌。请启用其中之一，或从应用中释放锁</translation>
-    </message>
-    <message>
         <source>; the lock was acquired and then released</source>
         <translation>；锁曾被取得，随后已释放</translation>
     </message>
@@ -13790,10 +13782,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>此持有者是读取者，接管其锁只能阻止写入者，无法阻止其他读取者</translation>
     </message>
     <message>
-        <source>the key has the type %1, which this library never uses</source>
-        <translation>此键的类型为 %1，该锁库从不使用此类型</translation>
-    </message>
-    <message>
         <source>this key only stores auxiliary data for a lock. Release the lock itself, and Lockscope will update the auxiliary keys as the library does</source>
         <translation>此键只保存锁的辅助数据。请释放锁本身，Lockscope 会像锁库那样更新辅助键</translation>
     </message>
@@ -13804,10 +13792,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>to take over a lock, you need a token that differs from the holder&apos;s token</source>
         <translation>接管需要与持有者不同的令牌</translation>
-    </message>
-    <message>
-        <source>these related keys are in other cluster slots, so they cannot be updated atomically with the lock: %1. You can apply the action to the lock&apos;s own key only, but the related keys will be left unchanged and waiters will not be notified</source>
-        <translation>以下相关键位于集群的其他槽，无法与锁一起原子更新：%1。可以只对锁自身的键执行操作，但相关键将保持不变，等待者也不会收到通知</translation>
     </message>
     <message>
         <source>Clients subscribed to %2: %1. Lockscope cannot tell whether the holder is one of them.</source>
@@ -13837,6 +13821,22 @@ are recorded here before anything is sent to a server.</source>
         <source>the lock changed during every attempt to release it, which means that its holder is still running. Nothing was deleted</source>
         <translation>每次尝试释放时锁都被修改，说明其持有者仍在运行。未删除任何内容</translation>
     </message>
+    <message>
+        <source>the key is of type %1, which this library never uses</source>
+        <translation>此键的类型为 %1，该锁库从不使用此类型</translation>
+    </message>
+    <message>
+        <source>this action requires a Lua script, but the server does not allow EVAL. Without scripts, Lockscope can release only locks that store a token in a string key. Enable EVAL (+eval for an ACL user), or release the lock from the application that holds it</source>
+        <translation>此操作需要 Lua 脚本，但服务器不允许 EVAL。没有脚本时，Lockscope 只能释放将令牌保存在字符串键中的锁。请启用 EVAL（ACL 用户为 +eval），或从应用中释放锁</translation>
+    </message>
+    <message>
+        <source>these related keys are in other cluster slots, so they cannot be updated atomically with the lock: %1. You can apply the action to just the lock&apos;s own key, but the related keys will be left unchanged and waiters will not be notified</source>
+        <translation>以下相关键位于集群的其他槽，无法与锁一起原子更新：%1。可以只对锁自身的键执行操作，但相关键将保持不变，等待者也不会收到通知</translation>
+    </message>
+    <message>
+        <source>the server allows neither scripts (EVAL) nor transactions (WATCH, MULTI and EXEC), so the token cannot be checked atomically. Enable scripts or transactions, or release the lock from the application that holds it</source>
+        <translation>服务器既不允许 EVAL，也不允许 WATCH、MULTI 和 EXEC，因此无法原子地检查令牌。请启用其中之一，或从应用中释放锁</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::OutputGuard</name>
@@ -13857,12 +13857,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>%1 正在被记录。请选择其他文件</translation>
     </message>
     <message>
-        <source>%1 is the recording of a connection. Choose another file</source>
-        <translation>%1 是某个连接的记录文件。请选择其他文件</translation>
-    </message>
-    <message>
         <source>%1 is also an input file for this operation. Choose another file</source>
         <translation>%1 同时是此操作的输入。请选择其他文件</translation>
+    </message>
+    <message>
+        <source>%1 is a connection&apos;s recording file. Choose another file</source>
+        <translation>%1 是某个连接的记录文件。请选择其他文件</translation>
     </message>
 </context>
 <context>
@@ -14392,10 +14392,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>该锁是哈希中的一个字段，此哈希还保存任务结果。该字段没有 TTL，Huey 也从不检查其值。</translation>
     </message>
     <message>
-        <source>Shortens the TTL if the lock is still held with this token. This action never extends the TTL. If the holder renews the lock, the TTL returns to its full length.</source>
-        <translation>如果锁仍由此令牌持有，则缩短 TTL。此操作不会延长 TTL。如果持有者续期，TTL 会恢复为完整时长。</translation>
-    </message>
-    <message>
         <source>Replaces the holder&apos;s token with yours, so that no other client can acquire the lock while you investigate. The lock expires after the time that you set, unless you hand it back earlier. The original holder keeps running and detects the change only when it tries to renew or release the lock.</source>
         <translation>用您的令牌替换持有者的令牌，使其他客户端在您排查期间无法获取该锁。除非提前交还，锁会在您设置的时间后过期。原持有者继续运行，只有在续期或释放时才会发现变化。</translation>
     </message>
@@ -14428,16 +14424,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>如果锁仍由此持有者持有，则清空队列并删除锁，与该库按名称释放锁的做法相同。等待者会自行重新排队，顺序可能不同。</translation>
     </message>
     <message>
-        <source>Opens the latch if its count has not changed. Like the final countDown() call, this deletes the key and notifies all waiters. The waiters then continue, even though the work that they were waiting for is unfinished.</source>
-        <translation>如果计数未改变，则打开闭锁。与最后一次 countDown() 调用一样，这会删除该键并通知所有等待者。即使所等待的工作尚未完成，等待者也会继续执行。</translation>
-    </message>
-    <message>
         <source>Unlocks one value in the group if it still has this holder, and wakes the waiters as Redisson does. The other values in the group remain locked.</source>
         <translation>如果该值的锁仍由此持有者持有，则将其从组中移除，并像 Redisson 那样唤醒等待者。组中其他值仍被锁定。</translation>
-    </message>
-    <message>
-        <source>This lock has no holder. The first waiter only has a position in the queue, so there is no TTL to change.</source>
-        <translation>此锁没有持有者。第一个等待者只占有队列中的位置，没有可更改的 TTL。</translation>
     </message>
     <message>
         <source>Removes the first waiter from the queue and notifies it. If you skip the token check, all waiters are removed and notified. Waiters that are still running rejoin the queue. Nothing is changed if a client has acquired the lock in the meantime.</source>
@@ -14452,24 +14440,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>如果空闲许可数仍与所显示的相同，则增加一个许可，并像 Redisson 那样把新的数目告知等待者。无从得知是谁的许可：如果其持有者之后再归还，就会多出一个。</translation>
     </message>
     <message>
-        <source>The key stores the tokens in use and must not have a TTL. If the semaphore&apos;s keys expired, the semaphore would be recreated while its tokens are still in use.</source>
-        <translation>该键保存使用中的令牌，不能设置 TTL。如果信号量的键过期，信号量会在令牌仍被使用时重建。</translation>
-    </message>
-    <message>
         <source>Returns this token to the list of free tokens, as the gem does, so that a waiter can acquire it. The other holders are not affected.</source>
         <translation>像该 gem 那样将此令牌归还到空闲令牌列表，供等待者获取。其他持有者不受影响。</translation>
     </message>
     <message>
-        <source>Every 600 s, the gem removes locks that have no matching job. It would therefore remove a lock that you had taken over.</source>
-        <translation>该 gem 每 600 秒清除一次没有对应作业的锁，因此会清除您接管的锁。</translation>
-    </message>
-    <message>
         <source>Deletes the key if it still holds this token, and publishes the key name on the registry&apos;s channel to wake waiters. If the key name contains several colons, the registry is ambiguous, so every possible channel is notified. The holder detects the loss at its next renewal.</source>
         <translation>如果键仍持有此令牌则将其删除，并在注册表的通道上发布其名称以唤醒等待者：名称中有多个冒号时，在注册表可能使用的每个通道上发布。持有者在下一次续期之前不会得知。</translation>
-    </message>
-    <message>
-        <source>This lock stores its expiry time as its value. Other clients would misread your token as a timestamp and could then acquire the lock.</source>
-        <translation>此锁的值就是其过期时间。其他客户端会把您的令牌误读为时间戳，从而可能获取该锁。</translation>
     </message>
     <message>
         <source>Removes this token and the exclusive marker. Other readers keep the lock, and the key&apos;s TTL is set to the longest of their remaining TTLs. Waiters detect the change on their next attempt.</source>
@@ -14494,6 +14470,30 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Deletes the field `index` if it still holds this number. Waiting clients are not notified and retry when the original TTL elapses.</source>
         <translation>如果字段 `index` 仍是该编号，则删除该字段。等待中的客户端不会收到通知，会在原 TTL 到期时重试。</translation>
+    </message>
+    <message>
+        <source>Shortens the TTL if the lock is still held with this token. This action never extends the TTL. If the holder renews the lock, the TTL is reset to its full value.</source>
+        <translation>如果锁仍由此令牌持有，则缩短 TTL。此操作不会延长 TTL。如果持有者续期，TTL 会恢复为完整时长。</translation>
+    </message>
+    <message>
+        <source>Opens the latch if its count has not changed. Like the final countDown() call, this deletes the key and notifies all waiters. The waiters then proceed, even though the work they were waiting for has not finished.</source>
+        <translation>如果计数未改变，则打开闭锁。与最后一次 countDown() 调用一样，这会删除该键并通知所有等待者。即使所等待的工作尚未完成，等待者也会继续执行。</translation>
+    </message>
+    <message>
+        <source>This lock has no holder. The first waiter holds only a place in the queue, so there is no TTL to change.</source>
+        <translation>此锁没有持有者。第一个等待者只占有队列中的位置，没有可更改的 TTL。</translation>
+    </message>
+    <message>
+        <source>The key stores the tokens that are in use and must not have a TTL. If the semaphore&apos;s keys expired, it would be recreated while its tokens were still in use.</source>
+        <translation>该键保存使用中的令牌，不能设置 TTL。如果信号量的键过期，信号量会在令牌仍被使用时重建。</translation>
+    </message>
+    <message>
+        <source>Every 600 s, the gem removes locks that have no matching job, so it would remove this lock if you took it over.</source>
+        <translation>该 gem 每 600 秒清除一次没有对应作业的锁，因此会清除您接管的锁。</translation>
+    </message>
+    <message>
+        <source>This lock stores its expiry time as its value. Other clients would misread your token as a timestamp and might then acquire the lock.</source>
+        <translation>此锁的值就是其过期时间。其他客户端会把您的令牌误读为时间戳，从而可能获取该锁。</translation>
     </message>
 </context>
 <context>
@@ -14745,10 +14745,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>redis-cli 命令行的最后一个选项没有值</translation>
     </message>
     <message>
-        <source>enabling writes applies only to production connections</source>
-        <translation>只有生产连接才需要启用写入</translation>
-    </message>
-    <message>
         <source>the URI has no scheme; use redis://HOST:PORT</source>
         <translation>URI 没有方案；请写成 redis://HOST:PORT</translation>
     </message>
@@ -14845,10 +14841,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>其中没有服务器；请写 redis://HOST:PORT</translation>
     </message>
     <message>
-        <source>these settings contain several servers: paste the lines for one server only</source>
-        <translation>这些设置中有多个服务器：请只粘贴其中一个的行</translation>
-    </message>
-    <message>
         <source>the address is a variable: replace it with its value, such as redis://HOST:PORT</source>
         <translation>地址的位置上是一个变量：请写出它的值，例如 redis://HOST:PORT</translation>
     </message>
@@ -14889,10 +14881,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>sandbox: 之后只能是 ?NAME=VALUE</translation>
     </message>
     <message>
-        <source>the port must be a number from 1 to 65535. If the password contains / or ?, encode them as %2F and %3F</source>
-        <translation>端口必须是 1 到 65535 的数字；密码中的 / 和 ? 请写成 %2F 和 %3F</translation>
-    </message>
-    <message>
         <source>the database must be a non-negative integer</source>
         <translation>数据库必须是不小于 0 的数字</translation>
     </message>
@@ -14911,10 +14899,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>the &apos;ssl&apos; option must be &apos;true&apos; or &apos;false&apos;</source>
         <translation>“ssl”选项必须为“true”或“false”</translation>
-    </message>
-    <message>
-        <source>%1 must be &apos;required&apos; or &apos;none&apos; (the equivalent of insecure=true)</source>
-        <translation>%1 必须为“required”或“none”（等同于 insecure=true）</translation>
     </message>
     <message>
         <source>the &apos;masters&apos; option must be a number from 1 to %1</source>
@@ -14945,16 +14929,32 @@ are recorded here before anything is sent to a server.</source>
         <translation>ssh 的写法是 [USER@]HOST[:PORT]，HOST 是名称、地址或您的 ssh 配置中的别名</translation>
     </message>
     <message>
-        <source>the text contains several servers. For a cluster, use redis-cluster://HOST:PORT,HOST:PORT. For a master with replicas, enter only the master&apos;s address</source>
-        <translation>文本包含多台服务器。集群请使用 redis-cluster://HOST:PORT,HOST:PORT；带副本的主节点只需输入主节点地址</translation>
-    </message>
-    <message>
         <source>multiple URIs form a Redlock quorum, so each must refer to a standalone server rather than Sentinel, a cluster or the sandbox</source>
         <translation>多个 URI 是独立主节点：每个都必须是单台服务器，不能是 Sentinel、集群或沙箱</translation>
     </message>
     <message>
         <source>%1 is specified twice; the masters in a quorum must all be different</source>
         <translation>%1 指定了两次；法定人数中的主节点必须各不相同</translation>
+    </message>
+    <message>
+        <source>only production connections require writes to be enabled</source>
+        <translation>只有生产连接才需要启用写入</translation>
+    </message>
+    <message>
+        <source>the port must be a number from 1 to 65535. If the password contains / or ?, encode these characters as %2F and %3F</source>
+        <translation>端口必须是 1 到 65535 的数字；密码中的 / 和 ? 请写成 %2F 和 %3F</translation>
+    </message>
+    <message>
+        <source>%1 must be &apos;required&apos; or &apos;none&apos; (&apos;none&apos; is equivalent to insecure=true)</source>
+        <translation>%1 必须为“required”或“none”（等同于 insecure=true）</translation>
+    </message>
+    <message>
+        <source>the text contains several server addresses. For a cluster, use redis-cluster://HOST:PORT,HOST:PORT. For a master with replicas, enter only the master&apos;s address</source>
+        <translation>文本包含多台服务器。集群请使用 redis-cluster://HOST:PORT,HOST:PORT；带副本的主节点只需输入主节点地址</translation>
+    </message>
+    <message>
+        <source>these settings describe several servers: paste the lines for one server only</source>
+        <translation>这些设置中有多个服务器：请只粘贴其中一个的行</translation>
     </message>
 </context>
 <context>
@@ -15091,10 +15091,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>此操作只适用于一个持有者。请只选择一个。</translation>
     </message>
     <message>
-        <source>You have not taken over this lock in this window.</source>
-        <translation>您没有在此窗口中接管它。</translation>
-    </message>
-    <message>
         <source>The holder&apos;s connection cannot be identified.</source>
         <translation>无法判断哪个连接属于持有者。</translation>
     </message>
@@ -15187,10 +15183,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>此键可能不是锁：%1。</translation>
     </message>
     <message>
-        <source>several connections may belong to the holder, so you must select one: %1</source>
-        <translation>有多个连接可能属于该持有者，必须选择一个：%1</translation>
-    </message>
-    <message>
         <source>the key is marked as not a lock</source>
         <translation>该键已被标记为非锁</translation>
     </message>
@@ -15201,6 +15193,14 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>No change was needed. The lock already has a suitable TTL.</source>
         <translation>无需更改。锁的 TTL 已符合要求。</translation>
+    </message>
+    <message>
+        <source>more than one connection could belong to the holder, so you must select one: %1</source>
+        <translation>有多个连接可能属于该持有者，必须选择一个：%1</translation>
+    </message>
+    <message>
+        <source>This lock was not taken over from this window.</source>
+        <translation>您没有在此窗口中接管它。</translation>
     </message>
 </context>
 <context>
@@ -15284,14 +15284,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>该令牌已归还到空闲令牌列表，恢复它会产生重复的令牌</translation>
     </message>
     <message>
-        <source>this lock requires a majority of several keys, but only one key was saved</source>
-        <translation>此锁需要持有多个键中的过半数，但只保存了一个键</translation>
-    </message>
-    <message>
-        <source>this release cannot be undone: %1. To proceed, release this lock on its own and confirm the warning</source>
-        <translation>此次释放无法撤销：%1。如需继续，请单独释放此锁并确认警告</translation>
-    </message>
-    <message>
         <source>the value was too large to save</source>
         <translation>值过大，未能保存</translation>
     </message>
@@ -15304,20 +15296,28 @@ are recorded here before anything is sent to a server.</source>
         <translation>没有可恢复的值</translation>
     </message>
     <message>
-        <source>the lock consists of several keys, and only one key&apos;s value can be saved. The release also deletes %1</source>
-        <translation>此锁跨多个键，因此释放时还会删除 %1，且只能保存一个键的值</translation>
-    </message>
-    <message>
-        <source>this action did not remove the lock, and its holder may have released it since. Restoring it could leave a lock with no holder</source>
-        <translation>此操作没有移除锁，持有者此后可能已将其释放。恢复可能留下一个没有持有者的锁</translation>
-    </message>
-    <message>
         <source>the server at %1 has been replaced or restarted since entry %2 was written (its run_id and replication ID have changed), so the lock may never have existed there. To restore the lock anyway, allow restoring on another server (--on-other-server)</source>
         <translation>写入条目 %2 之后，%1 处的服务器已被替换或重启（run_id 和复制 ID 已改变），该锁可能从未在其上存在过。如仍要恢复，请允许在其他服务器上恢复（--on-other-server）</translation>
     </message>
     <message>
         <source>entry %1 is for %2, database %3, but you are connected to %4, database %5. Connect to the original server, or allow restoring on another server (--on-other-server)</source>
         <translation>条目 %1 属于 %2 的数据库 %3，但当前连接的是 %4 的数据库 %5。请连接原服务器，或允许在其他服务器上恢复（--on-other-server）</translation>
+    </message>
+    <message>
+        <source>this lock requires a majority of its keys, but only one key was saved</source>
+        <translation>此锁需要持有多个键中的过半数，但只保存了一个键</translation>
+    </message>
+    <message>
+        <source>this release cannot be undone: %1. To proceed, release this lock individually and confirm the warning</source>
+        <translation>此次释放无法撤销：%1。如需继续，请单独释放此锁并确认警告</translation>
+    </message>
+    <message>
+        <source>the lock consists of several keys, but only one key&apos;s value can be saved. The release also deletes %1</source>
+        <translation>此锁跨多个键，因此释放时还会删除 %1，且只能保存一个键的值</translation>
+    </message>
+    <message>
+        <source>this action did not remove the lock, and its holder may have released it since then. Restoring it could leave a lock with no holder</source>
+        <translation>此操作没有移除锁，持有者此后可能已将其释放。恢复可能留下一个没有持有者的锁</translation>
     </message>
 </context>
 <context>
@@ -15546,16 +15546,16 @@ are recorded here before anything is sent to a server.</source>
         <translation>排队等待者的超时时间</translation>
     </message>
     <message>
-        <source>marker that shows that the semaphore is initialized</source>
-        <translation>表示信号量已初始化的标记</translation>
-    </message>
-    <message>
         <source>another copy of the same lock; a client must hold a majority of the copies</source>
         <translation>同一个锁的另一个副本；客户端必须持有过半数副本</translation>
     </message>
     <message>
         <source>identifies the purpose of this key</source>
         <translation>标识此键的用途</translation>
+    </message>
+    <message>
+        <source>marker indicating that the semaphore is initialized</source>
+        <translation>表示信号量已初始化的标记</translation>
     </message>
 </context>
 <context>
@@ -15734,10 +15734,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>the value is the key&apos;s expiry time in seconds</source>
         <translation>值是该键的到期时间（秒）</translation>
-    </message>
-    <message>
-        <source>the content of a serialized value</source>
-        <translation>由程序的序列化器包装的内容</translation>
     </message>
     <message>
         <source>the name, type and value match this library</source>
@@ -16024,10 +16020,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>键以“lock:owner:”开头，包含主机名和进程 ID</translation>
     </message>
     <message>
-        <source>a key named PREFIX/lockfiles/HASH that stores a reader count or the word &apos;exclusive&apos;, as Nextcloud does</source>
-        <translation>名为 PREFIX/lockfiles/HASH 的键，保存读取者数量或“exclusive”，与 Nextcloud 相同</translation>
-    </message>
-    <message>
         <source>a key prefixed with &apos;lock.&apos; whose 13-digit value matches its expiry time</source>
         <translation>键以“lock.”开头，其 13 位数字值与过期时间一致</translation>
     </message>
@@ -16242,6 +16234,14 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>a key that has a binary name with a queue or task lock prefix, and stores an expiry time</source>
         <translation>名称是带有队列锁或任务锁前缀的二进制数据，值为过期时间</translation>
+    </message>
+    <message>
+        <source>the contents of a serialized value</source>
+        <translation>由程序的序列化器包装的内容</translation>
+    </message>
+    <message>
+        <source>a key in Nextcloud&apos;s format, PREFIX/lockfiles/HASH, that stores a reader count or the word &apos;exclusive&apos;</source>
+        <translation>名为 PREFIX/lockfiles/HASH 的键，保存读取者数量或“exclusive”，与 Nextcloud 相同</translation>
     </message>
 </context>
 <context>
@@ -16459,10 +16459,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>其磁盘上没有剩余空间</translation>
     </message>
     <message>
-        <source>your disk quota is exceeded</source>
-        <translation>您的磁盘空间配额已用完</translation>
-    </message>
-    <message>
         <source>the file system is read-only</source>
         <translation>其磁盘为只读</translation>
     </message>
@@ -16501,6 +16497,10 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>no space is left because the file size limit was reached (ulimit -f)</source>
         <translation>已达到文件大小上限（ulimit -f），没有可用空间</translation>
+    </message>
+    <message>
+        <source>your disk quota has been exceeded</source>
+        <translation>您的磁盘空间配额已用完</translation>
     </message>
 </context>
 <context>
@@ -17314,10 +17314,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>次序检查没有得出结论：同时未决的操作太多。</translation>
     </message>
     <message>
-        <source>%1 of %2 scheduled sections never acquired their lock. The rate was too high, or there were too few clients.</source>
-        <translation>计划的 %2 个临界区中有 %1 个到结束时仍未取得锁：速率太高，或客户端太少。</translation>
-    </message>
-    <message>
         <source>one holder at a time even if a minority of masters fails, as long as clock drift and pauses stay within bounds</source>
         <translation>少数主节点失效时仍只有一个持有者，前提是时钟和停顿不越界</translation>
     </message>
@@ -17662,10 +17658,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>使一个客户端在刚获取锁时崩溃（默认：for=1s）</translation>
     </message>
     <message>
-        <source>shifts the simulated clocks of all clients (default: back by twice the TTL for the rest of the run; change with by= and for=)</source>
-        <translation>调整所有客户端的模拟时钟（默认：回拨两倍 TTL，直到运行结束；用 by= 和 for= 更改）</translation>
-    </message>
-    <message>
         <source>delays replication, kills the master and promotes the replica (for= sets the replication lag; default: 50ms)</source>
         <translation>延迟复制，终止主节点并提升副本（for= 设置复制延迟；默认：50ms）</translation>
     </message>
@@ -17694,20 +17686,8 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>适配器报告了错误，%1</translation>
     </message>
     <message>
-        <source>%1 of %2 sections were not checked, because the adapter reported the grant after the lease may have ended. Use a longer TTL or fewer clients.</source>
-        <translation>%2 个临界区中有 %1 个未检查，因为适配器报告加锁成功时租约可能已经到期。请使用更长的 TTL 或更少的客户端。</translation>
-    </message>
-    <message>
-        <source>No attempt was refused, so the lock was never contended. Use more clients, fewer keys or a longer hold.</source>
-        <translation>没有任何尝试被拒绝，说明锁从未发生竞争。请增加客户端、减少键或延长持有时间。</translation>
-    </message>
-    <message>
         <source>queues waiters on the server and serves them in order of arrival</source>
         <translation>在服务器上将等待者排队，按到达顺序处理</translation>
-    </message>
-    <message>
-        <source>the same safety as set-nx, and that waiters acquire the lock in order of arrival</source>
-        <translation>与 set-nx 相同的安全性，且等待者按到达顺序获取锁</translation>
     </message>
     <message>
         <source>recover quickly from a crashed waiter, which blocks the queue until its entry times out</source>
@@ -17750,24 +17730,12 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>以 Redisson 格式的哈希保存锁；每次释放发布一条消息，唤醒一个等待者</translation>
     </message>
     <message>
-        <source>the same safety as set-nx; a waiter gets a released lock within two round trips instead of waiting for its next poll</source>
-        <translation>与 set-nx 相同的安全性；等待者在两次往返内即可获得已释放的锁，无需等到下次轮询</translation>
-    </message>
-    <message>
         <source>preserve the order of waiters. If a message is lost, waiters sleep until the holder&apos;s TTL elapses</source>
         <translation>保持等待者的顺序。如果消息丢失，等待者会休眠到持有者的 TTL 到期</translation>
     </message>
     <message>
         <source>acquires the lock on a majority of independent masters (specify --uri once per master)</source>
         <translation>在过半数独立主节点上获取锁（每个主节点指定一次 --uri）</translation>
-    </message>
-    <message>
-        <source>stop a client that resumes after its lock has expired (there is no fencing token), or survive masters that restart without their data</source>
-        <translation>阻止锁过期后才恢复运行的客户端（没有防护令牌），或承受主节点丢失数据后重启</translation>
-    </message>
-    <message>
-        <source>allows a fixed number of permits, each with its own TTL</source>
-        <translation>允许固定数量的许可，每个许可有各自的 TTL</translation>
     </message>
     <message>
         <source>that there are never more holders than permits, as long as all holders finish before their permits expire</source>
@@ -17830,16 +17798,8 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>从持有者在发送 EXPIRE 前崩溃中恢复：锁永远不会释放</translation>
     </message>
     <message>
-        <source>works like set-nx, but the TTL is shorter than the work and is never renewed</source>
-        <translation>与 set-nx 类似，但 TTL 短于工作时长且从不续期</translation>
-    </message>
-    <message>
         <source>nothing after the TTL has elapsed</source>
         <translation>TTL 到期后没有任何保证</translation>
-    </message>
-    <message>
-        <source>protect the work after the lock expires, when the next holder can enter the critical section</source>
-        <translation>在锁过期后保护工作，此时下一个持有者可以进入临界区</translation>
     </message>
     <message>
         <source>%1: &apos;%2&apos; is not a duration such as 250ms, 2s or 1m</source>
@@ -17976,6 +17936,46 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>Clients around the time of the first violation: waiting (light), holding (dark), paused (yellow), overlapping (outlined)</source>
         <translation>第一次违规前后的客户端：等待（浅色）、持有（深色）、暂停（黄色）、重叠（红框）</translation>
+    </message>
+    <message>
+        <source>shifts the simulated clocks of all clients (by default, back by twice the TTL until the run ends; override with by= and for=)</source>
+        <translation>调整所有客户端的模拟时钟（默认：回拨两倍 TTL，直到运行结束；用 by= 和 for= 更改）</translation>
+    </message>
+    <message>
+        <source>%1 of %2 sections were not checked, because the lock may already have expired when the adapter reported acquiring it. Use a longer TTL or fewer clients.</source>
+        <translation>%2 个临界区中有 %1 个未检查，因为适配器报告加锁成功时租约可能已经到期。请使用更长的 TTL 或更少的客户端。</translation>
+    </message>
+    <message>
+        <source>Every attempt succeeded, so the lock was never contended. Use more clients, fewer keys or a longer hold time.</source>
+        <translation>没有任何尝试被拒绝，说明锁从未发生竞争。请增加客户端、减少键或延长持有时间。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 scheduled critical sections never acquired their lock. The rate was too high, or there were too few clients.</source>
+        <translation>计划的 %2 个临界区中有 %1 个到结束时仍未取得锁：速率太高，或客户端太少。</translation>
+    </message>
+    <message>
+        <source>the same safety as set-nx; waiters also acquire the lock in order of arrival</source>
+        <translation>与 set-nx 相同的安全性，且等待者按到达顺序获取锁</translation>
+    </message>
+    <message>
+        <source>the same safety as set-nx; after a release, a waiter acquires the lock within two round trips instead of at its next poll</source>
+        <translation>与 set-nx 相同的安全性；等待者在两次往返内即可获得已释放的锁，无需等到下次轮询</translation>
+    </message>
+    <message>
+        <source>stop a client that resumes after its lock has expired (there is no fencing token), or tolerate masters restarting without their data</source>
+        <translation>阻止锁过期后才恢复运行的客户端（没有防护令牌），或承受主节点丢失数据后重启</translation>
+    </message>
+    <message>
+        <source>provides a fixed number of permits, each with its own TTL</source>
+        <translation>允许固定数量的许可，每个许可有各自的 TTL</translation>
+    </message>
+    <message>
+        <source>works like set-nx, but the lock is never renewed and expires before the work finishes</source>
+        <translation>与 set-nx 类似，但 TTL 短于工作时长且从不续期</translation>
+    </message>
+    <message>
+        <source>protect work that continues after the lock expires, because the next holder can then enter the critical section</source>
+        <translation>在锁过期后保护工作，此时下一个持有者可以进入临界区</translation>
     </message>
 </context>
 <context>
@@ -18257,10 +18257,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>，缺 %1 次</translation>
     </message>
     <message>
-        <source>The lock was renewed every %1, but renewals have stopped. Last renewal: %2 ago. Missed renewals: %3. The lock will expire unless it is renewed again.</source>
-        <translation>它原本每 %1 续期一次，现已停止：上次续期在 %2前，缺少 %3 次。若不再续期，它会自行结束。</translation>
-    </message>
-    <message>
         <source>Held for %1 without a renewal. The lock expires in %2.</source>
         <translation>已持有 %1，没有续期。锁将在 %2 后过期。</translation>
     </message>
@@ -18297,12 +18293,16 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>此锁没有 TTL，持有者崩溃后永不过期。已持有 %1。</translation>
     </message>
     <message>
-        <source>Held for %1, compared with a p99 hold time of %4 for %3 (holds observed: %2).</source>
-        <translation>已持有 %1，而 %3 的 p99 持有时长为 %4（已观察 %2 次持有）。</translation>
-    </message>
-    <message>
         <source>This can also happen if the client has reconnected under a different name.</source>
         <translation>客户端以其他名称重新连接时也会出现这种情况。</translation>
+    </message>
+    <message>
+        <source>The lock was being renewed every %1, but renewals have stopped. Last renewal: %2 ago. Missed renewals: %3. The lock will expire unless it is renewed again.</source>
+        <translation>它原本每 %1 续期一次，现已停止：上次续期在 %2前，缺少 %3 次。若不再续期，它会自行结束。</translation>
+    </message>
+    <message>
+        <source>Held for %1. The p99 hold time for %3 is %4 (holds observed: %2).</source>
+        <translation>已持有 %1，而 %3 的 p99 持有时长为 %4（已观察 %2 次持有）。</translation>
     </message>
 </context>
 <context>
@@ -18937,10 +18937,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>等待者 %1，已等待至少 %2，%3</translation>
     </message>
     <message>
-        <source>waiters in total: %1</source>
-        <translation>等待者总数：%1</translation>
-    </message>
-    <message>
         <source>Additional locks: %1. The JSON output lists all of them.</source>
         <translation>其他锁：%1。JSON 输出会列出全部。</translation>
     </message>
@@ -19037,10 +19033,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>%1 获取 %2 时未设置 TTL，而是用第二条命令设置。如果客户端在其间崩溃，锁将永不过期。</translation>
     </message>
     <message>
-        <source>%1 holds %2 and waits for %3.</source>
-        <translation>%1 持有 %2，并等待 %3。</translation>
-    </message>
-    <message>
         <source>The cycle has lasted for at least %1.</source>
         <translation>环路已持续至少 %1。</translation>
     </message>
@@ -19077,24 +19069,12 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>%1 持有此锁（%2）。</translation>
     </message>
     <message>
-        <source>Identified holders in total: %1</source>
-        <translation>已识别的持有者总数：%1</translation>
-    </message>
-    <message>
         <source>The trace did not identify the holder. The holder may still be running.</source>
         <translation>追踪未能识别持有者。持有者可能仍在运行。</translation>
     </message>
     <message>
         <source>Waiter: %1</source>
         <translation>等待者：%1</translation>
-    </message>
-    <message>
-        <source>Waiters in total: %1</source>
-        <translation>等待者总数：%1</translation>
-    </message>
-    <message>
-        <source>MONITOR did not run, so polling waiters are not visible.</source>
-        <translation>MONITOR 未运行，因此看不到轮询的等待者。</translation>
     </message>
     <message>
         <source>Finding: %1</source>
@@ -19189,10 +19169,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>请将 TTL 设得比最慢的一次运行更长，或在工作期间续期（看门狗）。若重叠的工作会破坏数据，请使用防护令牌。</translation>
     </message>
     <message>
-        <source>%1 deleted %2 without checking the token atomically, while %3 held the lock.</source>
-        <translation>在 %3 持有期间，%1 未经原子的令牌检查就删除了 %2。</translation>
-    </message>
-    <message>
         <source>%1 released %2 with separate GET and DEL commands, up to %3 apart. If the lock expires between the two commands, the DEL removes the next holder&apos;s lock.</source>
         <translation>%1 对 %2 先发送 GET 再发送 DEL，间隔最长 %3。如果锁在其间过期，DEL 会删除下一个持有者的锁。</translation>
     </message>
@@ -19213,12 +19189,36 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>假定持有者使用与等待者相同的 TTL，则该锁最后一次获取或续期是在 %1 前。</translation>
     </message>
     <message>
-        <source>The holder of %1 is also inactive, so this may be a deadlock in which the waiters for each lock hold the other lock. A trace can confirm this only if the holders renew their locks. Take thread dumps of the waiters to check.</source>
-        <translation>%1 的持有者同样处于静默状态，且两个锁的等待者可能各自持有另一个锁。除非持有者续期，否则跟踪无法确认此类死锁。请获取等待者的线程转储进行核实。</translation>
-    </message>
-    <message>
         <source>%1 is already using %2% of a CPU core, and MONITOR would increase the load.</source>
         <translation>%1 已占用一个 CPU 核心的 %2%，MONITOR 会进一步增加负载。</translation>
+    </message>
+    <message>
+        <source>Total holders identified: %1</source>
+        <translation>已识别的持有者总数：%1</translation>
+    </message>
+    <message>
+        <source>Total waiters: %1</source>
+        <translation>等待者总数：%1</translation>
+    </message>
+    <message>
+        <source>MONITOR did not run, so waiters that poll are not visible.</source>
+        <translation>MONITOR 未运行，因此看不到轮询的等待者。</translation>
+    </message>
+    <message>
+        <source>total waiters: %1</source>
+        <translation>等待者总数：%1</translation>
+    </message>
+    <message>
+        <source>%1 deleted %2 while %3 held it, without checking the token atomically.</source>
+        <translation>在 %3 持有期间，%1 未经原子的令牌检查就删除了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 holds %2 and is waiting for %3.</source>
+        <translation>%1 持有 %2，并等待 %3。</translation>
+    </message>
+    <message>
+        <source>The holder of %1 is also inactive, so this may be a deadlock in which each holder is waiting for the other&apos;s lock. A trace can confirm this only if the holders renew their locks. Take thread dumps of the waiters to check.</source>
+        <translation>%1 的持有者同样处于静默状态，且两个锁的等待者可能各自持有另一个锁。除非持有者续期，否则跟踪无法确认此类死锁。请获取等待者的线程转储进行核实。</translation>
     </message>
 </context>
 <context>
@@ -19413,20 +19413,12 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>未追踪 %1：%2</translation>
     </message>
     <message>
-        <source>MONITOR was not started because the server&apos;s load could not be read with INFO. A trace requires the ACL permissions +monitor, +info and +client|list. To skip the load check, force the trace.</source>
-        <translation>未启动 MONITOR，因为无法通过 INFO 读取服务器负载。追踪需要 ACL 权限 +monitor、+info 和 +client|list。要跳过负载检查，请强制追踪。</translation>
-    </message>
-    <message>
         <source>The trace reached its size limit of %1.</source>
         <translation>追踪达到了 %1 的大小上限。</translation>
     </message>
     <message>
         <source>The Redis user lacks the ACL permission +monitor. An administrator can grant it with: ACL SETUSER %1 +monitor +info +client|list</source>
         <translation>该 Redis 用户缺少 ACL 权限 +monitor。管理员可以这样授予：ACL SETUSER %1 +monitor +info +client|list</translation>
-    </message>
-    <message>
-        <source>Without MONITOR, the report is based only on idle times and CLIENT LIST. Polling waiters and locking bugs cannot be detected.</source>
-        <translation>没有 MONITOR 时，报告仅基于空闲时间和 CLIENT LIST。无法检测轮询的等待者和加锁缺陷。</translation>
     </message>
     <message>
         <source>The trace was canceled.</source>
@@ -19443,6 +19435,14 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>The trace was stopped because Lockscope was being suspended. Otherwise, the server would have kept buffering MONITOR output.</source>
         <translation>Lockscope 即将挂起，追踪已停止，以免服务器持续缓冲 MONITOR 输出。</translation>
+    </message>
+    <message>
+        <source>MONITOR was not started because INFO could not be used to check the server&apos;s load. A trace requires the ACL permissions +monitor, +info and +client|list. To skip the load check, force the trace.</source>
+        <translation>未启动 MONITOR，因为无法通过 INFO 读取服务器负载。追踪需要 ACL 权限 +monitor、+info 和 +client|list。要跳过负载检查，请强制追踪。</translation>
+    </message>
+    <message>
+        <source>Without MONITOR, the report is based only on idle times and CLIENT LIST. It cannot show locking bugs or waiters that poll.</source>
+        <translation>没有 MONITOR 时，报告仅基于空闲时间和 CLIENT LIST。无法检测轮询的等待者和加锁缺陷。</translation>
     </message>
 </context>
 <context>

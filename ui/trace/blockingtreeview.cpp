@@ -115,7 +115,7 @@ void BlockingTreeView::fill(const TraceReport& report)
         QTreeWidgetItem* above = parents.constLast();
         if (row.waiter >= mostBlockingWaiters && lock.waiters[row.waiter].heldLocks.isEmpty()) {
             if (row.waiter == lock.waiters.size() - 1)
-                addRemark(above, tr("Waiters in total: %1").arg(lock.waiters.size()));
+                addRemark(above, tr("Total waiters: %1").arg(lock.waiters.size()));
             continue;
         }
         parents += row.waiter < 0 ? addLock(above, report, row) : addWaiter(above, lock, lock.waiters[row.waiter]);

@@ -32,7 +32,7 @@ void DeadlockGraph::setCycle(const QList<DeadlockStep>& cycle)
     m_cycle = cycle;
     QStringList sentences;
     for (const DeadlockStep& step : cycle) {
-        sentences += tr("%1 holds %2 and waits for %3.")
+        sentences += tr("%1 holds %2 and is waiting for %3.")
                          .arg(tracedClientText(step.client), displayText(step.holds, longestGraphKey),
                              displayText(step.waitsFor, longestGraphKey));
     }

@@ -38,7 +38,7 @@ QList<LockAnswer> whoHolds(const LockRecord* watched, const ReleaseImpact* impac
     if (!seen.held)
         return { { question, Cli::tr("the lock is not held at this time") } };
     QList<LockAnswer> answers { { question,
-        seen.hasToken ? tokenAndHints(seen.token, seen.owner) : Cli::tr("the holder could not be read"),
+        seen.hasToken ? tokenAndHints(seen.token, seen.owner) : Cli::tr("the holder information could not be read"),
         TextStyle::Strong } };
     if (const LookedVotes votes = lookedVotes(seen); votes.winning < votes.quorum)
         answers += { {},

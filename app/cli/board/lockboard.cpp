@@ -425,7 +425,7 @@ void LockBoard::draw()
         m_menu->draw(m_terminal,
             m_menuKind == MenuKind::Help       ? Cli::tr("press any key to go back")
                 : m_menuKind == MenuKind::Sort ? Cli::tr("Enter sort   Esc back")
-                                               : Cli::tr("Enter open   Tab by holder or name   Esc back"));
+                                               : Cli::tr("Enter open   Tab group by holder or name   Esc back"));
     } else if (m_traceScreen) {
         m_traceScreen->draw(m_terminal, m_deployment->writeAccess().environment == Environment::Production);
     } else if (m_page) {

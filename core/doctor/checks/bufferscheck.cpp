@@ -70,7 +70,7 @@ private:
             return;
         }
         Finding& finding = findings.add(isEndless ? Severity::Info : Severity::Warning,
-            isTight         ? DoctorText::tr("Subscribers are disconnected too early")
+            isTight         ? DoctorText::tr("Subscribers are disconnected too easily")
                 : isEndless ? DoctorText::tr("Stalled subscribers are never disconnected")
                             : DoctorText::tr("Clients were disconnected for reading too slowly"),
             evidence);

@@ -75,8 +75,8 @@ private:
         if (severity == Severity::Ok)
             return;
         finding.why = isReplicated
-            ? DoctorText::tr("Replicas store expiry times as absolute timestamps. If a replica with a different clock "
-                             "is promoted, locks expire early or late by the difference between the clocks.")
+            ? DoctorText::tr("Replicas store expiry times as absolute timestamps. If a promoted replica's clock "
+                             "differs from the master's, locks expire early or late by that amount.")
             : DoctorText::tr("Redlock does not require synchronized clocks. However, adjusting a clock shifts expiry "
                              "times, and clock differences affect libraries that store timestamps in their locks.");
         finding.mend = DoctorText::tr("Synchronize all servers with NTP, and configure NTP to adjust the clocks "

@@ -78,7 +78,7 @@ public:
         const Door door = cameWithout ? Door::Open : user ? doorBy(*user) : Door::Unknown;
         const QString evidence = evidenceOf(node, cameWithout);
         if (door == Door::Unknown)
-            findings.addUnreadable(DoctorText::tr("Authentication of the default user"), defaultUser(), user.error());
+            findings.addUnreadable(DoctorText::tr("Authentication for the default user"), defaultUser(), user.error());
         else if (door == Door::Closed)
             findings.add(Severity::Ok, DoctorText::tr("The default user cannot connect without a password"),
                 DoctorText::tr("ACL GETUSER default"));
@@ -91,7 +91,7 @@ private:
     static QString evidenceOf(const NodeAnswers& node, bool cameWithout)
     {
         QStringList parts { cameWithout ? DoctorText::tr("this connection required no password")
-                                        : DoctorText::tr("ACL GETUSER default has the flag nopass") };
+                                        : DoctorText::tr("ACL GETUSER default shows the nopass flag") };
         for (const char* parameter : { "protected-mode", "bind" }) {
             const ServerSetting setting = node.setting(parameter);
             parts.append(QLatin1StringView(parameter) + QLatin1Char(' ')

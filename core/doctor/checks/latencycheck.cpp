@@ -154,7 +154,7 @@ private:
                                                : Severity::Ok,
             slow.scripts > 0 ? DoctorText::tr("The slow log contains scripts")
                              : DoctorText::tr("The slow log contains no scripts"),
-            slow.scripts > 0 ? DoctorText::tr("%1 of the newest %2 entries; the slowest took %3 ms")
+            slow.scripts > 0 ? DoctorText::tr("%1 of the %2 most recent entries; the slowest took %3 ms")
                                    .arg(slow.scripts)
                                    .arg(slow.entries)
                                    .arg(QString::number(double(slow.worstUs) / 1000, 'f', 1))
@@ -178,7 +178,7 @@ private:
                 QStringLiteral("latency-monitor-threshold 0"));
             finding.why = DoctorText::tr("TTLs keep counting down while the server is stalled. Renewals arrive late, "
                                          "and locks expire while still in use.");
-            finding.mend = DoctorText::tr("Monitor stalls longer than 100 ms.");
+            finding.mend = DoctorText::tr("Enable monitoring of stalls longer than 100 ms.");
             finding.commands = { QStringLiteral("CONFIG SET latency-monitor-threshold 100") };
         }
     }
@@ -195,7 +195,7 @@ private:
         if (events.items.empty())
             return judgeSilence(node.setting("latency-monitor-threshold"), findings);
         Finding& finding = findings.add(worst > longStallMs ? Severity::Warning : Severity::Info,
-            DoctorText::tr("The server has stalled"),
+            DoctorText::tr("The server has experienced stalls"),
             DoctorText::tr("LATENCY LATEST: up to %1 ms (%2)").arg(worst).arg(serverText(worstEvent)));
         finding.why = DoctorText::tr("TTLs keep counting down while the server is stalled. Renewals arrive late, and "
                                      "locks expire while still in use.");

@@ -57,8 +57,8 @@ private:
         Finding& finding = findings.add(isDangerous ? Severity::Warning : Severity::Ok,
             !isDangerous ? DoctorText::tr("Locks survive a restart")
                 : node.scope().isQuorumGroup
-                ? DoctorText::tr("A power failure may lose recently acquired Redlock locks")
-                : DoctorText::tr("A power failure may lose recently acquired locks"),
+                ? DoctorText::tr("Recently acquired Redlock locks may be lost in a power failure")
+                : DoctorText::tr("Recently acquired locks may be lost in a power failure"),
             withFsync(fsync));
         if (!isDangerous)
             return;
@@ -72,8 +72,8 @@ private:
         }
         finding.why = DoctorText::tr("If a master loses a lock when it restarts, a second client can reach a quorum "
                                      "while the first client still holds the lock.");
-        finding.mend = DoctorText::tr("Sync every lock to disk before granting it, or delay restarting a crashed "
-                                      "master for longer than the longest TTL.");
+        finding.mend = DoctorText::tr("Sync every lock to disk before granting it, or wait longer than the longest TTL "
+                                      "before restarting a crashed master.");
         finding.commands = { QStringLiteral("CONFIG SET appendfsync always"), QStringLiteral("CONFIG REWRITE") };
         finding.source = QStringLiteral("https://redis.io/docs/latest/develop/clients/patterns/distributed-locks/");
     }
@@ -93,7 +93,7 @@ private:
             : DoctorText::tr("After a server crash, the lock becomes available immediately while its holder is still "
                              "running, so two clients can hold it at once.");
         finding.mend = DoctorText::tr(
-            "Enable the append-only file, or delay restarting a crashed server for longer than the longest TTL.");
+            "Enable the append-only file, or wait longer than the longest TTL before restarting a crashed server.");
         finding.commands = { QStringLiteral("CONFIG SET appendonly yes"),
             node.scope().isQuorumGroup ? QStringLiteral("CONFIG SET appendfsync always")
                                        : QStringLiteral("CONFIG SET appendfsync everysec"),

@@ -91,13 +91,13 @@ private:
         finding.mend = failsOver
             ? DoctorText::tr("Add a replica to this master.")
             : DoctorText::tr(
-                "No action is needed if it is acceptable for locks to be unavailable while the server is down.");
+                "No action is needed if you can tolerate locks being unavailable while the server is down.");
     }
     static void judgeFailoverLoss(const NodeAnswers& node, const QList<Replica>& replicas, FindingList& findings)
     {
         Finding& finding = findings.add(Severity::Warning,
             node.scope().isQuorumGroup ? DoctorText::tr("A master in the quorum has replicas")
-                                       : DoctorText::tr("A failover may lose recently acquired locks"),
+                                       : DoctorText::tr("Recently acquired locks may be lost in a failover"),
             DoctorText::tr("%1 replicas, replication is asynchronous").arg(replicas.size()));
         finding.why = node.scope().isQuorumGroup
             ? DoctorText::tr("If a replica is promoted before a lock has been replicated to it, another client can "
@@ -143,8 +143,8 @@ private:
             = findings.add(Severity::Warning, DoctorText::tr("An isolated master keeps granting locks"), evidence);
         finding.why = DoctorText::tr("An isolated master and its replacement can both grant the same lock until the "
                                      "old master learns that it was replaced.");
-        finding.mend = DoctorText::tr("Configure the master to refuse writes when no replica is connected. With this "
-                                      "setting, locks cannot be acquired or released until a replica connects.");
+        finding.mend = DoctorText::tr("Configure the master to refuse writes when no replica is connected. Locks then "
+                                      "cannot be acquired or released until a replica connects.");
         finding.commands = { QStringLiteral("CONFIG SET min-replicas-to-write 1"),
             QStringLiteral("CONFIG SET min-replicas-max-lag 10"), QStringLiteral("CONFIG REWRITE") };
     }

@@ -72,7 +72,7 @@ private:
             DoctorText::tr("%1: %2").arg(sentinel.name, refusalText(sentinel.words.error())));
         finding.why = DoctorText::tr("Clients configured with the same addresses must rely on the other Sentinels, and "
                                      "one fewer Sentinel can vote on a failover.");
-        finding.mend = DoctorText::tr("Restore the Sentinel, or correct the address.");
+        finding.mend = DoctorText::tr("Bring the Sentinel back online, or correct the address.");
     }
 };
 

@@ -52,7 +52,7 @@ public:
         if (locks == 0)
             findings.add(Severity::Info, DoctorText::tr("No locks were found"), sampleText(sample));
         else if (endless == 0)
-            findings.add(Severity::Ok, DoctorText::tr("All locks found have a TTL"),
+            findings.add(Severity::Ok, DoctorText::tr("All detected locks have a TTL"),
                 DoctorText::tr("%1 locks in %2").arg(locks).arg(sampleText(sample)));
         else
             tell(endless, locks, patterns, sample, findings);
@@ -67,7 +67,8 @@ private:
                 .arg(endless)
                 .arg(locks)
                 .arg(patterns.join(QStringLiteral(", ")), sampleText(sample)));
-        finding.why = DoctorText::tr("If the holder crashes, such a lock is never released and blocks all waiters.");
+        finding.why
+            = DoctorText::tr("If its holder crashes, a lock without a TTL is never released and blocks all waiters.");
         finding.mend = DoctorText::tr("Configure the library to set a TTL when it acquires the lock. To add a TTL to a "
                                       "stuck lock, use force-release with the add-ttl action.");
         finding.commands = { QStringLiteral("SET KEY TOKEN NX PX 30000") };

@@ -79,7 +79,7 @@ std::unique_ptr<Strategy> makeSemaphoreStrategy()
 {
     StrategyFacts facts;
     facts.name = "semaphore";
-    facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "allows a fixed number of permits, each with its own TTL");
+    facts.summary = QT_TRANSLATE_NOOP("lockscope::Stress", "provides a fixed number of permits, each with its own TTL");
     facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress",
         "that there are never more holders than permits, as long as all holders finish before their permits expire");
     facts.doesNot = QT_TRANSLATE_NOOP(

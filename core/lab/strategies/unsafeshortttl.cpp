@@ -9,10 +9,11 @@ std::unique_ptr<Strategy> makeUnsafeShortTtlStrategy()
     StrategyFacts facts;
     facts.name = "unsafe-short-ttl";
     facts.summary = QT_TRANSLATE_NOOP(
-        "lockscope::Stress", "works like set-nx, but the TTL is shorter than the work and is never renewed");
+        "lockscope::Stress", "works like set-nx, but the lock is never renewed and expires before the work finishes");
     facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress", "nothing after the TTL has elapsed");
     facts.doesNot = QT_TRANSLATE_NOOP("lockscope::Stress",
-        "protect the work after the lock expires, when the next holder can enter the critical section");
+        "protect work that continues after the lock expires, because the next holder can then enter the critical "
+        "section");
     facts.isSafe = false;
     facts.ttlDivisor = 10;
     facts.demonstration = "--clients 8 --keys 2 --ttl 200 --hold 30..60 --retry 5..20";

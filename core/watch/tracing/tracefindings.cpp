@@ -79,7 +79,7 @@ QString incidentEvidence(const TraceFinding& finding, qint64 measureUs)
                                         "this lock intentionally, as job queues do.")
                 .arg(client, key, victim);
         }
-        return TraceFindingText::tr("%1 deleted %2 without checking the token atomically, while %3 held the lock.")
+        return TraceFindingText::tr("%1 deleted %2 while %3 held it, without checking the token atomically.")
             .arg(client, key, victim);
     case FindingKind::WorkOutlastsTtl: {
         const QString late
@@ -143,7 +143,7 @@ TraceFinding cycleFinding(const std::vector<TracedLockSummary>& locks, const Wai
         finding.cycle.append(step);
         finding.keys.append(step.holds);
         finding.clients.append(step.client);
-        sentences += TraceFindingText::tr("%1 holds %2 and waits for %3.")
+        sentences += TraceFindingText::tr("%1 holds %2 and is waiting for %3.")
                          .arg(tracedClientText(step.client), tracedKeyText(step.holds), tracedKeyText(step.waitsFor));
     }
     for (const WaitEdge& edge : cycle.edges) {
@@ -252,9 +252,9 @@ void addDeadlockHint(
     if (other == silent.end())
         return;
     finding.evidence += u' '
-        + TraceFindingText::tr("The holder of %1 is also inactive, so this may be a deadlock in which the waiters for "
-                               "each lock hold the other lock. A trace can confirm this only if the holders renew "
-                               "their locks. Take thread dumps of the waiters to check.")
+        + TraceFindingText::tr("The holder of %1 is also inactive, so this may be a deadlock in which each holder is "
+                               "waiting for the other's lock. A trace can confirm this only if the holders renew their "
+                               "locks. Take thread dumps of the waiters to check.")
               .arg(tracedKeyText((*other)->lock.key));
 }
 
