@@ -74,10 +74,15 @@ QLatin1StringView outcomeName(LockOperation::Outcome outcome)
 }
 
 /// Libraries differ in what a refusal and the result of a release mean, so only an adapter's grants are evidence.
-void keepAdapterEvidence(std::vector<LockOperation>& history)
+/// The checker lets an operation take effect as late as possible, and cannot explain a delayed reply to a grant or a
+/// renewal that was over by then. Leaving those out can only remove constraints; the referee still checks renewals.
+void keepAdapterEvidence(std::vector<LockOperation>& history, const LockModel& model)
 {
-    std::erase_if(history, [](const LockOperation& operation) {
-        return operation.phase == LockPhase::Acquire && operation.outcome != LockOperation::Outcome::Ok;
+    std::erase_if(history, [&model](const LockOperation& operation) {
+        if (operation.phase != LockPhase::Acquire)
+            return operation.phase == LockPhase::Renew;
+        return operation.outcome != LockOperation::Outcome::Ok
+            || operation.returned - operation.invoked >= model.ttlNs - model.slackNs;
     });
     for (LockOperation& operation : history) {
         if (operation.phase == LockPhase::Release && operation.outcome == LockOperation::Outcome::Refused)
@@ -181,7 +186,7 @@ void ReportMaker::checkHistory(
     model.checksRefusals = !m_plan.strategy->facts().mayRefuseFreeLock;
     model.checksReleases = !m_plan.usesAdapter;
     if (m_plan.usesAdapter)
-        keepAdapterEvidence(history);
+        keepAdapterEvidence(history, model);
     model.permits = m_plan.config.permits;
     const LinearizabilityChecker checker(
         model, [this](quint32 key) { return m_plan.keys[key]; },

@@ -91,7 +91,7 @@ void CliAdaptersTest::expectSetsTheExitCode()
 void CliAdaptersTest::delaysCreateNoOverlap()
 {
     const CliResult result = m_cli->stress(
-        QStringLiteral("--uri sandbox: --clients 4 --keys 1 --ttl 100 --hold 50..80 --retry 1..3 --sections 30 --json"),
+        QStringLiteral("--uri sandbox: --clients 4 --keys 1 --ttl 100 --hold 50..80 --retry 1..3 --sections 60 --json"),
         m_cli->scripted(QStringLiteral("delay")));
     const QJsonObject report = result.json();
     QVERIFY2(report[u"violation_count"].toInt(-1) == 0, QByteArray(result.err + result.out).constData());
