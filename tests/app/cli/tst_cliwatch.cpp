@@ -150,7 +150,7 @@ void CliWatchTest::theScreenHasTheChosenColumns()
         m_cli->environment());
     QVERIFY(terminal.waitForScreen(QStringLiteral("2 matching (total: 3 locks")));
     QVERIFY(terminal.waitForScreen(QStringLiteral("lock:one")));
-    QCOMPARE(terminal.picture().line(3).simplified(), QStringLiteral("KEY FAMILY"));
+    QCOMPARE(terminal.picture().line(3).simplified(), QStringLiteral("KEY LIBRARY"));
     const QString screen = terminal.picture().text();
     QVERIFY(screen.indexOf(QStringLiteral("lock:two")) < screen.indexOf(QStringLiteral("lock:one")));
     QVERIFY(!screen.contains(QStringLiteral("lock:out")));
