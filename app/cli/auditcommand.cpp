@@ -81,7 +81,7 @@ QString verdictText(const AuditVerdict& verdict, const QString& file)
 {
     if (!verdict.whole)
         return Cli::tr("BROKEN: %1 (%2); the preceding %3 rows are intact").arg(verdict.fault, file).arg(verdict.rows);
-    return Cli::tr("intact: %1 entries in %2 rows (%3); head %4")
+    return Cli::tr("whole: %1 entries in %2 rows (%3); head %4")
         .arg(verdict.entries)
         .arg(verdict.rows)
         .arg(file, verdict.head.isEmpty() ? QStringLiteral("-") : QString::fromLatin1(verdict.head));

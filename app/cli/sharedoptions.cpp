@@ -47,7 +47,7 @@ Status checkOwnFamily(const QStringList& names, const QList<ConnectionSpec>& spe
         if (name == QLatin1StringView("redlock") && masters == 1)
             return usage(Cli::tr("--family redlock requires several independent masters: repeat --uri"));
         if (name != QLatin1StringView("plain") && name != QLatin1StringView("redlock"))
-            return usage(Cli::tr("to lock a key yourself, --family must be plain or redlock, not '%1'").arg(name));
+            return usage(Cli::tr("to acquire a lock yourself, set --family to plain or redlock, not '%1'").arg(name));
     }
     return {};
 }

@@ -251,9 +251,9 @@ StressCommand::StressCommand()
 
 void StressCommand::addAdapter()
 {
-    add({ "adapter", "", Cli::tr("test your own lock code: each client runs the COMMAND after --"),
+    add({ "adapter", "", Cli::tr("test your own lock code: each client runs the COMMAND given after --"),
         flag(m_usesAdapter) });
-    add({ "check-adapter", "", Cli::tr("check the COMMAND after -- for protocol mistakes, in a sandbox"),
+    add({ "check-adapter", "", Cli::tr("run the COMMAND given after -- in a sandbox and check it for protocol errors"),
         flag(m_checksAdapter) });
 }
 
@@ -268,7 +268,8 @@ Status StressCommand::takeRest(const QStringList& rest)
 Status StressCommand::settleAdapter()
 {
     if (!m_usesAdapter && !m_checksAdapter)
-        return m_config.adapter.isEmpty() ? Status() : usage(Cli::tr("a command after -- requires --adapter"));
+        return m_config.adapter.isEmpty() ? Status()
+                                          : usage(Cli::tr("--adapter is required when a command is given after --"));
     if (m_config.adapter.isEmpty())
         return usage(Cli::tr("a command is required after --"));
     if (!m_strategy.isEmpty())
@@ -295,7 +296,7 @@ void StressCommand::addLoad()
     add({ "rate", "N", Cli::tr("start this many critical sections per second, regardless of latency"),
         rate(m_config.rate) });
     add({ "connections", "N",
-        Cli::tr("number of connections; set this equal to --clients to give each client a dedicated connection"),
+        Cli::tr("number of connections; use the same value as --clients to give each client a dedicated connection"),
         number(m_config.connections) });
     add({ "threads", "N", Cli::tr("number of client threads"), number(m_config.threads) });
     add({ "fault", "NAME[:P=V,...]",
@@ -350,7 +351,9 @@ void StressCommand::addReports()
                  = file.endsWith(QLatin1StringView(".json")) || file.endsWith(QLatin1StringView(".html"));
              return isKnown ? Status() : usage(Cli::tr("expected FILE.json or FILE.html"));
          } });
-    add({ "history", "FILE", Cli::tr("write every operation, one JSON object per line; FILE.edn uses Jepsen's format"),
+    add({ "history", "FILE",
+        Cli::tr("write every operation to a file, one JSON object per line; a file named FILE.edn is written in "
+                "Jepsen's format"),
         text(m_config.historyFile) });
     add({ "expect", "VERDICT",
         Cli::tr("expected verdict: held or violated (default: held); any other verdict gives a nonzero exit code"),

@@ -34,8 +34,8 @@ constexpr size_t mostEvents = 100'000;
 QString consequence(const WatchStatus& status)
 {
     if (status.listening == ListenMode::Tracking)
-        return Cli::tr("using client tracking: each lock's expiry time is used to infer whether it was released, "
-                       "expired or evicted");
+        return Cli::tr("using client tracking: Lockscope infers from each lock's expiry time whether the lock was "
+                       "released, expired or was evicted");
     return Cli::tr("polling; short holds can be missed");
 }
 

@@ -96,7 +96,7 @@ QString causeText(int errorNumber, const QByteArray& target)
     case EDQUOT:
         return SavingText::tr("your disk quota has been exceeded");
     case EFBIG:
-        return SavingText::tr("no space is left because the file size limit was reached (ulimit -f)");
+        return SavingText::tr("the file size limit (ulimit -f) was reached, so no more data can be written");
     case EROFS:
         return SavingText::tr("the file system is read-only");
     case EACCES:

@@ -58,10 +58,11 @@ Status checkAdapterConfig(const StressConfig& config)
     if (config.adapter.isEmpty() || config.adapter.first().isEmpty())
         return usage(StressText::tr("enter the command that starts the adapter"));
     if (config.clients > mostProcesses)
-        return usage(StressText::tr("an adapter supports at most %1 clients, because each client is a separate process")
-                         .arg(mostProcesses));
+        return usage(
+            StressText::tr("at most %1 clients can be used with an adapter, because each client is a separate process")
+                .arg(mostProcesses));
     if (config.connections > 0 || config.threads > 1)
-        return usage(StressText::tr("connections and threads cannot be set for an adapter"));
+        return usage(StressText::tr("the number of connections and threads cannot be set when using an adapter"));
     for (const ConnectionSpec& server : config.servers) {
         if (server.topology == Topology::Cluster || server.link == LinkKind::Tls || !server.endpoint().via.isEmpty())
             return fail(ErrorKind::NotSupported,
@@ -114,7 +115,7 @@ Status checkNumbers(const StressConfig& config)
         what = QT_TRANSLATE_NOOP("lockscope::Stress", "the number of threads must be at most 64");
     else if (!between(config.readers, 0, 100) || !between(config.permits, 1, 1000))
         what = QT_TRANSLATE_NOOP("lockscope::Stress",
-            "the percentage of readers must be from 0 to 100, and the number of permits from 1 to 1000");
+            "the percentage of readers must be from 0 to 100, and the number of permits must be from 1 to 1000");
     return what ? Status(usage(StressText::tr(what))) : Status();
 }
 

@@ -739,10 +739,6 @@
         <translation>仅所选的锁（&amp;O）</translation>
     </message>
     <message>
-        <source>Show only the events of the selected lock</source>
-        <translation>只显示所选锁的事件</translation>
-    </message>
-    <message>
         <source>Theme: &amp;system</source>
         <translation>主题：跟随系统（&amp;S）</translation>
     </message>
@@ -913,10 +909,6 @@
     <message>
         <source>Show the key&apos;s value as text, bytes or elements</source>
         <translation>键中的内容：文本、字节或元素</translation>
-    </message>
-    <message>
-        <source>Show all locks of this &amp;holder</source>
-        <translation>显示此持有者的全部锁(&amp;H)</translation>
     </message>
     <message>
         <source>Filter the table to this holder&apos;s locks</source>
@@ -1139,10 +1131,6 @@
         <translation>筛选(&amp;T)</translation>
     </message>
     <message>
-        <source>Freeze the table without stopping the watch (or press Space in the table)</source>
-        <translation>冻结表格但不停止监视（也可在表格中按空格）</translation>
-    </message>
-    <message>
         <source>Group similar short-lived locks into one row; locks with problems are still listed separately</source>
         <translation>将相似的短时锁合并为一行；有问题的锁仍单独列出</translation>
     </message>
@@ -1173,10 +1161,6 @@
     <message>
         <source>Show current alerts, rules and silences</source>
         <translation>显示当前告警、规则和静默</translation>
-    </message>
-    <message>
-        <source>Show the holders of each lock over time; drag the timeline to go back in time</source>
-        <translation>显示每个锁在不同时间的持有者；拖动时间线可回看过去</translation>
     </message>
     <message>
         <source>&amp;Go to time…</source>
@@ -1213,6 +1197,22 @@
     <message>
         <source>Deployment</source>
         <translation>部署</translation>
+    </message>
+    <message>
+        <source>Show this &amp;holder&apos;s locks</source>
+        <translation>显示此持有者的全部锁(&amp;H)</translation>
+    </message>
+    <message>
+        <source>Freeze the table while Lockscope keeps watching (or press Space in the table)</source>
+        <translation>冻结表格但不停止监视（也可在表格中按空格）</translation>
+    </message>
+    <message>
+        <source>Show only events for the selected lock</source>
+        <translation>只显示所选锁的事件</translation>
+    </message>
+    <message>
+        <source>Show the holders of each lock over time; drag the timeline to view an earlier time</source>
+        <translation>显示每个锁在不同时间的持有者；拖动时间线可回看过去</translation>
     </message>
 </context>
 <context>
@@ -1738,16 +1738,16 @@
         <translation>规则文件已被其他程序修改。</translation>
     </message>
     <message>
-        <source>Click Revert to load that version, or Save again to overwrite it.</source>
-        <translation>点击“还原”加载该版本，或再次点击“保存”将其覆盖。</translation>
-    </message>
-    <message>
         <source>Saved, but the changes take effect only after you fix the errors below.</source>
         <translation>已保存，但修正下方错误后更改才会生效。</translation>
     </message>
     <message>
         <source>Click Save to keep your changes, or close the dialog again to discard them.</source>
         <translation>点击“保存”保留更改，或再次关闭对话框放弃更改。</translation>
+    </message>
+    <message>
+        <source>Click Revert to load that version, or click Save again to overwrite it.</source>
+        <translation>点击“还原”加载该版本，或再次点击“保存”将其覆盖。</translation>
     </message>
 </context>
 <context>
@@ -2553,12 +2553,12 @@
         <translation>该键空闲。恢复后锁的 TTL 为 %1。</translation>
     </message>
     <message>
-        <source>This holder cannot be restored, because the lock has been acquired again since it was released.</source>
-        <translation>无法恢复此持有者，因为锁在释放后已被再次获取。</translation>
-    </message>
-    <message>
         <source>The lock has a new holder, so it will not be changed.</source>
         <translation>锁已有新的持有者，因此不会更改。</translation>
+    </message>
+    <message>
+        <source>This holder&apos;s lock cannot be restored, because it has been acquired again since it was released.</source>
+        <translation>无法恢复此持有者，因为锁在释放后已被再次获取。</translation>
     </message>
 </context>
 <context>
@@ -2907,10 +2907,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>服务器：%1</translation>
     </message>
     <message>
-        <source>Restores each lock with its previous value and remaining TTL if no other client has acquired it. The original holders are not notified and may no longer be running.</source>
-        <translation>只要键未被占用，就按原值和剩余 TTL 恢复每把锁。持有者不会收到通知，且可能已经停止运行。</translation>
-    </message>
-    <message>
         <source>Restored %1 of %2 locks.</source>
         <translation>已恢复 %1 把锁，共 %2 把。</translation>
     </message>
@@ -2947,6 +2943,10 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>&amp;Cancel</source>
         <translation>取消(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Restores each lock with its previous value and remaining TTL, unless another client has acquired the lock. The original holders are not notified and may no longer be running.</source>
+        <translation>只要键未被占用，就按原值和剩余 TTL 恢复每把锁。持有者不会收到通知，且可能已经停止运行。</translation>
     </message>
 </context>
 <context>
@@ -5747,10 +5747,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>经过此时长后停止（不带单位时以秒计）</translation>
     </message>
     <message>
-        <source>with --metrics: if the port is in use, keep recording and retry instead of exiting</source>
-        <translation>与 --metrics 一起使用：端口被占用时继续记录并重试，而不是退出</translation>
-    </message>
-    <message>
         <source>--out requires a single --deployment, because each deployment has its own recording</source>
         <translation>--out 只能与单个 --deployment 一起使用，因为每个部署都有各自的录制文件</translation>
     </message>
@@ -5809,10 +5805,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Restore the lock? Its holder may no longer be running, and waiters will remain blocked. Type yes: </source>
         <translation>要恢复该锁吗？其持有者可能已不在运行，等待者将继续被阻塞。请输入 yes：</translation>
-    </message>
-    <message>
-        <source>to lock a key yourself, --family must be plain or redlock, not &apos;%1&apos;</source>
-        <translation>自行加锁时，--family 必须为 plain 或 redlock，不能为“%1”</translation>
     </message>
     <message>
         <source>%1 uses a single database, so --db must be a single number</source>
@@ -5907,18 +5899,6 @@ are recorded here before anything is sent to a server.</source>
 </translation>
     </message>
     <message>
-        <source>test your own lock code: each client runs the COMMAND after --</source>
-        <translation>测试自己的加锁代码：每个客户端运行 -- 之后的 COMMAND</translation>
-    </message>
-    <message>
-        <source>check the COMMAND after -- for protocol mistakes, in a sandbox</source>
-        <translation>在沙箱中检查 -- 之后的 COMMAND 是否有协议错误</translation>
-    </message>
-    <message>
-        <source>a command after -- requires --adapter</source>
-        <translation>-- 之后的命令需要配合 --adapter 使用</translation>
-    </message>
-    <message>
         <source>--adapter and --strategy cannot be used together; to run both, use --compare</source>
         <translation>--adapter 与 --strategy 不能同时使用；要运行两者，请使用 --compare</translation>
     </message>
@@ -5939,10 +5919,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>每秒启动的临界区数，不受延迟影响</translation>
     </message>
     <message>
-        <source>number of connections; set this equal to --clients to give each client a dedicated connection</source>
-        <translation>连接数；设为与 --clients 相同可让每个客户端独占一个连接</translation>
-    </message>
-    <message>
         <source>inject a fault, with optional parameters such as at=5s, for=2s or every=10s; can be specified more than once</source>
         <translation>注入故障，可带 at=5s、for=2s 或 every=10s 等参数；可多次指定</translation>
     </message>
@@ -5961,10 +5937,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>with the semaphore strategy: number of concurrent holders (default: 3)</source>
         <translation>用于 semaphore 策略：并发持有者数（默认：3）</translation>
-    </message>
-    <message>
-        <source>write every operation, one JSON object per line; FILE.edn uses Jepsen&apos;s format</source>
-        <translation>写出每个操作，每行一个 JSON 对象；FILE.edn 使用 Jepsen 格式</translation>
     </message>
     <message>
         <source>expected verdict: held or violated (default: held); any other verdict gives a nonzero exit code</source>
@@ -6011,10 +5983,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>最长等待时间（不带单位时以秒计）</translation>
     </message>
     <message>
-        <source>using client tracking: each lock&apos;s expiry time is used to infer whether it was released, expired or evicted</source>
-        <translation>正在使用客户端跟踪：根据锁的过期时间推断它是被释放、过期还是被驱逐</translation>
-    </message>
-    <message>
         <source>cannot check whether keyspace events are enabled, because CONFIG GET is not available. Lockscope will switch to events if it receives any. Until then: %1</source>
         <translation>CONFIG GET 不可用，因此不知道是否已启用键空间事件；收到事件后即会使用。在此之前：%1</translation>
     </message>
@@ -6053,10 +6021,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>send a test alert through this hook, followed by a resolved notification</source>
         <translation>通过此钩子发送一条测试告警及其恢复通知</translation>
-    </message>
-    <message>
-        <source>intact: %1 entries in %2 rows (%3); head %4</source>
-        <translation>完整：%2 行中有 %1 个条目（%3）；末端 %4</translation>
     </message>
     <message>
         <source>the holder information could not be read</source>
@@ -6113,6 +6077,42 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Waiters are unknown for %1 of %2 locks because most libraries do not record them in Redis. Use the trace command to find them.</source>
         <translation>%2 把锁中有 %1 把的等待者未知。大多数锁库不在 Redis 中保存等待者；trace 命令可以找到它们。</translation>
+    </message>
+    <message>
+        <source>whole: %1 entries in %2 rows (%3); head %4</source>
+        <translation>完整：%2 行中共 %1 条记录（%3）；链头 %4</translation>
+    </message>
+    <message>
+        <source>with --metrics: if the port is in use, keep recording and retry the port instead of exiting</source>
+        <translation>与 --metrics 一起使用：端口被占用时继续记录并重试，而不是退出</translation>
+    </message>
+    <message>
+        <source>to acquire a lock yourself, set --family to plain or redlock, not &apos;%1&apos;</source>
+        <translation>自行加锁时，--family 必须为 plain 或 redlock，不能为“%1”</translation>
+    </message>
+    <message>
+        <source>test your own lock code: each client runs the COMMAND given after --</source>
+        <translation>测试自己的加锁代码：每个客户端运行 -- 之后的 COMMAND</translation>
+    </message>
+    <message>
+        <source>run the COMMAND given after -- in a sandbox and check it for protocol errors</source>
+        <translation>在沙箱中检查 -- 之后的 COMMAND 是否有协议错误</translation>
+    </message>
+    <message>
+        <source>--adapter is required when a command is given after --</source>
+        <translation>-- 之后的命令需要配合 --adapter 使用</translation>
+    </message>
+    <message>
+        <source>number of connections; use the same value as --clients to give each client a dedicated connection</source>
+        <translation>连接数；设为与 --clients 相同可让每个客户端独占一个连接</translation>
+    </message>
+    <message>
+        <source>write every operation to a file, one JSON object per line; a file named FILE.edn is written in Jepsen&apos;s format</source>
+        <translation>写出每个操作，每行一个 JSON 对象；FILE.edn 使用 Jepsen 格式</translation>
+    </message>
+    <message>
+        <source>using client tracking: Lockscope infers from each lock&apos;s expiry time whether the lock was released, expired or was evicted</source>
+        <translation>正在使用客户端跟踪：根据锁的过期时间推断它是被释放、过期还是被驱逐</translation>
     </message>
 </context>
 <context>
@@ -6601,10 +6601,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>键空间通知</translation>
     </message>
     <message>
-        <source>Reports whether each lock was released or expired. Falls back to polling if notifications are off.</source>
-        <translation>会说明每把锁是怎样结束的。没有通知时轮询。</translation>
-    </message>
-    <message>
         <source>Client tracking</source>
         <translation>客户端跟踪</translation>
     </message>
@@ -6645,10 +6641,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>连接</translation>
     </message>
     <message>
-        <source>needed only to save the connection, for example orders-production</source>
-        <translation>仅保存连接时需要，例如 orders-production</translation>
-    </message>
-    <message>
         <source>This setting is saved for this server. Production is read-only unless you enable writes.</source>
         <translation>此设置会为该服务器保存。除非启用写入，生产环境为只读。</translation>
     </message>
@@ -6667,6 +6659,14 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Interpreted as %1</source>
         <translation>理解为 %1</translation>
+    </message>
+    <message>
+        <source>Reports whether each lock expired or was released. Falls back to polling if notifications are off.</source>
+        <translation>会说明每把锁是怎样结束的。没有通知时轮询。</translation>
+    </message>
+    <message>
+        <source>only needed if you save the connection; for example, orders-production</source>
+        <translation>仅保存连接时需要，例如 orders-production</translation>
     </message>
 </context>
 <context>
@@ -6772,10 +6772,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>选择：%1</translation>
     </message>
     <message>
-        <source>Uses this machine&apos;s ssh, your agent and ~/.ssh/config.</source>
-        <translation>使用本机的 ssh、您的代理和 ~/.ssh/config。</translation>
-    </message>
-    <message>
         <source>&amp;Port:</source>
         <translation>端口(&amp;P)：</translation>
     </message>
@@ -6860,12 +6856,16 @@ are recorded here before anything is sent to a server.</source>
         <translation>所有流量都经过 SSH，SSH 必须能在无提示的情况下连接。主机名和地址在 SSH 主机上解析。</translation>
     </message>
     <message>
-        <source>Locks found on a replica are confirmed on the master before they are shown. If the replica is unreachable or lagging, Lockscope scans the master instead and tells you.</source>
-        <translation>在副本上找到的锁会先在主节点上确认再显示。如果副本无法访问或滞后，Lockscope 会改为扫描主节点并给出提示。</translation>
-    </message>
-    <message>
         <source>Recent servers</source>
         <translation>最近使用的服务器</translation>
+    </message>
+    <message>
+        <source>Uses this machine&apos;s ssh client, your SSH agent and ~/.ssh/config.</source>
+        <translation>使用本机的 ssh、您的代理和 ~/.ssh/config。</translation>
+    </message>
+    <message>
+        <source>Locks found on a replica are confirmed on the master before they are shown. If the replica is unreachable or lagging, Lockscope notifies you and scans the master instead.</source>
+        <translation>在副本上找到的锁会先在主节点上确认再显示。如果副本无法访问或滞后，Lockscope 会改为扫描主节点并给出提示。</translation>
     </message>
 </context>
 <context>
@@ -8675,10 +8675,6 @@ are recorded here before anything is sent to a server.</source>
         <source>Search for these IDs in the release notes for this branch, or in your package&apos;s changelog.</source>
         <translation>请在此分支的发行说明或软件包的变更日志中搜索这些编号。</translation>
     </message>
-    <message>
-        <source>This release branch has no fixed version. Upgrade to a newer branch. Your distribution or provider may have backported the fixes, so check the package changelog.</source>
-        <translation>该分支没有包含修补的版本：请换用更新的分支。发行版或服务商可能已修补而未改变版本号：请查看其软件包的变更日志。</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln vulnerabilities. Upgrade to a newer branch.</source>
         <translation>
@@ -8779,6 +8775,10 @@ are recorded here before anything is sent to a server.</source>
         <source>If its holder crashes, a lock without a TTL is never released and blocks all waiters.</source>
         <translation>若持有者死亡，这样的锁会永远留下，所有人都在等待。</translation>
     </message>
+    <message>
+        <source>No version in this release branch includes the fixes. Upgrade to a newer branch. Your distribution or provider may have backported the fixes, so check the package changelog.</source>
+        <translation>该分支没有包含修补的版本：请换用更新的分支。发行版或服务商可能已修补而未改变版本号：请查看其软件包的变更日志。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::DoctorPage</name>
@@ -8859,12 +8859,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>%1。检查于 %2。</translation>
     </message>
     <message>
-        <source>Your permissions on the server, and what does not work without the missing ones</source>
-        <translation>您在服务器上的权限，以及缺少权限导致不可用的功能</translation>
-    </message>
-    <message>
         <source>The server is not responding. The checks will run as soon as it responds.</source>
         <translation>服务器目前没有响应。一旦响应，就会进行检查。</translation>
+    </message>
+    <message>
+        <source>Your permissions on the server, and the features that missing permissions make unavailable</source>
+        <translation>您在服务器上的权限，以及缺少权限导致不可用的功能</translation>
     </message>
 </context>
 <context>
@@ -9017,16 +9017,16 @@ are recorded here before anything is sent to a server.</source>
         <translation>哈希中没有能标识持有者的字段</translation>
     </message>
     <message>
-        <source>similar keys last longer than is usual for locks, so they probably store identifiers</source>
-        <translation>同类键的存活时间比通常的锁更长，可能保存的是标识符</translation>
-    </message>
-    <message>
         <source>keys with similar names are too numerous or too long-lived to be locks</source>
         <translation>名称相似的键数量过多或存活过久，不像是锁</translation>
     </message>
     <message>
         <source>the key matches this lock format, but other data can have the same format</source>
         <translation>该键符合此锁格式，但其他数据也可能有相同格式</translation>
+    </message>
+    <message>
+        <source>similar keys exist for longer than locks usually do, so they probably store identifiers</source>
+        <translation>同类键的存活时间比通常的锁更长，可能保存的是标识符</translation>
     </message>
 </context>
 <context>
@@ -9855,10 +9855,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>无</translation>
     </message>
     <message>
-        <source>belongs to a lock of another library</source>
-        <translation>属于另一锁库的锁</translation>
-    </message>
-    <message>
         <source>%1 is a better match</source>
         <translation>%1 更为确定</translation>
     </message>
@@ -9901,6 +9897,10 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Matches for the last valid version of your declarations:</source>
         <translation>上一版有效声明的匹配结果：</translation>
+    </message>
+    <message>
+        <source>is part of another library&apos;s lock</source>
+        <translation>属于另一锁库的锁</translation>
     </message>
 </context>
 <context>
@@ -10471,10 +10471,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>请选择要关闭的连接</translation>
     </message>
     <message>
-        <source>The holder has changed. Release the new holder instead, or cancel.</source>
-        <translation>现在由他人持有：请改为释放新的持有者，或取消</translation>
-    </message>
-    <message>
         <source>The lock could not be read</source>
         <translation>无法读取</translation>
     </message>
@@ -10531,16 +10527,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>重新查看该锁，并在发送任何命令前询问</translation>
     </message>
     <message>
-        <source>Restores the previous token if the lock still has your token</source>
-        <translation>若您的令牌仍在，则恢复旧令牌</translation>
-    </message>
-    <message>
         <source>for example: worker-3 crashed</source>
         <translation>例如 worker-3 已崩溃</translation>
-    </message>
-    <message>
-        <source>The token is not checked. If another client acquires the lock just before the release, its lock is released instead.</source>
-        <translation>不校验令牌。如果其他客户端恰好在释放前获取了该锁，被释放的将是它的锁。</translation>
     </message>
     <message>
         <source>the last four characters of %1 (the combined fingerprint of these locks and their tokens)</source>
@@ -10573,6 +10561,18 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Other actions and details</source>
         <translation>其他操作和详情</translation>
+    </message>
+    <message>
+        <source>The token is not checked. If another client acquires the lock just before the release, that client&apos;s lock is released instead.</source>
+        <translation>不校验令牌。如果其他客户端恰好在释放前获取了该锁，被释放的将是它的锁。</translation>
+    </message>
+    <message>
+        <source>The holder has changed. Release the new holder&apos;s lock instead, or cancel.</source>
+        <translation>现在由他人持有：请改为释放新的持有者，或取消</translation>
+    </message>
+    <message>
+        <source>Restores the previous token if you still hold the lock with your token</source>
+        <translation>若您的令牌仍在，则恢复旧令牌</translation>
     </message>
 </context>
 <context>
@@ -10911,10 +10911,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>每秒最多校验的键数（默认：上次使用的设置）。未设上限时，速率随服务器负载调整。</translation>
     </message>
     <message>
-        <source>Enable the keyspace notifications that Lockscope needs on the server.</source>
-        <translation>在服务器上启用 Lockscope 所需的键空间通知。</translation>
-    </message>
-    <message>
         <source>How often to rerun the password command (default: 4m). Use off to disable.</source>
         <translation>重新运行密码命令的间隔（默认：4m）。off 表示禁用。</translation>
     </message>
@@ -10937,6 +10933,10 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Inspect and safely release distributed locks in Redis.</source>
         <translation>查看并安全释放 Redis 中的分布式锁。</translation>
+    </message>
+    <message>
+        <source>Enable the server&apos;s keyspace notifications, which Lockscope needs.</source>
+        <translation>在服务器上启用 Lockscope 所需的键空间通知。</translation>
     </message>
 </context>
 <context>
@@ -11679,10 +11679,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>备注</translation>
     </message>
     <message>
-        <source>Connections in the export</source>
-        <translation>导出文件中的连接</translation>
-    </message>
-    <message>
         <source>The file contains passwords in plain text. Delete it when you are done.</source>
         <translation>其中含有明文密码：完成后请删除该文件。</translation>
     </message>
@@ -11703,6 +11699,10 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>The passwords were discarded (%1). Lockscope will ask for them when you connect.</source>
         <translation>密码已丢弃（%1）。连接时 Lockscope 会提示输入。</translation>
+    </message>
+    <message>
+        <source>Exported connections</source>
+        <translation>导出文件中的连接</translation>
     </message>
 </context>
 <context>
@@ -12064,16 +12064,16 @@ are recorded here before anything is sent to a server.</source>
         <translation>失败的命令 / 响应丢失的写操作：可能发生了，也可能没有</translation>
     </message>
     <message>
-        <source>During a run, this shows the last second; afterward, it shows the whole run</source>
-        <translation>运行期间显示最近一秒的值；结束后显示整次运行的值</translation>
-    </message>
-    <message>
         <source>Locks that were lost before their holder released them</source>
         <translation>持有者释放之前就已丢失的锁</translation>
     </message>
     <message>
         <source>Locks left behind by clients that crashed or never received a reply</source>
         <translation>客户端死亡或丢失响应后遗留的锁</translation>
+    </message>
+    <message>
+        <source>Shows values for the last second during a run, and for the whole run afterward</source>
+        <translation>运行期间显示最近一秒的值；结束后显示整次运行的值</translation>
     </message>
 </context>
 <context>
@@ -12344,24 +12344,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>%1 毫秒</translation>
     </message>
     <message>
-        <source>A client paused for %1, which is longer than its TTL of %2. Use fencing tokens.</source>
-        <translation>一个客户端暂停了 %1，超过了 %2 的 TTL。请使用防护令牌。</translation>
-    </message>
-    <message>
-        <source>A client paused for longer than its TTL of %1. Use fencing tokens.</source>
-        <translation>一个客户端的暂停时间超过了 %1 的 TTL。请使用防护令牌。</translation>
-    </message>
-    <message>
         <source>A client kept working after its lease expired. Raise the TTL, or renew the lock.</source>
         <translation>一个客户端在租约过期后仍在工作。请增大 TTL，或为锁续期。</translation>
     </message>
     <message>
         <source>A client continued although the server refused the lock. Check the reply to the acquire.</source>
         <translation>服务器拒绝加锁后，客户端仍继续执行。请检查加锁命令的返回值。</translation>
-    </message>
-    <message>
-        <source>A clock jump made a client trust an expired lease. Use a monotonic clock and fencing tokens.</source>
-        <translation>时钟跳变使客户端误以为已过期的租约仍然有效。请使用单调时钟和防护令牌。</translation>
     </message>
     <message>
         <source>A client deleted another client&apos;s lock. Use one script to check the token and delete the key.</source>
@@ -12400,7 +12388,19 @@ are recorded here before anything is sent to a server.</source>
         <translation>%1 通过：%2 个临界区中没有违规。</translation>
     </message>
     <message>
-        <source>The lock&apos;s replies are not consistent with any valid order of operations. Export the report to see the operations.</source>
+        <source>A client paused for %1, which is longer than the lock&apos;s TTL of %2. Use fencing tokens.</source>
+        <translation>一个客户端暂停了 %1，超过了 %2 的 TTL。请使用防护令牌。</translation>
+    </message>
+    <message>
+        <source>A client paused for longer than the lock&apos;s TTL of %1. Use fencing tokens.</source>
+        <translation>一个客户端的暂停时间超过了 %1 的 TTL。请使用防护令牌。</translation>
+    </message>
+    <message>
+        <source>A clock jump caused a client to treat an expired lease as valid. Use a monotonic clock and fencing tokens.</source>
+        <translation>时钟跳变使客户端误以为已过期的租约仍然有效。请使用单调时钟和防护令牌。</translation>
+    </message>
+    <message>
+        <source>The lock service&apos;s replies are not consistent with any valid order of operations. Export the report to see the operations.</source>
         <translation>锁的响应无法用任何合法的操作顺序解释。请导出报告查看这些操作。</translation>
     </message>
 </context>
@@ -12481,7 +12481,7 @@ are recorded here before anything is sent to a server.</source>
         <translation>%1 %2，从 %3 起</translation>
     </message>
     <message>
-        <source>During a run, each client gets a lane that shows when it is waiting for or holding a lock.</source>
+        <source>During a run, each client has a lane that shows when the client is waiting for a lock or holding one.</source>
         <translation>运行开始后，每个客户端在此有一条泳道：何时等待，何时持有锁。</translation>
     </message>
 </context>
@@ -12816,10 +12816,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>租约</translation>
     </message>
     <message>
-        <source>Recent events of this lock</source>
-        <translation>此锁的最近事件</translation>
-    </message>
-    <message>
         <source>Details of the selected lock</source>
         <translation>所选锁的详细信息</translation>
     </message>
@@ -12834,10 +12830,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>fingerprint %1</source>
         <translation>指纹 %1</translation>
-    </message>
-    <message>
-        <source>The value is too long for a token and was not read.</source>
-        <translation>值太长，不可能是令牌，因此没有读取。</translation>
     </message>
     <message>
         <source>The lock is gone. Last event: %1 at %2.</source>
@@ -12906,6 +12898,14 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>This holder no longer has the lock, which has since been acquired again (%1). Select the new row to see the current holder.</source>
         <translation>此持有者已不再持有该锁，锁随后被再次获取（%1）。选择新的一行可查看当前持有者。</translation>
+    </message>
+    <message>
+        <source>Recent events for this lock</source>
+        <translation>此锁的最近事件</translation>
+    </message>
+    <message>
+        <source>The value is too long to be a token and was not read.</source>
+        <translation>值太长，不可能是令牌，因此没有读取。</translation>
     </message>
 </context>
 <context>
@@ -13132,10 +13132,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>已持有</translation>
     </message>
     <message>
-        <source>The holder cannot be read</source>
-        <translation>无法读出持有者</translation>
-    </message>
-    <message>
         <source>The holder may be dead: it renewed the lock every %1, but stopped %2 ago.</source>
         <translation>可能已死：原本每 %1 续期一次，%2 前停止。</translation>
     </message>
@@ -13214,6 +13210,10 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>See the trace results below.</source>
         <translation>见下方的追踪结果。</translation>
+    </message>
+    <message>
+        <source>Cannot identify the holder</source>
+        <translation>无法读出持有者</translation>
     </message>
 </context>
 <context>
@@ -13328,10 +13328,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>%2 个主节点中有 %1 个认定此持有者；需要 %3 个。</translation>
     </message>
     <message>
-        <source>%1 of %2 masters last reported this holder, and %3 are required. Some masters are unreachable, so it is unknown whether the lock is held.</source>
-        <translation>%2 个主节点中有 %1 个在最近一次联系时认定此持有者，而需要 %3 个。并非所有主节点都能联系到：无法得知此锁是否被持有。</translation>
-    </message>
-    <message>
         <source>Only %1 of %2 masters report this holder, but %3 are required. The lock is not held, even if a client assumes that it is.</source>
         <translation>%2 个主节点中只有 %1 个认定此持有者，而需要 %3 个：无论客户端如何认为，没有人持有此锁。</translation>
     </message>
@@ -13408,12 +13404,16 @@ are recorded here before anything is sent to a server.</source>
         <translation>这不是证明：释放它之前请先询问持有者的负责人。</translation>
     </message>
     <message>
-        <source>The key exists. Its remaining TTL is %1 out of %2.</source>
+        <source>According to this machine&apos;s clock, the lock expired %1 ago. Waiting for the server to confirm.</source>
+        <translation>按本机时钟，锁已于 %1 前过期。正在等待服务器确认。</translation>
+    </message>
+    <message>
+        <source>The key exists. %1 of its %2 TTL remains.</source>
         <translation>键存在。剩余 TTL 为 %1（共 %2）。</translation>
     </message>
     <message>
-        <source>According to this machine&apos;s clock, the lock expired %1 ago. Waiting for the server to confirm.</source>
-        <translation>按本机时钟，锁已于 %1 前过期。正在等待服务器确认。</translation>
+        <source>At the last check, %1 of %2 masters reported this holder; %3 are required. Some masters are unreachable, so it is unknown whether the lock is held.</source>
+        <translation>%2 个主节点中有 %1 个在最近一次联系时认定此持有者，而需要 %3 个。并非所有主节点都能联系到：无法得知此锁是否被持有。</translation>
     </message>
 </context>
 <context>
@@ -14197,7 +14197,7 @@ are recorded here before anything is sent to a server.</source>
         <translation>一次最多强制释放的锁数量，对 lockscope-cli 同样有效。</translation>
     </message>
     <message>
-        <source>The safety limit is still %1 because of another line in %2.</source>
+        <source>The safety limit is still %1 because another line in %2 overrides this setting.</source>
         <translation>由于 %2 中的另一行设置，安全上限仍为 %1。</translation>
     </message>
 </context>
@@ -14452,10 +14452,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>移除此令牌和独占标记。其他读取者继续持有锁，键的 TTL 设为它们剩余 TTL 中的最大值。等待者会在下次尝试时发现变化。</translation>
     </message>
     <message>
-        <source>Deletes the key if it still holds this token. The job may already have finished, because lockAtLeastFor can keep the lock for longer. If the job is still running, it is not notified, and a second instance may start.</source>
-        <translation>如果键仍持有此令牌，则删除它。作业可能已经结束：此时锁只是为 lockAtLeastFor 而保留。仍在运行的作业不会得到通知，同一作业可能再次启动。</translation>
-    </message>
-    <message>
         <source>Deletes the key if it still holds this token. The holder is not notified. The lock may reappear, because the holder recreates a missing key when it renews the lock after half of the TTL.</source>
         <translation>如果键仍为此令牌，则将其删除。持有者不会收到通知。锁可能重新出现，因为持有者在 TTL 过半续期时会重建缺失的键。</translation>
     </message>
@@ -14494,6 +14490,10 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>This lock stores its expiry time as its value. Other clients would misread your token as a timestamp and might then acquire the lock.</source>
         <translation>此锁的值就是其过期时间。其他客户端会把您的令牌误读为时间戳，从而可能获取该锁。</translation>
+    </message>
+    <message>
+        <source>Deletes the key if it still holds this token. The job may already have finished, because lockAtLeastFor can keep the lock held after the job ends. If the job is still running, it is not notified, and a second instance may start.</source>
+        <translation>如果键仍持有此令牌，则删除它。作业可能已经结束：此时锁只是为 lockAtLeastFor 而保留。仍在运行的作业不会得到通知，同一作业可能再次启动。</translation>
     </message>
 </context>
 <context>
@@ -14710,16 +14710,16 @@ are recorded here before anything is sent to a server.</source>
         <translation>复制文件名(&amp;C)</translation>
     </message>
     <message>
-        <source>Another window or program is recording this connection. This window shows history from that recording.</source>
-        <translation>另一个窗口或程序在录制此连接。此窗口读取它写入的内容。</translation>
-    </message>
-    <message>
         <source>Lock events are not being recorded. Click for recording options.</source>
         <translation>未在记录锁事件。点击查看记录选项。</translation>
     </message>
     <message>
         <source>Retention and other &amp;preferences…</source>
         <translation>保留时长及其他首选项(&amp;P)…</translation>
+    </message>
+    <message>
+        <source>Another window or program is recording this connection. The history shown here comes from that recording.</source>
+        <translation>另一个窗口或程序在录制此连接。此窗口读取它写入的内容。</translation>
     </message>
 </context>
 <context>
@@ -15147,10 +15147,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>之后查看发现键已消失。</translation>
     </message>
     <message>
-        <source>A later check found the lock still held with the same token.</source>
-        <translation>之后查看发现它仍由同一令牌持有。</translation>
-    </message>
-    <message>
         <source>A later check found another holder: %1.</source>
         <translation>之后查看发现另一持有者：%1。</translation>
     </message>
@@ -15201,6 +15197,10 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>This lock was not taken over from this window.</source>
         <translation>您没有在此窗口中接管它。</translation>
+    </message>
+    <message>
+        <source>A later check found that the lock was still held with the same token.</source>
+        <translation>之后查看发现它仍由同一令牌持有。</translation>
     </message>
 </context>
 <context>
@@ -15391,12 +15391,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>例如 worker 仍在运行</translation>
     </message>
     <message>
-        <source>Restores the lock with its previous value and remaining TTL if no other client has acquired it. The original holder is not notified and may no longer be running.</source>
-        <translation>如果没有其他客户端获取该锁，则以原值和剩余 TTL 恢复它。原持有者不会收到通知，且可能已不在运行。</translation>
-    </message>
-    <message>
         <source>Fingerprint:</source>
         <translation>指纹：</translation>
+    </message>
+    <message>
+        <source>Restores the lock with its previous value and remaining TTL, unless another client has acquired the lock. The original holder is not notified and may no longer be running.</source>
+        <translation>如果没有其他客户端获取该锁，则以原值和剩余 TTL 恢复它。原持有者不会收到通知，且可能已不在运行。</translation>
     </message>
 </context>
 <context>
@@ -16216,10 +16216,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>名称包含 `LOCKED_RECORD_INFO_` 的缓存记录</translation>
     </message>
     <message>
-        <source>a hash named `lockf` or `lockp` followed by an inode number, with fields that identify the session and lock owner</source>
-        <translation>名为 `lockf` 或 `lockp` 加 inode 编号的哈希，其字段标识会话和锁持有者</translation>
-    </message>
-    <message>
         <source>a key prefixed with `framework/crontab-` that has a TTL and contains a task name</source>
         <translation>键以 `framework/crontab-` 开头，有 TTL 且包含任务名称</translation>
     </message>
@@ -16242,6 +16238,10 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>a key in Nextcloud&apos;s format, PREFIX/lockfiles/HASH, that stores a reader count or the word &apos;exclusive&apos;</source>
         <translation>名为 PREFIX/lockfiles/HASH 的键，保存读取者数量或“exclusive”，与 Nextcloud 相同</translation>
+    </message>
+    <message>
+        <source>a hash whose name is `lockf` or `lockp` followed by an inode number, and whose fields identify the session and lock owner</source>
+        <translation>名为 `lockf` 或 `lockp` 加 inode 编号的哈希，其字段标识会话和锁持有者</translation>
     </message>
 </context>
 <context>
@@ -16339,14 +16339,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>缩小 (−)</translation>
     </message>
     <message>
-        <source>Select a strategy and a load, then click Start.
-
-The lab runs virtual clients against the lock, injects the faults that you select, and checks every critical section for safety and speed.</source>
-        <translation>选择策略和负载，然后开始。
-
-实验室让虚拟客户端争用锁，制造你要的故障，并监视每个临界区：锁守住了吗？有多快？</translation>
-    </message>
-    <message>
         <source>Preparing servers, connections and clients…</source>
         <translation>正在准备：服务器、连接、客户端…</translation>
     </message>
@@ -16405,6 +16397,14 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>Bad habit: %1 %2</source>
         <translation>不良用法：%1 %2</translation>
+    </message>
+    <message>
+        <source>Select a strategy and a load, then click Start.
+
+The lab runs virtual clients against the lock, injects the faults that you select, and checks the safety and speed of every critical section.</source>
+        <translation>选择策略和负载，然后开始。
+
+实验室让虚拟客户端争用锁，制造你要的故障，并监视每个临界区：锁守住了吗？有多快？</translation>
     </message>
 </context>
 <context>
@@ -16495,12 +16495,12 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>操作系统不允许替换该文件</translation>
     </message>
     <message>
-        <source>no space is left because the file size limit was reached (ulimit -f)</source>
-        <translation>已达到文件大小上限（ulimit -f），没有可用空间</translation>
-    </message>
-    <message>
         <source>your disk quota has been exceeded</source>
         <translation>您的磁盘空间配额已用完</translation>
+    </message>
+    <message>
+        <source>the file size limit (ulimit -f) was reached, so no more data can be written</source>
+        <translation>已达到文件大小上限（ulimit -f），没有可用空间</translation>
     </message>
 </context>
 <context>
@@ -16863,10 +16863,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>已运行 %1</translation>
     </message>
     <message>
-        <source>nothing is evicted without a memory limit</source>
-        <translation>没有上限，不会淘汰</translation>
-    </message>
-    <message>
         <source>locks can be evicted when memory is full</source>
         <translation>内存不足时锁可能提前被淘汰</translation>
     </message>
@@ -16994,13 +16990,13 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <source>No metrics yet. Metrics appear one second after Lockscope connects.</source>
         <translation>尚无数据：连接建立后一秒出现。</translation>
     </message>
+    <message>
+        <source>no memory limit is set, so nothing is evicted</source>
+        <translation>没有上限，不会淘汰</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::SessionTrace</name>
-    <message>
-        <source>A trace can only run in the live view. Press Esc to return to it.</source>
-        <translation>只能在实时视图中运行追踪。按 Esc 返回实时视图。</translation>
-    </message>
     <message>
         <source>Traces are disabled in presentation mode because they show client addresses. Press F8 to leave presentation mode.</source>
         <translation>追踪会显示客户端地址，因此在演示模式下不可用。按 F8 退出演示模式。</translation>
@@ -17008,6 +17004,10 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>Connect to a server to run a trace.</source>
         <translation>请先连接服务器再运行追踪。</translation>
+    </message>
+    <message>
+        <source>A trace can only run in the live view. Press Esc to return to that view.</source>
+        <translation>只能在实时视图中运行追踪。按 Esc 返回实时视图。</translation>
     </message>
 </context>
 <context>
@@ -17510,16 +17510,8 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>释放持有的锁被拒绝。</translation>
     </message>
     <message>
-        <source>The lock was still unavailable after its release.</source>
-        <translation>锁释放后仍然无法获取。</translation>
-    </message>
-    <message>
         <source>A released lock is available to another process.</source>
         <translation>锁释放后可被其他进程获取。</translation>
-    </message>
-    <message>
-        <source>The adapter wrote the key %1. Every key must begin with the &quot;prefix&quot; of the init request.</source>
-        <translation>适配器写入了键 %1。所有键都必须以 init 请求中的 &quot;prefix&quot; 开头。</translation>
     </message>
     <message>
         <source>Every key begins with the lab&apos;s prefix.</source>
@@ -17532,14 +17524,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>If the lock is held, reply with &quot;ok&quot;: false.</source>
         <translation>锁已被持有时，请返回 &quot;ok&quot;: false。</translation>
-    </message>
-    <message>
-        <source>The search for bad habits ended when a server went down.</source>
-        <translation>一台服务器停止后，不良用法的检测随之结束。</translation>
-    </message>
-    <message>
-        <source>renewal requires the extend request. %1</source>
-        <translation>续期需要适配器支持 extend 请求。%1</translation>
     </message>
     <message>
         <source>the adapter failed its check in a sandbox, so it was not run on your server. %1</source>
@@ -17570,18 +17554,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>%1。适配器输出的是“%2”</translation>
     </message>
     <message>
-        <source>each request must get exactly one reply, with the id of that request</source>
-        <translation>每个请求必须恰好有一个响应，并带有该请求的 id</translation>
-    </message>
-    <message>
-        <source>expected the reply to %1 with id %2</source>
-        <translation>应收到 %1 的响应，id 为 %2</translation>
-    </message>
-    <message>
-        <source>the adapter wrote more than %1 MiB to standard error without a reply</source>
-        <translation>适配器向标准错误写入了超过 %1 MiB，却没有任何响应</translation>
-    </message>
-    <message>
         <source>no reply to %1 within %2.</source>
         <translation>%2 内没有收到 %1 的响应。</translation>
     </message>
@@ -17604,10 +17576,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>%1 before it replied to %2</source>
         <translation>%1，此时尚未响应 %2</translation>
-    </message>
-    <message>
-        <source>Standard error of the adapter:</source>
-        <translation>适配器的标准错误：</translation>
     </message>
     <message>
         <source>a reply needs &quot;ok&quot; (true or false) or &quot;error&quot;</source>
@@ -17810,14 +17778,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>请输入启动适配器的命令</translation>
     </message>
     <message>
-        <source>an adapter supports at most %1 clients, because each client is a separate process</source>
-        <translation>客户端：使用适配器时最多 %1 个，因为每个客户端都是一个进程</translation>
-    </message>
-    <message>
-        <source>connections and threads cannot be set for an adapter</source>
-        <translation>使用适配器时不能设置连接数和线程数</translation>
-    </message>
-    <message>
         <source>adapters do not support Cluster, TLS or SSH; use a sandbox or a plain connection</source>
         <translation>适配器不支持 Cluster、TLS 或 SSH；请使用沙箱或普通连接</translation>
     </message>
@@ -17870,10 +17830,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>线程数不能超过 64</translation>
     </message>
     <message>
-        <source>the percentage of readers must be from 0 to 100, and the number of permits from 1 to 1000</source>
-        <translation>读取者百分比必须在 0 到 100 之间，许可数必须在 1 到 1000 之间</translation>
-    </message>
-    <message>
         <source>&apos;%1&apos; is not a duration such as 250ms, 2s or 1m</source>
         <translation>“%1”不是有效的时长（例如 250ms、2s 或 1m）</translation>
     </message>
@@ -17908,10 +17864,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>%1 lost before release, %2 held past the TTL (by up to %3 ms), %4 renewals</source>
         <translation>%1 个在释放前丢失，%2 个持有超过 TTL（最多超出 %3 毫秒），%4 次续期</translation>
-    </message>
-    <message>
-        <source>%1, of which %2 remained after their TTL; longest time until a lock became available: %3 ms</source>
-        <translation>%1 个，其中 %2 个在 TTL 之后仍然存在；锁重新可用的最长时间：%3 毫秒</translation>
     </message>
     <message>
         <source>Bad habits</source>
@@ -17976,6 +17928,54 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>protect work that continues after the lock expires, because the next holder can then enter the critical section</source>
         <translation>在锁过期后保护工作，此时下一个持有者可以进入临界区</translation>
+    </message>
+    <message>
+        <source>The lock was still unavailable after it was released.</source>
+        <translation>锁释放后仍然无法获取。</translation>
+    </message>
+    <message>
+        <source>The adapter wrote the key %1. Every key must begin with the &quot;prefix&quot; value from the init request.</source>
+        <translation>适配器写入了键 %1。所有键都必须以 init 请求中的 &quot;prefix&quot; 开头。</translation>
+    </message>
+    <message>
+        <source>The check for bad habits stopped when a server went down.</source>
+        <translation>一台服务器停止后，不良用法的检测随之结束。</translation>
+    </message>
+    <message>
+        <source>to renew locks, the adapter must support the extend request. %1</source>
+        <translation>续期需要适配器支持 extend 请求。%1</translation>
+    </message>
+    <message>
+        <source>the adapter must send exactly one reply to each request, with the same id as the request</source>
+        <translation>每个请求必须恰好有一个响应，并带有该请求的 id</translation>
+    </message>
+    <message>
+        <source>expected a reply with id %2 to the %1 request</source>
+        <translation>应收到 %1 的响应，id 为 %2</translation>
+    </message>
+    <message>
+        <source>the adapter wrote more than %1 MiB to standard error without replying</source>
+        <translation>适配器向标准错误写入了超过 %1 MiB，却没有任何响应</translation>
+    </message>
+    <message>
+        <source>Adapter&apos;s standard error:</source>
+        <translation>适配器的标准错误：</translation>
+    </message>
+    <message>
+        <source>at most %1 clients can be used with an adapter, because each client is a separate process</source>
+        <translation>客户端：使用适配器时最多 %1 个，因为每个客户端都是一个进程</translation>
+    </message>
+    <message>
+        <source>the number of connections and threads cannot be set when using an adapter</source>
+        <translation>使用适配器时不能设置连接数和线程数</translation>
+    </message>
+    <message>
+        <source>the percentage of readers must be from 0 to 100, and the number of permits must be from 1 to 1000</source>
+        <translation>读取者百分比必须在 0 到 100 之间，许可数必须在 1 到 1000 之间</translation>
+    </message>
+    <message>
+        <source>%1, of which %2 outlived their TTL; longest time until a lock became available: %3 ms</source>
+        <translation>%1 个，其中 %2 个在 TTL 之后仍然存在；锁重新可用的最长时间：%3 毫秒</translation>
     </message>
 </context>
 <context>
@@ -18426,10 +18426,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>结果未知</translation>
     </message>
     <message>
-        <source>Release the new holder instead</source>
-        <translation>改为释放新的持有者</translation>
-    </message>
-    <message>
         <source>Key</source>
         <translation>键</translation>
     </message>
@@ -18582,12 +18578,16 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>您选择该锁之后，它被设置了 TTL，因此会自动过期。</translation>
     </message>
     <message>
-        <source>This holder acquired the lock after you made your selection. The release will apply to this new holder.</source>
-        <translation>此持有者在您选择之后才获取该锁。释放将作用于这个新持有者。</translation>
-    </message>
-    <message>
         <source>The holder changed after you selected the lock, and is now %1. The lock will be released only if you select the new holder.</source>
         <translation>您选择该锁之后，持有者已变为 %1。只有选择新持有者，才会释放该锁。</translation>
+    </message>
+    <message>
+        <source>Release the new holder&apos;s lock</source>
+        <translation>改为释放新的持有者</translation>
+    </message>
+    <message>
+        <source>This holder acquired the lock after you made your selection. The release will apply to the new holder&apos;s lock.</source>
+        <translation>此持有者在您选择之后才获取该锁。释放将作用于这个新持有者。</translation>
     </message>
 </context>
 <context>

@@ -282,7 +282,7 @@ void AlertRulesDialog::save()
     const std::optional<QByteArray> onDisk = readAlertFile(m_alerts.rulesFile()).value_or(m_fileText);
     if (std::exchange(m_fileText, onDisk) != onDisk)
         return m_message->showMessage(Tone::Warning, tr("The rules file was changed by another program."),
-            tr("Click Revert to load that version, or Save again to overwrite it."));
+            tr("Click Revert to load that version, or click Save again to overwrite it."));
     Status saved = makeFolderOf(m_alerts.rulesFile());
     if (saved)
         saved = saveFile(m_alerts.rulesFile(), m_editor->toPlainText().toUtf8());

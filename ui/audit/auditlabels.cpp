@@ -40,7 +40,7 @@ QString restoreOutcomeText(const RestoreResult& result)
     case RestoreOutcome::KeyExists:
         if (result.isOneHolder)
             return QCoreApplication::translate("lockscope::Audit",
-                "This holder cannot be restored, because the lock has been acquired again since it was released.");
+                "This holder's lock cannot be restored, because it has been acquired again since it was released.");
         return QCoreApplication::translate("lockscope::Audit", "The lock has a new holder, so it will not be changed.");
     case RestoreOutcome::Expired:
         return QCoreApplication::translate(

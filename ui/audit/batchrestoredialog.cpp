@@ -82,8 +82,8 @@ void BatchRestoreDialog::build()
     auto* layout = new QVBoxLayout(this);
     layout->addWidget(server);
     layout->addWidget(
-        textLabel(tr("Restores each lock with its previous value and remaining TTL if no other client has acquired it. "
-                     "The original holders are not notified and may no longer be running."),
+        textLabel(tr("Restores each lock with its previous value and remaining TTL, unless another client has acquired "
+                     "the lock. The original holders are not notified and may no longer be running."),
             this));
     layout->addWidget(m_list, 1);
     layout->addWidget(m_message);

@@ -69,8 +69,8 @@ void RestoreDialog::build(const AuditEntry& entry)
     setMinimumWidth(dialogWidth);
     m_strip->setEnvironment(m_deployment->writeAccess().environment, m_deployment->title());
     auto* explanation
-        = new QLabel(tr("Restores the lock with its previous value and remaining TTL if no other client has acquired "
-                        "it. The original holder is not notified and may no longer be running."),
+        = new QLabel(tr("Restores the lock with its previous value and remaining TTL, unless another client has "
+                        "acquired the lock. The original holder is not notified and may no longer be running."),
             this);
     explanation->setWordWrap(true);
     m_reason->setAccessibleName(tr("Reason"));

@@ -25,9 +25,8 @@ QString heldWord() { return QCoreApplication::translate("lockscope::LockColumns"
 
 QString heldReason(const LockRecord& record, SteadyTime now)
 {
-    QString reason
-        = QCoreApplication::translate("lockscope::LockText", "The key exists. Its remaining TTL is %1 out of %2.")
-              .arg(durationText(record.remaining(now)), durationText(record.lease));
+    QString reason = QCoreApplication::translate("lockscope::LockText", "The key exists. %1 of its %2 TTL remains.")
+                         .arg(durationText(record.remaining(now)), durationText(record.lease));
     if (record.extras->rhythm && record.extras->rhythm->overdue > 0) {
         reason += QLatin1Char(' ')
             + QCoreApplication::translate(
@@ -60,8 +59,8 @@ QString votesReason(const LockRecord& record)
             .arg(votes.quorum);
     if (record.state == LockState::Stale)
         return QCoreApplication::translate("lockscope::LockText",
-            "%1 of %2 masters last reported this holder, and %3 are required. Some masters are unreachable, so it is "
-            "unknown whether the lock is held.")
+            "At the last check, %1 of %2 masters reported this holder; %3 are required. Some masters are unreachable, "
+            "so it is unknown whether the lock is held.")
             .arg(votes.winning)
             .arg(masters)
             .arg(votes.quorum);

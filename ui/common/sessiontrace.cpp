@@ -25,7 +25,7 @@ SessionTrace::SessionTrace(Session* session)
 QString SessionTrace::refusal() const
 {
     if (m_session.past())
-        return tr("A trace can only run in the live view. Press Esc to return to it.");
+        return tr("A trace can only run in the live view. Press Esc to return to that view.");
     if (Presentation::isOn())
         return tr("Traces are disabled in presentation mode because they show client addresses. Press F8 to leave "
                   "presentation mode.");

@@ -157,7 +157,7 @@ void ConnectionEditor::buildScope()
         tr("Uses keyspace notifications if they are enabled. Otherwise, falls back to client tracking "
            "and then to polling."));
     add(ListenChoice::Notifications, tr("Keyspace notifications"),
-        tr("Reports whether each lock was released or expired. Falls back to polling if notifications are off."));
+        tr("Reports whether each lock expired or was released. Falls back to polling if notifications are off."));
     add(ListenChoice::Tracking, tr("Client tracking"),
         tr("Puts the least load on the server and does not require the CONFIG command. Releases and expirations are "
            "inferred."));

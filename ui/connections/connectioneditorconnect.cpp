@@ -21,7 +21,7 @@ namespace lockscope {
 void ConnectionEditor::offerConnect(const ConnectOptions& options)
 {
     setWindowTitle(tr("Connect"));
-    m_name->setPlaceholderText(tr("needed only to save the connection, for example orders-production"));
+    m_name->setPlaceholderText(tr("only needed if you save the connection; for example, orders-production"));
     m_environment->setToolTip(
         tr("This setting is saved for this server. Production is read-only unless you enable writes."));
     // Ticking the box automatically would make it impossible to enable writes on production later.

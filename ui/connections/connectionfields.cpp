@@ -140,7 +140,7 @@ void ConnectionFields::build()
     m_user->setObjectName(QStringLiteral("user"));
     m_ssh->setPlaceholderText(tr("user@host or an alias from your SSH configuration; default: no SSH"));
     m_ssh->setObjectName(QStringLiteral("ssh"));
-    m_sshNote->setText(tr("Uses this machine's ssh, your agent and ~/.ssh/config."));
+    m_sshNote->setText(tr("Uses this machine's ssh client, your SSH agent and ~/.ssh/config."));
     m_ssh->setToolTip(plainTip(tr("All traffic goes through SSH, which must be able to connect without prompting. Host "
                                   "names and addresses are resolved on the SSH host.")));
     m_sshNote->setWordWrap(true);
@@ -163,7 +163,7 @@ void ConnectionFields::build()
     addBareRow(m_form, m_sshNote);
     m_scan->setObjectName(QStringLiteral("scan"));
     m_scan->setToolTip(tr("Locks found on a replica are confirmed on the master before they are shown. If the replica "
-                          "is unreachable or lagging, Lockscope scans the master instead and tells you."));
+                          "is unreachable or lagging, Lockscope notifies you and scans the master instead."));
     addBareRow(m_form, m_scan);
     addBareRow(m_form, m_tls);
     addFile(m_form, tr("CA certi&ficate:"), m_caFile, tr("CA certificate"));

@@ -252,7 +252,7 @@ void DoctorPage::addCapabilities()
 {
     QLayout* layout = m_area->widget()->layout();
     layout->addWidget(
-        headingLabel(tr("Your permissions on the server, and what does not work without the missing ones")));
+        headingLabel(tr("Your permissions on the server, and the features that missing permissions make unavailable")));
     for (const NodeCapabilities& node : std::as_const(m_report->nodes))
         layout->addWidget(new CapabilityCard(node));
 }

@@ -185,7 +185,7 @@ QWidget* LockDetailsPanel::buildRest(const Actions& actions)
     value->addWidget(makeButton(actions.showValue, Qt::ToolButtonTextBesideIcon, rest));
     value->addStretch();
     column->addLayout(value);
-    column->addWidget(headingLabel(tr("Recent events of this lock"), rest));
+    column->addWidget(headingLabel(tr("Recent events for this lock"), rest));
     column->addWidget(buildHistory());
     return rest;
 }
@@ -240,7 +240,7 @@ QWidget* LockDetailsPanel::buildHistory()
 {
     auto* view = new QTableView;
     view->setModel(m_history);
-    view->setAccessibleName(tr("Recent events of this lock"));
+    view->setAccessibleName(tr("Recent events for this lock"));
     // Narrow: the token is in the tool tip, and both token and TTL are in the activity view.
     view->setColumnHidden(int(ActivityColumn::Ttl), true);
     view->setColumnHidden(int(ActivityColumn::Key), true);
@@ -411,7 +411,7 @@ QString LockDetailsPanel::tokenNote() const
         return tr("fingerprint %1").arg(tokenFingerprint(m_record->token));
     return m_record->mode == LockMode::Semaphore
         ? tr("This semaphore stores the number of holders, but not their identities.")
-        : tr("The value is too long for a token and was not read.");
+        : tr("The value is too long to be a token and was not read.");
 }
 
 void LockDetailsPanel::showOwner(const QList<OwnerHint>& hints)

@@ -31,7 +31,7 @@ QString whoText(const LockRecord& lock)
     if (!lock.extras->owner.isEmpty())
         return lock.extras->owner;
     return lock.hasToken ? displayText(lock.token, summaryTokenCharacters)
-                         : LockSummary::tr("The holder cannot be read");
+                         : LockSummary::tr("Cannot identify the holder");
 }
 
 struct LifeEvidence {

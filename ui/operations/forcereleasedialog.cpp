@@ -256,8 +256,8 @@ void ForceReleaseDialog::refreshWarning()
 {
     if (!review().finished() && review().anyToken() && !areAllHoldersChosen(review()))
         m_anyWarning->showMessage(Tone::Danger,
-            tr("The token is not checked. If another client acquires the lock just before the release, its lock is "
-               "released instead."));
+            tr("The token is not checked. If another client acquires the lock just before the release, that client's "
+               "lock is released instead."));
     else if (m_release.differs())
         m_anyWarning->showMessage(Tone::Warning, tr("The lock has changed since you selected it. Nothing was sent."),
             review().targetCount() > 0 ? tr("Review the change and confirm again.") : QString());
@@ -298,7 +298,7 @@ QString ForceReleaseDialog::missing() const
         return tr("Select the connection to close");
     const ReleaseCandidate& lock = review().at(0);
     if (review().count() == 1 && review().forecast(0).outcome == ReleaseOutcome::HolderChanged)
-        return tr("The holder has changed. Release the new holder instead, or cancel.");
+        return tr("The holder has changed. Release the new holder's lock instead, or cancel.");
     if (review().count() == 1 && lock.look == ReleaseCandidate::Look::Failed)
         return tr("The lock could not be read");
     if (const ReleaseForecast expected = review().forecast(0); review().count() == 1 && expected.error)

@@ -70,7 +70,7 @@ QString unknownText(const ForceReleaseResult& result)
     if (result.afterwards->token == result.target.expectedToken)
         return text
             + QCoreApplication::translate(
-                "lockscope::ReleaseReview", "A later check found the lock still held with the same token.");
+                "lockscope::ReleaseReview", "A later check found that the lock was still held with the same token.");
     return text
         + QCoreApplication::translate("lockscope::ReleaseReview", "A later check found another holder: %1.")
               .arg(tokenText(result.afterwards->token, maximumTokenCharacters));

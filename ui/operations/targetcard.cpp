@@ -131,7 +131,7 @@ TargetCard::TargetCard(const ReleaseCandidate& candidate, QWidget* parent)
     , m_owner(makeValue(this))
     , m_held(makeValue(this))
     , m_remaining(makeValue(this))
-    , m_adopt(new QPushButton(tr("Release the new holder instead"), this))
+    , m_adopt(new QPushButton(tr("Release the new holder's lock"), this))
     , m_lookAgain(new QPushButton(tr("Check now"), this))
     , m_difference(makeValue(this, true))
     , m_holders(new HolderPicker(this))
@@ -338,7 +338,7 @@ void TargetCard::showLook()
         m_badge->setState(
             Tone::Positive, QStringLiteral("check"), m_candidate.adopted ? tr("New holder") : tr("Unchanged"));
         m_note->setText(m_candidate.adopted ? tr("This holder acquired the lock after you made your selection. The "
-                                                 "release will apply to this new holder.")
+                                                 "release will apply to the new holder's lock.")
                 : concernsOneHolder(m_candidate) ? tr("Still held with this token.")
                                                  : tr("The lock is still held."));
         return;

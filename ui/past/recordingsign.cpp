@@ -63,7 +63,8 @@ void RecordingSign::refresh()
                 + QLatin1Char('\n') + status->file);
     if (status->error && status->error->kind == ErrorKind::Taken)
         return say(Tone::Neutral, QStringLiteral("recording"), tr("Recorded elsewhere"),
-            tr("Another window or program is recording this connection. This window shows history from that recording.")
+            tr("Another window or program is recording this connection. The history shown here comes from that "
+               "recording.")
                 + QLatin1Char('\n') + status->file);
     say(Tone::Danger, QStringLiteral("danger"), tr("Recording failed"),
         tr("Lock events are not being saved. Retrying automatically.") + QLatin1Char('\n')

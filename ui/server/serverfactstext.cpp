@@ -60,7 +60,7 @@ QString memoryPolicyText(const ServerFacts& report)
     if (report.memoryPolicy == "noeviction")
         return policy + QStringLiteral(": ") + ServerText::tr("locks are not evicted");
     if (report.memoryLimitBytes == 0)
-        return policy + QStringLiteral(": ") + ServerText::tr("nothing is evicted without a memory limit");
+        return policy + QStringLiteral(": ") + ServerText::tr("no memory limit is set, so nothing is evicted");
     return policy + QStringLiteral(": ") + ServerText::tr("locks can be evicted when memory is full");
 }
 

@@ -195,7 +195,7 @@ void PreferencesDialog::accept()
     const SafetySettings safety = SafetySettings::read(m_settings.file());
     if (isNew(Setting::SafetyLimit) && safety.maximumLocksPerAct != m_safetyLimit->value())
         return m_message->showMessage(Tone::Warning,
-            tr("The safety limit is still %1 because of another line in %2.")
+            tr("The safety limit is still %1 because another line in %2 overrides this setting.")
                 .arg(safety.maximumLocksPerAct)
                 .arg(m_settings.file()),
             safety.faults.join(u'\n'));

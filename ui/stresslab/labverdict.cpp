@@ -47,17 +47,18 @@ QString causeAndFix(const StressReport& report, const Violation& violation)
     switch (violation.cause) {
     case ViolationCause::ClientPaused:
         if (const std::optional<Milliseconds> pause = pauseBefore(report, violation))
-            return LabVerdict::tr("A client paused for %1, which is longer than its TTL of %2. Use fencing tokens.")
+            return LabVerdict::tr(
+                "A client paused for %1, which is longer than the lock's TTL of %2. Use fencing tokens.")
                 .arg(settingText(*pause), ttl);
-        return LabVerdict::tr("A client paused for longer than its TTL of %1. Use fencing tokens.").arg(ttl);
+        return LabVerdict::tr("A client paused for longer than the lock's TTL of %1. Use fencing tokens.").arg(ttl);
     case ViolationCause::LeaseTooShort:
         return LabVerdict::tr("A client kept working after its lease expired. Raise the TTL, or renew the lock.");
     case ViolationCause::RefusalIgnored:
         return LabVerdict::tr(
             "A client continued although the server refused the lock. Check the reply to the acquire.");
     case ViolationCause::ClockJumped:
-        return LabVerdict::tr(
-            "A clock jump made a client trust an expired lease. Use a monotonic clock and fencing tokens.");
+        return LabVerdict::tr("A clock jump caused a client to treat an expired lease as valid. Use a monotonic clock "
+                              "and fencing tokens.");
     case ViolationCause::DeletedByAnother:
         return LabVerdict::tr(
             "A client deleted another client's lock. Use one script to check the token and delete the key.");
@@ -99,8 +100,8 @@ QString verdictSentence(const StressReport& report)
         break;
     }
     if (report.violations.empty())
-        return LabVerdict::tr("The lock's replies are not consistent with any valid order of operations. Export the "
-                              "report to see the operations.");
+        return LabVerdict::tr("The lock service's replies are not consistent with any valid order of operations. "
+                              "Export the report to see the operations.");
     // Later violations are often consequences of the first.
     const auto known = std::ranges::find_if(
         report.violations, [](const Violation& one) { return one.cause != ViolationCause::Unknown; });

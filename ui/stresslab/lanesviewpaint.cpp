@@ -74,7 +74,8 @@ void LanesView::paintEvent(QPaintEvent*)
     if (m_clients.empty()) {
         painter.setPen(colors.theme.muted);
         painter.drawText(viewport()->rect().adjusted(24, 0, -24, 0), Qt::AlignCenter | Qt::TextWordWrap,
-            tr("During a run, each client gets a lane that shows when it is waiting for or holding a lock."));
+            tr("During a run, each client has a lane that shows when the client is waiting for a lock or holding "
+               "one."));
         return;
     }
     const QRect body(0, lanes::ruler, viewport()->width(), viewport()->height() - lanes::ruler - lanes::legend);

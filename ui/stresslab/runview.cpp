@@ -95,7 +95,7 @@ RunView::RunView(QWidget* parent)
     m_body->addWidget(below, 1);
     auto* empty = new QLabel(
         tr("Select a strategy and a load, then click Start.\n\nThe lab runs virtual clients against the lock, injects "
-           "the faults that you select, and checks every critical section for safety and speed."));
+           "the faults that you select, and checks the safety and speed of every critical section."));
     empty->setAlignment(Qt::AlignCenter);
     empty->setWordWrap(true);
     empty->setForegroundRole(QPalette::PlaceholderText);

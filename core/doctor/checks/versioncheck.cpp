@@ -107,8 +107,8 @@ private:
             = DoctorText::tr("%1. Lock libraries release locks with scripts, so disabling EVAL is not a workaround.")
                   .arg(effects.join(QStringLiteral("; ")));
         finding.mend = isHelpless
-            ? DoctorText::tr("This release branch has no fixed version. Upgrade to a newer branch. Your distribution "
-                             "or provider may have backported the fixes, so check the package changelog.")
+            ? DoctorText::tr("No version in this release branch includes the fixes. Upgrade to a newer branch. Your "
+                             "distribution or provider may have backported the fixes, so check the package changelog.")
             : DoctorText::tr("Upgrade to %1 or a later release of this branch. Your distribution or provider may have "
                              "backported the fixes, so check the package changelog.")
                   .arg(QString::fromLatin1(versionText(*target)));

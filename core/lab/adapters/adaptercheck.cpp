@@ -246,7 +246,7 @@ void AdapterCheck::acquireAgain()
 {
     m_processes.back()->request(LockPhase::Acquire, m_key, [this](const AdapterReply& reply) {
         if (expect(Kind::Release, reply, AdapterReply::Kind::Yes,
-                StressText::tr("The lock was still unavailable after its release.")))
+                StressText::tr("The lock was still unavailable after it was released.")))
             add(Kind::Release, Outcome::Passed, StressText::tr("A released lock is available to another process."));
         collectWrites();
     });
@@ -269,7 +269,7 @@ void AdapterCheck::judgePrefix()
     if (m_strayKey)
         add(Kind::Prefix, Outcome::Failed,
             StressText::tr(
-                "The adapter wrote the key %1. Every key must begin with the \"prefix\" of the init request.")
+                "The adapter wrote the key %1. Every key must begin with the \"prefix\" value from the init request.")
                 .arg(displayText(*m_strayKey, 120)));
     else if (m_hasWritten)
         add(Kind::Prefix, Outcome::Passed, StressText::tr("Every key begins with the lab's prefix."));

@@ -15,7 +15,8 @@ Status admitAdapter(const AdapterCheckReport& check, const StressConfig& config,
         if (step.outcome == AdapterCheckStep::Outcome::Passed)
             continue;
         if (step.kind == Kind::Extend)
-            return fail(ErrorKind::Adapter, StressText::tr("renewal requires the extend request. %1").arg(step.text));
+            return fail(ErrorKind::Adapter,
+                StressText::tr("to renew locks, the adapter must support the extend request. %1").arg(step.text));
         if (!config.isSandbox() && (step.kind == Kind::Prefix || step.kind == Kind::Acquire))
             return fail(ErrorKind::Adapter,
                 StressText::tr("the adapter failed its check in a sandbox, so it was not run on your server. %1")

@@ -108,9 +108,10 @@ void AdapterProcess::handleLine(const QByteArray& line)
     if (!reply)
         return reject(reply.error().detail);
     if (m_open.empty() || reply->id < m_open.front().id)
-        return reject(StressText::tr("each request must get exactly one reply, with the id of that request"));
+        return reject(
+            StressText::tr("the adapter must send exactly one reply to each request, with the same id as the request"));
     if (reply->id != m_open.front().id)
-        return reject(StressText::tr("expected the reply to %1 with id %2")
+        return reject(StressText::tr("expected a reply with id %2 to the %1 request")
                           .arg(m_open.front().operation, QString::number(m_open.front().id)));
     for (QByteArray* text : { &reply->error, &reply->name, &reply->token })
         *text = masked(*text);
@@ -131,7 +132,7 @@ void AdapterProcess::readLog()
     }
     m_logBytes += bytes.size();
     if (m_logBytes > adapterLogFloodMiB * 1024 * 1024)
-        abort(StressText::tr("the adapter wrote more than %1 MiB to standard error without a reply")
+        abort(StressText::tr("the adapter wrote more than %1 MiB to standard error without replying")
                   .arg(adapterLogFloodMiB));
 }
 
@@ -213,7 +214,7 @@ QString AdapterProcess::logExcerpt() const
     if (log.isEmpty())
         return {};
     const QByteArrayList lines = log.split('\n');
-    QString text = u'\n' + StressText::tr("Standard error of the adapter:");
+    QString text = u'\n' + StressText::tr("Adapter's standard error:");
     for (qsizetype i = std::max<qsizetype>(0, lines.size() - adapterLogLinesShown); i < lines.size(); ++i)
         text
             += QStringLiteral("\n  ") + displayText(QByteArray(lines[i]).replace('\t', "    "), adapterQuoteCharacters);

@@ -19,7 +19,7 @@ namespace lockscope {
 namespace {
 
 constexpr const char* othersLiveLong = QT_TRANSLATE_NOOP(
-    "lockscope::Doubts", "similar keys last longer than is usual for locks, so they probably store identifiers");
+    "lockscope::Doubts", "similar keys exist for longer than locks usually do, so they probably store identifiers");
 constexpr const char* othersAreData
     = QT_TRANSLATE_NOOP("lockscope::Doubts", "keys with similar names are too numerous or too long-lived to be locks");
 constexpr const char* littleSpeaks = QT_TRANSLATE_NOOP(
