@@ -7,7 +7,6 @@
 #include "mainwindow/pagelist.h"
 
 #include <QBoxLayout>
-#include <QDataStream>
 #include <QFocusEvent>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -40,9 +39,9 @@ constexpr std::array storedPanels { StoredPanel { ActionId::ShowDetails, "detail
 /// "visible".
 bool wasDockShown(const QByteArray& windowState, const StoredPanel& panel)
 {
-    QByteArray name;
-    QDataStream stream(&name, QIODevice::WriteOnly);
-    stream << QString(QString::fromLatin1(panel.name) + QStringLiteral("Dock"));
+    QByteArray name; // in big-endian UTF-16
+    for (const char letter : QByteArray(QByteArray(panel.name) + "Dock"))
+        name.append('\0').append(letter);
     const qsizetype at = windowState.indexOf(name);
     if (at < 0 || at + name.size() >= windowState.size())
         return panel.isShownByDefault;
