@@ -41,7 +41,7 @@ void TestLockText::saysWhy_data()
     QTest::addColumn<LinkState>("link");
     QTest::addColumn<QStringList>("facts");
     QTest::newRow("held") << LockState::Held << LinkState::Ready
-                          << QStringList { QStringLiteral("12.0 s of its 30.0 s TTL"),
+                          << QStringList { QStringLiteral("12.0 s out of 30.0 s"),
                                  QStringLiteral("No renewal was observed"),
                                  QStringLiteral("confirmed the token and TTL 3.0 s ago"),
                                  QStringLiteral("(95% confidence)") };
@@ -49,7 +49,7 @@ void TestLockText::saysWhy_data()
                             << QStringList { QStringLiteral("has no TTL"), QStringLiteral("3.0 s ago"),
                                    QStringLiteral("Held for 1 m 05 s; no renewal observed") };
     QTest::newRow("due") << LockState::Due << LinkState::Ready
-                         << QStringList { QStringLiteral("passed 1.2 s ago"),
+                         << QStringList { QStringLiteral("expired 1.2 s ago"),
                                 QStringLiteral("Waiting for the server to confirm") };
     QTest::newRow("stale") << LockState::Stale << LinkState::Lost
                            << QStringList { QStringLiteral("The connection is lost"),
