@@ -151,7 +151,7 @@ void TestFamilyFile::faults_data()
     row("gentler", good + "gentler = shorten\n", "f:3: 'gentler' ... only with danger");
     row("several keys", good + "several-keys = yes\nchannel = c\n",
         "f:3: 'several-keys' ... only with type = string, without auxiliary, channel and wake-list");
-    row("wake ttl", good + "wake-list = w:<n>\nwake-ttl = 0\n", "f:4: 'wake-ttl' ... 1 to 86400000 ...");
+    row("wake ttl", good + "wake-list = w:<n>\nwake-ttl = 0\n", "f:4: 'wake-ttl' ... 1 ... 86400000 ...");
     row("token", good + "token = uid\n",
         "f:3: 'token' ... regular expression ... any, uuid, uuid1, uuid4, hex, hex32, hex40, hex64, base64, digits, "
         "letters, alphanumeric, json");
