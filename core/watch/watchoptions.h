@@ -6,6 +6,8 @@
 #include "locks/databasechoice.h"
 #include "locks/keymarks.h"
 #include "locks/listenmode.h"
+#include "locks/lockrecord.h"
+#include "locks/watchstatus.h"
 #include "watch/load/pace.h"
 
 namespace lockscope {

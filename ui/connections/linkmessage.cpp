@@ -5,6 +5,8 @@
 #include "common/locktext.h"
 #include "common/messagestrip.h"
 
+#include <QCoreApplication>
+
 #include <algorithm>
 
 namespace lockscope {

@@ -4,6 +4,8 @@
 #include "common/messagestrip.h"
 #include "families/familyfilewatcher.h"
 
+#include <QCoreApplication>
+
 namespace lockscope {
 
 namespace {

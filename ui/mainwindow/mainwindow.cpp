@@ -47,6 +47,7 @@
 
 #include <QCloseEvent>
 #include <QKeyEvent>
+#include <QLabel>
 #include <QMenu>
 #include <QStackedWidget>
 #include <QStatusBar>

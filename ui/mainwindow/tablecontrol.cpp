@@ -18,6 +18,8 @@
 #include "table/filtersyntax.h"
 #include "table/filterterms.h"
 
+#include <QBoxLayout>
+#include <QMainWindow>
 #include <QMenu>
 #include <QScrollBar>
 #include <QToolButton>

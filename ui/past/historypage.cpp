@@ -11,6 +11,7 @@
 #include "past/pasttext.h"
 #include "recording/recordingcut.h"
 
+#include <QBoxLayout>
 #include <QCheckBox>
 #include <QComboBox>
 #include <QHeaderView>
