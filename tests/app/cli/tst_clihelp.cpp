@@ -4,6 +4,7 @@
 #include "support/clifixture.h"
 #include "support/testsupport.h"
 
+#include <QDir>
 #include <QFile>
 #include <QRegularExpression>
 
@@ -27,6 +28,7 @@ private:
     CliResult run(const QString& arguments) { return m_cli->run(arguments.split(QLatin1Char(' '))); }
     void write(const QString& name, const QByteArray& text);
     std::unique_ptr<CliFixture> m_cli;
+    std::unique_ptr<CliFixture> m_billing; // the second saved connection of the examples
 };
 
 void CliHelpTest::write(const QString& name, const QByteArray& text)
@@ -45,6 +47,11 @@ void CliHelpTest::initTestCase()
     write(QStringLiteral("backup.sh"), "#!/bin/sh\n");
     write(QStringLiteral("start-workers.sh"), "#!/bin/sh\n");
     write(QStringLiteral("families.conf"), "[family billing]\nkey = billing:<order>:lock\n");
+    m_billing = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI));
+    QVERIFY(QDir().mkpath(m_cli->path(QStringLiteral("config/lockscope"))));
+    write(QStringLiteral("config/lockscope/connections.json"),
+        R"({"version": 1, "connections": [{"name": "orders", "uris": [")" + m_cli->uri().toUtf8()
+            + R"("]}, {"name": "billing", "uris": [")" + m_billing->uri().toUtf8() + R"("]}]})");
 }
 
 void CliHelpTest::init()
