@@ -100,10 +100,11 @@ void LockTraces::add(const TraceReport& report)
     const SteadyTime now = SystemClock::instance().now();
     for (const TracedLock& lock : report.locks) {
         const Place place(lock.database, lock.key);
-        if (lock.state != TracedLock::State::Held || lock.tokenIds.isEmpty()) {
+        if (lock.state == TracedLock::State::Free)
             m_entries.remove(place);
+        // A trace that ended before it could read the lock does not contradict an earlier one.
+        if (lock.state != TracedLock::State::Held || lock.tokenIds.isEmpty())
             continue;
-        }
         LockTrace trace { lock, problems.value(lock.key), report.startedMs + report.durationMs, report.isFinal,
             report.stop != TraceStop::MonitorRefused };
         const Entry before = previous.value(place);

@@ -153,6 +153,7 @@ private Q_SLOTS:
     void needsConsentAndAnOverride();
     void showsResultsWhileTheTokenHolds();
     void keepsAHolderUntilItsHoldEnds();
+    void keepsAResultThatALaterTraceCouldNotRead();
     void tracesFromTheForceReleaseDialog();
     void stopsWhenThePageOrConnectionCloses();
     void hidesResultsInPresentationModeAndHistory();
@@ -226,6 +227,26 @@ void TracePageTest::showsResultsWhileTheTokenHolds()
     QVERIFY(ui.select(key));
     for (const QString& text : { allText(*ui.window.details()), ui.note() })
         QVERIFY2(!text.isEmpty() && !text.contains(holder) && !text.contains(lock.waiter.address()), qPrintable(text));
+}
+
+void TracePageTest::keepsAResultThatALaterTraceCouldNotRead()
+{
+    LockRecord record;
+    record.key = "lock:a";
+    record.token = "token";
+    record.hasToken = true;
+    LockTraces traces;
+    for (const auto state : { TracedLock::State::Held, TracedLock::State::Unknown, TracedLock::State::Free }) {
+        TraceReport report;
+        report.isFinal = true;
+        TracedLock& lock = report.locks.emplace_back();
+        lock.key = record.key;
+        lock.state = state;
+        if (state == TracedLock::State::Held)
+            lock.tokenIds = { traceTokenId(record.token) };
+        traces.add(report);
+        QCOMPARE(traces.find(record).has_value(), state != TracedLock::State::Free);
+    }
 }
 
 void TracePageTest::keepsAHolderUntilItsHoldEnds()
