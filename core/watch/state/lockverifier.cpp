@@ -269,10 +269,11 @@ void LockVerifier::verifyInTurn()
 {
     const SteadyTime now = m_clock.now();
     verifyVisible(now);
-    if (m_tracker.reviewHolds(reviewedPerTurn))
-        Q_EMIT changed();
     const LockStore& store = m_tracker.store();
     const quint32 slots = store.slotCount();
+    // Reviewing a small table more than about twice per second only costs idle CPU time.
+    if (m_tracker.reviewHolds(std::min(reviewedPerTurn, 2 * slots / turnsPerSecond + 1)))
+        Q_EMIT changed();
     const double rate = m_budget.isLimited() ? m_budget.keysPerSecond() : unlimitedRate;
     const int keysPerTurn = std::max(1, int(rate / turnsPerSecond));
     if (slots == 0 || m_queue.backlog() - m_queue.passBacklog() > size_t(keysPerTurn))
