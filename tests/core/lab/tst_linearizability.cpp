@@ -50,13 +50,13 @@ static LockOperation unknown(quint32 client, qint64 from)
     return op(LockPhase::Acquire, Outcome::Unknown, client, from, LockOperation::never);
 }
 
-static LinearizabilityChecker checker(LockModel model = { ttl, 0, true, true, 1 })
+static LinearizabilityChecker checker(LockModel model = { .ttlNs = ttl, .permits = 1 })
 {
     return { model, [](quint32 key) { return QByteArray::number(key); },
         [](const LockOperation& operation) { return QString::number(operation.client); } };
 }
 
-static Verdict verdictOf(const std::vector<LockOperation>& history, LockModel model = { ttl, 0, true, true, 1 })
+static Verdict verdictOf(const std::vector<LockOperation>& history, LockModel model = { .ttlNs = ttl, .permits = 1 })
 {
     return checker(model).check(history, std::atomic<bool>(false)).kind;
 }
@@ -117,8 +117,8 @@ void LinearizabilityTest::semaphoresCountPermits()
     std::vector<LockOperation> history { acquire(1, 0, 10), acquire(2, 0, 10), acquire(3, 20, 30) };
     for (LockOperation& operation : history)
         operation.mode = SectionMode::Permit;
-    QCOMPARE(int(verdictOf(history, { ttl, 0, true, true, 3 })), int(Verdict::Linearizable));
-    QCOMPARE(int(verdictOf(history, { ttl, 0, true, true, 2 })), int(Verdict::Violated));
+    QCOMPARE(int(verdictOf(history, { .ttlNs = ttl, .permits = 3 })), int(Verdict::Linearizable));
+    QCOMPARE(int(verdictOf(history, { .ttlNs = ttl, .permits = 2 })), int(Verdict::Violated));
 }
 
 // Full by a grant whose answer came after that of the release that made room again.
@@ -128,9 +128,9 @@ void LinearizabilityTest::aSemaphoreMayHaveBeenFullInBetween()
         release(1, 40, 50) };
     for (LockOperation& operation : history)
         operation.mode = SectionMode::Permit;
-    QCOMPARE(int(verdictOf(history, { ttl, 0, true, true, 2 })), int(Verdict::Linearizable));
+    QCOMPARE(int(verdictOf(history, { .ttlNs = ttl, .permits = 2 })), int(Verdict::Linearizable));
     history[1].invoked = 55;
-    QCOMPARE(int(verdictOf(history, { ttl, 0, true, true, 2 })), int(Verdict::Violated));
+    QCOMPARE(int(verdictOf(history, { .ttlNs = ttl, .permits = 2 })), int(Verdict::Violated));
 }
 
 void LinearizabilityTest::readersShareAndWritersDoNot()
