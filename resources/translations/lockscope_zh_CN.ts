@@ -8432,10 +8432,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>用户可能使服务器崩溃</translation>
     </message>
     <message>
-        <source>The slow log contains slow commands</source>
-        <translation>慢日志中有慢命令</translation>
-    </message>
-    <message>
         <source>TTLs keep counting down while the server is stalled. Renewals arrive late, and locks expire while still in use.</source>
         <translation>服务器停顿时租约仍在流逝：续期来迟，锁在持有者手中过期。</translation>
     </message>
@@ -8779,6 +8775,10 @@ are recorded here before anything is sent to a server.</source>
         <source>No version in this release branch includes the fixes. Upgrade to a newer branch. Your distribution or provider may have backported the fixes, so check the package changelog.</source>
         <translation>该分支没有包含修补的版本：请换用更新的分支。发行版或服务商可能已修补而未改变版本号：请查看其软件包的变更日志。</translation>
     </message>
+    <message>
+        <source>Slow commands were found in the slow log</source>
+        <translation>慢日志中发现慢命令</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::DoctorPage</name>
@@ -8863,8 +8863,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>服务器目前没有响应。一旦响应，就会进行检查。</translation>
     </message>
     <message>
-        <source>Your permissions on the server, and the features that missing permissions make unavailable</source>
-        <translation>您在服务器上的权限，以及缺少权限导致不可用的功能</translation>
+        <source>Your permissions, and the features they affect</source>
+        <translation>您的权限及其影响的功能</translation>
     </message>
 </context>
 <context>

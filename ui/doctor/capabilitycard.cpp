@@ -35,7 +35,7 @@ void addRow(QGridLayout* grid, const Capability& capability)
             : isMissing                              ? Tone::Info
                                                      : Tone::Neutral,
         isMissing ? QStringLiteral("close") : QStringLiteral("help"), capabilityStateText(capability.state));
-    auto* title = new QLabel(capability.title);
+    auto* title = textLabel(capability.title);
     QFont font = title->font();
     font.setWeight(QFont::DemiBold);
     title->setFont(font);

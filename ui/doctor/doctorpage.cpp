@@ -251,8 +251,7 @@ void DoctorPage::addSection(Severity severity)
 void DoctorPage::addCapabilities()
 {
     QLayout* layout = m_area->widget()->layout();
-    layout->addWidget(
-        headingLabel(tr("Your permissions on the server, and the features that missing permissions make unavailable")));
+    layout->addWidget(headingLabel(tr("Your permissions, and the features they affect")));
     for (const NodeCapabilities& node : std::as_const(m_report->nodes))
         layout->addWidget(new CapabilityCard(node));
 }

@@ -83,7 +83,7 @@ void judgeSlowCommands(const std::vector<SlowCommand>& commands, FindingList& fi
                      .arg(serverText(commands[i].name), QString::number(commands[i].count),
                          QString::number(double(commands[i].worstUs) / 1000, 'f', 1));
     Finding& finding = findings.add(commands.front().worstUs > slowScriptUs ? Severity::Warning : Severity::Info,
-        DoctorText::tr("The slow log contains slow commands"), parts.join(QStringLiteral(", ")));
+        DoctorText::tr("Slow commands were found in the slow log"), parts.join(QStringLiteral(", ")));
     finding.why
         = DoctorText::tr("The server runs one command at a time, so a slow command delays every lock operation.");
     finding.mend = DoctorText::tr("Find the client in the slow log. Replace KEYS with SCAN, and read or delete large "

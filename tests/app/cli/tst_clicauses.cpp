@@ -77,7 +77,7 @@ void CliCausesTest::unreadableNotificationSettingIsUnknown()
     const auto watch = m_cli->start(words("watch"));
     QByteArray notes;
     QTRY_VERIFY_WITH_TIMEOUT((notes += watch->readAllStandardError()).contains("keyspace events"), patience);
-    QVERIFY2(notes.contains("CONFIG GET") && notes.contains("unknown"), notes.constData());
+    QVERIFY2(notes.contains("CONFIG GET") && notes.contains("cannot check"), notes.constData());
     watch->terminate();
     QCOMPARE(CliFixture::finish(*watch).status, 130);
 }

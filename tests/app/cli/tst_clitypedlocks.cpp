@@ -85,7 +85,7 @@ void CliTypedLocksTest::shortenedKeysAreFound()
     const CliResult list = run({ QStringLiteral("list") });
     const QByteArray form = list.out.split('\n').value(1).simplified().split(' ').value(1);
     QVERIFY2(form.contains("\xE2\x80\xA6"), list.out.constData());
-    QVERIFY2(list.err.contains("shortened"), list.err.constData());
+    QVERIFY2(list.err.contains("\xE2\x80\xA6") && list.err.contains("show KEY"), list.err.constData());
     const CliResult shown = run({ QStringLiteral("show"), QString::fromUtf8(form) });
     QVERIFY2(shown.status == 0 && shown.out.contains(key), shown.err.constData());
     m_cli.ask({ "SET", "lock:" + QByteArray(160, 'a') + ":[7]", uuid, "PX", "600000" });

@@ -341,7 +341,7 @@ void DoctorTest::slowScripts()
         "0", secret });
     const Result<DoctorReport> report = examined({ m_server->spec() });
     VERIFY_RESULT(report);
-    QCOMPARE(findingWith(*report, QStringLiteral("1 of the newest")).severity, Severity::Warning);
+    QCOMPARE(findingWith(*report, QStringLiteral("the slowest took")).severity, Severity::Warning);
     for (const Finding& any : report->findings)
         QVERIFY(!any.evidence.contains(QString::fromLatin1(secret)));
     set("slowlog-log-slower-than", "-1");

@@ -377,7 +377,7 @@ void DeclaredFamiliesTest::ownerPatternsReadBuiltInTokens()
     QCOMPARE(seen->owner[0].name, QByteArray("host"));
     QCOMPARE(seen->owner[0].value, QStringLiteral("web-1"));
     QCOMPARE(seen->owner[2].name, QByteArray("job"));
-    QCOMPARE(seen->owner[2].rule, "owner pattern of families.conf, line 3");
+    QCOMPARE(seen->owner[2].rule, "owner pattern in families.conf, line 3");
 }
 
 void DeclaredFamiliesTest::previewTellsWhatMatchesAndWhatNot()

@@ -539,7 +539,7 @@ void TestFamilyFile::owners()
     QStringList texts;
     for (const OwnerHint& hint : hintsOf(contents.owners[0], token)) {
         texts += QString::fromLatin1(hint.name) + QLatin1Char('=') + hint.value;
-        QCOMPARE(hint.rule, "owner pattern of families.conf, line 2");
+        QCOMPARE(hint.rule, "owner pattern in families.conf, line 2");
     }
     QTEST(texts.join(QLatin1Char(' ')), "hints");
 }

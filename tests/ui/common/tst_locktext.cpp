@@ -41,7 +41,7 @@ void TestLockText::saysWhy_data()
     QTest::addColumn<LinkState>("link");
     QTest::addColumn<QStringList>("facts");
     QTest::newRow("held") << LockState::Held << LinkState::Ready
-                          << QStringList { QStringLiteral("12.0 s out of 30.0 s"),
+                          << QStringList { QStringLiteral("12.0 s"), QStringLiteral("30.0 s"),
                                  QStringLiteral("No renewal was observed"),
                                  QStringLiteral("confirmed the token and TTL 3.0 s ago"),
                                  QStringLiteral("(95% confidence)") };

@@ -165,7 +165,7 @@ void ForceReleaseDialogTest::changedHolderIsNotReleased()
     m_fake->changeSilently("lock:a", "token-of-another");
     openFor({ "lock:a", "lock:b" });
     QTRY_VERIFY(m_dialog->review().allLooked());
-    QVERIFY(visibleText().contains(QStringLiteral("changed after you selected the lock: token-of-another")));
+    QVERIFY(visibleText().contains(QStringLiteral("is now token-of-another")));
     confirm();
     QTRY_VERIFY(m_dialog->review().finished());
     QCOMPARE(m_fake->forceReleases().first().targets.size(), 1);
@@ -203,7 +203,7 @@ void ForceReleaseDialogTest::anOpenDialogFollowsTheWorld()
     QTRY_VERIFY(visibleText().contains(QStringLiteral("Still held with this token")));
     giveReason();
     m_fake->changeSilently("lock:a", "token-of-another");
-    QTRY_VERIFY(visibleText().contains(QStringLiteral("changed after you selected the lock: token-of-another")));
+    QTRY_VERIFY(visibleText().contains(QStringLiteral("is now token-of-another")));
     QVERIFY(!visibleText().contains(QStringLiteral("Still held")));
     QVERIFY(!button(QStringLiteral("Force-release"))->isEnabled());
     m_fake->remove("lock:a");
