@@ -892,7 +892,7 @@
     </message>
     <message>
         <source>Acquire a lock manually</source>
-        <translation>自己取得一把锁</translation>
+        <translation>自己取得一个锁</translation>
     </message>
     <message>
         <source>Review and force-release the selected locks</source>
@@ -1302,7 +1302,7 @@
     </message>
     <message>
         <source>Select a lock to see only its events</source>
-        <translation>选择一把锁以只看它的事件</translation>
+        <translation>选择一个锁以只看它的事件</translation>
     </message>
     <message>
         <source>Newest first: %1</source>
@@ -1749,6 +1749,10 @@
         <source>Click Revert to load that version, or click Save again to overwrite it.</source>
         <translation>点击“还原”加载该版本，或再次点击“保存”将其覆盖。</translation>
     </message>
+    <message>
+        <source>These rules apply to all deployments.</source>
+        <translation>这些规则适用于所有部署。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::AlertWatch</name>
@@ -2033,7 +2037,7 @@
     </message>
     <message>
         <source>%1 locks have no TTL and have been held for a long time</source>
-        <translation>%1 把锁没有 TTL，且已持有很长时间</translation>
+        <translation>%1 个锁没有 TTL，且已持有很长时间</translation>
     </message>
     <message>
         <source>Waiters: %1.</source>
@@ -2316,8 +2320,8 @@
         <translation>时长</translation>
     </message>
     <message>
-        <source>Allows this window to change locks on this server for the selected duration. Each action still requires confirmation. The reason is recorded in the audit log.</source>
-        <translation>在所选时间内，此窗口可以更改该服务器上的锁。每个操作仍需确认。原因会记入审计日志。</translation>
+        <source>Allows this tab to change locks on this server for the selected duration. Each action still requires confirmation. The reason is recorded in the audit log.</source>
+        <translation>允许此标签页在所选时长内更改此服务器上的锁。每个操作仍需确认。原因会记录到审计日志中。</translation>
     </message>
 </context>
 <context>
@@ -2871,7 +2875,7 @@ are recorded here before anything is sent to a server.</source>
     <message numerus="yes">
         <source>Restore %n locks</source>
         <translation>
-            <numerusform>恢复 %n 把锁</numerusform>
+            <numerusform>恢复 %n 个锁</numerusform>
         </translation>
     </message>
     <message>
@@ -2908,7 +2912,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Restored %1 of %2 locks.</source>
-        <translation>已恢复 %1 把锁，共 %2 把。</translation>
+        <translation>已恢复 %1 个锁，共 %2 把。</translation>
     </message>
     <message>
         <source>Waiting for the server&apos;s reply</source>
@@ -2933,7 +2937,7 @@ are recorded here before anything is sent to a server.</source>
     <message numerus="yes">
         <source>Re&amp;store %n locks</source>
         <translation>
-            <numerusform>恢复 %n 把锁(&amp;S)</numerusform>
+            <numerusform>恢复 %n 个锁(&amp;S)</numerusform>
         </translation>
     </message>
     <message>
@@ -2946,7 +2950,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Restores each lock with its previous value and remaining TTL, unless another client has acquired the lock. The original holders are not notified and may no longer be running.</source>
-        <translation>只要键未被占用，就按原值和剩余 TTL 恢复每把锁。持有者不会收到通知，且可能已经停止运行。</translation>
+        <translation>只要键未被占用，就按原值和剩余 TTL 恢复每个锁。持有者不会收到通知，且可能已经停止运行。</translation>
     </message>
 </context>
 <context>
@@ -3247,7 +3251,7 @@ are recorded here before anything is sent to a server.</source>
     <message numerus="yes">
         <source>%n locks</source>
         <translation>
-            <numerusform>%n 把锁</numerusform>
+            <numerusform>%n 个锁</numerusform>
         </translation>
     </message>
     <message>
@@ -4002,7 +4006,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>show who released which lock, and why</source>
-        <translation>谁释放了哪把锁，为什么</translation>
+        <translation>谁释放了哪个锁，为什么</translation>
     </message>
     <message>
         <source>check whether the log has been altered</source>
@@ -4238,7 +4242,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>rate limit: at most N locks per second; Ctrl+C stops after the current lock</source>
-        <translation>每秒最多 N 把锁；Ctrl+C 在两把之间停止</translation>
+        <translation>每秒最多 N 个锁；Ctrl+C 在两把之间停止</translation>
     </message>
     <message>
         <source>how long to watch for the next holder (default: 500ms)</source>
@@ -4768,7 +4772,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>show the details of one lock</source>
-        <translation>一把锁的全部已知信息</translation>
+        <translation>一个锁的全部已知信息</translation>
     </message>
     <message>
         <source>show the holder and expiry time</source>
@@ -4878,7 +4882,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>how long a client waits for a lock (default: 10s)</source>
-        <translation>客户端为一把锁尝试多久（10s）</translation>
+        <translation>客户端为一个锁尝试多久（10s）</translation>
     </message>
     <message>
         <source>write the report to FILE.json or FILE.html</source>
@@ -5466,7 +5470,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>At most %1 locks can be selected. Narrow the list with the filter first.</source>
-        <translation>最多可选中 %1 把锁。请先用筛选缩小范围。</translation>
+        <translation>最多可选中 %1 个锁。请先用筛选缩小范围。</translation>
     </message>
     <message>
         <source>There is no force-release to undo.</source>
@@ -5507,7 +5511,7 @@ are recorded here before anything is sent to a server.</source>
     <message numerus="yes">
         <source>Restore %n locks with their previous values and remaining TTLs? Type yes: </source>
         <translation>
-            <numerusform>按原值和剩余 TTL 恢复 %n 把锁？请输入 yes：</numerusform>
+            <numerusform>按原值和剩余 TTL 恢复 %n 个锁？请输入 yes：</numerusform>
         </translation>
     </message>
     <message>
@@ -5533,7 +5537,7 @@ are recorded here before anything is sent to a server.</source>
     <message numerus="yes">
         <source>The safety limit is %n locks per action (maximum-locks-per-act).</source>
         <translation>
-            <numerusform>安全上限为每次操作 %n 把锁（maximum-locks-per-act）。</numerusform>
+            <numerusform>安全上限为每次操作 %n 个锁（maximum-locks-per-act）。</numerusform>
         </translation>
     </message>
     <message>
@@ -5558,7 +5562,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Released %1 of %2 locks.</source>
-        <translation>已释放 %1 把锁，共 %2 把。</translation>
+        <translation>已释放 %1 个锁，共 %2 把。</translation>
     </message>
     <message>
         <source>The server&apos;s current load makes a trace risky. Press F to trace anyway.</source>
@@ -6076,7 +6080,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Waiters are unknown for %1 of %2 locks because most libraries do not record them in Redis. Use the trace command to find them.</source>
-        <translation>%2 把锁中有 %1 把的等待者未知。大多数锁库不在 Redis 中保存等待者；trace 命令可以找到它们。</translation>
+        <translation>%2 个锁中有 %1 把的等待者未知。大多数锁库不在 Redis 中保存等待者；trace 命令可以找到它们。</translation>
     </message>
     <message>
         <source>whole: %1 entries in %2 rows (%3); head %4</source>
@@ -6358,7 +6362,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Tracking</source>
-        <translation>跟踪</translation>
+        <translation>客户端跟踪</translation>
     </message>
     <message>
         <source>Polling</source>
@@ -6662,7 +6666,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Reports whether each lock expired or was released. Falls back to polling if notifications are off.</source>
-        <translation>会说明每把锁是怎样结束的。没有通知时轮询。</translation>
+        <translation>会说明每个锁是怎样结束的。没有通知时轮询。</translation>
     </message>
     <message>
         <source>only needed if you save the connection; for example, orders-production</source>
@@ -9160,7 +9164,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>This sandbox is available only in this window. Use Acquire (Ctrl+N) to create a lock.</source>
-        <translation>沙箱只属于此窗口：可用“获取”（Ctrl+N）自己取得一把锁。</translation>
+        <translation>沙箱只属于此窗口：可用“获取”（Ctrl+N）自己取得一个锁。</translation>
     </message>
     <message>
         <source>Lockscope is polling, so it can miss locks that are held briefly between scans.</source>
@@ -10018,13 +10022,13 @@ are recorded here before anything is sent to a server.</source>
     <message numerus="yes">
         <source>%1 of %Ln locks</source>
         <translation>
-            <numerusform>%Ln 把锁中的 %1 把</numerusform>
+            <numerusform>%Ln 个锁中的 %1 把</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%Ln locks</source>
         <translation>
-            <numerusform>%Ln 把锁</numerusform>
+            <numerusform>%Ln 个锁</numerusform>
         </translation>
     </message>
     <message>
@@ -10227,7 +10231,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1, %2, %3 locks seen, confidence %4</source>
-        <translation>%1，%2，发现 %3 把锁，置信度 %4</translation>
+        <translation>%1，%2，发现 %3 个锁，置信度 %4</translation>
     </message>
     <message>
         <source>Search a&amp;gain</source>
@@ -10340,7 +10344,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Force-release %1 locks</source>
-        <translation>强制释放 %1 把锁</translation>
+        <translation>强制释放 %1 个锁</translation>
     </message>
     <message>
         <source>Reason</source>
@@ -10496,7 +10500,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Other clients may still be using these %1 locks.</source>
-        <translation>其他客户端可能仍在使用这 %1 把锁。</translation>
+        <translation>其他客户端可能仍在使用这 %1 个锁。</translation>
     </message>
     <message>
         <source>The holder is not notified and keeps running as if it still held the lock.</source>
@@ -10545,17 +10549,17 @@ are recorded here before anything is sent to a server.</source>
     <message numerus="yes">
         <source>The safety limit is %n locks per action. You can change it in Preferences.</source>
         <translation>
-            <numerusform>安全上限为每次操作 %n 把锁，可在“首选项”中修改。</numerusform>
+            <numerusform>安全上限为每次操作 %n 个锁，可在“首选项”中修改。</numerusform>
         </translation>
     </message>
     <message>
         <source>The safety limit is one lock until this setting is fixed: %1</source>
-        <translation>修正此设置之前，安全上限为 1 把锁：%1</translation>
+        <translation>修正此设置之前，安全上限为 1 个锁：%1</translation>
     </message>
     <message numerus="yes">
         <source>Next %n locks…</source>
         <translation>
-            <numerusform>下一批 %n 把锁…</numerusform>
+            <numerusform>下一批 %n 个锁…</numerusform>
         </translation>
     </message>
     <message>
@@ -12369,11 +12373,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Two clients were granted the same lock. Make sure that your code checks the reply to the acquire command, and that only the holder can release the lock.</source>
-        <translation>两个客户端获得了同一把锁。请确认代码检查了加锁的返回值，并且只有持有者才能释放锁。</translation>
+        <translation>两个客户端获得了同一个锁。请确认代码检查了加锁的返回值，并且只有持有者才能释放锁。</translation>
     </message>
     <message>
         <source>Two clients were granted the same lock. Acquire the lock atomically, and check whether keys are evicted.</source>
-        <translation>两个客户端获得了同一把锁。请保证加锁的原子性，并检查是否发生了键淘汰。</translation>
+        <translation>两个客户端获得了同一个锁。请保证加锁的原子性，并检查是否发生了键淘汰。</translation>
     </message>
     <message>
         <source>%1 Select the violation below to look for the cause.</source>
@@ -12849,7 +12853,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Select a lock to see its holder, age and recent events.</source>
-        <translation>选择一把锁，查看由谁持有、从何时起，以及发生过什么。</translation>
+        <translation>选择一个锁，查看由谁持有、从何时起，以及发生过什么。</translation>
     </message>
     <message>
         <source>More details</source>
@@ -13624,7 +13628,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Select a lock first</source>
-        <translation>请先选择一把锁</translation>
+        <translation>请先选择一个锁</translation>
     </message>
     <message>
         <source>You have lost the lock %1: %2</source>
@@ -13636,7 +13640,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Acquire a lock manually (%1)</source>
-        <translation>自己取得一把锁（%1）</translation>
+        <translation>自己取得一个锁（%1）</translation>
     </message>
     <message>
         <source>Another client may now hold the lock. Stop any work that depends on it.</source>
@@ -13723,7 +13727,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a force-release requires at least one lock and a reason</source>
-        <translation>强制释放至少需要一把锁和一个原因</translation>
+        <translation>强制释放至少需要一个锁和一个原因</translation>
     </message>
     <message>
         <source>enabling writes requires a reason</source>
@@ -14345,7 +14349,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Removes this lock&apos;s field and keeps the task results. Tasks that could not acquire the lock have already failed and are not woken.</source>
-        <translation>移除这一把锁的字段；任务的结果保留。发现它被锁定的任务已经失败，不会被唤醒。</translation>
+        <translation>移除这一个锁的字段；任务的结果保留。发现它被锁定的任务已经失败，不会被唤醒。</translation>
     </message>
     <message>
         <source>Sets a TTL if the lock is still held with this token and has no TTL. The lock then expires automatically.</source>
@@ -14620,7 +14624,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>unknown: no recorder was running %1</source>
-        <translation>未知：%1无人录制</translation>
+        <translation>未知：%1 期间没有记录器在运行</translation>
     </message>
     <message>
         <source>unknown: changes could not be received from the server %1</source>
@@ -15332,7 +15336,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Restore a lock</source>
-        <translation>恢复一把锁</translation>
+        <translation>恢复一个锁</translation>
     </message>
     <message>
         <source>Reason</source>
@@ -16940,11 +16944,11 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Commands sent</source>
-        <translation>我们的命令</translation>
+        <translation>已发送的命令</translation>
     </message>
     <message>
         <source>Bytes sent and received</source>
-        <translation>我们的字节（双向）</translation>
+        <translation>已收发的字节</translation>
     </message>
     <message>
         <source>Notifications for watched keys, per second</source>
@@ -18126,7 +18130,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>The lock service granted the lock to both clients.</source>
-        <translation>锁服务把锁给了双方。</translation>
+        <translation>锁服务个锁给了双方。</translation>
     </message>
     <message numerus="yes">
         <source>%Ln deletions of another client&apos;s lock</source>
@@ -19158,7 +19162,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Restart one of these clients or force-release one of the locks. To prevent deadlocks, always acquire locks in the same order, and set a timeout on each wait.</source>
-        <translation>请重启其中一个客户端，或强制释放其中一把锁。为避免死锁，请按固定顺序获取锁，并限制等待时间。</translation>
+        <translation>请重启其中一个客户端，或强制释放其中一个锁。为避免死锁，请按固定顺序获取锁，并限制等待时间。</translation>
     </message>
     <message>
         <source>Use a unique token for each acquisition, and release the lock only after acquiring it successfully. Release it with a script that checks the token before deleting the key.</source>
@@ -19383,7 +19387,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>A trace shows the holder and waiters of each lock, and detects locking bugs such as deadlocks.</source>
-        <translation>追踪会显示每把锁的持有者、等待者，以及死锁等加锁缺陷。</translation>
+        <translation>追踪会显示每个锁的持有者、等待者，以及死锁等加锁缺陷。</translation>
     </message>
     <message>
         <source>Additional findings: %1. Save the report to see all findings.</source>
@@ -19481,7 +19485,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message numerus="yes">
         <source>%Ln locks</source>
         <translation>
-            <numerusform>%Ln 把锁</numerusform>
+            <numerusform>%Ln 个锁</numerusform>
         </translation>
     </message>
     <message>
@@ -19498,7 +19502,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message numerus="yes">
         <source>%n more locks have an unknown age and may also match.</source>
         <translation>
-            <numerusform>另有 %n 把锁的持有时长未知，也可能匹配。</numerusform>
+            <numerusform>另有 %n 个锁的持有时长未知，也可能匹配。</numerusform>
         </translation>
     </message>
 </context>
@@ -19798,7 +19802,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <name>lockscope::Waiters</name>
     <message>
         <source>Jobs wait in their queue, not for this lock.</source>
-        <translation>作业在队列中等待，而不是等待这把锁。</translation>
+        <translation>作业在队列中等待，而不是等待这个锁。</translation>
     </message>
     <message>
         <source>this type of lock has no waiter queue</source>

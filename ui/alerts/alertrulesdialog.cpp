@@ -159,7 +159,10 @@ void AlertRulesDialog::build()
     splitter->setStretchFactor(1, 1);
     splitter->setChildrenCollapsible(false);
     auto* buttons = new QHBoxLayout;
-    buttons->addStretch();
+    auto* scope = new QLabel(tr("These rules apply to all deployments."), this);
+    scope->setObjectName(QStringLiteral("ruleScope"));
+    scope->setWordWrap(true);
+    buttons->addWidget(scope, 1);
     for (QPushButton* button : { m_save, m_revert, m_close }) {
         button->setAutoDefault(false); // Enter belongs to the editor
         buttons->addWidget(button);

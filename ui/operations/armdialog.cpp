@@ -43,7 +43,7 @@ void ArmDialog::build()
     auto* strip = new EnvironmentStrip(this);
     strip->setEnvironment(m_deployment->writeAccess().environment, m_deployment->title());
     auto* explanation
-        = new QLabel(tr("Allows this window to change locks on this server for the selected duration. Each action "
+        = new QLabel(tr("Allows this tab to change locks on this server for the selected duration. Each action "
                         "still requires confirmation. The reason is recorded in the audit log."),
             this);
     explanation->setWordWrap(true);

@@ -189,7 +189,8 @@ QLayout* ForceReleaseDialog::buildForm()
     m_confirmation->setAccessibleName(tr("Last four characters of the fingerprint"));
     m_confirmation->setMaxLength(confirmationLength);
     m_confirmation->setFont(fixedFont());
-    m_confirmation->setMaximumWidth(m_confirmation->fontMetrics().averageCharWidth() * 10);
+    m_confirmation->setFixedWidth(m_confirmation->fontMetrics().horizontalAdvance(u'0') * 2 * confirmationLength);
+    m_confirmationLabel->setWordWrap(true);
     m_pace->setAccessibleName(tr("Rate limit in locks per second"));
     m_pace->setRange(0, 1000);
     m_pace->setDecimals(1);

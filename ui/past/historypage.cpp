@@ -195,6 +195,8 @@ void HistoryPage::buildView()
         Q_EMIT momentWanted(held->fromMs + within, LockName { lock.key, lock.database });
     });
     connect(m_model, &QAbstractItemModel::modelReset, this, &HistoryPage::layOutColumns);
+    // The viewport also narrows when its scroll bar appears.
+    connect(header, &QHeaderView::geometriesChanged, this, &HistoryPage::fitNameColumn, Qt::QueuedConnection);
     new ListKeys(this, m_view, [this] {
         if (const HeldInterval* held = m_model->holdAt(m_view->currentIndex().row()))
             copyBytes(m_model->history()->locks[held->lock].key);

@@ -85,8 +85,8 @@ QString clientsText(const ServerFacts& report)
     if (report.blockedClients > 0)
         result += QStringLiteral(", ") + ServerText::tr("blocked: %1").arg(countText(report.blockedClients));
     if (report.commandsPerSecond >= 0)
-        result
-            += QStringLiteral(", ") + ServerText::tr("%1 commands/s in total").arg(countText(report.commandsPerSecond));
+        result += QStringLiteral(" (%1)").arg(
+            ServerText::tr("%1 commands/s in total").arg(countText(report.commandsPerSecond)));
     return result;
 }
 

@@ -79,6 +79,7 @@ void ReleaseActsTest::productionWantsTheFourCharacters()
     QVERIFY(visibleText().contains(QStringLiteral("Type the four confirmation characters")));
     auto* typed = m_dialog->findChild<TypedConfirmation*>();
     const QString end = tokenFingerprint("token-a").right(4);
+    QVERIFY(typed->minimumWidth() > typed->fontMetrics().horizontalAdvance(end));
     QGuiApplication::clipboard()->setText(end);
     typed->setFocus();
     QTest::keySequence(typed, QKeySequence::Paste);

@@ -19,11 +19,13 @@
 #include "ui/livewindow.h"
 
 #include <QApplication>
+#include <QHeaderView>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
 #include <QScrollArea>
 #include <QTabWidget>
+#include <QTableView>
 #include <QToolButton>
 
 namespace lockscope {
@@ -218,6 +220,9 @@ void LivePagesTest::pagesFitASmallWindow()
     checkFit(panel, u"alerts"_s);
     checkFit(rules, u"rules"_s);
     checkFit(history, u"history"_s);
+    history.resize(1200, 200); // short enough for a scroll bar
+    const QTableView* holds = history.findChild<QTableView*>();
+    QTRY_COMPARE_WITH_TIMEOUT(holds->horizontalHeader()->length(), holds->viewport()->width(), patienceMs);
     checkFit(doctor, u"doctor"_s);
 }
 
