@@ -24,6 +24,8 @@ constexpr auto joinTime = 2min;
 constexpr auto blindPatience = 1min;
 /// Messages about joined locks back off up to this interval.
 constexpr Milliseconds longestAnnouncePause = 1min;
+/// Clients that a restart or failover has disconnected show it within this time.
+constexpr Milliseconds disconnectShowsWithin = 1min;
 constexpr auto resolvedIsShown = 1h;
 constexpr size_t mostResolved = 100;
 /// So many holders in trouble at a time have something else in common.
@@ -39,6 +41,24 @@ bool isAnnouncedIn(const AlertGroup& group, const AlertSubject& subject)
 
 } // namespace
 
+/// Coincidence in time is not enough: a wrong cause misleads the operator and takes the lock out of its own alert.
+bool AlertJudge::canExplain(const Upheaval& upheaval, const AlertFinding& finding) const
+{
+    switch (m_rules[finding.rule].condition) {
+    case AlertCondition::Lost:
+    case AlertCondition::FenceBack: // the counter can be lost like any other key
+        return true;
+    case AlertCondition::HolderGone:
+    case AlertCondition::RenewalsMissed: {
+        const Milliseconds delay(finding.sinceMs - upheaval.noticed.wallMs);
+        return (upheaval.cause == LossCause::Restart || upheaval.cause == LossCause::Failover)
+            && finding.lock->heldSince() <= upheaval.noticed.now && delay >= 0ms && delay <= disconnectShowsWithin;
+    }
+    default:
+        return false;
+    }
+}
+
 AlertCause AlertJudge::causeOf(
     const AlertSubject& subject, const AlertFinding& finding, const AlertMoment& moment) const
 {
@@ -46,7 +66,7 @@ AlertCause AlertJudge::causeOf(
     if (subject.isRule() || !finding.lock)
         return { AlertCause::Kind::Rule, rule };
     const auto upheaval = m_upheavals.constFind(finding.lock->node);
-    if (upheaval != m_upheavals.constEnd() && upheaval->until > moment.now)
+    if (upheaval != m_upheavals.constEnd() && upheaval->until > moment.now && canExplain(*upheaval, finding))
         return { AlertCause::Kind::Server, upheaval->text };
     const QString holder = whoHolds(*finding.lock);
     return holder.isEmpty() ? AlertCause { AlertCause::Kind::Rule, rule }
@@ -257,6 +277,10 @@ void AlertJudge::resolve(AlertGroup& group, const AlertMoment& moment, QList<Not
     group.last.mend.clear();
     group.last.trace.clear();
     group.last.joined.clear();
+    for (NoticedLock& lock : group.last.locks) {
+        if (lock.id.isValid() && !m_locks.find(lock.id)) // it ended after it had left the alert
+            lock.heldMs = -1;
+    }
     group.endedAt = moment.now;
     lookAt(moment.now + resolvedIsShown);
     if (!group.isTold)
@@ -446,6 +470,7 @@ QList<Notice> AlertJudge::look(const AlertMoment& moment)
         group = isOver ? m_groups.erase(group) : std::next(group);
     }
     tellBlindness(moment, told);
+    tellHidden(moment, told);
     return told;
 }
 
@@ -454,6 +479,8 @@ QList<Notice> AlertJudge::notices(const AlertMoment& moment) const
     QList<Notice> notices;
     if (m_blindness && !m_blindId.isEmpty())
         notices += blindNotice(moment);
+    if (m_hidden && (m_hidden->isTold || m_hidden->endsAt == noDeadline))
+        notices += hiddenNotice(moment);
     for (const AlertGroup& group : m_groups)
         notices += noticeOf(group, moment);
     const auto rank = [](const Notice& notice) {
@@ -473,6 +500,8 @@ QList<Notice> AlertJudge::activeNotices(const AlertMoment& moment) const
     QList<Notice> active;
     if (m_blindness && !m_blindId.isEmpty())
         active += blindNotice(moment);
+    if (m_hidden && m_hidden->isTold)
+        active += hiddenNotice(moment);
     for (const AlertGroup& group : m_groups) {
         if (group.state != NoticeState::Firing || !group.isTold)
             continue;

@@ -154,6 +154,7 @@ void AlertJudge::follow(
     }
     found->endsAt = noDeadline;
     found->lock = subject.lock;
+    found->endedHoldMs.reset();
     found->fewestWaiters = std::min(found->fewestWaiters, waiters);
     // Nobody has been told yet who the cause is.
     if (isOtherHolder && found->group->state == NoticeState::Pending) {
@@ -176,6 +177,8 @@ void AlertJudge::judge(const SharedLock& told, const AlertMoment& moment)
     bool isOtherHolder = false;
     if (subject) {
         isOtherHolder = subject->lock && !hasSameHolder(*subject->lock, *told);
+        if (isOtherHolder)
+            endHold(*subject, -1, &*told);
         subject->isCarried = subject->isCarried && !isOtherHolder;
         if (subject->lock && subject->isCarried)
             lock = withEarlierKnowledge(told, *subject->lock);
@@ -212,10 +215,28 @@ void AlertJudge::noteRemoved(LockId id, const AlertMoment& moment)
         loseSight(*subject, moment);
 }
 
+/// Stops the hold time of the findings about the current hold, except those that are about `nextHolder`.
+void AlertJudge::endHold(AlertSubject& subject, qint64 heldMs, const LockRecord* nextHolder)
+{
+    for (AlertFinding& finding : subject.findings) {
+        if (finding.endedHoldMs || !finding.lock || (nextHolder && hasSameHolder(*finding.lock, *nextHolder)))
+            continue;
+        finding.endedHoldMs = heldMs;
+        // The resolved message repeats the last one, after the findings are gone.
+        for (NoticedLock& lock : finding.group->last.locks) {
+            if (lock.database == subject.database && lock.key == subject.key) {
+                lock.heldMs = heldMs;
+                lock.id = {};
+            }
+        }
+    }
+}
+
 /// Nobody holds it any more.
 void AlertJudge::endLock(AlertSubject& subject, const AlertMoment& moment)
 {
     subject.isLive = false;
+    endHold(subject, -1); // unless an event has reported the ending
     regainSight(subject, moment);
     for (AlertFinding& finding : subject.findings) {
         const AlertRule& rule = m_rules[finding.rule];

@@ -93,7 +93,16 @@ private:
     struct Upheaval {
         QString text;
         SteadyTime until {};
-        bool isFailover = false;
+        LossCause cause = LossCause::None;
+        AlertMoment noticed {};
+    };
+    /// A period in which the server answers, but some of its locks cannot be read.
+    struct HiddenLocks {
+        qint64 sinceMs = 0; ///< wall clock
+        QString why;
+        SteadyTime tellAt {};
+        SteadyTime endsAt = noDeadline; ///< set while all locks are readable again
+        bool isTold = false;
     };
     struct Fence {
         qint64 highest = 0;
@@ -114,6 +123,7 @@ private:
     template <typename Predicate> void end(AlertSubject& subject, const Predicate& isEnded);
     void noteRemoved(LockId id, const AlertMoment& moment);
     void endLock(AlertSubject& subject, const AlertMoment& moment);
+    static void endHold(AlertSubject& subject, qint64 heldMs, const LockRecord* nextHolder = nullptr);
     void settle(const AlertMoment& moment);
     void sweep(const AlertMoment& moment);
     void judgeByTime(const AlertMoment& moment);
@@ -137,6 +147,7 @@ private:
     void noteStatus(const WatchStatus& status, const AlertMoment& moment);
     void noteBlindness(const AlertMoment& moment);
     void noteEvent(const LockEvent& event, const AlertMoment& moment);
+    [[nodiscard]] qint64 endedHoldMs(const LockEvent& event, const AlertMoment& moment) const;
     void noteLoss(const LockEvent& event, const AlertMoment& moment);
     void noteExpiries(const LockEvent& event, const AlertMoment& moment);
     void noteFence(const LockEvent& event, const AlertMoment& moment);
@@ -147,7 +158,12 @@ private:
     [[nodiscard]] Sight sightOf(quint16 node) const;
     [[nodiscard]] bool isSeen(quint16 node) const { return sightOf(node) == Sight::Whole; }
 
+    // alertremarks.cpp: locks that cannot be read
+    void tellHidden(const AlertMoment& moment, QList<Notice>& told);
+    [[nodiscard]] Notice hiddenNotice(const AlertMoment& moment) const;
+
     // alertgroups.cpp: causes and notices
+    [[nodiscard]] bool canExplain(const Upheaval& upheaval, const AlertFinding& finding) const;
     [[nodiscard]] AlertCause causeOf(
         const AlertSubject& subject, const AlertFinding& finding, const AlertMoment& moment) const;
     [[nodiscard]] AlertGroup* toldLately(
@@ -184,6 +200,7 @@ private:
     SteadyTime m_blindCountsFrom = noDeadline; // until it is told; noDeadline: it need not be
     qint64 m_blindSinceMs = 0; // as it was told
     QString m_blindId; // of the notice that was told; empty: none
+    std::optional<HiddenLocks> m_hidden; // an alert of its own, so that it cannot mask an outage
     LockMirror m_locks;
     std::vector<Sight> m_sight; // by node
     Sight m_sightOfAll = Sight::None;

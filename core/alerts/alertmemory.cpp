@@ -196,6 +196,8 @@ QByteArray AlertJudge::memory(const AlertMoment& moment) const
             to.number("ends_ms", msUntil(finding.endsAt, moment.now));
             to.number("waiters", finding.fewestWaiters);
             to.text("evidence", finding.evidence);
+            if (finding.endedHoldMs)
+                to.number("ended_hold_ms", *finding.endedHoldMs);
             to.number("group", numbers.value(finding.group, -1));
             if (finding.lock && !hasSameHolder(*finding.lock, *subject.lock))
                 to.lock(*finding.lock);
@@ -205,6 +207,10 @@ QByteArray AlertJudge::memory(const AlertMoment& moment) const
         json.endObject();
     }
     json.endArray();
+    if (m_hidden && m_hidden->isTold) {
+        to.text("hidden", m_hidden->why);
+        to.number("hidden_since_ms", m_hidden->sinceMs);
+    }
     to.text("blind", m_blindId);
     json.name("blind_since");
     writeMoment(json, m_blindSinceMs);
@@ -239,6 +245,8 @@ void AlertJudge::remember(const QJsonObject& memory, const AlertMoment& moment)
     for (const QJsonValue& value : memory.value(QStringLiteral("subjects")).toArray())
         rememberSubject(value.toObject(), groups, moment);
     m_hasUnknown = !m_subjects.empty();
+    if (const QString why = memory.value(QStringLiteral("hidden")).toString(); !why.isEmpty())
+        m_hidden = HiddenLocks { numberIn(memory, "hidden_since_ms"), why, moment.now, noDeadline, true };
     m_blindId = memory.value(QStringLiteral("blind")).toString();
     m_blindSinceMs = momentFromJson(memory.value(QStringLiteral("blind_since")));
 }
@@ -271,6 +279,8 @@ void AlertJudge::rememberSubject(
         finding.isReady = kept.value(QStringLiteral("ready")).toBool();
         finding.isAnnounced = kept.value(QStringLiteral("announced")).toBool(groups[size_t(group)]->isTold);
         finding.evidence = kept.value(QStringLiteral("evidence")).toString();
+        if (kept.contains(QStringLiteral("ended_hold_ms")))
+            finding.endedHoldMs = numberIn(kept, "ended_hold_ms");
         finding.lock = kept.contains(lockName)
             ? lockFromMemory(kept.value(lockName).toObject(), subject.database, subject.key, moment)
             : subject.lock;

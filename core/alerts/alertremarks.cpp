@@ -10,6 +10,73 @@
 
 namespace lockscope {
 
+namespace {
+
+/// A refused read does not heal by itself, so this is shorter than the patience with an outage.
+constexpr std::chrono::seconds hiddenLocksPatience(10);
+/// Unreadable locks come and go like any others. That must not resolve and raise the alert each time.
+constexpr std::chrono::minutes hiddenLocksKeep(1);
+
+/// Why some locks may be missing from a complete scan; empty if none can be.
+QString whyLocksAreHidden(const WatchStatus& status)
+{
+    if (status.unreadable > 0)
+        return AlertText::tr("the Redis user is not allowed to read keys that may be locks");
+    if (const Error* hiding = status.hidingTrouble())
+        return errorMessage(*hiding);
+    return status.databasesLeftOut.isEmpty() ? QString() : AlertText::tr("some databases were not scanned");
+}
+
+} // namespace
+
+Notice AlertJudge::hiddenNotice(const AlertMoment& moment) const
+{
+    Notice notice = blindNotice(moment);
+    notice.id = QStringLiteral("hidden-") + QString::number(m_hidden->sinceMs, 36);
+    notice.state = NoticeState::CannotTell;
+    notice.sinceMs = notice.changedMs = m_hidden->sinceMs;
+    notice.cause = AlertText::tr("Some locks are not visible: %1").arg(m_hidden->why);
+    notice.evidence = AlertText::tr("No alert can fire for a lock that Lockscope cannot read.");
+    return notice;
+}
+
+void AlertJudge::tellHidden(const AlertMoment& moment, QList<Notice>& told)
+{
+    if (!m_hasStatus || m_blindness) { // only a complete scan shows what is readable
+        if (m_hidden && m_hidden->isTold)
+            m_hidden->endsAt = noDeadline;
+        return;
+    }
+    if (const QString why = whyLocksAreHidden(m_locks.status()); !why.isEmpty()) {
+        if (!m_hidden)
+            m_hidden = HiddenLocks { moment.wallMs, {}, moment.now + hiddenLocksPatience };
+        m_changes += m_hidden->why != why || m_hidden->endsAt != noDeadline ? 1 : 0;
+        m_hidden->why = why;
+        m_hidden->endsAt = noDeadline;
+        if (moment.now < m_hidden->tellAt)
+            return lookAt(m_hidden->tellAt);
+        if (!std::exchange(m_hidden->isTold, true))
+            told += hiddenNotice(moment);
+        return;
+    }
+    if (!m_hidden)
+        return;
+    if (m_hidden->endsAt == noDeadline) {
+        m_hidden->endsAt = moment.now + hiddenLocksKeep;
+        ++m_changes;
+    }
+    if (moment.now < m_hidden->endsAt)
+        return lookAt(m_hidden->endsAt);
+    if (m_hidden->isTold) {
+        Notice& resolved = told.emplace_back(hiddenNotice(moment));
+        resolved.state = NoticeState::Resolved;
+        resolved.changedMs = moment.wallMs;
+        resolved.cause = AlertText::tr("Locks are visible again");
+    }
+    m_hidden.reset();
+    ++m_changes;
+}
+
 AlertRemarks AlertJudge::remarks(const AlertMoment& moment) const
 {
     AlertRemarks found;
@@ -17,7 +84,7 @@ AlertRemarks AlertJudge::remarks(const AlertMoment& moment) const
     if (!m_hasStatus || m_blindness)
         return found;
     const Error* hiding = status.hidingTrouble();
-    found.isPartial = hiding || status.unreadable > 0 || !status.databasesLeftOut.isEmpty();
+    found.isPartial = !whyLocksAreHidden(status).isEmpty();
     if (found.isPartial)
         found.lines += omissionTexts(status, {});
     if (hiding)

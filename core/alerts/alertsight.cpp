@@ -21,6 +21,8 @@ using namespace std::chrono_literals;
 
 /// How long after an upheaval of its server a lock's trouble is taken for its consequence.
 constexpr auto aftermath = 5min;
+/// A new master can look like a restarted server. A restart later than this after a failover is an event of its own.
+constexpr auto failoverLossesWithin = 30s;
 constexpr qsizetype mostFences = 100'000;
 
 QString lostEvidence(LossCause cause)
@@ -44,10 +46,13 @@ QString upheavalText(LossCause cause, const QString& server)
     }
 }
 
-QString expiryEvidence(const ExpiryStreaks::Streak& streak)
+QString expiryEvidence(const ExpiryStreaks::Streak& streak, FamilyId family)
 {
-    QString why = AlertText::tr("Locks of this kind are normally released before they expire.");
-    if (streak.evidence == ExpiryStreaks::Evidence::SameToken)
+    QString why = AlertText::tr("Similar locks were released before they expired.");
+    if (streak.evidence == ExpiryStreaks::Evidence::MutexLibrary)
+        why = AlertText::tr("The key looks like a %1 lock, which its holder is expected to release.")
+                  .arg(FamilyRegistry::instance().name(family));
+    else if (streak.evidence == ExpiryStreaks::Evidence::SameToken)
         why = AlertText::tr("The holder then acquired the lock again with the same token.");
     else if (streak.evidence == ExpiryStreaks::Evidence::Contended)
         why = AlertText::tr("Another client acquired the lock immediately.");
@@ -122,8 +127,9 @@ void AlertJudge::noteStatus(const WatchStatus& status, const AlertMoment& moment
         const QString& name = status.nodes[node].name;
         const QString earlier = m_seenAs.value(node);
         if (!earlier.isEmpty() && !name.isEmpty() && name != earlier)
-            m_upheavals.insert(
-                node, { AlertText::tr("%1 failed over to %2").arg(earlier, name), moment.now + aftermath, true });
+            m_upheavals.insert(node,
+                { AlertText::tr("%1 failed over to %2").arg(earlier, name), moment.now + aftermath, LossCause::Failover,
+                    moment });
         if ((!earlier.isEmpty() || isSeen(node)) && !name.isEmpty())
             m_seenAs.insert(node, name);
     }
@@ -205,8 +211,25 @@ void AlertJudge::regainSight(AlertSubject& subject, const AlertMoment& moment)
     }
 }
 
+/// The duration of the hold that this event ends, or -1 unless both its start and its end were observed.
+qint64 AlertJudge::endedHoldMs(const LockEvent& event, const AlertMoment& moment) const
+{
+    const SharedLock* known = m_locks.find(event.id);
+    const bool isInOutage = event.inGap || event.loss == LossCause::Restart || event.loss == LossCause::Failover;
+    if (!known || !holdEndOf(event) || isInOutage)
+        return -1;
+    const LockRecord& lock = **known;
+    const QByteArray& token = event.kind == LockEventKind::HolderChanged ? event.previousToken : event.token;
+    if (lock.token != token || lock.state == LockState::Stale || lock.mayBeHeldLonger(moment.now))
+        return -1;
+    const SteadyTime end = event.kind == LockEventKind::Expired ? std::min(moment.now, lock.deadline) : moment.now;
+    return std::max<qint64>(0, lock.heldFor(end).count());
+}
+
 void AlertJudge::noteEvent(const LockEvent& event, const AlertMoment& moment)
 {
+    if (AlertSubject* subject = !m_subjects.empty() && holdEndOf(event) ? find(event.database, event.key) : nullptr)
+        endHold(*subject, endedHoldMs(event, moment));
     if (isLoss(event))
         noteLoss(event, moment);
     noteExpiries(event, moment);
@@ -221,10 +244,12 @@ void AlertJudge::noteLoss(const LockEvent& event, const AlertMoment& moment)
     const LossCause cause = event.kind == LockEventKind::Evicted ? LossCause::Eviction : event.loss;
     // noteStatus() has named both servers of a failover; every other loss names its own cause.
     Upheaval& upheaval = m_upheavals[event.node];
-    const bool isNamed = upheaval.isFailover && upheaval.until > moment.now && cause != LossCause::Eviction
-        && cause != LossCause::Flush;
+    const bool isNamed = upheaval.cause == LossCause::Failover && upheaval.until > moment.now
+        && (cause == LossCause::Failover
+            || (cause == LossCause::Restart && moment.now - upheaval.noticed.now < failoverLossesWithin));
     if (!isNamed)
-        upheaval = { upheavalText(cause, m_locks.status().nodeName(event.node)), moment.now + aftermath };
+        upheaval
+            = { upheavalText(cause, m_locks.status().nodeName(event.node)), moment.now + aftermath, cause, moment };
     addIncident(AlertCondition::Lost, event, lostEvidence(cause), moment);
 }
 
@@ -240,7 +265,7 @@ void AlertJudge::noteExpiries(const LockEvent& event, const AlertMoment& moment)
         expired.token.clear();
         expired.hasToken = false;
     }
-    addIncident(AlertCondition::LeaseExpired, expired, expiryEvidence(*streak), moment, streak->expiries);
+    addIncident(AlertCondition::LeaseExpired, expired, expiryEvidence(*streak, event.family), moment, streak->expiries);
 }
 
 void AlertJudge::noteFence(const LockEvent& event, const AlertMoment& moment)
@@ -288,9 +313,19 @@ void AlertJudge::addIncident(AlertCondition condition, const LockEvent& event, c
         incident.isReady = true;
         incident.evidence = evidence;
         incident.lock = lock;
+        if (condition != AlertCondition::FenceBack) // the others are about a hold that has ended
+            incident.endedHoldMs = endedHoldMs(event, moment);
         AlertFinding* found = subject.find(i);
         if (!found) {
             begin(subject, std::move(incident), moment);
+            continue;
+        }
+        const AlertCause cause = causeOf(subject, incident, moment);
+        const AlertCause& before = found->group->cause;
+        if (cause != before && (cause.kind == AlertCause::Kind::Server || before.kind == AlertCause::Kind::Server)) {
+            leave(subject, *found);
+            *found = std::move(incident);
+            join(subject, *found, moment);
             continue;
         }
         incident.sinceMs = found->sinceMs;

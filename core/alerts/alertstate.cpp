@@ -189,7 +189,9 @@ QList<Notice> presentNotices(const AlertState& state, qint64 nowMs, const Comman
 {
     QList<Notice> notices = state.notices;
     const bool isTold = std::any_of(notices.begin(), notices.end(), [](const Notice& notice) {
-        return notice.rule == QLatin1StringView("blind") && notice.state == NoticeState::CannotTell;
+        // The alert about unreadable locks has the same rule, but says nothing about an outage or a stopped recorder.
+        return notice.rule == QLatin1StringView("blind") && notice.state == NoticeState::CannotTell
+            && !notice.id.startsWith(QLatin1StringView("hidden-"));
     });
     const bool isCurrent = state.isCurrent(nowMs);
     if (isCurrent && (isTold || !state.blindness))

@@ -23,6 +23,7 @@ struct AlertFinding {
     SharedLock lock {}; ///< as it was when the condition held last; somebody else may have it since. Null for a rule
     AlertGroup* group = nullptr;
     bool isAnnounced = false; ///< a message about its group has counted this lock
+    std::optional<qint64> endedHoldMs {}; ///< set once the hold of `lock` has ended: its duration, or -1 if unknown
 
     [[nodiscard]] bool isOver() const { return endsAt != noDeadline; }
 };

@@ -73,7 +73,7 @@ std::optional<ExpiryStreaks::Streak> ExpiryStreaks::noteExpiry(
         return count(event, ttl, Evidence::UsuallyReleased, now);
     // More than 80 % expire: the TTL is shorter than the work. A lock that was renewed has lost its holder instead.
     if (pattern.releases * 4 < pattern.expiries && (!lock || lock->renewals == 0) && isMeantToBeReleased(event))
-        return count(event, ttl, Evidence::UsuallyReleased, now);
+        return count(event, ttl, Evidence::MutexLibrary, now);
     if (!event.hasToken || event.token.size() < shortestHolderToken)
         return {};
     if (m_expired.size() >= mostExpiredKeys)

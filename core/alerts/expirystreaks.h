@@ -18,7 +18,8 @@ public:
     enum class Evidence : quint8 {
         SameToken, ///< the holder acquired the key again with the same token
         Contended, ///< another client was waiting, and acquired the key at once
-        UsuallyReleased, ///< other holds of this pattern end with a release
+        UsuallyReleased, ///< other holds of this pattern were seen to end with a release
+        MutexLibrary, ///< few or no releases were seen, but holders of this library are meant to release
     };
     struct Streak {
         int expiries = 0; ///< consecutive ones that count, at least half a TTL apart

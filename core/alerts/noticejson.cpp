@@ -20,7 +20,7 @@ void writeLock(JsonWriter& json, const NoticedLock& lock)
     json.name("evidence");
     json.stringOrNull(lock.evidence);
     json.name("held_ms");
-    json.integer(lock.heldMs);
+    json.integerOrNull(lock.heldMs < 0 ? std::nullopt : std::optional(lock.heldMs));
     json.name("holder");
     json.stringOrNull(lock.holder);
     json.bytes("key", lock.key);
@@ -39,7 +39,7 @@ NoticedLock lockFromJson(const QJsonObject& json)
     lock.database = json.value(QStringLiteral("db")).toInt();
     lock.node = text(json, "node");
     lock.holder = text(json, "holder");
-    lock.heldMs = json.value(QStringLiteral("held_ms")).toInteger();
+    lock.heldMs = json.value(QStringLiteral("held_ms")).toInteger(-1);
     lock.waiters = json.value(QStringLiteral("waiters")).toInt(-1);
     lock.evidence = text(json, "evidence");
     return lock;

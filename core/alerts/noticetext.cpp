@@ -175,7 +175,7 @@ NoticedLock NoticeWriter::lockOf(const NoticedTrouble& trouble) const
     lock.database = record.database;
     lock.node = m_status.nodeName(record.node);
     lock.holder = holderOf(record);
-    lock.heldMs = std::max<qint64>(0, record.heldFor(m_moment.now).count());
+    lock.heldMs = trouble.finding->endedHoldMs.value_or(std::max<qint64>(0, record.heldFor(m_moment.now).count()));
     lock.waiters = record.extras->waiters;
     // Whoever has it since is not the one that is spoken of.
     if (subject.isLive && subject.lock && hasSameHolder(*subject.lock, record))
@@ -200,7 +200,9 @@ QString NoticeWriter::evidenceOf(const AlertFinding& finding) const
     QString text;
     if (const std::optional<SuspicionKind> kind = suspicionOf(m_rules[finding.rule].condition))
         text = suspicionEvidence(record, *kind, m_moment.now);
-    if (text.isEmpty())
+    if (text.isEmpty() && finding.endedHoldMs)
+        text = AlertText::tr("The hold has ended.");
+    else if (text.isEmpty())
         text = AlertText::tr("Held for %1.")
                    .arg(heldSign(record.heldBound(m_moment.now)) + durationText(record.heldFor(m_moment.now)));
     if (record.extras->waiters > 0)
@@ -238,8 +240,8 @@ void NoticeWriter::writeCause()
     if (what.contains(QLatin1StringView("%2")))
         what = what.arg(leading().name);
     if (m_notice.keyCount > m_leadingCount)
-        what = AlertText::tr("%1, and %2 more locks are affected")
-                   .arg(what, QLocale::c().toString(qulonglong(m_notice.keyCount - m_leadingCount)));
+        what = AlertText::tr("%1, and %n more locks are affected", nullptr, int(m_notice.keyCount - m_leadingCount))
+                   .arg(what);
     QString cause = m_notice.holder;
     if (m_isGone)
         cause = AlertText::tr("%1 is gone").arg(cause);

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/alertjudge.h"
+#include "alerts/alertstate.h"
+#include "alerts/noticejson.h"
 #include "families/familyregistry.h"
 #include "locks/holdend.h"
 #include "support/messagetexts.h"
@@ -7,6 +9,7 @@
 
 #include <QJsonDocument>
 #include <QTest>
+#include <QTranslator>
 
 #include <algorithm>
 
@@ -52,6 +55,7 @@ public:
     {
         m_delta.status.completeness.complete = m_delta.status.nodes[0].completeness.complete = isRead;
     }
+    void setUnreadable(quint64 keys) { m_delta.status.unreadable = keys; }
     void nameServer(const QString& name) { m_delta.status.nodes[0].name = name; }
 
     LockRecord lock(const QByteArray& key, const QByteArray& token = "worker-7:4711")
@@ -171,6 +175,19 @@ private:
     qint64 m_wallSetBy = 0;
 };
 
+void loseLock(ToldWatch& watch, const LockRecord& lock, LossCause cause)
+{
+    watch.tell(cause == LossCause::Eviction ? LockEventKind::Evicted : LockEventKind::Forgotten, lock, false, cause);
+    watch.remove(lock);
+}
+
+Notice noticeOfRule(ToldWatch& watch, const char* rule)
+{
+    const QList<Notice> notices = watch.judge().notices(watch.moment());
+    const auto found = std::ranges::find(notices, QString::fromLatin1(rule), &Notice::rule);
+    return found == notices.end() ? Notice() : *found;
+}
+
 AlertRule ruleOf(const char* filter, AlertCondition condition = AlertCondition::Any, qint64 number = 0)
 {
     AlertRule rule;
@@ -224,6 +241,16 @@ private Q_SLOTS:
     void ruleThatIsSwitchedOffIsResolved();
     void oneLostLockFires_data();
     void oneLostLockFires();
+    void serverIsNotBlamedForOtherTrouble_data() { oneLostLockFires_data(); }
+    void serverIsNotBlamedForOtherTrouble();
+    void onlyADisconnectExplainsMissedRenewals_data() { oneLostLockFires_data(); }
+    void onlyADisconnectExplainsMissedRenewals();
+    void furtherLocksHaveAPluralForm();
+    void secondLossNamesItsOwnCause();
+    void unreadableLocksAreNoAllClear();
+    void endedHoldKeepsItsDuration();
+    void unobservedEndHasNoDuration();
+    void resolvedAlertHasTheWholeHold();
     void joinedLockIsAnnouncedOnce();
     void silencedLockIsAnnouncedAfterTheSilence();
     void activeAlertsKeepTheirLabelsDuringAnOutage();
@@ -929,6 +956,148 @@ void TestAlertJudge::oneLostLockFires()
     QVERIFY2(notice.evidence.contains(lossText(LossCause(cause))), qPrintable(notice.evidence));
 }
 
+void TestAlertJudge::serverIsNotBlamedForOtherTrouble()
+{
+    QFETCH(const int, cause);
+    ToldWatch watch;
+    watch.change(watch.withoutTtl("lock:nightly"));
+    QVERIFY(watch.wait(30s).isEmpty());
+    loseLock(watch, watch.lock("orders:7"), LossCause(cause));
+    for (int round = 0; round < 9; ++round) {
+        LockRecord lock = watch.lock("lock:invoice:" + QByteArray::number(round));
+        lock.family = FamilyRegistry::instance().byName("redis-py");
+        watch.change(lock);
+        (void)watch.wait(31s);
+        watch.tell(LockEventKind::Expired, lock);
+        watch.remove(lock);
+    }
+    (void)watch.wait(10s);
+    QCOMPARE(noticeOfRule(watch, "lost").keyCount, quint64(1));
+    QCOMPARE(noticeOfRule(watch, "lease-expired").keyCount, quint64(7));
+    const Notice old = noticeOfRule(watch, "no-ttl");
+    QVERIFY2(old.cause.startsWith(QStringLiteral("lock:nightly")), qPrintable(old.cause));
+}
+
+void TestAlertJudge::onlyADisconnectExplainsMissedRenewals()
+{
+    QFETCH(const int, cause);
+    ToldWatch watch;
+    const LockRecord earlier = watch.unrenewed("cron:1");
+    (void)watch.wait(10s);
+    loseLock(watch, watch.lock("orders:7"), LossCause(cause));
+    (void)watch.wait(20s);
+    watch.change(earlier);
+    watch.change(watch.unrenewed("cron:acquired-afterwards"));
+    (void)watch.wait(10s);
+    const bool disconnects = LossCause(cause) == LossCause::Restart || LossCause(cause) == LossCause::Failover;
+    const Notice lost = noticeOfRule(watch, "lost");
+    QCOMPARE(lost.keyCount, quint64(disconnects ? 2 : 1));
+    QCOMPARE(noticeOfRule(watch, "renewals-missed").keyCount, quint64(disconnects ? 1 : 2));
+}
+
+void TestAlertJudge::furtherLocksHaveAPluralForm()
+{
+    struct SingularTranslator : QTranslator {
+        [[nodiscard]] bool isEmpty() const override { return false; }
+        QString translate(const char*, const char*, const char*, int n) const override
+        {
+            return n == 1 ? QStringLiteral("%1 (singular)") : QString();
+        }
+    } translator;
+    QVERIFY(QCoreApplication::installTranslator(&translator));
+    ToldWatch watch;
+    watch.change(watch.orphan("orders:1"));
+    watch.change(watch.unrenewed("cron:1"));
+    QVERIFY(watch.wait(10s).value(0).cause.endsWith(QStringLiteral("(singular)")));
+}
+
+void TestAlertJudge::secondLossNamesItsOwnCause()
+{
+    ToldWatch watch;
+    loseLock(watch, watch.lock("orders:7"), LossCause::Failover);
+    const Notice first = watch.wait(1min).value(0);
+    loseLock(watch, watch.lock("orders:7"), LossCause::Restart);
+    (void)watch.wait(10s);
+    const Notice second = noticeOfRule(watch, "lost");
+    QVERIFY(second.id != first.id);
+    QVERIFY2(statesFacts(second.cause, { "restarted" }), qPrintable(second.cause));
+}
+
+void TestAlertJudge::unreadableLocksAreNoAllClear()
+{
+    ToldWatch watch;
+    watch.setUnreadable(3);
+    QVERIFY(watch.take().isEmpty());
+    QCOMPARE(noticeOfRule(watch, "blind").state, NoticeState::CannotTell);
+    const QList<Notice> told = watch.wait(1h);
+    QCOMPARE(told.size(), 1);
+    QCOMPARE(told.first().state, NoticeState::CannotTell);
+    QCOMPARE(watch.judge().activeNotices(watch.moment()).value(0).id, told.first().id);
+
+    // It masks neither a stopped recorder nor an outage.
+    AlertState stopped;
+    stopped.notices = told;
+    QCOMPARE(presentNotices(stopped, watch.moment().wallMs, {}).size(), 2);
+    watch.setLink(LinkState::Lost, true);
+    QCOMPARE(watch.wait(2min).size(), 1);
+    watch.setLink(LinkState::Ready, false);
+    QCOMPARE(watch.wait(2min).size(), 1);
+
+    watch.restart();
+    QVERIFY(watch.wait(1s).isEmpty());
+    watch.setLink(LinkState::Ready, false);
+    for (const quint64 keys : { 3U, 0U, 1U }) {
+        watch.setUnreadable(keys);
+        QVERIFY(watch.wait(30s).isEmpty());
+    }
+    watch.setUnreadable(0);
+    const Notice resolved = watch.wait(2min).value(0);
+    QCOMPARE(resolved.state, NoticeState::Resolved);
+    QCOMPARE(resolved.id, told.first().id);
+    QVERIFY(watch.judge().notices(watch.moment()).isEmpty());
+}
+
+void TestAlertJudge::endedHoldKeepsItsDuration()
+{
+    ToldWatch watch;
+    const LockRecord lock = watch.lock("orders:7");
+    watch.change(lock);
+    (void)watch.wait(2s);
+    loseLock(watch, lock, LossCause::Eviction);
+    QCOMPARE(watch.wait(1min).value(0).locks.value(0).heldMs, 2000);
+    watch.restart();
+    watch.setLink(LinkState::Ready, false);
+    watch.change(watch.lock("orders:7", "worker-8:1"));
+    (void)watch.wait(1min);
+    QCOMPARE(noticeOfRule(watch, "lost").locks.value(0).heldMs, 2000);
+    QCOMPARE(watch.wait(20min).value(0).locks.value(0).heldMs, 2000);
+}
+
+void TestAlertJudge::unobservedEndHasNoDuration()
+{
+    ToldWatch watch;
+    const LockRecord lock = watch.lock("orders:7");
+    watch.change(lock);
+    (void)watch.wait(2min);
+    loseLock(watch, lock, LossCause::Restart);
+    const QJsonObject json = QJsonDocument::fromJson(noticeToJson(watch.wait(1min).value(0))).object();
+    QVERIFY(json[QStringLiteral("locks")][0][QStringLiteral("held_ms")].isNull());
+    QCOMPARE(noticeFromJson(json).locks.value(0).heldMs, -1);
+}
+
+void TestAlertJudge::resolvedAlertHasTheWholeHold()
+{
+    ToldWatch watch;
+    const LockRecord lock = watch.orphan("orders:7");
+    watch.change(lock);
+    QCOMPARE(watch.wait(90s).size(), 1);
+    watch.tell(LockEventKind::Released, lock);
+    watch.remove(lock);
+    const Notice resolved = watch.wait(1min).value(0);
+    QCOMPARE(resolved.state, NoticeState::Resolved);
+    QCOMPARE(resolved.locks.value(0).heldMs, 90'000);
+}
+
 void TestAlertJudge::joinedLockIsAnnouncedOnce()
 {
     ToldWatch watch;
@@ -1047,6 +1216,8 @@ void TestAlertJudge::everyHoldExpires()
         QVERIFY(round >= 2 || told.isEmpty());
     }
     QCOMPARE(told.value(0).rule, fires ? QStringLiteral("lease-expired") : QString());
+    // No release was observed, so the library is the only reason.
+    QCOMPARE(told.value(0).evidence.contains(QString::fromLatin1(library)), fires);
 }
 
 void TestAlertJudge::repeatedExpiries_data()
