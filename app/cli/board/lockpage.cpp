@@ -86,11 +86,22 @@ bool LockPage::isSending() const
     return !m_restoring.isEmpty() || (m_release && m_release->step() == LockRelease::Step::Sending);
 }
 
+QByteArray LockPage::outcomesText(QList<ForceReleaseResult> outcomes) const
+{
+    for (ForceReleaseResult& outcome : outcomes)
+        outcome.canRestore = outcome.canRestore && !m_settled.contains(outcome.auditId);
+    return outcomes.isEmpty() ? QByteArray() : resultsText(outcomes, m_commandTarget);
+}
+
 QByteArray LockPage::results() const
 {
-    QByteArray text = m_batches ? m_batches->earlierResults : QByteArray();
+    QByteArray text;
+    if (m_batches) {
+        for (const EarlierBatch& batch : m_batches->earlier)
+            text += outcomesText(batch.outcomes) + batch.undone;
+    }
     if (m_release && m_release->step() == LockRelease::Step::Done)
-        text += resultsText(m_release->review().outcomes(), m_commandTarget);
+        text += outcomesText(m_release->review().outcomes());
     return text + m_undone;
 }
 
@@ -208,6 +219,8 @@ void LockPage::restoreNext()
         m_deployment->restore({ m_restoring.constFirst(), {} }), this, [this](const Result<RestoreResult>& result) {
             const qint64 entry = m_restoring.takeFirst();
             m_undone += result ? restoreText(*result) : QByteArray(errorNote(result.error()).toUtf8() + '\n');
+            if (result && (result->outcome == RestoreOutcome::Restored || result->outcome == RestoreOutcome::Expired))
+                m_settled.append(entry);
             // It can be tried again only if it is certain that nothing was written.
             if (result ? result->outcome == RestoreOutcome::Refused : result.error().kind != ErrorKind::OutcomeUnknown)
                 m_restorable.append(entry);

@@ -44,13 +44,17 @@ Q_SIGNALS:
 
 private:
     enum class Question : quint8 { None, Reason, Caution, Arm, Confirm, ArmForRestore, Restore };
+    struct EarlierBatch {
+        QList<ForceReleaseResult> outcomes;
+        QByteArray undone;
+    };
     struct Batches {
         QList<LockRecord> left; ///< not yet in a batch
         qsizetype selected = 0;
         bool severalDatabases = false;
         LockFilter filter;
         QString limitNote {}; ///< what limits the size of a batch
-        QByteArray earlierResults {};
+        QList<EarlierBatch> earlier {};
     };
 
     void startRelease(ReleaseReview review);
@@ -61,6 +65,8 @@ private:
     [[nodiscard]] bool takeForBatch(const TerminalInput& input);
     bool scroll(TerminalInput::Kind kind); ///< whether the key is one that scrolls
     void askToRestore();
+    /// Offers the undo command only for the locks that can still be restored.
+    [[nodiscard]] QByteArray outcomesText(QList<ForceReleaseResult> outcomes) const;
 
     void begin();
     void ask();
@@ -93,6 +99,7 @@ private:
     std::optional<Batches> m_batches;
     QList<qint64> m_restorable; ///< audit entries, of all batches
     QList<qint64> m_restoring; ///< those that are being restored; the first has been sent
+    QList<qint64> m_settled; ///< those that were restored, or have expired
     QByteArray m_undone; ///< what came of putting it back
     int m_top = 0; // first line on screen
 };

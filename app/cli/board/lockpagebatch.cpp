@@ -64,8 +64,9 @@ bool LockPage::takeForBatch(const TerminalInput& input)
     }
     if (!input.is(U'n') || !offersNextBatch())
         return false;
-    m_batches->earlierResults = results();
-    m_undone.clear();
+    const bool isDone = m_release->step() == LockRelease::Step::Done;
+    m_batches->earlier.append(
+        { isDone ? m_release->review().outcomes() : QList<ForceReleaseResult>(), std::exchange(m_undone, {}) });
     startBatch();
     begin();
     return true;

@@ -26,6 +26,8 @@ private:
     [[nodiscard]] bool open(int locks, const QStringList& options = {});
     /// Types the keys and waits for the text.
     [[nodiscard]] bool press(const QByteArray& keys, const char* expected);
+    /// Quits, and returns what the board prints on exit.
+    [[nodiscard]] QByteArray exitSummary();
     [[nodiscard]] QByteArray lockCount() { return m_cli->ask({ "DBSIZE" }); }
 
     std::unique_ptr<CliFixture> m_cli;
@@ -67,6 +69,16 @@ bool BoardSelectionTest::press(const QByteArray& keys, const char* expected)
     return m_terminal->waitForScreen(QString::fromUtf8(expected));
 }
 
+QByteArray BoardSelectionTest::exitSummary()
+{
+    m_terminal->type("q");
+    (void)CliFixture::finish(*std::exchange(m_board, {}));
+    const QByteArray endOfScreen = "\x1b[?1049l";
+    if (!m_terminal->waitFor(endOfScreen))
+        return {};
+    return m_terminal->output().mid(m_terminal->output().lastIndexOf(endOfScreen));
+}
+
 void BoardSelectionTest::releasesOnlyTheSelectedLocks()
 {
     QVERIFY(open(5));
@@ -77,6 +89,7 @@ void BoardSelectionTest::releasesOnlyTheSelectedLocks()
     QVERIFY(press("yes\r", "Released 2 of 2"));
     QCOMPARE(m_cli->ask({ "EXISTS", "lock:job:10", "lock:job:12", "lock:job:14" }), QByteArray("3"));
     QCOMPARE(lockCount(), QByteArray("3"));
+    QCOMPARE(exitSummary().count("lockscope-cli restore"), 2);
 }
 
 void BoardSelectionTest::releasesInBatchesAndUndoesFromTheTable()
@@ -95,6 +108,10 @@ void BoardSelectionTest::releasesInBatchesAndUndoesFromTheTable()
     m_terminal->type("yes\r");
     QTRY_COMPARE_WITH_TIMEOUT(lockCount(), QByteArray("13"), 30'000);
     QCOMPARE(m_cli->ask({ "GET", "lock:job:22" }), QByteArray("web-3:2231:22"));
+    QVERIFY(m_terminal->waitForScreen(QStringLiteral("lock:job:22: restored")));
+    const QByteArray summary = exitSummary();
+    QCOMPARE(summary.count(": released"), 13);
+    QVERIFY2(!summary.contains("lockscope-cli restore"), summary.constData());
 }
 
 void BoardSelectionTest::skipsALockThatChangedHands()

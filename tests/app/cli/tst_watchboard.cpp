@@ -245,13 +245,15 @@ void WatchBoardTest::aLockIsEndedAndPutBack()
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("lock:orders:42: released")));
     QCOMPARE(m_cli->ask({ "EXISTS", "lock:orders:42" }), QByteArray("0"));
     QCOMPARE(onlyEntry(), QStringLiteral("web-3 has died"));
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("lockscope-cli restore 1")));
     board->terminal.type("u");
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("Restore the lock")));
     board->terminal.type("yes\r");
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("restored;")));
     QCOMPARE(m_cli->ask({ "GET", "lock:orders:42" }), QByteArray("web-3:2231:1"));
     const QByteArray left = leave(*board);
-    QVERIFY2(left.contains("lock:orders:42: released (to undo: lockscope-cli restore 1 --uri "), left.constData());
+    QVERIFY2(left.contains("lock:orders:42: released") && left.contains("restored;"), left.constData());
+    QVERIFY2(!left.contains("lockscope-cli restore"), left.constData());
 }
 
 void WatchBoardTest::selectedHoldersAreReleased()
