@@ -9,6 +9,8 @@
 #include <QEventLoop>
 #include <QTimer>
 
+#include <algorithm>
+
 namespace lockscope::cli {
 
 namespace {
@@ -55,6 +57,12 @@ QString comparisonTable(const ComparisonReport& report)
         }
         text += row.last() + QLatin1Char('\n');
     }
+    for (const ComparedStrategy& strategy : report.strategies) {
+        const QStringList missed = strategy.faultsNotInjected();
+        for (const QString& fault : missed)
+            text += Cli::tr("NOT INJECTED in at least one run of %1: %2\n")
+                        .arg(QString::fromLatin1(strategy.name), fault);
+    }
     return text
         + Cli::tr("each value is the mean of %1 interleaved runs, with a 95% confidence interval (Student's t); seeds "
                   "start at %2\n")
@@ -72,7 +80,8 @@ Status writeFile(const QString& name, const ComparisonReport& report)
 
 } // namespace
 
-Result<int> runComparison(Session& session, const ComparisonPlan& plan, const QString& outFile, StressVerdict expected)
+Result<int> runComparison(
+    Session& session, const ComparisonPlan& plan, const QString& outFile, std::optional<StressVerdict> expected)
 {
     const Invocation& invocation = session.invocation();
     const auto made = StressComparison::create(plan);
@@ -105,7 +114,9 @@ Result<int> runComparison(Session& session, const ComparisonPlan& plan, const QS
     if (const Status written = writeFile(outFile, report); !written)
         return fail(written.error());
     session.write(invocation.json ? comparisonToJson(report) + '\n' : comparisonTable(report).toUtf8());
-    return session.exitStatus(stressExitStatus(report.verdict(), expected));
+    const bool missedFaults = std::any_of(report.strategies.begin(), report.strategies.end(),
+        [](const ComparedStrategy& strategy) { return !strategy.faultsNotInjected().isEmpty(); });
+    return session.exitStatus(stressExitStatus(report.verdict(), expected, missedFaults));
 }
 
 } // namespace lockscope::cli

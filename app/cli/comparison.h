@@ -8,6 +8,6 @@ namespace lockscope::cli {
 
 /// `stress --compare`. The report goes to `outFile`, too; empty: to none.
 [[nodiscard]] Result<int> runComparison(
-    Session& session, const ComparisonPlan& plan, const QString& outFile, StressVerdict expected);
+    Session& session, const ComparisonPlan& plan, const QString& outFile, std::optional<StressVerdict> expected);
 
 } // namespace lockscope::cli

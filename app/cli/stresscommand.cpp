@@ -32,7 +32,7 @@ public:
         , m_outFile(std::move(outFile))
     {
     }
-    [[nodiscard]] Result<int> run(StressVerdict expected);
+    [[nodiscard]] Result<int> run(std::optional<StressVerdict> expected);
 
 private:
     void showProgress();
@@ -49,7 +49,7 @@ private:
     bool m_hasProgress = false;
 };
 
-Result<int> Stress::run(StressVerdict expected)
+Result<int> Stress::run(std::optional<StressVerdict> expected)
 {
     QEventLoop loop;
     connect(&m_run, &StressRun::finished, &loop, &QEventLoop::quit);
@@ -75,7 +75,7 @@ Result<int> Stress::run(StressVerdict expected)
         m_session.note(note);
     if (expected == StressVerdict::Violated && report.verdict() == StressVerdict::Held)
         m_session.note(Cli::tr("A violation was expected, but none occurred."));
-    return m_session.exitStatus(stressExitStatus(report.verdict(), expected));
+    return m_session.exitStatus(stressExitStatus(report.verdict(), expected, !report.faultsNotInjected.isEmpty()));
 }
 
 void Stress::showProgress()
@@ -175,6 +175,8 @@ QString Stress::text(const StressReport& report) const
     for (const LockHabit& habit : report.habits)
         text += Cli::tr("bad habit (%1): %2\n  fix: %3\n")
                     .arg(QString::fromLatin1(habit.kind), habit.evidence, habit.fix);
+    for (const QString& fault : report.faultsNotInjected)
+        text += Cli::tr("NOT INJECTED: %1\n").arg(fault);
     if (report.verdict() == StressVerdict::NotTested)
         return text + Cli::tr("NOT TESTED: no critical section was checked\n");
     if (report.violationCount() == 0)
@@ -271,7 +273,9 @@ Status StressCommand::settleAdapter()
         return m_config.adapter.isEmpty() ? Status()
                                           : usage(Cli::tr("--adapter is required when a command is given after --"));
     if (m_config.adapter.isEmpty())
-        return usage(Cli::tr("a command is required after --"));
+        return usage(Cli::tr("put -- before the adapter's command: lockscope-cli stress %1 -- %2")
+                         .arg(m_checksAdapter ? QStringLiteral("--check-adapter") : QStringLiteral("--adapter"),
+                             QStringLiteral("COMMAND [ARGUMENT...]")));
     if (!m_strategy.isEmpty())
         return usage(Cli::tr("--adapter and --strategy cannot be used together; to run both, use --compare"));
     const bool hasRunOptions = !m_compared.isEmpty() || !m_expected.isEmpty() || !m_outFile.isEmpty()
@@ -424,7 +428,9 @@ Result<int> StressCommand::run(Session& session)
 {
     if (m_checksAdapter)
         return runAdapterCheck(session, m_config);
-    const StressVerdict expected = m_expected == u"violated" ? StressVerdict::Violated : StressVerdict::Held;
+    std::optional<StressVerdict> expected;
+    if (!m_expected.isEmpty())
+        expected = m_expected == u"violated" ? StressVerdict::Violated : StressVerdict::Held;
     m_config.servers = invocation().deployment.specs; // with a password that was asked for
     if (!m_compared.isEmpty())
         return runComparison(session, { m_config, m_compared, m_repeats.value_or(5) }, m_outFile, expected);

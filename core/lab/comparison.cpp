@@ -72,6 +72,7 @@ RunFigures RunFigures::of(const StressReport& report)
     if (report.counters.sections > 0)
         figures.attemptsPerSection = double(report.counters.attempts) / double(report.counters.sections);
     figures.fairness = report.fairness;
+    figures.faultsNotInjected = report.faultsNotInjected;
     return figures;
 }
 
@@ -132,6 +133,15 @@ StressVerdict ComparedStrategy::verdict() const
         return StressVerdict::Violated;
     const bool isTested = std::all_of(runs.begin(), runs.end(), [](const RunFigures& run) { return run.isTested; });
     return isTested && !runs.empty() ? StressVerdict::Held : StressVerdict::NotTested;
+}
+
+QStringList ComparedStrategy::faultsNotInjected() const
+{
+    QStringList missed;
+    for (const RunFigures& run : runs)
+        missed += run.faultsNotInjected;
+    missed.removeDuplicates();
+    return missed;
 }
 
 void ComparedStrategy::add(const RunFigures& figures)

@@ -29,6 +29,7 @@ struct RunFigures {
     double acquireP99 = 0; ///< ms
     double attemptsPerSection = 0; ///< 0 without sections
     double fairness = 0;
+    QStringList faultsNotInjected {};
 
     [[nodiscard]] static RunFigures of(const StressReport& report);
 };
@@ -69,6 +70,8 @@ struct ComparedStrategy {
     [[nodiscard]] int violatedRuns() const;
     /// Violated if any run was; otherwise not tested if any run was, or if there was none.
     [[nodiscard]] StressVerdict verdict() const;
+    /// The requested faults that at least one run did not inject.
+    [[nodiscard]] QStringList faultsNotInjected() const;
     void add(const RunFigures& figures);
 };
 

@@ -53,6 +53,8 @@ struct FaultParameter {
 
 /// What people read of a fault.
 struct FaultFacts {
+    /// When the fault takes effect: in begin(), once a client holds a lock, or in an end() that is not a stop.
+    enum class Onset : quint8 { Begin, ClientHit, End };
     const char* name; ///< as on the command line
     const char* summary; ///< translatable, context lockscope::Stress
     bool needsSandbox = false; ///< touches the server
@@ -61,6 +63,7 @@ struct FaultFacts {
     Milliseconds usualLength { 0 }; ///< 0: to the end of the run
     bool isInstant = false; ///< has no length
     std::vector<FaultParameter> parameters {};
+    Onset onset = Onset::Begin;
 };
 
 /// A kind of fault, without state: begin() does harm, end() undoes it. end() also comes when the run is stopped.

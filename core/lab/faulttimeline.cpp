@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/faulttimeline.h"
 #include "lab/labtime.h"
+#include "lab/stresstext.h"
 
 #include <algorithm>
 
@@ -86,6 +87,8 @@ void FaultTimeline::begin(int fault, quint64 number)
         mark.name = spec(fault).name;
         mark.text = spec(fault).text();
         mark.from = m_plan.now();
+        if (!m_courses.contains(fault))
+            m_courses.insert(fault, { mark.from, false });
         m_marks.push_back(std::move(mark));
         m_active.push_back({ fault, m_marks.size() - 1, number });
         publishDelays();
@@ -113,6 +116,7 @@ void FaultTimeline::end(int fault)
         return;
     const Active active = *found;
     m_active.erase(found);
+    m_courses[fault].hasEnded = true;
     undo(active, false);
 }
 
@@ -167,6 +171,35 @@ void FaultTimeline::noteGrant(qint64 at)
     for (FaultMark& mark : m_marks) {
         if (mark.recovered < 0 && mark.until >= 0 && at >= mark.until)
             mark.recovered = at;
+    }
+}
+
+void FaultTimeline::reportMissed(std::vector<ClientHit> hits, StressReport& report) const
+{
+    std::sort(hits.begin(), hits.end(), [](const ClientHit& a, const ClientHit& b) { return a.at < b.at; });
+    const auto takeHit = [&](int fault, qint64 since) {
+        const auto found = std::find_if(hits.begin(), hits.end(), [&](const ClientHit& hit) {
+            return hit.fault == spec(fault).name && hit.length == lengthOf(fault) && hit.at >= since;
+        });
+        if (found == hits.end())
+            return false;
+        hits.erase(found); // one hit is not evidence of two faults
+        return true;
+    };
+    for (int fault = 0; fault < m_plan.config.faults.size(); ++fault) {
+        const FaultFacts::Onset onset = findFault(spec(fault).name)->facts().onset;
+        const auto course = m_courses.constFind(fault);
+        QString note;
+        if (course == m_courses.constEnd() || (onset == FaultFacts::Onset::End && !course->hasEnded))
+            note = StressText::tr("The fault %1 was never injected, because the run ended first. Use a longer run or "
+                                  "an earlier at= time.");
+        else if (onset == FaultFacts::Onset::ClientHit && !takeHit(fault, course->firstBegan))
+            note = StressText::tr("The fault %1 was never injected, because its target client did not acquire a lock "
+                                  "before the run ended. Use a longer run or fewer clients.");
+        else
+            continue;
+        report.faultsNotInjected.append(QString::fromUtf8(spec(fault).text()));
+        report.notes.append(note.arg(report.faultsNotInjected.constLast()));
     }
 }
 

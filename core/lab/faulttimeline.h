@@ -30,12 +30,18 @@ public:
     void noteFailover(int node, qint64 from, const QByteArray& to);
     /// A client got a lock: what had ended before is over.
     void noteGrant(qint64 at);
+    /// After stop(): names each fault of the plan that never took effect, in `faultsNotInjected` and in a note.
+    void reportMissed(std::vector<ClientHit> hits, StressReport& report) const;
 
 private:
     struct Active {
         int fault = 0;
         size_t mark = 0;
         quint64 number = 0;
+    };
+    struct Course {
+        qint64 firstBegan = 0;
+        bool hasEnded = false; ///< at least once, and not by stop()
     };
     void begin(int fault, quint64 number);
     void end(int fault);
@@ -51,6 +57,7 @@ private:
     const RunPlan& m_plan;
     FaultContext& m_context;
     std::vector<FaultMark> m_marks;
+    QMap<int, Course> m_courses; ///< of the faults that have begun
     std::deque<FaultSpec> m_fired;
     std::vector<Active> m_active;
     QObject m_timers; ///< parent of those that wait

@@ -84,6 +84,12 @@ void ComparisonWriter::strategy(const ComparedStrategy& strategy)
     m_writer.string(strategy.runs.empty() ? QLatin1StringView("not_run") : stressVerdictName(strategy.verdict()));
     count("violation_count", strategy.violations());
     count("violated_runs", quint64(strategy.violatedRuns()));
+    m_writer.name("faults_not_injected");
+    m_writer.beginArray();
+    const QStringList missed = strategy.faultsNotInjected();
+    for (const QString& fault : missed)
+        m_writer.string(fault);
+    m_writer.endArray();
     estimate("sections_per_s", strategy.sectionsPerSecond);
     estimate("acquire_p99_ms", strategy.acquireP99);
     estimate("attempts_per_section", strategy.attemptsPerSection);

@@ -425,6 +425,10 @@ void StressDirector::report()
     m_report.servers = m_servers.facts();
     m_report.lanes.assign(m_lanes.spans().begin(), m_lanes.spans().end());
     m_report.scenes = m_lanes.scenes();
+    std::vector<ClientHit> hits;
+    for (const auto& thread : m_threads)
+        hits.insert(hits.end(), thread->stats().hits.begin(), thread->stats().hits.end());
+    m_timeline->reportMissed(std::move(hits), m_report);
     if (m_timeline->wasFiredByHand())
         m_report.notes.append(
             StressText::tr("Faults were injected manually, so the seed alone does not reproduce this run."));

@@ -310,6 +310,11 @@ QByteArray ReportWriter::write(bool withHistory)
     if (m_report.config.usesAdapter())
         adapter();
     faults();
+    m_writer.name("faults_not_injected");
+    m_writer.beginArray();
+    for (const QString& fault : m_report.faultsNotInjected)
+        m_writer.string(fault);
+    m_writer.endArray();
     m_writer.name("keys_left");
     m_writer.integerOrNull(m_report.keysLeft < 0 ? std::nullopt : std::optional(m_report.keysLeft));
     m_writer.name("interrupted");

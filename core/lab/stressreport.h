@@ -80,6 +80,13 @@ struct FaultMark {
     qint64 recovered = -1; ///< first grant after its end; -1: none yet
 };
 
+/// A pause or a crash that reached a client. Such a fault waits until its victim holds a lock, which may never happen.
+struct ClientHit {
+    QByteArray fault; ///< its name
+    qint64 at = 0;
+    qint64 length = 0;
+};
+
 /// One stretch in the life of a client.
 struct LaneSpan {
     enum class Kind : quint8 { Waiting, Holding, Paused, Crashed };
@@ -231,6 +238,7 @@ struct StressReport {
     qint64 longestWait = 0; ///< µs
     std::vector<Violation> violations; ///< the first of them
     std::vector<FaultMark> faults;
+    QStringList faultsNotInjected; ///< those of the config that never took effect, as written on the command line
     std::vector<StressSample> samples;
     std::vector<LaneSpan> lanes; ///< around the first violation, else of the end
     std::vector<LaneScene> scenes; ///< by violation, as in StressProgress

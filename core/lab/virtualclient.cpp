@@ -251,7 +251,7 @@ void VirtualClient::enterSection()
     if (m_host.plan().usesAdapter)
         m_pausePending = m_host.adapters()->takePause();
     if (m_pausePending > 0 && !m_host.isStopping())
-        pause(m_host.plan().now() + std::exchange(m_pausePending, 0));
+        pause(std::exchange(m_pausePending, 0));
     if (m_host.plan().config.renew || facts().alwaysRenews)
         armRenewal();
     if (m_choice.holdNs == 0 && !isPaused())

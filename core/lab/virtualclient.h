@@ -135,7 +135,7 @@ private:
     void countOverrun(qint64 now);
     void endSection();
     void die(qint64 now);
-    void pause(qint64 until);
+    void pause(qint64 lengthNs);
     void resume();
     void setState(State state);
     void armMain(qint64 due);

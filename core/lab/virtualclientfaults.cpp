@@ -85,15 +85,17 @@ void VirtualClient::closeBooks()
 void VirtualClient::pauseInSection(qint64 lengthNs)
 {
     if (m_state == State::Holding && !isPaused())
-        pause(m_host.plan().now() + lengthNs);
+        pause(lengthNs);
     else
         m_pausePending = lengthNs;
 }
 
-void VirtualClient::pause(qint64 until)
+void VirtualClient::pause(qint64 lengthNs)
 {
     m_pausedAt = m_host.plan().now();
+    const qint64 until = m_pausedAt + lengthNs;
     m_pausedUntil = until;
+    m_host.stats().hits.push_back({ "pause-client", m_pausedAt, lengthNs });
     if (m_host.plan().config.recording)
         m_host.referee().paused(m_choice.key, m_index, m_section);
     if (m_host.plan().usesAdapter) {
@@ -129,6 +131,7 @@ void VirtualClient::die(qint64 now)
     if (m_host.plan().usesAdapter)
         m_host.adapters()->crash(m_local);
     m_host.stats().bump(WorkerStats::Crashes);
+    m_host.stats().hits.push_back({ "crash-client", now, down });
     m_host.referee().abandoned(m_choice.key, m_index, m_section, now);
     span(LaneSpan::Kind::Crashed, now, now + down);
     setState(State::Crashed);

@@ -68,6 +68,7 @@ public:
     const std::unique_ptr<std::atomic<bool>[]> firstWant; ///< whether it ever asked for a lock
     const size_t clientCount;
     QStringList adapterErrors; ///< written when the thread finishes, and read after it has been joined
+    std::vector<ClientHit> hits; ///< read after the thread has been joined
 
 private:
     std::array<std::atomic<quint64>, CounterCount> m_counters {};

@@ -30,6 +30,8 @@ def call(*words):
                 stream = socket.create_connection((server["host"], server["port"])).makefile("rwb")
                 if server["password"]:
                     call("AUTH", server["username"] or "default", server["password"])
+                if quirk == "wrong-db":
+                    call("SELECT", server["db"] + 1)
             words = [str(word).encode() for word in words]
             stream.write(b"*%d\r\n" % len(words) + b"".join(b"$%d\r\n%s\r\n" % (len(w), w) for w in words))
             stream.flush()
@@ -97,6 +99,10 @@ for line in sys.stdin:
             misbehave(request)
         elif op == "acquire":
             reply = acquire(request, key, ttl)
+        elif op == "extend" and quirk == "fake-extend":
+            pass
+        elif op == "extend" and quirk == "shrinking-extend":
+            call("PEXPIRE", key, ttl // 4)
         elif op == "extend":
             reply["ok"] = call("EVAL", EXTEND, 1, *held, ttl) == ":1"
         else:

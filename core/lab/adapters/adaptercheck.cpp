@@ -19,6 +19,33 @@ namespace {
 /// Long enough that the lock cannot expire during the check.
 constexpr Milliseconds adapterCheckTtl { 60'000 };
 
+// Shortening the leases first makes a renewal visible however soon it follows the acquisition. Expiry times are
+// absolute, so a slow reply does not change the result. Returns, by key, the expiry time that a renewal must exceed.
+constexpr char shortenLeasesScript[] = R"(local time = redis.call('TIME')
+local now = time[1] * 1000 + math.floor(time[2] / 1000)
+local limits = {}
+for _, key in ipairs(redis.call('KEYS', '*')) do
+    local ttl = redis.call('PTTL', key)
+    if ttl >= 100 then
+        redis.call('PEXPIREAT', key, now + ttl - math.floor(ttl / 10))
+        limits[key] = now + ttl - math.floor(ttl / 20)
+    elseif ttl == -1 then
+        limits[key] = 0
+    end
+end
+return cjson.encode(limits))";
+
+// Returns 1 if a lease was extended, 0 if none was, and -1 if there was no lease to extend.
+constexpr char compareLeasesScript[] = R"(local time = redis.call('TIME')
+local now = time[1] * 1000 + math.floor(time[2] / 1000)
+local result = -1
+for key, limit in pairs(cjson.decode(ARGV[1])) do
+    local ttl = redis.call('PTTL', key)
+    if ttl >= 0 and now + ttl > limit then return 1 end
+    if limit > 0 then result = 0 end
+end
+return result)";
+
 /// The steps call each other in the order in which they are declared.
 class AdapterCheck final : public QObject {
 public:
@@ -44,7 +71,10 @@ private:
     void readKeys(size_t server);
     void judgeKeys();
     void contend();
+    void shortenLeases();
     void extend();
+    void compareLeases(size_t server);
+    void judgeExtension();
     void release();
     void acquireAgain();
     void collectWrites();
@@ -71,6 +101,9 @@ private:
     std::optional<QByteArray> m_strayKey;
     qint64 m_longestTtlMs = -1;
     size_t m_serversUsed = 0;
+    std::vector<QByteArray> m_leaseLimits; ///< by server: the result of shortenLeasesScript
+    size_t m_serversWithLease = 0;
+    size_t m_serversExtended = 0;
     std::vector<std::unique_ptr<LabServer>> m_servers;
     std::vector<std::unique_ptr<Subscriber>> m_subscribers;
     std::vector<std::unique_ptr<AdapterProcess>> m_processes;
@@ -174,8 +207,9 @@ void AdapterCheck::judgeKeys()
 {
     if (m_serversUsed == 0) {
         add(Kind::Server, Outcome::Warning,
-            StressText::tr("The adapter wrote no keys to the server specified in the init request, so network and "
-                           "server faults may not affect its lock. Connect to the address in \"servers\"."));
+            StressText::tr("The adapter wrote no keys to the server and database specified in the init request, so "
+                           "network and server faults may not affect its lock. Connect to the address in \"servers\", "
+                           "and select the database given in its \"db\" field."));
         return contend();
     }
     if (m_serversUsed < m_servers.size())
@@ -207,27 +241,70 @@ void AdapterCheck::judgeTtl()
 void AdapterCheck::contend()
 {
     if (m_processCount == 1)
-        return extend();
+        return shortenLeases();
     m_processes.back()->request(LockPhase::Acquire, m_key, [this](const AdapterReply& reply) {
         if (!expect(Kind::Exclusion, reply, AdapterReply::Kind::No,
                 StressText::tr("A second process acquired the lock while the first process held it.")))
             return collectWrites();
         add(Kind::Exclusion, Outcome::Passed,
             StressText::tr("A second process cannot acquire the lock while it is held."));
-        extend();
+        shortenLeases();
     });
+}
+
+void AdapterCheck::shortenLeases()
+{
+    if (!m_config.renew)
+        return release();
+    if (m_leaseLimits.size() == m_servers.size())
+        return extend();
+    m_servers[m_leaseLimits.size()]->control().send(
+        { "EVAL", shortenLeasesScript, "0" }, [this](const Result<ReplyView>& reply) {
+            if (!reply)
+                return finish(reply.error());
+            m_leaseLimits.push_back(reply->toByteArray());
+            if (!m_isOver)
+                shortenLeases();
+        });
 }
 
 void AdapterCheck::extend()
 {
-    if (!m_config.renew)
-        return release();
     m_processes.front()->request(LockPhase::Renew, m_key, [this](const AdapterReply& reply) {
         if (expect(Kind::Extend, reply, AdapterReply::Kind::Yes,
                 StressText::tr("The adapter failed to extend a lock that it held.")))
-            add(Kind::Extend, Outcome::Passed, StressText::tr("The adapter extends a lock that it holds."));
+            return compareLeases(0);
         release();
     });
+}
+
+void AdapterCheck::compareLeases(size_t server)
+{
+    if (server == m_servers.size())
+        return judgeExtension();
+    m_servers[server]->control().send(
+        { "EVAL", compareLeasesScript, "0", m_leaseLimits[server] }, [this, server](const Result<ReplyView>& reply) {
+            if (!reply)
+                return finish(reply.error());
+            m_serversWithLease += reply->toInteger() >= 0 ? 1 : 0;
+            m_serversExtended += reply->toInteger() > 0 ? 1 : 0;
+            if (!m_isOver)
+                compareLeases(server + 1);
+        });
+}
+
+void AdapterCheck::judgeExtension()
+{
+    if (m_serversWithLease == 0)
+        add(Kind::Extend, Outcome::Warning,
+            StressText::tr("The renewal could not be verified, because the server has no lock key with a TTL."));
+    else if (m_serversExtended * 2 > m_serversWithLease)
+        add(Kind::Extend, Outcome::Passed, StressText::tr("The adapter extends a lock that it holds."));
+    else
+        add(Kind::Extend, Outcome::Failed,
+            StressText::tr("The adapter reported success, but the lock's TTL was not extended on the server. "
+                           "Reset the TTL to \"ttl_ms\" before replying."));
+    release();
 }
 
 void AdapterCheck::release()

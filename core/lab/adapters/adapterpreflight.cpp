@@ -14,7 +14,7 @@ Status admitAdapter(const AdapterCheckReport& check, const StressConfig& config,
     for (const AdapterCheckStep& step : check.steps) {
         if (step.outcome == AdapterCheckStep::Outcome::Passed)
             continue;
-        if (step.kind == Kind::Extend)
+        if (step.kind == Kind::Extend && step.outcome == AdapterCheckStep::Outcome::Failed)
             return fail(ErrorKind::Adapter,
                 StressText::tr("to renew locks, the adapter must support the extend request. %1").arg(step.text));
         if (!config.isSandbox() && (step.kind == Kind::Prefix || step.kind == Kind::Acquire))

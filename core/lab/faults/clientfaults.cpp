@@ -87,6 +87,7 @@ std::unique_ptr<Fault> makePauseClientFault()
         "pauses a client inside its critical section, like a GC pause (default duration: twice the TTL)");
     facts.usualLength = -1ms;
     facts.parameters = { { "clients", false } };
+    facts.onset = FaultFacts::Onset::ClientHit;
     return std::make_unique<PauseClientFault>(std::move(facts));
 }
 
@@ -98,6 +99,7 @@ std::unique_ptr<Fault> makeCrashClientFault()
         = QT_TRANSLATE_NOOP("lockscope::Stress", "crashes a client just as it acquires a lock (default: for=1s)");
     facts.usualLength = 1s;
     facts.parameters = { { "clients", false } };
+    facts.onset = FaultFacts::Onset::ClientHit;
     return std::make_unique<CrashClientFault>(std::move(facts));
 }
 

@@ -45,6 +45,7 @@ std::unique_ptr<Fault> makeFailoverFault()
     facts.needsReplica = true;
     facts.usualLength = 50ms;
     facts.parameters = { { "node", false } };
+    facts.onset = FaultFacts::Onset::End;
     return std::make_unique<FailoverFault>(std::move(facts));
 }
 

@@ -23,6 +23,7 @@ private Q_SLOTS:
     void theCheckJudgesEachStep();
     void theCheckExplainsProtocolMistakes_data();
     void theCheckExplainsProtocolMistakes();
+    void aMissingSeparatorShowsTheRightForm();
     void strayKeysNeverReachTheUsersServer();
     void refusedRunsStartNoProcess_data();
     void refusedRunsStartNoProcess();
@@ -91,6 +92,10 @@ void CliAdapterErrorsTest::theCheckJudgesEachStep_data()
         QTest::newRow(adapter) << QString::fromLatin1(adapter) << status << QString::fromLatin1(remarks);
     };
     row("redis_py.py", 0, "");
+    row("symfony_lock.php", 0, "");
+    row("fake-extend", 2, "extend failed");
+    row("shrinking-extend", 2, "extend failed");
+    row("wrong-db", 0, "server warning,extend warning");
     row("laravel.php", 2, "extend failed");
     row("broken.py", 4, "exclusion failed");
     row("no-ttl", 0, "ttl warning");
@@ -113,6 +118,7 @@ void CliAdapterErrorsTest::theCheckJudgesEachStep()
             found.append(step[u"step"].toString() + u' ' + step[u"outcome"].toString());
     }
     QCOMPARE(found.join(u','), remarks);
+    QCOMPARE(result.out.contains(R"(\"db\")"), adapter == u"wrong-db");
     QVERIFY(!m_cli->ask({ "INFO", "commandstats" }).contains("cmdstat_set:")); // it never uses the given server
 }
 
@@ -143,6 +149,16 @@ void CliAdapterErrorsTest::theCheckExplainsProtocolMistakes()
     QCOMPARE(result.status, 2);
     QCOMPARE(result.error()[u"code"].toString(), u"adapter");
     QVERIFY2(result.error()[u"message"].toString().contains(clue), result.err.constData());
+}
+
+void CliAdapterErrorsTest::aMissingSeparatorShowsTheRightForm()
+{
+    for (const char* option : { "--check-adapter", "--adapter" }) {
+        const CliResult result
+            = m_cli->run(QStringLiteral("stress --json %1 python3 my.py").arg(QLatin1StringView(option)).split(u' '));
+        QCOMPARE(result.error()[u"code"].toString(), u"usage");
+        QVERIFY2(result.err.contains(QByteArray(QByteArray(option) + " -- COMMAND")), result.err.constData());
+    }
 }
 
 void CliAdapterErrorsTest::strayKeysNeverReachTheUsersServer()

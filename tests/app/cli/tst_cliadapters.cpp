@@ -18,6 +18,7 @@ private Q_SLOTS:
     void realLibrariesHold();
     void theBrokenAdapterIsCaughtAndItsHabitNamed();
     void expectSetsTheExitCode();
+    void aFaultWithoutAVictimIsNamed();
     void delaysCreateNoOverlap();
     void fencingTokensAreChecked();
     void aRunWithoutAGrantIsNotAPass_data();
@@ -85,6 +86,16 @@ void CliAdaptersTest::expectSetsTheExitCode()
     const CliResult violated = m_cli->stress(
         options + QStringLiteral("--stop-at-violation --duration 60"), m_cli->shipped(QStringLiteral("broken.py")));
     QVERIFY2(violated.status == 0, violated.err.constData());
+}
+
+// Both faults begin, but no client ever holds a lock.
+void CliAdaptersTest::aFaultWithoutAVictimIsNamed()
+{
+    const CliResult result = m_cli->stress(QStringLiteral("--uri sandbox: --clients 1 --sections 20 --wait 0 --json "
+                                                          "--fault pause-client:at=0 --fault crash-client:at=0"),
+        m_cli->scripted(QStringLiteral("refuse")));
+    QVERIFY2(result.json().value(u"faults_not_injected").toArray().size() == 2,
+        QByteArray(result.err + result.out).constData());
 }
 
 // The adapter delays grants and releases until after the lease has ended, when another client holds the lock.

@@ -17,6 +17,9 @@ private Q_SLOTS:
     void aCleanRunIsStatusZero();
     void aViolationIsStatusFour();
     void strategiesAreCompared();
+    void aFaultThatWasNotInjectedIsNamed_data();
+    void aFaultThatWasNotInjectedIsNamed();
+    void injectedFaultsPassTheExpectation();
     void ctrlCStopsAndStillReports();
     void ctrlCOnATerminalLeavesNothingBehind();
     void whatCannotRunIsRefused_data();
@@ -74,6 +77,44 @@ void CliStressTest::strategiesAreCompared()
         2);
     QVERIFY(QFile::exists(file));
     QCOMPARE(m_cli->ask({ "DBSIZE" }), QByteArray("0"));
+}
+
+void CliStressTest::aFaultThatWasNotInjectedIsNamed_data()
+{
+    QTest::addColumn<QString>("options");
+    QTest::addColumn<QByteArray>("fault");
+    QTest::newRow("too late") << QStringLiteral("--fault pause-client:at=50m") << QByteArray("pause-client");
+    QTest::newRow("unfinished") << QStringLiteral("--uri sandbox: --fault failover:at=0,for=50m")
+                                << QByteArray("failover");
+    QTest::newRow("comparison") << QStringLiteral("--compare set-nx,lua --repeats 1 --fault cut:at=50m")
+                                << QByteArray("cut");
+}
+
+void CliStressTest::aFaultThatWasNotInjectedIsNamed()
+{
+    QFETCH(const QString, options);
+    QFETCH(const QByteArray, fault);
+    const QString command = QStringLiteral("stress --clients 1 --sections 5 --hold 5 --timeout 60000 ") + options;
+    const CliResult plain = run(command);
+    QVERIFY2(plain.status == 0, plain.err.constData());
+    QVERIFY2(plain.out.contains(fault), plain.out.constData());
+    const CliResult expected = run(command + QStringLiteral(" --expect held --json"));
+    QCOMPARE(expected.status, 1);
+    const QJsonObject report = expected.json();
+    const bool isComparison = report.contains(u"comparison");
+    const QJsonValue result = isComparison ? report[u"comparison"][0] : QJsonValue(report);
+    QVERIFY(result[u"faults_not_injected"][0].toString().toUtf8().startsWith(fault));
+    QVERIFY(isComparison || report[u"notes"][0].toString().toUtf8().contains(fault));
+}
+
+// The run ends with a count of sections, so its only client acquires many locks after the faults have begun.
+void CliStressTest::injectedFaultsPassTheExpectation()
+{
+    const CliResult result
+        = run(QStringLiteral("stress --clients 1 --keys 1 --sections 300 --hold 5 --ttl 60s "
+                             "--fault pause-client:at=0,for=10ms --fault latency:at=0,add=1ms --expect held --json"));
+    QVERIFY2(result.status == 0, QByteArray(result.err + result.out).constData());
+    QCOMPARE(result.json().value(u"faults_not_injected"), QJsonValue(QJsonArray()));
 }
 
 void CliStressTest::ctrlCStopsAndStillReports()
