@@ -5,6 +5,7 @@
 #include "base/errortext.h"
 #include "locks/omissiontext.h"
 #include "locks/suspicion.h"
+#include "redis/connectionuri.h"
 
 // What the absence of an alert does not prove.
 
@@ -85,8 +86,10 @@ AlertRemarks AlertJudge::remarks(const AlertMoment& moment) const
         return found;
     const Error* hiding = status.hidingTrouble();
     found.isPartial = !whyLocksAreHidden(status).isEmpty();
-    if (found.isPartial)
-        found.lines += omissionTexts(status, {});
+    if (found.isPartial) {
+        const Result<ConnectionSpec> spec = parseConnectionUri(m_setting.target.uris.value(0));
+        found.lines += omissionTexts(status, spec ? spec->user : QString());
+    }
     if (hiding)
         found.lines += errorMessage(*hiding);
     qint64 stuck = 0;

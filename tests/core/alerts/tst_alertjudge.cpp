@@ -248,6 +248,7 @@ private Q_SLOTS:
     void furtherLocksHaveAPluralForm();
     void secondLossNamesItsOwnCause();
     void unreadableLocksAreNoAllClear();
+    void permissionHintNamesTheConnectedUser();
     void endedHoldKeepsItsDuration();
     void unobservedEndHasNoDuration();
     void resolvedAlertHasTheWholeHold();
@@ -1055,6 +1056,20 @@ void TestAlertJudge::unreadableLocksAreNoAllClear()
     QCOMPARE(resolved.state, NoticeState::Resolved);
     QCOMPARE(resolved.id, told.first().id);
     QVERIFY(watch.judge().notices(watch.moment()).isEmpty());
+}
+
+void TestAlertJudge::permissionHintNamesTheConnectedUser()
+{
+    ToldWatch watch;
+    watch.setUnreadable(1);
+    (void)watch.take();
+    AlertSetting setting;
+    setting.target.uris = { QStringLiteral("redis://observer:***@10.0.0.5:6379/0") };
+    AlertJudge judge(setting);
+    LockDelta delta;
+    delta.status = watch.judge().locks().status();
+    (void)judge.take(delta, watch.moment());
+    QVERIFY(judge.remarks(watch.moment()).lines.value(0).contains(QStringLiteral("ACL SETUSER observer ")));
 }
 
 void TestAlertJudge::endedHoldKeepsItsDuration()
