@@ -48,6 +48,9 @@ QString verdict(const StressReport& report)
         return QStringLiteral("<p class=\"verdict bad\">%1</p>\n")
             .arg(StressText::tr("Not tested: no critical section was checked.").toHtmlEscaped());
     const quint64 count = report.violationCount();
+    if (count == 0 && !report.faultsNotInjected.isEmpty())
+        return QStringLiteral("<p class=\"verdict bad\">%1</p>\n")
+            .arg(StressText::tr("No violations occurred, but not every requested fault was injected.").toHtmlEscaped());
     const QString text = count == 0
         ? StressText::tr("No violations in %1 critical sections.").arg(report.counters.sections)
         : StressText::tr("%1 violations in %2 critical sections.").arg(count).arg(report.counters.sections);

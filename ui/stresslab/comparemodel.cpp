@@ -111,6 +111,7 @@ QString CompareModel::text(const ComparedRow& row, CompareColumn column) const
 {
     const int violated = row.figures.violatedRuns();
     const auto runs = int(row.figures.runs.size());
+    const QStringList missed = row.figures.faultsNotInjected();
     switch (column) {
     case CompareColumn::Strategy:
         return QString::fromLatin1(row.figures.name);
@@ -122,7 +123,7 @@ QString CompareModel::text(const ComparedRow& row, CompareColumn column) const
         if (row.figures.verdict() == StressVerdict::NotTested)
             return tr("not tested");
         if (violated == 0)
-            return tr("held");
+            return missed.isEmpty() ? tr("held") : tr("not injected: %1").arg(missed.join(QStringLiteral("; ")));
         return row.isSingleRun ? tr("%1 violations").arg(countText(double(row.figures.violations())))
                                : tr("violations in %1 of %2 runs").arg(violated).arg(runs);
     default:
@@ -142,7 +143,8 @@ QVariant CompareModel::data(const QModelIndex& index, int role) const
     case Qt::DecorationRole:
         if (column != CompareColumn::Verdict || row.figures.runs.empty())
             return {};
-        if (row.figures.verdict() == StressVerdict::NotTested)
+        if (row.figures.verdict() == StressVerdict::NotTested
+            || (row.figures.violatedRuns() == 0 && !row.figures.faultsNotInjected().isEmpty()))
             return verdictIcon(QStringLiteral("warning"), currentColors().warning);
         return row.figures.violatedRuns() > 0 ? verdictIcon(QStringLiteral("danger"), currentColors().danger)
                                               : verdictIcon(QStringLiteral("check"), currentColors().positive);

@@ -93,6 +93,8 @@ QString verdictSentence(const StressReport& report)
     case StressVerdict::NotTested:
         return LabVerdict::tr("Nothing was tested, because no critical section was checked.");
     case StressVerdict::Held:
+        if (!report.faultsNotInjected.isEmpty())
+            return LabVerdict::tr("No violations occurred, but not every requested fault was injected.");
         return LabVerdict::tr("%1 passed: no violations in %2 sections.")
             .arg(report.adapterName.isEmpty() ? QString::fromLatin1(report.config.strategy) : report.adapterName,
                 countText(double(report.counters.sections - report.oracle.lateGrants)));

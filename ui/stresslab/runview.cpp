@@ -366,9 +366,9 @@ void RunView::showVerdict(const StressReport& report)
             tr("This is not proof of safety. The result applies only to this load, these faults and this seed."));
     if (report.oracle.violations() > 0)
         details.prepend(tr("Safety was violated: %1 in %2.").arg(oracleText(report.oracle), sections));
-    const Tone tone = verdict == StressVerdict::Held ? Tone::Positive
-        : verdict == StressVerdict::Violated         ? Tone::Danger
-                                                     : Tone::Warning;
+    const Tone tone = verdict == StressVerdict::Held && report.faultsNotInjected.isEmpty() ? Tone::Positive
+        : verdict == StressVerdict::Violated                                               ? Tone::Danger
+                                                                                           : Tone::Warning;
     m_verdict->showMessage(tone, verdictSentence(report), details.join(QLatin1Char(' ')));
 }
 

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/settings.h"
+#include "stresslab/comparemodel.h"
+#include "stresslab/labverdict.h"
 #include "stresslab/stresslabwindow.h"
 #include "support/testsupport.h"
 
@@ -19,6 +21,7 @@ private Q_SLOTS:
     void theCommandIsRequiredAndRemembered();
     void aBrokenAdapterIsCaught();
     void aFailureShowsTheAdaptersLog();
+    void aRunThatMissedAFaultIsNotShownAsPassed();
 
 private:
     static void run(StressLabWindow& window, const QString& command)
@@ -77,6 +80,18 @@ void LabAdapterTest::aFailureShowsTheAdaptersLog()
     QVERIFY(!window.report());
     QVERIFY(shows(window, QStringLiteral("ModuleNotFoundError")));
     QVERIFY(window.startButton()->isEnabled());
+}
+
+void LabAdapterTest::aRunThatMissedAFaultIsNotShownAsPassed()
+{
+    StressReport report;
+    report.counters.sections = 10;
+    const QString passed = verdictSentence(report);
+    report.faultsNotInjected = { QStringLiteral("cut:at=5s") };
+    QVERIFY(verdictSentence(report) != passed);
+    CompareModel model;
+    model.addRun(report);
+    QVERIFY(model.index(0, int(CompareColumn::Verdict)).data().toString().contains(u"cut:at=5s"));
 }
 
 QTEST_MAIN(LabAdapterTest)
