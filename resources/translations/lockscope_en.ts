@@ -32,6 +32,16 @@
     </message>
 </context>
 <context>
+    <name>lockscope::Alerts</name>
+    <message numerus="yes">
+        <source>%1, and %n more locks are affected</source>
+        <translation>
+            <numerusform>%1, and %n more lock is affected</numerusform>
+            <numerusform>%1, and %n more locks are affected</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>lockscope::AlertsPanel</name>
     <message numerus="yes">
         <source>%Ln waiting</source>

@@ -2044,20 +2044,12 @@
         <translation>%1 个在等待它。</translation>
     </message>
     <message>
-        <source>%1, and %2 more locks are affected</source>
-        <translation>%1；另有 %2 个锁也有问题</translation>
-    </message>
-    <message>
         <source>Locks that currently match the silence (%1): %2</source>
         <translation>当前匹配此静默的锁（%1）：%2</translation>
     </message>
     <message>
         <source>repeatedly expires without being released</source>
         <translation>多次未经释放即过期</translation>
-    </message>
-    <message>
-        <source>Locks of this kind are normally released before they expire.</source>
-        <translation>此类锁通常会在过期前释放。</translation>
     </message>
     <message>
         <source>Another client acquired the lock immediately.</source>
@@ -2142,6 +2134,36 @@
     <message>
         <source>The silence applies to all alerts from rule %1.</source>
         <translation>此静默涵盖规则 %1 的所有告警。</translation>
+    </message>
+    <message>
+        <source>the Redis user is not allowed to read keys that may be locks</source>
+        <translation>当前 Redis 用户无权读取某些可能是锁的键</translation>
+    </message>
+    <message>
+        <source>some databases were not scanned</source>
+        <translation>部分数据库未扫描</translation>
+    </message>
+    <message>
+        <source>No alert can fire for a lock that Lockscope cannot read.</source>
+        <translation>Lockscope 无法读取的锁不会触发告警。</translation>
+    </message>
+    <message>
+        <source>Similar locks were released before they expired.</source>
+        <translation>同类的锁曾在过期前被释放。</translation>
+    </message>
+    <message>
+        <source>The key looks like a %1 lock, which its holder is expected to release.</source>
+        <translation>该键看起来是 %1 的锁，应由持有者主动释放。</translation>
+    </message>
+    <message>
+        <source>The hold has ended.</source>
+        <translation>本次持有已结束。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, and %n more locks are affected</source>
+        <translation>
+            <numerusform>%1；另有 %n 个锁受到影响</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -3707,10 +3729,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>. next</source>
         <translation>. 下一个</translation>
-    </message>
-    <message>
-        <source>Left Right 10 s</source>
-        <translation>左 右 10 s</translation>
     </message>
     <message>
         <source>+ - speed</source>
@@ -6118,6 +6136,26 @@ are recorded here before anything is sent to a server.</source>
         <source>using client tracking: Lockscope infers from each lock&apos;s expiry time whether the lock was released, expired or was evicted</source>
         <translation>正在使用客户端跟踪：根据锁的过期时间推断它是被释放、过期还是被驱逐</translation>
     </message>
+    <message>
+        <source>Left/Right move 10 s</source>
+        <translation>左/右 移动 10 秒</translation>
+    </message>
+    <message>
+        <source>NOT INJECTED in at least one run of %1: %2
+</source>
+        <translation>%1 至少有一次运行未注入故障：%2
+</translation>
+    </message>
+    <message>
+        <source>NOT INJECTED: %1
+</source>
+        <translation>未注入：%1
+</translation>
+    </message>
+    <message>
+        <source>put -- before the adapter&apos;s command: lockscope-cli stress %1 -- %2</source>
+        <translation>请在适配器命令前加上 --：lockscope-cli stress %1 -- %2</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::CompareModel</name>
@@ -6208,6 +6246,10 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>not tested</source>
         <translation>未测试</translation>
+    </message>
+    <message>
+        <source>not injected: %1</source>
+        <translation>未注入：%1</translation>
     </message>
 </context>
 <context>
@@ -12407,6 +12449,10 @@ are recorded here before anything is sent to a server.</source>
         <source>The lock service&apos;s replies are not consistent with any valid order of operations. Export the report to see the operations.</source>
         <translation>锁的响应无法用任何合法的操作顺序解释。请导出报告查看这些操作。</translation>
     </message>
+    <message>
+        <source>No violations occurred, but not every requested fault was injected.</source>
+        <translation>未发生违规，但部分指定的故障未注入。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::LanesView</name>
@@ -17474,10 +17520,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>能够获取空闲的锁。</translation>
     </message>
     <message>
-        <source>The adapter wrote no keys to the server specified in the init request, so network and server faults may not affect its lock. Connect to the address in &quot;servers&quot;.</source>
-        <translation>适配器没有向 init 指定的服务器写入任何键，网络和服务器故障可能影响不到它的锁。请连接 &quot;servers&quot; 中的地址。</translation>
-    </message>
-    <message>
         <source>The adapter uses only %1 of the %2 servers.</source>
         <translation>适配器只使用了 %2 台服务器中的 %1 台。</translation>
     </message>
@@ -17980,6 +18022,30 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>%1, of which %2 outlived their TTL; longest time until a lock became available: %3 ms</source>
         <translation>%1 个，其中 %2 个在 TTL 之后仍然存在；锁重新可用的最长时间：%3 毫秒</translation>
+    </message>
+    <message>
+        <source>The adapter wrote no keys to the server and database specified in the init request, so network and server faults may not affect its lock. Connect to the address in &quot;servers&quot;, and select the database given in its &quot;db&quot; field.</source>
+        <translation>适配器没有向 init 请求指定的服务器和数据库写入任何键，因此网络故障和服务器故障可能不会影响它的锁。请连接 &quot;servers&quot; 中的地址，并选择其 &quot;db&quot; 字段指定的数据库。</translation>
+    </message>
+    <message>
+        <source>The renewal could not be verified, because the server has no lock key with a TTL.</source>
+        <translation>服务器上没有带 TTL 的锁键，因此无法验证续期。</translation>
+    </message>
+    <message>
+        <source>The adapter reported success, but the lock&apos;s TTL was not extended on the server. Reset the TTL to &quot;ttl_ms&quot; before replying.</source>
+        <translation>适配器报告成功，但服务器上锁的 TTL 并未延长。请在回复前将 TTL 重置为 &quot;ttl_ms&quot;。</translation>
+    </message>
+    <message>
+        <source>The fault %1 was never injected, because the run ended first. Use a longer run or an earlier at= time.</source>
+        <translation>故障 %1 未注入，因为运行已先结束。请延长运行时间，或将 at= 时间提前。</translation>
+    </message>
+    <message>
+        <source>The fault %1 was never injected, because its target client did not acquire a lock before the run ended. Use a longer run or fewer clients.</source>
+        <translation>故障 %1 未注入，因为目标客户端在运行结束前没有获取到锁。请延长运行时间或减少客户端数量。</translation>
+    </message>
+    <message>
+        <source>No violations occurred, but not every requested fault was injected.</source>
+        <translation>未发生违规，但部分指定的故障未注入。</translation>
     </message>
 </context>
 <context>
