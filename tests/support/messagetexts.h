@@ -31,7 +31,8 @@ namespace lockscope {
     QStringList patterns;
     for (const char* fact : facts)
         patterns += QStringLiteral(R"((?<!\w)%1(?!\w))").arg(QRegularExpression::escape(QString::fromUtf8(fact)));
-    return text.contains(QRegularExpression(patterns.join(QStringLiteral(".*"))));
+    const QRegularExpression pattern(patterns.join(QStringLiteral(".*")));
+    return pattern.match(text).hasMatch();
 }
 
 [[nodiscard]] inline bool statesFacts(const QByteArray& utf8, std::initializer_list<const char*> facts)

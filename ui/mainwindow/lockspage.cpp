@@ -40,7 +40,8 @@ constexpr std::array storedPanels { StoredPanel { ActionId::ShowDetails, "detail
 bool wasDockShown(const QByteArray& windowState, const StoredPanel& panel)
 {
     QByteArray name; // in big-endian UTF-16
-    for (const char letter : QByteArray(QByteArray(panel.name) + "Dock"))
+    const QByteArray dock = QByteArray(panel.name) + "Dock";
+    for (const char letter : dock)
         name.append('\0').append(letter);
     const qsizetype at = windowState.indexOf(name);
     if (at < 0 || at + name.size() >= windowState.size())

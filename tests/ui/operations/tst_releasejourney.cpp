@@ -105,8 +105,7 @@ void ReleaseJourneyTest::releasesInBatchesAndRestoresInOneStep()
     m_window->view()->selectAll();
     m_window->registry().action(ActionId::ForceRelease)->trigger();
     const QString limit = dialog()->findChild<MessageStrip*>(QStringLiteral("safetyLimit"))->text();
-    QVERIFY2(limit.contains(QStringLiteral("13")) && limit.contains(QRegularExpression(QStringLiteral("\\b3\\b"))),
-        qPrintable(limit));
+    QVERIFY2(limit.contains(QStringLiteral("13")) && limit.count(u'3') == 2, qPrintable(limit));
     dialog()->findChild<QLineEdit*>()->setText(QStringLiteral("importer-2 crashed"));
     confirmBatch();
     QCOMPARE(m_cli->ask({ "DBSIZE" }), QByteArray("3"));
