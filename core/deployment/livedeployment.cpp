@@ -88,6 +88,7 @@ public:
     EngineThread thread;
     std::shared_ptr<AnswerBox> answers;
     std::shared_ptr<LockRecorder> recorder; ///< fed by the engine; null: nothing is recorded
+    RecordingOptions recording; ///< as given for `recorder`
 };
 
 LiveDeployment::LiveDeployment() = default;
@@ -382,7 +383,13 @@ QFuture<Result<WriteAccess>> LiveDeployment::arm(const ArmRequest& request)
 
 Status LiveDeployment::record(const std::optional<RecordingOptions>& options)
 {
+    if (d->recorder && options && options->file == d->recording.file && options->limits == d->recording.limits
+        && options->isPatient == d->recording.isPatient && options->tokenPrefix == d->recording.tokenPrefix)
+        return {};
     d->thread.post([](EngineWorker& worker) { worker.recordTo(nullptr); });
+    // The engine drops its reference later. Until then, the next recorder would find the file locked.
+    if (d->recorder)
+        d->recorder->finish();
     d->recorder.reset();
     if (!options)
         return {};
@@ -395,6 +402,7 @@ Status LiveDeployment::record(const std::optional<RecordingOptions>& options)
     if (!started)
         return fail(started.error());
     d->recorder = std::move(*started);
+    d->recording = *options;
     d->thread.post([recorder = d->recorder](EngineWorker& worker) { worker.recordTo(recorder); });
     return {};
 }

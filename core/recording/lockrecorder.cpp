@@ -78,11 +78,14 @@ Result<std::unique_ptr<LockRecorder>> LockRecorder::start(
     return recorder;
 }
 
-LockRecorder::~LockRecorder()
+LockRecorder::~LockRecorder() { finish(); }
+
+void LockRecorder::finish()
 {
     {
         const std::lock_guard guard(m_mutex);
-        m_isEnding = true;
+        if (std::exchange(m_isEnding, true))
+            return;
     }
     m_wake.notify_one();
     m_thread.join();

@@ -44,6 +44,8 @@ public:
     /// Every delta of one watch, in their order. Cheap: shares the records. One thread.
     void take(const LockDelta& delta);
     [[nodiscard]] RecorderStatus status() const; ///< any thread
+    /// Writes what is queued and unlocks the file before it returns. Later deltas are not recorded. Owner's thread.
+    void finish();
 
 private:
     struct Taken {
