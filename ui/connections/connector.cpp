@@ -39,6 +39,19 @@ SavedConnection connectionToPropose(const ConnectionChoice& current, const Setti
     return connection;
 }
 
+/// By the same rule as Settings::environmentOf(): the database and the user make no difference.
+bool choicesShareServer(const ConnectionChoice& one, const ConnectionChoice& other)
+{
+    for (const ConnectionSpec& ours : one.masters()) {
+        for (const ConnectionSpec& theirs : other.masters()) {
+            const auto isShared = [&theirs](const Endpoint& endpoint) { return theirs.endpoints.contains(endpoint); };
+            if (ours.sentinelMaster == theirs.sentinelMaster && std::ranges::any_of(ours.endpoints, isShared))
+                return true;
+        }
+    }
+    return false;
+}
+
 } // namespace
 
 Connector::Connector(DeploymentFactory factory, Settings& settings, Session& session, HeldLocks& held,
@@ -206,6 +219,20 @@ void Connector::watchOnly(const QList<QByteArray>& matches)
         choice.matches = matches;
         connectTo(choice);
     });
+}
+
+void Connector::protectLike(const ConnectionChoice& production)
+{
+    if (m_choice.environment == Environment::Production || !choicesShareServer(m_choice, production))
+        return;
+    // No question about held locks: canceling it would leave production writable.
+    const bool heldLocks = m_held.heldCount() > 0;
+    ConnectionChoice choice = m_choice;
+    choice.environment = Environment::Production;
+    connectTo(choice);
+    m_notice.showMessage(Tone::Warning,
+        tr("This server was opened as production in another tab, so this tab has reconnected with writes disabled."),
+        heldLocks ? tr("The locks that you held in this tab are no longer renewed and will expire.") : QString());
 }
 
 void Connector::openDialog()

@@ -46,6 +46,8 @@ public:
     [[nodiscard]] QList<SavedConnection> savedConnections() const; ///< read anew; none where that fails
     void connectWithCredentials(const QString& user, const Secret& password);
     void watchOnly(const QList<QByteArray>& matches);
+    /// If `production` shares a server with this connection, reconnects as production at once and says so.
+    void protectLike(const ConnectionChoice& production);
     void openDialog(); ///< the connection form, for any address
     [[nodiscard]] QWidget* makeBookDialog(); ///< for the saved ones; deletes itself when closed
 

@@ -170,6 +170,10 @@ void ShellWindow::wireTab(MainWindow* tab)
         if (tab == m_spare)
             addTab(std::exchange(m_spare, nullptr));
         m_pending.remove(tab);
+        if (const ConnectionChoice& choice = tab->connector().choice(); choice.environment == Environment::Production) {
+            for (const MainWindow* other : std::as_const(m_tabs))
+                other->connector().protectLike(choice);
+        }
         storeTabs();
     });
 }
