@@ -7,7 +7,7 @@
 
 #include <QByteArray>
 #include <QList>
-#include <QString>
+#include <QStringList>
 
 #include <optional>
 
@@ -141,6 +141,8 @@ struct AuditQuery {
     int limit = -1; ///< the newest so many; -1 all
     qint64 beforeId = 0; ///< for pages: only older ones; 0 from the newest
     std::optional<qint64> afterId; ///< for pages from the oldest on: `limit` is of those that follow this one
+    QStringList nodes; ///< `host:port` or socket paths, of which the entry names at least one; none: all
+    std::optional<Environment> orEnvironment; ///< with `nodes`: also the entries of other nodes in this environment
 };
 
 /// What a walk along the chain found.

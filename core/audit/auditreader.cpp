@@ -83,6 +83,19 @@ void addText(Condition& condition, const QString& text)
     condition.add(QLatin1Char('(') + terms.join(QStringLiteral(" OR ")) + QLatin1Char(')'), bound);
 }
 
+void addNodes(Condition& condition, const AuditQuery& query)
+{
+    // One bound value, because SQLite limits the depth of an expression and a cluster may have many nodes.
+    QString term = QStringLiteral("EXISTS (SELECT 1 FROM json_each(?) WHERE instr(',' || i.server || ',', ',' || value "
+                                  "|| ',') > 0)");
+    QVariantList bound { QString::fromUtf8(QJsonDocument(QJsonArray::fromStringList(query.nodes)).toJson()) };
+    if (query.orEnvironment) {
+        term += QStringLiteral(" OR coalesce(i.environment, '') IN (?, '')"); // older entries have none
+        bound += QString(environmentName(*query.orEnvironment));
+    }
+    condition.add(u'(' + term + u')', bound);
+}
+
 Condition conditionOf(const AuditQuery& query)
 {
     Condition condition;
@@ -120,6 +133,8 @@ Condition conditionOf(const AuditQuery& query)
         condition.add(QStringLiteral("o.id IS NULL"), {});
     else if (!query.outcome.isEmpty())
         condition.add(QStringLiteral("o.outcome = ?"), { query.outcome });
+    if (!query.nodes.isEmpty())
+        addNodes(condition, query);
     if (!query.text.isEmpty())
         addText(condition, query.text);
     return condition;

@@ -45,6 +45,7 @@ AuditWindow::AuditWindow(const Session& session, const QString& auditFile, QWidg
     , m_message(new MessageStrip(this))
     , m_splitter(new QSplitter(this))
     , m_text(new QLineEdit(this))
+    , m_scope(new QComboBox(this))
     , m_action(new QComboBox(this))
     , m_outcome(new QComboBox(this))
     , m_since(new QComboBox(this))
@@ -109,6 +110,11 @@ QWidget* AuditWindow::buildFilters()
     m_text->setPlaceholderText(tr("Key, reason, ticket, user, host or server"));
     m_text->setClearButtonEnabled(true);
     m_text->setAccessibleName(tr("Filter"));
+    m_scope->setObjectName(QStringLiteral("auditScope"));
+    m_scope->setAccessibleName(tr("Servers"));
+    m_scope->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+    m_scope->addItems({ tr("This deployment"), tr("All servers") });
+    m_scope->hide(); // until there is a deployment
     m_action->addItem(tr("All actions"));
     for (const QString& name : auditActionNames())
         m_action->addItem(auditActionTitle(name), name);
@@ -144,6 +150,7 @@ QWidget* AuditWindow::buildButtons()
         layout->addWidget(button);
     }
     layout->addStretch();
+    layout->addWidget(m_scope);
     layout->addWidget(m_count);
     return box;
 }
@@ -183,7 +190,7 @@ void AuditWindow::wire()
     m_typing->setInterval(searchPause);
     connect(m_text, &QLineEdit::textChanged, m_typing, qOverload<>(&QTimer::start));
     connect(m_typing, &QTimer::timeout, this, &AuditWindow::applyFilters);
-    for (QComboBox* combo : { m_action, m_outcome, m_since })
+    for (QComboBox* combo : { m_scope, m_action, m_outcome, m_since })
         connect(combo, &QComboBox::currentIndexChanged, this, &AuditWindow::applyFilters);
     connect(m_model, &AuditModel::loadingChanged, this, &AuditWindow::updateState);
     connect(m_model, &AuditModel::rowsInserted, this, &AuditWindow::selectWanted);
@@ -195,6 +202,7 @@ void AuditWindow::wire()
     connect(m_restore, &QPushButton::clicked, this, &AuditWindow::openRestore);
     connect(m_reload, &QPushButton::clicked, this, &AuditWindow::reload);
     connect(&m_session, &Session::deploymentChanged, this, &AuditWindow::followDeployment);
+    connect(&m_session, &Session::statusChanged, this, &AuditWindow::followNodes);
     // Also of a restore whose dialog was closed meanwhile.
     connect(&m_session.sentActs(), &SentActs::changed, this, [this] {
         if (m_session.sentActs().keys().isEmpty())
@@ -210,6 +218,42 @@ void AuditWindow::followDeployment()
     if (const Deployment* deployment = m_session.deployment())
         connect(deployment, &Deployment::writeAccessChanged, this, &AuditWindow::updateSelection);
     updateSelection();
+}
+
+void AuditWindow::setServers(const QList<ConnectionSpec>& masters)
+{
+    m_nodes.clear();
+    m_hasMovingMasters = false;
+    for (const ConnectionSpec& master : masters) {
+        for (const Endpoint& endpoint : master.endpoints)
+            m_nodes += endpoint.text();
+        if (master.topology == Topology::Sentinel || master.topology == Topology::Cluster)
+            m_hasMovingMasters = true;
+    }
+    m_scope->setItemText(0, m_hasMovingMasters ? tr("This environment") : tr("This deployment"));
+    m_scope->setToolTip(m_hasMovingMasters
+            ? tr("Entries may name a former master, so all servers of this environment are included.")
+            : QString());
+    m_scope->setCurrentIndex(0);
+    m_scope->setHidden(m_nodes.isEmpty());
+    applyFilters();
+    followNodes();
+}
+
+void AuditWindow::followNodes()
+{
+    const qsizetype known = m_nodes.size();
+    for (const NodeStatus& node : m_session.status().nodes) {
+        if (!node.name.isEmpty() && !m_nodes.contains(node.name))
+            m_nodes += node.name;
+    }
+    if (m_nodes.size() == known)
+        return;
+    m_scope->show();
+    if (m_wantedId > 0)
+        applyFilters();
+    else
+        reload();
 }
 
 void AuditWindow::showEntry(qint64 id)
@@ -245,6 +289,11 @@ AuditQuery AuditWindow::queryNow() const
     query.text = m_text->text().trimmed();
     query.action = m_action->currentData().toString();
     query.outcome = m_outcome->currentData().toString();
+    if (m_scope->currentIndex() == 0) {
+        query.nodes = m_nodes;
+        if (m_hasMovingMasters && m_session.deployment())
+            query.orEnvironment = m_session.deployment()->writeAccess().environment;
+    }
     const qint64 since = m_since->currentData().toLongLong();
     if (since > 0)
         query.sinceMs = SystemClock::instance().wallNow().toMSecsSinceEpoch() - since;
@@ -279,6 +328,8 @@ void AuditWindow::updateState()
         m_empty->setText(tr("Reading…"));
     else if (isFiltered)
         m_empty->setText(tr("No entries match the filters."));
+    else if (!m_model->query().nodes.isEmpty())
+        m_empty->setText(tr("There are no entries for this deployment. Select “All servers” to see the whole log."));
     else
         m_empty->setText(tr("The audit log is empty. Force-releases, restores and requests to enable writes\nare "
                             "recorded here before anything is sent to a server."));

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "deployment/auditbook.h"
+#include "redis/connectionuri.h"
 
 #include <QPointer>
 #include <QWidget>
@@ -30,6 +31,8 @@ public:
     /// `auditFile` empty: the standard place. The session outlives it.
     AuditWindow(const Session& session, const QString& auditFile, QWidget* parent = nullptr);
 
+    /// Limits the list to this deployment until the user selects all servers.
+    void setServers(const QList<ConnectionSpec>& masters);
     /// Reads again and selects this entry, where the filters let it through.
     void showEntry(qint64 id);
     /// The same, and asks whether it shall be put back.
@@ -54,6 +57,7 @@ private:
     void buildView();
     void wire();
     void followDeployment();
+    void followNodes();
     void applyFilters();
     [[nodiscard]] AuditQuery queryNow() const;
     void updateState();
@@ -72,6 +76,7 @@ private:
     MessageStrip* m_message;
     QSplitter* m_splitter;
     QLineEdit* m_text;
+    QComboBox* m_scope;
     QComboBox* m_action;
     QComboBox* m_outcome;
     QComboBox* m_since;
@@ -83,6 +88,8 @@ private:
     QPushButton* m_restore;
     QPushButton* m_reload;
     QPointer<RestoreDialog> m_restoreDialog;
+    QStringList m_nodes; // every address that the deployment has had in this session
+    bool m_hasMovingMasters = false; // Sentinel or Cluster: entries may name a former master
     qint64 m_wantedId = 0; // to be selected when it has come
     bool m_restoreWanted = false; // and then to be restored
 };

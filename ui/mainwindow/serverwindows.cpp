@@ -72,7 +72,11 @@ QWidget* ServerWindows::makeStressLab()
 
 QWidget* ServerWindows::makeAuditWindow()
 {
-    return new AuditWindow(m_context.session, m_context.auditFile, m_context.window);
+    auto* audit = new AuditWindow(m_context.session, m_context.auditFile, m_context.window);
+    const auto tell = [this, audit] { audit->setServers(m_connector.choice().masters()); };
+    connect(&m_context.session, &Session::deploymentChanged, audit, tell);
+    tell();
+    return audit;
 }
 
 } // namespace lockscope
