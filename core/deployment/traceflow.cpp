@@ -114,7 +114,9 @@ void TraceFlow::start(bool force)
     request.hasConsent = true;
     request.force = force && offersForce();
     m_report.reset();
+    m_reportKey = request.scope.key;
     m_error.reset();
+    m_reportStart = SystemClock::instance().wallNow();
     const QFuture<Result<TraceReport>> future = m_deployment->trace(request);
     setStep(Step::Running);
     onFinished(future, this, [this, generation = m_generation](const Result<TraceReport>& report) {

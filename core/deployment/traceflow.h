@@ -43,6 +43,9 @@ public:
     /// Whether `force` makes a difference: it also starts MONITOR if the load is unknown.
     [[nodiscard]] bool offersForce() const { return needsForce() || m_preflight.isLoadUnknown; }
     [[nodiscard]] const std::optional<TraceReport>& report() const { return m_report; } ///< live or final
+    /// The key that report() was limited to; empty: all locks. request() may already describe the next trace.
+    [[nodiscard]] const std::optional<QByteArray>& reportKey() const { return m_reportKey; }
+    [[nodiscard]] const QDateTime& reportStart() const { return m_reportStart; } ///< by this machine's clock
     [[nodiscard]] const std::optional<Error>& error() const { return m_error; } ///< of the last check or trace
     [[nodiscard]] const LockTraces& locks() const { return m_locks; }
 
@@ -64,6 +67,8 @@ private:
     TraceRequest m_request;
     TracePreflight m_preflight;
     std::optional<TraceReport> m_report;
+    std::optional<QByteArray> m_reportKey;
+    QDateTime m_reportStart;
     std::optional<Error> m_error;
     LockTraces m_locks;
     QTimer m_remeasure;

@@ -63,6 +63,7 @@ TracePage::TracePage(const Session& session, QWidget* parent)
     , m_names(new QPushButton(tr("H&ost names…"), this))
     , m_save(new QPushButton(tr("&Save"), this))
     , m_message(new MessageStrip(this))
+    , m_origin(textLabel({}, this))
     , m_summary(new MessageStrip(this))
     , m_empty(textLabel({}, this))
     , m_results(new QSplitter(Qt::Vertical, this))
@@ -77,6 +78,10 @@ TracePage::TracePage(const Session& session, QWidget* parent)
     setWindowTitle(tr("Trace"));
     m_message->setObjectName(QStringLiteral("traceMessage"));
     m_message->setClosable(true);
+    m_origin->setObjectName(QStringLiteral("traceOrigin"));
+    QFont bold = m_origin->font();
+    bold.setBold(true);
+    m_origin->setFont(bold);
     m_empty->setAlignment(Qt::AlignCenter);
     m_empty->setForegroundRole(QPalette::PlaceholderText);
     TraceFlow& flow = m_trace.flow();
@@ -84,6 +89,7 @@ TracePage::TracePage(const Session& session, QWidget* parent)
     layout->addLayout(buildHeader());
     layout->addWidget(m_message);
     layout->addWidget(new TraceConsent(flow, this));
+    layout->addWidget(m_origin);
     layout->addWidget(m_summary);
     layout->addWidget(m_empty, 1);
     layout->addWidget(buildResults(), 1);
@@ -224,12 +230,14 @@ void TracePage::refreshReport()
     const TraceReport* report = shownReport();
     refreshControls();
     m_empty->setVisible(!report);
+    m_origin->setVisible(report != nullptr);
     m_results->setVisible(report != nullptr);
     m_tree->showReport(report ? *report : TraceReport());
     showFindings(report ? *report : TraceReport());
     if (report) {
         showSummary(*report);
     } else {
+        m_origin->clear();
         m_summary->clear();
         m_marked.clear();
     }
@@ -238,6 +246,13 @@ void TracePage::refreshReport()
 
 void TracePage::showSummary(const TraceReport& report)
 {
+    // The scope selector above may already name the lock of the next trace.
+    const std::optional<QByteArray>& key = m_trace.flow().reportKey();
+    const QString start = m_trace.flow().reportStart().toLocalTime().toString(QStringLiteral("yyyy-MM-dd HH:mm:ss"));
+    const QString origin = key
+        ? tr("Results for %1 and its wait chain, traced at %2.").arg(displayText(*key, longestTracePageKey), start)
+        : tr("Results for all locks, traced at %1.").arg(start);
+    m_origin->setText(report.isFinal ? origin + u' ' + tr("Times are relative to the end of the trace.") : origin);
     QStringList details = report.notes;
     if (report.stop != TraceStop::None)
         details.prepend(tr("The report is incomplete. %1").arg(report.stopDetail));

@@ -73,6 +73,7 @@ private:
     QPushButton* m_names;
     QPushButton* m_save;
     MessageStrip* m_message;
+    QLabel* m_origin; // scope and time of the results
     MessageStrip* m_summary;
     QLabel* m_empty;
     QSplitter* m_results;

@@ -19,6 +19,7 @@
 #include <QComboBox>
 #include <QGuiApplication>
 #include <QJsonDocument>
+#include <QLabel>
 #include <QSpinBox>
 
 namespace lockscope {
@@ -152,6 +153,7 @@ private Q_SLOTS:
     void cleanup() { Presentation::instance().setOn(false); }
     void needsConsentAndAnOverride();
     void showsResultsWhileTheTokenHolds();
+    void resultsStateTheirOwnScopeAndTime();
     void keepsAHolderUntilItsHoldEnds();
     void keepsAResultThatALaterTraceCouldNotRead();
     void tracesFromTheForceReleaseDialog();
@@ -247,6 +249,34 @@ void TracePageTest::keepsAResultThatALaterTraceCouldNotRead()
         traces.add(report);
         QCOMPARE(traces.find(record).has_value(), state != TracedLock::State::Free);
     }
+}
+
+void TracePageTest::resultsStateTheirOwnScopeAndTime()
+{
+    TracedWindow ui;
+    ui.fixture.client.run({ "SET", "lock:other", "worker-1", "PX", "600000" });
+    QVERIFY(ui.open());
+    const auto traceBriefly = [&ui] {
+        return ui.consent(ui.page()) && ui.waitUntil([&ui] { return ui.flow().report().has_value(); })
+            && ui.cancel(ui.page());
+    };
+    const QDateTime before = QDateTime::currentDateTime();
+    ui.trigger(ActionId::Trace);
+    QVERIFY(traceBriefly());
+    const auto* origin = ui.page().findChild<QLabel*>(QStringLiteral("traceOrigin"));
+    QVERIFY(origin && origin->isVisible());
+    QVERIFY(ui.flow().reportStart() >= before);
+    const QString ofAll = origin->text();
+    QVERIFY(ofAll.contains(ui.flow().reportStart().toLocalTime().toString(u"yyyy-MM-dd HH:mm:ss")));
+
+    QVERIFY(ui.select("lock:other"));
+    ui.trigger(ActionId::Trace);
+    QVERIFY(ui.reaches(TraceFlow::Step::AwaitingConsent));
+    QVERIFY(ui.flow().request().scope.key);
+    QVERIFY(origin->isVisible() && origin->text() == ofAll && !ofAll.contains(u"lock:other"));
+    keepTracePictures(ui.window, QStringLiteral("trace-earlier-results"), { { 1024, 640 } });
+    QVERIFY(traceBriefly());
+    QVERIFY(origin->text().contains(u"lock:other"));
 }
 
 void TracePageTest::keepsAHolderUntilItsHoldEnds()
