@@ -139,7 +139,7 @@ void CompletenessStrip::refresh()
     if (silentFor)
         m_badge->setState(
             Tone::Warning, QStringLiteral("state-stale"), tr("No reply for %1").arg(durationText(*silentFor)));
-    else if (completeness.complete && !isLinked)
+    else if (!isLinked)
         m_badge->setState(Tone::Warning, QStringLiteral("state-stale"), tr("Outdated"));
     else if (isReading)
         m_badge->setState(Tone::Warning, QStringLiteral("state-due"), tr("Partial, scanning"));

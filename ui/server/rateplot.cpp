@@ -142,10 +142,9 @@ void RatePlot::draw(const RateHistory& history, qint64 spanMs, qint64 nowMs)
             continue;
         times.append(double(sample.atMs) / 1000);
         values.append(sample.isLinked ? value : std::numeric_limits<double>::quiet_NaN());
-        if (sample.isLinked) {
+        last = values.constLast(); // unknown while the server is unreachable
+        if (sample.isLinked)
             top = std::max(top, value);
-            last = value;
-        }
     }
     m_plot->graph()->setData(times, values, true);
     m_plot->xAxis->setRange(double(nowMs - spanMs) / 1000, double(nowMs) / 1000);
