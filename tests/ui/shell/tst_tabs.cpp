@@ -1,7 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "audit/auditappender.h"
+#include "audit/auditmodel.h"
+#include "audit/auditwindow.h"
 #include "audit/restoredialog.h"
 #include "common/badge.h"
+#include "common/figure.h"
+#include "common/locktext.h"
+#include "common/messagestrip.h"
+#include "connections/completenessstrip.h"
 #include "connections/connector.h"
+#include "locktable/lockcolumns.h"
 #include "mainwindow/pastcontrol.h"
 #include "operations/acquiredialog.h"
 #include "operations/armdialog.h"
@@ -11,6 +19,7 @@
 #include "past/recordingkeeper.h"
 #include "recording/lockrecorder.h"
 #include "redis/sandboxserver.h"
+#include "server/rateplot.h"
 #include "shell/deploymenttabbar.h"
 #include "shell/storedtabs.h"
 #include "support/await.h"
@@ -19,6 +28,8 @@
 #include "ui/onscreen.h"
 #include "ui/shell/shellfixture.h"
 
+#include <QComboBox>
+#include <QLabel>
 #include <QLineEdit>
 #include <QSignalSpy>
 #include <QTreeWidget>
@@ -42,6 +53,10 @@ private Q_SLOTS:
     void tabsAreRestoredUnarmedAndWithoutSecrets();
     void damagedStoredTabsAreSkippedOrProtected();
     void aStartWithoutTargetProbesTheLocalServer();
+    void preferencesDoNotInterruptTheRecording();
+    void productionProtectsTabsThatAreAlreadyOpen();
+    void theAuditPageListsItsOwnDeployment();
+    void aDeadServerShowsNoCurrentFigures();
 
 private:
     static constexpr int patience = ShellFixture::patience;
@@ -342,6 +357,115 @@ void TabsTest::aStartWithoutTargetProbesTheLocalServer()
     QTRY_VERIFY_WITH_TIMEOUT(m_fixture->shell->currentTab(), patience);
     QVERIFY(m_fixture->shell->currentTab()->view()->isVisible());
     QTRY_COMPARE_WITH_TIMEOUT(m_fixture->shell->currentTab()->summary().health, TabHealth::Live, patience);
+}
+
+void TabsTest::preferencesDoNotInterruptTheRecording()
+{
+    openBoth();
+    const RecordingKeeper& keeper = m_firstTab->past()->keeper();
+    BlockingClient(m_first->socketPath()).run({ "SET", "lock:before", "worker-2", "PX", "600000" });
+    QTRY_VERIFY_WITH_TIMEOUT(keeper.status() && keeper.status()->events > 0, patience);
+    const qint64 since = keeper.status()->sinceMs;
+    m_firstTab->applySettings(false);
+    QCOMPARE(keeper.status()->sinceMs, since);
+    QVERIFY(keeper.status()->isWriting);
+
+    // The new recorder gets the file at its first attempt.
+    m_fixture->settings.setValue(Setting::RecordingDays, 3);
+    m_firstTab->applySettings(false);
+    QVERIFY(keeper.status()->sinceMs != since);
+    QVERIFY(keeper.status()->isWriting);
+    BlockingClient(m_first->socketPath()).run({ "SET", "lock:after", "worker-2", "PX", "600000" });
+    QTRY_VERIFY_WITH_TIMEOUT(keeper.status()->events > 0, patience);
+    m_firstTab->connectTo(ConnectionChoice(m_firstTab->connector().choice()));
+    QVERIFY(keeper.status()->isWriting);
+}
+
+void TabsTest::productionProtectsTabsThatAreAlreadyOpen()
+{
+    m_secondTab = m_fixture->shell->openAddress({ m_second->tcpSpec() });
+    m_firstTab = m_fixture->shell->openAddress({ m_first->tcpSpec() });
+    QTRY_VERIFY_WITH_TIMEOUT(m_fixture->action(ActionId::Acquire)->isEnabled(), patience);
+    acquireInFirstTab();
+    const MainWindow* saved = m_fixture->shell->openSaved(
+        m_fixture->save(QStringLiteral("a"), m_first->tcpSpec(), Environment::Production));
+    QTRY_VERIFY_WITH_TIMEOUT(saved->deployment(), patience);
+    QVERIFY(m_firstTab->deployment()->writeAccess().needsArming());
+    QTRY_COMPARE_WITH_TIMEOUT(m_firstTab->summary().health, TabHealth::Live, patience);
+    QCOMPARE(m_firstTab->summary().environment, Environment::Production);
+    QVERIFY(!m_firstTab->registry().action(ActionId::Acquire)->isEnabled());
+    m_fixture->shell->setCurrentTab(m_firstTab);
+    QVERIFY(std::ranges::any_of(m_firstTab->findChildren<MessageStrip*>(), [](const MessageStrip* strip) {
+        return strip->isVisible() && strip->text().contains(u"another tab") && !strip->detail().isEmpty();
+    }));
+    keepPicture(*m_fixture->shell, QStringLiteral("shell-protected-tab"));
+    QCOMPARE(m_secondTab->deployment()->writeAccess().environment, Environment::Unspecified);
+}
+
+void TabsTest::theAuditPageListsItsOwnDeployment()
+{
+    openBoth(Environment::Staging);
+    const QString here = m_first->tcpSpec().endpoint().text();
+    const auto intent = [](const QString& server, Environment environment) {
+        AuditIntent made;
+        made.server = server;
+        made.action = auditaction::forceRelease;
+        made.environment = environment;
+        return made;
+    };
+    VERIFY_RESULT(AuditAppender(m_fixture->folder.filePath(QStringLiteral("audit.sqlite")))
+                      .appendIntents({ intent(here, Environment::Staging),
+                          intent(QStringLiteral("a:1,%1,b:2").arg(here), Environment::Staging),
+                          intent(QStringLiteral("former-master:6379"), Environment::Staging),
+                          intent(here + u'0', Environment::Production) }));
+    auto* audit = qobject_cast<AuditWindow*>(m_firstTab->pages().open(ActionId::ShowAudit));
+    QVERIFY(audit);
+    QTRY_COMPARE_WITH_TIMEOUT(audit->model()->total(), 2, patience);
+    auto* scope = m_fixture->visible<QComboBox>("auditScope");
+    QVERIFY(scope);
+    keepPicture(*m_fixture->shell, QStringLiteral("shell-audit-scope"));
+    scope->setCurrentIndex(1);
+    QTRY_COMPARE_WITH_TIMEOUT(audit->model()->total(), 4, patience);
+    // After a failover, the address of the former master is not known.
+    for (const Topology topology : { Topology::Sentinel, Topology::Cluster }) {
+        ConnectionSpec spec = m_first->tcpSpec();
+        spec.topology = topology;
+        audit->setServers({ spec });
+        QTRY_COMPARE_WITH_TIMEOUT(audit->model()->total(), 3, patience);
+    }
+}
+
+void TabsTest::aDeadServerShowsNoCurrentFigures()
+{
+    const SteadyTime now = SteadyTime() + std::chrono::hours(10);
+    LockRecord lock;
+    lock.firstSeen = lock.verifiedAt = now - std::chrono::minutes(1);
+    lock.acquiredAt = now - std::chrono::minutes(6);
+    lock.isAcquiredAtEarliest = true;
+    QVERIFY(lockCellText(lock, LockColumn::Held, now).startsWith(u'≤'));
+    lock.state = LockState::Stale;
+    QVERIFY(lockCellText(lock, LockColumn::Held, now).startsWith(u'≥'));
+    QVERIFY(heldText(lock, now).startsWith(u"at least"));
+
+    RateHistory history;
+    WatchStatus status;
+    status.link = LinkState::Ready;
+    history.note(status, 1000);
+    RatePlot plot(Rate::Commands, QStringLiteral("rate"), {});
+    plot.show();
+    plot.draw(history, 60'000, 1000);
+    QVERIFY(!visibleText(plot).contains(unknownFigure()));
+    status.link = LinkState::Lost;
+    history.note(status, 2000);
+    plot.draw(history, 60'000, 2000);
+    QVERIFY(visibleText(plot).contains(unknownFigure()));
+
+    openBoth();
+    m_first->kill();
+    QTRY_COMPARE_WITH_TIMEOUT(m_firstTab->summary().health, TabHealth::Unreachable, patience);
+    const QList<Badge*> badges = m_firstTab->findChild<CompletenessStrip*>()->findChildren<Badge*>();
+    const auto isOutdated = [](const Badge* badge) { return badge->isVisible() && badge->text() == u"Outdated"; };
+    QTRY_VERIFY_WITH_TIMEOUT(std::ranges::any_of(badges, isOutdated), patience);
 }
 
 } // namespace lockscope
