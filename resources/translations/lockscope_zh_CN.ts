@@ -2891,6 +2891,30 @@ are recorded here before anything is sent to a server.</source>
         <source>The log has %1 rows. To detect truncation later, keep a copy of the last hash in a safe place: %2</source>
         <translation>日志共 %1 行。为便于日后发现截断，请妥善保存最后一个哈希值：%2</translation>
     </message>
+    <message>
+        <source>Servers</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>This deployment</source>
+        <translation>当前部署</translation>
+    </message>
+    <message>
+        <source>All servers</source>
+        <translation>所有服务器</translation>
+    </message>
+    <message>
+        <source>This environment</source>
+        <translation>当前环境</translation>
+    </message>
+    <message>
+        <source>Entries may name a former master, so all servers of this environment are included.</source>
+        <translation>记录中可能是以前的主节点，因此包含当前环境的所有服务器。</translation>
+    </message>
+    <message>
+        <source>There are no entries for this deployment. Select “All servers” to see the whole log.</source>
+        <translation>当前部署没有记录。选择“所有服务器”可查看完整日志。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::BatchRestoreDialog</name>
@@ -7249,6 +7273,14 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Another program is updating the connections. Try again.</source>
         <translation>另一个程序正在更新连接列表，请重试。</translation>
+    </message>
+    <message>
+        <source>This server was opened as production in another tab, so this tab has reconnected with writes disabled.</source>
+        <translation>此服务器已在另一个标签页中作为生产环境打开，因此本标签页已重新连接并禁用写入。</translation>
+    </message>
+    <message>
+        <source>The locks that you held in this tab are no longer renewed and will expire.</source>
+        <translation>你在本标签页中持有的锁不再续期，将会过期。</translation>
     </message>
 </context>
 <context>
@@ -19470,6 +19502,18 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>The lock table will now list %1 whenever the key exists.</source>
         <translation>现在只要键 %1 存在，表格就会列出它。</translation>
+    </message>
+    <message>
+        <source>Results for %1 and its wait chain, traced at %2.</source>
+        <translation>%1 及其等待链的结果，追踪时间：%2。</translation>
+    </message>
+    <message>
+        <source>Results for all locks, traced at %1.</source>
+        <translation>所有锁的结果，追踪时间：%1。</translation>
+    </message>
+    <message>
+        <source>Times are relative to the end of the trace.</source>
+        <translation>时间相对于追踪结束的时刻。</translation>
     </message>
 </context>
 <context>
