@@ -440,7 +440,7 @@ void NodeWatcher::schedulePass(Milliseconds wait)
 Milliseconds NodeWatcher::passInterval() const
 {
     if (hearsEverything())
-        return restAfterPass(m_passes.lastDuration(), m_keyCount, m_rarity);
+        return restWhenQuiet(restAfterPass(m_passes.lastDuration(), m_keyCount, m_rarity), m_quietPasses);
     return m_rarity * (m_options.pace == Pace::Full ? 100ms : m_options.pace == Pace::Gentle ? 2000ms : 500ms);
 }
 
@@ -470,6 +470,7 @@ void NodeWatcher::handlePassCompleted()
     if (!m_gap.isWhole())
         m_verifier.lossCheck().pulse(false); // the replication offset that includes the locks just found
     m_verifier.budget().setLifted(false);
+    m_quietPasses = m_gap.isWhole() ? m_quietPasses + 1 : 0;
     m_gap.close();
     Q_EMIT statusChanged();
     Q_EMIT passCompleted();
@@ -567,6 +568,7 @@ TrafficCounters NodeWatcher::traffic() const
 void NodeWatcher::handleEvent(const KeyEvent& event)
 {
     ++m_eventsTotal;
+    m_quietPasses = 0;
     if (m_probed && !stalledSinceMs())
         m_verifier.handleEvent(event, m_gap.isWhole());
 }

@@ -120,6 +120,7 @@ private:
     bool m_isDeepWanted = false; ///< until a deep pass has completed
     bool m_isNoTouchOn = false; ///< CLIENT NO-TOUCH, on this connection
     quint64 m_deferredBefore = 0; ///< LockVerifier::deferred() after the last pass
+    int m_quietPasses = 0; ///< completed since the last event or gap
     bool m_awaitsLossCheck = false; ///< a pass has ended, and some of its readings are deferred
     SteadyTime m_flushPassAt {}; ///< when a flush last made us look
     SteadyTime m_pulsedAt {}; ///< steadyNow(); valid while m_pulseTimer is active

@@ -11,6 +11,8 @@ namespace {
 
 using namespace std::chrono_literals;
 constexpr auto statusInterval = 250ms;
+/// Health checks make an idle watch's own traffic fluctuate, which is not worth waking every consumer for.
+constexpr auto trafficStatusInterval = 1500ms;
 /// How long a lock may be on its way to a quorum, or from one, before it is shown as one that has none.
 constexpr auto settleTime = 200ms;
 
@@ -70,6 +72,7 @@ public:
     SteadyTime statusSignalledAt {};
     bool statusDirty = false; ///< the consumer has not got the newest
     bool statusPending = false; ///< statusChanged() is owed
+    bool trafficPending = false; ///< the command or byte rate has changed since the last statusChanged()
     bool announced = false;
     bool minoritiesRead = false; ///< a single listing: once more, after all masters were read
     bool isConcluded = false;
@@ -168,11 +171,12 @@ void WatchEngine::Private::tick()
     status.eventsPerSecond = eventMeter.update(now, status.eventsTotal);
     status.commandsPerSecond = commandMeter.update(now, traffic.commands);
     status.bytesPerSecond = byteMeter.update(now, traffic.bytesSent + traffic.bytesReceived);
-    const bool moved = rates[0] != status.eventsPerSecond || rates[1] != status.commandsPerSecond
-        || rates[2] != status.bytesPerSecond;
+    trafficPending = trafficPending || rates[1] != status.commandsPerSecond || rates[2] != status.bytesPerSecond;
+    const bool moved
+        = rates[0] != status.eventsPerSecond || (trafficPending && now - statusSignalledAt >= trafficStatusInterval);
     if (!moved && !statusPending && !status.completeness.passRunning && !passWasRunning)
         return;
-    statusPending = false;
+    statusPending = trafficPending = false;
     statusDirty = true;
     statusSignalledAt = now;
     noteChange();

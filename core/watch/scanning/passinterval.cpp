@@ -23,4 +23,11 @@ Milliseconds restAfterPass(Milliseconds pass, qint64 keys, int rarity)
     return std::min(std::max(pass * restPerPass, shortestRest) * rarity, longestRest);
 }
 
+Milliseconds restWhenQuiet(Milliseconds rest, int quietPasses)
+{
+    constexpr int passesUntilQuiet = 10;
+    constexpr Milliseconds quietRest = 5s;
+    return quietPasses < passesUntilQuiet ? rest : std::max(rest, quietRest);
+}
+
 } // namespace lockscope

@@ -13,4 +13,7 @@ inline constexpr qint64 quickStartKeys = 10'000;
 /// negative while it is not known. `rarity`: so many times longer, for one of many databases.
 [[nodiscard]] Milliseconds restAfterPass(Milliseconds pass, qint64 keys, int rarity = 1);
 
+/// Lengthens `rest` once `quietPasses` consecutive passes have completed without any event.
+[[nodiscard]] Milliseconds restWhenQuiet(Milliseconds rest, int quietPasses);
+
 } // namespace lockscope

@@ -13,6 +13,8 @@ using namespace std::chrono_literals;
 
 constexpr auto turnInterval = 50ms;
 constexpr int turnsPerSecond = 20;
+/// For a small table in which no lock was due, because timer wakeups are most of an idle watch's CPU time.
+constexpr auto idleTurnInterval = 250ms;
 /// Known locks are read again in turn, each at most once in this time.
 constexpr auto verifyRound = 1500ms;
 /// Even without a limit the round of re-reading is only a round.
@@ -272,11 +274,12 @@ void LockVerifier::verifyInTurn()
     const LockStore& store = m_tracker.store();
     const quint32 slots = store.slotCount();
     // Reviewing a small table more than about twice per second only costs idle CPU time.
-    if (m_tracker.reviewHolds(std::min(reviewedPerTurn, 2 * slots / turnsPerSecond + 1)))
+    const auto reviewed = quint32(2 * qint64(slots) * m_turnTimer.interval() / 1000 + 1);
+    if (m_tracker.reviewHolds(std::min(reviewedPerTurn, reviewed)))
         Q_EMIT changed();
     const double rate = m_budget.isLimited() ? m_budget.keysPerSecond() : unlimitedRate;
     const int keysPerTurn = std::max(1, int(rate / turnsPerSecond));
-    if (slots == 0 || m_queue.backlog() - m_queue.passBacklog() > size_t(keysPerTurn))
+    if (m_queue.backlog() - m_queue.passBacklog() > size_t(keysPerTurn))
         return; // changes come first
     const int enough = std::min(keysPerTurn, int(store.size() / 20) + 1);
     // A cluster that is down answers SCAN, refuses to have keys read, and tells nobody: one is read however quiet it
@@ -293,6 +296,10 @@ void LockVerifier::verifyInTurn()
         m_queue.request(slot.record().key, VerifyQueue::Priority::Background, {});
         ++asked;
     }
+    const bool isIdle = slots <= reviewedPerTurn && m_queue.backlog() == 0;
+    if (const Milliseconds interval = isIdle ? idleTurnInterval : turnInterval;
+        interval != m_turnTimer.intervalAsDuration())
+        m_turnTimer.start(interval);
 }
 
 /// Where every change is heard, a lock that nobody doubts is read again only in case something went by unheard.

@@ -40,6 +40,8 @@ void PassRestTest::restsTenTimesThePass()
     QFETCH(int, rest);
     QCOMPARE(restAfterPass(Milliseconds(pass), keys).count(), rest);
     QCOMPARE(restAfterPass(Milliseconds(pass), keys, 3).count(), std::min(3 * rest, 120'000));
+    QCOMPARE(restWhenQuiet(Milliseconds(rest), 9).count(), rest);
+    QCOMPARE(restWhenQuiet(Milliseconds(rest), 10).count(), std::max(rest, 5000));
 }
 
 } // namespace lockscope
