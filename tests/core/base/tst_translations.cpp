@@ -78,7 +78,7 @@ void TranslationsTest::locksAreCounted_data()
     QTest::newRow("one") << QStringLiteral("en_GB") << 1 << QStringLiteral("1 lock");
     QTest::newRow("many") << QStringLiteral("en_GB") << 49 << QStringLiteral("49 locks");
     QTest::newRow("C") << QStringLiteral("C") << 1 << QStringLiteral("1 lock");
-    QTest::newRow("Chinese") << QStringLiteral("zh_CN") << 49 << QString::fromUtf8("49 把锁");
+    QTest::newRow("Chinese") << QStringLiteral("zh_CN") << 49 << QString::fromUtf8("49 个锁");
 }
 
 void TranslationsTest::locksAreCounted()
