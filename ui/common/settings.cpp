@@ -41,7 +41,6 @@ constexpr SettingEntry settingTable[settingCount] = {
     { Setting::Listen, "connections/listen", QMetaType::QString },
     { Setting::VerifyRate, "connections/budget", QMetaType::Int },
     { Setting::Environments, "connections/environments", QMetaType::QStringList },
-    { Setting::LabGeometry, "lab/geometry", QMetaType::QByteArray },
     { Setting::ShowBrief, "table/showBrief", QMetaType::Bool },
     { Setting::StressLab, "lab/run", QMetaType::QByteArray },
     { Setting::RecordingOff, "recording/off", QMetaType::Bool },

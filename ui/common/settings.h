@@ -26,7 +26,6 @@ enum class Setting : quint8 {
     Listen, ///< as listenChoiceName() says
     VerifyRate, ///< keys a second; 0: the default
     Environments,
-    LabGeometry,
     ShowBrief, ///< short-lived locks one by one
     StressLab, ///< what the last run was told, as JSON; without addresses
     RecordingOff, ///< nothing is recorded, whatever is watched
