@@ -110,11 +110,15 @@ bool KeyHistory::canHappen(const State& state, const LockOperation& operation) c
     return false;
 }
 
+qint64 KeyHistory::earliestExpiry(const LockOperation& operation) const
+{
+    return m_model.hasLease ? operation.invoked + m_model.ttlNs - m_model.slackNs : LockOperation::never;
+}
+
 KeyHistory::State KeyHistory::after(const State& state, quint32 index) const
 {
     const LockOperation& operation = m_operations[index];
-    const qint64 expires
-        = m_model.hasLease ? operation.invoked + m_model.ttlNs - m_model.slackNs : LockOperation::never;
+    const qint64 expires = earliestExpiry(operation);
     State next = state;
     next.done.push_back(index);
     if (operation.outcome == LockOperation::Outcome::Refused)
@@ -196,9 +200,24 @@ void KeyHistory::takeBackFirst(const State& state, quint32 index, qint64 now, in
     }
 }
 
+// A reply can be delayed for longer than the TTL, so the lease of a pending grant or renewal may already have started
+// and expired.
+void KeyHistory::expireFirst(const State& state, quint32 index, qint64 now, int depth, std::vector<State>& found)
+{
+    if (isDone(state, index) || depth >= mostSteps || found.size() > mostStates)
+        return;
+    for (const quint32 other : m_pending) {
+        const LockOperation& late = m_operations[other];
+        if (other != index && late.phase != LockPhase::Release && late.outcome == LockOperation::Outcome::Ok
+            && earliestExpiry(late) <= now && !isDone(state, other) && canHappen(state, late))
+            reach(after(state, other), index, now, depth + 1, found);
+    }
+}
+
 void KeyHistory::reach(const State& state, quint32 index, qint64 now, int depth, std::vector<State>& found)
 {
     const LockOperation& operation = m_operations[index];
+    expireFirst(state, index, now, depth, found);
     if (isDone(state, index) || canHappen(state, operation)) {
         add(found, isDone(state, index) ? state : after(state, index));
         if (operation.mode == SectionMode::Permit && operation.phase == LockPhase::Release)

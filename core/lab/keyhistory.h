@@ -44,6 +44,9 @@ private:
     void reach(const State& state, quint32 operation, qint64 now, int depth, std::vector<State>& found);
     void fillFirst(const State& state, quint32 operation, qint64 now, int depth, std::vector<State>& found);
     void takeBackFirst(const State& state, quint32 operation, qint64 now, int depth, std::vector<State>& found);
+    void expireFirst(const State& state, quint32 operation, qint64 now, int depth, std::vector<State>& found);
+    /// When the lease that an acquire or a renewal starts can end at the earliest, in ns.
+    [[nodiscard]] qint64 earliestExpiry(const LockOperation& operation) const;
     [[nodiscard]] bool canHappen(const State& state, const LockOperation& operation) const;
     [[nodiscard]] bool isRefused(const State& state, SectionMode mode) const;
     [[nodiscard]] State after(const State& state, quint32 operation) const;

@@ -74,8 +74,8 @@ QLatin1StringView outcomeName(LockOperation::Outcome outcome)
 }
 
 /// Libraries differ in what a refusal and the result of a release mean, so only an adapter's grants are evidence.
-/// The checker lets an operation take effect as late as possible, and cannot explain a delayed reply to a grant or a
-/// renewal that was over by then. Leaving those out can only remove constraints; the referee still checks renewals.
+/// A library may retry within one call, so a grant that took longer than the TTL says nothing about its lease. Leaving
+/// out those grants and the renewals can only remove constraints; the referee still checks renewals.
 void keepAdapterEvidence(std::vector<LockOperation>& history, const LockModel& model)
 {
     std::erase_if(history, [&model](const LockOperation& operation) {

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/linearizability.h"
+#include "support/testseed.h"
 
 #include <QElapsedTimer>
 #include <QRandomGenerator>
 #include <QTest>
 
 #include <ctime>
+#include <map>
 
 using namespace lockscope;
 
@@ -69,6 +71,7 @@ private Q_SLOTS:
     void semaphoresCountPermits();
     void aSemaphoreMayHaveBeenFullInBetween();
     void readersShareAndWritersDoNot();
+    void delaysNeverMakeACorrectLockFail();
     void theCounterExampleIsMinimal();
     void aMillionOperationsInThirtySeconds();
     void itCanBeEnded();
@@ -88,6 +91,14 @@ void LinearizabilityTest::histories_data()
     row("granted within the lease", false, { acquire(1, 0, 10), acquire(2, 900, 999) });
     row("granted within a renewed lease", false, { acquire(1, 0, 10), renewal(1, 500, 510), acquire(2, 1200, 1210) });
     row("renewed after it was lost", false, { acquire(1, 0, 10), acquire(2, 1100, 1110), renewal(1, 1200, 1210) });
+    row("a grant expired before its reply arrived", true,
+        { acquire(1, 0, 2000), acquire(2, 1500, 1510), release(2, 2100, 2110), lost(1, 2200, 2210) });
+    row("a delayed grant within another lease", false,
+        { acquire(2, 0, 10), acquire(1, 20, 900), release(2, 950, 960) });
+    row("a renewal expired before its reply arrived", true,
+        { acquire(1, 0, 10), renewal(1, 500, 2000), acquire(2, 1600, 1610) });
+    row("granted within a lease whose renewal was delayed", false,
+        { acquire(1, 0, 10), renewal(1, 500, 2000), acquire(2, 1200, 1210) });
     row("refused while held", true, { acquire(1, 0, 10), refusal(2, 15, 18), release(1, 20, 30) });
     row("refused while the grant was under way", true, { acquire(1, 0, 50), refusal(2, 10, 20) });
     row("refused while the release was under way", true, { acquire(1, 0, 10), release(1, 20, 90), refusal(2, 50, 60) });
@@ -163,6 +174,52 @@ static std::vector<LockOperation> soundHistory(int sections, quint32 clients, qu
         free[key] = start + 45;
     }
     return history;
+}
+
+/// The history of a correct lock with a TTL, whose requests and replies are sometimes delayed for longer than the TTL.
+static std::vector<LockOperation> delayedHistory(quint32 clients, int operations, QRandomGenerator& random)
+{
+    const auto delay = [&random] { return 1 + random.bounded(random.bounded(6) == 0 ? 3 * ttl : ttl / 10); };
+    std::multimap<qint64, LockOperation> arrivals;
+    for (quint32 client = 1; client <= clients; ++client)
+        arrivals.emplace(delay(), acquire(client, 0, 0));
+    std::vector<LockOperation> history;
+    quint64 holder = 0;
+    qint64 expires = 0;
+    while (!arrivals.empty()) {
+        auto [now, operation] = *arrivals.begin();
+        arrivals.erase(arrivals.begin());
+        const bool isHeld = now < expires;
+        const bool succeeds = operation.phase == LockPhase::Acquire ? !isHeld : isHeld && holder == operation.grant();
+        if (succeeds) {
+            holder = operation.grant();
+            expires = operation.phase == LockPhase::Release ? 0 : now + ttl;
+        }
+        operation.outcome = succeeds ? Outcome::Ok : Outcome::Refused;
+        operation.returned = now + delay();
+        history.push_back(operation);
+        if (std::ssize(history) >= operations)
+            continue;
+        if (succeeds && operation.phase != LockPhase::Release) {
+            operation.phase = random.bounded(3) == 0 ? LockPhase::Renew : LockPhase::Release;
+        } else {
+            operation.phase = LockPhase::Acquire;
+            ++operation.section;
+        }
+        operation.invoked = operation.returned + delay();
+        arrivals.emplace(operation.invoked + delay(), operation);
+    }
+    return history;
+}
+
+void LinearizabilityTest::delaysNeverMakeACorrectLockFail()
+{
+    QRandomGenerator random(testSeed());
+    for (int round = 0; round < 500; ++round) {
+        const LinearizabilityVerdict verdict
+            = checker().check(delayedHistory(2 + random.bounded(4U), 60, random), std::atomic<bool>(false));
+        QCOMPARE(int(verdict.kind), int(Verdict::Linearizable));
+    }
 }
 
 void LinearizabilityTest::theCounterExampleIsMinimal()
