@@ -183,6 +183,7 @@ quint32 HistoryMaker::open(quint32 lock, TokenPrint token, bool isFromKnown)
     const quint32 open = m_firstFree;
     m_firstFree = m_open[open].next;
     Present& present = m_present[lock];
+    present.staleSinceMs = 0;
     m_open[open] = { {}, quint32(m_history->intervals.size()), std::exchange(present.firstOpen, open) };
     m_history->intervals.emplace_back(); // written when it ends
     HeldInterval& held = m_open[open].held;
@@ -349,6 +350,13 @@ void HistoryMaker::onLock(quint32 slot)
     noteHolders(lock, now);
     m_present[lock].segment = m_segment;
     noteWaiters(lock, now.waiters);
+    qint64& staleSinceMs = m_present[lock].staleSinceMs;
+    if (now.state != LockState::Stale)
+        staleSinceMs = 0;
+    else if (staleSinceMs == 0)
+        staleSinceMs = m_inState ? now.verifiedMs : m_reader->nowMs();
+    // Only the earlier segments know when such a lock became stale.
+    m_beginning.isAll = m_beginning.isAll && (staleSinceMs == 0 || m_beginning.atMs != 0);
 }
 
 void HistoryMaker::onGone(quint32 slot)
@@ -389,6 +397,8 @@ void HistoryMaker::onClockSet(qint64 byMs)
     else
         m_beginning.isAll = false;
     eachOpen([this, byMs](quint32 /*lock*/, quint32 open) { m_open[open].held.fromMs += byMs; });
+    for (Present& present : m_present)
+        present.staleSinceMs += present.staleSinceMs == 0 ? 0 : byMs;
 }
 
 void HistoryMaker::onStateEnds()
@@ -426,12 +436,16 @@ void HistoryMaker::finish(qint64 lastMs, bool isLive)
     noteOwners();
     // Whoever was not seen again after a time without a recording went at a time that nobody knows.
     const auto isLost = [this](const Present& present) { return m_isSettling && present.segment != m_segment; };
+    // A stale lock could not be read again, for example because the connection or a permission was lost.
+    const auto lastKnownMs = [&](const Present& present) {
+        return present.staleSinceMs != 0 ? present.staleSinceMs : isLost(present) ? m_knownUntilMs : lastMs;
+    };
     eachOpen([&](quint32 lock, quint32 open) {
         HeldInterval held = m_open[open].held;
-        const bool isGone = isLost(m_present[lock]);
-        held.untilMs = std::max(held.fromMs, isGone ? m_knownUntilMs : lastMs);
-        held.ended = continues && !isGone ? HoldEnd::StillHeld : HoldEnd::Unknown;
-        held.isUncertain = held.isUncertain || isGone || m_openGaps > 0;
+        const bool isUnknown = isLost(m_present[lock]) || m_present[lock].staleSinceMs != 0;
+        held.untilMs = std::max(held.fromMs, lastKnownMs(m_present[lock]));
+        held.ended = continues && !isUnknown ? HoldEnd::StillHeld : HoldEnd::Unknown;
+        held.isUncertain = held.isUncertain || isUnknown || m_openGaps > 0;
         m_history->intervals[m_open[open].place] = held;
     });
     const auto goOn = [](auto& stretches, quint32 open, qint64 untilMs) {
@@ -439,7 +453,7 @@ void HistoryMaker::finish(qint64 lastMs, bool isLive)
             stretches[open].untilMs = std::max(stretches[open].fromMs, untilMs);
     };
     for (const Present& present : m_present) {
-        const qint64 untilMs = isLost(present) ? m_knownUntilMs : lastMs;
+        const qint64 untilMs = lastKnownMs(present);
         goOn(m_history->waits, present.waiting, untilMs);
         goOn(m_history->overlaps, present.overlap, untilMs);
     }

@@ -47,6 +47,7 @@ private:
         quint32 waiting = none; // of LockHistory::waits
         quint32 overlap = none; // of LockHistory::overlaps
         quint32 segment = 0; // that told of it last
+        qint64 staleSinceMs = 0; // since when it is unknown whether the lock is held; 0 if it is confirmed
     };
 
     /// A hold that goes on. Apart from the intervals, which are many: these few are looked at all the time.
@@ -63,7 +64,7 @@ private:
         size_t overlaps = 0;
         std::vector<RecordedTakeover> nodes; // who was the master when each was first told of
         qint64 atMs = 0;
-        bool isAll = true; // false: there were more holders, or the clock was set since
+        bool isAll = true; // false: there were more holders or stale locks, or the clock was set since
         qint64 clockSetBy = 0; // since the time before
         bool isAfterGap = false;
     };

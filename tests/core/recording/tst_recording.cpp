@@ -95,6 +95,7 @@ private Q_SLOTS:
     void damageIsAGap_data();
     void damageIsAGap();
     void aTimeOutsideTheRecordingIsAGap();
+    void aStaleLockIsNotStillHeld();
     void tokenPrefixesAreFound();
     void aFileOfVersionOneIsContinued();
 
@@ -925,6 +926,36 @@ void RecordingTest::aTimeOutsideTheRecordingIsAGap()
     query.untilMs = wallMs() + 2000;
     const RecordedGap after { wallMs(), 0, GapReason::NotRecorded };
     QVERIFY(history(query).gaps == std::vector<RecordedGap> { after });
+}
+
+void RecordingTest::aStaleLockIsNotStillHeld()
+{
+    LockRecord record = lock("lock:a", "t1");
+    happens(LockEventKind::Acquired, record);
+    const auto change = [&](LockState state) {
+        m_clock.advance(1s);
+        record.state = state;
+        LockDelta delta;
+        delta.status.link = LinkState::Ready;
+        delta.status.completeness.complete = true;
+        delta.changed.push_back(record);
+        write(delta);
+        m_clock.advance(5s);
+        return wallMs();
+    };
+    const qint64 staleMs = change(LockState::Stale);
+    const qint64 confirmedMs = change(LockState::Held);
+    m_clock.advance(1s);
+    happens(LockEventKind::Released, record);
+    end();
+    HistoryQuery query;
+    query.untilMs = staleMs;
+    const HeldInterval stale = history(query).intervals.front();
+    QCOMPARE(stale.ended, HoldEnd::Unknown);
+    QVERIFY(stale.isUncertain);
+    QCOMPARE(stale.untilMs - stale.fromMs, 1000);
+    query.untilMs = confirmedMs;
+    QCOMPARE(history(query).intervals.front().ended, HoldEnd::StillHeld);
 }
 
 void RecordingTest::tokenPrefixesAreFound()
