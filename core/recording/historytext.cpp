@@ -3,6 +3,7 @@
 
 #include "base/bytetext.h"
 #include "base/durationtext.h"
+#include "families/ownerhints.h"
 #include "recording/recordingtext.h"
 
 #include <algorithm>
@@ -71,8 +72,20 @@ QString holderText(const HistoryHolder& holder)
 {
     if (holder.token == 0)
         return {};
-    const QString owner = recordedHolderText(holder.owner, holder.tokenPrefix);
-    return owner.isEmpty() ? QString::fromLatin1(shownPrint(holder.token)) : owner;
+    const auto hasHint = [&holder](QByteArrayView name) {
+        return std::ranges::any_of(holder.owner, [name](const OwnerHint& hint) { return hint.name == name; });
+    };
+    const QString known = recordedHolderText(holder.owner, holder.tokenPrefix);
+    if (hasHint("pid") || hasHint("thread") || hasHint("owner"))
+        return known;
+    // All clients on a host share its name and its UUID node ID, and different tokens can share a prefix. A narrow
+    // column cuts off the end, so the node ID, which says the least, comes last.
+    const QString print = QString::fromLatin1(shownPrint(holder.token));
+    QStringList parts = hasHint("host")
+        ? QStringList { known, print }
+        : QStringList { recordedHolderText({}, holder.tokenPrefix), print, ownerText(holder.owner) };
+    parts.removeAll(QString());
+    return parts.join(QLatin1Char(' '));
 }
 
 QString overlapText(const LockHistory& history, const HoldOverlap& overlap)

@@ -11,7 +11,8 @@ namespace lockscope {
 [[nodiscard]] QString holdEndText(HoldEnd end);
 /// The same, by whom and why where it was by force, and with a question mark where it was concluded.
 [[nodiscard]] QString holdEndText(const LockHistory& history, const HeldInterval& held);
-/// What is known of a holder, or the fingerprint of its token; empty: it named nobody.
+/// The recorded token prefix and holder details. Includes the token's fingerprint unless the details name a process,
+/// thread or owner, so that different clients never get the same text. Empty if the lock had no token.
 [[nodiscard]] QString holderText(const HistoryHolder& holder);
 /// `held by several at once from 03:12:05.000 to 03:12:05.004: web-3, then web-4`
 [[nodiscard]] QString overlapText(const LockHistory& history, const HoldOverlap& overlap);

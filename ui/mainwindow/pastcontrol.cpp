@@ -150,6 +150,7 @@ QWidget* PastControl::makeHistory()
         go(ms);
     });
     connect(m_historyPage, &HistoryPage::timeEntryWanted, this, &PastControl::askForTime);
+    connect(m_historyPage, &HistoryPage::preferencesWanted, sign(), &RecordingSign::preferencesWanted);
     return m_historyPage;
 }
 

@@ -160,6 +160,10 @@ QVariant HistoryModel::data(const QModelIndex& index, int role) const
         return {};
     if (m_rows.form == Form::ByHolder && column == Name && Presentation::isOn())
         return Presentation::word();
+    if (held && column == Holder && role == Qt::ToolTipRole) {
+        if (const QString tip = recordedHolderTip(m_rows.history->holderOf(*held)); !tip.isEmpty())
+            return plainTip(tip);
+    }
     const QString text = held ? holdCell(*held, HoldColumn(column))
                               : sumCell(m_rows.sums[m_rows.sorted[size_t(index.row())]], SumColumn(column));
     return role == Qt::ToolTipRole ? plainTip(text) : text;
@@ -219,8 +223,8 @@ QVariant HistoryModel::headerData(int section, Qt::Orientation orientation, int 
     if (orientation != Qt::Horizontal || section < 0 || section >= columnCount())
         return {};
     if (role == Qt::TextAlignmentRole) {
-        const bool isFigure
-            = m_rows.form == Form::Holds ? section == HeldFor || section >= Renewals : section != int(Name);
+        // Right-aligned, a duration would touch the key in the next column.
+        const bool isFigure = m_rows.form == Form::Holds ? section >= Renewals : section != int(Name);
         return int(Qt::AlignVCenter | (isFigure ? Qt::AlignRight : Qt::AlignLeft));
     }
     if (role != Qt::DisplayRole)

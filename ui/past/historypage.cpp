@@ -2,6 +2,7 @@
 #include "past/historypage.h"
 
 #include "base/bytetext.h"
+#include "base/durationtext.h"
 #include "common/clipboard.h"
 #include "common/icons.h"
 #include "common/listkeys.h"
@@ -31,7 +32,12 @@ namespace {
 constexpr std::chrono::milliseconds typingRest { 300 };
 constexpr qint64 anHourMs = 3'600'000;
 constexpr int longestNameOfLock = 24;
-constexpr int narrowestHistoryName = 20; // digits
+// Column widths, in digits.
+constexpr int narrowestHistoryName = 20;
+constexpr int historyFigureWidth = 7;
+constexpr int historyDurationWidth = 12;
+constexpr int narrowestHoldTexts = 36; // Key, Holder and Ended together
+constexpr int comfortableHoldTexts = 60;
 
 struct CutJob {
     QString from;
@@ -82,6 +88,7 @@ HistoryPage::HistoryPage(const QString& auditFile, QWidget* parent)
     layout->addWidget(m_message);
     layout->addWidget(m_view, 1);
     layout->addWidget(m_coverage);
+    layout->addWidget(buildPrefixHint());
     layout->addWidget(buildButtons());
     m_typing->setSingleShot(true);
     m_typing->setInterval(typingRest);
@@ -147,6 +154,24 @@ QWidget* HistoryPage::buildFilters()
     return row;
 }
 
+QWidget* HistoryPage::buildPrefixHint()
+{
+    m_prefixHint = new QWidget(this);
+    auto* text = new QLabel(tr("Tokens are recorded as #fingerprints. To find a holder, paste its whole token above."));
+    text->setWordWrap(true);
+    text->setForegroundRole(QPalette::PlaceholderText);
+    auto* button = new QPushButton(tr("Record token &prefixes…"));
+    button->setObjectName(QStringLiteral("historyTokenPrefixes"));
+    button->setToolTip(tr("Opens Preferences, where you can record the start of each token to search for it in "
+                          "application logs"));
+    connect(button, &QPushButton::clicked, this, &HistoryPage::preferencesWanted);
+    auto* layout = new QHBoxLayout(m_prefixHint);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->addWidget(text, 1);
+    layout->addWidget(button);
+    return m_prefixHint;
+}
+
 QWidget* HistoryPage::buildButtons()
 {
     auto* read = new QPushButton(tr("&Reload"), this);
@@ -196,7 +221,7 @@ void HistoryPage::buildView()
     });
     connect(m_model, &QAbstractItemModel::modelReset, this, &HistoryPage::layOutColumns);
     // The viewport also narrows when its scroll bar appears.
-    connect(header, &QHeaderView::geometriesChanged, this, &HistoryPage::fitNameColumn, Qt::QueuedConnection);
+    connect(header, &QHeaderView::geometriesChanged, this, &HistoryPage::fitColumns, Qt::QueuedConnection);
     new ListKeys(this, m_view, [this] {
         if (const HeldInterval* held = m_model->holdAt(m_view->currentIndex().row()))
             copyBytes(m_model->history()->locks[held->lock].key);
@@ -213,36 +238,59 @@ void HistoryPage::buildView()
 
 void HistoryPage::layOutColumns()
 {
-    static constexpr std::array holds { 22, 11, 20, 22, 22, 10, 9 };
-    static constexpr std::array sums { 20, 8, 12, 12, 12, 9, 14 };
-    const auto& widths = m_model->columnCount() > 0 && m_model->form() == HistoryModel::Form::Holds ? holds : sums;
     QHeaderView* header = m_view->horizontalHeader();
-    const int character = m_view->fontMetrics().horizontalAdvance(u'0');
-    const bool isAsBefore = header->property("form").toInt() == int(m_model->form()) + 1;
-    if (isAsBefore || header->count() == 0)
+    const LockHistory* history = m_model->history();
+    qint64 oldestMs = SystemClock::instance().wallNow().toMSecsSinceEpoch();
+    if (history && !history->intervals.empty())
+        oldestMs = std::ranges::min(history->intervals, {}, &HeldInterval::fromMs).fromMs;
+    // Only a time before today has a date.
+    const int timeWidth = m_view->fontMetrics().horizontalAdvance(QStringLiteral("\u2264 00") + wallTimeText(oldestMs));
+    const bool isSameForm = std::exchange(m_laidOutForm, m_model->form()) == m_model->form();
+    if (std::exchange(m_timeWidth, timeWidth) != timeWidth || !isSameForm)
+        m_fittedWidth = 0;
+    fitColumns();
+    if (isSameForm)
         return;
-    header->setProperty("form", int(m_model->form()) + 1);
-    for (int column = 0; column < header->count(); ++column)
-        header->resizeSection(column, character * widths[size_t(column)]);
     const bool isHolds = m_model->form() == HistoryModel::Form::Holds;
-    fitNameColumn();
     const QSignalBlocker blocker(header);
     header->setSortIndicator(isHolds ? int(HistoryModel::From) : int(HistoryModel::InAll), Qt::DescendingOrder);
 }
 
-// The name gets the spare width. In a narrow page the last columns scroll out of view instead of squeezing it.
-void HistoryPage::fitNameColumn()
+// The text columns share the spare width. In a narrow page, Renewals and Waiters scroll out of view to make room.
+void HistoryPage::fitColumns()
 {
+    const int width = m_view->viewport()->width();
+    if (std::exchange(m_fittedWidth, width) == width)
+        return; // keeps the widths that the user has dragged
     QHeaderView* header = m_view->horizontalHeader();
-    const int name = m_model->form() == HistoryModel::Form::Holds ? int(HistoryModel::Key) : int(HistoryModel::Name);
-    const int spare = m_view->viewport()->width() - header->length() + header->sectionSize(name);
-    header->resizeSection(name, std::max(spare, narrowestHistoryName * m_view->fontMetrics().horizontalAdvance(u'0')));
+    const int digit = m_view->fontMetrics().horizontalAdvance(u'0');
+    const auto fit = [header](int column, int least) {
+        header->resizeSection(column, std::max(least, header->sectionSizeHint(column)));
+        return header->sectionSize(column);
+    };
+    int spare = width;
+    if (m_laidOutForm != HistoryModel::Form::Holds) {
+        for (int column = HistoryModel::Holds; column < HistoryModel::sumColumnCount; ++column) {
+            const bool isDuration = column == HistoryModel::InAll || column == HistoryModel::Longest;
+            spare -= fit(column, digit * (isDuration ? historyDurationWidth : historyFigureWidth));
+        }
+        fit(HistoryModel::Name, std::max(spare, digit * narrowestHistoryName));
+        return;
+    }
+    spare -= fit(HistoryModel::From, m_timeWidth) + fit(HistoryModel::HeldFor, digit * historyDurationWidth);
+    const int figures = fit(HistoryModel::Renewals, digit * historyFigureWidth)
+        + fit(HistoryModel::Waiters, digit * historyFigureWidth);
+    if (spare - figures >= digit * comfortableHoldTexts)
+        spare -= figures;
+    spare = std::max(spare, digit * narrowestHoldTexts);
+    const int keyAndHolder = fit(HistoryModel::Key, spare * 37 / 100) + fit(HistoryModel::Holder, spare * 37 / 100);
+    fit(HistoryModel::Ended, spare - keyAndHolder);
 }
 
 void HistoryPage::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
-    fitNameColumn();
+    fitColumns();
 }
 
 void HistoryPage::showOnlyLock()
@@ -323,6 +371,7 @@ void HistoryPage::showState()
         m_empty->setText(tr("No holds were recorded at that time."));
     m_coverage->setText(history ? coverageSentences(*history, query().sinceMs) : QString());
     m_coverage->setVisible(!m_coverage->text().isEmpty());
+    m_prefixHint->setVisible(!m_isOpened && history && history->firstMs > 0 && history->tokenPrefixes.isEmpty());
     m_count->setText(isEmpty ? QString() : tr("%Ln rows", nullptr, m_model->rowCount()));
 }
 
@@ -358,7 +407,7 @@ void HistoryPage::keyPressEvent(QKeyEvent* event)
 void HistoryPage::showEvent(QShowEvent* event)
 {
     QWidget::showEvent(event);
-    fitNameColumn();
+    fitColumns();
     reload();
 }
 

@@ -44,6 +44,7 @@ Q_SIGNALS:
     /// The window shall show this moment and this lock.
     void momentWanted(qint64 ms, const lockscope::LockName& lock);
     void timeEntryWanted(); ///< Go to time
+    void preferencesWanted();
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -52,10 +53,11 @@ protected:
 
 private:
     [[nodiscard]] QWidget* buildFilters();
+    [[nodiscard]] QWidget* buildPrefixHint();
     [[nodiscard]] QWidget* buildButtons();
     void buildView();
     void layOutColumns();
-    void fitNameColumn();
+    void fitColumns();
     void chooseFile();
     void showState();
     [[nodiscard]] HistoryQuery query() const;
@@ -75,6 +77,10 @@ private:
     QCheckBox* m_hidesNames;
     QPushButton* m_save;
     QTimer* m_typing;
+    QWidget* m_prefixHint = nullptr;
+    HistoryModel::Form m_laidOutForm = HistoryModel::Form::Holds;
+    int m_timeWidth = 0; // pixels
+    int m_fittedWidth = 0; // the viewport width for which the columns were sized
     std::optional<LockName> m_lock;
     std::optional<Error> m_error; // why the recording can't be read
     bool m_isOpened = false;

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "past/pasttext.h"
 
+#include "base/bytetext.h"
 #include "base/durationtext.h"
 #include "common/presentation.h"
+#include "families/ownerhints.h"
 
 #include <QCoreApplication>
 
@@ -51,6 +53,22 @@ QString overlapSentence(const LockHistory& history, const HoldOverlap& overlap)
     if (Presentation::isOn())
         return PastText::tr("Two holders overlapped.");
     return pastSentence(overlapText(history, overlap));
+}
+
+QString recordedHolderTip(const HistoryHolder& holder)
+{
+    if (holder.token == 0 || Presentation::isOn())
+        return {};
+    QStringList lines { ownerText(holder.owner) };
+    if (!holder.tokenPrefix.isEmpty())
+        lines += PastText::tr("Token prefix: %1").arg(displayText(holder.tokenPrefix));
+    lines += PastText::tr("Token fingerprint: %1").arg(QString::fromLatin1(shownPrint(holder.token)));
+    for (const OwnerHint& hint : holder.owner) {
+        if (hint.name == "created_at")
+            lines += PastText::tr("Token created: %1").arg(hint.value);
+    }
+    lines.removeAll(QString());
+    return lines.join(QLatin1Char('\n'));
 }
 
 QString shownEndText(const LockHistory& history, const HeldInterval& held)

@@ -16,6 +16,8 @@ namespace lockscope {
 [[nodiscard]] QString gapSentence(const RecordedGap& gap);
 /// overlapText() as a sentence of its own.
 [[nodiscard]] QString overlapSentence(const LockHistory& history, const HoldOverlap& overlap);
+/// Everything that a recording has about a holder, one item per line. Empty without a token and in presentation mode.
+[[nodiscard]] QString recordedHolderTip(const HistoryHolder& holder);
 /// holdEndText(), without the operator and the reason in presentation mode.
 [[nodiscard]] QString shownEndText(const LockHistory& history, const HeldInterval& held);
 /// `12 m 03 s`, `40 ms`.
