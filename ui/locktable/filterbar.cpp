@@ -196,6 +196,12 @@ void FilterBar::setViewsMenu(QMenu* menu)
     m_row->insertWidget(1, m_views);
 }
 
+void FilterBar::addFilterButton(QToolButton* button)
+{
+    m_row->insertWidget(m_row->indexOf(m_counts), button);
+    setTabOrder(m_views ? static_cast<QWidget*>(m_views) : m_edit, button);
+}
+
 void FilterBar::openViewsMenu()
 {
     if (m_views)

@@ -42,6 +42,8 @@ public:
     void focusSearch();
     /// Shows a star button with this menu beside the box; once.
     void setViewsMenu(QMenu* menu);
+    /// Places a button that acts on the filter right after the box, and takes ownership of it.
+    void addFilterButton(QToolButton* button);
     /// Says how the filter was understood, where a word could mean two things; hidden while all is plain. To be placed
     /// by the window.
     [[nodiscard]] QLabel* remarks() const { return m_remarks; }

@@ -129,7 +129,7 @@ constexpr ActionEntry actionTable[actionCount] = {
         "star", "Ctrl+Shift+S",
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Save the current filter, sort order and columns") },
     { ActionId::AlertOnFilter, Group::Table, "alertOnFilter",
-        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Alert &on this filter…"), "", "Ctrl+Alt+A",
+        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Alert &on this filter…"), "notifications", "Ctrl+Alt+A",
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Create an alert rule from the filter") },
     { ActionId::ChooseColumns, Group::Table, "chooseColumns",
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "C&olumns"), "columns", "Ctrl+Shift+C",

@@ -4,6 +4,7 @@
 #include "common/icons.h"
 #include "common/labels.h"
 #include "common/settings.h"
+#include "locktable/filterbar.h"
 #include "mainwindow/pagelist.h"
 
 #include <QBoxLayout>
@@ -90,6 +91,7 @@ LocksPage::LocksPage(const WindowContext& context, const Parts& parts)
 
 QLayout* LocksPage::buildToolBar(const Parts& parts)
 {
+    buildAlertButton(*parts.filter);
     auto* actions = new QHBoxLayout;
     actions->setSpacing(6);
     actions->addWidget(parts.completeness);
@@ -106,6 +108,22 @@ QLayout* LocksPage::buildToolBar(const Parts& parts)
     m_toolBar->addWidget(parts.filter, 1);
     m_toolBar->addLayout(actions);
     return m_toolBar;
+}
+
+void LocksPage::buildAlertButton(FilterBar& filter)
+{
+    QAction* action = m_context.registry.action(ActionId::AlertOnFilter);
+    m_alertButton = new QToolButton(&filter);
+    m_alertButton->setObjectName(QStringLiteral("alertOnFilterButton"));
+    m_alertButton->setDefaultAction(action);
+    m_alertButton->setAccessibleName(actionTitle(action));
+    const int iconWidth = m_alertButton->sizeHint().width();
+    m_alertButton->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    m_alertTextWidth = m_alertButton->sizeHint().width() - iconWidth;
+    filter.addFilterButton(m_alertButton);
+    // The action is enabled while there is a filter, except in presentation mode.
+    m_alertButton->setVisible(action->isEnabled());
+    connect(action, &QAction::enabledChanged, m_alertButton, &QWidget::setVisible);
 }
 
 void LocksPage::buildSplitters(const Parts& parts)
@@ -244,9 +262,14 @@ void LocksPage::adaptToWidth()
     if (!m_rows)
         return;
     const bool isNarrow = width() < narrowLocksPage;
-    const int oneRow = m_toolBar->itemAt(0)->minimumSize().width() + m_toolBar->itemAt(1)->sizeHint().width()
-        + 3 * m_toolBar->spacing();
-    m_toolBar->setDirection(isNarrow || oneRow > width() ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    const bool hasText = !m_alertButton->isHidden() && m_alertButton->toolButtonStyle() != Qt::ToolButtonIconOnly;
+    const int filterRow
+        = m_toolBar->itemAt(0)->minimumSize().width() - (hasText ? m_alertTextWidth : 0) + 2 * m_toolBar->spacing();
+    const int oneRow = filterRow + m_toolBar->itemAt(1)->sizeHint().width() + m_toolBar->spacing();
+    const bool wraps = isNarrow || oneRow > width();
+    m_toolBar->setDirection(wraps ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    const bool textFits = (wraps ? filterRow : oneRow) + m_alertTextWidth <= width();
+    m_alertButton->setToolButtonStyle(textFits ? Qt::ToolButtonTextBesideIcon : Qt::ToolButtonIconOnly);
     const Qt::Orientation orientation = isNarrow ? Qt::Vertical : Qt::Horizontal;
     if (orientation == m_tableAndSide->orientation())
         return;

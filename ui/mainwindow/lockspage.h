@@ -7,8 +7,11 @@
 
 class QBoxLayout;
 class QSplitter;
+class QToolButton;
 
 namespace lockscope {
+
+class FilterBar;
 
 /// Lays out the Locks page: the toolbar, the table, and the panels around the table. In a narrow window, the toolbar
 /// wraps and the details move below the table, so that the table keeps its main columns.
@@ -17,7 +20,7 @@ class LocksPage final : public QWidget {
 public:
     /// The page takes ownership of these widgets.
     struct Parts {
-        QWidget* filter;
+        FilterBar* filter;
         QWidget* remarks;
         QWidget* completeness;
         QWidget* table;
@@ -44,6 +47,7 @@ private:
     [[nodiscard]] QLayout* buildToolBar(const Parts& parts);
     [[nodiscard]] QWidget* buildPanel(ActionId id, QWidget* content);
     [[nodiscard]] QWidget* buildActivityHeader();
+    void buildAlertButton(FilterBar& filter);
     void buildSplitters(const Parts& parts);
     void restorePanels();
     void savePanels();
@@ -53,6 +57,8 @@ private:
 
     const WindowContext m_context;
     QBoxLayout* m_toolBar = nullptr;
+    QToolButton* m_alertButton = nullptr;
+    int m_alertTextWidth = 0; // what its text adds to its width
     QSplitter* m_rows = nullptr; // the table with its side panels, the timeline, the activity
     QSplitter* m_tableAndSide = nullptr;
     QSplitter* m_side = nullptr; // details and own locks
