@@ -93,6 +93,7 @@ struct ServerStatus {
     bool gapOpen = false;
     qint64 gapSinceMs = 0; ///< wall clock
     std::optional<Milliseconds> clockOffset; ///< of one server: its wall clock less ours, as TIME tells
+    std::optional<SteadyTime::duration> roundTrip; ///< of the latest once-a-second DBSIZE; of the first server
     /// The link stands, and an answer is owed: so old is the picture. Nothing while the server answers.
     std::optional<SteadyTime> silentSince;
 

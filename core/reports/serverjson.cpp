@@ -102,6 +102,14 @@ void writeCompleteness(JsonWriter& json, const WatchStatus& status, const JsonIn
     writeOptionalTime(json, "gap_since", status.gapOpen ? std::optional(status.gapSinceMs) : std::nullopt);
 }
 
+/// A script names the version that it was taken from, but other versions of the library usually send it too.
+QString possibleVersions(const FoundFingerprint& found)
+{
+    const QString source = QString::fromUtf8(found.version);
+    const bool hasNumber = std::ranges::any_of(source, [](QChar letter) { return letter.isDigit(); });
+    return hasNumber ? QString(source + QLatin1StringView(", or another version with the same script")) : source;
+}
+
 void writeFingerprints(JsonWriter& json, const QList<FoundFingerprint>& fingerprints)
 {
     json.name("fingerprints");
@@ -112,7 +120,7 @@ void writeFingerprints(JsonWriter& json, const QList<FoundFingerprint>& fingerpr
         json.name("script");
         json.string(QString::fromUtf8(found.script));
         json.name("version");
-        json.string(QString::fromUtf8(found.version));
+        json.string(possibleVersions(found));
         json.endObject();
     }
     json.endArray();

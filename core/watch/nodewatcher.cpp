@@ -532,6 +532,7 @@ void NodeWatcher::fillStatus(WatchStatus& status) const
     status.serverVersion = facts.version;
     status.serverRole = facts.role;
     status.clockOffset = m_verifier.queue().serverClock().offset();
+    status.roundTrip = m_roundTrip;
     status.fingerprints = m_served.fingerprints;
     status.fingerprintsRefused = m_served.refused;
     status.budgetKeysPerSecond = m_verifier.budget().keysPerSecond();
@@ -639,7 +640,9 @@ void NodeWatcher::pulse()
     m_pulsedAt = steadyNow();
     updateReadEffect(); // the eviction policy can change
     noteSilence();
-    m_connection.send({ "DBSIZE" }, [this](const Result<ReplyView>& reply) {
+    m_connection.send({ "DBSIZE" }, [this, sentAt = m_pulsedAt](const Result<ReplyView>& reply) {
+        if (reply || isRefusal(reply.error()))
+            m_roundTrip = steadyNow() - sentAt;
         noteSilence();
         if (reply)
             handleKeyCount(reply->toInteger());

@@ -126,6 +126,7 @@ private:
     SteadyTime m_pulsedAt {}; ///< steadyNow(); valid while m_pulseTimer is active
     quint64 m_eventsTotal = 0;
     qint64 m_keyCount = -1;
+    std::optional<SteadyTime::duration> m_roundTrip; ///< of the latest pulse
     QByteArray m_sought; ///< lookFor()
     int m_cutLinks = 0; ///< that the server has closed while a command was awaited
     int m_pulses = 0;

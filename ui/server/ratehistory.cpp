@@ -2,6 +2,7 @@
 #include "server/ratehistory.h"
 
 #include <limits>
+#include <utility>
 
 namespace lockscope {
 
@@ -19,6 +20,9 @@ void RateHistory::note(const WatchStatus& status, qint64 nowMs)
         return;
     if (status.link == LinkState::Connecting || (m_samples.empty() && status.link != LinkState::Ready))
         return;
+    // The watch measures round trips even while the page is closed. A measurement is used only once.
+    if (std::exchange(m_watchRoundTrip, status.roundTrip) != status.roundTrip && status.roundTrip && !m_roundTrip)
+        m_roundTrip = std::chrono::duration<double, std::milli>(*status.roundTrip).count();
     Sample sample;
     sample.atMs = nowMs;
     sample.isLinked = status.link == LinkState::Ready;

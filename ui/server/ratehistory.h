@@ -33,6 +33,7 @@ public:
 private:
     std::deque<Sample> m_samples; // oldest first
     std::optional<double> m_roundTrip;
+    std::optional<SteadyTime::duration> m_watchRoundTrip; // WatchStatus::roundTrip at the last sample
 };
 
 } // namespace lockscope

@@ -137,7 +137,7 @@ void RatePlot::draw(const RateHistory& history, qint64 spanMs, qint64 nowMs)
     for (const RateHistory::Sample& sample : history.samples()) {
         const double value = sample.values[size_t(m_rate)];
         const bool isMeasured = !std::isnan(value);
-        // A round trip is measured only while somebody looks: no hole where it is not.
+        // Not every sample has a new round trip, and that is no outage.
         if (sample.atMs < nowMs - spanMs || sample.atMs > nowMs || (sample.isLinked && !isMeasured))
             continue;
         times.append(double(sample.atMs) / 1000);

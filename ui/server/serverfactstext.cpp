@@ -2,6 +2,7 @@
 #include "server/serverfactstext.h"
 
 #include "base/durationtext.h"
+#include "base/plural.h"
 #include "common/figure.h"
 #include "common/locktext.h"
 #include "families/familyregistry.h"
@@ -130,10 +131,11 @@ QString pictureText(const WatchStatus& status, SteadyTime now)
     const Completeness& whole = status.completeness;
     const QLocale locale;
     if (whole.complete && whole.completedAt)
-        return ServerText::tr("complete: %1 locks, last scan finished %2 ago")
+        return ServerText::tr("complete: %1 locks, last scan finished %2 ago", nullptr, pluralCount(status.locks))
             .arg(locale.toString(qulonglong(status.locks)),
                 durationText(std::chrono::duration_cast<Milliseconds>(now - *whole.completedAt)));
-    return ServerText::tr("partial: %1 locks so far").arg(locale.toString(qulonglong(status.locks)));
+    return ServerText::tr("partial: %1 locks so far", nullptr, pluralCount(status.locks))
+        .arg(locale.toString(qulonglong(status.locks)));
 }
 
 QString passText(const WatchStatus& status)
@@ -143,7 +145,7 @@ QString passText(const WatchStatus& status)
     if (whole.pass == 0)
         return unknownFigure();
     const QString keys
-        = ServerText::tr("%1 of %2 keys")
+        = ServerText::tr("%1 of %2 keys", nullptr, pluralCount(whole.keysExpected))
               .arg(locale.toString(qulonglong(whole.keysScanned)), locale.toString(qulonglong(whole.keysExpected)));
     if (whole.passRunning)
         return ServerText::tr("scan %1 in progress: %2").arg(whole.pass).arg(keys);
@@ -174,16 +176,16 @@ QString budgetText(const WatchStatus& status)
 
 QStringList fingerprintLines(const WatchStatus& status)
 {
-    QMap<QString, QStringList> versions; // by family
+    // Many versions of a library share a script, so FoundFingerprint::version is not the version in use.
+    QMap<QString, QStringList> byFamily;
     for (const FoundFingerprint& found : status.fingerprints) {
         const QString script = QString::fromUtf8(found.script);
-        QStringList& scripts = versions[QString(FamilyRegistry::instance().name(found.family)) + QStringLiteral(" (")
-            + QString::fromUtf8(found.version) + QLatin1Char(')')];
+        QStringList& scripts = byFamily[QString(FamilyRegistry::instance().name(found.family))];
         if (!scripts.contains(script))
             scripts += script;
     }
     QStringList lines;
-    for (auto it = versions.cbegin(); it != versions.cend(); ++it)
+    for (auto it = byFamily.cbegin(); it != byFamily.cend(); ++it)
         lines += it.key() + QStringLiteral(": ") + it.value().join(QStringLiteral(", "));
     return lines;
 }

@@ -32,7 +32,6 @@ namespace {
 constexpr int ticksPerReport = 2;
 constexpr std::array spans { 1, 5, 15 }; // minutes
 constexpr int factsWidth = 400;
-constexpr int narrowFactsHeight = 260;
 constexpr int narrowServerPage = 860; // the plots go below the facts
 
 qint64 nowMs() { return QDateTime::currentMSecsSinceEpoch(); }
@@ -54,24 +53,25 @@ ServerPage::ServerPage(const Session& session, RateHistory& history, QWidget* pa
 {
     setObjectName(QStringLiteral("serverPage"));
     setWindowTitle(tr("Server"));
+    // One scroll area holds the facts and the plots, so that the page itself never needs to scroll.
+    auto* body = new QWidget;
+    m_body = new QBoxLayout(QBoxLayout::TopToBottom, body);
+    m_body->setContentsMargins(12, 0, 12, 12);
+    m_body->setSpacing(16);
+    m_body->addWidget(buildFacts(), 1);
+    m_body->addWidget(buildPlots(), 1);
     auto* area = new QScrollArea(this);
     area->setWidgetResizable(true);
     area->setFrameShape(QFrame::NoFrame);
     area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     area->setAccessibleName(tr("Server details"));
-    area->setWidget(buildFacts());
-    auto* body = new QBoxLayout(QBoxLayout::TopToBottom);
-    m_body = body;
-    body->setContentsMargins(12, 0, 12, 12);
-    body->setSpacing(16);
-    body->addWidget(area, 1);
-    body->addWidget(buildPlots(), 1);
+    area->setWidget(body);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(4);
     layout->addWidget(buildHeader());
     layout->addWidget(m_message);
-    layout->addLayout(body, 1);
+    layout->addWidget(area, 1);
     connect(&m_timer, &QTimer::timeout, this, &ServerPage::tick);
     connect(&session, &Session::deploymentChanged, this, &ServerPage::beginAnew);
     connect(&session, &Session::statusChanged, this, [this] {
@@ -159,7 +159,8 @@ QWidget* ServerPage::buildLibraries()
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(2);
     auto* heading = headingLabel(tr("Lock libraries seen"));
-    heading->setToolTip(tr("Based on the scripts that the server has cached since it started (SCRIPT EXISTS)"));
+    heading->setToolTip(tr("Based on the scripts that the server has cached since it started (SCRIPT EXISTS). A script "
+                           "does not identify the version of its library."));
     layout->addWidget(heading);
     layout->addWidget(m_libraries);
     return section;
@@ -171,8 +172,7 @@ QWidget* ServerPage::buildPlots()
         tr("Keys to verify"), tr("Round trip") };
     const std::array<QString, rateCount> tips { tr("Notifications for watched keys, per second"),
         tr("Commands that Lockscope sends, per second"), tr("Bytes that Lockscope sends and receives, per second"),
-        tr("Changed keys that have not been read yet"),
-        tr("Measured with a PING every two seconds while this page is open") };
+        tr("Changed keys that have not been read yet"), tr("Time from sending a command to receiving its reply") };
     auto* grid = new QWidget;
     auto* layout = new QGridLayout(grid);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -232,7 +232,6 @@ void ServerPage::resizeEvent(QResizeEvent* event)
     const bool isNarrow = width() < narrowServerPage;
     m_body->setDirection(isNarrow ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
     m_body->itemAt(0)->widget()->setMaximumWidth(isNarrow ? QWIDGETSIZE_MAX : factsWidth);
-    m_body->itemAt(0)->widget()->setMinimumHeight(isNarrow ? narrowFactsHeight : 0);
 }
 
 void ServerPage::hideEvent(QHideEvent* event)

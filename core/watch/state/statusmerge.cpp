@@ -74,6 +74,7 @@ void addServer(WatchStatus& total, const WatchStatus& part)
         total.serverRole = part.serverRole;
     }
     total.clockOffset = total.clockOffset ? total.clockOffset : part.clockOffset;
+    total.roundTrip = total.roundTrip ? total.roundTrip : part.roundTrip;
     addFingerprints(total.fingerprints, part.fingerprints);
     total.fingerprintsRefused = total.fingerprintsRefused || part.fingerprintsRefused;
 }

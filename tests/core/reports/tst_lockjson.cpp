@@ -59,6 +59,7 @@ private Q_SLOTS:
     void bytesThatAreNoTextComeInBase64();
     void aSnapshotCarriesItsLocksServerAndTime();
     void aLongListIsWholeAndInItsOrder();
+    void aScriptDoesNotProveAVersion();
     void theServerSaysHowItIsHeard();
     void eventsNameWhatHappened_data();
     void eventsNameWhatHappened();
@@ -191,6 +192,16 @@ void LockJsonTest::aLongListIsWholeAndInItsOrder()
         for (int i = 0; i < count; ++i)
             QCOMPARE(locks[i].toObject().value(QLatin1StringView("key")).toString(), QString::number(i));
     }
+}
+
+void LockJsonTest::aScriptDoesNotProveAVersion()
+{
+    LockSnapshot snapshot;
+    snapshot.status = exampleStatus();
+    snapshot.status.fingerprints = { { FamilyRegistry::instance().byName("redis-py"), "release", "redis-py 8.1" } };
+    QByteArray text;
+    writeSnapshotJson(snapshot, [&text](const QByteArray& piece) { text += piece; });
+    QVERIFY2(text.contains(R"("version":"redis-py 8.1, or another version)"), text.constData());
 }
 
 void LockJsonTest::theServerSaysHowItIsHeard()

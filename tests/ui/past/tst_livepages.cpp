@@ -13,6 +13,7 @@
 #include "mainwindow/pastcontrol.h"
 #include "past/historypage.h"
 #include "past/recordingkeeper.h"
+#include "server/ratehistory.h"
 #include "stresslab/runview.h"
 #include "stresslab/stresslabwindow.h"
 #include "stresslab/violationmodel.h"
@@ -24,6 +25,7 @@
 #include <QLineEdit>
 #include <QMenu>
 #include <QScrollArea>
+#include <QSignalSpy>
 #include <QTabWidget>
 #include <QTableView>
 #include <QToolButton>
@@ -40,8 +42,12 @@ private Q_SLOTS:
     void cleanup();
     void goToTimeShowsWhoHeldTheLock();
     void lanesFollowTheFilter();
+    void holdersOnOneHostDiffer();
+    void aSmallHistoryPageShowsTheEnding();
+    void theFilterHasAnAlertButton();
     void theRowMenuOpensTheLocksHistory();
     void presentationModeHidesRecordedHolders();
+    void theServerPageHasEarlierRoundTrips();
     void vulnerabilitiesAreFolded();
     void pagesFitASmallWindow_data();
     void pagesFitASmallWindow();
@@ -108,6 +114,76 @@ void LivePagesTest::lanesFollowTheFilter()
     QTRY_COMPARE_WITH_TIMEOUT(timeline().lanes().count(), size_t(2), patienceMs);
 }
 
+/// Two redis-py tokens: version 1 UUIDs with the same node ID.
+void LivePagesTest::holdersOnOneHostDiffer()
+{
+    const QByteArrayList tokens { "64796c5bdc1f11f09a3e0242ac110002", "7b20e4d1dc1f11f08c510242ac110002" };
+    for (const QByteArray& token : tokens)
+        m_live->hold("lock:py:" + token.left(1), token);
+    QVERIFY(waitForHolds(4));
+    timeline().setGrouping(LaneGrouping::Holder);
+    m_live->window->filterBar()->setText(u"lock:py:6"_s);
+    const QString print = QString::fromLatin1(shownPrint(tokenPrintOf(tokens.first())));
+    QTRY_VERIFY_WITH_TIMEOUT(
+        timeline().textAt({ 10, timeline().laneRect(0).center().y() }).startsWith(print), patienceMs);
+
+    m_live->action(ActionId::ShowHistory)->trigger();
+    const HistoryModel* model = m_live->part<HistoryPage>()->model();
+    QTRY_COMPARE_WITH_TIMEOUT(model->rowCount(), 4, patienceMs);
+    const auto holder = [model](int role) {
+        const QModelIndexList found = model->match(model->index(0, HistoryModel::Key), Qt::DisplayRole, u"lock:py:6"_s);
+        return found.value(0).siblingAtColumn(HistoryModel::Holder).data(role).toString();
+    };
+    QVERIFY2(holder(Qt::DisplayRole).startsWith(print), qPrintable(holder(Qt::DisplayRole)));
+    QVERIFY(holder(Qt::ToolTipRole).contains(print) && !holder(Qt::ToolTipRole).contains(u"64796c5b"));
+
+    auto* hint = m_live->part<QAbstractButton>("historyTokenPrefixes");
+    QVERIFY(hint->isVisible());
+    const QSignalSpy opened(m_live->action(ActionId::Preferences), &QAction::triggered);
+    hint->click();
+    QCOMPARE(opened.size(), 1);
+    m_live->settings.setValue(Setting::RecordingTokenPrefix, true);
+    m_live->window->applySettings();
+    const auto reloadedHolder = [&] {
+        m_live->part<HistoryPage>()->reload();
+        return holder(Qt::DisplayRole);
+    };
+    QTRY_VERIFY_WITH_TIMEOUT(reloadedHolder().startsWith(u"64796c5b"), patienceMs);
+    QVERIFY(holder(Qt::ToolTipRole).contains(u"64796c5b"));
+    QVERIFY(!hint->isVisible());
+}
+
+void LivePagesTest::aSmallHistoryPageShowsTheEnding()
+{
+    m_live->window->resize(720, 640);
+    m_live->action(ActionId::ShowHistory)->trigger();
+    const auto* page = m_live->part<HistoryPage>();
+    QTRY_COMPARE_WITH_TIMEOUT(page->model()->rowCount(), 2, patienceMs);
+    const QTableView* view = page->view();
+    QTRY_VERIFY_WITH_TIMEOUT(page->width() < 720
+            && view->viewport()->rect().contains(view->visualRect(page->model()->index(0, HistoryModel::Ended))),
+        patienceMs);
+    QVERIFY(page->model()->index(0, HistoryModel::HeldFor).data(Qt::TextAlignmentRole).toInt() & Qt::AlignLeft);
+}
+
+void LivePagesTest::theFilterHasAnAlertButton()
+{
+    auto* button = m_live->window->filterBar()->findChild<QToolButton*>(u"alertOnFilterButton"_s);
+    QVERIFY(button && !button->isVisible());
+    m_live->window->filterBar()->setText(u"lock:order:*"_s);
+    QVERIFY(button->isVisible());
+    for (const bool isPresenting : { true, false }) {
+        Presentation::instance().setOn(isPresenting);
+        QCOMPARE(button->isVisible(), !isPresenting);
+    }
+    button->click();
+    QVERIFY(m_live->part<AlertRulesDialog>());
+    QVERIFY(std::ranges::any_of(m_live->part<AlertRulesDialog>()->findChildren<QLineEdit*>(),
+        [](const QLineEdit* edit) { return edit->text() == u"lock:order:*"; }));
+    m_live->window->filterBar()->setText({});
+    QVERIFY(!button->isVisible());
+}
+
 void LivePagesTest::theRowMenuOpensTheLocksHistory()
 {
     QAction* history = m_live->action(ActionId::ShowLockHistory);
@@ -139,6 +215,17 @@ void LivePagesTest::presentationModeHidesRecordedHolders()
         QCOMPARE(page.model()->index(0, HistoryModel::Holder).data().toString().contains(u"web-"), !isOn);
         QCOMPARE(timeline().textAt({ 10, timeline().laneRect(0).center().y() }).contains(u"web-"), !isOn);
     }
+}
+
+void LivePagesTest::theServerPageHasEarlierRoundTrips()
+{
+    RateHistory history;
+    const QMetaObject::Connection feed = connect(&session(), &Session::statusChanged, this,
+        [&] { history.note(session().status(), QDateTime::currentMSecsSinceEpoch()); });
+    const auto stop = qScopeGuard([&feed] { disconnect(feed); });
+    const auto isMeasured
+        = [](const RateHistory::Sample& sample) { return sample.values[size_t(Rate::RoundTrip)] > 0; };
+    QTRY_VERIFY_WITH_TIMEOUT(std::ranges::count_if(history.samples(), isMeasured) >= 2, patienceMs);
 }
 
 void LivePagesTest::vulnerabilitiesAreFolded()

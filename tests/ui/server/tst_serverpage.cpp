@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/serverpage.h"
 
+#include "families/familyregistry.h"
 #include "server/rateplot.h"
+#include "server/serverfactstext.h"
 #include "ui/windowfixture.h"
 
 #include <QSignalSpy>
 
 #include <QImage>
 #include <QLabel>
+#include <QScrollBar>
 #include <QToolButton>
 
 using namespace lockscope;
@@ -61,6 +64,8 @@ private Q_SLOTS:
     void historyIsBounded();
     void emptyBeforeTheFirstFigures();
     void tellsWhatTheServerIs();
+    void aScriptDoesNotNameAVersion();
+    void aSmallPageHasOneScrollBar();
     void refusalsAreSaid();
     void aHiddenPageDoesNothing();
     void pausedPlotsStandStill();
@@ -130,6 +135,25 @@ void TestServerPage::tellsWhatTheServerIs()
                 .contains(QStringLiteral("release, acquire")));
     fixture.fake->changeStatus([](WatchStatus& status) { status.completeness.complete = false; });
     QTRY_VERIFY_WITH_TIMEOUT(textOf(*page, QStringLiteral("Lock list:")).contains(QStringLiteral("partial")), 20000);
+}
+
+void TestServerPage::aScriptDoesNotNameAVersion()
+{
+    WatchStatus status;
+    status.fingerprints = { { FamilyRegistry::instance().byName("redis-py"), "release", "redis-py 8.1" } };
+    QCOMPARE(fingerprintLines(status), QStringList(QStringLiteral("redis-py: release")));
+}
+
+void TestServerPage::aSmallPageHasOneScrollBar()
+{
+    WindowFixture fixture;
+    fixture.fake->setServerFacts(report());
+    fixture.window.resize(720, 640);
+    fixture.action(ActionId::ShowServer)->trigger();
+    const ServerPage* page = fixture.window.findChild<ServerPage*>();
+    QTRY_VERIFY_WITH_TIMEOUT(page->draws() > 1, 30000);
+    const QList<QScrollBar*> bars = fixture.window.findChildren<QScrollBar*>();
+    QCOMPARE(std::ranges::count_if(bars, &QWidget::isVisible), 1);
 }
 
 void TestServerPage::refusalsAreSaid()
