@@ -2,6 +2,7 @@
 #include "alerts/alertkeeper.h"
 
 #include "alerts/alerttext.h"
+#include "base/diagnosis.h"
 #include "base/errortext.h"
 
 #include <QFile>
@@ -96,8 +97,8 @@ Status AlertKeeper::begin()
     // Whoever only asks whether somebody judges has it for a moment.
     if (const Status taken = m_lock.take(500ms); !taken) {
         if (m_lock.isTakenElsewhere())
-            return fail(ErrorKind::Taken,
-                AlertText::tr("another program is already evaluating alerts for %1").arg(m_options.setting.server));
+            return fail(fileInUseError(
+                AlertText::tr("another program is already evaluating alerts for %1").arg(m_options.setting.server)));
         return taken;
     }
     if (const Result<bool> read = readRules(); !read)

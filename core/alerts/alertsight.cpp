@@ -162,8 +162,12 @@ void AlertJudge::noteBlindness(const AlertMoment& moment)
     QString why;
     if (!isLinked) {
         const QString who = membersThat(status, m_setting.server, [](const NodeStatus& node) { return !node.isUp(); });
-        why = status.error ? AlertText::tr("no connection to %1: %2").arg(who, errorMessage(*status.error))
-                           : AlertText::tr("no connection to %1").arg(who);
+        std::optional<Error> error = status.error;
+        // The error keeps its address only if that is news, for example the address of a Sentinel.
+        if (error && who.contains(error->endpoint))
+            error->endpoint.clear();
+        why = error ? AlertText::tr("no connection to %1: %2").arg(who, errorMessage(*error))
+                    : AlertText::tr("no connection to %1").arg(who);
     } else if (status.silentSince) {
         why = AlertText::tr("no reply from %1").arg(membersThat(status, m_setting.server, [](const NodeStatus& node) {
             return node.silentSince.has_value();

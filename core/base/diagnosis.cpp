@@ -144,6 +144,9 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
         QT_TRANSLATE_NOOP(
             "lockscope::Diagnosis", "%1 is not available: sending this command causes the connection to be closed"),
         nullptr, nullptr },
+    { "file_in_use", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the file is in use"),
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the file can still be read"),
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "to write to it, stop the other program first") },
 } };
 
 QString diagnosisText(const char* text)
@@ -276,6 +279,13 @@ Error makeTrouble(Trouble trouble, const QString& detail, const QString& endpoin
     Error error = makeError(ErrorKind::Server, detail, endpoint);
     error.trouble = trouble;
     error.elsewhere = elsewhere;
+    return error;
+}
+
+Error fileInUseError(const QString& detail)
+{
+    Error error = makeError(ErrorKind::Taken, detail);
+    error.trouble = Trouble::FileInUse;
     return error;
 }
 

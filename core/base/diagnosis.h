@@ -40,8 +40,10 @@ enum class Trouble : quint8 {
     // Something stands between, or the server is no whole Redis.
     CommandMissing, ///< it answers that it does not know the command
     ClosedAtCommand, ///< it ends the connection at that command
+    // The problem is on this machine.
+    FileInUse, ///< another program writes the recording or the alert state
 };
-inline constexpr int troubleCount = int(Trouble::ClosedAtCommand) + 1;
+inline constexpr int troubleCount = int(Trouble::FileInUse) + 1;
 /// `cluster_node`, `saving_fails`…; empty for None.
 [[nodiscard]] QLatin1StringView troubleName(Trouble trouble);
 
@@ -66,5 +68,7 @@ struct Diagnosis {
 /// A trouble of a server that answers.
 [[nodiscard]] Error makeTrouble(
     Trouble trouble, const QString& detail, const QString& endpoint, const QString& elsewhere = {});
+/// Has the kind Taken, but its message and hint describe a file instead of a Redis lock.
+[[nodiscard]] Error fileInUseError(const QString& detail);
 
 } // namespace lockscope

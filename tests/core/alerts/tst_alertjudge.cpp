@@ -55,6 +55,7 @@ public:
     {
         m_delta.status.completeness.complete = m_delta.status.nodes[0].completeness.complete = isRead;
     }
+    void setError(const Error& error) { m_delta.status.error = error; }
     void setUnreadable(quint64 keys) { m_delta.status.unreadable = keys; }
     void nameServer(const QString& name) { m_delta.status.nodes[0].name = name; }
 
@@ -224,6 +225,7 @@ private Q_SLOTS:
     void ownSuspicionsAreJudged();
     void rulesThatChangeAreUsedAtOnce();
     void longBlindnessIsTold();
+    void anOutageNamesEachAddressOnce();
     void silenceCountsFromTheLastAnswer();
     void shortSilenceOfAFirstLookIsNotTold();
     void quorumSeesWithoutOneMaster();
@@ -636,6 +638,19 @@ void TestAlertJudge::longBlindnessIsTold()
     QVERIFY(statesFacts(told.first().cause, { "no connection", "10.0.0.5:6379" }));
     watch.setLink(LinkState::Ready, false);
     QCOMPARE(watch.wait(1s).value(0).state, NoticeState::Resolved);
+}
+
+void TestAlertJudge::anOutageNamesEachAddressOnce()
+{
+    const QString master = QStringLiteral("10.0.0.5:6379");
+    for (const QString& failed : { master, QStringLiteral("10.0.0.9:26379") }) {
+        ToldWatch watch;
+        QVERIFY(watch.wait(1min).isEmpty());
+        watch.setLink(LinkState::Lost, true);
+        watch.setError(makeError(ErrorKind::Connect, QStringLiteral("Connection refused"), failed));
+        const QString cause = watch.wait(1h).value(0).cause;
+        QVERIFY2(cause.count(master) == 1 && cause.count(failed) == 1, qPrintable(cause));
+    }
 }
 
 void TestAlertJudge::silenceCountsFromTheLastAnswer()
