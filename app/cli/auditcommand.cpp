@@ -2,6 +2,7 @@
 #include "base/bytetext.h"
 #include "base/durationtext.h"
 #include "base/jsonwriter.h"
+#include "base/plural.h"
 #include "cli/commands.h"
 #include "cli/session.h"
 #include "cli/texttable.h"
@@ -80,10 +81,12 @@ TextTable auditTable(Session& session)
 QString verdictText(const AuditVerdict& verdict, const QString& file)
 {
     if (!verdict.whole)
-        return Cli::tr("BROKEN: %1 (%2); the preceding %3 rows are intact").arg(verdict.fault, file).arg(verdict.rows);
-    return Cli::tr("whole: %1 entries in %2 rows (%3); head %4")
-        .arg(verdict.entries)
-        .arg(verdict.rows)
+        return Cli::tr("BROKEN: %1 (%2); the preceding %3 rows are intact", nullptr, pluralCount(verdict.rows))
+            .arg(verdict.fault, file)
+            .arg(verdict.rows);
+    return Cli::tr("whole: %1 in %2 (%3); head %4")
+        .arg(Cli::tr("%1 entries", nullptr, pluralCount(verdict.entries)).arg(verdict.entries))
+        .arg(Cli::tr("%1 rows", nullptr, pluralCount(verdict.rows)).arg(verdict.rows))
         .arg(file, verdict.head.isEmpty() ? QStringLiteral("-") : QString::fromLatin1(verdict.head));
 }
 
@@ -198,7 +201,8 @@ Result<int> AuditCommand::exportAll(Session& session, const AuditBook& book) con
     if (*written == 0)
         session.complain(Cli::tr("no entries match because %1 is empty").arg(m_exportFile));
     if (!invocation().json) {
-        session.writeLine(Cli::tr("%1 entries written to %2").arg(*written).arg(m_exportFile));
+        session.writeLine(
+            Cli::tr("%1 entries written to %2", nullptr, pluralCount(*written)).arg(*written).arg(m_exportFile));
         return 0;
     }
     JsonWriter json;

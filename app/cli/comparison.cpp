@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/comparison.h"
+#include "base/plural.h"
 #include "cli/clitext.h"
 #include "cli/stressverdict.h"
 
@@ -35,7 +36,9 @@ QString verdict(const ComparedStrategy& strategy)
         return Cli::tr("NOT TESTED");
     if (strategy.violatedRuns() == 0)
         return Cli::tr("held");
-    return Cli::tr("VIOLATED in %1 of %2 runs").arg(strategy.violatedRuns()).arg(strategy.runs.size());
+    return Cli::tr("VIOLATED in %1 of %2 runs", nullptr, pluralCount(strategy.runs.size()))
+        .arg(strategy.violatedRuns())
+        .arg(strategy.runs.size());
 }
 
 /// Columns as wide as what stands in them.
@@ -65,7 +68,8 @@ QString comparisonTable(const ComparisonReport& report)
     }
     return text
         + Cli::tr("each value is the mean of %1 interleaved runs, with a 95% confidence interval (Student's t); seeds "
-                  "start at %2\n")
+                  "start at %2\n",
+            nullptr, pluralCount(report.plan.repeats))
               .arg(report.plan.repeats)
               .arg(report.plan.load.seed);
 }

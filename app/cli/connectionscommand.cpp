@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/bytetext.h"
+#include "base/plural.h"
 #include "cli/commands.h"
 #include "cli/locktext.h"
 #include "cli/session.h"
@@ -90,7 +91,8 @@ Result<int> importConnections(Session& session, const QString& file)
     if (session.invocation().json)
         session.write(connectionListJson(added) + '\n');
     else
-        session.writeLine(Cli::tr("imported from %1: %2 connections saved, %3 already present, %4 unusable")
+        session.writeLine(Cli::tr("imported from %1: %2 connections saved, %3 already present, %4 unusable", nullptr,
+            pluralCount(added.connections.size()))
                               .arg(import->program)
                               .arg(added.connections.size())
                               .arg(known)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/bytetext.h"
 #include "base/durationtext.h"
+#include "base/plural.h"
 #include "cli/commands.h"
 #include "cli/commandtarget.h"
 #include "cli/locktext.h"
@@ -79,9 +80,9 @@ QString sampleText(const DiscoveryReport& report)
 {
     const Completeness& whole = report.server.completeness;
     const char* text = whole.complete
-        ? QT_TRANSLATE_NOOP("lockscope::Cli", "complete: %1 of %2 keys scanned, %3 read, in %4")
-        : QT_TRANSLATE_NOOP("lockscope::Cli", "only a SAMPLE: %1 of about %2 keys scanned, %3 read, in %4");
-    return Cli::tr(text)
+        ? QT_TRANSLATE_N_NOOP("lockscope::Cli", "complete: %1 of %2 keys scanned, %3 read, in %4")
+        : QT_TRANSLATE_N_NOOP("lockscope::Cli", "only a SAMPLE: %1 of about %2 keys scanned, %3 read, in %4");
+    return Cli::tr(text, nullptr, pluralCount(whole.keysExpected))
         .arg(whole.keysScanned)
         .arg(whole.keysExpected)
         .arg(report.keysRead)

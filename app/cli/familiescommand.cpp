@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/bytetext.h"
 #include "base/durationtext.h"
+#include "base/plural.h"
 #include "base/typedbytes.h"
 #include "cli/commands.h"
 #include "cli/locktext.h"
@@ -252,15 +253,16 @@ Result<int> FamiliesCommand::run(Session& session)
     if (overview->preview) {
         const Completeness& whole = overview->preview->server.completeness;
         const char* text = whole.complete
-            ? QT_TRANSLATE_NOOP("lockscope::Cli", "complete: %1 of %2 keys scanned, %3 read, in %4")
-            : QT_TRANSLATE_NOOP("lockscope::Cli", "only a SAMPLE: %1 of about %2 keys scanned, %3 read, in %4");
-        session.note(Cli::tr(text)
+            ? QT_TRANSLATE_N_NOOP("lockscope::Cli", "complete: %1 of %2 keys scanned, %3 read, in %4")
+            : QT_TRANSLATE_N_NOOP("lockscope::Cli", "only a SAMPLE: %1 of about %2 keys scanned, %3 read, in %4");
+        session.note(Cli::tr(text, nullptr, pluralCount(whole.keysExpected))
                          .arg(whole.keysScanned)
                          .arg(whole.keysExpected)
                          .arg(overview->preview->keysRead)
                          .arg(durationText(whole.passTime)));
     } else if (overview->doubts.isEmpty() && (!m_checkFile.isEmpty() || m_preview)) {
-        session.note(Cli::tr("%1: %2 families declared, no errors")
+        session.note(Cli::tr(
+            "%1: %2 families declared, no errors", nullptr, pluralCount(overview->registry->declaredIds().size()))
                          .arg(overview->file)
                          .arg(overview->registry->declaredIds().size()));
     }

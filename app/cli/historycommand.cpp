@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/bytetext.h"
 #include "base/durationtext.h"
+#include "base/plural.h"
 #include "cli/commands.h"
 #include "cli/locktext.h"
 #include "cli/pastoptions.h"
@@ -70,8 +71,8 @@ void writeTable(Session& session, const std::vector<HistoryRow>& rows)
 QString holderCell(const HistoryHolder& holder)
 {
     const QString print = QString::fromLatin1(shownPrint(holder.token));
-    const QString text = holderText(holder);
-    return text == print ? print : text + QLatin1Char(' ') + print;
+    const QString known = recordedHolderText(holder.owner, holder.tokenPrefix);
+    return known.isEmpty() ? print : QString(known + QLatin1Char(' ') + print);
 }
 
 HistoryRow rowOf(const LockHistory& history, const HeldInterval& held)
@@ -97,7 +98,8 @@ void tellOverlaps(Session& session, const LockHistory& history)
             + overlapText(history, overlap));
     }
     if (told < history.overlaps.size())
-        session.note(Cli::tr("%1 more overlapping holds").arg(history.overlaps.size() - told));
+        session.note(Cli::tr("%1 more overlapping holds", nullptr, pluralCount(history.overlaps.size() - told))
+                         .arg(history.overlaps.size() - told));
 }
 
 void writeCoverage(Session& session, const LockHistory& history)

@@ -3,6 +3,7 @@
 #include "base/durationtext.h"
 #include "base/errortext.h"
 #include "base/globpattern.h"
+#include "base/plural.h"
 #include "cli/commands.h"
 #include "cli/locktext.h"
 #include "cli/pastoptions.h"
@@ -344,7 +345,9 @@ Result<int> ListCommand::tellPast(Session& session)
     if (const WatchStatus& status = past.snapshot.status; status.link == LinkState::Ready)
         session.note(recordedDatabasesText(status.databases.isEmpty() ? QList { status.database } : status.databases));
     if (!past.gap || !past.snapshot.locks.empty())
-        session.note(Cli::tr("%1 locks at %2").arg(lockCount(past.snapshot)).arg(wallTimeText(*m_at)));
+        session.note(Cli::tr("%1 locks at %2", nullptr, pluralCount(lockCount(past.snapshot)))
+                         .arg(lockCount(past.snapshot))
+                         .arg(wallTimeText(*m_at)));
     return 0;
 }
 

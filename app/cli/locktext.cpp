@@ -3,6 +3,7 @@
 
 #include "base/bytetext.h"
 #include "base/durationtext.h"
+#include "base/plural.h"
 #include "cli/clitext.h"
 #include "families/familyregistry.h"
 #include "families/lockholders.h"
@@ -166,22 +167,22 @@ QString completenessText(const WatchStatus& status, qsizetype locks)
     const Completeness& whole = status.completeness;
     const QString count = foundText(status, locks);
     if (status.hidingTrouble() && whole.completedAt)
-        return Cli::tr("PARTIAL: %1 on this server, and possibly more on other servers; %2 keys scanned in %3")
+        return Cli::tr("PARTIAL: %1 on this server, and possibly more on other servers; %2 keys scanned in %3", nullptr,
+            pluralCount(whole.keysScanned))
             .arg(count)
             .arg(whole.keysScanned)
             .arg(durationText(whole.passTime));
     if (!whole.complete) {
-        return Cli::tr("PARTIAL: %1 so far, %2 of about %3 keys scanned")
+        return Cli::tr("PARTIAL: %1 so far, %2 of about %3 keys scanned", nullptr, pluralCount(whole.keysExpected))
             .arg(count)
             .arg(whole.keysScanned)
             .arg(whole.keysExpected);
     }
-    return Cli::tr(status.tellsAll()
-            ? QT_TRANSLATE_NOOP("lockscope::Cli", "%1, complete: %2 keys scanned in %3")
-            : QT_TRANSLATE_NOOP("lockscope::Cli", "PARTIAL: %1; %2 keys scanned in %3; some keys could not be read"))
-        .arg(count)
-        .arg(whole.keysScanned)
-        .arg(durationText(whole.passTime));
+    const int scanned = pluralCount(whole.keysScanned);
+    const QString text = status.tellsAll()
+        ? Cli::tr("%1, complete: %2 keys scanned in %3", nullptr, scanned)
+        : Cli::tr("PARTIAL: %1; %2 keys scanned in %3; some keys could not be read", nullptr, scanned);
+    return text.arg(count).arg(whole.keysScanned).arg(durationText(whole.passTime));
 }
 
 QString scanSourceText(const WatchStatus& status)
@@ -192,7 +193,9 @@ QString scanSourceText(const WatchStatus& status)
 
 QString nodesText(const WatchStatus& status)
 {
-    return Cli::tr("%1 of %2 masters up").arg(status.membersUp()).arg(status.memberCount());
+    return Cli::tr("%1 of %2 masters up", nullptr, pluralCount(status.memberCount()))
+        .arg(status.membersUp())
+        .arg(status.memberCount());
 }
 
 QString serverText(const WatchStatus& status)

@@ -6,6 +6,7 @@
 #include "base/durationtext.h"
 #include "base/errortext.h"
 #include "base/jsonwriter.h"
+#include "base/plural.h"
 #include "cli/alerttexts.h"
 #include "cli/commandtarget.h"
 
@@ -133,9 +134,7 @@ void RecordJob::reportFailure(const Error& error)
     m_lostNodes.clear();
     if (std::exchange(m_failure, error) == error)
         return;
-    // Here, Taken is about a file and not about a Redis lock.
-    const QString why
-        = error.kind == ErrorKind::Taken ? error.detail : errorMessage(withKeychainNote(error, m_invocation));
+    const QString why = errorMessage(withKeychainNote(error, m_invocation));
     complain(Cli::tr("%1. Recording is paused. Retrying…").arg(why));
 }
 
@@ -163,8 +162,9 @@ void RecordJob::conclude() const
         return complain(Cli::tr("nothing was recorded"));
     const auto length = Milliseconds(SystemClock::instance().wallNow().toMSecsSinceEpoch() - m_totals.sinceMs);
     if (!m_invocation.json)
-        return note(
-            Cli::tr("%1 events in %2, saved in %3").arg(m_totals.events).arg(durationText(length), m_totals.file));
+        return note(Cli::tr("%1 events in %2, saved in %3", nullptr, pluralCount(m_totals.events))
+                        .arg(m_totals.events)
+                        .arg(durationText(length), m_totals.file));
     JsonWriter json;
     json.beginObject();
     if (!m_name.isEmpty()) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/bytetext.h"
 #include "base/durationtext.h"
+#include "base/plural.h"
 #include "cli/commands.h"
 #include "cli/session.h"
 #include "cli/sharedoptions.h"
@@ -103,9 +104,11 @@ QString lookText(const ReleaseImpact& impact, std::optional<KeyMark> mark)
     } else if (!seen.held) {
         line(QT_TRANSLATE_NOOP("lockscope::Cli", "holder"), Cli::tr("the lock is not held at this time"));
     } else if (seen.type == "string") {
-        line(QT_TRANSLATE_NOOP("lockscope::Cli", "value"), Cli::tr("no token (%1 bytes)").arg(seen.valueBytes));
+        line(QT_TRANSLATE_NOOP("lockscope::Cli", "value"),
+            Cli::tr("no token (%1 bytes)", nullptr, pluralCount(seen.valueBytes)).arg(seen.valueBytes));
     } else if (seen.elements > 0) { // 0: of a type that is not known here, or too long to be read
-        line(QT_TRANSLATE_NOOP("lockscope::Cli", "value"), Cli::tr("no token (%1 elements)").arg(seen.elements));
+        line(QT_TRANSLATE_NOOP("lockscope::Cli", "value"),
+            Cli::tr("no token (%1 elements)", nullptr, pluralCount(seen.elements)).arg(seen.elements));
     }
     if (seen.freePermits)
         line(QT_TRANSLATE_NOOP("lockscope::Cli", "free"), QString::number(*seen.freePermits));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/bytetext.h"
 #include "base/durationtext.h"
+#include "base/plural.h"
 #include "base/savefile.h"
 #include "cli/adaptercheck.h"
 #include "cli/commands.h"
@@ -149,7 +150,7 @@ QString Stress::violationLine(const Violation& violation)
 QString Stress::text(const StressReport& report) const
 {
     const StressCounters& counters = report.counters;
-    QString text = Cli::tr("%1: %2 sections in %3 s, %4/s\n")
+    QString text = Cli::tr("%1: %2 sections in %3 s, %4/s\n", nullptr, pluralCount(counters.sections))
                        .arg(QString::fromLatin1(report.config.strategy))
                        .arg(counters.sections)
                        .arg(double(report.elapsed) / 1e9, 0, 'f', 2)
@@ -170,7 +171,8 @@ QString Stress::text(const StressReport& report) const
                 .arg(milliseconds(report.longestWait))
                 .arg(report.config.seed);
     if (report.oracle.staleWritesBlocked > 0)
-        text += Cli::tr("fencing blocked %1 stale writes that would otherwise have succeeded\n")
+        text += Cli::tr("fencing blocked %1 stale writes that would otherwise have succeeded\n", nullptr,
+            pluralCount(report.oracle.staleWritesBlocked))
                     .arg(report.oracle.staleWritesBlocked);
     for (const LockHabit& habit : report.habits)
         text += Cli::tr("bad habit (%1): %2\n  fix: %3\n")

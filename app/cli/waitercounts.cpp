@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/waitercounts.h"
 
+#include "base/plural.h"
 #include "cli/session.h"
 #include "families/familyregistry.h"
 #include "table/filtersyntax.h"
@@ -62,7 +63,8 @@ Status countWaitersIfUsed(Session& session, const TableChoice& choice, LockSnaps
         = std::ranges::count_if(snapshot.locks, [](const SharedLock& lock) { return lock->extras->waiters < 0; });
     if (unknown > 0)
         session.note(Cli::tr("Waiters are unknown for %1 of %2 locks because most libraries do not record them in "
-                             "Redis. Use the trace command to find them.")
+                             "Redis. Use the trace command to find them.",
+            nullptr, pluralCount(snapshot.locks.size()))
                          .arg(unknown)
                          .arg(snapshot.locks.size()));
     return {};

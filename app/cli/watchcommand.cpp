@@ -2,6 +2,7 @@
 #include "base/callat.h"
 #include "base/diagnosis.h"
 #include "base/errortext.h"
+#include "base/plural.h"
 #include "base/savefile.h"
 #include "cli/board/lockboard.h"
 #include "cli/board/pastplayer.h"
@@ -201,7 +202,9 @@ void Watch::followFamilies()
         for (const QString& fault : file.faultTexts())
             m_session.complain(fault);
         m_session.note(file.isGood()
-                ? Cli::tr("%1 was reloaded: %2 families declared").arg(file.path()).arg(file.families())
+                ? Cli::tr("%1 was reloaded: %2 families declared", nullptr, pluralCount(file.families()))
+                      .arg(file.path())
+                      .arg(file.families())
                 : Cli::tr("%1 has errors: the previously loaded families remain in use").arg(file.path()));
     });
     file.follow();
@@ -378,7 +381,9 @@ void Watch::writeEvents(const LockDelta& delta)
         return;
     m_leftOut += delta.eventsDropped;
     m_session.write(leftOutToJson(delta.eventsDropped, m_leftOut, SystemClock::instance()) + '\n');
-    m_session.note(Cli::tr("%1 events were dropped because the buffer was full").arg(delta.eventsDropped));
+    m_session.note(
+        Cli::tr("%1 events were dropped because the buffer was full", nullptr, pluralCount(delta.eventsDropped))
+            .arg(delta.eventsDropped));
 }
 
 Status Watch::writeSnapshot()

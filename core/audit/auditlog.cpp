@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "audit/auditlog.h"
 #include "audit/historytext.h"
+#include "base/plural.h"
 
 #include "audit/auditappender.h"
 #include "audit/auditdatabase.h"
@@ -101,7 +102,8 @@ Result<AuditVerdict> AuditLog::inspect() const
         AuditVerdict verdict;
         verdict.whole = noted.isEmpty();
         if (!verdict.whole)
-            verdict.fault = HistoryText::tr("the file is missing; it previously contained %1 rows")
+            verdict.fault = HistoryText::tr("the file is missing; it previously contained %1 rows", nullptr,
+                pluralCount(noted.first().toLongLong()))
                                 .arg(QString::fromUtf8(noted.first()));
         return verdict;
     }
@@ -128,7 +130,8 @@ Result<AuditVerdict> AuditLog::inspect() const
         verdict->whole = false;
         verdict->badRow = qMin(row, verdict->rows + 1);
         verdict->fault = hash->isEmpty()
-            ? HistoryText::tr("the rows after row %1 were removed; the log previously had %2 rows")
+            ? HistoryText::tr(
+                "the rows after row %1 were removed; the log previously had %2 rows", nullptr, pluralCount(row))
                   .arg(verdict->rows)
                   .arg(row)
             : HistoryText::tr("the log has been replaced: entry %1 differs from the entry that was originally written")

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What only a Sentinel or a node of a cluster is asked.
 #include "base/bytetext.h"
+#include "base/plural.h"
 #include "connections/connectionprobe.h"
 #include "connections/probeadvice.h"
 #include "connections/savedconnections.h"
@@ -127,7 +128,8 @@ void ConnectionProbe::showNodes(ReplyView reply)
     }
     const QString masters = ConnectionText::tr("%Ln masters", nullptr, int(shape.masters.size()));
     if (missing > 0)
-        end(GroupState::Warned, ConnectionText::tr("%1; %2 slots are not served").arg(masters).arg(missing),
+        end(GroupState::Warned,
+            ConnectionText::tr("%1; %2 slots are not served", nullptr, pluralCount(missing)).arg(masters).arg(missing),
             ConnectionText::tr("Locks in those slots cannot be read or acquired. Run CLUSTER NODES in redis-cli to "
                                "find the affected nodes."));
     else

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/stressconfig.h"
 
+#include "base/plural.h"
 #include "lab/fault.h"
 #include "lab/strategyregistry.h"
 #include "lab/stresstext.h"
@@ -217,9 +218,10 @@ Status checkFault(const StressConfig& config, const FaultSpec& spec)
 Status checkFaultNode(const FaultSpec& spec, int nodes)
 {
     if (spec.parameters.value("node", "0").toInt() >= nodes)
-        return usage(StressText::tr("%1: no such node; there are %2 servers, numbered from node=0")
-                         .arg(text(spec.name))
-                         .arg(nodes));
+        return usage(
+            StressText::tr("%1: no such node; there are %2 servers, numbered from node=0", nullptr, pluralCount(nodes))
+                .arg(text(spec.name))
+                .arg(nodes));
     return {};
 }
 

@@ -2,6 +2,7 @@
 #include "lab/stresshtml.h"
 
 #include "base/bytetext.h"
+#include "base/plural.h"
 #include "base/version.h"
 #include "lab/stressplots.h"
 #include "lab/stresstext.h"
@@ -52,8 +53,11 @@ QString verdict(const StressReport& report)
         return QStringLiteral("<p class=\"verdict bad\">%1</p>\n")
             .arg(StressText::tr("No violations occurred, but not every requested fault was injected.").toHtmlEscaped());
     const QString text = count == 0
-        ? StressText::tr("No violations in %1 critical sections.").arg(report.counters.sections)
-        : StressText::tr("%1 violations in %2 critical sections.").arg(count).arg(report.counters.sections);
+        ? StressText::tr("No violations in %1 critical sections.", nullptr, pluralCount(report.counters.sections))
+              .arg(report.counters.sections)
+        : StressText::tr("%1 violations in %2 critical sections.", nullptr, pluralCount(count))
+              .arg(count)
+              .arg(report.counters.sections);
     return QStringLiteral("<p class=\"verdict %1\">%2</p>\n")
         .arg(count == 0 ? QStringLiteral("good") : QStringLiteral("bad"), text.toHtmlEscaped());
 }
@@ -67,7 +71,8 @@ QString figures(const StressReport& report)
     html += pair(StressText::tr("Attempts"),
         StressText::tr("%1, %2 refused, %3 timed out").arg(c.attempts).arg(c.refused).arg(c.timeouts));
     html += pair(StressText::tr("Leases"),
-        StressText::tr("%1 lost before release, %2 held past the TTL (by up to %3 ms), %4 renewals")
+        StressText::tr("%1 lost before release, %2 held past the TTL (by up to %3 ms), %4 renewals", nullptr,
+            pluralCount(c.renewals))
             .arg(c.lost)
             .arg(c.overruns)
             .arg(milliseconds(c.overrunWorst))
@@ -75,7 +80,8 @@ QString figures(const StressReport& report)
     html += pair(StressText::tr("Outcomes"),
         StressText::tr("%1 errors, %2 writes with unknown outcome").arg(c.errors).arg(c.indeterminate));
     html += pair(StressText::tr("Stale writes"),
-        StressText::tr("%1 succeeded, %2 blocked by fencing, %3 updates lost")
+        StressText::tr(
+            "%1 succeeded, %2 blocked by fencing, %3 updates lost", nullptr, pluralCount(report.oracle.lostUpdates))
             .arg(report.oracle.staleWritesLanded)
             .arg(report.oracle.staleWritesBlocked)
             .arg(report.oracle.lostUpdates));
@@ -85,7 +91,8 @@ QString figures(const StressReport& report)
             .arg(report.oracle.stuckOrphans)
             .arg(milliseconds(report.oracle.orphanWorst / 1000)));
     html += pair(StressText::tr("Fairness"),
-        StressText::tr("Jain's index %1, longest wait %2 ms, %3 clients never acquired a lock")
+        StressText::tr("Jain's index %1, longest wait %2 ms, %3 clients never acquired a lock", nullptr,
+            pluralCount(report.starvedClients))
             .arg(report.fairness, 0, 'f', 3)
             .arg(milliseconds(report.longestWait))
             .arg(report.starvedClients));
@@ -190,9 +197,9 @@ QString scenario(const StressReport& report)
     if (!report.adapterName.isEmpty())
         html += pair(StressText::tr("Library"), report.adapterName);
     html += pair(StressText::tr("Load"),
-        StressText::tr("%1 clients, %2 keys, TTL %3 ms, hold %4 to %5 ms")
-            .arg(config.clients)
-            .arg(config.keys)
+        StressText::tr("%1, %2, TTL %3 ms, hold %4 to %5 ms")
+            .arg(StressText::tr("%1 clients", nullptr, pluralCount(config.clients)).arg(config.clients))
+            .arg(StressText::tr("%1 keys", nullptr, pluralCount(config.keys)).arg(config.keys))
             .arg(config.ttl.count())
             .arg(config.hold.least.count())
             .arg(config.hold.most.count()));

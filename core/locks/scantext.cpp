@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locks/scantext.h"
 
+#include "base/plural.h"
+
 #include <QCoreApplication>
 #include <QLocale>
 
@@ -48,7 +50,8 @@ QString scanSummary(const WatchStatus& status)
             .arg(wanted)
             .arg(status.scan.whyMaster);
     if (onReplicas > 0)
-        return QCoreApplication::translate("lockscope::Scan", "scanned on %1 replicas (worst lag: %2)")
+        return QCoreApplication::translate(
+            "lockscope::Scan", "scanned on %1 replicas (worst lag: %2)", nullptr, pluralCount(onReplicas))
             .arg(onReplicas)
             .arg(lagText(status.scan));
     return {};

@@ -4,6 +4,7 @@
 #include "base/bytetext.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
+#include "base/plural.h"
 #include "families/familyregistry.h"
 #include "operations/actanswer.h"
 #include "operations/transactionrelease.h"
@@ -78,7 +79,8 @@ ImpactLine evidenceLine(const HolderEvidence& evidence)
     case HolderEvidence::Verdict::NotSeen:
         return { subject,
             ImpactText::tr("None of the %1 open connections appears to belong to this holder. This does not prove that "
-                           "the holder is gone.")
+                           "the holder is gone.",
+                nullptr, pluralCount(evidence.connections))
                 .arg(evidence.connections) };
     case HolderEvidence::Verdict::Undecidable:
         return { subject, ImpactText::tr("Unknown: the token does not identify a client.") };

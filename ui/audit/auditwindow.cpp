@@ -5,6 +5,7 @@
 #include "audit/auditlabels.h"
 #include "audit/auditmodel.h"
 #include "audit/restoredialog.h"
+#include "base/plural.h"
 #include "common/characterwidth.h"
 #include "common/icons.h"
 #include "common/messagestrip.h"
@@ -366,12 +367,14 @@ void AuditWindow::showVerdict(const Result<AuditVerdict>& verdict)
             verdict->rows == 0
                 ? QString()
                 : tr(
-                    "The log has %1 rows. To detect truncation later, keep a copy of the last hash in a safe place: %2")
+                    "The log has %1 rows. To detect truncation later, keep a copy of the last hash in a safe place: %2",
+                    nullptr, pluralCount(verdict->rows))
                       .arg(verdict->rows)
                       .arg(QString::fromLatin1(verdict->head)));
     m_message->showMessage(Tone::Danger,
         verdict->badRow > 0 ? tr("The chain is broken at row %1.").arg(verdict->badRow) : tr("The chain is broken."),
-        tr("Problem: %1. The preceding %2 rows are intact. Preserve the file and find out who had access to it.")
+        tr("Problem: %1. The preceding %2 rows are intact. Preserve the file and find out who had access to it.",
+            nullptr, pluralCount(verdict->rows))
             .arg(verdict->fault)
             .arg(verdict->rows));
 }

@@ -5,6 +5,7 @@
 #include "audit/sendrestore.h"
 #include "base/bytetext.h"
 #include "base/errortext.h"
+#include "base/plural.h"
 #include "common/icons.h"
 #include "common/labels.h"
 #include "common/messagestrip.h"
@@ -124,7 +125,7 @@ void BatchRestoreDialog::restoreFrom(qsizetype index)
         m_step = Step::Done;
         const qsizetype restored = m_outcomes.count(RestoreOutcome::Restored);
         m_message->showMessage(restored == m_locks.size() ? Tone::Positive : Tone::Warning,
-            tr("Restored %1 of %2 locks.").arg(restored).arg(m_locks.size()));
+            tr("Restored %1 of %2 locks.", nullptr, pluralCount(m_locks.size())).arg(restored).arg(m_locks.size()));
         m_close->setFocus();
         return refresh();
     }

@@ -2,6 +2,7 @@
 #include "connections/completenessstrip.h"
 
 #include "base/durationtext.h"
+#include "base/plural.h"
 #include "common/badge.h"
 #include "common/locktext.h"
 #include "common/plaintip.h"
@@ -37,9 +38,10 @@ QString countText(quint64 count)
 QString scannedText(const Completeness& completeness)
 {
     if (completeness.keysExpected > completeness.keysScanned)
-        return CompletenessStrip::tr("%1 of about %2 keys scanned")
+        return CompletenessStrip::tr("%1 of about %2 keys scanned", nullptr, pluralCount(completeness.keysExpected))
             .arg(countText(completeness.keysScanned), countText(completeness.keysExpected));
-    return CompletenessStrip::tr("%1 keys scanned").arg(countText(completeness.keysScanned));
+    return CompletenessStrip::tr("%1 keys scanned", nullptr, pluralCount(completeness.keysScanned))
+        .arg(countText(completeness.keysScanned));
 }
 
 } // namespace
@@ -73,7 +75,8 @@ QString completenessText(const WatchStatus& status, SteadyTime now)
     if (status.unreadable > 0)
         parts += CompletenessStrip::tr("%1 of them not readable by this user").arg(countText(status.unreadable));
     if (!status.databasesLeftOut.isEmpty())
-        parts += CompletenessStrip::tr("%1 databases skipped").arg(status.databasesLeftOut.size());
+        parts += CompletenessStrip::tr("%1 databases skipped", nullptr, pluralCount(status.databasesLeftOut.size()))
+                     .arg(status.databasesLeftOut.size());
     if (!status.scan.replica.isEmpty())
         parts += status.memberCount() > 1 ? CompletenessStrip::tr("on replicas")
                                           : CompletenessStrip::tr("on replica %1").arg(status.scan.replica);

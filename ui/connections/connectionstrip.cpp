@@ -3,6 +3,7 @@
 
 #include "base/durationtext.h"
 #include "base/errortext.h"
+#include "base/plural.h"
 #include "common/badge.h"
 #include "common/elidedlabel.h"
 #include "common/plaintip.h"
@@ -63,7 +64,7 @@ void showNodes(Badge* badge, const WatchStatus& status)
     const bool isEnough = status.quorum == 0 ? up == all : up >= status.quorum;
     const Tone tone = up == all ? Tone::Positive : isEnough ? Tone::Warning : Tone::Danger;
     badge->setState(tone, up == all ? QStringLiteral("check") : QStringLiteral("warning"),
-        ConnectionStrip::tr("%1 of %2 masters up").arg(up).arg(all));
+        ConnectionStrip::tr("%1 of %2 masters up", nullptr, pluralCount(all)).arg(up).arg(all));
     QStringList lines;
     for (const NodeStatus& node : status.nodes) {
         if (node.isMember)

@@ -2,6 +2,7 @@
 #include "discovery/findlocksdialog.h"
 
 #include "base/bytetext.h"
+#include "base/plural.h"
 #include "common/icons.h"
 #include "common/messagestrip.h"
 #include "common/plaintip.h"
@@ -129,8 +130,10 @@ void FindLocksDialog::showReport(const Result<DiscoveryReport>& report)
         m_message->showMessage(Tone::Info, tr("No lock patterns were found."),
             tr("Search again while locks are held, or connect to another database on this server."));
     const Completeness& whole = report->server.completeness;
-    const QString counts
-        = tr("%L1 of %L2 keys scanned, %L3 read").arg(whole.keysScanned).arg(whole.keysExpected).arg(report->keysRead);
+    const QString counts = tr("%L1 of %L2 keys scanned, %L3 read", nullptr, pluralCount(whole.keysExpected))
+                               .arg(whole.keysScanned)
+                               .arg(whole.keysExpected)
+                               .arg(report->keysRead);
     m_summary->setText(whole.complete ? tr("Complete: %1").arg(counts) : tr("Sample only: %1").arg(counts));
     if (m_list->topLevelItemCount() > 0)
         m_list->setCurrentItem(m_list->topLevelItem(0));
@@ -159,7 +162,7 @@ void FindLocksDialog::addProposal(const PatternProposal& proposal)
     for (int column = 0; column < proposalColumnCount; ++column)
         item->setToolTip(column, plainTip(tr("For example:\n%1").arg(examples.join(QLatin1Char('\n')))));
     item->setData(PatternColumn, Qt::AccessibleTextRole,
-        tr("%1, %2, %3 locks seen, confidence %4")
+        tr("%1, %2, %3 locks seen, confidence %4", nullptr, item->text(CountColumn) == QLatin1StringView("1") ? 1 : 2)
             .arg(item->text(PatternColumn), item->text(ProposedFamilyColumn), item->text(CountColumn), percent));
     m_list->addTopLevelItem(item);
 }

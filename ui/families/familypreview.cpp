@@ -4,6 +4,7 @@
 #include "base/bytetext.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
+#include "base/plural.h"
 #include "common/icons.h"
 #include "common/plaintip.h"
 #include "deployment/deployment.h"
@@ -167,7 +168,9 @@ void FamilyPreview::show(const Result<DiscoveryReport>& report, const FamilyRegi
     }
     const Completeness& whole = report->server.completeness;
     const bool complete = whole.complete && report->sightings.size() < mostSightings;
-    const QString counts = tr("%L1 of %L2 keys scanned").arg(whole.keysScanned).arg(whole.keysExpected);
+    const QString counts = tr("%L1 of %L2 keys scanned", nullptr, pluralCount(whole.keysExpected))
+                               .arg(whole.keysScanned)
+                               .arg(whole.keysExpected);
     const QString found = tr("%L1 matching").arg(matching);
     QString text = (complete ? tr("Complete: %1, %2") : tr("Sample only: %1, %2")).arg(found, counts);
     QStringList without;

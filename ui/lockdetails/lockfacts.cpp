@@ -4,6 +4,7 @@
 #include "base/bytetext.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
+#include "base/plural.h"
 #include "common/figure.h"
 #include "common/livetext.h"
 #include "common/locktext.h"
@@ -168,7 +169,8 @@ void LockFacts::showLook(const std::optional<LockInspection>& inspection)
     const QString type = QString::fromUtf8(inspection->type);
     set(Value,
         inspection->type == "string"
-            ? tr("%1, %2 bytes").arg(type, QLocale().toString(inspection->valueBytes))
+            ? tr("%1, %2 bytes", nullptr, pluralCount(inspection->valueBytes))
+                  .arg(type, QLocale().toString(inspection->valueBytes))
             : tr("%1, elements: %2").arg(type, QLocale().toString(qulonglong(inspection->elements))));
     if (inspection->fence)
         set(Fence, QLocale().toString(*inspection->fence));

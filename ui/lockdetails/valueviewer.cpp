@@ -3,6 +3,7 @@
 
 #include "base/bytetext.h"
 #include "base/durationtext.h"
+#include "base/plural.h"
 #include "base/urlpasswords.h"
 #include "common/bytesview.h"
 #include "common/clipboard.h"
@@ -323,9 +324,10 @@ QString ValueViewer::sizeText() const
     if (!m_page->exists())
         return {};
     const QString type = QString::fromUtf8(m_page->type);
-    QString text = m_page->isString() ? tr("%1, %2 bytes").arg(type, locale.toString(m_page->size))
-        : m_page->isReadable()        ? tr("%1, elements: %2").arg(type, locale.toString(m_page->size))
-                                      : type;
+    QString text = m_page->isString()
+        ? tr("%1, %2 bytes", nullptr, pluralCount(m_page->size)).arg(type, locale.toString(m_page->size))
+        : m_page->isReadable() ? tr("%1, elements: %2").arg(type, locale.toString(m_page->size))
+                               : type;
     if (m_page->memoryBytes >= 0)
         text += QStringLiteral(", ") + tr("%1 of server memory").arg(bytesText(m_page->memoryBytes));
     text += QStringLiteral(", ")
@@ -343,7 +345,7 @@ QString ValueViewer::placeText() const
         return tr("Bytes %1 to %2 of %3")
             .arg(locale.toString(m_page->from), locale.toString(end), locale.toString(m_page->size));
     }
-    return tr("%1 of %2 elements")
+    return tr("%1 of %2 elements", nullptr, pluralCount(m_page->size))
         .arg(locale.toString(qulonglong(m_page->elements.size())), locale.toString(m_page->size));
 }
 

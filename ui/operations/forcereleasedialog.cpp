@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/forcereleasedialog.h"
 
+#include "base/plural.h"
 #include "common/bytesview.h"
 #include "common/clipboard.h"
 #include "common/formarea.h"
@@ -345,7 +346,8 @@ QString ForceReleaseDialog::releaseButtonText() const
     const qsizetype locks = review().targetCount();
     if (const qsizetype holders = review().targets().size(); holders > locks)
         return tr("&Force-release %1 holders").arg(holders);
-    return m_list && locks > 0 ? tr("&Force-release %1 locks").arg(locks) : tr("&Force-release");
+    return m_list && locks > 0 ? tr("&Force-release %1 locks", nullptr, pluralCount(locks)).arg(locks)
+                               : tr("&Force-release");
 }
 
 QString ForceReleaseDialog::progressText() const

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "stresslab/comparemodel.h"
 
+#include "base/plural.h"
 #include "common/figure.h"
 #include "common/icons.h"
 #include "common/plaintip.h"
@@ -124,8 +125,9 @@ QString CompareModel::text(const ComparedRow& row, CompareColumn column) const
             return tr("not tested");
         if (violated == 0)
             return missed.isEmpty() ? tr("held") : tr("not injected: %1").arg(missed.join(QStringLiteral("; ")));
-        return row.isSingleRun ? tr("%1 violations").arg(countText(double(row.figures.violations())))
-                               : tr("violations in %1 of %2 runs").arg(violated).arg(runs);
+        return row.isSingleRun ? tr("%1 violations", nullptr, pluralCount(row.figures.violations()))
+                                     .arg(countText(double(row.figures.violations())))
+                               : tr("violations in %1 of %2 runs", nullptr, pluralCount(runs)).arg(violated).arg(runs);
     default:
         return estimateText(*estimateOf(row.figures, column), decimalsOf(column));
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "stresslab/labverdict.h"
 
+#include "base/plural.h"
 #include "stresslab/labtext.h"
 
 #include <QCoreApplication>
@@ -95,7 +96,8 @@ QString verdictSentence(const StressReport& report)
     case StressVerdict::Held:
         if (!report.faultsNotInjected.isEmpty())
             return LabVerdict::tr("No violations occurred, but not every requested fault was injected.");
-        return LabVerdict::tr("%1 passed: no violations in %2 sections.")
+        return LabVerdict::tr(
+            "%1 passed: no violations in %2 sections.", nullptr, pluralCount(report.counters.sections))
             .arg(report.adapterName.isEmpty() ? QString::fromLatin1(report.config.strategy) : report.adapterName,
                 countText(double(report.counters.sections - report.oracle.lateGrants)));
     case StressVerdict::Violated:

@@ -2,6 +2,7 @@
 
 // How the lanes are painted.
 #include "base/bytetext.h"
+#include "base/plural.h"
 #include "common/theme.h"
 #include "stresslab/labtext.h"
 #include "stresslab/lanesmeasures.h"
@@ -265,7 +266,7 @@ void LanesView::paintLegend(QPainter& painter, const Palette& colors) const
     if (m_totalClients > int(m_clients.size())) {
         painter.setPen(colors.theme.muted);
         painter.drawText(strip.adjusted(x, 0, -lanes::rightMargin, 0), Qt::AlignVCenter | Qt::AlignRight,
-            tr("%1 of %2 clients").arg(m_clients.size()).arg(m_totalClients));
+            tr("%1 of %2 clients", nullptr, pluralCount(m_totalClients)).arg(m_clients.size()).arg(m_totalClients));
     }
 }
 

@@ -2,6 +2,7 @@
 #include "stresslab/runview.h"
 
 #include "base/errortext.h"
+#include "base/plural.h"
 #include "common/figure.h"
 #include "common/icons.h"
 #include "common/labels.h"
@@ -329,10 +330,11 @@ void RunView::showVerdict(const StressProgress& progress)
 {
     if (progress.stage == StressProgress::Stage::Preparing)
         return;
-    const QString sections = tr("%1 sections").arg(countText(double(progress.counters.sections)));
+    const QString sections = tr("%1 sections", nullptr, pluralCount(progress.counters.sections))
+                                 .arg(countText(double(progress.counters.sections)));
     const QString stage = progress.stage == StressProgress::Stage::Checking
         ? tr("Checking linearizability…")
-        : tr("%1 of %2 clients are waiting, and %3 hold a lock.")
+        : tr("Waiting: %1 of %2. Holding a lock: %3.")
               .arg(countText(progress.waiting), countText(progress.clients), countText(progress.holding));
     if (progress.oracle.violations() == 0)
         m_verdict->showMessage(Tone::Info, tr("No violations so far in %1.").arg(sections), stage);
@@ -343,7 +345,8 @@ void RunView::showVerdict(const StressProgress& progress)
 
 void RunView::showVerdict(const StressReport& report)
 {
-    const QString sections = tr("%1 sections").arg(countText(double(report.counters.sections)));
+    const QString sections = tr("%1 sections", nullptr, pluralCount(report.counters.sections))
+                                 .arg(countText(double(report.counters.sections)));
     QStringList details;
     const bool isDisordered = report.linearizability.kind == LinearizabilityVerdict::Kind::Violated;
     if (isDisordered)
@@ -351,7 +354,8 @@ void RunView::showVerdict(const StressReport& report)
             tr("These operations cannot be put in any order that is consistent with the lock service's replies: %1.")
                 .arg(report.linearizability.counterExample.join(QStringLiteral("; "))));
     if (report.oracle.staleWritesBlocked > 0)
-        details.append(tr("Fencing blocked %1 stale writes.").arg(countText(double(report.oracle.staleWritesBlocked))));
+        details.append(tr("Fencing blocked %1 stale writes.", nullptr, pluralCount(report.oracle.staleWritesBlocked))
+                           .arg(countText(double(report.oracle.staleWritesBlocked))));
     if (report.interrupted)
         details.append(tr("The run was stopped early."));
     if (report.keysLeft == 0)

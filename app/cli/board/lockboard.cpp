@@ -3,6 +3,7 @@
 
 #include "base/bytetext.h"
 #include "base/durationtext.h"
+#include "base/plural.h"
 #include "base/workerpool.h"
 #include "cli/board/boardtexts.h"
 #include "cli/board/pastplayer.h"
@@ -528,10 +529,11 @@ QString LockBoard::stateText() const
                                                  : Cli::tr("%1× speed").arg(m_player->speed());
         return wallTimeText(m_player->nowMs()) + QStringLiteral(" - ") + pace;
     }
-    const QString still = m_table.isStill()
-        ? QString(Cli::tr("PAUSED, %1 changes pending (press Space to resume)").arg(m_table.heldBack())
-            + QStringLiteral(" - "))
-        : QString();
+    const QString still = m_table.isStill() ? QString(Cli::tr("PAUSED, %1 changes pending (press Space to resume)",
+                                                          nullptr, pluralCount(m_table.heldBack()))
+                                                          .arg(m_table.heldBack())
+                              + QStringLiteral(" - "))
+                                            : QString();
     return still + linkText(m_status);
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The parts of the lock page that only a selection of locks needs.
+#include "base/plural.h"
 #include "cli/board/lockpage.h"
 
 #include "base/bytetext.h"
@@ -103,7 +104,9 @@ QList<LockAnswer> LockPage::batchAnswers() const
 QString LockPage::batchSummary() const
 {
     const ReleaseReview& review = m_release->review();
-    return Cli::tr("Released %1 of %2 locks.").arg(review.releasedIndexes().size()).arg(review.count());
+    return Cli::tr("Released %1 of %2 locks.", nullptr, pluralCount(review.count()))
+        .arg(review.releasedIndexes().size())
+        .arg(review.count());
 }
 
 } // namespace lockscope::cli

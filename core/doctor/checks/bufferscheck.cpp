@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/plural.h"
 #include "doctor/checks/checks.h"
 #include "doctor/doctortext.h"
 
@@ -55,7 +56,7 @@ public:
                                .arg(limits->seconds);
         const qint64 cut = node.infoNumber("client_output_buffer_limit_disconnections", 0);
         if (cut > 0)
-            evidence += DoctorText::tr(", %1 clients disconnected since startup").arg(cut);
+            evidence += DoctorText::tr(", %1 clients disconnected since startup", nullptr, pluralCount(cut)).arg(cut);
         judgeLimits(*limits, cut, evidence, findings);
     }
 

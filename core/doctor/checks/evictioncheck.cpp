@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/diagnosis.h"
+#include "base/plural.h"
 #include "doctor/checks/checks.h"
 #include "doctor/doctortext.h"
 
@@ -28,7 +29,8 @@ QString evidenceOf(const Memory& memory)
     if (memory.used >= 0)
         text += DoctorText::tr(", %1 used").arg(sizeText(memory.used));
     if (memory.evicted > 0)
-        text += DoctorText::tr(", %1 keys evicted since startup").arg(memory.evicted);
+        text += DoctorText::tr(", %1 keys evicted since startup", nullptr, pluralCount(memory.evicted))
+                    .arg(memory.evicted);
     return text;
 }
 

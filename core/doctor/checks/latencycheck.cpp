@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/plural.h"
 #include "doctor/checks/checks.h"
 #include "doctor/doctortext.h"
 
@@ -154,11 +155,12 @@ private:
                                                : Severity::Ok,
             slow.scripts > 0 ? DoctorText::tr("The slow log contains scripts")
                              : DoctorText::tr("The slow log contains no scripts"),
-            slow.scripts > 0 ? DoctorText::tr("%1 of the %2 most recent entries; the slowest took %3 ms")
+            slow.scripts > 0 ? DoctorText::tr(
+                "%1 of the %2 most recent entries; the slowest took %3 ms", nullptr, pluralCount(slow.entries))
                                    .arg(slow.scripts)
                                    .arg(slow.entries)
                                    .arg(QString::number(double(slow.worstUs) / 1000, 'f', 1))
-                             : DoctorText::tr("%1 entries").arg(slow.entries));
+                             : DoctorText::tr("%1 entries", nullptr, pluralCount(slow.entries)).arg(slow.entries));
         if (slow.scripts == 0)
             return;
         finding.why = DoctorText::tr("A running script blocks all other commands, including lock operations.");

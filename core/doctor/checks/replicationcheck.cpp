@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/plural.h"
 #include "doctor/checks/checks.h"
 #include "doctor/doctortext.h"
 #include "redis/servertroubles.h"
@@ -98,7 +99,8 @@ private:
         Finding& finding = findings.add(Severity::Warning,
             node.scope().isQuorumGroup ? DoctorText::tr("A master in the quorum has replicas")
                                        : DoctorText::tr("Recently acquired locks may be lost in a failover"),
-            DoctorText::tr("%1 replicas, replication is asynchronous").arg(replicas.size()));
+            DoctorText::tr("%1 replicas, replication is asynchronous", nullptr, pluralCount(replicas.size()))
+                .arg(replicas.size()));
         finding.why = node.scope().isQuorumGroup
             ? DoctorText::tr("If a replica is promoted before a lock has been replicated to it, another client can "
                              "acquire the same lock on that node. Redlock assumes that masters fail independently.")

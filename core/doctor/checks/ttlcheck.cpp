@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/bytetext.h"
+#include "base/plural.h"
 #include "doctor/checks/checks.h"
 #include "doctor/doctortext.h"
 #include "families/familyregistry.h"
@@ -13,8 +14,9 @@ constexpr qsizetype mostPatterns = 5;
 QString sampleText(const DiscoveryReport& sample)
 {
     const Completeness& whole = sample.server.completeness;
-    const QString text = whole.complete ? DoctorText::tr("%1 keys, all scanned")
-                                        : DoctorText::tr("a sample of %1 out of about %2 keys (values read: %3)");
+    const QString text = whole.complete
+        ? DoctorText::tr("%1 keys, all scanned", nullptr, pluralCount(whole.keysScanned))
+        : DoctorText::tr("a sample of %1 out of about %2 keys (values read: %3)");
     return whole.complete ? text.arg(whole.keysScanned)
                           : text.arg(whole.keysScanned).arg(whole.keysExpected).arg(sample.keysRead);
 }
@@ -53,7 +55,7 @@ public:
             findings.add(Severity::Info, DoctorText::tr("No locks were found"), sampleText(sample));
         else if (endless == 0)
             findings.add(Severity::Ok, DoctorText::tr("All detected locks have a TTL"),
-                DoctorText::tr("%1 locks in %2").arg(locks).arg(sampleText(sample)));
+                DoctorText::tr("%1 locks in %2", nullptr, pluralCount(locks)).arg(locks).arg(sampleText(sample)));
         else
             tell(endless, locks, patterns, sample, findings);
     }
@@ -63,7 +65,7 @@ private:
         FindingList& findings)
     {
         Finding& finding = findings.add(Severity::Warning, DoctorText::tr("Locks without a TTL"),
-            DoctorText::tr("%1 of %2 locks (%3), found in %4")
+            DoctorText::tr("%1 of %2 locks (%3), found in %4", nullptr, pluralCount(locks))
                 .arg(endless)
                 .arg(locks)
                 .arg(patterns.join(QStringLiteral(", ")), sampleText(sample)));

@@ -200,7 +200,7 @@ void CliAuditTest::aWholeChainIsStatusZero()
     const CliResult text = run(QStringLiteral("audit --verify"));
     QCOMPARE(text.status, 0);
     QVERIFY2(
-        text.out.startsWith("whole: ") && statesFacts(text.out, { "1", "entries", "3", "rows" }), text.out.constData());
+        text.out.startsWith("whole: ") && statesFacts(text.out, { "1", "entry", "3", "rows" }), text.out.constData());
     const QJsonObject json = run(QStringLiteral("audit --verify --json")).json();
     QVERIFY(json.value(QLatin1StringView("whole")).toBool());
     QCOMPARE(json.value(QLatin1StringView("entries")).toInt(), 1);

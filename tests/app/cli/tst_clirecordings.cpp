@@ -27,6 +27,10 @@ private Q_SLOTS:
     void wrongUsageIsStatusTwo();
     void aForceReleaseIsMarkedEverywhere();
     void nothingAbortsWithoutThreads();
+    void anUnreadableLockIsNotStillHeld_data();
+    void anUnreadableLockIsNotStillHeld();
+    void aFileInUseIsNotAHeldLock();
+    void aCountOfOneIsSingular();
     void aStoppedProcessReportsAGap();
     void answersNameTheRecordedDatabases();
 
@@ -89,6 +93,54 @@ void CliRecordingsTest::aForceReleaseIsMarkedEverywhere()
     QVERIFY(QFile::remove(m_cli->auditFile()));
     QCOMPARE(held().value(QLatin1StringView("ended")).toString(), QStringLiteral("forced"));
     QCOMPARE(held().value(QLatin1StringView("token_prefix")).toString(), QStringLiteral("7f9c2ba4"));
+}
+
+void CliRecordingsTest::anUnreadableLockIsNotStillHeld_data()
+{
+    QTest::addColumn<QByteArray>("rule");
+    QTest::newRow("keys") << QByteArray("resetkeys");
+    QTest::newRow("commands") << QByteArray("-pttl");
+}
+
+void CliRecordingsTest::anUnreadableLockIsNotStillHeld()
+{
+    QFETCH(QByteArray, rule);
+    const auto recorder = record();
+    const auto ending = [this] {
+        const QList<QJsonObject> lines = run(QStringLiteral("history lock:there --json --in ") + m_file).lines();
+        return lines.isEmpty() ? QString() : lines.last().value(QLatin1StringView("ended")).toString();
+    };
+    QCOMPARE(ending(), QStringLiteral("still_held"));
+    QCOMPARE(m_cli->ask({ "ACL", "SETUSER", "owner", "on", "nopass", "~*", "+@all" }), "OK");
+    QCOMPARE(m_cli->ask({ "AUTH", "owner", "any" }), "OK");
+    QCOMPARE(m_cli->ask({ "ACL", "SETUSER", "default", rule }), "OK");
+    m_cli->ask({ "PEXPIRE", "lock:there", "500000" });
+    QTRY_COMPARE_WITH_TIMEOUT(ending(), QStringLiteral("unknown"), 30000);
+    m_cli->ask({ "ACL", "SETUSER", "default", "~*", "+@all" });
+    m_cli->ask({ "PEXPIRE", "lock:there", "400000" });
+    QTRY_COMPARE_WITH_TIMEOUT(ending(), QStringLiteral("still_held"), 30000);
+    stop(*recorder);
+}
+
+void CliRecordingsTest::aFileInUseIsNotAHeldLock()
+{
+    const auto recorder = record();
+    const CliResult second = run(QStringLiteral("record --json --out ") + m_file);
+    stop(*recorder);
+    QCOMPARE(second.status, 1);
+    QCOMPARE(second.error().value(QLatin1StringView("code")).toString(), QStringLiteral("taken"));
+    QCOMPARE(second.error().value(QLatin1StringView("trouble")).toString(), QStringLiteral("file_in_use"));
+    QVERIFY2(!second.err.contains("the lock"), second.err.constData());
+}
+
+void CliRecordingsTest::aCountOfOneIsSingular()
+{
+    const auto recorder = record();
+    const QByteArray listed = run(QStringLiteral("list --at now --in ") + m_file).err + run(QStringLiteral("list")).err;
+    recorder->terminate();
+    const QByteArray text = listed + CliFixture::finish(*recorder).err;
+    for (const char* count : { "1 lock ", "1 key ", "1 event " })
+        QVERIFY2(text.contains(count), text.constData());
 }
 
 void CliRecordingsTest::aStoppedProcessReportsAGap()

@@ -198,7 +198,7 @@ void CliVerdictTest::whoFindsNothingIsToldWhereToLook()
     m_cli->ask({ "SET", "lock:a", "worker-3" });
     m_cli->ask({ "SELECT", "0" });
     const CliResult text = run({ QStringLiteral("list") });
-    QVERIFY2(text.err.contains("1 keys scanned"), text.err.constData());
+    QVERIFY2(text.err.contains("1 key scanned"), text.err.constData());
     QVERIFY2(statesFacts(text.err, { "databases", "3 (1 key)" }), text.err.constData());
     const QJsonArray elsewhere = run(list).json().value(QLatin1StringView("dbs_with_keys")).toArray();
     QCOMPARE(elsewhere.size(), 1);

@@ -188,7 +188,7 @@ void WatchBoardTest::itStandsStillWhenAsked()
     board->terminal.type(" ");
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("PAUSED")));
     m_cli->ask({ "SET", "lock:new", "t", "PX", "60000" });
-    QVERIFY(board->terminal.waitForScreen(QStringLiteral("PAUSED, 1 changes pending")));
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("PAUSED, 1 change pending")));
     QVERIFY(!board->terminal.picture().text().contains(QStringLiteral("lock:new")));
     board->terminal.type(" ");
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("lock:new")));
