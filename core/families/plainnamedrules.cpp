@@ -28,6 +28,9 @@ constexpr const char* nameIsOfMeasure
 constexpr const char* onlyOneWord = QT_TRANSLATE_NOOP("lockscope::Doubts",
     "'lock' is only part of a longer word in the key name, and the value does not identify a holder");
 
+constexpr const char* mayBeLockout = QT_TRANSLATE_NOOP(
+    "lockscope::Doubts", "the key name and the TTL suggest a lockout after failed sign-in attempts");
+
 /// Records with more fields are documents.
 constexpr int mostLockFields = 24;
 
@@ -53,9 +56,11 @@ bool isLockRecord(const StringEvidence& seen, const NameSense& name, LockWord wo
         return false;
     const RecordFields& fields = record.fields;
     const bool isTokenOnly = fields.hasToken && fields.count <= mostNamelessFields;
-    const bool mayBeLockout = name.ofSubject && !(seen.hasTtl && namesResourceFirst(seen.sample.key));
-    return (record.isOpaque && seen.hasTtl)
-        || (!fields.isEntity() && (isTokenOnly || (fields.namesContext && !mayBeLockout)));
+    const bool isOfAccount = name.ofSubject && !(seen.hasTtl && namesResourceFirst(seen.sample.key));
+    // Cache libraries wrap a flag or a token: `{"value":true}`.
+    const bool isEnvelope = fields.isEnvelope && seen.sample.value.startsWith('{') && !name.isPlural && !isOfAccount;
+    return ((record.isOpaque || isEnvelope) && seen.hasTtl)
+        || (!fields.isEntity() && (isTokenOnly || (fields.namesContext && !isOfAccount)));
 }
 
 /// Whether a text can say who holds a lock, since when or why, unlike a label or a list of codes.
@@ -103,16 +108,30 @@ bool isPartEnough(const StringEvidence& seen, const NameSense& name)
     const bool isMark
         = seen.isMark() || seen.value.kind == ValueKind::Empty || (seen.value.saysLocked && isUnambiguous(name));
     if (seen.hasTtl)
-        return isMark || seen.isShaped();
+        return isMark || seen.isShaped() || (seen.livesAtMost(longestBriefMs) && isUnambiguous(name));
     return seen.value.isUnique() && !name.ofSecret && !name.ofOtherLock && !name.ofMeasure;
 }
 
 /// `update-stats-lock` = `1`: the statistics are what is locked.
 bool locksMeasure(const StringEvidence& seen, const NameSense& name)
 {
-    const bool isHeld = seen.value.kind == ValueKind::Mark || seen.value.saysLocked;
-    return isHeld && name.measureIsResource && !name.ofOtherLock && !name.ofDescription
-        && seen.livesAtMost(name.ofSubject || name.ofData ? longestBriefMs : longestFlagMs);
+    const bool isHeld = seen.isMark() || seen.value.saysLocked || seen.value.kind == ValueKind::Empty;
+    if (!isHeld || !seen.hasTtl || name.ofOtherLock || name.ofDescription)
+        return false;
+    const bool isBrief = seen.livesAtMost(longestBriefMs) && !name.ofSubject;
+    if (name.endsInLock && !name.ofSignIn && (name.ofOperation || name.ofActivity || isBrief))
+        return true;
+    return name.measureIsResource && seen.livesAtMost(name.ofSubject ? longestBriefMs : longestFlagMs);
+}
+
+/// The name says lock, the value does not contradict it, and the key has a TTL but no token.
+Recognition weighTimedFlag(const StringEvidence& seen, const NameSense& name)
+{
+    if (!name.ofSignIn || name.ofOperation || name.ofActivity)
+        return { 0.6F, plainNameAndTtl };
+    // `login_lock:7`: signing in takes seconds, whereas a lockout lasts for minutes.
+    return seen.isShortLived() ? Recognition { 0.6F, plainNameAndTtl, "", true }
+                               : Recognition { 0.3F, plainNameAndTtl, mayBeLockout, true };
 }
 
 } // namespace
@@ -126,7 +145,8 @@ Recognition weighNamed(const StringEvidence& seen, LockWord word)
             = seen.value.kind == ValueKind::Data ? isLockRecord(seen, name, word) : isLockSentence(seen, name, word);
         return isLock ? Recognition { seen.hasTtl ? 0.6F : 0.55F, nameAndRecord } : doubted(0.3F, rule, valueIsData);
     }
-    if (seen.value.kind == ValueKind::Random && name.ofChecksum)
+    if (seen.value.kind == ValueKind::Random && name.ofChecksum && !seen.livesAtMost(longestBriefMs)
+        && !isDashedUuid(seen.sample.value))
         return doubted(0.3F, rule, nameIsOfSecret);
     if (!seen.isShaped() && name.ofMeasure && !locksMeasure(seen, name))
         return seen.hasTtl ? doubted(0.3F, rule, nameIsOfMeasure) : Recognition {};
@@ -140,7 +160,7 @@ Recognition weighNamed(const StringEvidence& seen, LockWord word)
     if (seen.isShaped())
         return seen.hasTtl ? Recognition { 0.8F, plainNameAndToken } : Recognition { 0.6F, lockLikeName };
     if (seen.hasTtl)
-        return { 0.6F, plainNameAndTtl };
+        return weighTimedFlag(seen, name);
     const bool isSetting = seen.value.kind == ValueKind::State && !(seen.value.saysLocked && isUnambiguous(name));
     return isSetting ? doubted(0.4F, lockLikeName, valueIsState) : Recognition { 0.5F, lockLikeName };
 }

@@ -3,6 +3,8 @@
 #include "families/bytetests.h"
 #include "families/plainrules.h"
 
+#include <array>
+
 // Strings whose name has no word for a lock. They need other evidence in the name, the value or the TTL.
 
 namespace lockscope {
@@ -22,6 +24,15 @@ constexpr const char* jobAndHolder
 constexpr const char* operationAndTtl
     = QT_TRANSLATE_NOOP("lockscope::Rules", "the key name indicates an operation, and the key has a TTL");
 
+constexpr const char* recordOfLock
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "the value is a record of who acquired a lock, or when");
+constexpr const char* onlySaysLocked = QT_TRANSLATE_NOOP("lockscope::Rules", "the value indicates a locked state");
+constexpr const char* valueSaysBusy
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "the value indicates work in progress, and the key has a TTL");
+constexpr const char* flagAndTtl = QT_TRANSLATE_NOOP("lockscope::Rules", "a flag and a short TTL");
+
+constexpr const char* mayBeStatus
+    = QT_TRANSLATE_NOOP("lockscope::Doubts", "the value may be a status rather than a lock");
 constexpr const char* livesLong = QT_TRANSLATE_NOOP(
     "lockscope::Doubts", "the key name does not suggest a lock, and the TTL is unusually long for a lock");
 constexpr const char* mayBeFlag
@@ -29,7 +40,9 @@ constexpr const char* mayBeFlag
 constexpr const char* nameIsNeutral = QT_TRANSLATE_NOOP("lockscope::Doubts", "the key name does not indicate a lock");
 
 /// Up to this TTL, a token under a neutral name is weak evidence of a lock.
-constexpr qint64 longestWeakTokenMs = 900'000;
+constexpr qint64 longestWeakTokenMs = 1'800'000;
+/// Where reads affect eviction, a scan skips longer values unless their TTL is short.
+constexpr qsizetype longestLongLivedRecord = 128;
 
 /// A lock, unless many keys have such a name.
 Recognition weakLock(const char* rule)
@@ -48,10 +61,40 @@ bool isOfOwner(const StringEvidence& seen)
 /// `worker-3`, `task_executor_0`
 bool namesWorker(const StringEvidence& seen)
 {
+    static constexpr auto words = std::to_array<QByteArrayView>(
+        { "executor", "host", "instance", "node", "pod", "replica", "runner", "worker" });
     if (seen.value.kind != ValueKind::Holder || seen.value.isWrapped)
         return false;
     const QByteArray text = seen.sample.value.toLower();
-    return text.contains("worker") || text.contains("executor") || text.contains("runner");
+    return std::any_of(words.begin(), words.end(), [&text](QByteArrayView word) { return text.contains(word); });
+}
+
+/// `import:running`, `importing:7`
+bool isUnderWay(const StringEvidence& seen, const NameSense& name)
+{
+    if (name.endsInProperty && !seen.value.isUnique())
+        return false;
+    return (name.ofWork && !name.ofSecret && (seen.hasTtl || !seen.value.isWrapped))
+        || (name.endsInActivity && seen.hasTtl && (!name.ofSecret || seen.isShortLived())
+            && (!name.ofSubject || seen.isMark() || seen.value.isUnique()));
+}
+
+/// The value is a small JSON object.
+Recognition weighRecord(const StringEvidence& seen, const NameSense& name)
+{
+    if (name.ofMeasure || name.ofPresence || name.ofOtherLock)
+        return {};
+    const bool isClear = !name.ofData || (name.dataIsResource && seen.hasTtl);
+    const bool isWork = isUnderWay(seen, name) && (seen.value.namesHolder || seen.hasTtl);
+    if (seen.value.recordsWork && isClear
+        && (isWork || (seen.value.namesHolder && name.ofExclusion && !name.ofSubject)))
+        return { 0.5F, workAndHolder };
+    if (!seen.value.recordsLock)
+        return {};
+    const bool isRead = seen.isShortLived() || seen.sample.value.size() <= longestLongLivedRecord;
+    return seen.hasTtl && isRead && isClear && !name.ofSubject && !name.ofOutcome
+        ? weakLock(recordOfLock)
+        : doubted(0.3F, recordOfLock, nameIsNeutral);
 }
 
 /// The name indicates work in progress, a scheduled job or an exclusive role.
@@ -59,27 +102,20 @@ Recognition weighWork(const StringEvidence& seen, const NameSense& name)
 {
     if (name.ofMeasure || name.ofPresence)
         return {};
-    const bool isUnderWay = (name.ofWork && !name.ofSecret && (seen.hasTtl || !seen.value.isWrapped))
-        || (name.endsInActivity && seen.hasTtl && (!name.ofSecret || seen.isShortLived())
-            && (!name.ofSubject || seen.isMark() || seen.value.isUnique()));
-    if (seen.value.kind == ValueKind::Data) {
-        if (!isUnderWay && (!name.ofExclusion || name.ofSubject))
-            return {};
-        const RecordFields fields = recordSenseOf(seen.sample.value).fields;
-        const bool isLock = fields.namesHolder && !fields.namesOtherData && fields.count <= mostNamelessFields;
-        return isLock && !name.ofData && !name.ofOtherLock ? Recognition { 0.5F, workAndHolder } : Recognition {};
-    }
     const bool isMark = seen.isMark() || (seen.value.kind == ValueKind::Word && seen.hasTtl && !name.ofData);
-    if (isUnderWay && (seen.isShaped() || isMark))
+    if (isUnderWay(seen, name) && (seen.isShaped() || isMark))
         return seen.isShaped() ? Recognition { 0.55F, workAndHolder } : Recognition { 0.5F, onlyWork };
-    if (name.ofSecret || name.ofData || (name.endsInAttribute && !seen.isShortLived() && !seen.value.isProcess))
+    const bool hasAttribute = name.endsInAttribute && !name.endsInExclusion;
+    if (name.ofSecret || name.ofData || (hasAttribute && !seen.isShortLived() && !seen.value.isProcess))
         return {};
     const bool isRole = seen.value.isUnique() ? seen.hasTtl : seen.isShaped() && seen.isShortLived() && !name.ofSubject;
     if (name.ofExclusion && (seen.value.isProcess || isRole))
         return { 0.55F, seen.hasTtl ? jobAndHolder : processAsValue };
     const bool namesTheJob
         = isMark && (seen.sample.key.contains(seen.sample.value) || nameSenseOf(seen.sample.value).ofWork);
-    const bool isJob = (name.ofSchedule && !name.ofAddress && (seen.isMark() || namesTheJob || seen.isShaped()))
+    const bool isScheduled = name.ofSchedule && !name.ofAddress
+        && ((seen.isMark() && !name.endsInProperty) || namesTheJob || seen.isShaped());
+    const bool isJob = isScheduled
         || ((name.ofJob || name.ofActivity) && seen.value.isUnique() && !seen.value.isWrapped)
         || (name.ofJob && !name.endsInAttribute && !name.ofAddress && seen.isShortLived() && namesWorker(seen));
     return isJob && seen.hasTtl ? Recognition { 0.5F, jobAndHolder, "", !name.ofSchedule } : Recognition {};
@@ -95,19 +131,42 @@ bool namesDataAfterCachePrefix(const StringEvidence& seen)
     return !isShared || !seen.isShortLived() || nameSenseOf(key.sliced(colon + 1)).ofData;
 }
 
-/// `flush:orders`: the name indicates an operation rather than its request or its outcome.
+/// Whether the name indicates an operation rather than its request, its outcome or one of its attributes.
+bool namesOperation(const NameSense& name)
+{
+    const bool isMeasured = name.ofMeasure && !(name.measureIsResource && name.endsInOperation);
+    return (name.ofOperation || (name.ofActivity && !name.endsInAttribute)) && !name.ofOutcome && !isMeasured
+        && !name.ofPresence && !name.ofAddress && !name.ofDescription
+        && (!name.endsInAttribute || name.endsInOperation);
+}
+
+/// `flush:orders`
 Recognition weighOperation(const StringEvidence& seen, const NameSense& name)
 {
-    if (!seen.hasTtl || !name.ofOperation || name.ofOutcome || name.ofMeasure || name.ofPresence || name.ofAddress
-        || name.ofDescription || (name.endsInAttribute && !name.endsInOperation))
+    if (!seen.hasTtl || !namesOperation(name))
         return {};
-    const bool isClear = !name.ofSecret && !(name.ofData && namesDataAfterCachePrefix(seen));
-    if (seen.value.isUnique())
-        return isClear && !seen.value.isWrapped ? Recognition { 0.5F, operationAndTtl, "", true } : Recognition {};
-    if (!(seen.isMark() || seen.value.saysLocked) || !seen.livesAtMost(longestFlagMs))
+    const bool isDataClear = !name.ofData || name.dataIsResource || !namesDataAfterCachePrefix(seen);
+    const bool isSecretClear = !name.ofSecret || (name.dataIsResource && name.endsInOperation && seen.isShortLived());
+    const bool isClear = isDataClear && isSecretClear;
+    if (seen.value.isUnique()) {
+        if (!isClear || seen.value.isWrapped)
+            return {};
+        // `import_file:7` can also store the ID of the file.
+        const bool mayBeReference = name.ofData && !name.endsInOperation && namesDataAfterCachePrefix(seen);
+        if (!mayBeReference)
+            return { 0.5F, operationAndTtl, "", true };
+        return seen.livesAtMost(longestWeakTokenMs) ? weakLock(operationAndTtl) : Recognition {};
+    }
+    if (name.endsInProperty)
         return {};
-    return isClear && !name.ofSubject && !name.hasMeasureWord ? weakLock(operationAndTtl)
-                                                              : doubted(0.3F, operationAndTtl, mayBeFlag);
+    const bool isShortToken = seen.isShaped() && seen.livesAtMost(longestBriefMs) && !seen.value.isWrapped;
+    if (!seen.isMark() && !seen.value.saysLocked && !isShortToken && !namesWorker(seen))
+        return {};
+    if (!seen.livesAtMost(longestFlagMs))
+        return { 0.2F, operationAndTtl, mayBeFlag, true };
+    // `export:user:7` is more often a rate limit than `sync:user:7` is.
+    const bool mayBeLimit = (name.ofSubject && !name.ofJob) || (name.hasMeasureWord && !name.endsInOperation);
+    return isClear && !mayBeLimit ? weakLock(operationAndTtl) : doubted(0.3F, operationAndTtl, mayBeFlag);
 }
 
 /// Whether no word in the name explains why the key would store an identifier.
@@ -117,16 +176,51 @@ bool isNeutral(const NameSense& name)
         && !name.hasMeasureWord && !name.endsInAttribute;
 }
 
+/// The value is `locked` or `running`, which can also be the status of an account, a door or a job.
+Recognition weighStatus(const StringEvidence& seen, const NameSense& name)
+{
+    const bool isClear = isUnambiguous(name) && !name.ofSecret;
+    if (!seen.hasTtl)
+        return isClear && seen.value.saysLocked ? doubted(0.2F, onlySaysLocked, mayBeStatus) : Recognition {};
+    if (seen.value.saysBusy) {
+        if (!isClear || !isNeutral(name))
+            return {};
+        // A status has to outlast its job, and belongs to one run of it.
+        const bool isOfOneRun = std::any_of(seen.sample.key.begin(), seen.sample.key.end(), isDigit);
+        return seen.livesAtMost(isOfOneRun ? longestBriefMs : longestFlagMs)
+            ? weakLock(valueSaysBusy)
+            : doubted(0.3F, valueSaysBusy, mayBeStatus);
+    }
+    if (!name.ofMeasure && (seen.value.kind != ValueKind::State || (isClear && seen.isShortLived())))
+        return { 0.55F, valueSaysLocked };
+    return isClear && isNeutral(name) && seen.livesAtMost(longestFlagMs)
+        ? weakLock(valueSaysLocked)
+        : doubted(0.3F, valueSaysLocked, nameIsNeutral);
+}
+
+/// `SET NAME 1 NX EX 30` is a common lock, but also a marker for deduplication or a counter that has just started.
+Recognition weighFlag(const StringEvidence& seen, const NameSense& name)
+{
+    if (!seen.hasTtl || name.ofSecret || name.ofPresence || !isUnambiguous(name) || name.ofData || name.endsInProperty)
+        return {};
+    if (name.ofExclusion) {
+        const bool isLock = seen.livesAtMost(longestBriefMs) && isNeutral(name);
+        return isLock ? weakLock(jobAndHolder) : doubted(0.3F, jobAndHolder, mayBeFlag);
+    }
+    // A time is nearly always that of an event, and locks rarely store `x`.
+    const bool isFlag = seen.value.kind == ValueKind::Mark && seen.sample.value != "x";
+    const bool mayBeLock = isFlag && seen.isShortLived() && isNeutral(name);
+    return mayBeLock ? doubted(0.2F, flagAndTtl, mayBeFlag) : Recognition {};
+}
+
 /// Only the value and the TTL indicate a lock.
 Recognition weighValue(const StringEvidence& seen, const NameSense& name)
 {
     const bool isShort = seen.isShortLived();
-    if (seen.value.saysLocked && seen.hasTtl) {
-        // A bare `locked` is also the status of an account or a door.
-        const bool isSure = seen.value.kind != ValueKind::State || (isShort && isUnambiguous(name) && !name.ofSecret);
-        return isSure && !name.ofMeasure ? Recognition { 0.55F, valueSaysLocked }
-                                         : doubted(0.3F, valueSaysLocked, nameIsNeutral);
-    }
+    if (seen.value.saysBusy || (seen.value.saysLocked && (seen.hasTtl || !seen.value.isUnique())))
+        return weighStatus(seen, name);
+    if (seen.isMark())
+        return weighFlag(seen, name);
     if (!seen.value.isUnique() || name.ofPresence)
         return {};
     if (seen.value.isWrapped && (name.ofSecret || name.ofData || !seen.hasTtl))
@@ -142,6 +236,8 @@ Recognition weighValue(const StringEvidence& seen, const NameSense& name)
     if (!seen.hasTtl)
         return {};
     const char* rule = seen.value.isProcess ? processAsValue : tokenAndTtl;
+    if (seen.value.isStamped && isShort && !name.ofSignIn && (name.ofOperation || name.ofActivity))
+        return weakLock(rule);
     if (name.ofSecret)
         return isShort ? doubted(0.2F, rule, nameIsOfSecret) : Recognition {};
     if (seen.value.hasRandomPart && (name.ofData || name.ofAddress))
@@ -156,7 +252,9 @@ Recognition weighValue(const StringEvidence& seen, const NameSense& name)
 Recognition weighNameless(const StringEvidence& seen)
 {
     const bool isTimedWord = seen.value.kind == ValueKind::Word && seen.hasTtl;
-    if (!seen.isShaped() && !seen.isMark() && !seen.value.saysLocked && !seen.value.namesHolder && !isTimedWord)
+    if (seen.value.recordsLock || seen.value.recordsWork)
+        return weighRecord(seen, nameSenseOf(seen.sample.key));
+    if (!seen.isShaped() && !seen.isMark() && !seen.value.saysLocked && !isTimedWord)
         return {};
     if (!seen.value.isWrapped && isOfOwner(seen))
         return { 0.55F, workAndHolder };

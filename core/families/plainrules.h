@@ -25,9 +25,6 @@ inline constexpr qint64 longestBriefMs = 60'000;
 /// The longest TTL at which a flag such as `1` is evidence of a lock if the name leaves room for doubt.
 inline constexpr qint64 longestFlagMs = 7'200'000;
 
-/// Records with more fields need a holder field and a lock-like name.
-inline constexpr int mostNamelessFields = 6;
-
 /// A string key and the classification of its value. `sample` must outlive this object.
 struct StringEvidence {
     const KeySample& sample;

@@ -21,6 +21,11 @@ constexpr WordSet otherFieldWords(std::to_array<std::string_view>(
     { "amount", "attempts", "battery", "currency", "dependencies", "enabled", "failed", "failures", "firmware", "hits",
         "slug", "lockfile", "mac", "packages", "price", "qty", "quantity", "rent", "theme", "threshold", "title" }));
 
+constexpr WordSet lockFieldWords(std::to_array<std::string_view>({ "acquired", "claimed", "holder", "lockedby" }));
+
+constexpr WordSet envelopeFieldWords(
+    std::to_array<std::string_view>({ "id", "key", "lock", "state", "status", "v", "val", "value" }));
+
 } // namespace
 
 void RecordFields::add(QByteArrayView field)
@@ -35,6 +40,10 @@ void RecordFields::add(QByteArrayView field)
             continue;
         const std::string_view word = wordEndingAt(field, end, buffer);
         namesHolder = namesHolder || holderFieldWords.contains(word) || (wasLock && (word == "by" || word == "id"));
+        namesLock = namesLock || lockFieldWords.contains(word)
+            || (wasLock && (word == "by" || word == "id" || word == "owner" || word == "token"));
+        namesStart = namesStart || word == "started" || word == "since";
+        isEnvelope = isEnvelope && envelopeFieldWords.contains(word);
         namesContext = namesContext || contextFieldWords.contains(word);
         namesOtherData = namesOtherData || otherFieldWords.contains(word);
         wasLock = word == "lock" || word == "locked" || word == "held";

@@ -10,8 +10,11 @@ struct RecordFields {
     int count = 0;
     bool namesHolder = false; ///< `owner`, `hostname`, `pid`, `lockedBy`
     bool namesContext = false; ///< who started something, when or why: `user`, `started_at`, `reason`
+    bool namesLock = false; ///< fields that hardly anything but a lock has: `lockId`, `acquiredAt`, `held_by`
+    bool namesStart = false; ///< `startedAt`, `since`
     bool namesOtherData = false; ///< fields that a lock does not have: `battery`, `attempts`, `price`
 
+    bool isEnvelope = true; ///< no field says more than `id`, `value` or `status`
     bool hasId = false;
     bool hasName = false;
     bool hasToken = false; ///< a value has the format of a lock token

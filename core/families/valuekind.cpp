@@ -172,7 +172,7 @@ bool isShortToken(QByteArrayView value)
     return value.size() >= shortest && (isHex(value) || isJumbled(value, shortest));
 }
 
-bool saysInUse(QByteArrayView value) { return isAmong(value, { "inuse", "in_use", "in-use" }); }
+bool saysInUse(QByteArrayView value) { return isAmong(value, { "inuse", "in_use", "in-use", "acquired" }); }
 
 ValueKind kindOfText(QByteArrayView value)
 {
@@ -218,6 +218,24 @@ bool hasUuidPart(QByteArrayView value)
     return false;
 }
 
+/// Where a time in milliseconds starts in `TIME-RANDOM` or `HOST-PID-TIME`; -1 for other values, and for a stream ID
+/// such as `TIME-0`.
+qsizetype timePartOf(QByteArrayView value)
+{
+    constexpr qsizetype timeDigits = 13;
+    constexpr qsizetype shortestRest = 5;
+    if (value.size() < timeDigits + shortestRest)
+        return -1;
+    for (qsizetype start = 0, end = 0; start < value.size(); start = ++end) {
+        while (end < value.size() && (isDigit(value[end]) || isLetter(value[end])))
+            ++end;
+        const QByteArrayView part = value.sliced(start, end - start);
+        if (part.size() == timeDigits && isDecimal(part) && isEpoch(part))
+            return start;
+    }
+    return -1;
+}
+
 bool saysLocked(QByteArrayView value)
 {
     if (value.size() < 4 || lowered(value[0]) != 'l')
@@ -260,12 +278,24 @@ ValueSense valueSenseOf(QByteArrayView value)
     ValueSense sense;
     sense.isWrapped = !inside.isEmpty();
     sense.kind = kindOfText(text);
-    sense.namesHolder = sense.kind == ValueKind::Data && text.size() <= maximumShapeBytes && text.startsWith('{')
-        && recordFieldsOf(text).namesHolder;
+    if (sense.kind == ValueKind::Data && text.size() <= maximumShapeBytes && text.startsWith('{')) {
+        const RecordFields fields = recordFieldsOf(text);
+        const bool isSmallRecord = fields.count <= mostNamelessFields && !fields.namesOtherData;
+        sense.namesHolder = fields.namesHolder;
+        sense.recordsLock = isSmallRecord && fields.namesLock && !fields.isEntity();
+        sense.recordsWork = isSmallRecord && (fields.namesHolder || fields.namesStart);
+    }
     if (text.size() <= maximumShapeBytes && sense.kind != ValueKind::Data) {
         const bool isName = sense.kind == ValueKind::Holder || sense.kind == ValueKind::Word;
         sense.isProcess = sense.kind == ValueKind::Holder && isProcessName(text);
-        sense.hasRandomPart = isName && hasUuidPart(text);
+        // A file name often contains the time of its upload.
+        const bool isFileName = text.size() > 4 && text[text.size() - 4] == '.' && isLetters(text.last(3));
+        const qsizetype time = isName && !isFileName ? timePartOf(text) : -1;
+        sense.isStamped = time == 0;
+        sense.hasRandomPart = time >= 0 || (isName && hasUuidPart(text));
+        sense.saysBusy = sense.kind == ValueKind::Word
+            && isAmong(
+                text, { "busy", "in-progress", "in_progress", "inprogress", "processing", "running", "working" });
         sense.saysLocked = saysLocked(text) || saysInUse(text);
     }
     return sense;

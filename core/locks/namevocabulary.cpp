@@ -15,11 +15,11 @@ struct TopicWords {
 // General vocabulary only. Names that one product uses belong in resources/families/shipped.conf.
 constexpr auto nameVocabulary = std::to_array<TopicWords>({
     { WordTopic::Secret,
-        "access apikey auth authorization bearer captcha challenge checksum code codes confirm confirmation "
-        "cookie correlation credential credentials csrf current cursor etag fingerprint hash id idempotency index "
-        "invite jti jwt last latest login magic nonce oauth oidc otp passcode passwd password pin pkce previous "
-        "reference refresh reset revision saml secret sess session sessions sha sid signature sso ticket token "
-        "tokens trace uid uuid verification verifier verify xsrf " },
+        "access apikey auth authorization bearer captcha challenge checksum code codes confirm confirmation cookie "
+        "correlation credential credentials csrf current cursor etag fingerprint hash id idempotency index invite "
+        "jti jwt last latest login magic nonce oauth oidc otp passcode passwd password pin pkce previous reference "
+        "refresh reset revision saml secret sess session sessions sha sid signature sso ticket token tokens trace "
+        "uid uuid verification verifier verify xsrf " },
     { WordTopic::Measure,
         "attempt attempts average avg battery config configuration count counter delay disable disabled duration "
         "enable enabled error errors expiry fail failed fails failure failures feature features flag flags "
@@ -29,19 +29,14 @@ constexpr auto nameVocabulary = std::to_array<TopicWords>({
     { WordTopic::Checksum, "checksum digest etag hash md sha " },
     { WordTopic::Work, "busy doing executing inflight inprogress ongoing processing running underway working " },
     { WordTopic::Activity,
-        "analyzing archiving building calculating cleaning compacting compiling computing converting crawling "
-        "creating deleting deploying downloading editing exporting fetching finalizing flushing generating importing "
-        "indexing ingesting initializing installing loading merging migrating persisting polling preparing "
-        "provisioning publishing rebuilding reconciling recovering refreshing regenerating reindexing rendering "
-        "renewing restoring scanning sending summarizing syncing transcoding updating upgrading uploading warming " },
+        "downloading editing indexing loading recording restarting sending starting stopping uploading " },
     { WordTopic::Exclusion,
-        "acquired blocking claim claimed claims election exclusion exclusive guard held holder inuse leader locked "
-        "mutual "
-        "overlap singleflight singleton synchronized " },
+        "acquired blocking claim claimed claiming claims critical elected election exclusion exclusive flock guard "
+        "held holder inuse leader locked mutual overlap redsync singleflight singleton stampede synchronized " },
     { WordTopic::Schedule, "cron cronjob crontab scheduler " },
     { WordTopic::Job,
         "batch cleaner cleanup compaction daemon deploy deployment import job jobs migrate migration nightly "
-        "periodic rebuild reconcile reconciler reindex scheduled settlement sweeper sync task tasks " },
+        "periodic rebuild reconcile reconciler reconciliation reindex scheduled settlement sweeper sync task tasks " },
     { WordTopic::Data,
         "by cache cached callback cart checkpoint completed data done email epoch fence fencing file finished for "
         "generation link map mapping next offset output page parent paused payload queue ran ratelimit result "
@@ -66,19 +61,30 @@ constexpr auto nameVocabulary = std::to_array<TopicWords>({
         "queued queues registry requests tickets timeout wait waiter waiters waiting waitlist " },
     { WordTopic::Permits, "concurrency concurrent holders inflight permits sem " },
     { WordTopic::Operation,
-        "aggregate aggregation backfill backup bootstrap calc calculate calculation clean compact compile compute "
-        "convert crawl create delete deletion dispatch embedding exec execute export fetch finalize flush gc generate "
-        "ingest ingestion init initialize merge poll poller process provision prune pruning purge reap reaper "
-        "recalc recalculate recompute refresh regen regenerate regeneration renew repair restore rollup rotate settle "
-        "subtask transcode update upgrade warmup " },
+        "aggregate aggregation analyze archive assemble backfill backup bootstrap build calc calculate calculation "
+        "clean clone collect compact compile compress compute consolidate convert crawl create delete deletion "
+        "destroy dispatch drain embedding enrich evaluate evict exec execute export expunge extract fetch finalize "
+        "flush gc generate harvest housekeeping indexer ingest ingestion init initialize install merge persist "
+        "poll poller populate precompute prefetch preload prepare process provision prune pruning publish purge "
+        "reap reaper rebalance recalc recalculate recompute recover refresh regen regenerate regeneration reload "
+        "render renew repair reprocess resize restore resync revalidate rollup rotate rotation scan scrape seed "
+        "settle setup startup subtask summarize sweep synchronization synchronize teardown transcode transcribe "
+        "uninstall update upgrade vacuum warm warmup " },
     { WordTopic::Outcome,
-        "abort ack allow can cancel check complete cooldown debounce dedup dedupe deduplicate deduplication dirty due "
-        "exists finish force has hint is kill limiter marker need needs notice notify ok once pause pending perm "
-        "permission permissions ready recent request resend should signal skip stale start stop trigger unique valid "
-        "warning " },
+        "abort ack allow can cancel check complete cooldown debounce dedup dedupe deduplicate deduplication dirty "
+        "due exists finish force has hint is kill last latest limiter marker need needs notice notify ok once "
+        "pause pending perm permission permissions previous ready recent request resend should signal skip stale "
+        "start stop trigger unique valid warning " },
+    { WordTopic::SignIn, "auth brute bruteforce captcha login mfa otp passcode passwd password pin pwd signin totp " },
+    { WordTopic::Property, "at available date dir hours lastrun time timestamp ts " },
+    { WordTopic::Marker,
+        "activation affinity alias ban blacklist blocklist commit cooldown debounce dedup dedupe deduplicate "
+        "deduplication denylist forgot idem idempotent invitation lockout logout lookup mfa passkey qrcode "
+        "ratelimit salt signup sticky throttle totp unsubscribe webauthn " },
     { WordTopic::Lockable,
-        "config configuration history log logs metric metrics name number stat state statistics stats status "
-        "version " },
+        "cache cart config configuration credential credentials data email feature features file flag flags "
+        "history index link log logs metric metrics name number oauth page rate retries retry search session "
+        "sessions setting settings stat state statistics stats status token tokens url user version " },
 });
 
 /// A hash table with linear probing that is less than a third full.

@@ -27,7 +27,10 @@ enum class WordTopic : quint32 {
     Permits = 1U << 15,
     Operation = 1U << 16,
     Outcome = 1U << 17,
-    Lockable = 1U << 18, ///< a word of Measure that can also name the locked resource
+    Lockable = 1U << 18, ///< a word of Measure, Data or Secret that can also name the locked resource
+    SignIn = 1U << 19,
+    Property = 1U << 20, ///< as the last word, names what the key stores: `sync_time`
+    Marker = 1U << 21, ///< counts as Secret unless the name also indicates work: `blocklist`, but `blocklist_sync`
 };
 using WordTopics = QFlags<WordTopic>;
 

@@ -45,15 +45,24 @@ bool isLockedBy(QByteArrayView key, qsizetype at)
 }
 
 /// Words that begin with `lock` and still refer to one.
-constexpr WordSet lockDerivatives(std::to_array<Word>({ "locking", "lockkey", "lockmanager", "lockname", "lockobj" }));
+constexpr WordSet lockDerivatives(
+    std::to_array<Word>({ "lockid", "locking", "lockkey", "lockmanager", "lockname", "lockobj", "lockv" }));
 
+/// How other words begin: `lockout`, `lockscreen`.
+constexpr auto otherLockBeginnings = std::to_array<Word>({ "lockbox", "lockdown", "locke", "lockfile", "lockh",
+    "lockin", "lockout", "lockpick", "locks", "lockup", "lockwood" });
+
+/// Whether the longer word that begins with `lock` at `at` refers to a lock. Programs prepend `lock` to the name of a
+/// resource without a separator, so any unknown word counts at the start of the key.
 bool isLockDerivative(QByteArrayView key, qsizetype at)
 {
     qsizetype end = at + 1;
     while (!isWordBoundary(key, end))
         ++end;
     WordBuffer room {};
-    return lockDerivatives.contains(wordEndingAt(key, end, room));
+    const auto isOther = [key](Word other) { return standsAt(key, 0, other); };
+    return lockDerivatives.contains(wordEndingAt(key, end, room))
+        || (at == 0 && std::none_of(otherLockBeginnings.begin(), otherLockBeginnings.end(), isOther));
 }
 
 bool isWordAt(QByteArrayView key, qsizetype at, Word word)
@@ -140,19 +149,34 @@ bool endsInAttribute(QByteArrayView key)
 
 bool isOperation(WordTopics topics) { return topics.testFlag(WordTopic::Job) || topics.testFlag(WordTopic::Operation); }
 
-/// The topics of a word in the vocabulary; Outcome for other past participles, such as `imported`.
-WordTopics topicsWithParticiples(Word word)
+/// Whether `stem` is an operation without its suffix: `sync`, `updat(e)`, `scan(n)`.
+bool isOperationStem(Word stem)
+{
+    WordBuffer verb {};
+    *std::copy(stem.begin(), stem.end(), verb.begin()) = 'e';
+    const bool isDoubled = stem.back() == stem[stem.size() - 2];
+    return isOperation(topicsOfWord(stem)) || isOperation(topicsOfWord({ verb.data(), stem.size() + 1 }))
+        || (isDoubled && isOperation(topicsOfWord(stem.substr(0, stem.size() - 1))));
+}
+
+/// The topics of a word in the vocabulary, or of a derived form: `imported`, `importing`, `importer`.
+WordTopics topicsWithDerivedForms(Word word)
 {
     const WordTopics topics = topicsOfWord(word);
-    const bool isParticiple = word.size() > 4 && word.ends_with("ed") && !word.ends_with("eed");
-    return !topics && isParticiple ? WordTopic::Outcome : topics;
+    if (topics || word.size() <= 4)
+        return topics;
+    if (word.ends_with("ed"))
+        return word.ends_with("eed") ? topics : WordTopic::Outcome;
+    if (word.ends_with("ing"))
+        return isOperationStem(word.substr(0, word.size() - 3)) ? WordTopic::Activity : topics;
+    const bool isAgent = word.ends_with("er") || word.ends_with("or");
+    return isAgent && isOperationStem(word.substr(0, word.size() - 2)) ? WordTopic::Operation : topics;
 }
 
 /// `topics`: those of all words in the name.
 void noteTopics(NameSense& sense, WordTopics topics)
 {
     sense.hasMeasureWord = topics.testFlag(WordTopic::Measure);
-    sense.ofSecret = topics.testFlag(WordTopic::Secret);
     sense.ofWork = topics.testFlag(WordTopic::Work);
     sense.ofActivity = topics.testFlag(WordTopic::Activity);
     sense.ofExclusion = topics.testFlag(WordTopic::Exclusion);
@@ -165,8 +189,11 @@ void noteTopics(NameSense& sense, WordTopics topics)
     sense.ofAddress = topics.testFlag(WordTopic::Address);
     sense.ofOtherLock = topics.testFlag(WordTopic::OtherLock);
     sense.ofSubject = topics.testFlag(WordTopic::Subject);
+    sense.ofSignIn = topics.testFlag(WordTopic::SignIn);
     sense.ofListing = topics.testFlag(WordTopic::Listing);
     sense.ofPermits = topics.testFlag(WordTopic::Permits);
+    const bool isWork = sense.ofWork || sense.ofActivity || sense.ofOperation || sense.ofSchedule || sense.ofExclusion;
+    sense.ofSecret = topics.testFlag(WordTopic::Secret) || (topics.testFlag(WordTopic::Marker) && !isWork);
 }
 
 /// Whether the letters that end at `end` are part of a random identifier, such as `ws` in `9f3ws7k`.
@@ -210,6 +237,131 @@ bool labelsNamePart(QByteArrayView key, qsizetype end, Word word, bool isOperand
     return word == "sha" && (rest.startsWith("256:") || rest.startsWith("512:")) && rest.size() >= 64;
 }
 
+/// Collects the sense of a name from its words, in their order.
+class NameReader {
+public:
+    explicit NameReader(QByteArrayView key)
+        : m_key(key)
+        , m_lastEnd(key.size())
+    {
+        while (m_lastEnd > 0 && !isLetter(key[m_lastEnd - 1]))
+            --m_lastEnd;
+    }
+
+    NameSense read()
+    {
+        WordBuffer room {};
+        for (qsizetype end = 1; end <= m_lastEnd; ++end) {
+            if (!isLetter(m_key[end - 1])) {
+                const bool joins = m_key[end - 1] == '_' || m_key[end - 1] == '-';
+                m_isBesideLock = m_isBesideLock && joins;
+                m_wasMeasure = m_wasMeasure && joins;
+            } else if (isWordBoundary(m_key, end)) {
+                add(wordEndingAt(m_key, end, room), end);
+            }
+        }
+        noteTopics(m_sense, m_all);
+        m_sense.endsInAttribute = endsInAttribute(m_key);
+        m_sense.measureIsResource
+            = m_isMeasureResource && !(m_previous.testFlag(WordTopic::Measure) && m_sense.endsInAttribute);
+        m_sense.dataIsResource = m_isDataResource;
+        return m_sense;
+    }
+
+private:
+    [[nodiscard]] WordTopics topicsOf(Word word, qsizetype end) const
+    {
+        if (labelsNamePart(m_key, end, word, isOperation(m_all) && !isOperation(m_previous)))
+            return {};
+        const WordTopics topics = topicsWithDerivedForms(word);
+        if (m_wasIn && word == "progress")
+            return WordTopic::Work;
+        if (m_wasApi && (word == "key" || word == "keys") && !m_key.sliced(end).startsWith('_'))
+            return topics | WordTopic::Secret;
+        const bool isUnderWay = word == "active" && (isOperation(m_all) || m_all.testFlag(WordTopic::Activity));
+        return isUnderWay ? topics | WordTopic::Activity : topics;
+    }
+
+    void add(Word word, qsizetype end)
+    {
+        const WordTopics topics = topicsOf(word, end);
+        const bool isMeasure = topics.testFlag(WordTopic::Measure);
+        const bool isLock = word.starts_with("lock") || word.ends_with("lock") || word == "mutex";
+        const bool isLast = end == m_lastEnd;
+        const bool isLockable = topics.testFlag(WordTopic::Lockable);
+        // `sha256` is a word although digits follow it.
+        const WordTopics counted = isInsideIdentifier(m_key, end, word) ? topics & WordTopic::Secret : topics;
+        m_all |= counted;
+        m_sense.ofChecksum = isLast && topics.testFlag(WordTopic::Checksum);
+        if ((counted || isLock) && (isLast || isBeforeIdentifiers(end)))
+            noteLastWord(counted, isLock);
+        m_isMeasureResource = m_isMeasureResource && (!isMeasure || (isLockable && !m_isBesideLock));
+        const bool isPrefix = m_isFirst && word == "cache" && m_key.sliced(end).startsWith(':');
+        if (counted.testAnyFlags(WordTopics(WordTopic::Data) | WordTopic::Secret)
+            && (m_isFirst || !isOperation(topics)))
+            m_isDataResource = m_isDataResource && isLockable && !isPrefix;
+        m_sense.ofMeasure
+            = m_sense.ofMeasure || (isMeasure && (m_isBesideLock || m_isFirst || isLast)) || (isLock && m_wasMeasure);
+        m_sense.ofDescription = m_sense.ofDescription
+            || ((m_isBesideLock || m_isFirst || end == m_key.size()) && topics.testFlag(WordTopic::Description));
+        m_sense.isPlural = m_sense.isPlural || isPluralLockWord(word);
+        m_sense.isLockOutermost = m_sense.isLockOutermost || (isLock && (m_isFirst || end == m_key.size()));
+        m_previous = topics;
+        m_wasIn = word == "in";
+        m_wasApi = word == "api";
+        m_isBesideLock = isLock;
+        m_wasMeasure = isMeasure;
+        m_isFirst = false;
+    }
+
+    bool isBeforeIdentifiers(qsizetype end)
+    {
+        if (m_identifiers < 0)
+            m_identifiers = sizeBeforeIdentifiers(m_key);
+        return end >= m_identifiers;
+    }
+
+    void noteLastWord(WordTopics topics, bool isLock)
+    {
+        m_sense.endsInActivity = topics.testFlag(WordTopic::Work) || topics.testFlag(WordTopic::Activity);
+        m_sense.endsInOperation = isOperation(topics);
+        m_sense.endsInExclusion = topics.testFlag(WordTopic::Exclusion);
+        m_sense.endsInProperty = topics.testFlag(WordTopic::Property);
+        m_sense.endsInLock = isLock;
+    }
+
+    QByteArrayView m_key;
+    qsizetype m_lastEnd; ///< of the last word
+    qsizetype m_identifiers = -1; ///< where the trailing identifiers start; -1 until it is needed
+    NameSense m_sense {};
+    WordTopics m_all {};
+    WordTopics m_previous {};
+    bool m_isFirst = true;
+    bool m_isBesideLock = false; ///< the previous word is one for a lock, and is joined to this one: `lock_timeout`
+    bool m_wasMeasure = false;
+    bool m_wasIn = false;
+    bool m_wasApi = false;
+    bool m_isMeasureResource = true;
+    bool m_isDataResource = true;
+};
+
+/// A quick test that is true for every name that nameSuggestsWork() accepts. A scan runs it for every key.
+bool hasWorkWord(QByteArrayView key)
+{
+    const WordTopics work = WordTopics(WordTopic::Work) | WordTopic::Activity | WordTopic::Exclusion
+        | WordTopic::Schedule | WordTopic::Permits;
+    WordBuffer room {};
+    for (qsizetype end = 1; end <= key.size(); ++end) {
+        if (!isLetter(key[end - 1]) || !isWordBoundary(key, end))
+            continue;
+        const Word word = wordEndingAt(key, end, room);
+        if (word.size() > 2
+            && (topicsWithDerivedForms(word).testAnyFlags(work) || word == "progress" || word == "active"))
+            return true;
+    }
+    return false;
+}
+
 /// The bytes with which lockWordAt() finds something.
 constexpr std::array<bool, 256> makeBeginnings()
 {
@@ -237,65 +389,12 @@ LockWord lockWordIn(QByteArrayView key)
     return best;
 }
 
-NameSense nameSenseOf(QByteArrayView key)
-{
-    NameSense sense;
-    WordTopics all;
-    WordBuffer room {};
-    bool isBesideLock = false; // the word before is one for a lock, and belongs to the same name: `lock_timeout`
-    bool wasMeasure = false;
-    bool isResource = true;
-    bool endsInMeasure = false;
-    bool wasIn = false;
-    bool isFirst = true;
-    qsizetype lastEnd = key.size(); // of the last word
-    while (lastEnd > 0 && !isLetter(key[lastEnd - 1]))
-        --lastEnd;
-    for (qsizetype end = 1; end <= lastEnd; ++end) {
-        if (!isLetter(key[end - 1])) {
-            const bool joins = key[end - 1] == '_' || key[end - 1] == '-';
-            isBesideLock = isBesideLock && joins;
-            wasMeasure = wasMeasure && joins;
-            continue;
-        }
-        if (!isWordBoundary(key, end))
-            continue;
-        const Word word = wordEndingAt(key, end, room);
-        const bool isOperand = isOperation(all) && !sense.endsInOperation;
-        const WordTopics topics
-            = labelsNamePart(key, end, word, isOperand) ? WordTopics() : topicsWithParticiples(word);
-        const bool isMeasure = topics.testFlag(WordTopic::Measure);
-        const bool isLock = word.starts_with("lock") || word.ends_with("lock") || word == "mutex";
-        const bool isLast = end == lastEnd;
-        const bool isProminent = isBesideLock || isFirst || isLast;
-        // `sha256` is a word although digits follow it.
-        all |= isInsideIdentifier(key, end, word) ? topics & WordTopic::Secret : topics;
-        if (wasIn && word == "progress")
-            all |= WordTopic::Work;
-        sense.ofChecksum = isLast && topics.testFlag(WordTopic::Checksum);
-        if (topics.testFlag(WordTopic::Work) || topics.testFlag(WordTopic::Activity))
-            sense.endsInActivity = isLast || end >= sizeBeforeIdentifiers(key);
-        sense.endsInOperation = isOperation(topics);
-        isResource = isResource && (!isMeasure || (topics.testFlag(WordTopic::Lockable) && !isBesideLock));
-        endsInMeasure = isMeasure;
-        sense.ofMeasure = sense.ofMeasure || (isMeasure && isProminent) || (isLock && wasMeasure);
-        sense.ofDescription = sense.ofDescription
-            || ((isBesideLock || isFirst || end == key.size()) && topics.testFlag(WordTopic::Description));
-        sense.isPlural = sense.isPlural || isPluralLockWord(word);
-        sense.isLockOutermost = sense.isLockOutermost || (isLock && (isFirst || end == key.size()));
-        wasIn = word == "in";
-        isBesideLock = isLock;
-        wasMeasure = isMeasure;
-        isFirst = false;
-    }
-    noteTopics(sense, all);
-    sense.endsInAttribute = endsInAttribute(key);
-    sense.measureIsResource = isResource && !(endsInMeasure && sense.endsInAttribute);
-    return sense;
-}
+NameSense nameSenseOf(QByteArrayView key) { return NameReader(key).read(); }
 
 bool nameSuggestsWork(QByteArrayView key)
 {
+    if (!hasWorkWord(key))
+        return false;
     const NameSense sense = nameSenseOf(key);
     return sense.ofWork || sense.endsInActivity || sense.ofExclusion || sense.ofSchedule || sense.ofPermits;
 }

@@ -2,6 +2,7 @@
 
 // Recall and precision of `list` on the labelled keys in tests/core/families/corpus.
 #include "support/clifixture.h"
+#include "support/ruleexamples.h"
 #include "support/testsupport.h"
 
 #include <QDateTime>
@@ -20,6 +21,7 @@ private Q_SLOTS:
     void recallAndPrecisionHold();
     void samplingLosesNoLock_data() { recallAndPrecisionHold_data(); }
     void samplingLosesNoLock();
+    void samplingLosesNoRuleExample();
     void cachedFlagsAndIdentifiersAreNotListed();
 };
 
@@ -32,6 +34,7 @@ QString labelledTime(const QString& form, qint64 ms)
     const QString uuid = QString::number(ms * 10'000 + uuidTicksBefore1970, 16);
     const QHash<QString, QString> forms { { QStringLiteral("s"), QString::number(ms / 1000) },
         { QStringLiteral("ms"), QString::number(ms) }, { QStringLiteral("ns"), QString::number(ms * 1'000'000) },
+        { QStringLiteral("us"), QString::number(ms * 1000) },
         { QStringLiteral("f"), QString::number(double(ms) / 1000, 'f', 7) },
         { QStringLiteral("ticks"), QString::number(ms * 10'000 + ticksBefore1970) },
         { QStringLiteral("iso"), QDateTime::fromMSecsSinceEpoch(ms).toUTC().toString(Qt::ISODateWithMs) },
@@ -84,6 +87,21 @@ QSet<QByteArray> listedLockKeys(const CliResult& result)
     return keys;
 }
 
+void verifyFoundAmongCacheKeys(CliFixture& cli, const QSet<QByteArray>& locks)
+{
+    for (const char* prefix : { "cache", "user", "session" })
+        cli.ask({ "DEBUG", "POPULATE", "10000", prefix, "100" });
+    for (const char* policy : { "noeviction", "allkeys-lru" }) {
+        cli.ask({ "CONFIG", "SET", "maxmemory-policy", policy });
+        const CliResult sampled = cli.run({ QStringLiteral("list"), QStringLiteral("--json") });
+        QVERIFY(sampled.json().value(u"sampled_out").toInt() > 25'000);
+        // A lock with a short TTL can expire on a loaded machine.
+        QSet<QByteArray> lost = locks - listedLockKeys(sampled);
+        lost.removeIf([&cli](const QByteArray& key) { return cli.ask({ "EXISTS", key }).toInt() == 0; });
+        QCOMPARE(lost.values(), QByteArrayList());
+    }
+}
+
 } // namespace
 
 void CliLabelledKeysTest::recallAndPrecisionHold_data()
@@ -94,8 +112,9 @@ void CliLabelledKeysTest::recallAndPrecisionHold_data()
     QTest::newRow("more-products.jsonl") << 1 << 0;
     QTest::newRow("held-out.jsonl") << 4 << 0;
     QTest::newRow("popular-a.jsonl") << 2 << 1;
-    QTest::newRow("popular-b.jsonl") << 4 << 0;
-    QTest::newRow("popular-c.jsonl") << 3 << 1;
+    QTest::newRow("popular-b.jsonl") << 1 << 0;
+    QTest::newRow("popular-c.jsonl") << 2 << 1;
+    QTest::newRow("popular-d.jsonl") << 2 << 0;
 }
 
 void CliLabelledKeysTest::recallAndPrecisionHold()
@@ -134,17 +153,23 @@ void CliLabelledKeysTest::samplingLosesNoLock()
     CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
     while (!file.atEnd())
         createLabelledKey(cli, QJsonDocument::fromJson(file.readLine()).object());
-    const QStringList list { QStringLiteral("list"), QStringLiteral("--json") };
-    const QSet<QByteArray> alone = listedLockKeys(cli.run(list));
+    const QSet<QByteArray> alone = listedLockKeys(cli.run({ QStringLiteral("list"), QStringLiteral("--json") }));
     QVERIFY(alone.size() > 10);
-    for (const char* prefix : { "cache", "user", "session" })
-        cli.ask({ "DEBUG", "POPULATE", "10000", prefix, "100" });
-    for (const char* policy : { "noeviction", "allkeys-lru" }) {
-        cli.ask({ "CONFIG", "SET", "maxmemory-policy", policy });
-        const CliResult sampled = cli.run(list);
-        QVERIFY(sampled.json().value(u"sampled_out").toInt() > 25'000);
-        QCOMPARE((alone - listedLockKeys(sampled)).values(), QByteArrayList());
+    verifyFoundAmongCacheKeys(cli, alone);
+}
+
+void CliLabelledKeysTest::samplingLosesNoRuleExample()
+{
+    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    QSet<QByteArray> locks;
+    for (const RuleExample& example : ruleExamples) {
+        cli.ask({ "SET", example.key, example.value });
+        if (example.ttlSeconds >= 0)
+            cli.ask({ "EXPIRE", example.key, QByteArray::number(example.ttlSeconds) });
+        if (example.verdict == Verdict::Lock)
+            locks.insert(example.key);
     }
+    verifyFoundAmongCacheKeys(cli, locks);
 }
 
 void CliLabelledKeysTest::cachedFlagsAndIdentifiersAreNotListed()
@@ -154,6 +179,10 @@ void CliLabelledKeysTest::cachedFlagsAndIdentifiersAreNotListed()
         "for i = 1, 200 do"
         " redis.call('SET', 'export:' .. i, '1', 'EX', 600)"
         " redis.call('SET', 'backup:' .. i, redis.sha1hex('b' .. i), 'EX', 3600)"
+        " redis.call('SET', 'payment:' .. i, 'locked', 'EX', 3600)"
+        " redis.call('SET', 'booth:' .. i, '{\"holder\":\"ann\"}', 'EX', 600)"
+        " redis.call('SET', 'rebuild:' .. i, '1', 'EX', i < 3 and 600 or 86400)"
+        " redis.call('SET', 'login_lock:' .. i, '1', 'EX', i < 3 and 200 or 3600)"
         " redis.call('SET', 'order:' .. i, redis.sha1hex('o' .. i), 'EX', 900)"
         " end",
         "0" });

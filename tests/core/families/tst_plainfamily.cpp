@@ -6,6 +6,7 @@
 #include "families/tokenshape.h"
 #include "redis/sandboxserver.h"
 #include "support/blockingclient.h"
+#include "support/ruleexamples.h"
 #include "support/testsupport.h"
 
 using namespace lockscope;
@@ -18,6 +19,8 @@ private Q_SLOTS:
     void shapes();
     void recognises_data();
     void recognises();
+    void classifiesRuleExamples_data();
+    void classifiesRuleExamples();
     void knownAuxiliariesAreNoLocks_data();
     void knownAuxiliariesAreNoLocks();
     void longValuesAreNoTokens();
@@ -101,7 +104,7 @@ void TestPlainFamily::recognises_data()
     // The name of an operation.
     row("flush:orders", uuid, 3'600'000, false, 0.5);
     row("flush:orders", "1", 3'600'000, false, 0.5);
-    row("flush:orders", "1", 86'400'000, false, 0);
+    row("flush:orders", "1", 86'400'000, false, 0.2);
     row("flush:orders", "1", -1, false, 0);
     row("shop_cache:flush-orders", "1", 1000, false, 0.5);
     row("cache:flush-orders", "1", 1000, false, 0.3);
@@ -115,7 +118,7 @@ void TestPlainFamily::recognises_data()
     row("invoice-claim:7", "3fa85f64", 1000, false, 0.55);
     // A neutral name and a TTL of more than five minutes.
     row("order:7", uuid, 900'000, false, 0.5);
-    row("order:7", uuid, 1'800'000, false, 0.3);
+    row("order:7", uuid, 3'600'000, false, 0.3);
     row("cart:7", uuid, 900'000, false, 0.3);
     // A setting or a statistic as the locked resource.
     row("update-stats-lock", "1", 1000, false, 0.6);
@@ -136,6 +139,24 @@ void TestPlainFamily::recognises()
     const Recognition recognition = PlainFamily().recognise({ key, value, ttl, explicitMatch });
     QCOMPARE(recognition.confidence, float(confidence));
     QCOMPARE(*recognition.rule != '\0', confidence > 0);
+}
+
+void TestPlainFamily::classifiesRuleExamples_data()
+{
+    QTest::addColumn<int>("index");
+    int index = 0;
+    for (const RuleExample& example : ruleExamples)
+        QTest::newRow(example.key) << index++;
+}
+
+void TestPlainFamily::classifiesRuleExamples()
+{
+    QFETCH(int, index);
+    const RuleExample& example = ruleExamples[size_t(index)];
+    const KeySample sample { example.key, example.value, example.ttlSeconds < 0 ? -1 : example.ttlSeconds * 1000 };
+    const Recognition recognition = FamilyRegistry::builtIn().recognise(sample).recognition;
+    QCOMPARE(int(verdictAt(recognition.confidence)), int(example.verdict));
+    QCOMPARE(*recognition.doubt != '\0', example.verdict == Verdict::Possible);
 }
 
 void TestPlainFamily::knownAuxiliariesAreNoLocks_data()

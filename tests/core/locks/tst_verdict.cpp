@@ -15,6 +15,7 @@ class VerdictTest : public QObject {
 private Q_SLOTS:
     void namesAreReadByWords_data();
     void namesAreReadByWords();
+    void workIsFoundInNames();
     void valuesAreTold_data();
     void valuesAreTold();
     void nameValueAndLeaseCountTogether_data();
@@ -44,6 +45,15 @@ void VerdictTest::namesAreReadByWords()
 {
     QFETCH(LockWord, word);
     QCOMPARE(int(lockWordIn(QTest::currentDataTag())), int(word));
+}
+
+void VerdictTest::workIsFoundInNames()
+{
+    for (const char* key :
+        { "a:busy", "resizing:7", "a_in_progress", "backup:7:active", "a:leader", "cron:a", "sem:a" })
+        QVERIFY2(nameSuggestsWork(key), key);
+    for (const char* key : { "cache:product:7", "shipping:7", "a:progress", "plan:7:active", "importing:7:rows" })
+        QVERIFY2(!nameSuggestsWork(key), key);
 }
 
 void VerdictTest::valuesAreTold_data()

@@ -92,7 +92,7 @@ void BehaviourEvidenceTest::renewalsRaiseTheVerdict_data()
     row("irregular", "billing", { evidenceUuid }, { 2, 60, 5, 90, 1 }, Verdict::Possible);
     row("changing value", "billing", { evidenceUuid, "0e9d8c7b-6a59-4483-b271-60f1e2d3c4b5" }, regular,
         Verdict::Possible);
-    row("expired in between", "billing", { evidenceUuid }, { 1900, 1900, 1900, 1900 }, Verdict::Possible);
+    row("expired in between", "billing", { evidenceUuid }, { 3700, 3700, 3700, 3700 }, Verdict::Possible);
     row("a holder's name", "primary", { "blue-2" }, regular, Verdict::Possible);
     row("a heartbeat", "worker:7:heartbeat", { "blue-2" }, regular, Verdict::None);
     row("a session", "session:7", { evidenceUuid }, regular, Verdict::None);
@@ -106,10 +106,10 @@ void BehaviourEvidenceTest::renewalsRaiseTheVerdict()
     QFETCH(Verdict, expected);
     for (const bool showPossible : { false, true }) {
         EvidenceBench bench(showPossible);
-        bench.read(key, values.constFirst(), 1'800'000);
+        bench.read(key, values.constFirst(), 3'600'000);
         qsizetype turn = 0;
         for (const int seconds : std::as_const(intervals))
-            bench.read(key, values.at(++turn % values.size()), 1'800'000, std::chrono::seconds(seconds));
+            bench.read(key, values.at(++turn % values.size()), 3'600'000, std::chrono::seconds(seconds));
         QCOMPARE(bench.verdict(key), expected);
     }
 }
@@ -118,7 +118,7 @@ void BehaviourEvidenceTest::aRevealedLockIsFoundNotAcquired()
 {
     EvidenceBench bench(false);
     for (int i = 0; i <= BehaviourEvidence::leastRenewals; ++i)
-        bench.read("billing", evidenceUuid, 1'800'000, 10s);
+        bench.read("billing", evidenceUuid, 3'600'000, 10s);
     LockDelta delta;
     bench.tracker().takeEvents(delta);
     QCOMPARE(qsizetype(delta.events.size()), 1);

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "locks/verdict.h"
+
+#include <array>
+
+namespace lockscope {
+
+/// A string key and the verdict of the general rules when no similar key exists.
+struct RuleExample {
+    const char* key;
+    const char* value;
+    qint64 ttlSeconds; ///< -1: no TTL
+    Verdict verdict;
+};
+
+inline constexpr const char* exampleUuid = "f47ac10b-58cc-4372-a567-0e02b2c3d479";
+
+/// Each lock is followed by similar keys that its rule must not list. All keys can exist in one database.
+inline constexpr auto ruleExamples = std::to_array<RuleExample>({
+    // Forms that are derived from the name of an operation.
+    { "resizing:7", "1", 600, Verdict::Lock },
+    { "shipping:7", "1", 600, Verdict::None },
+    { "feed-importer", exampleUuid, 3600, Verdict::Lock },
+    { "feed-reader", exampleUuid, 3600, Verdict::Possible },
+    { "backup:7:active", "1", 600, Verdict::Lock },
+    { "plan:7:active", "1", 600, Verdict::None },
+    // The last word says what the key is.
+    { "token_refresh:7", exampleUuid, 60, Verdict::Lock },
+    { "refresh_token:7", exampleUuid, 60, Verdict::Possible },
+    { "stats_update", "1", 600, Verdict::Lock },
+    { "update_stats", "1", 600, Verdict::None },
+    { "processing:7", "1798000000", 600, Verdict::Lock },
+    { "processing_time:7", "1798000000", 600, Verdict::None },
+    { "order:7:locked", exampleUuid, 3600, Verdict::Lock },
+    { "order:7:courier", exampleUuid, 3600, Verdict::Possible },
+    { "rate_limit_lock:7", "1", 60, Verdict::Lock },
+    { "usage_limit_lock:7", "1", 3600, Verdict::Possible },
+    { "retry_failed_jobs_lock", "1", 3600, Verdict::Lock },
+    { "failed_login_lock:7", "1", 3600, Verdict::Possible },
+    // The object of an operation.
+    { "init_default_data", "1", 3600, Verdict::Lock },
+    { "import_result:7", "1", 3600, Verdict::Possible },
+    { "sync:user:7", "1", 600, Verdict::Lock },
+    { "export:user:7", "1", 600, Verdict::Possible },
+    { "import_file:7", exampleUuid, 600, Verdict::Lock },
+    { "import_file:shared", exampleUuid, 3600, Verdict::Possible },
+    { "lock:metrics", "1798000000", 600, Verdict::Lock },
+    { "lock:expiry", "1798000000", 600, Verdict::Possible },
+    // Holders and tokens under the name of an operation.
+    { "gc:blobs", "node-3", 600, Verdict::Lock },
+    { "gc:images", "v3", 600, Verdict::None },
+    { "flush:orders", "k3j4h5g6f7d", 60, Verdict::Lock },
+    { "flush:carts", "k3j4h5g6f7d", 600, Verdict::None },
+    { "update:7:trace:9", "1798000000000-0.8187267423433155", 300, Verdict::Lock },
+    { "trace:9", "1798000000000-0.8187267423433155", 300, Verdict::Possible },
+    // Tokens under a neutral name.
+    { "invoice:7", "web-1-4711-1798000000000", 60, Verdict::Lock },
+    { "stream:7", "1798000000000-0", 60, Verdict::None },
+    { "photo:7", "1798000000000-garden.png", 60, Verdict::None },
+    { "thread:7", exampleUuid, 1800, Verdict::Lock },
+    { "thread:main", exampleUuid, 3600, Verdict::Possible },
+    { "api_key:7", exampleUuid, 60, Verdict::Possible },
+    { "debounce:7", exampleUuid, 60, Verdict::Possible },
+    { "blocklist_sync", exampleUuid, 60, Verdict::Lock },
+    // A status as the value.
+    { "webhook:7", "processing", 60, Verdict::Lock },
+    { "webhook:batch-7", "processing", 3600, Verdict::Possible },
+    { "daily-digest", "running", 3600, Verdict::Lock },
+    { "digest:status", "running", 3600, Verdict::None },
+    { "document:7", "acquired", 60, Verdict::Lock },
+    { "ledger:7", "locked", 3600, Verdict::Lock },
+    { "ledger:main", "locked", -1, Verdict::Possible },
+    { "account:7", "locked", 3600, Verdict::Possible },
+    // A record as the value.
+    { "booth:7", R"({"locked_by":"ann","since":1798000000})", 600, Verdict::Lock },
+    { "booth:main", R"({"locked_by":"ann","since":1798000000})", -1, Verdict::Possible },
+    { "repository:7", R"({"owner":"ann"})", 600, Verdict::None },
+    { "exporting:7", R"({"startedAt":1798000000})", 600, Verdict::Lock },
+    { "meeting:7", R"({"startedAt":1798000000})", 600, Verdict::None },
+    { "lock:keyv:7", R"({"value":true})", 600, Verdict::Lock },
+    { "lock:keyv:8", R"({"value":true})", -1, Verdict::Possible },
+    { "lock:keyv:9", R"({"pages":3})", 600, Verdict::Possible },
+    // Flags.
+    { "locked:order:7", "1", 60, Verdict::Lock },
+    { "locked:topic:7", "1", 3600, Verdict::Possible },
+    { "locked:user:7", "1", 60, Verdict::None },
+    { "checkout:7", "1", 300, Verdict::Possible },
+    { "banner:7", "1", 3600, Verdict::None },
+    // Lock-like names.
+    { "lockorder7", "1", 60, Verdict::Lock },
+    { "lockout:7", "1", 60, Verdict::None },
+    { "app:lockv2:7", "1", 60, Verdict::Lock },
+    { "player:lockwood", "1", 3600, Verdict::None },
+    { "orderlock:7", "4711", 60, Verdict::Lock },
+    { "pricelock:7", "4711", 3600, Verdict::Possible },
+    { "lock:file:hash", exampleUuid, 600, Verdict::Lock },
+    { "lock:page:hash", "73516cbcc3b9125930c91e807bf20c5d4d377bbe", 600, Verdict::Possible },
+    { "login_lock:ann", "1", 60, Verdict::Lock },
+    { "login_lock:bob", "1", 3600, Verdict::Possible },
+    { "password_sync_lock", "1", 3600, Verdict::Lock },
+});
+
+} // namespace lockscope
