@@ -110,11 +110,11 @@ void CliLabelledKeysTest::recallAndPrecisionHold_data()
     QTest::addColumn<int>("mostFalse");
     QTest::newRow("products.jsonl") << 1 << 0;
     QTest::newRow("more-products.jsonl") << 1 << 0;
-    QTest::newRow("held-out.jsonl") << 4 << 0;
+    QTest::newRow("held-out.jsonl") << 1 << 0;
     QTest::newRow("popular-a.jsonl") << 2 << 1;
     QTest::newRow("popular-b.jsonl") << 1 << 0;
     QTest::newRow("popular-c.jsonl") << 2 << 1;
-    QTest::newRow("popular-d.jsonl") << 2 << 0;
+    QTest::newRow("popular-d.jsonl") << 1 << 0;
 }
 
 void CliLabelledKeysTest::recallAndPrecisionHold()
