@@ -253,25 +253,32 @@ void AlertJudge::endLock(AlertSubject& subject, const AlertMoment& moment)
     dropIfIdle(subject);
 }
 
-/// All has been told again: what did not come back is not there any more.
+/// Whether a subject in an unknown state can be evaluated again: its lock is confirmed, or a complete scan lacks it.
+bool AlertJudge::canSettle(const AlertSubject& subject) const
+{
+    if (subject.isRule())
+        return false;
+    const Sight sight = sightOf(subject.lock ? subject.lock->node : 0);
+    if (!subject.isLive)
+        return sight == Sight::Whole;
+    const SharedLock* lock = subject.lock && sight != Sight::None ? m_locks.find(subject.lock->id) : nullptr;
+    return lock && (*lock)->state != LockState::Stale;
+}
+
+/// Visits all subjects, so it must not run for every delta of the rescan that follows a gap.
 void AlertJudge::settle(const AlertMoment& moment)
 {
-    if (!m_hasUnknown)
+    if (!std::exchange(m_isSettleDue, false))
         return;
-    m_hasUnknown = false;
     std::vector<AlertSubject*> gone;
     std::vector<SharedLock> seen;
     for (auto& [name, subject] : m_subjects) {
-        if (subject.isRule() || !subject.unknownSince)
+        if (!subject.unknownSince || !canSettle(subject))
             continue;
-        const Sight sight = sightOf(subject.lock ? subject.lock->node : 0);
-        const SharedLock* lock = subject.isLive && subject.lock ? m_locks.find(subject.lock->id) : nullptr;
-        if (!subject.isLive && sight == Sight::Whole)
-            gone.push_back(&subject);
-        else if (lock && sight != Sight::None && (*lock)->state != LockState::Stale)
-            seen.push_back(*lock);
+        if (subject.isLive)
+            seen.push_back(*m_locks.find(subject.lock->id));
         else
-            m_hasUnknown = true;
+            gone.push_back(&subject);
     }
     for (AlertSubject* subject : gone)
         endLock(*subject, moment);

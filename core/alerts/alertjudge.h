@@ -124,6 +124,7 @@ private:
     void noteRemoved(LockId id, const AlertMoment& moment);
     void endLock(AlertSubject& subject, const AlertMoment& moment);
     static void endHold(AlertSubject& subject, qint64 heldMs, const LockRecord* nextHolder = nullptr);
+    [[nodiscard]] bool canSettle(const AlertSubject& subject) const;
     void settle(const AlertMoment& moment);
     void sweep(const AlertMoment& moment);
     void judgeByTime(const AlertMoment& moment);
@@ -219,7 +220,7 @@ private:
     bool m_dependsOnTime = false; // a rule does
     bool m_countsLocks = false; // a rule does
     bool m_countsChanged = true;
-    bool m_hasUnknown = false; // subjects that are out of sight
+    bool m_isSettleDue = false; // canSettle() may have become true for a subject
     quint32 m_noticesMade = 0;
     quint64 m_changes = 0;
 };

@@ -244,7 +244,7 @@ void AlertJudge::remember(const QJsonObject& memory, const AlertMoment& moment)
     }
     for (const QJsonValue& value : memory.value(QStringLiteral("subjects")).toArray())
         rememberSubject(value.toObject(), groups, moment);
-    m_hasUnknown = !m_subjects.empty();
+    m_isSettleDue = !m_subjects.empty();
     if (const QString why = memory.value(QStringLiteral("hidden")).toString(); !why.isEmpty())
         m_hidden = HiddenLocks { numberIn(memory, "hidden_since_ms"), why, moment.now, noDeadline, true };
     m_blindId = memory.value(QStringLiteral("blind")).toString();

@@ -136,6 +136,7 @@ void AlertJudge::noteStatus(const WatchStatus& status, const AlertMoment& moment
     noteBlindness(moment);
     if (!isOther)
         return;
+    m_isSettleDue = true;
     for (auto& [name, subject] : m_subjects) {
         const bool isHidden = subject.isRule() ? m_blindness.has_value()
                                                : sightOf(subject.lock ? subject.lock->node : 0) == Sight::None;
@@ -193,10 +194,10 @@ void AlertJudge::noteBlindness(const AlertMoment& moment)
 // What was known of a lock stays as it was until it is seen again.
 void AlertJudge::loseSight(AlertSubject& subject, const AlertMoment& moment)
 {
+    m_isSettleDue = m_isSettleDue || canSettle(subject);
     if (subject.unknownSince)
         return;
     subject.unknownSince = moment.now;
-    m_hasUnknown = m_hasUnknown || !subject.isRule();
     for (const AlertFinding& finding : subject.findings)
         finding.group->isChanged = true;
 }
