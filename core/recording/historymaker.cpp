@@ -208,6 +208,7 @@ void HistoryMaker::close(quint32 lock, quint32 open, HoldEnd end, bool certain, 
     told.loss = isFromBefore ? LossCause::None : loss;
     told.untilMs = std::max(held.fromMs, isFromBefore ? m_knownUntilMs : m_reader->nowMs());
     told.isUncertain = held.isUncertain || isFromBefore || !certain;
+    told.isOnlyEndingUncertain = !certain && !held.isUncertain && told.ended != HoldEnd::Unknown && !m_outage;
     quint32* link = &m_present[lock].firstOpen;
     while (*link != open)
         link = &m_open[*link].next;
@@ -257,7 +258,12 @@ void HistoryMaker::onEvent(const RecordedEvent& event)
     case LockEventKind::HolderChanged: {
         const quint32 previous = event.previous ? openOf(lock, *event.previous) : none;
         const bool othersHoldOn = event.previous && !event.token; // one of several has gone
-        if (previous != none)
+        // If a string with a single holder remains but has no token, its value has become unreadable.
+        const bool isUnreadable = othersHoldOn && !event.forced && m_history->locks[lock].type == KeyType::String
+            && previous != none && m_present[lock].firstOpen == previous && m_open[previous].next == none;
+        if (isUnreadable)
+            close(lock, previous, HoldEnd::Unknown, false);
+        else if (previous != none)
             close(lock, previous, othersHoldOn && !event.forced ? HoldEnd::Released : end, event.certain, event.loss);
         else if (!othersHoldOn)
             closeAll(lock, end, event.certain, event.loss);
@@ -531,6 +537,7 @@ void HistoryMaker::joinHolds(const HistoryMaker& later, const std::vector<quint3
         held.isFromKnown = known.isFromKnown || held.isFromKnown;
         held.waitersMax = std::max(held.waitersMax, known.waitersMax);
         held.isUncertain = held.isUncertain || known.isUncertain;
+        held.isOnlyEndingUncertain = held.isOnlyEndingUncertain && !known.isUncertain;
         intervals[m_open[open].place] = held;
         isJoined[open] = true;
     }
@@ -541,6 +548,7 @@ void HistoryMaker::joinHolds(const HistoryMaker& later, const std::vector<quint3
         held = m_open[open].held;
         held.untilMs = std::max(held.fromMs, beginning.atMs);
         held.ended = HoldEnd::Released;
+        held.isOnlyEndingUncertain = !held.isUncertain;
         held.isUncertain = true;
     });
 }

@@ -32,6 +32,10 @@ struct HeldInterval {
     bool isUnread : 1 = false; ///< it was over before its holder could be read
     bool isFromKnown : 1 = false; ///< false: it was there when somebody first looked
     bool isUncertain : 1 = false; ///< it lay across a time of which nothing is known, or its end was concluded
+    bool isOnlyEndingUncertain : 1 = false; ///< the hold was observed throughout, but how it ended was inferred
+
+    /// Whether the lock may have been free for a part of this time.
+    [[nodiscard]] bool isPartlyUnobserved() const { return isUncertain && !isOnlyEndingUncertain; }
 
     friend bool operator==(const HeldInterval&, const HeldInterval&) = default;
 };

@@ -457,7 +457,7 @@ QString Timeline::textAt(const QPoint& at) const
     lines += tr("%1, held for %2 starting at %3: %4")
                  .arg(who.isEmpty() ? tr("unknown holder") : who, heldForText(held.untilMs - held.fromMs),
                      wallTimeText(held.fromMs), shownEndText(history, held));
-    if (held.isUncertain)
+    if (held.isPartlyUnobserved())
         lines += tr("Possibly held: part of this period was not recorded.");
     if (held.waitersMax > 0)
         lines += tr("up to %Ln waiting", nullptr, held.waitersMax);

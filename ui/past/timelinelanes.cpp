@@ -58,7 +58,7 @@ void TimelineLanes::addHolds()
             m_holdLanes[i] = m_lanes[held.lock];
         else if (matches(i))
             m_holdLanes[i] = m_lanes[m_holders.of(held.holder)];
-        add(m_holdLanes[i], held.fromMs, held.untilMs, held.isUncertain ? PossiblyHeld : HeldThroughout);
+        add(m_holdLanes[i], held.fromMs, held.untilMs, held.isPartlyUnobserved() ? PossiblyHeld : HeldThroughout);
         if (held.ended == HoldEnd::Forced)
             add(m_holdLanes[i], held.untilMs, held.untilMs, EndedByForce);
         HoldBlock& block = m_holdBlocks[i / spansInABlock];

@@ -187,7 +187,7 @@ void Timeline::paintHoldLabels(QPainter& painter) const
         const QString text = painter.fontMetrics().elidedText(name, Qt::ElideRight, int(right - left) - 8);
         const QRectF place(
             left + 1, laneTop(lane) + holdTop, painter.fontMetrics().horizontalAdvance(text) + 6, holdBottom - holdTop);
-        if (held.isUncertain && !text.isEmpty()) // hatching is no background for text
+        if (held.isPartlyUnobserved() && !text.isEmpty()) // hatching is no background for text
             painter.fillRect(place, currentColors().info);
         painter.drawText(place, Qt::AlignCenter, text);
         freeFrom[lane - first] = place.right();

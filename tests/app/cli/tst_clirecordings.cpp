@@ -100,6 +100,7 @@ void CliRecordingsTest::anUnreadableLockIsNotStillHeld_data()
     QTest::addColumn<QByteArray>("rule");
     QTest::newRow("keys") << QByteArray("resetkeys");
     QTest::newRow("commands") << QByteArray("-pttl");
+    QTest::newRow("values") << QByteArray("-@string");
 }
 
 void CliRecordingsTest::anUnreadableLockIsNotStillHeld()
@@ -108,7 +109,12 @@ void CliRecordingsTest::anUnreadableLockIsNotStillHeld()
     const auto recorder = record();
     const auto ending = [this] {
         const QList<QJsonObject> lines = run(QStringLiteral("history lock:there --json --in ") + m_file).lines();
-        return lines.isEmpty() ? QString() : lines.last().value(QLatin1StringView("ended")).toString();
+        QString last; // of the holds whose holder is known
+        for (const QJsonObject& line : lines) {
+            if (line.value(QLatin1StringView("token_fingerprint")).isString())
+                last = line.value(QLatin1StringView("ended")).toString();
+        }
+        return last;
     };
     QCOMPARE(ending(), QStringLiteral("still_held"));
     QCOMPARE(m_cli->ask({ "ACL", "SETUSER", "owner", "on", "nopass", "~*", "+@all" }), "OK");

@@ -96,6 +96,7 @@ private Q_SLOTS:
     void damageIsAGap();
     void aTimeOutsideTheRecordingIsAGap();
     void aStaleLockIsNotStillHeld();
+    void anInferredEndingLeavesTheHoldObserved();
     void tokenPrefixesAreFound();
     void aFileOfVersionOneIsContinued();
 
@@ -956,6 +957,31 @@ void RecordingTest::aStaleLockIsNotStillHeld()
     QCOMPARE(stale.untilMs - stale.fromMs, 1000);
     query.untilMs = confirmedMs;
     QCOMPARE(history(query).intervals.front().ended, HoldEnd::StillHeld);
+}
+
+/// Without keyspace notifications, which are off by default, every release is inferred.
+void RecordingTest::anInferredEndingLeavesTheHoldObserved()
+{
+    for (const bool hasGap : { false, true }) {
+        const LockRecord record = lock("lock:a", hasGap ? "t2" : "t1");
+        happens(LockEventKind::Acquired, record);
+        m_clock.advance(1s);
+        LockDelta delta;
+        delta.status.link = LinkState::Ready;
+        delta.eventsDropped = hasGap ? 1 : 0;
+        LockEvent& event = delta.events.emplace_back();
+        event.kind = LockEventKind::Released;
+        event.atMs = wallMs();
+        event.id = record.id;
+        event.key = record.key;
+        event.certain = false;
+        write(delta);
+        m_writer->flush();
+        m_writer->tick(m_clock.now());
+        const HeldInterval held = history().intervals.back();
+        QVERIFY(held.isUncertain);
+        QCOMPARE(held.isPartlyUnobserved(), hasGap);
+    }
 }
 
 void RecordingTest::tokenPrefixesAreFound()
