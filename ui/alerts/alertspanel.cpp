@@ -131,7 +131,9 @@ AlertsPanel::AlertsPanel(AlertWatch& alerts, QWidget* parent)
     for (const int column : { AlertStateColumn, LocksColumn, SinceColumn })
         m_list->header()->setSectionResizeMode(column, QHeaderView::ResizeToContents);
     m_list->header()->setSectionResizeMode(CauseColumn, QHeaderView::Stretch);
-    m_list->headerItem()->setTextAlignment(LocksColumn, Qt::AlignRight | Qt::AlignVCenter);
+    // Keeps the number of locks apart from the time beside it.
+    m_list->header()->setMinimumSectionSize(fontMetrics().horizontalAdvance(QStringLiteral("00000000")));
+    m_list->headerItem()->setTextAlignment(LocksColumn, Qt::AlignCenter);
     m_summary->setObjectName(QStringLiteral("alertSummary"));
     m_remarks->setObjectName(QStringLiteral("alertRemarks"));
     m_remarks->setContentsMargins(8, 0, 8, 4);
@@ -302,7 +304,7 @@ void AlertsPanel::fill()
         item->setText(AlertStateColumn, look.word);
         item->setText(CauseColumn, notice.cause);
         item->setText(LocksColumn, notice.keyCount > 0 ? locale().toString(notice.keyCount) : QString());
-        item->setTextAlignment(LocksColumn, Qt::AlignRight | Qt::AlignVCenter);
+        item->setTextAlignment(LocksColumn, Qt::AlignCenter);
         item->setText(SinceColumn, wallTimeText(notice.sinceMs).section(QLatin1Char('.'), 0, 0));
         item->setToolTip(CauseColumn,
             plainTip(QStringList({ notice.cause, silenceText(notice) }).join(QLatin1Char('\n')).trimmed()));

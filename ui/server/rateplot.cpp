@@ -21,6 +21,7 @@ namespace {
 
 constexpr double leastTop = 1; // an idle server's curve lies at the bottom, not in the noise
 constexpr double rateHeadroom = 1.15;
+constexpr int mostTimeLabels = 4;
 
 /// Numbers on the left axis that stay short: `12k`, `3.4 MB`.
 class RateTicker final : public QCPAxisTicker {
@@ -70,7 +71,6 @@ RatePlot::RatePlot(Rate rate, const QString& title, const QString& tip, QWidget*
     m_plot->xAxis->grid()->setVisible(false);
     const QSharedPointer<QCPAxisTickerDateTime> times(new QCPAxisTickerDateTime);
     times->setDateTimeFormat(QStringLiteral("HH:mm:ss"));
-    times->setTickCount(4);
     m_plot->xAxis->setTicker(times);
     m_plot->yAxis->setTicker(QSharedPointer<QCPAxisTicker>(new RateTicker(rate)));
     m_plot->axisRect()->setMinimumMargins(QMargins(58, 6, 14, 22));
@@ -147,6 +147,9 @@ void RatePlot::draw(const RateHistory& history, qint64 spanMs, qint64 nowMs)
             top = std::max(top, value);
     }
     m_plot->graph()->setData(times, values, true);
+    const int labelWidth = fontMetrics().horizontalAdvance(QStringLiteral("00:00:00"));
+    // The ticker rounds its step, which can almost double the number of labels.
+    m_plot->xAxis->ticker()->setTickCount(std::clamp(m_plot->width() / (2 * labelWidth), 1, mostTimeLabels));
     m_plot->xAxis->setRange(double(nowMs - spanMs) / 1000, double(nowMs) / 1000);
     m_plot->yAxis->setRange(0, top * rateHeadroom);
     m_value->setText(std::isnan(last) ? unknownFigure() : valueText(last));

@@ -58,7 +58,7 @@ ServerPage::ServerPage(const Session& session, RateHistory& history, QWidget* pa
     m_body = new QBoxLayout(QBoxLayout::TopToBottom, body);
     m_body->setContentsMargins(12, 0, 12, 12);
     m_body->setSpacing(16);
-    m_body->addWidget(buildFacts(), 1);
+    m_body->addWidget(buildFacts());
     m_body->addWidget(buildPlots(), 1);
     auto* area = new QScrollArea(this);
     area->setWidgetResizable(true);
@@ -231,6 +231,7 @@ void ServerPage::resizeEvent(QResizeEvent* event)
     QWidget::resizeEvent(event);
     const bool isNarrow = width() < narrowServerPage;
     m_body->setDirection(isNarrow ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    m_body->setStretch(0, isNarrow ? 0 : 1);
     m_body->itemAt(0)->widget()->setMaximumWidth(isNarrow ? QWIDGETSIZE_MAX : factsWidth);
 }
 
@@ -321,7 +322,7 @@ void ServerPage::refresh()
     const QStringList libraries = fingerprintLines(status);
     setLiveText(m_libraries,
         status.fingerprintsRefused ? tr("The server does not permit SCRIPT EXISTS.")
-            : libraries.isEmpty()  ? tr("No known lock scripts were found.")
+            : libraries.isEmpty()  ? tr("No known lock scripts were cached when Lockscope connected.")
                                    : libraries.join(QLatin1Char('\n')));
 }
 
