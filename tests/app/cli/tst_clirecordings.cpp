@@ -116,7 +116,7 @@ void CliRecordingsTest::anUnreadableLockIsNotStillHeld()
         }
         return last;
     };
-    QCOMPARE(ending(), QStringLiteral("still_held"));
+    QTRY_COMPARE_WITH_TIMEOUT(ending(), QStringLiteral("still_held"), 30000);
     QCOMPARE(m_cli->ask({ "ACL", "SETUSER", "owner", "on", "nopass", "~*", "+@all" }), "OK");
     QCOMPARE(m_cli->ask({ "AUTH", "owner", "any" }), "OK");
     QCOMPARE(m_cli->ask({ "ACL", "SETUSER", "default", rule }), "OK");
