@@ -28,6 +28,11 @@ QLocale chosenLocale()
 
 void installTranslations(QCoreApplication& application, const QLocale& locale)
 {
+    // Qt takes the names of units, such as "bytes", from the default locale and not from a translation.
+    const QLocale::Language system = QLocale::system().language();
+    const bool isSystemLanguage
+        = locale.language() == system || (system == QLocale::C && locale.language() == QLocale::English);
+    QLocale::setDefault(isSystemLanguage ? QLocale::system() : locale);
     const QString ours = QStringLiteral(":/i18n");
     // The translator installed last is asked first. English is always there: it holds the plural forms of the source
     // texts.

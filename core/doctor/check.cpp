@@ -2,12 +2,11 @@
 #include "doctor/check.h"
 
 #include "base/bytetext.h"
+#include "base/datasize.h"
 #include "base/diagnosis.h"
 #include "base/errortext.h"
 #include "doctor/checks/checks.h"
 #include "doctor/doctortext.h"
-
-#include <QLocale>
 
 namespace lockscope {
 
@@ -74,7 +73,7 @@ const std::vector<std::unique_ptr<Check>>& allChecks()
     return checks;
 }
 
-QString sizeText(qint64 bytes) { return QLocale::c().formattedDataSize(bytes, 1, QLocale::DataSizeSIFormat); }
+QString sizeText(qint64 bytes) { return dataSizeText(bytes); }
 
 QString serverText(QByteArrayView bytes) { return displayText(bytes, 200); }
 

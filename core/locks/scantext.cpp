@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locks/scantext.h"
 
+#include "base/datasize.h"
 #include "base/plural.h"
 
 #include <QCoreApplication>
-#include <QLocale>
 
 namespace lockscope {
 
@@ -12,7 +12,7 @@ namespace {
 
 QString lagText(const ScanSource& scan)
 {
-    const QString bytes = QLocale::c().formattedDataSize(scan.lagBytes.value_or(0), 1, QLocale::DataSizeSIFormat);
+    const QString bytes = dataSizeText(scan.lagBytes.value_or(0));
     if (!scan.lagSeconds)
         return QCoreApplication::translate("lockscope::Scan", "%1 behind").arg(bytes);
     return QCoreApplication::translate("lockscope::Scan", "%1 behind, last contact %2 s ago")

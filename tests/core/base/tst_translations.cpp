@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/datasize.h"
 #include "base/translations.h"
 #include "support/testsupport.h"
 
 #include <QCoreApplication>
 #include <QDir>
 #include <QResource>
+
+#include <array>
 
 using namespace lockscope;
 
@@ -16,6 +19,7 @@ private Q_SLOTS:
     void textsAreTranslated();
     void locksAreCounted_data();
     void locksAreCounted();
+    void sizesFollowTheLanguage();
     void resourcesHaveNoDate();
 };
 
@@ -91,6 +95,20 @@ void TranslationsTest::locksAreCounted()
     QCoreApplication application(argc, argv);
     installTranslations(application, QLocale(language));
     QTEST(QCoreApplication::translate("lockscope::FilterBar", "%Ln locks", nullptr, count), "text");
+}
+
+void TranslationsTest::sizesFollowTheLanguage()
+{
+    for (const QLocale::Language language : { QLocale::Chinese, QLocale::English }) {
+        int argc = 1;
+        QByteArray name("tst");
+        std::array<char*, 2> argv { name.data(), nullptr };
+        QCoreApplication application(argc, argv.data());
+        installTranslations(application, QLocale(language));
+        for (const QString& size : { QLocale().formattedDataSize(0), dataSizeText(0) })
+            QVERIFY2(size.contains(QStringLiteral("byte")) == (language == QLocale::English), qPrintable(size));
+        QCOMPARE(dataSizeText(1'500'000), QStringLiteral("1.5 MB"));
+    }
 }
 
 QTEST_APPLESS_MAIN(TranslationsTest)
