@@ -16,6 +16,7 @@ namespace {
 constexpr int stripIconSize = 16;
 constexpr int stripPadding = 12;
 constexpr int stripGap = 7;
+constexpr int stripLeading = 10;
 constexpr int slant = 14;
 
 QString iconOf(Environment environment)
@@ -99,6 +100,14 @@ void EnvironmentStrip::setDetail(const QString& detail)
     update();
 }
 
+void EnvironmentStrip::reserveRoom()
+{
+    QSizePolicy policy = sizePolicy();
+    policy.setRetainSizeWhenHidden(true);
+    setSizePolicy(policy);
+    setFixedHeight(fontMetrics().height() + stripLeading);
+}
+
 QString EnvironmentStrip::word() const { return environmentWord(m_environment); }
 
 QString EnvironmentStrip::detail() const { return m_detail->text(); }
@@ -106,7 +115,7 @@ QString EnvironmentStrip::detail() const { return m_detail->text(); }
 QSize EnvironmentStrip::sizeHint() const
 {
     const QSize inner = QFrame::sizeHint();
-    return { qMax(inner.width(), wordWidth()), qMax(inner.height(), fontMetrics().height() + 10) };
+    return { qMax(inner.width(), wordWidth()), qMax(inner.height(), fontMetrics().height() + stripLeading) };
 }
 
 int EnvironmentStrip::wordWidth() const

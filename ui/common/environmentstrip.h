@@ -20,6 +20,8 @@ public:
     /// `detail`: what stands behind the word, the server say; plain text.
     void setEnvironment(Environment environment, const QString& detail = {});
     void setDetail(const QString& detail);
+    /// Keeps its room while it is hidden, so that a change of environment does not move what is below it.
+    void reserveRoom();
     [[nodiscard]] Environment environment() const { return m_environment; }
     [[nodiscard]] QString word() const; ///< `PRODUCTION`; empty where nothing is specified
     [[nodiscard]] QString detail() const;

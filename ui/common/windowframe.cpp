@@ -24,11 +24,17 @@ void WindowFrame::setEnvironment(Environment environment)
         return;
     m_environment = environment;
     const bool isFramed = environment != Environment::Unspecified;
-    const int margin = isFramed ? width : 0;
+    const int margin = isFramed || m_reservesRoom ? width : 0;
     parentWidget()->setContentsMargins(margin, margin, margin, margin);
     setVisible(isFramed);
     cover();
     update();
+}
+
+void WindowFrame::reserveRoom()
+{
+    m_reservesRoom = true;
+    parentWidget()->setContentsMargins(width, width, width, width);
 }
 
 void WindowFrame::cover()

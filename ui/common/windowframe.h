@@ -16,6 +16,8 @@ public:
 
     explicit WindowFrame(QWidget* window);
     void setEnvironment(Environment environment);
+    /// Keeps the margins without an environment too, so that a change of environment does not move the content.
+    void reserveRoom();
     [[nodiscard]] Environment environment() const { return m_environment; }
 
 protected:
@@ -26,6 +28,7 @@ private:
     void cover();
 
     Environment m_environment = Environment::Unspecified;
+    bool m_reservesRoom = false;
 };
 
 } // namespace lockscope

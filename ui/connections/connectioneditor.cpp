@@ -97,6 +97,8 @@ ConnectionEditor::ConnectionEditor(
     buildScope();
     layOut();
     m_frame = new WindowFrame(this);
+    m_frame->reserveRoom();
+    m_strip->reserveRoom();
     showConnection();
     wire();
     showPasswordRows();

@@ -55,6 +55,8 @@ ConnectionsDialog::ConnectionsDialog(const SavedConnectionsFile& file, SecretSto
     build();
     wire();
     m_frame = new WindowFrame(this);
+    m_frame->reserveRoom();
+    m_strip->reserveRoom();
     setMinimumWidth(smallestWidth);
     resize(fitToScreen(*this, { 980, 620 }));
     reload();

@@ -25,6 +25,7 @@ private Q_SLOTS:
     void recallsTheEnvironment();
     void keepsAChosenProduction();
     void keepsItsValuesIfSavingFails();
+    void theEnvironmentMovesNothing();
 
 private:
     ConnectionEditor* openForm();
@@ -80,6 +81,29 @@ ConnectionEditor* ConnectFormTest::openForm()
 {
     m_connector->openDialog();
     return m_window->findChild<ConnectionEditor*>();
+}
+
+void ConnectFormTest::theEnvironmentMovesNothing()
+{
+    const auto placeOf = [](const QWidget* widget) {
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+        return widget->mapTo(widget->window(), QPoint());
+    };
+    openForm();
+    QComboBox* environment = box("environment");
+    const QPoint place = placeOf(environment);
+    for (const Environment chosen : { Environment::Production, Environment::Unspecified, Environment::Staging }) {
+        environment->setCurrentIndex(environment->findData(int(chosen)));
+        QCOMPARE(placeOf(environment), place);
+    }
+
+    m_saved->put(QStringLiteral("live"), m_cli->uri(), {}, Environment::Production);
+    m_saved->put(QStringLiteral("other"), m_cli->uri());
+    m_saved->show();
+    m_saved->select(QStringLiteral("live"));
+    const QPoint listPlace = placeOf(m_saved->dialog->tree());
+    m_saved->select(QStringLiteral("other"));
+    QCOMPARE(placeOf(m_saved->dialog->tree()), listPlace);
 }
 
 void ConnectFormTest::savesEverythingForBothPrograms()
