@@ -14,6 +14,7 @@
 #include <QHeaderView>
 #include <QLabel>
 #include <QLocale>
+#include <QScrollBar>
 #include <QTreeWidget>
 #include <QVBoxLayout>
 
@@ -27,6 +28,14 @@ constexpr auto interval = 1000ms;
 // Counting a million takes a while: it may use a fifth of one processor.
 constexpr int restFactor = 4;
 constexpr int nameLimit = 200;
+constexpr int shortestGroupName = 14; // characters
+
+/// As wide as its title with the sort arrow; the names get the rest.
+int countColumnWidth(const QTreeWidget& tree, int column)
+{
+    constexpr int arrowAndMargins = 26;
+    return tree.fontMetrics().horizontalAdvance(tree.headerItem()->text(column)) + arrowAndMargins;
+}
 
 void setCount(QTreeWidgetItem* item, int column, quint64 count)
 {
@@ -75,10 +84,9 @@ GroupsPanel::GroupsPanel(LockTableModel* model, QWidget* parent)
     m_tree->setAllColumnsShowFocus(true);
     m_tree->header()->setStretchLastSection(false);
     m_tree->header()->setSectionResizeMode(GroupItem::Name, QHeaderView::Stretch);
-    // As wide as their titles with the arrow of the order; the names get the rest.
     for (int column = GroupItem::Locks; column < GroupItem::columnCount; ++column)
-        m_tree->header()->resizeSection(
-            column, m_tree->fontMetrics().horizontalAdvance(m_tree->headerItem()->text(column)) + 26);
+        m_tree->header()->resizeSection(column, countColumnWidth(*m_tree, column));
+    m_tree->setTextElideMode(Qt::ElideMiddle); // holders differ at both ends
     m_tree->setIndentation(14);
     m_tree->sortByColumn(GroupItem::Locks, Qt::DescendingOrder);
     m_summary->setWordWrap(true);
@@ -126,6 +134,24 @@ void GroupsPanel::hideEvent(QHideEvent* event)
     cancel();
 }
 
+void GroupsPanel::resizeEvent(QResizeEvent* event)
+{
+    QWidget::resizeEvent(event);
+    fitColumns();
+}
+
+/// Hides the last columns if they would leave too little room for the names.
+void GroupsPanel::fitColumns()
+{
+    int room = m_tree->contentsRect().width() - m_tree->verticalScrollBar()->sizeHint().width()
+        - shortestGroupName * m_tree->fontMetrics().averageCharWidth() - countColumnWidth(*m_tree, GroupItem::Locks);
+    for (int column = GroupItem::WithoutTtl; column < GroupItem::columnCount; ++column) {
+        room -= countColumnWidth(*m_tree, column);
+        const bool isUnused = column == GroupItem::Holders && grouping() == LockGrouping::Holder;
+        m_tree->setColumnHidden(column, room < 0 || isUnused);
+    }
+}
+
 void GroupsPanel::cancel()
 {
     m_next.stop();
@@ -154,7 +180,7 @@ void GroupsPanel::showGroups(const LockGroups& groups)
     m_seen.clear();
     m_tree->setUpdatesEnabled(false);
     m_tree->setSortingEnabled(false);
-    m_tree->setColumnHidden(GroupItem::Holders, grouping() == LockGrouping::Holder);
+    fitColumns();
     m_tree->setRootIsDecorated(grouping() == LockGrouping::Prefix);
     std::vector<QTreeWidgetItem*> items;
     for (const LockGroup& group : groups.groups) {

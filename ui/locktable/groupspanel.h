@@ -38,10 +38,12 @@ Q_SIGNALS:
 protected:
     void showEvent(QShowEvent* event) override;
     void hideEvent(QHideEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
 
 private:
     void count();
     void cancel();
+    void fitColumns();
     void showGroups(const LockGroups& groups);
     QTreeWidgetItem* itemFor(const QByteArray& key, QTreeWidgetItem* parent);
     void showOthers(

@@ -7,6 +7,7 @@
 
 #include <QComboBox>
 #include <QElapsedTimer>
+#include <QHeaderView>
 #include <QSignalSpy>
 #include <QTreeWidget>
 
@@ -22,6 +23,7 @@ private Q_SLOTS:
     void restsWhileHidden();
     void countsAtMostOnceASecond();
     void keepsWhatIsOpen();
+    void namesStayReadableInANarrowWindow();
 };
 
 namespace {
@@ -68,6 +70,28 @@ void GroupsPanelTest::countsByPrefix()
     for (const char* key : { "orders:eu:1", "orders:eu:2", "orders:eu:4", "orders:3" })
         fixture.fake->remove(key);
     QTRY_VERIFY(!child(root, QStringLiteral("orders:")));
+}
+
+void GroupsPanelTest::namesStayReadableInANarrowWindow()
+{
+    constexpr int patience = 30'000;
+    WindowFixture fixture;
+    fixture.window.resize(720, 640);
+    for (const LockGrouping grouping : { LockGrouping::Holder, LockGrouping::Prefix }) {
+        const QTreeWidget* tree = openPanel(fixture, grouping)->tree();
+        QTRY_VERIFY_WITH_TIMEOUT(tree->topLevelItemCount() > 0, patience);
+        QTRY_VERIFY_WITH_TIMEOUT(tree->header()->length() <= tree->viewport()->width()
+                && tree->columnWidth(0) >= 14 * tree->fontMetrics().averageCharWidth(),
+            patience);
+        QVERIFY(!tree->isColumnHidden(1));
+    }
+    GroupsPanel wide(fixture.window.model());
+    wide.setGrouping(LockGrouping::Prefix);
+    wide.resize(240, 300);
+    wide.show();
+    QVERIFY(wide.tree()->header()->hiddenSectionCount() > 0);
+    wide.resize(600, 300);
+    QTRY_COMPARE_WITH_TIMEOUT(wide.tree()->header()->hiddenSectionCount(), 0, patience);
 }
 
 void GroupsPanelTest::choosingFilters()
