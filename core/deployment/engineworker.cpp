@@ -114,6 +114,10 @@ void EngineWorker::startOperations()
     if (m_specs.value(0).topology == Topology::Sentinel)
         m_operations->setSentinels(m_specs.first());
     connect(m_operations.get(), &OperationService::lockTaken, this, &EngineWorker::rememberTaken);
+    connect(m_operations.get(), &OperationService::lockRestored, this, [this](const QByteArray& key) {
+        if (m_watch)
+            m_watch->verifyCreated(key);
+    });
     connect(m_operations.get(), &OperationService::keyTouched, this, [this](const QByteArray& key) {
         if (m_watch)
             m_watch->verifyKeys({ key });

@@ -191,7 +191,7 @@ struct LockRecord {
     SteadyTime deadline = noDeadline; ///< when the lease ends by the local steady clock
     SteadyTime firstSeen {}; ///< when we first saw this holder
     SteadyTime acquiredAt = unknownTime; ///< when it was seen to be acquired, or is known to have been
-    SteadyTime verifiedAt {}; ///< when the server last confirmed token and TTL
+    SteadyTime verifiedAt {}; ///< when the server last confirmed token and TTL, or that neither had changed
     LeaseLength lease; ///< longest TTL seen for this holder: the full length of its countdown bar
     quint32 renewals = 0; ///< seen extensions by the same holder
     qint32 database = 0;
@@ -237,20 +237,22 @@ struct LockRecord {
         const qint64 idle = idleSeconds();
         return firstSeen - std::chrono::seconds(idle < 60 ? std::max<qint64>(idle - 1, 0) : idle);
     }
+    /// The latest time at which the hold can have begun.
+    [[nodiscard]] SteadyTime surelyHeldSince() const
+    {
+        return acquiredAt == unknownTime || isAcquiredAtEarliest ? idleSince() : acquiredAt;
+    }
     /// The start of the age that is shown, filtered and sorted. heldBound() qualifies it.
-    [[nodiscard]] SteadyTime heldSince() const { return acquiredAt != unknownTime ? acquiredAt : idleSince(); }
-    /// The age. It stops at the last confirmation while the server is unreachable.
+    [[nodiscard]] SteadyTime heldSince() const { return hasUpperBound() ? acquiredAt : surelyHeldSince(); }
+    /// The age. For an unconfirmed lock, this is the lower bound at the last confirmation.
     [[nodiscard]] Milliseconds heldFor(SteadyTime now) const { return ageSince(heldSince(), now); }
     /// The proven part of the age: less than heldFor() only if the bound is HeldBound::AtMost.
-    [[nodiscard]] Milliseconds surelyHeldFor(SteadyTime now) const
-    {
-        return ageSince(isAcquiredAtEarliest ? idleSince() : heldSince(), now);
-    }
+    [[nodiscard]] Milliseconds surelyHeldFor(SteadyTime now) const { return ageSince(surelyHeldSince(), now); }
     [[nodiscard]] HeldBound heldBound(SteadyTime /*now*/) const
     {
-        if (acquiredAt != unknownTime && isAcquiredAtEarliest)
-            return HeldBound::AtMost;
-        return acquiredAt == unknownTime || state == LockState::Stale ? HeldBound::AtLeast : HeldBound::Exact;
+        if (!hasUpperBound())
+            return HeldBound::AtLeast;
+        return isAcquiredAtEarliest ? HeldBound::AtMost : HeldBound::Exact;
     }
     /// The true age may exceed heldFor().
     [[nodiscard]] bool mayBeHeldLonger(SteadyTime now) const { return heldBound(now) == HeldBound::AtLeast; }
@@ -258,6 +260,8 @@ struct LockRecord {
     static constexpr quint32 idleInMinutes = 1U << 19U; ///< a flag in `packedIdle`
 
 private:
+    /// The shown age of an unconfirmed lock stands still while its true age may grow.
+    [[nodiscard]] bool hasUpperBound() const { return acquiredAt != unknownTime && state != LockState::Stale; }
     [[nodiscard]] Milliseconds ageSince(SteadyTime start, SteadyTime now) const
     {
         const SteadyTime until = state == LockState::Stale ? std::min(now, std::max(verifiedAt, start)) : now;

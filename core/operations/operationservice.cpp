@@ -400,6 +400,7 @@ void OperationService::startRestore(
         auto* task = new RestoreTask(m_router, m_audit,
             { place, here, { std::move(*masters), m_sentinels, m_gate, m_timeout } }, request, std::move(old),
             std::move(completion), this);
+        connect(task, &RestoreTask::restored, this, &OperationService::lockRestored);
         connect(task, &RestoreTask::keyTouched, this, &OperationService::keyTouched);
         connect(task, &RestoreTask::finished, this, &OperationService::endTask);
         task->start();

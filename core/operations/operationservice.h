@@ -56,6 +56,8 @@ public:
 Q_SIGNALS:
     /// An operation of ours may have changed it.
     void keyTouched(const QByteArray& key, const lockscope::LockLocation& place);
+    /// A restore has put the lock back. Emitted before keyTouched().
+    void lockRestored(const QByteArray& key);
     /// Before its taker is told.
     void lockTaken(const QByteArray& key, const QByteArray& token, const lockscope::LockLocation& place);
     void idle();

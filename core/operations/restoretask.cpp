@@ -230,6 +230,8 @@ void RestoreTask::onSent()
     m_result.outcome = restoreVerdict(m_result.nodes);
     if (m_result.outcome == RestoreOutcome::Refused || m_result.outcome == RestoreOutcome::OutcomeUnknown)
         m_result.error = notReached();
+    if (m_result.outcome == RestoreOutcome::Restored)
+        Q_EMIT restored(m_result.key);
     Q_EMIT keyTouched(m_result.key, m_target.place);
     if (m_result.outcome == RestoreOutcome::OutcomeUnknown)
         return lookAfterwards();

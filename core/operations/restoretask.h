@@ -30,6 +30,7 @@ public:
     void start();
 
 Q_SIGNALS:
+    void restored(const QByteArray& key);
     void keyTouched(const QByteArray& key, const lockscope::LockLocation& place);
     void finished();
 

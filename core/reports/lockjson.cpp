@@ -130,8 +130,10 @@ void writeTimes(JsonWriter& json, const LockRecord& record, const JsonInstant& n
     json.integerOrNull(mortal ? std::optional(qint64(record.remaining(now.steady).count())) : std::nullopt);
     writeOptionalTime(json, "expires_at", mortal ? std::optional(now.wallOf(record.deadline)) : std::nullopt);
     writeOptionalTime(json, "first_seen", now.wallOf(record.firstSeen));
-    writeOptionalTime(json, "acquired_at",
-        record.acquiredAt != unknownTime ? std::optional(now.wallOf(record.acquiredAt)) : std::nullopt);
+    // Without `at_most` beside it, the creation time of a token would pass for an observed acquisition.
+    const bool isAcquisitionKnown = record.acquiredAt != unknownTime && record.acquiredAt == record.heldSince();
+    writeOptionalTime(
+        json, "acquired_at", isAcquisitionKnown ? std::optional(now.wallOf(record.acquiredAt)) : std::nullopt);
     json.name("held_ms");
     json.integer(qMax<qint64>(0,
         record.state == LockState::Stale ? record.heldFor(now.steady).count()

@@ -9,9 +9,7 @@ bool isExcludedByUnknownAge(const LockFilter& filter, const LockRecord& lock, St
 {
     if (!lock.mayBeHeldLonger(now) || !filter.dependsOnTime() || filter.accepts(lock, now))
         return false;
-    LockRecord older = lock;
-    older.acquiredAt = now - Milliseconds(maximumTtlMs);
-    return filter.accepts(older, now);
+    return filter.accepts(withExactAge(lock, Milliseconds(maximumTtlMs), now), now);
 }
 
 std::array<LockRecord, 2> atAgeLimits(const LockRecord& lock, SteadyTime now)
@@ -24,6 +22,8 @@ LockRecord withExactAge(LockRecord lock, Milliseconds age, SteadyTime now)
 {
     lock.acquiredAt = now - age;
     lock.isAcquiredAtEarliest = false;
+    if (lock.state == LockState::Stale)
+        lock.verifiedAt = now; // where the age of an unconfirmed lock ends
     return lock;
 }
 

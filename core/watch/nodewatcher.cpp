@@ -284,7 +284,9 @@ void NodeWatcher::handleLinkLost(const Error& error)
         m_link = LinkState::Connecting; // the look has not begun yet
     m_roleCheck.end();
     if (wasReady)
-        m_gap.open(lastHeardMs());
+        openGap(lastHeardMs());
+    if (wasReady && m_options.follow)
+        m_tracker.markAllStale(); // including those that an unfinished scan has confirmed
     for (QTimer* timer : { &m_probeTimer, &m_passTimer, &m_subscribeTimer, &m_flushTimer, &m_pulseTimer })
         timer->stop();
     m_passes.abort();
@@ -308,6 +310,7 @@ void NodeWatcher::handleDeafness(qint64 heardUntilMs)
     if (m_link == LinkState::Closed)
         return;
     openGapIfStalled();
+    confirmHeardUntil(heardUntilMs);
     m_gap.open(heardUntilMs);
     m_awaitsLossCheck = false;
     m_passes.abort();
@@ -354,7 +357,7 @@ void NodeWatcher::handleOverload()
     if (m_link != LinkState::Ready || (!m_gap.isWhole() && !m_passes.isRunning()))
         return; // a pass is to come anyway
     openGapIfStalled();
-    m_gap.open(m_clock.wallNow().toMSecsSinceEpoch());
+    openGap(m_clock.wallNow().toMSecsSinceEpoch());
     m_awaitsLossCheck = false;
     m_passes.abort();
     schedulePass(overloadDelay);
@@ -582,6 +585,7 @@ void NodeWatcher::handleReadFailure(const Error& error)
     }
     // A pass with holes in it is none.
     m_passes.abort();
+    confirmUnchangedLocks(lastHeardMs());
     m_gap.doubt();
     m_readError = error;
     schedulePass(retryDelay);
@@ -612,7 +616,28 @@ std::optional<qint64> NodeWatcher::stalledSinceMs() const
 void NodeWatcher::openGapIfStalled()
 {
     if (const std::optional<qint64> sinceMs = stalledSinceMs())
-        m_gap.open(*sinceMs);
+        openGap(*sinceMs);
+}
+
+void NodeWatcher::openGap(qint64 sinceMs)
+{
+    confirmUnchangedLocks(sinceMs);
+    m_gap.open(sinceMs);
+}
+
+void NodeWatcher::confirmUnchangedLocks(qint64 latestMs)
+{
+    if (hearsEverything())
+        confirmHeardUntil(std::min(latestMs, m_feed.heardUntilMs(m_feed.mode())));
+}
+
+void NodeWatcher::confirmHeardUntil(qint64 heardUntilMs)
+{
+    if (!m_gap.isWhole())
+        return;
+    // A change that was announced after the last reply may have been lost together with its read.
+    const qint64 agoMs = m_clock.wallNow().toMSecsSinceEpoch() - std::min(heardUntilMs, lastHeardMs());
+    m_verifier.confirmUnchanged(m_clock.now() - Milliseconds(std::clamp<qint64>(agoMs, 0, maximumTtlMs)));
 }
 
 /// Notifications carry no time, so those that were buffered during the stall would all be dated now. A new

@@ -34,6 +34,9 @@ public:
     [[nodiscard]] const TableGap& gap() const { return m_gap; }
     /// Wall clock of the server's last sign of life.
     [[nodiscard]] qint64 lastHeardMs() const { return m_connection.lastHeardMs(); }
+    /// Call before the locks become unconfirmed. While the server announces changes, unchanged locks are rarely read,
+    /// so their last confirmation is the last sign of life on the subscription, but no later than `latestMs`.
+    void confirmUnchangedLocks(qint64 latestMs);
     [[nodiscard]] LockVerifier& verifier() { return m_verifier; }
     void answerNotificationQuestion(bool enable) { m_feed.answerNotificationQuestion(enable); }
     void setLimits(const LoadBudget::Limits& limits);
@@ -78,6 +81,8 @@ private:
     void pulse();
     /// If this thread has not run for several seconds: the wall clock, in ms, of the last time that it did.
     [[nodiscard]] std::optional<qint64> stalledSinceMs() const;
+    void confirmHeardUntil(qint64 heardUntilMs);
+    void openGap(qint64 sinceMs);
     void openGapIfStalled();
     void recoverFromStall();
     void noteSilence();

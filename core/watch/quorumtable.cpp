@@ -428,6 +428,7 @@ void QuorumTable::fillTimes(LockRecord& record, const Group& group, const Count&
     std::vector<SteadyTime> seen;
     std::vector<SteadyTime> acquired;
     std::vector<SteadyTime> accessed;
+    std::vector<SteadyTime> lastConfirmed; // by the masters that are unreachable
     bool isEarliest = false;
     bool hasIdleTime = false;
     record.deadline = noDeadline;
@@ -445,7 +446,13 @@ void QuorumTable::fillTimes(LockRecord& record, const Group& group, const Count&
         record.deadline = std::min(record.deadline, other->deadline);
         record.verifiedAt = std::min(record.verifiedAt, other->verifiedAt);
         record.lease = std::max<Milliseconds>(record.lease, other->lease);
+        if (other->state == LockState::Stale)
+            lastConfirmed.push_back(other->verifiedAt);
     }
+    // The quorum was confirmed until the loss of the master that completed it.
+    std::sort(lastConfirmed.rbegin(), lastConfirmed.rend());
+    if (const int missing = m_quorum - votes.live; missing > 0 && missing <= std::ssize(lastConfirmed))
+        record.verifiedAt = lastConfirmed[size_t(missing - 1)];
     std::sort(seen.begin(), seen.end());
     std::sort(acquired.begin(), acquired.end());
     const auto needed = size_t(m_quorum - 1);

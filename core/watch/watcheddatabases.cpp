@@ -355,6 +355,8 @@ void WatchedDatabases::moveNode(WatchNode& node, const MasterNode& master)
         const qint64 since = !wasWatched ? 0
             : before->gap().isOpen()     ? before->gap().sinceMs()
                                          : std::min(lastTrue, before->lastHeardMs());
+        if (wasWatched)
+            place->watcher->confirmUnchangedLocks(since);
         place->watcher.reset();
         place->tracker.forgetHolderLinks();
         place->tracker.losses().setServerChange(LossCause::Failover);

@@ -357,6 +357,12 @@ void WatchEngine::verifyKeys(const QList<QByteArray>& keys)
     }
 }
 
+void WatchEngine::verifyCreated(const QByteArray& key)
+{
+    for (WatchedDatabase* place : d->places.placesOf(key))
+        place->watcher->verifier().verifyCreated(key);
+}
+
 void WatchEngine::useFamilies(const FamilyRegistry& registry) { d->places.useFamilies(registry); }
 
 void WatchEngine::useMarks(const KeyMarks& marks, const QByteArray& key)

@@ -44,6 +44,8 @@ public:
     void setVisibleLocks(const std::vector<LockId>& ids);
     /// Reads these keys next: after an operation of ours, so that the table follows also without notifications.
     void verifyKeys(const QList<QByteArray>& keys);
+    /// The same for a lock that the operation has restored: its age counts from now.
+    void verifyCreated(const QByteArray& key);
     /// Recognises with these families from now on, and examines what is known anew; the registry outlives the engine.
     void useFamilies(const FamilyRegistry& registry);
     /// Sets WatchOptions::marks, from now on; they differ for this key.

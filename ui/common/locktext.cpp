@@ -233,11 +233,10 @@ QString remainingText(const LockRecord& record, SteadyTime now)
 
 QString heldText(const LockRecord& record, SteadyTime now)
 {
-    const bool isUnconfirmed = record.state == LockState::Stale; // its upper bound no longer holds
-    const QString age = calmDurationText(isUnconfirmed ? record.surelyHeldFor(now) : record.heldFor(now));
+    const QString age = calmDurationText(record.heldFor(now));
     if (record.heldBound(now) == HeldBound::Exact)
         return age;
-    if (record.heldBound(now) == HeldBound::AtMost && !isUnconfirmed)
+    if (record.heldBound(now) == HeldBound::AtMost)
         return QCoreApplication::translate("lockscope::LockText", "at most %1").arg(age);
     return QCoreApplication::translate("lockscope::LockText", "at least %1").arg(age);
 }

@@ -108,9 +108,6 @@ QString remainingCell(const LockRecord& lock, SteadyTime now)
 
 QString heldCell(const LockRecord& lock, SteadyTime now)
 {
-    // The age of an unconfirmed lock stands still while the true age grows, so only the lower bound holds.
-    if (lock.state == LockState::Stale)
-        return QStringLiteral("≥ ") + calmDurationText(lock.surelyHeldFor(now));
     const QString text = calmDurationText(lock.heldFor(now));
     if (lock.heldBound(now) == HeldBound::AtMost)
         return QStringLiteral("≤ ") + text;

@@ -82,7 +82,7 @@ void LockShare::copyNote(const LockRecord& lock, const QString& recording)
 {
     IncidentFacts facts;
     facts.link = linkTo(lock);
-    facts.sinceMs = wallTimeOf(lock.heldSince());
+    facts.sinceMs = wallTimeOf(lock.surelyHeldSince());
     facts.impact.seen = inspectionOf(lock, m_session.status(), SystemClock::instance().now());
     const auto write = [this, recording](IncidentFacts known, bool isFresh) {
         known.trace = m_session.trace().locks().find(known.impact.seen);

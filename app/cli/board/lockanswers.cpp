@@ -64,7 +64,7 @@ QString heldSinceText(const LockRecord* watched, const ReleaseImpact* impact, St
     const HeldBound bound = watched ? watched->heldBound(now) : impact->seen.heldBound;
     const bool mayBeOver = watched && watched->state == LockState::Stale;
     const QString held = wholeSeconds(watched ? watched->heldFor(now) : age);
-    if (watched ? watched->acquiredAt == unknownTime : bound == HeldBound::AtLeast)
+    if (watched ? since != watched->acquiredAt : bound == HeldBound::AtLeast)
         return Cli::tr("more than %1 (the lock was already held when Lockscope started watching)").arg(held);
     if (bound == HeldBound::AtMost)
         return Cli::tr("at most %1, based on the timestamp in the token").arg(held);

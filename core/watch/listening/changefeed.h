@@ -51,6 +51,8 @@ public:
     /// How changes are heard, and why; `error` only where there is none yet.
     void fillStatus(WatchStatus& status) const;
     [[nodiscard]] TrafficCounters traffic() const;
+    /// The wall clock, in ms, up to which the announcements of `mode` have arrived. Not for ListenMode::Polling.
+    [[nodiscard]] qint64 heardUntilMs(ListenMode mode) const;
 
 Q_SIGNALS:
     void subscribed(); ///< from now on changes are heard: whatever was read before may be out of date
@@ -69,7 +71,6 @@ private:
     void connectEar(Ear& ear);
     void update();
     void applyPlan(const ListenPlan& plan);
-    [[nodiscard]] qint64 heardUntilMs(ListenMode mode) const;
     void handleSubscribed(Ear& ear);
     void handleLost(Ear& ear);
     void handleDenied(Ear& ear, const Error& error);

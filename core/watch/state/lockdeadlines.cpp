@@ -23,6 +23,28 @@ constexpr microseconds jumpPrecision = 100ms;
 
 } // namespace
 
+void LockTracker::confirmUnchanged(LockStore::Slot& slot, SteadyTime until)
+{
+    const SteadyTime confirmedAt = std::min(until, slot.deadline);
+    if (slot.record().state == LockState::Stale || confirmedAt <= slot.verifiedAt)
+        return;
+    // The drift and the holders' TTLs count from the time of the confirmation.
+    const auto passed = duration_cast<microseconds>(confirmedAt - slot.verifiedAt);
+    slot.uncertaintyUs = quint32(
+        std::min<qint64>(slot.uncertaintyUs + passed.count() / driftDivisor, LockStore::Slot::mostUncertaintyUs));
+    slot.verifiedAt = confirmedAt;
+    LockRecord& record = m_store.edit(slot);
+    m_store.touch(slot);
+    if (!record.extras->holders)
+        return;
+    std::vector<LockHolder> holders = *record.extras->holders;
+    for (LockHolder& holder : holders) {
+        if (holder.ttlMs >= 0)
+            holder.ttlMs = std::max<qint64>(holder.ttlMs - duration_cast<Milliseconds>(passed).count(), 0);
+    }
+    record.extras.set(&LockExtras::holders, std::make_shared<const std::vector<LockHolder>>(std::move(holders)));
+}
+
 void LockTracker::compareDeadlines(
     LockStore::Slot& slot, const LeaseEnd& fresh, const ChangeHints& hints, SteadyTime now)
 {

@@ -79,6 +79,7 @@ void LockTracker::beginPass(quint32 pass)
     // count as seen, and the missing ones would stay in the table.
     const auto numbered = quint16(pass % 0xffff + 1);
     m_pass = numbered > m_pass ? numbered : quint16(m_pass % 0xffff + 1);
+    m_passStartedAt = m_clock.now();
     m_possible.beginPass();
     m_unreadable.beginPass();
     m_isRefusalOld = true;
@@ -87,6 +88,7 @@ void LockTracker::beginPass(quint32 pass)
 void LockTracker::completePass()
 {
     m_firstPassDone = true;
+    m_completePassStartedAt = m_passStartedAt;
     m_isCompanyKnown = true;
     findRegistries();
     m_possible.endPass();

@@ -297,6 +297,8 @@ void LockTracker::insert(const LockLook& look)
         m_newlyMarked.clear();
     if (isNew && look.hints.written)
         setAcquired(record, look.hints.writtenAt);
+    else if (isNew && record.acquiredAt < m_completePassStartedAt) // the value is older than this hold: restored, say
+        setAge(record, { .idleSeconds = record.idleSeconds() });
     LockStore::Slot& slot = m_store.insert(std::move(record));
     forgetAwaited(slot);
     slot.pass = m_pass;

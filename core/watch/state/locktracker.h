@@ -133,6 +133,8 @@ public:
     /// it.
     bool apply(const KeyReading& reading, const ChangeHints& hints);
     Removal removeByEvent(QByteArrayView key, KeyVerb verb);
+    /// The server announced every change up to `until`, and none for this lock. That confirms it as a read would.
+    void confirmUnchanged(LockStore::Slot& slot, SteadyTime until);
     /// The connection is gone: what we know is as old as that.
     void markAllStale();
     void addGapEvent(qint64 sinceMs);
@@ -238,6 +240,8 @@ private:
     std::optional<SteadyTime> m_notifiedUntil;
     LossEvidence m_losses;
     AnnouncedHolds m_announced;
+    SteadyTime m_passStartedAt {};
+    SteadyTime m_completePassStartedAt {}; ///< a lock that is new in the table did not exist at some time since then
     bool m_hearsChanges = false;
     bool m_hasOtherDatabases = false;
     bool m_firstPassDone = false;

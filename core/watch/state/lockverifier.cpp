@@ -182,6 +182,26 @@ void LockVerifier::verifyKeys(const QList<QByteArray>& keys)
         m_queue.request(key, VerifyQueue::Priority::Urgent, {});
 }
 
+void LockVerifier::verifyCreated(const QByteArray& key)
+{
+    if (!m_running)
+        return;
+    ChangeHints hints;
+    hints.written = !m_tracker.knows(key); // a write to a known lock would count as a renewal
+    hints.writtenAt = hints.written ? m_clock.now() : SteadyTime();
+    m_queue.request(key, VerifyQueue::Priority::Urgent, hints);
+}
+
+void LockVerifier::confirmUnchanged(SteadyTime until)
+{
+    LockStore& store = m_tracker.store();
+    for (quint32 index = 0; index < store.slotCount(); ++index) {
+        LockStore::Slot& slot = store.slot(index);
+        if (m_tracker.owns(slot) && !m_queue.hasUnreadChange(slot.record().key))
+            m_tracker.confirmUnchanged(slot, until);
+    }
+}
+
 void LockVerifier::verifyMoved(const QByteArray& key, const ChangeHints& hints, bool asking)
 {
     if (m_running)
@@ -198,11 +218,11 @@ void LockVerifier::handleReading(const KeyReading& reading, const ChangeHints& h
             = reading.error->kind == ErrorKind::ConnectionLost || reading.error->kind == ErrorKind::Cancelled;
         if (!m_running || linkLost)
             return; // everything will be read again on the next link
+        Q_EMIT readFailed(*reading.error); // first, because it dates the last confirmation of this lock too
         m_tracker.markStale(reading.sample.key);
         m_tracker.postpone(reading.sample.key, m_clock.now() + readAgainDelay);
         armDeadlineTimer();
         Q_EMIT changed();
-        Q_EMIT readFailed(*reading.error);
         return;
     }
     if (reading.outcome == KeyReading::Outcome::Elsewhere) {

@@ -36,6 +36,10 @@ public:
     /// How many changes of keys that are hardly locks were left to the next pass.
     [[nodiscard]] quint64 deferred() const { return m_deferred; }
     void verifyKeys(const QList<QByteArray>& keys);
+    /// Reads a key that Lockscope has just created. Its hold starts now, whether or not the notification arrives first.
+    void verifyCreated(const QByteArray& key);
+    /// The server announced every change up to `until`. Confirms the locks for which no change is waiting to be read.
+    void confirmUnchanged(SteadyTime until);
     /// Reads a key that another node of the cluster has sent us here for. `asking`: it is only on its way here.
     /// While the connection is not ready, the key waits for start(), because this node's own scan may not return it.
     void verifyMoved(const QByteArray& key, const ChangeHints& hints, bool asking);

@@ -54,6 +54,12 @@ bool VerifyQueue::contains(QByteArrayView key) const
     return m_index.contains(QByteArray::fromRawData(key.data(), key.size()));
 }
 
+bool VerifyQueue::hasUnreadChange(const QByteArray& key) const
+{
+    const auto known = m_index.constFind(key);
+    return known != m_index.constEnd() && (m_entries[*known].hints.byEvent || m_entries[*known].later.byEvent);
+}
+
 quint32 VerifyQueue::newEntry(QByteArrayView key)
 {
     quint32 index = 0;

@@ -343,11 +343,13 @@ void TestAlertJudge::lostLinkResolvesNothing()
     QCOMPARE(watch.wait(1min).size(), 1);
 
     lock.state = LockState::Stale;
+    lock.verifiedAt = lock.acquiredAt + 50s;
     watch.change(lock);
     watch.setLink(LinkState::Lost, true);
     QVERIFY(watch.wait(30s).isEmpty());
     QCOMPARE(watch.judge().notices(watch.moment()).value(0).state, NoticeState::CannotTell);
     QVERIFY(watch.judge().blindness());
+    QCOMPARE(watch.judge().notices(watch.moment()).value(0).locks.value(0).heldMs, 50'000);
 
     // The server answers again, and the lock is not there: only when all has been read is that the end.
     watch.setLink(LinkState::Ready, true);

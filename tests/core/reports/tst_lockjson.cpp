@@ -134,6 +134,15 @@ void LockJsonTest::fieldsFollowTheRecord_data()
     row("seen acquired", "acquired_at", QStringLiteral("2026-11-22T19:59:55.500Z"),
         [](LockRecord& r) { r.acquiredAt = standingClock.now() - 5s; });
     row("held since acquired", "held_ms", 5000, [](LockRecord& r) { r.acquiredAt = standingClock.now() - 5s; });
+    const auto unconfirmed = [](LockRecord& r) {
+        r.acquiredAt = standingClock.now() - 22s;
+        r.isAcquiredAtEarliest = true;
+        r.verifiedAt = r.firstSeen + 1500ms;
+        r.state = LockState::Stale;
+    };
+    row("unconfirmed age", "held_ms", 1500, unconfirmed);
+    row("unconfirmed bound", "held_bound", QStringLiteral("at_least"), unconfirmed);
+    row("unconfirmed token time", "acquired_at", QJsonValue::Null, unconfirmed);
 }
 
 void LockJsonTest::fieldsFollowTheRecord()

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locks/lockage.h"
+#include "support/groupfixture.h"
 #include "support/testsupport.h"
+#include "support/timetoken.h"
 #include "support/watchfixture.h"
+#include "table/unknownage.h"
 
 #include <QTest>
 
@@ -21,6 +24,9 @@ void makeIdle(WatchFixture& fixture, const QByteArray& key, const QByteArray& tt
     fixture.run({ "RESTORE", key, ttlMs, payload, "REPLACE", "IDLETIME", QByteArray::number(longIdleSeconds) });
 }
 
+QByteArray quietKey(int number) { return "lock:quiet:" + QByteArray::number(number); }
+constexpr int quietLocks = 20; // too many for the occasional sample read
+
 } // namespace
 
 class LockAgeTest : public QObject {
@@ -36,6 +42,12 @@ private Q_SLOTS:
     void privateIntegerHasAnAge();
     void lfuPolicyGivesNoAge();
     void ageStopsWhileTheServerIsUnreachable();
+    void unconfirmedAgeIsALowerBound();
+    void silenceConfirmsUntilTheOutage_data();
+    void silenceConfirmsUntilTheOutage();
+    void quorumIsConfirmedUntilItIsLost();
+    void outageDuringTheFirstScanStopsTheAge();
+    void polledLockIsNotOlderThanItsKey();
 };
 
 void LockAgeTest::evidenceCombines_data()
@@ -166,6 +178,104 @@ void LockAgeTest::ageStopsWhileTheServerIsUnreachable()
     const LockRecord lock = *fixture.lock("lock:a");
     QVERIFY(lock.heldFor(steadyNow()) >= 23h);
     QCOMPARE(lock.heldFor(steadyNow() + 1h), lock.heldFor(steadyNow()));
+}
+
+void LockAgeTest::unconfirmedAgeIsALowerBound()
+{
+    const SteadyTime seen(1000s);
+    LockRecord record;
+    record.firstSeen = seen;
+    setAge(record, { .tokenMs = 60'000, .idleSeconds = 11 });
+    QCOMPARE(record.heldBound(seen), HeldBound::AtMost);
+    record.verifiedAt = seen + 20s;
+    record.state = LockState::Stale;
+    const SteadyTime later = seen + 1h;
+    QCOMPARE(record.heldBound(later), HeldBound::AtLeast);
+    QCOMPARE(record.heldFor(later), 30'000ms);
+    QVERIFY(record.heldSince() == seen - 10s);
+    const std::array<LockRecord, 2> limits = atAgeLimits(record, later);
+    QCOMPARE(limits[0].heldFor(later), 30'000ms);
+    QVERIFY(limits[1].heldFor(later) > 24h);
+}
+
+void LockAgeTest::silenceConfirmsUntilTheOutage_data()
+{
+    QTest::addColumn<int>("listen");
+    QTest::newRow("notifications") << int(ListenChoice::Notifications);
+    QTest::newRow("tracking") << int(ListenChoice::Tracking);
+}
+
+void LockAgeTest::silenceConfirmsUntilTheOutage()
+{
+    QFETCH(const int, listen);
+    WatchFixture fixture;
+    for (int i = 0; i < quietLocks; ++i)
+        fixture.run({ "SET", quietKey(i), timeToken(10min), "EX", "600" });
+    WatchOptions options;
+    options.listen = ListenChoice(listen);
+    fixture.watch(options);
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole(), patienceMs);
+    const SteadyTime scanned = steadyNow();
+    QTest::qWait(500);
+    fixture.run({ "SET", "lock:sign-of-life", randomToken() });
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("lock:sign-of-life") && fixture.isWhole(), patienceMs);
+    fixture.server().kill();
+    for (int i = 0; i < quietLocks; ++i) {
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.lock(quietKey(i))->state, LockState::Stale, patienceMs);
+        const LockRecord lock = *fixture.lock(quietKey(i));
+        QVERIFY(lock.verifiedAt > scanned && lock.verifiedAt <= steadyNow());
+        QCOMPARE(lock.heldBound(steadyNow()), HeldBound::AtLeast);
+        QVERIFY(lock.heldFor(steadyNow() + 1h) > 0ms && lock.heldFor(steadyNow() + 1h) < 10min);
+    }
+}
+
+void LockAgeTest::quorumIsConfirmedUntilItIsLost()
+{
+    GroupFixture fixture(3);
+    for (int i = 0; i < 3 * quietLocks; ++i)
+        fixture.run(i % 3, { "SET", quietKey(i / 3), randomToken(), "EX", "600" });
+    fixture.watch(fixture.specs());
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole(), patienceMs);
+    const SteadyTime scanned = steadyNow();
+    QTest::qWait(500);
+    for (const int master : { 1, 2 })
+        fixture.run(master, { "SET", "lock:sign-of-life", randomToken(), "EX", "600" });
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("lock:sign-of-life") && fixture.isWhole(), patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.lock("lock:sign-of-life")->state, LockState::Quorum, patienceMs);
+    fixture.server(1).kill();
+    fixture.server(2).kill();
+    for (int i = 0; i < quietLocks; ++i) {
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.lock(quietKey(i))->state, LockState::Stale, patienceMs);
+        QVERIFY(fixture.lock(quietKey(i))->verifiedAt > scanned);
+    }
+}
+
+void LockAgeTest::outageDuringTheFirstScanStopsTheAge()
+{
+    WatchFixture fixture;
+    fixture.run({ "EVAL", "for i = 1, 30000 do redis.call('SET', 'lock:' .. i, ARGV[1]) end", "0", randomToken() });
+    fixture.watch({});
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("lock:1") || fixture.mirror().size() > 0, patienceMs);
+    const QByteArray key = fixture.mirror().locks().constFirst().key;
+    fixture.server().kill();
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.lock(key)->state, LockState::Stale, patienceMs);
+}
+
+void LockAgeTest::polledLockIsNotOlderThanItsKey()
+{
+    WatchFixture fixture;
+    fixture.run({ "SET", "lock:a", timeToken(10min), "EX", "600" });
+    WatchOptions options;
+    options.listen = ListenChoice::Poll;
+    fixture.watch(options);
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole(), patienceMs);
+    QVERIFY(fixture.lock("lock:a")->heldFor(steadyNow()) > 9min);
+    const QByteArray payload = fixture.run({ "DUMP", "lock:a" }).text;
+    fixture.run({ "DEL", "lock:a" });
+    QTRY_VERIFY_WITH_TIMEOUT(!fixture.lock("lock:a"), patienceMs);
+    fixture.run({ "RESTORE", "lock:a", "600000", payload });
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("lock:a"), patienceMs);
+    QVERIFY(fixture.lock("lock:a")->heldFor(steadyNow()) < 5min);
 }
 
 QTEST_GUILESS_MAIN(LockAgeTest)
