@@ -78,7 +78,7 @@ void ForceReleaseController::open(const QList<LockRecord>& locks, const LockFilt
     openBatch({});
 }
 
-void ForceReleaseController::openBatch(const ForceReleaseDialog::Entries& entries)
+void ForceReleaseController::openBatch(const ForceReleaseDialog::Entries& entries, const QRect& geometry)
 {
     const SafetySettings safety = SafetySettings::read();
     const QList<LockRecord> locks = m_selection.left.mid(0, safety.maximumLocksPerAct);
@@ -97,17 +97,20 @@ void ForceReleaseController::openBatch(const ForceReleaseDialog::Entries& entrie
             return deployment ? deployment->askHolder(request)
                               : readyFuture(Result<AskReport>(fail(ErrorKind::Cancelled)));
         },
-        &m_session.trace() };
+        &m_session.trace(), ++m_selection.batches };
     m_dialog = new ForceReleaseDialog(*release, options, m_window);
     m_dialog->setAttribute(Qt::WA_DeleteOnClose);
     m_dialog->setModal(true);
+    if (geometry.isValid())
+        m_dialog->setGeometry(geometry);
     listen(release, m_dialog);
     connect(m_dialog, &ForceReleaseDialog::nextBatchRequested, this, [this] {
         if (!refusal().isEmpty())
             return;
         const ForceReleaseDialog::Entries entered = m_dialog->entries();
+        const QRect place = m_dialog->geometry();
         m_dialog->accept();
-        openBatch(entered);
+        openBatch(entered, place);
     });
     m_dialog->show();
     release->lookAtAll();
@@ -155,8 +158,10 @@ void ForceReleaseController::rememberTakenOver(const QList<ForceReleaseResult>& 
 void ForceReleaseController::updateRefusal()
 {
     const QString now = refusal();
-    if (m_dialog)
+    if (m_dialog) {
+        m_dialog->setConnected(m_session.status().link == LinkState::Ready);
         m_dialog->setRefusal(now);
+    }
     if (now == m_refusal)
         return;
     m_refusal = now;

@@ -35,7 +35,8 @@ Q_SIGNALS:
     void failedUnattended(const lockscope::Error& error, const QString& locks);
 
 private:
-    void openBatch(const ForceReleaseDialog::Entries& entries);
+    /// `geometry`: of the previous batch's dialog; null for the first batch.
+    void openBatch(const ForceReleaseDialog::Entries& entries, const QRect& geometry = {});
     void listen(LockRelease* release, const QPointer<ForceReleaseDialog>& dialog);
     void rememberTakenOver(const QList<ForceReleaseResult>& results);
     void updateRefusal();
@@ -49,6 +50,7 @@ private:
         qsizetype count = 0;
         QList<LockRecord> left {}; ///< not yet in a batch
         LockFilter filter {};
+        qsizetype batches = 0; ///< opened so far
     };
     Selection m_selection;
     TakenOverLocks m_taken; // in this connection

@@ -66,6 +66,7 @@ ForceReleaseDialog::ForceReleaseDialog(LockRelease& release, const Options& opti
     , m_release(release)
     , m_isProduction(options.environment == Environment::Production)
     , m_leftCount(options.leftCount)
+    , m_keepsSize(release.review().count() > 1 || options.selectedCount > 1)
     , m_warning(new MessageStrip(this))
     , m_limit(new MessageStrip(this))
     , m_anyWarning(new MessageStrip(this))
@@ -118,7 +119,7 @@ void ForceReleaseDialog::wire()
         m_commandToggle->setArrowType(shown ? Qt::DownArrow : Qt::RightArrow);
         m_command->setVisible(shown);
         m_copyCommand->setVisible(shown);
-        m_area->makeRoom();
+        makeRoom();
         // After the layouts: it opens at the lower end of what is seen.
         if (shown)
             QTimer::singleShot(0, m_command, [this] { m_area->ensureWidgetVisible(m_command); });
@@ -186,6 +187,18 @@ void ForceReleaseDialog::setRefusal(const QString& refusal)
     refresh();
 }
 
+void ForceReleaseDialog::setConnected(bool isConnected)
+{
+    if (std::exchange(m_isConnected, isConnected) != isConnected)
+        refresh();
+}
+
+void ForceReleaseDialog::makeRoom()
+{
+    if (!m_keepsSize)
+        m_area->makeRoom();
+}
+
 void ForceReleaseDialog::confirm()
 {
     if (m_refusal.isEmpty() && isConfirmationTyped())
@@ -204,8 +217,7 @@ void ForceReleaseDialog::refreshAct()
 void ForceReleaseDialog::refresh()
 {
     refreshAct();
-    if (m_list)
-        m_list->show(review());
+    refreshList();
     refreshCard();
     const QSignalBlocker quiet(m_anyToken);
     m_anyToken->setChecked(review().anyToken());
@@ -219,7 +231,7 @@ void ForceReleaseDialog::refresh()
     refreshOptions();
     refreshButtons();
     refreshProgress();
-    m_area->makeRoom();
+    makeRoom();
 }
 
 void ForceReleaseDialog::refreshOptions()
@@ -266,8 +278,15 @@ void ForceReleaseDialog::refreshWarning()
         m_anyWarning->clear();
 }
 
+void ForceReleaseDialog::refreshList()
+{
+    if (m_list)
+        m_list->show(review(), readValidity(review().count(), m_isConnected));
+}
+
 void ForceReleaseDialog::refreshCard()
 {
+    m_card->setReadValidity(readValidity(review().count(), m_isConnected));
     m_card->show(review().at(currentRow()), review().anyToken());
     m_card->setBusy(m_release.step() == LockRelease::Step::Checking || m_release.step() == LockRelease::Step::Sending);
 }
@@ -390,6 +409,8 @@ void ForceReleaseDialog::showOutcome()
 void ForceReleaseDialog::tick()
 {
     m_card->tick();
+    if (!review().finished())
+        refreshList(); // a server that stops replying sends no signal
     if (!m_release.isFollowing())
         return;
     const auto left

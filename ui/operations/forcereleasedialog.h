@@ -50,6 +50,7 @@ public:
         Environment environment = Environment::Unspecified;
         AskStrip::Ask ask {}; ///< none: the holder cannot be asked
         SessionTrace* trace = nullptr; ///< outlives the dialog; null: no trace is offered
+        qsizetype batch = 1; ///< the number of this batch, from 1
     };
     /// `release` outlives the dialog.
     ForceReleaseDialog(LockRelease& release, const Options& options, QWidget* parent = nullptr);
@@ -57,6 +58,8 @@ public:
 
     /// Why nothing may be sent at this moment (connection lost, read-only), or empty.
     void setRefusal(const QString& refusal);
+    /// Without a connection, all locks are unconfirmed.
+    void setConnected(bool isConnected);
     [[nodiscard]] const ReleaseReview& review() const { return m_release.review(); }
     [[nodiscard]] Entries entries() const;
 
@@ -80,6 +83,8 @@ private:
     void refresh();
     void refreshAct();
     void refreshCard();
+    void refreshList();
+    void makeRoom();
     void refreshWarning();
     void refreshConfirmation();
     void refreshButtons();
@@ -95,6 +100,7 @@ private:
     LockRelease& m_release;
     const bool m_isProduction;
     const qsizetype m_leftCount;
+    const bool m_keepsSize; ///< with several locks, the content changes too often for the size to follow it
     MessageStrip* m_warning;
     MessageStrip* m_limit; ///< says how much of the selection is left
     QPushButton* m_nextBatch = nullptr;
@@ -128,6 +134,7 @@ private:
     QPushButton* m_cancel;
     QTimer* m_timer;
     QString m_refusal;
+    bool m_isConnected = true;
     bool m_wasExpanded = false; ///< automatically; it happens once
 };
 

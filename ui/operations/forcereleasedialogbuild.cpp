@@ -55,7 +55,7 @@ void ForceReleaseDialog::build(const Options& options)
     }
     if (count > 1) {
         m_list = new ReleaseList(review(), this);
-        layout->addWidget(m_list);
+        layout->addWidget(m_list, 1);
     }
     if (count == 1 && options.ask) {
         const LockRecord& lock = review().at(0).seen;
@@ -72,7 +72,7 @@ void ForceReleaseDialog::build(const Options& options)
     layout->addLayout(buildButtons());
     orderTabs(layout);
     m_reason->setFocus();
-    resize(fitToScreen(*this, { 720, count == 1 ? 360 : 520 }));
+    resize(fitToScreen(*this, { 700, m_keepsSize ? 720 : 360 }));
 }
 
 QWidget* ForceReleaseDialog::buildServer(const QString& server)
@@ -88,13 +88,18 @@ QWidget* ForceReleaseDialog::buildServer(const QString& server)
 void ForceReleaseDialog::buildLimit(const Options& options)
 {
     m_limit->setObjectName(QStringLiteral("safetyLimit"));
-    if (m_leftCount == 0)
+    const qsizetype batches = options.batch + (m_leftCount + options.limit - 1) / options.limit;
+    if (batches == 1)
         return;
-    m_limit->showMessage(Tone::Warning,
-        tr("This batch covers %1 of the %2 selected locks (%3 remaining).")
-            .arg(review().count())
-            .arg(options.selectedCount)
-            .arg(m_leftCount),
+    const QString position = tr("Batch %1 of %2: %3 of the %4 selected locks (%5 remaining).")
+                                 .arg(options.batch)
+                                 .arg(batches)
+                                 .arg(review().count())
+                                 .arg(options.selectedCount)
+                                 .arg(m_leftCount);
+    if (m_leftCount == 0)
+        return m_limit->showMessage(Tone::Info, position);
+    m_limit->showMessage(Tone::Warning, position,
         options.limitFault.isEmpty()
             ? tr("The safety limit is %n locks per action. You can change it in Preferences.", nullptr,
                 int(options.limit))
@@ -128,7 +133,7 @@ void ForceReleaseDialog::introduce()
 void ForceReleaseDialog::fillArea()
 {
     m_area->setAccessibleName(tr("Lock to release"));
-    m_area->setMinimumHeight(160);
+    m_area->setMinimumHeight(100);
     auto* layout = new QVBoxLayout(m_area->widget());
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_card);

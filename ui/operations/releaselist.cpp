@@ -3,6 +3,7 @@
 
 #include "base/bytetext.h"
 #include "base/durationtext.h"
+#include "common/figure.h"
 #include "common/plaintip.h"
 #include "operations/acttext.h"
 #include "operations/releasetext.h"
@@ -26,14 +27,17 @@ enum ReleaseColumn {
     ColumnCount
 };
 constexpr int maximumListedKey = 120;
+constexpr int minimumRows = 3;
 constexpr int maximumRows = 7;
 
-QString lookWord(const ReleaseCandidate& candidate)
+QString lookWord(const ReleaseCandidate& candidate, bool isStale)
 {
     switch (candidate.look) {
     case ReleaseCandidate::Look::Pending:
         return ReleaseList::tr("checking…");
     case ReleaseCandidate::Look::Same:
+        if (isStale)
+            return ReleaseList::tr("unconfirmed");
         return candidate.adopted ? ReleaseList::tr("new holder selected") : ReleaseList::tr("unchanged");
     case ReleaseCandidate::Look::HolderChanged:
         return ReleaseList::tr("holder changed");
@@ -45,10 +49,10 @@ QString lookWord(const ReleaseCandidate& candidate)
     return ReleaseList::tr("not read");
 }
 
-QString stateText(const ReleaseCandidate& candidate)
+QString stateText(const ReleaseCandidate& candidate, bool isStale)
 {
     if (!candidate.result)
-        return candidate.excluded ? ReleaseList::tr("skipped") : lookWord(candidate);
+        return candidate.excluded ? ReleaseList::tr("skipped") : lookWord(candidate, isStale);
     QString text = releaseSummary({ *candidate.result }).section(QLatin1Char(' '), 1);
     if (const std::optional<LockInspection>& later = candidate.result->afterwards) {
         const bool isSame = later->exists && later->token == candidate.result->target.expectedToken;
@@ -63,13 +67,16 @@ QString stateText(const ReleaseCandidate& candidate)
     return text;
 }
 
-QString candidateLeftText(const ReleaseCandidate& candidate)
+QString candidateLeftText(const ReleaseCandidate& candidate, Milliseconds unconfirmedFor)
 {
     const bool read
         = candidate.look == ReleaseCandidate::Look::Same || candidate.look == ReleaseCandidate::Look::HolderChanged;
     if (!read)
         return {};
-    return candidate.found.ttlMs < 0 ? ReleaseList::tr("no TTL") : durationText(Milliseconds(candidate.found.ttlMs));
+    if (candidate.found.ttlMs < 0)
+        return ReleaseList::tr("no TTL");
+    const Milliseconds left = Milliseconds(candidate.found.ttlMs) - unconfirmedFor;
+    return left.count() < 0 ? unknownFigure() : durationText(left);
 }
 
 QString candidateHolderText(const ReleaseCandidate& candidate)
@@ -82,16 +89,20 @@ QString candidateHolderText(const ReleaseCandidate& candidate)
     return owner.isEmpty() ? tokenFingerprint(candidate.seen.token) : owner;
 }
 
-void fill(QTreeWidgetItem* item, const ReleaseCandidate& candidate)
+void fill(QTreeWidgetItem* item, const ReleaseCandidate& candidate, Milliseconds validity)
 {
     const LockInspection& found = candidate.found;
+    const SteadyTime now = SystemClock::instance().now();
+    const bool isStale = !candidate.result && isUnconfirmed(candidate, now, validity);
+    const auto unconfirmedFor = isStale ? std::chrono::duration_cast<Milliseconds>(now - found.at) : Milliseconds(0);
     item->setText(CandidateKeyColumn, displayText(candidate.seen.key, maximumListedKey));
     item->setToolTip(CandidateKeyColumn, plainTip(displayText(candidate.seen.key, 1000)));
     item->setText(DatabaseColumn, QString::number(candidate.seen.database));
     item->setText(HolderColumn, candidateHolderText(candidate));
-    item->setText(CandidateLeftColumn, candidateLeftText(candidate));
-    item->setText(WaitingColumn, found.exists && found.waiters >= 0 ? QString::number(found.waiters) : QString());
-    item->setText(StateColumn, stateText(candidate));
+    item->setText(CandidateLeftColumn, candidateLeftText(candidate, unconfirmedFor));
+    item->setText(
+        WaitingColumn, found.exists && found.waiters >= 0 && !isStale ? QString::number(found.waiters) : QString());
+    item->setText(StateColumn, stateText(candidate, isStale));
     QStringList told;
     if (candidate.result) {
         told += releaseResultText(*candidate.result);
@@ -123,8 +134,11 @@ ReleaseList::ReleaseList(const ReleaseReview& review, QWidget* parent)
         addTopLevelItem(new QTreeWidgetItem);
     show(review);
     setCurrentItem(topLevelItem(0));
-    const int rows = std::min(int(review.count()), maximumRows);
-    setFixedHeight(header()->sizeHint().height() + (sizeHintForRow(0) + 1) * rows + 2 * frameWidth() + 4);
+    const auto heightFor = [this, count = int(review.count())](int rows) {
+        return header()->sizeHint().height() + (sizeHintForRow(0) + 1) * std::min(count, rows) + 2 * frameWidth() + 4;
+    };
+    setMinimumHeight(heightFor(minimumRows));
+    setMaximumHeight(heightFor(maximumRows));
     connect(this, &QTreeWidget::itemChanged, this, [this](QTreeWidgetItem* item, int column) {
         if (column == CandidateKeyColumn)
             Q_EMIT excludedChanged(indexOfTopLevelItem(item), item->checkState(CandidateKeyColumn) == Qt::Unchecked);
@@ -132,11 +146,11 @@ ReleaseList::ReleaseList(const ReleaseReview& review, QWidget* parent)
     connect(this, &QTreeWidget::currentItemChanged, this, [this] { Q_EMIT rowChanged(currentRow()); });
 }
 
-void ReleaseList::show(const ReleaseReview& review)
+void ReleaseList::show(const ReleaseReview& review, Milliseconds validity)
 {
     const QSignalBlocker quiet(this);
     for (qsizetype i = 0; i < review.count(); ++i)
-        fill(topLevelItem(int(i)), review.at(i));
+        fill(topLevelItem(int(i)), review.at(i), validity);
 }
 
 void ReleaseList::setBusy(bool busy)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "operations/releasereview.h"
+#include "operations/lockconfirmation.h"
 
 #include <QTreeWidget>
 
@@ -12,7 +12,8 @@ class ReleaseList final : public QTreeWidget {
     Q_OBJECT
 public:
     explicit ReleaseList(const ReleaseReview& review, QWidget* parent = nullptr);
-    void show(const ReleaseReview& review);
+    /// `validity` is from readValidity().
+    void show(const ReleaseReview& review, Milliseconds validity = usualReadValidity);
     void setBusy(bool busy); ///< nothing can be left out any more
     [[nodiscard]] qsizetype currentRow() const;
 

@@ -27,7 +27,6 @@ namespace lockscope {
 namespace {
 
 constexpr int maximumCardToken = 80;
-constexpr auto oldestTruth = std::chrono::seconds(2);
 // Positions in the result of impactLines().
 constexpr qsizetype waitersImpactLine = 1;
 constexpr qsizetype fencingImpactLine = 2;
@@ -144,6 +143,7 @@ TargetCard::TargetCard(const ReleaseCandidate& candidate, QWidget* parent)
 
 void TargetCard::build()
 {
+    m_held->setObjectName(QStringLiteral("heldFor"));
     m_key->setMaximumLines(4);
     m_key->setAccessibleName(tr("Key"));
     m_token->setMaximumLines(3);
@@ -182,6 +182,7 @@ void TargetCard::show(const ReleaseCandidate& candidate, bool anyToken)
 {
     m_candidate = candidate;
     m_anyToken = anyToken && !candidate.chosen;
+    m_isUnconfirmed = isUnconfirmed(candidate, SystemClock::instance().now(), m_validity);
     showSeen(candidate.seen, candidate.namesDatabase);
     // Nobody follows the lock after the act: what became of it stands below.
     for (QWidget* figure : { m_held, m_remaining })
@@ -236,7 +237,9 @@ void TargetCard::showImpact(const ReleaseCandidate& candidate)
     QList<ImpactLine> lines;
     if (candidate.impact && !candidate.result)
         lines = impactLines(*candidate.impact);
-    if (!lines.isEmpty())
+    if (!lines.isEmpty() && m_isUnconfirmed)
+        lines.first().text = tr("Unknown: the server has not confirmed this lock.");
+    else if (!lines.isEmpty())
         tellLife(lines.first(), candidate);
     if (!lines.isEmpty() && m_isBrief) {
         lines.removeAt(fencingImpactLine);
@@ -276,7 +279,7 @@ void TargetCard::showDifference(const ReleaseCandidate& candidate)
         changes.append(tr("The TTL was removed after you selected the lock, so the lock will never expire."));
     if (same && !candidate.seen.hasDeadline() && candidate.found.ttlMs >= 0)
         changes.append(tr("A TTL was set after you selected the lock, so the lock will expire automatically."));
-    if (same && isRenewed(candidate))
+    if (same && isRenewed(candidate) && !m_isUnconfirmed)
         changes.append(tr("The lock was renewed after you selected it. The holder or its watchdog is alive."));
     m_difference->setText(changes.join(QLatin1Char('\n')));
     m_difference->setVisible(!changes.isEmpty());
@@ -290,22 +293,14 @@ void TargetCard::tick()
     else if (!m_overSince)
         m_overSince = SystemClock::instance().now();
     const SteadyTime now = m_overSince.value_or(SystemClock::instance().now());
-    LockRecord current = m_candidate.seen;
-    // Without replies from the server, the age stops at the last confirmation.
-    const SteadyTime confirmed = std::max(current.verifiedAt, m_candidate.found.at);
-    const bool isUnconfirmed = m_candidate.look == ReleaseCandidate::Look::Failed
-        || (m_candidate.look == ReleaseCandidate::Look::Same && now - confirmed > oldestTruth);
-    m_held->setText(
-        tr("%1; renewals seen: %2").arg(heldText(current, isUnconfirmed ? confirmed : now)).arg(current.renewals));
-    // The look is younger than the row.
-    if (m_candidate.look == ReleaseCandidate::Look::Same) {
-        const qint64 ttlMs = concernsOneHolder(m_candidate)
-            ? describeHolder(m_candidate.found, m_candidate.seen.token).ttlMs
-            : m_candidate.found.ttlMs;
-        current.deadline = ttlMs < 0 ? noDeadline : m_candidate.found.at + Milliseconds(ttlMs);
-    }
+    const LockRecord current = currentRecord(m_candidate, now, m_validity);
+    m_held->setText(tr("%1; renewals seen: %2").arg(heldText(current, now)).arg(current.renewals));
     m_remaining->setText(m_overSince ? tr("expired") : remainingText(current, now));
-    // What nobody has confirmed for so long is not the truth any more.
+    const bool isUnconfirmedNow = isUnconfirmed(m_candidate, now, m_validity);
+    if (std::exchange(m_isUnconfirmed, isUnconfirmedNow) != isUnconfirmedNow) {
+        showImpact(m_candidate);
+        showDifference(m_candidate);
+    }
     if (!m_candidate.result && m_candidate.look == ReleaseCandidate::Look::Same)
         showLook();
 }
@@ -329,7 +324,7 @@ void TargetCard::showLook()
         m_note->setText(tr("Reading the current holder…"));
         return;
     case Look::Same:
-        if (age > oldestTruth) {
+        if (m_isUnconfirmed) {
             m_badge->setState(Tone::Warning, QStringLiteral("warning"), tr("Not confirmed"));
             m_note->setText(
                 tr("The server has not replied for %1. The current holder is unknown.").arg(durationText(age)));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "operations/releasereview.h"
+#include "operations/lockconfirmation.h"
 
 #include <QFrame>
 
@@ -24,6 +24,8 @@ public:
     void show(const ReleaseCandidate& candidate, bool anyToken);
     /// Hides the rows that rarely decide anything: fingerprint, fencing, and waiters if none are known.
     void setBrief(bool isBrief);
+    /// `validity` is from readValidity(). It applies from the next show() or tick().
+    void setReadValidity(Milliseconds validity) { m_validity = validity; }
     /// Time has passed: ages and remaining times only.
     void tick();
     /// While it is being released nothing may be adopted.
@@ -47,6 +49,8 @@ private:
     ReleaseCandidate m_candidate;
     bool m_anyToken = false;
     bool m_isBrief = false;
+    bool m_isUnconfirmed = false;
+    Milliseconds m_validity = usualReadValidity;
     std::optional<SteadyTime> m_overSince; ///< seen since then: that holder has it no more
     Badge* m_badge;
     QLabel* m_note;

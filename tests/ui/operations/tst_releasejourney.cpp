@@ -11,12 +11,15 @@
 #include "locktable/locktableview.h"
 #include "mainwindow/mainwindow.h"
 #include "operations/forcereleasecontroller.h"
+#include "operations/releaselist.h"
 #include "support/clifixture.h"
+#include "support/timetoken.h"
 #include "ui/onscreen.h"
 
 #include <QComboBox>
 #include <QCryptographicHash>
 #include <QLineEdit>
+#include <QRegularExpression>
 #include <QToolButton>
 
 namespace lockscope {
@@ -30,6 +33,9 @@ private Q_SLOTS:
     void cleanup();
     void releasesInBatchesAndRestoresInOneStep();
     void reportsWhoReleasedAndClearsTheOffer();
+    void batchesAreNumberedAndKeepTheirSize();
+    void restoredLocksAreAsOldAsTheRestore();
+    void nothingIsConfirmedWithoutTheServer();
     void showsAllLocksOfAHolder();
     void detailsRepeatNothingAndFreezeWithoutTheServer();
 
@@ -39,7 +45,9 @@ private:
     {
         return "importer-2:991:" + QCryptographicHash::hash(QByteArray::number(lock), QCryptographicHash::Md5).toHex();
     }
-    void putLocks(int count);
+    static QByteArray oldToken(int /*lock*/) { return timeToken(std::chrono::minutes(10)); }
+    void putLocks(int count, QByteArray (*token)(int) = tokenOf);
+    void openDialogForAll();
     void confirmBatch();
     [[nodiscard]] ForceReleaseDialog* dialog() const { return m_window->forceRelease()->dialog(); }
     [[nodiscard]] MessageStrip* offer() const
@@ -52,6 +60,7 @@ private:
     }
 
     QTemporaryDir m_configuration;
+    ListenChoice m_listen = ListenChoice::Auto;
     std::unique_ptr<CliFixture> m_cli;
     std::unique_ptr<Settings> m_settings;
     std::unique_ptr<MainWindow> m_window;
@@ -65,11 +74,13 @@ void ReleaseJourneyTest::initTestCase()
 void ReleaseJourneyTest::init()
 {
     m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI));
+    m_listen = ListenChoice::Auto;
     m_settings = std::make_unique<Settings>(Settings::inMemory());
     const auto factory = [this](const ConnectionChoice& choice) -> Result<std::unique_ptr<Deployment>> {
         DeploymentOptions options;
         options.specs = { choice.spec };
         options.auditFile = m_cli->auditFile();
+        options.watch.listen = m_listen;
         return LiveDeployment::create(options).map(
             [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
     };
@@ -83,13 +94,20 @@ void ReleaseJourneyTest::init()
 void ReleaseJourneyTest::cleanup() { m_window.reset(); }
 
 /// Locks without a TTL that one process holds.
-void ReleaseJourneyTest::putLocks(int count)
+void ReleaseJourneyTest::putLocks(int count, QByteArray (*token)(int))
 {
     for (int i = 0; i < count; ++i)
-        m_cli->ask({ "SET", "lock:import:" + QByteArray::number(i), tokenOf(i) });
+        m_cli->ask({ "SET", "lock:import:" + QByteArray::number(i), token(i) });
     m_window->connectTo({ *parseConnectionUri(m_cli->uri()), false, {} });
     QTRY_COMPARE_WITH_TIMEOUT(m_window->model()->liveRowCount(), count, patience);
     m_window->view()->selectLock(m_window->model()->recordAt(0)->id);
+}
+
+void ReleaseJourneyTest::openDialogForAll()
+{
+    m_window->view()->selectAll();
+    m_window->registry().action(ActionId::ForceRelease)->trigger();
+    dialog()->findChild<QLineEdit*>()->setText(QStringLiteral("importer-2 crashed"));
 }
 
 void ReleaseJourneyTest::confirmBatch()
@@ -160,6 +178,70 @@ void ReleaseJourneyTest::reportsWhoReleasedAndClearsTheOffer()
     restore->close(); // before the reply
     QTRY_VERIFY_WITH_TIMEOUT(offer()->isHidden(), patience);
     QCOMPARE(m_cli->ask({ "DBSIZE" }), QByteArray("1"));
+}
+
+void ReleaseJourneyTest::batchesAreNumberedAndKeepTheirSize()
+{
+    putLocks(21);
+    openDialogForAll();
+    const QSize small(700, 540); // leaves room for the production banner on a screen of 720 by 640 pixels
+    dialog()->resize(small);
+    for (int batch = 1; batch <= 3; ++batch) {
+        const QString position = dialog()->findChild<MessageStrip*>(QStringLiteral("safetyLimit"))->text();
+        QVERIFY2(
+            position.contains(QRegularExpression(QStringLiteral("^\\D*%1\\D+3\\D").arg(batch))), qPrintable(position));
+        confirmBatch();
+        QTest::qWait(50); // a dialog grows from a timer
+        QCOMPARE(dialog()->size(), small);
+        if (batch < 3)
+            dialog()->findChild<QPushButton*>(QStringLiteral("nextBatch"))->click();
+    }
+}
+
+void ReleaseJourneyTest::restoredLocksAreAsOldAsTheRestore()
+{
+    m_listen = ListenChoice::Poll; // as if every notification arrived after the read
+    putLocks(5, oldToken);
+    openDialogForAll();
+    confirmBatch();
+    dialog()->close();
+    QTRY_COMPARE_WITH_TIMEOUT(m_window->model()->liveRowCount(), 0, patience);
+    buttonIn(*offer(), QStringLiteral("Restore"))->click();
+    auto* restore = m_window->findChild<BatchRestoreDialog*>();
+    auto* button = restore->findChild<QPushButton*>(QStringLiteral("restoreAll"));
+    restore->findChild<QLineEdit*>()->setText(QStringLiteral("it was alive"));
+    QTRY_VERIFY_WITH_TIMEOUT(button->isEnabled(), patience);
+    const SteadyTime before = steadyNow();
+    button->click();
+    QTRY_COMPARE_WITH_TIMEOUT(m_window->model()->liveRowCount(), 5, patience);
+    for (int row = 0; row < m_window->model()->rowCount(); ++row) {
+        const LockRecord* lock = m_window->model()->recordAt(row);
+        if (!lock || m_window->model()->isGhost(row))
+            continue;
+        QCOMPARE(lock->heldBound(steadyNow()), HeldBound::Exact);
+        QVERIFY(lock->heldSince() >= before);
+    }
+}
+
+void ReleaseJourneyTest::nothingIsConfirmedWithoutTheServer()
+{
+    putLocks(3, oldToken);
+    openDialogForAll();
+    const auto* list = dialog()->findChild<ReleaseList*>();
+    const auto countOf = [list](const char* state) {
+        return list->findItems(ReleaseList::tr(state), Qt::MatchExactly, list->columnCount() - 1).size();
+    };
+    const auto* age = dialog()->findChild<QLabel*>(QStringLiteral("heldFor"));
+    QTRY_VERIFY_WITH_TIMEOUT(countOf("unchanged") == 3 && age->text().contains(QStringLiteral("at most")), patience);
+    m_cli->server().kill();
+    QTRY_VERIFY_WITH_TIMEOUT(m_window->status().link != LinkState::Ready, patience);
+    QCOMPARE(countOf("unconfirmed") + countOf("not read"), 3);
+    QVERIFY2(age->text().contains(QStringLiteral("at least")), qPrintable(age->text()));
+    QTRY_COMPARE_WITH_TIMEOUT(countOf("not read"), 3, patience);
+    const QString frozen = age->text();
+    QVERIFY2(frozen.contains(QStringLiteral("at least")), qPrintable(frozen));
+    QTest::qWait(1100);
+    QCOMPARE(age->text(), frozen);
 }
 
 void ReleaseJourneyTest::showsAllLocksOfAHolder()
