@@ -182,14 +182,15 @@ void ReleaseJourneyTest::reportsWhoReleasedAndClearsTheOffer()
 
 void ReleaseJourneyTest::batchesAreNumberedAndKeepTheirSize()
 {
+    static const QRegularExpression nonDigits(QStringLiteral("\\D+"));
     putLocks(21);
     openDialogForAll();
     const QSize small(700, 540); // leaves room for the production banner on a screen of 720 by 640 pixels
     dialog()->resize(small);
     for (int batch = 1; batch <= 3; ++batch) {
         const QString position = dialog()->findChild<MessageStrip*>(QStringLiteral("safetyLimit"))->text();
-        QVERIFY2(
-            position.contains(QRegularExpression(QStringLiteral("^\\D*%1\\D+3\\D").arg(batch))), qPrintable(position));
+        QCOMPARE(position.split(nonDigits, Qt::SkipEmptyParts).mid(0, 2),
+            QStringList({ QString::number(batch), QStringLiteral("3") }));
         confirmBatch();
         QTest::qWait(50); // a dialog grows from a timer
         QCOMPARE(dialog()->size(), small);
