@@ -112,8 +112,9 @@ QByteArray CliHoldersTest::restore(qint64 auditId)
 {
     const CliResult dry = run("restore --json --dry-run " + QByteArray::number(auditId));
     const CliResult real = run("restore --json --yes " + QByteArray::number(auditId));
-    return dry.status == real.status ? holderField(real.json(), "outcome").toString().toUtf8() + real.err
-                                     : dry.out + real.out;
+    if (dry.status != real.status)
+        return dry.out + real.out;
+    return holderField(real.json(), "outcome").toString().toUtf8() + real.err;
 }
 
 void CliHoldersTest::filterReleasesTheHolderItNames_data()
