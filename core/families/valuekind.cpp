@@ -210,7 +210,7 @@ bool hasUuidPart(QByteArrayView value)
         if (value.size() <= size + 1)
             continue;
         const auto isUuid = [size](QByteArrayView part) { return size == 36 ? isDashedUuid(part) : isHex(part); };
-        const auto isSeparator = [](char c) { return c == ':' || c == '-' || c == '_' || c == '|' || c == '@'; };
+        const auto isSeparator = [](char c) { return QByteArrayView(":-_|@,;").contains(c); };
         if ((isSeparator(value[size]) && isUuid(value.first(size)))
             || (isSeparator(value[value.size() - size - 1]) && isUuid(value.last(size))))
             return true;
@@ -218,20 +218,20 @@ bool hasUuidPart(QByteArrayView value)
     return false;
 }
 
-/// Where a time in milliseconds starts in `TIME-RANDOM` or `HOST-PID-TIME`; -1 for other values, and for a stream ID
-/// such as `TIME-0`.
+/// Where a time in milliseconds starts in `TIME-RANDOM`, `PID-TIME` or `HOST-PID-TIME`; -1 for other values, and for a
+/// stream ID such as `TIME-0`.
 qsizetype timePartOf(QByteArrayView value)
 {
     constexpr qsizetype timeDigits = 13;
     constexpr qsizetype shortestRest = 5;
-    if (value.size() < timeDigits + shortestRest)
+    if (value.size() <= timeDigits + 1)
         return -1;
     for (qsizetype start = 0, end = 0; start < value.size(); start = ++end) {
         while (end < value.size() && (isDigit(value[end]) || isLetter(value[end])))
             ++end;
         const QByteArrayView part = value.sliced(start, end - start);
         if (part.size() == timeDigits && isDecimal(part) && isEpoch(part))
-            return start;
+            return start == 0 && value.size() < timeDigits + shortestRest ? -1 : start;
     }
     return -1;
 }

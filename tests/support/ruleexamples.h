@@ -57,6 +57,8 @@ inline constexpr auto ruleExamples = std::to_array<RuleExample>({
     { "trace:9", "1798000000000-0.8187267423433155", 300, Verdict::Possible },
     // Tokens under a neutral name.
     { "invoice:7", "web-1-4711-1798000000000", 60, Verdict::Lock },
+    { "invoice:8", "27-1798000000000", 60, Verdict::Lock },
+    { "quota:limit:lock:7", "1798000000000000000,f47ac10b-58cc-4372-a567-0e02b2c3d479", -1, Verdict::Lock },
     { "stream:7", "1798000000000-0", 60, Verdict::None },
     { "photo:7", "1798000000000-garden.png", 60, Verdict::None },
     { "thread:7", exampleUuid, 1800, Verdict::Lock },

@@ -115,6 +115,7 @@ void CliLabelledKeysTest::recallAndPrecisionHold_data()
     QTest::newRow("popular-b.jsonl") << 1 << 0;
     QTest::newRow("popular-c.jsonl") << 2 << 1;
     QTest::newRow("popular-d.jsonl") << 1 << 0;
+    QTest::newRow("popular-e.jsonl") << 3 << 1;
 }
 
 void CliLabelledKeysTest::recallAndPrecisionHold()
@@ -126,12 +127,14 @@ void CliLabelledKeysTest::recallAndPrecisionHold()
     QVERIFY(file.open(QIODevice::ReadOnly));
     CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
     QList<QJsonObject> rows;
+    QByteArrayList exists { "EXISTS" };
     while (!file.atEnd()) {
         rows.append(QJsonDocument::fromJson(file.readLine()).object());
         createLabelledKey(cli, rows.constLast());
+        exists.append(labelledBytes(rows.constLast()[u"key"]));
     }
     QVERIFY(rows.size() > 40);
-    QCOMPARE(cli.ask({ "DBSIZE" }).toLongLong(), rows.size());
+    QCOMPARE(cli.ask(exists).toLongLong(), rows.size());
     const QSet<QByteArray> listed = listedLockKeys(cli.run({ QStringLiteral("list"), QStringLiteral("--json") }));
     QByteArrayList missed;
     QByteArrayList falsePositives;
