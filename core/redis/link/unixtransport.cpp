@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redis/link/unixtransport.h"
 
+#include <cerrno>
+
 namespace lockscope {
 
 UnixTransport::UnixTransport(Endpoint endpoint)
@@ -25,8 +27,13 @@ void UnixTransport::abort()
 
 Error UnixTransport::error() const
 {
-    return makeError(
-        m_opened ? ErrorKind::ConnectionLost : ErrorKind::Connect, m_socket.errorString(), m_endpoint.text());
+    // Qt prefixes the message with the name of its function, and calls a missing file an "invalid name".
+    QString text = m_socket.errorString();
+    if (m_socket.error() == QLocalSocket::ServerNotFoundError)
+        text = qt_error_string(ENOENT);
+    else if (text.startsWith(u"QLocalSocket"))
+        text = text.section(QStringLiteral(": "), 1);
+    return makeError(m_opened ? ErrorKind::ConnectionLost : ErrorKind::Connect, text, m_endpoint.text());
 }
 
 } // namespace lockscope

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "redis/connectionuri.h"
 #include "redis/link/connection.h"
 #include "redis/sandboxserver.h"
 #include "support/blockingclient.h"
@@ -7,6 +8,9 @@
 #include "support/testsupport.h"
 
 #include <QSignalSpy>
+#include <QTemporaryDir>
+
+#include <cerrno>
 
 using namespace lockscope;
 
@@ -19,6 +23,7 @@ private Q_SLOTS:
     void ipv6Loopback();
     void aclUserWithOddPassword();
     void comesBackAfterAServerWasKilled();
+    void aSocketErrorNamesItsCause();
     void aSuspendedServerComesBack();
     void manyCommandsAreAnsweredInOrder();
     void standsBackForWhatSomebodyWaitsFor();
@@ -118,6 +123,22 @@ void ConnectionTest::comesBackAfterAServerWasKilled()
     VERIFY_RESULT(m_server->restart());
     QTRY_VERIFY(connection.isReady());
     QCOMPARE(connection.traffic().reconnects, quint64(1));
+}
+
+void ConnectionTest::aSocketErrorNamesItsCause()
+{
+    const QTemporaryDir folder;
+    QFile notASocket(folder.filePath(QStringLiteral("file")));
+    QVERIFY(notASocket.open(QIODevice::WriteOnly));
+    for (const QString& path : { folder.filePath(QStringLiteral("missing")), notASocket.fileName() }) {
+        Connection connection(*parseConnectionUri(QStringLiteral("unix://") + path), openGate());
+        std::optional<Error> error;
+        connect(&connection, &Connection::lost, this, [&error](const Error& lost) { error = lost; });
+        connection.open();
+        QTRY_VERIFY(error);
+        QCOMPARE(error->kind, ErrorKind::Connect);
+        QCOMPARE(error->detail, qt_error_string(QFile::exists(path) ? ECONNREFUSED : ENOENT));
+    }
 }
 
 void ConnectionTest::aSuspendedServerComesBack()
