@@ -132,6 +132,7 @@ void LocksPage::buildSplitters(const Parts& parts)
     m_holdings = buildPanel(ActionId::ShowHoldings, parts.holdings);
     m_groups = buildPanel(ActionId::ShowGroups, parts.groups);
     m_side = splitterOf(Qt::Vertical, { m_details, m_holdings }, 0);
+    parts.table->setMinimumHeight(8 * fontMetrics().height()); // the header and about four rows
     m_tableAndSide = splitterOf(Qt::Horizontal, { parts.table, m_side }, 0);
     m_tableAndSide->setSizes({ sidePanelWidth, sidePanelWidth });
     QSplitter* columns = splitterOf(Qt::Horizontal, { m_groups, m_tableAndSide }, 1);
@@ -231,8 +232,10 @@ void LocksPage::showPanels()
 
 void LocksPage::sizeRows()
 {
-    const int timeline = m_timeline->sizeHint().height();
-    const int activity = std::min(activityPanelHeight, m_activity->parentWidget()->maximumHeight());
+    // In a small window, the table and the details below it need most of the height.
+    const int most = isVisible() && width() < narrowLocksPage ? m_rows->height() / 4 : QWIDGETSIZE_MAX;
+    const int timeline = std::min(m_timeline->sizeHint().height(), most);
+    const int activity = std::min({ activityPanelHeight, m_activity->parentWidget()->maximumHeight(), most });
     m_rows->setSizes({ std::max(1, m_rows->height() - timeline - activity), timeline, activity });
 }
 

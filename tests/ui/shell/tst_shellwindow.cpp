@@ -408,6 +408,9 @@ void ShellWindowTest::everyPageFits()
     QTRY_COMPARE_WITH_TIMEOUT(tab->summary().health, TabHealth::Unreachable, shellPatience);
     check(QStringLiteral("outage"));
     QTRY_VERIFY_WITH_TIMEOUT(showsMainColumns(*tab->view()), shellPatience);
+    fixture.action(ActionId::ShowTimeline)->trigger();
+    check(QStringLiteral("outage-timeline"));
+    QVERIFY(tab->view()->viewport()->height() >= 3 * tab->view()->rowHeight(0));
     fixture.shell->setCurrentTab(nullptr);
     check(QStringLiteral("overview"));
     fixture.action(ActionId::Preferences)->trigger();
