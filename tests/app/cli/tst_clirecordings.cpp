@@ -452,7 +452,7 @@ void CliRecordingsTest::aSignalEndsTheReading()
     };
     // On a busy machine, the program can finish reading before this process gets to send the signal.
     CliResult ended = interruptWhileReading();
-    for (int attempt = 1; attempt < 5 && ended.status == 0; ++attempt)
+    for (int attempt = 1; attempt < 50 && ended.status == 0; ++attempt)
         ended = interruptWhileReading();
     QCOMPARE(ended.status, 130);
     QVERIFY2(ended.out.size() < 100'000, ended.out.left(200).constData());
