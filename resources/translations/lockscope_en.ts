@@ -10,6 +10,13 @@
             <numerusform>%Ln masters</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%1; %2 slots are not served</source>
+        <translation>
+            <numerusform>%1; %2 slot is not served</numerusform>
+            <numerusform>%1; %2 slots are not served</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::AlertControl</name>
@@ -91,6 +98,20 @@
             <numerusform>The chain is intact: %Ln entries.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>The log has %1 rows. To detect truncation later, keep a copy of the last hash in a safe place: %2</source>
+        <translation>
+            <numerusform>The log has %1 row. To detect truncation later, keep a copy of the last hash in a safe place: %2</numerusform>
+            <numerusform>The log has %1 rows. To detect truncation later, keep a copy of the last hash in a safe place: %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Problem: %1. The preceding %2 rows are intact. Preserve the file and find out who had access to it.</source>
+        <translation>
+            <numerusform>Problem: %1. The preceding %2 row is intact. Preserve the file and find out who had access to it.</numerusform>
+            <numerusform>Problem: %1. The preceding %2 rows are intact. Preserve the file and find out who had access to it.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::BatchRestoreDialog</name>
@@ -106,6 +127,13 @@
         <translation>
             <numerusform>Re&amp;store %n lock</numerusform>
             <numerusform>Re&amp;store %n locks</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Restored %1 of %2 locks.</source>
+        <translation>
+            <numerusform>Restored %1 of %2 lock.</numerusform>
+            <numerusform>Restored %1 of %2 locks.</numerusform>
         </translation>
     </message>
 </context>
@@ -139,6 +167,204 @@
             <numerusform>The safety limit is %n locks per action (maximum-locks-per-act).</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>BROKEN: %1 (%2); the preceding %3 rows are intact</source>
+        <translation>
+            <numerusform>BROKEN: %1 (%2); the preceding %3 row is intact</numerusform>
+            <numerusform>BROKEN: %1 (%2); the preceding %3 rows are intact</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 entries</source>
+        <translation>
+            <numerusform>%1 entry</numerusform>
+            <numerusform>%1 entries</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 rows</source>
+        <translation>
+            <numerusform>%1 row</numerusform>
+            <numerusform>%1 rows</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 entries written to %2</source>
+        <translation>
+            <numerusform>%1 entry written to %2</numerusform>
+            <numerusform>%1 entries written to %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>PAUSED, %1 changes pending (press Space to resume)</source>
+        <translation>
+            <numerusform>PAUSED, %1 change pending (press Space to resume)</numerusform>
+            <numerusform>PAUSED, %1 changes pending (press Space to resume)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Released %1 of %2 locks.</source>
+        <translation>
+            <numerusform>Released %1 of %2 lock.</numerusform>
+            <numerusform>Released %1 of %2 locks.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>VIOLATED in %1 of %2 runs</source>
+        <translation>
+            <numerusform>VIOLATED in %1 of %2 run</numerusform>
+            <numerusform>VIOLATED in %1 of %2 runs</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>each value is the mean of %1 interleaved runs, with a 95% confidence interval (Student&apos;s t); seeds start at %2
+</source>
+        <translation>
+            <numerusform>each value is the mean of %1 interleaved run, with a 95% confidence interval (Student&apos;s t); seeds start at %2
+</numerusform>
+            <numerusform>each value is the mean of %1 interleaved runs, with a 95% confidence interval (Student&apos;s t); seeds start at %2
+</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>imported from %1: %2 connections saved, %3 already present, %4 unusable</source>
+        <translation>
+            <numerusform>imported from %1: %2 connection saved, %3 already present, %4 unusable</numerusform>
+            <numerusform>imported from %1: %2 connections saved, %3 already present, %4 unusable</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>complete: %1 of %2 keys scanned, %3 read, in %4</source>
+        <translation>
+            <numerusform>complete: %1 of %2 key scanned, %3 read, in %4</numerusform>
+            <numerusform>complete: %1 of %2 keys scanned, %3 read, in %4</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>only a SAMPLE: %1 of about %2 keys scanned, %3 read, in %4</source>
+        <translation>
+            <numerusform>only a SAMPLE: %1 of about %2 key scanned, %3 read, in %4</numerusform>
+            <numerusform>only a SAMPLE: %1 of about %2 keys scanned, %3 read, in %4</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %2 families declared, no errors</source>
+        <translation>
+            <numerusform>%1: %2 family declared, no errors</numerusform>
+            <numerusform>%1: %2 families declared, no errors</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 more overlapping holds</source>
+        <translation>
+            <numerusform>%1 more overlapping hold</numerusform>
+            <numerusform>%1 more overlapping holds</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 locks at %2</source>
+        <translation>
+            <numerusform>%1 lock at %2</numerusform>
+            <numerusform>%1 locks at %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>PARTIAL: %1 on this server, and possibly more on other servers; %2 keys scanned in %3</source>
+        <translation>
+            <numerusform>PARTIAL: %1 on this server, and possibly more on other servers; %2 key scanned in %3</numerusform>
+            <numerusform>PARTIAL: %1 on this server, and possibly more on other servers; %2 keys scanned in %3</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>PARTIAL: %1 so far, %2 of about %3 keys scanned</source>
+        <translation>
+            <numerusform>PARTIAL: %1 so far, %2 of about %3 key scanned</numerusform>
+            <numerusform>PARTIAL: %1 so far, %2 of about %3 keys scanned</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, complete: %2 keys scanned in %3</source>
+        <translation>
+            <numerusform>%1, complete: %2 key scanned in %3</numerusform>
+            <numerusform>%1, complete: %2 keys scanned in %3</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>PARTIAL: %1; %2 keys scanned in %3; some keys could not be read</source>
+        <translation>
+            <numerusform>PARTIAL: %1; %2 key scanned in %3; some keys could not be read</numerusform>
+            <numerusform>PARTIAL: %1; %2 keys scanned in %3; some keys could not be read</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 masters up</source>
+        <translation>
+            <numerusform>%1 of %2 master up</numerusform>
+            <numerusform>%1 of %2 masters up</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 events in %2, saved in %3</source>
+        <translation>
+            <numerusform>%1 event in %2, saved in %3</numerusform>
+            <numerusform>%1 events in %2, saved in %3</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>no token (%1 bytes)</source>
+        <translation>
+            <numerusform>no token (%1 byte)</numerusform>
+            <numerusform>no token (%1 bytes)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>no token (%1 elements)</source>
+        <translation>
+            <numerusform>no token (%1 element)</numerusform>
+            <numerusform>no token (%1 elements)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %2 sections in %3 s, %4/s
+</source>
+        <translation>
+            <numerusform>%1: %2 section in %3 s, %4/s
+</numerusform>
+            <numerusform>%1: %2 sections in %3 s, %4/s
+</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>fencing blocked %1 stale writes that would otherwise have succeeded
+</source>
+        <translation>
+            <numerusform>fencing blocked %1 stale write that would otherwise have succeeded
+</numerusform>
+            <numerusform>fencing blocked %1 stale writes that would otherwise have succeeded
+</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Waiters are unknown for %1 of %2 locks because most libraries do not record them in Redis. Use the trace command to find them.</source>
+        <translation>
+            <numerusform>Waiters are unknown for %1 of %2 lock because most libraries do not record them in Redis. Use the trace command to find them.</numerusform>
+            <numerusform>Waiters are unknown for %1 of %2 locks because most libraries do not record them in Redis. Use the trace command to find them.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 was reloaded: %2 families declared</source>
+        <translation>
+            <numerusform>%1 was reloaded: %2 family declared</numerusform>
+            <numerusform>%1 was reloaded: %2 families declared</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 events were dropped because the buffer was full</source>
+        <translation>
+            <numerusform>%1 event was dropped because the buffer was full</numerusform>
+            <numerusform>%1 events were dropped because the buffer was full</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::CompareModel</name>
@@ -170,6 +396,20 @@
             <numerusform>%Ln interleaved runs</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%1 violations</source>
+        <translation>
+            <numerusform>%1 violation</numerusform>
+            <numerusform>%1 violations</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>violations in %1 of %2 runs</source>
+        <translation>
+            <numerusform>violations in %1 of %2 run</numerusform>
+            <numerusform>violations in %1 of %2 runs</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ComparePage</name>
@@ -188,6 +428,37 @@
         <translation>
             <numerusform>Paused · %Ln change pending</numerusform>
             <numerusform>Paused · %Ln changes pending</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of about %2 keys scanned</source>
+        <translation>
+            <numerusform>%1 of about %2 key scanned</numerusform>
+            <numerusform>%1 of about %2 keys scanned</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 keys scanned</source>
+        <translation>
+            <numerusform>%1 key scanned</numerusform>
+            <numerusform>%1 keys scanned</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 databases skipped</source>
+        <translation>
+            <numerusform>%1 database skipped</numerusform>
+            <numerusform>%1 databases skipped</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::ConnectionStrip</name>
+    <message numerus="yes">
+        <source>%1 of %2 masters up</source>
+        <translation>
+            <numerusform>%1 of %2 master up</numerusform>
+            <numerusform>%1 of %2 masters up</numerusform>
         </translation>
     </message>
 </context>
@@ -216,6 +487,16 @@
     </message>
 </context>
 <context>
+    <name>lockscope::DataSize</name>
+    <message numerus="yes">
+        <source>%n bytes</source>
+        <translation>
+            <numerusform>%n byte</numerusform>
+            <numerusform>%n bytes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>lockscope::DeploymentTabBar</name>
     <message numerus="yes">
         <source>%Ln alerts</source>
@@ -239,6 +520,62 @@
         <translation>
             <numerusform>%Ln vulnerability. Upgrade to %1 or later.</numerusform>
             <numerusform>%Ln vulnerabilities. Upgrade to %1 or later.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>, %1 clients disconnected since startup</source>
+        <translation>
+            <numerusform>, %1 client disconnected since startup</numerusform>
+            <numerusform>, %1 clients disconnected since startup</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>, %1 keys evicted since startup</source>
+        <translation>
+            <numerusform>, %1 key evicted since startup</numerusform>
+            <numerusform>, %1 keys evicted since startup</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of the %2 most recent entries; the slowest took %3 ms</source>
+        <translation>
+            <numerusform>%1 of the %2 most recent entry; the slowest took %3 ms</numerusform>
+            <numerusform>%1 of the %2 most recent entries; the slowest took %3 ms</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 entries</source>
+        <translation>
+            <numerusform>%1 entry</numerusform>
+            <numerusform>%1 entries</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 replicas, replication is asynchronous</source>
+        <translation>
+            <numerusform>%1 replica, replication is asynchronous</numerusform>
+            <numerusform>%1 replicas, replication is asynchronous</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 keys, all scanned</source>
+        <translation>
+            <numerusform>%1 key, all scanned</numerusform>
+            <numerusform>%1 keys, all scanned</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 locks in %2</source>
+        <translation>
+            <numerusform>%1 lock in %2</numerusform>
+            <numerusform>%1 locks in %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 locks (%3), found in %4</source>
+        <translation>
+            <numerusform>%1 of %2 lock (%3), found in %4</numerusform>
+            <numerusform>%1 of %2 locks (%3), found in %4</numerusform>
         </translation>
     </message>
 </context>
@@ -269,6 +606,13 @@
         <translation>
             <numerusform>%1 and %Ln more</numerusform>
             <numerusform>%1 and %Ln more</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%L1 of %L2 keys scanned</source>
+        <translation>
+            <numerusform>%L1 of %L2 key scanned</numerusform>
+            <numerusform>%L1 of %L2 keys scanned</numerusform>
         </translation>
     </message>
 </context>
@@ -313,6 +657,23 @@
     </message>
 </context>
 <context>
+    <name>lockscope::FindLocksDialog</name>
+    <message numerus="yes">
+        <source>%L1 of %L2 keys scanned, %L3 read</source>
+        <translation>
+            <numerusform>%L1 of %L2 key scanned, %L3 read</numerusform>
+            <numerusform>%L1 of %L2 keys scanned, %L3 read</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %2, %3 locks seen, confidence %4</source>
+        <translation>
+            <numerusform>%1, %2, %3 lock seen, confidence %4</numerusform>
+            <numerusform>%1, %2, %3 locks seen, confidence %4</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>lockscope::ForceReleaseDialog</name>
     <message numerus="yes">
         <source>The safety limit is %n locks per action. You can change it in Preferences.</source>
@@ -326,6 +687,13 @@
         <translation>
             <numerusform>Next %n lock…</numerusform>
             <numerusform>Next %n locks…</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Force-release %1 locks</source>
+        <translation>
+            <numerusform>&amp;Force-release %1 lock</numerusform>
+            <numerusform>&amp;Force-release %1 locks</numerusform>
         </translation>
     </message>
 </context>
@@ -378,12 +746,39 @@
     </message>
 </context>
 <context>
+    <name>lockscope::History</name>
+    <message numerus="yes">
+        <source>the file is missing; it previously contained %1 rows</source>
+        <translation>
+            <numerusform>the file is missing; it previously contained %1 row</numerusform>
+            <numerusform>the file is missing; it previously contained %1 rows</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>the rows after row %1 were removed; the log previously had %2 rows</source>
+        <translation>
+            <numerusform>the rows after row %1 were removed; the log previously had %2 row</numerusform>
+            <numerusform>the rows after row %1 were removed; the log previously had %2 rows</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>lockscope::HistoryPage</name>
     <message numerus="yes">
         <source>%Ln rows</source>
         <translation>
             <numerusform>%Ln row</numerusform>
             <numerusform>%Ln rows</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::Impact</name>
+    <message numerus="yes">
+        <source>None of the %1 open connections appears to belong to this holder. This does not prove that the holder is gone.</source>
+        <translation>
+            <numerusform>The %1 open connection does not appear to belong to this holder. This does not prove that the holder is gone.</numerusform>
+            <numerusform>None of the %1 open connections appears to belong to this holder. This does not prove that the holder is gone.</numerusform>
         </translation>
     </message>
 </context>
@@ -442,12 +837,39 @@
     </message>
 </context>
 <context>
+    <name>lockscope::LabVerdict</name>
+    <message numerus="yes">
+        <source>%1 passed: no violations in %2 sections.</source>
+        <translation>
+            <numerusform>%1 passed: no violations in %2 section.</numerusform>
+            <numerusform>%1 passed: no violations in %2 sections.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>lockscope::LanesView</name>
     <message numerus="yes">
         <source>%Ln clients, %1 to %2</source>
         <translation>
             <numerusform>%Ln client, %1 to %2</numerusform>
             <numerusform>%Ln clients, %1 to %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 clients</source>
+        <translation>
+            <numerusform>%1 of %2 client</numerusform>
+            <numerusform>%1 of %2 clients</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::LockFacts</name>
+    <message numerus="yes">
+        <source>%1, %2 bytes</source>
+        <translation>
+            <numerusform>%1, %2 byte</numerusform>
+            <numerusform>%1, %2 bytes</numerusform>
         </translation>
     </message>
 </context>
@@ -490,6 +912,33 @@
     </message>
 </context>
 <context>
+    <name>lockscope::RunView</name>
+    <message numerus="yes">
+        <source>%1 sections</source>
+        <translation>
+            <numerusform>%1 section</numerusform>
+            <numerusform>%1 sections</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Fencing blocked %1 stale writes.</source>
+        <translation>
+            <numerusform>Fencing blocked %1 stale write.</numerusform>
+            <numerusform>Fencing blocked %1 stale writes.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::Scan</name>
+    <message numerus="yes">
+        <source>scanned on %1 replicas (worst lag: %2)</source>
+        <translation>
+            <numerusform>scanned on %1 replica (worst lag: %2)</numerusform>
+            <numerusform>scanned on %1 replicas (worst lag: %2)</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>lockscope::SentActsQuestion</name>
     <message numerus="yes">
         <source>Actions on %Ln locks are still in progress:</source>
@@ -508,6 +957,27 @@
             <numerusform>Last %n minutes</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>complete: %1 locks, last scan finished %2 ago</source>
+        <translation>
+            <numerusform>complete: %1 lock, last scan finished %2 ago</numerusform>
+            <numerusform>complete: %1 locks, last scan finished %2 ago</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>partial: %1 locks so far</source>
+        <translation>
+            <numerusform>partial: %1 lock so far</numerusform>
+            <numerusform>partial: %1 locks so far</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 keys</source>
+        <translation>
+            <numerusform>%1 of %2 key</numerusform>
+            <numerusform>%1 of %2 keys</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::SilencesDialog</name>
@@ -523,6 +993,65 @@
         <translation>
             <numerusform>%Ln day</numerusform>
             <numerusform>%Ln days</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::Stress</name>
+    <message numerus="yes">
+        <source>%1: no such node; there are %2 servers, numbered from node=0</source>
+        <translation>
+            <numerusform>%1: no such node; there is %2 server, numbered from node=0</numerusform>
+            <numerusform>%1: no such node; there are %2 servers, numbered from node=0</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>No violations in %1 critical sections.</source>
+        <translation>
+            <numerusform>No violations in %1 critical section.</numerusform>
+            <numerusform>No violations in %1 critical sections.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 violations in %2 critical sections.</source>
+        <translation>
+            <numerusform>%1 violation in %2 critical sections.</numerusform>
+            <numerusform>%1 violations in %2 critical sections.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 lost before release, %2 held past the TTL (by up to %3 ms), %4 renewals</source>
+        <translation>
+            <numerusform>%1 lost before release, %2 held past the TTL (by up to %3 ms), %4 renewal</numerusform>
+            <numerusform>%1 lost before release, %2 held past the TTL (by up to %3 ms), %4 renewals</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 succeeded, %2 blocked by fencing, %3 updates lost</source>
+        <translation>
+            <numerusform>%1 succeeded, %2 blocked by fencing, %3 update lost</numerusform>
+            <numerusform>%1 succeeded, %2 blocked by fencing, %3 updates lost</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Jain&apos;s index %1, longest wait %2 ms, %3 clients never acquired a lock</source>
+        <translation>
+            <numerusform>Jain&apos;s index %1, longest wait %2 ms, %3 client never acquired a lock</numerusform>
+            <numerusform>Jain&apos;s index %1, longest wait %2 ms, %3 clients never acquired a lock</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 clients</source>
+        <translation>
+            <numerusform>%1 client</numerusform>
+            <numerusform>%1 clients</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 keys</source>
+        <translation>
+            <numerusform>%1 key</numerusform>
+            <numerusform>%1 keys</numerusform>
         </translation>
     </message>
 </context>
@@ -622,6 +1151,23 @@
         <translation>
             <numerusform>%n more lock has an unknown age and may also match.</numerusform>
             <numerusform>%n more locks have an unknown age and may also match.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::ValueViewer</name>
+    <message numerus="yes">
+        <source>%1, %2 bytes</source>
+        <translation>
+            <numerusform>%1, %2 byte</numerusform>
+            <numerusform>%1, %2 bytes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 elements</source>
+        <translation>
+            <numerusform>%1 of %2 element</numerusform>
+            <numerusform>%1 of %2 elements</numerusform>
         </translation>
     </message>
 </context>

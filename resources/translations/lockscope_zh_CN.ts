@@ -229,9 +229,11 @@
         <source>no node has any slots assigned</source>
         <translation>其中没有任何节点拥有槽位</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>%1; %2 slots are not served</source>
-        <translation>%1；有 %2 个槽位无人服务</translation>
+        <translation>
+            <numerusform>%1；有 %2 个槽位无人服务</numerusform>
+        </translation>
     </message>
     <message>
         <source>Locks in those slots cannot be read or acquired. Run CLUSTER NODES in redis-cli to find the affected nodes.</source>
@@ -1631,6 +1633,34 @@
         <source>In versions 1.9.4 to 1.12, a worker that loses its lock retries the renewal tens of thousands of times per second until the worker exits. Close the worker&apos;s connection, or let the lock expire</source>
         <translation>在 1.9.4 到 1.12 版本中，丢失锁的工作进程会每秒重试续期数万次，直到退出。请关闭该工作进程的连接，或等待锁过期</translation>
     </message>
+    <message>
+        <source>the task keeps running, and the same email can be sent twice</source>
+        <translation>任务继续运行，同一封邮件可能被发送两次</translation>
+    </message>
+    <message>
+        <source>the query keeps running, and an additional query can start</source>
+        <translation>查询继续运行，并且可以再启动一个查询</translation>
+    </message>
+    <message>
+        <source>the task keeps running. When it finishes, it deletes the key even if another client holds the lock</source>
+        <translation>任务继续运行。任务结束时会删除该键，即使锁已由其他客户端持有</translation>
+    </message>
+    <message>
+        <source>the server keeps processing the run, and another server can process it at the same time</source>
+        <translation>服务器继续处理该次运行，其他服务器可能同时处理它</translation>
+    </message>
+    <message>
+        <source>the training continues, and another host can train the same network</source>
+        <translation>训练继续进行，另一台主机可以训练同一个神经网络</translation>
+    </message>
+    <message>
+        <source>the fetch continues, and another request can fetch the same route</source>
+        <translation>抓取继续进行，另一个请求可以抓取同一个路由</translation>
+    </message>
+    <message>
+        <source>the user no longer holds the task, and the scheduler can offer it to another user</source>
+        <translation>该用户不再持有此任务，调度器可以将其分配给其他用户</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::AlertControl</name>
@@ -2867,9 +2897,11 @@ are recorded here before anything is sent to a server.</source>
             <numerusform>链完整：%Ln 个条目。</numerusform>
         </translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>Problem: %1. The preceding %2 rows are intact. Preserve the file and find out who had access to it.</source>
-        <translation>发现：%1。其前的 %2 行与写入时一致。请原样保留该文件，并查明谁能访问它。</translation>
+        <translation>
+            <numerusform>发现：%1。其前的 %2 行与写入时一致。请原样保留该文件，并查明谁能访问它。</numerusform>
+        </translation>
     </message>
     <message>
         <source>Time</source>
@@ -2887,9 +2919,11 @@ are recorded here before anything is sent to a server.</source>
         <source>Check that no entry was changed, removed, reordered or inserted</source>
         <translation>检查是否有条目被修改、删除、重排或插入</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>The log has %1 rows. To detect truncation later, keep a copy of the last hash in a safe place: %2</source>
-        <translation>日志共 %1 行。为便于日后发现截断，请妥善保存最后一个哈希值：%2</translation>
+        <translation>
+            <numerusform>日志共 %1 行。为便于日后发现截断，请妥善保存最后一个哈希值：%2</numerusform>
+        </translation>
     </message>
     <message>
         <source>Servers</source>
@@ -2956,9 +2990,11 @@ are recorded here before anything is sent to a server.</source>
         <source>Server: %1</source>
         <translation>服务器：%1</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>Restored %1 of %2 locks.</source>
-        <translation>已恢复 %1 个锁，共 %2 把。</translation>
+        <translation>
+            <numerusform>已恢复 %1 个锁，共 %2 个。</numerusform>
+        </translation>
     </message>
     <message>
         <source>Waiting for the server&apos;s reply</source>
@@ -3258,9 +3294,11 @@ are recorded here before anything is sent to a server.</source>
         <source>value</source>
         <translation>值</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>no token (%1 bytes)</source>
-        <translation>没有令牌（%1 字节）</translation>
+        <translation>
+            <numerusform>没有令牌（%1 字节）</numerusform>
+        </translation>
     </message>
     <message>
         <source>owner</source>
@@ -3312,9 +3350,11 @@ are recorded here before anything is sent to a server.</source>
         <source>holder</source>
         <translation>持有者</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>no token (%1 elements)</source>
-        <translation>没有令牌（%1 个元素）</translation>
+        <translation>
+            <numerusform>没有令牌（%1 个元素）</numerusform>
+        </translation>
     </message>
     <message>
         <source>free</source>
@@ -3352,9 +3392,11 @@ are recorded here before anything is sent to a server.</source>
         <source>EXAMPLE</source>
         <translation>示例</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>complete: %1 of %2 keys scanned, %3 read, in %4</source>
-        <translation>完整：已扫描 %1 / %2 个键，读取 %3 个，用时 %4</translation>
+        <translation>
+            <numerusform>完整：已扫描 %1 / %2 个键，读取 %3 个，用时 %4</numerusform>
+        </translation>
     </message>
     <message>
         <source>FROM</source>
@@ -3416,9 +3458,11 @@ are recorded here before anything is sent to a server.</source>
         <source>REASON</source>
         <translation>原因</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>%1 entries written to %2</source>
-        <translation>已将 %1 个条目写入 %2</translation>
+        <translation>
+            <numerusform>已将 %1 个条目写入 %2</numerusform>
+        </translation>
     </message>
     <message>
         <source>no entries (%1)</source>
@@ -3448,9 +3492,11 @@ are recorded here before anything is sent to a server.</source>
         <source>split</source>
         <translation>分裂</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>%1 of %2 masters up</source>
-        <translation>%2 台主节点中 %1 台可用</translation>
+        <translation>
+            <numerusform>%2 个主节点中 %1 个在线</numerusform>
+        </translation>
     </message>
     <message>
         <source>done</source>
@@ -3468,11 +3514,13 @@ are recorded here before anything is sent to a server.</source>
         <source>%1 s  %2 sections  %3/s  wait p99 %4 ms  %5 waiting  %6 violations</source>
         <translation>%1 秒  %2 个临界区  %3/秒  等待 p99 %4 毫秒  %5 个在等待  %6 次违规</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>%1: %2 sections in %3 s, %4/s
 </source>
-        <translation>%1：%2 个临界区，用时 %3 秒，%4/秒
-</translation>
+        <translation>
+            <numerusform>%1：%2 个临界区，用时 %3 秒，%4/秒
+</numerusform>
+        </translation>
     </message>
     <message>
         <source>fairness %1, longest wait %2 ms, seed %3
@@ -3518,9 +3566,11 @@ are recorded here before anything is sent to a server.</source>
         <source>held</source>
         <translation>守住</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>VIOLATED in %1 of %2 runs</source>
-        <translation>%2 次运行中有 %1 次被破坏</translation>
+        <translation>
+            <numerusform>%2 次运行中有 %1 次被破坏</numerusform>
+        </translation>
     </message>
     <message>
         <source>strategy</source>
@@ -3834,9 +3884,11 @@ are recorded here before anything is sent to a server.</source>
         <source>nothing was recorded at that time</source>
         <translation>那段时间没有录制</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>%1 locks at %2</source>
-        <translation>%2 时有 %1 个锁</translation>
+        <translation>
+            <numerusform>%2 时有 %1 个锁</numerusform>
+        </translation>
     </message>
     <message>
         <source>metrics at %1</source>
@@ -4038,9 +4090,11 @@ are recorded here before anything is sent to a server.</source>
         <source>(restored by entry %1)</source>
         <translation>（由条目 %1 恢复）</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>BROKEN: %1 (%2); the preceding %3 rows are intact</source>
-        <translation>断裂：%1（%2）；其前的 %3 行相符</translation>
+        <translation>
+            <numerusform>断裂：%1（%2）；其前的 %3 行相符</numerusform>
+        </translation>
     </message>
     <message>
         <source>list, verify or export the audit log</source>
@@ -4266,9 +4320,11 @@ are recorded here before anything is sent to a server.</source>
         <source>%1 in db %2 of %3 is no longer treated as a lock</source>
         <translation>%3 的数据库 %2 中的 %1 从现在起不再视为锁</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>%1: %2 families declared, no errors</source>
-        <translation>%1：声明了 %2 个锁库，没有错误</translation>
+        <translation>
+            <numerusform>%1：声明了 %2 个锁库，没有错误</numerusform>
+        </translation>
     </message>
     <message>
         <source>force-release another client&apos;s locks</source>
@@ -4284,7 +4340,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>rate limit: at most N locks per second; Ctrl+C stops after the current lock</source>
-        <translation>每秒最多 N 个锁；Ctrl+C 在两把之间停止</translation>
+        <translation>每秒最多 N 个锁；Ctrl+C 会在处理完当前锁后停止</translation>
     </message>
     <message>
         <source>how long to watch for the next holder (default: 500ms)</source>
@@ -4414,9 +4470,11 @@ are recorded here before anything is sent to a server.</source>
         <source>unknown</source>
         <translation>未知</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>%1 more overlapping holds</source>
-        <translation>另有 %1 次被多个持有者同时持有</translation>
+        <translation>
+            <numerusform>另有 %1 次被多个持有者同时持有</numerusform>
+        </translation>
     </message>
     <message>
         <source>no holds were recorded from %1 to %2</source>
@@ -4522,13 +4580,17 @@ are recorded here before anything is sent to a server.</source>
         <source>the server did not reply to the last renewal in time</source>
         <translation>服务器未及时响应最后一次续期</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>PARTIAL: %1 so far, %2 of about %3 keys scanned</source>
-        <translation>不完整：目前 %1，约 %3 个键中已查看 %2 个</translation>
+        <translation>
+            <numerusform>不完整：目前 %1，约 %3 个键中已查看 %2 个</numerusform>
+        </translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>%1, complete: %2 keys scanned in %3</source>
-        <translation>%1，完整：在 %3 内查看了 %2 个键</translation>
+        <translation>
+            <numerusform>%1，完整：在 %3 内查看了 %2 个键</numerusform>
+        </translation>
     </message>
     <message>
         <source>expected a port, such as 9717 or 0.0.0.0:9717</source>
@@ -4594,9 +4656,11 @@ are recorded here before anything is sent to a server.</source>
         <source>recording resumed</source>
         <translation>录制继续进行</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>%1 events in %2, saved in %3</source>
-        <translation>%2 内 %1 个事件，保存在 %3</translation>
+        <translation>
+            <numerusform>%2 内 %1 个事件，保存在 %3</numerusform>
+        </translation>
     </message>
     <message>
         <source>release a lock using its token</source>
@@ -4846,11 +4910,13 @@ are recorded here before anything is sent to a server.</source>
         <translation>%1 次尝试，%2 次被拒，%3 次超时，%4 次失去，%5 个错误，%6 个结果未知
 </translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>fencing blocked %1 stale writes that would otherwise have succeeded
 </source>
-        <translation>防护令牌拦下了 %1 次本会落地的过期写入
-</translation>
+        <translation>
+            <numerusform>防护令牌拦下了 %1 次本会落地的过期写入
+</numerusform>
+        </translation>
     </message>
     <message>
         <source>VIOLATED: %1 overlaps, %2 lost updates, %3 deletions of another client&apos;s lock, %4 orphans, %5 in total
@@ -5038,9 +5104,11 @@ are recorded here before anything is sent to a server.</source>
         <source>the server sends no keyspace events: %1 (use --enable-notifications to enable them)</source>
         <translation>服务器不发送键空间事件：%1（--enable-notifications 可打开它们）</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>%1 was reloaded: %2 families declared</source>
-        <translation>已重新读取 %1：声明了 %2 个锁库</translation>
+        <translation>
+            <numerusform>已重新读取 %1：声明了 %2 个锁库</numerusform>
+        </translation>
     </message>
     <message>
         <source>%1 has errors: the previously loaded families remain in use</source>
@@ -5050,9 +5118,11 @@ are recorded here before anything is sent to a server.</source>
         <source>the server is responding again</source>
         <translation>服务器恢复响应</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>%1 events were dropped because the buffer was full</source>
-        <translation>略过了 %1 个事件：到来的数量超出了可保存的数量</translation>
+        <translation>
+            <numerusform>略过了 %1 个事件：到来的数量超出了可保存的数量</numerusform>
+        </translation>
     </message>
     <message>
         <source>replay a recording instead of watching a server</source>
@@ -5156,7 +5226,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1 matching (total: %2)</source>
-        <translation>%1 把符合过滤器，共 %2</translation>
+        <translation>%1 个符合筛选条件，共 %2 个</translation>
     </message>
     <message>
         <source>%1 possibly stuck (!)</source>
@@ -5262,13 +5332,17 @@ are recorded here before anything is sent to a server.</source>
         <source>%1 (use --deep to read these keys)</source>
         <translation>%1（--deep 可读取它们）</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>PARTIAL: %1 on this server, and possibly more on other servers; %2 keys scanned in %3</source>
-        <translation>不完整：此处 %1，其他地方可能还有；%3 内查看了 %2 个键</translation>
+        <translation>
+            <numerusform>不完整：此处 %1，其他地方可能还有；%3 内查看了 %2 个键</numerusform>
+        </translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>PARTIAL: %1; %2 keys scanned in %3; some keys could not be read</source>
-        <translation>不完整：%1，%3 内查看了 %2 个键，且并非全部可读</translation>
+        <translation>
+            <numerusform>不完整：%1，%3 内查看了 %2 个键，且并非全部可读</numerusform>
+        </translation>
     </message>
     <message>
         <source>record overnight to a separate file</source>
@@ -5534,9 +5608,11 @@ are recorded here before anything is sent to a server.</source>
         <source>Esc deselect</source>
         <translation>Esc 取消选择</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>PAUSED, %1 changes pending (press Space to resume)</source>
-        <translation>已暂停，%1 个变更待显示（按空格继续）</translation>
+        <translation>
+            <numerusform>已暂停，%1 个变更待显示（按空格继续）</numerusform>
+        </translation>
     </message>
     <message>
         <source>No locks match yet. The scan is still in progress</source>
@@ -5602,9 +5678,11 @@ are recorded here before anything is sent to a server.</source>
         <source>Locks</source>
         <translation>锁</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>Released %1 of %2 locks.</source>
-        <translation>已释放 %1 个锁，共 %2 把。</translation>
+        <translation>
+            <numerusform>已释放 %1 个锁，共 %2 个。</numerusform>
+        </translation>
     </message>
     <message>
         <source>The server&apos;s current load makes a trace risky. Press F to trace anyway.</source>
@@ -5622,19 +5700,23 @@ are recorded here before anything is sent to a server.</source>
         <source>NOT TESTED</source>
         <translation>未测试</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>each value is the mean of %1 interleaved runs, with a 95% confidence interval (Student&apos;s t); seeds start at %2
 </source>
-        <translation>每个值为 %1 次交替运行的均值，附 95% 置信区间（t 分布）；种子从 %2 开始
-</translation>
+        <translation>
+            <numerusform>每个值为 %1 次交替运行的均值，附 95% 置信区间（t 分布）；种子从 %2 开始
+</numerusform>
+        </translation>
     </message>
     <message>
         <source>passwords were not imported, so you will be prompted for them. Delete the export file when you no longer need it</source>
         <translation>未导入密码，连接时会提示输入。不再需要导出文件时请将其删除</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>imported from %1: %2 connections saved, %3 already present, %4 unusable</source>
-        <translation>已从 %1 导入：保存 %2 个连接，%3 个已存在，%4 个无法使用</translation>
+        <translation>
+            <numerusform>已从 %1 导入：保存 %2 个连接，%3 个已存在，%4 个无法使用</numerusform>
+        </translation>
     </message>
     <message>
         <source>export the connections without passwords, to share them with a colleague</source>
@@ -6080,9 +6162,11 @@ are recorded here before anything is sent to a server.</source>
         <source>import connections (without passwords) from a file exported by RedisInsight, RESP.app, Another Redis Desktop Manager, Tiny RDM or connections --json</source>
         <translation>导入由 RedisInsight、RESP.app、Another Redis Desktop Manager、Tiny RDM 或 connections --json 导出的连接（不含密码）</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>only a SAMPLE: %1 of about %2 keys scanned, %3 read, in %4</source>
-        <translation>仅为抽样：已扫描约 %2 个键中的 %1 个，读取 %3 个，用时 %4</translation>
+        <translation>
+            <numerusform>仅为抽样：已扫描约 %2 个键中的 %1 个，读取 %3 个，用时 %4</numerusform>
+        </translation>
     </message>
     <message>
         <source>%1: only %2 of %3 holders were read. To release the lock of an unlisted holder, pass the KEY and --expect-token TOKEN</source>
@@ -6120,13 +6204,11 @@ are recorded here before anything is sent to a server.</source>
         <source>MONITOR slows the server down, and no terminal is available for confirmation; add --yes</source>
         <translation>MONITOR 会拖慢服务器，且没有可用于确认的终端；请添加 --yes</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>Waiters are unknown for %1 of %2 locks because most libraries do not record them in Redis. Use the trace command to find them.</source>
-        <translation>%2 个锁中有 %1 把的等待者未知。大多数锁库不在 Redis 中保存等待者；trace 命令可以找到它们。</translation>
-    </message>
-    <message>
-        <source>whole: %1 entries in %2 rows (%3); head %4</source>
-        <translation>完整：%2 行中共 %1 条记录（%3）；链头 %4</translation>
+        <translation>
+            <numerusform>%2 个锁中有 %1 个的等待者未知。大多数锁库不在 Redis 中保存等待者；trace 命令可以找到它们。</numerusform>
+        </translation>
     </message>
     <message>
         <source>with --metrics: if the port is in use, keep recording and retry the port instead of exiting</source>
@@ -6179,6 +6261,22 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>put -- before the adapter&apos;s command: lockscope-cli stress %1 -- %2</source>
         <translation>请在适配器命令前加上 --：lockscope-cli stress %1 -- %2</translation>
+    </message>
+    <message>
+        <source>whole: %1 in %2 (%3); head %4</source>
+        <translation>完整：%1，共 %2（%3）；链头 %4</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 entries</source>
+        <translation>
+            <numerusform>%1 条</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 rows</source>
+        <translation>
+            <numerusform>%1 行</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -6251,13 +6349,17 @@ are recorded here before anything is sent to a server.</source>
             <numerusform>轮流 %Ln 次运行</numerusform>
         </translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>%1 violations</source>
-        <translation>被破坏 %1 次</translation>
+        <translation>
+            <numerusform>被破坏 %1 次</numerusform>
+        </translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>violations in %1 of %2 runs</source>
-        <translation>被破坏，%1/%2</translation>
+        <translation>
+            <numerusform>被破坏，%1/%2</numerusform>
+        </translation>
     </message>
     <message>
         <source>From</source>
@@ -6382,13 +6484,17 @@ are recorded here before anything is sent to a server.</source>
 </context>
 <context>
     <name>lockscope::CompletenessStrip</name>
-    <message>
+    <message numerus="yes">
         <source>%1 of about %2 keys scanned</source>
-        <translation>约 %2 个键中已扫描 %1 个</translation>
+        <translation>
+            <numerusform>约 %2 个键中已扫描 %1 个</numerusform>
+        </translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>%1 keys scanned</source>
-        <translation>已扫描 %1 个键</translation>
+        <translation>
+            <numerusform>已扫描 %1 个键</numerusform>
+        </translation>
     </message>
     <message>
         <source>%1 ago</source>
@@ -6450,9 +6556,11 @@ are recorded here before anything is sent to a server.</source>
         <source>%1 of them not readable by this user</source>
         <translation>其中 %1 个此用户无法读取</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>%1 databases skipped</source>
-        <translation>略过了 %1 个数据库</translation>
+        <translation>
+            <numerusform>略过了 %1 个数据库</numerusform>
+        </translation>
     </message>
     <message>
         <source>Scan progress</source>
@@ -6972,9 +7080,11 @@ are recorded here before anything is sent to a server.</source>
         <source>connecting</source>
         <translation>正在连接</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>%1 of %2 masters up</source>
-        <translation>%2 个主节点中 %1 个在线</translation>
+        <translation>
+            <numerusform>%2 个主节点中 %1 个在线</numerusform>
+        </translation>
     </message>
     <message>
         <source>dbs %1</source>
@@ -7342,6 +7452,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
 </context>
 <context>
+    <name>lockscope::DataSize</name>
+    <message numerus="yes">
+        <source>%n bytes</source>
+        <translation>
+            <numerusform>%n 字节</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>lockscope::Databases</name>
     <message>
         <source>you can specify at most %1 databases; to select every database, use &apos;all&apos;</source>
@@ -7678,6 +7797,18 @@ are recorded here before anything is sent to a server.</source>
         <source>the server restarted and lost its locks. Other clients can now acquire them, even though the original holders may still be running</source>
         <translation>服务器重启后丢失了锁。其他客户端现在可以获取这些锁，而原持有者可能仍在运行</translation>
     </message>
+    <message>
+        <source>the file is in use</source>
+        <translation>文件正被占用</translation>
+    </message>
+    <message>
+        <source>the file can still be read</source>
+        <translation>仍可读取该文件</translation>
+    </message>
+    <message>
+        <source>to write to it, stop the other program first</source>
+        <translation>如需写入，请先停止另一个程序</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Doctor</name>
@@ -7753,9 +7884,11 @@ are recorded here before anything is sent to a server.</source>
         <source>Slow scripts</source>
         <translation>慢脚本</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>%1 entries</source>
-        <translation>%1 条</translation>
+        <translation>
+            <numerusform>%1 条</numerusform>
+        </translation>
     </message>
     <message>
         <source>LATENCY LATEST: up to %1 ms (%2)</source>
@@ -7845,9 +7978,11 @@ are recorded here before anything is sent to a server.</source>
         <source>connected_slaves 0</source>
         <translation>connected_slaves 0</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>%1 replicas, replication is asynchronous</source>
-        <translation>%1 个副本，复制是异步的</translation>
+        <translation>
+            <numerusform>%1 个副本，复制是异步的</numerusform>
+        </translation>
     </message>
     <message>
         <source>An isolated master stops granting locks</source>
@@ -7865,9 +8000,11 @@ are recorded here before anything is sent to a server.</source>
         <source>Locks without a TTL</source>
         <translation>没有 TTL 的锁</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>%1 locks in %2</source>
-        <translation>%1 个锁；%2</translation>
+        <translation>
+            <numerusform>%1 个锁；%2</numerusform>
+        </translation>
     </message>
     <message>
         <source>The Sentinels can agree on a failover</source>
@@ -7969,9 +8106,11 @@ are recorded here before anything is sent to a server.</source>
         <source>Subscriber buffer limits</source>
         <translation>订阅者的限制</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>, %1 clients disconnected since startup</source>
-        <translation>，启动以来断开了 %1 个客户端</translation>
+        <translation>
+            <numerusform>，启动以来断开了 %1 个客户端</numerusform>
+        </translation>
     </message>
     <message>
         <source>Subscriber buffers can absorb short bursts</source>
@@ -8041,9 +8180,11 @@ are recorded here before anything is sent to a server.</source>
         <source>not reported</source>
         <translation>未告知</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>, %1 keys evicted since startup</source>
-        <translation>，启动以来驱逐了 %1 个键</translation>
+        <translation>
+            <numerusform>，启动以来驱逐了 %1 个键</numerusform>
+        </translation>
     </message>
     <message>
         <source>Lock eviction</source>
@@ -8421,9 +8562,11 @@ are recorded here before anything is sent to a server.</source>
         <source>A Sentinel in the URI is unreachable</source>
         <translation>URI 中有一个 Sentinel 无法到达</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>%1 keys, all scanned</source>
-        <translation>%1 个键，全部看过</translation>
+        <translation>
+            <numerusform>%1 个键，全部看过</numerusform>
+        </translation>
     </message>
     <message>
         <source>No locks were found</source>
@@ -8545,9 +8688,11 @@ are recorded here before anything is sent to a server.</source>
         <source>Clients configured with the same addresses must rely on the other Sentinels, and one fewer Sentinel can vote on a failover.</source>
         <translation>配置了相同地址的客户端只能通过其他 Sentinel 找到主节点，故障转移也少了一票。</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>%1 of %2 locks (%3), found in %4</source>
-        <translation>%2 个锁中的 %1 个：%3；%4</translation>
+        <translation>
+            <numerusform>%2 个锁中的 %1 个：%3；%4</numerusform>
+        </translation>
     </message>
     <message>
         <source>changes are detected with CLIENT TRACKING, so releases and expirations are inferred</source>
@@ -8789,9 +8934,11 @@ are recorded here before anything is sent to a server.</source>
         <source>ACL GETUSER default shows the nopass flag</source>
         <translation>ACL GETUSER default 有 nopass 标志</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>%1 of the %2 most recent entries; the slowest took %3 ms</source>
-        <translation>最新 %2 条中有 %1 条，最慢的用了 %3 毫秒</translation>
+        <translation>
+            <numerusform>最新 %2 条中有 %1 条，最慢的用了 %3 毫秒</numerusform>
+        </translation>
     </message>
     <message>
         <source>Enable monitoring of stalls longer than 100 ms.</source>
@@ -9105,6 +9252,14 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>similar keys exist for longer than locks usually do, so they probably store identifiers</source>
         <translation>同类键的存活时间比通常的锁更长，可能保存的是标识符</translation>
+    </message>
+    <message>
+        <source>the key name and the TTL suggest a lockout after failed sign-in attempts</source>
+        <translation>键名和 TTL 表明这可能是登录失败后的账号锁定</translation>
+    </message>
+    <message>
+        <source>the value may be a status rather than a lock</source>
+        <translation>该值可能是状态，而不是锁</translation>
     </message>
 </context>
 <context>
@@ -9910,9 +10065,11 @@ are recorded here before anything is sent to a server.</source>
         <source>Connect to a server to see which of its keys match.</source>
         <translation>连接服务器即可查看哪些键匹配。</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>%L1 of %L2 keys scanned</source>
-        <translation>已扫描 %L2 个键中的 %L1 个</translation>
+        <translation>
+            <numerusform>已扫描 %L2 个键中的 %L1 个</numerusform>
+        </translation>
     </message>
     <message>
         <source>%L1 matching</source>
@@ -10096,7 +10253,7 @@ are recorded here before anything is sent to a server.</source>
     <message numerus="yes">
         <source>%1 of %Ln locks</source>
         <translation>
-            <numerusform>%Ln 个锁中的 %1 把</numerusform>
+            <numerusform>%Ln 个锁中的 %1 个</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -10150,14 +10307,14 @@ are recorded here before anything is sent to a server.</source>
         <source>%Ln possibly stuck</source>
         <comment>locks</comment>
         <translation>
-            <numerusform>%Ln 把可能卡住</numerusform>
+            <numerusform>%Ln 个可能卡住</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%Ln possible locks</source>
         <comment>keys</comment>
         <translation>
-            <numerusform>%Ln 把疑似锁</numerusform>
+            <numerusform>%Ln 个疑似锁</numerusform>
         </translation>
     </message>
     <message>
@@ -10285,9 +10442,11 @@ are recorded here before anything is sent to a server.</source>
         <source>Without TTL</source>
         <translation>无 TTL</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>%L1 of %L2 keys scanned, %L3 read</source>
-        <translation>已扫描 %L1 / %L2 个键，读取 %L3 个</translation>
+        <translation>
+            <numerusform>已扫描 %L1 / %L2 个键，读取 %L3 个</numerusform>
+        </translation>
     </message>
     <message>
         <source>Complete: %1</source>
@@ -10303,9 +10462,11 @@ are recorded here before anything is sent to a server.</source>
         <translation>例如：
 %1</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>%1, %2, %3 locks seen, confidence %4</source>
-        <translation>%1，%2，发现 %3 个锁，置信度 %4</translation>
+        <translation>
+            <numerusform>%1，%2，发现 %3 个锁，置信度 %4</numerusform>
+        </translation>
     </message>
     <message>
         <source>Search a&amp;gain</source>
@@ -10516,9 +10677,11 @@ are recorded here before anything is sent to a server.</source>
         <source>Co&amp;nfirm:</source>
         <translation>确认(&amp;N)：</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>&amp;Force-release %1 locks</source>
-        <translation>强制释放 %1 个锁（&amp;F）</translation>
+        <translation>
+            <numerusform>强制释放 %1 个锁（&amp;F）</numerusform>
+        </translation>
     </message>
     <message>
         <source>Try aga&amp;in</source>
@@ -10616,10 +10779,6 @@ are recorded here before anything is sent to a server.</source>
         <source>Server: %1</source>
         <translation>服务器：%1</translation>
     </message>
-    <message>
-        <source>This batch covers %1 of the %2 selected locks (%3 remaining).</source>
-        <translation>本批包含所选 %2 个锁中的 %1 个（剩余 %3 个）。</translation>
-    </message>
     <message numerus="yes">
         <source>The safety limit is %n locks per action. You can change it in Preferences.</source>
         <translation>
@@ -10651,6 +10810,10 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Restores the previous token if you still hold the lock with your token</source>
         <translation>若您的令牌仍在，则恢复旧令牌</translation>
+    </message>
+    <message>
+        <source>Batch %1 of %2: %3 of the %4 selected locks (%5 remaining).</source>
+        <translation>第 %1 批，共 %2 批：所选 %4 个锁中的 %3 个（剩余 %5 个）。</translation>
     </message>
 </context>
 <context>
@@ -11180,17 +11343,21 @@ are recorded here before anything is sent to a server.</source>
         <source>entry %1 and all later entries were removed</source>
         <translation>条目 %1 及其后的内容被截断</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>the rows after row %1 were removed; the log previously had %2 rows</source>
-        <translation>第 %1 行之后被截断；原有 %2 行</translation>
+        <translation>
+            <numerusform>第 %1 行之后被截断；原有 %2 行</numerusform>
+        </translation>
     </message>
     <message>
         <source>entry %1 is not linked to the previous entry in the hash chain</source>
         <translation>条目 %1 在哈希链中未链接到前一条目</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>the file is missing; it previously contained %1 rows</source>
-        <translation>文件缺失；它此前包含 %1 行</translation>
+        <translation>
+            <numerusform>文件缺失；它此前包含 %1 行</numerusform>
+        </translation>
     </message>
     <message>
         <source>cannot check whether the log was truncated, because its checkpoint file %1 is corrupt. The checkpoint file will be recreated when the next entry is written</source>
@@ -11400,6 +11567,18 @@ are recorded here before anything is sent to a server.</source>
         <source>No matching holds were recorded, but the recording is incomplete (see below).</source>
         <translation>没有记录到匹配的持有，但记录不完整。见下文。</translation>
     </message>
+    <message>
+        <source>Tokens are recorded as #fingerprints. To find a holder, paste its whole token above.</source>
+        <translation>令牌以 #指纹 的形式记录。要查找持有者，请在上方粘贴其完整令牌。</translation>
+    </message>
+    <message>
+        <source>Record token &amp;prefixes…</source>
+        <translation>录制令牌前缀(&amp;P)…</translation>
+    </message>
+    <message>
+        <source>Opens Preferences, where you can record the start of each token to search for it in application logs</source>
+        <translation>打开首选项，可在其中选择录制每个令牌的开头部分，以便在应用日志中搜索</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::HoldEnd</name>
@@ -11607,9 +11786,11 @@ are recorded here before anything is sent to a server.</source>
         <source>Probably still connected: %1.</source>
         <translation>现在很可能已连接：%1。</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>None of the %1 open connections appears to belong to this holder. This does not prove that the holder is gone.</source>
-        <translation>%1 个打开的连接中没有一个像是此持有者的（仅为提示）。</translation>
+        <translation>
+            <numerusform>%1 个打开的连接中没有一个像是此持有者的（仅为提示）。</numerusform>
+        </translation>
     </message>
     <message>
         <source>Unknown: the token does not identify a client.</source>
@@ -12461,9 +12642,11 @@ are recorded here before anything is sent to a server.</source>
         <source>Nothing was tested, because no critical section was checked.</source>
         <translation>没有检查任何临界区，因此未得出测试结论。</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>%1 passed: no violations in %2 sections.</source>
-        <translation>%1 通过：%2 个临界区中没有违规。</translation>
+        <translation>
+            <numerusform>%1 通过：%2 个临界区中没有违规。</numerusform>
+        </translation>
     </message>
     <message>
         <source>A client paused for %1, which is longer than the lock&apos;s TTL of %2. Use fencing tokens.</source>
@@ -12538,9 +12721,11 @@ are recorded here before anything is sent to a server.</source>
         <source>violation</source>
         <translation>破坏</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>%1 of %2 clients</source>
-        <translation>%2 个客户端中的 %1 个</translation>
+        <translation>
+            <numerusform>%2 个客户端中的 %1 个</numerusform>
+        </translation>
     </message>
     <message>
         <source>Client lanes</source>
@@ -13040,9 +13225,11 @@ are recorded here before anything is sent to a server.</source>
         <source>the key does not exist</source>
         <translation>键不存在</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>%1, %2 bytes</source>
-        <translation>%1，%2 字节</translation>
+        <translation>
+            <numerusform>%1，%2 字节</numerusform>
+        </translation>
     </message>
     <message>
         <source>could not be read: %1</source>
@@ -14160,6 +14347,18 @@ are recorded here before anything is sent to a server.</source>
         <source>Two holders overlapped.</source>
         <translation>两个持有者同时持有该锁。</translation>
     </message>
+    <message>
+        <source>Token prefix: %1</source>
+        <translation>令牌前缀：%1</translation>
+    </message>
+    <message>
+        <source>Token fingerprint: %1</source>
+        <translation>令牌指纹：%1</translation>
+    </message>
+    <message>
+        <source>Token created: %1</source>
+        <translation>令牌创建时间：%1</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::PlainThread</name>
@@ -14576,6 +14775,10 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Deletes the key if it still holds this token. The job may already have finished, because lockAtLeastFor can keep the lock held after the job ends. If the job is still running, it is not notified, and a second instance may start.</source>
         <translation>如果键仍持有此令牌，则删除它。作业可能已经结束：此时锁只是为 lockAtLeastFor 而保留。仍在运行的作业不会得到通知，同一作业可能再次启动。</translation>
+    </message>
+    <message>
+        <source>Deletes the fields `lock` and `hostname` if this host still holds the lock. The network is kept.</source>
+        <translation>如果此主机仍持有锁，则删除字段 `lock` 和 `hostname`。神经网络数据会保留。</translation>
     </message>
 </context>
 <context>
@@ -15120,6 +15323,10 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Locks to release. Clear a check box to skip a lock.</source>
         <translation>锁，每个带有可排除的复选框</translation>
+    </message>
+    <message>
+        <source>unconfirmed</source>
+        <translation>未确认</translation>
     </message>
 </context>
 <context>
@@ -16325,6 +16532,50 @@ are recorded here before anything is sent to a server.</source>
         <source>a hash whose name is `lockf` or `lockp` followed by an inode number, and whose fields identify the session and lock owner</source>
         <translation>名为 `lockf` 或 `lockp` 加 inode 编号的哈希，其字段标识会话和锁持有者</translation>
     </message>
+    <message>
+        <source>the value is a record of who acquired a lock, or when</source>
+        <translation>值记录了加锁者或加锁时间</translation>
+    </message>
+    <message>
+        <source>the value indicates a locked state</source>
+        <translation>值表示已锁定状态</translation>
+    </message>
+    <message>
+        <source>the value indicates work in progress, and the key has a TTL</source>
+        <translation>值表示任务正在进行，且键有 TTL</translation>
+    </message>
+    <message>
+        <source>a flag and a short TTL</source>
+        <translation>标志值和较短的 TTL</translation>
+    </message>
+    <message>
+        <source>a key prefixed with `send_email_notif_` and an issue ID that has a TTL</source>
+        <translation>以 `send_email_notif_` 和 issue ID 为前缀且有 TTL 的键</translation>
+    </message>
+    <message>
+        <source>a sorted set of running queries for one PostHog team or organization</source>
+        <translation>记录某个 PostHog 团队或组织正在运行的查询的有序集合</translation>
+    </message>
+    <message>
+        <source>a cache entry whose name and value are the type name of a nopCommerce task</source>
+        <translation>名称和值均为 nopCommerce 任务类型名的缓存条目</translation>
+    </message>
+    <message>
+        <source>a key prefixed with `api:workflow:engine:` that has a TTL and is named after a workflow run</source>
+        <translation>以 `api:workflow:engine:` 为前缀、有 TTL 且以工作流运行 ID 命名的键</translation>
+    </message>
+    <message>
+        <source>a neural network&apos;s hash with the fields `lock` and `hostname`</source>
+        <translation>神经网络的哈希，含有字段 `lock` 和 `hostname`</translation>
+    </message>
+    <message>
+        <source>a key prefixed with `rsshub:path-requested:` whose value is 1</source>
+        <translation>前缀为 `rsshub:path-requested:` 且值为 1 的键</translation>
+    </message>
+    <message>
+        <source>a hash of the users who are working on one PYBOSSA task</source>
+        <translation>记录正在处理某个 PYBOSSA 任务的用户的哈希</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::RunView</name>
@@ -16392,13 +16643,17 @@ are recorded here before anything is sent to a server.</source>
         <source>None so far.</source>
         <translation>目前没有。</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>%1 sections</source>
-        <translation>%1 个临界区</translation>
+        <translation>
+            <numerusform>%1 个临界区</numerusform>
+        </translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>Fencing blocked %1 stale writes.</source>
-        <translation>防护令牌挡住了 %1 次过期写入。</translation>
+        <translation>
+            <numerusform>防护令牌挡住了 %1 次过期写入。</numerusform>
+        </translation>
     </message>
     <message>
         <source>No keys were left behind.</source>
@@ -16435,10 +16690,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Checking linearizability…</source>
         <translation>正在检查操作的顺序…</translation>
-    </message>
-    <message>
-        <source>%1 of %2 clients are waiting, and %3 hold a lock.</source>
-        <translation>%2 个客户端中 %1 个在等待，%3 个持有锁。</translation>
     </message>
     <message>
         <source>The run was stopped early.</source>
@@ -16487,6 +16738,10 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>选择策略和负载，然后开始。
 
 实验室让虚拟客户端争用锁，制造你要的故障，并监视每个临界区：锁守住了吗？有多快？</translation>
+    </message>
+    <message>
+        <source>Waiting: %1 of %2. Holding a lock: %3.</source>
+        <translation>等待中：%1 / %2。持有锁：%3。</translation>
     </message>
 </context>
 <context>
@@ -16630,9 +16885,11 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <source>%1 behind, last contact %2 s ago</source>
         <translation>落后 %1，%2 秒前最后一次有响应</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>scanned on %1 replicas (worst lag: %2)</source>
-        <translation>在 %1 个副本上扫描（最差：%2）</translation>
+        <translation>
+            <numerusform>在 %1 个副本上扫描（最差：%2）</numerusform>
+        </translation>
     </message>
     <message>
         <source>Locks found on a replica are confirmed on the master before they are shown. Locks that have not been replicated yet are detected through the master&apos;s notifications or by a later scan.</source>
@@ -16806,13 +17063,17 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <source>the server does not permit CLIENT LIST</source>
         <translation>服务器不允许 CLIENT LIST</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>partial: %1 locks so far</source>
-        <translation>不完整：目前 %1 个锁</translation>
+        <translation>
+            <numerusform>不完整：目前 %1 个锁</numerusform>
+        </translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>%1 of %2 keys</source>
-        <translation>%1 / %2 个键</translation>
+        <translation>
+            <numerusform>%1 / %2 个键</numerusform>
+        </translation>
     </message>
     <message>
         <source>none open</source>
@@ -16960,9 +17221,11 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <source>not checked yet</source>
         <translation>尚未查看</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>complete: %1 locks, last scan finished %2 ago</source>
-        <translation>完整：%1 个锁，上次扫描结束于 %2前</translation>
+        <translation>
+            <numerusform>完整：%1 个锁，上次扫描结束于 %2前</numerusform>
+        </translation>
     </message>
     <message>
         <source>scan %1: %2 in %3</source>
@@ -17002,7 +17265,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Progress:</source>
-        <translation>扫描：</translation>
+        <translation>进度：</translation>
     </message>
     <message>
         <source>Change detection:</source>
@@ -17045,10 +17308,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>启动以来 %1</translation>
     </message>
     <message>
-        <source>No known lock scripts were found.</source>
-        <translation>没有留下 Lockscope 所知脚本的锁库。</translation>
-    </message>
-    <message>
         <source>too many clients to list without blocking the server</source>
         <translation>太多，列出会拖慢它们</translation>
     </message>
@@ -17061,20 +17320,24 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>第 %1 次扫描进行中：%2</translation>
     </message>
     <message>
-        <source>Based on the scripts that the server has cached since it started (SCRIPT EXISTS)</source>
-        <translation>依据服务器启动以来记住的脚本（SCRIPT EXISTS）</translation>
-    </message>
-    <message>
-        <source>Measured with a PING every two seconds while this page is open</source>
-        <translation>此页面打开时，每两秒用 PING 测量一次</translation>
-    </message>
-    <message>
         <source>No metrics yet. Metrics appear one second after Lockscope connects.</source>
         <translation>尚无数据：连接建立后一秒出现。</translation>
     </message>
     <message>
         <source>no memory limit is set, so nothing is evicted</source>
         <translation>没有上限，不会淘汰</translation>
+    </message>
+    <message>
+        <source>Based on the scripts that the server has cached since it started (SCRIPT EXISTS). A script does not identify the version of its library.</source>
+        <translation>依据服务器启动以来缓存的脚本（SCRIPT EXISTS）。无法通过脚本确定库的版本。</translation>
+    </message>
+    <message>
+        <source>Time from sending a command to receiving its reply</source>
+        <translation>从发送命令到收到回复的时间</translation>
+    </message>
+    <message>
+        <source>No known lock scripts were cached when Lockscope connected.</source>
+        <translation>Lockscope 连接时，服务器未缓存任何已知的锁脚本。</translation>
     </message>
 </context>
 <context>
@@ -17288,10 +17551,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>负载</translation>
     </message>
     <message>
-        <source>%1 clients, %2 keys, TTL %3 ms, hold %4 to %5 ms</source>
-        <translation>%1 个客户端，%2 个键，TTL %3 毫秒，持锁 %4 到 %5 毫秒</translation>
-    </message>
-    <message>
         <source>Fault</source>
         <translation>故障</translation>
     </message>
@@ -17447,9 +17706,11 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <source>Faults were injected manually, so the seed alone does not reproduce this run.</source>
         <translation>有手动触发的故障：仅凭种子不能重现这次运行。</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>%1 violations in %2 critical sections.</source>
-        <translation>已被破坏：%2 个临界区中有 %1 次。</translation>
+        <translation>
+            <numerusform>已被破坏：%2 个临界区中有 %1 次。</numerusform>
+        </translation>
     </message>
     <message>
         <source>%1, %2 per second</source>
@@ -17463,13 +17724,17 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <source>%1 errors, %2 writes with unknown outcome</source>
         <translation>%1 个错误，%2 次写入结果未知</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>%1 succeeded, %2 blocked by fencing, %3 updates lost</source>
-        <translation>%1 次落地，%2 次被防护令牌拦下，%3 次更新丢失</translation>
+        <translation>
+            <numerusform>%1 次落地，%2 次被防护令牌拦下，%3 次更新丢失</numerusform>
+        </translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>Jain&apos;s index %1, longest wait %2 ms, %3 clients never acquired a lock</source>
-        <translation>Jain 指数 %1，最长等待 %2 毫秒，%3 个客户端从未取得锁</translation>
+        <translation>
+            <numerusform>Jain 指数 %1，最长等待 %2 毫秒，%3 个客户端从未取得锁</numerusform>
+        </translation>
     </message>
     <message>
         <source>total wait for a lock</source>
@@ -17923,9 +18188,11 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <source>clock-jump only shifts simulated clocks, so it cannot affect an adapter process</source>
         <translation>clock-jump 只改变模拟时钟，无法影响适配器进程</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>%1: no such node; there are %2 servers, numbered from node=0</source>
-        <translation>%1：没有此节点；共有 %2 台服务器，从 node=0 开始编号</translation>
+        <translation>
+            <numerusform>%1：没有此节点；共有 %2 台服务器，从 node=0 开始编号</numerusform>
+        </translation>
     </message>
     <message>
         <source>unknown strategy &apos;%1&apos;; valid strategies: %2</source>
@@ -17935,13 +18202,17 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <source>Not tested: no critical section was checked.</source>
         <translation>未测试：没有检查任何临界区。</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>No violations in %1 critical sections.</source>
-        <translation>%1 个临界区中没有违规。</translation>
+        <translation>
+            <numerusform>%1 个临界区中没有违规。</numerusform>
+        </translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>%1 lost before release, %2 held past the TTL (by up to %3 ms), %4 renewals</source>
-        <translation>%1 个在释放前丢失，%2 个持有超过 TTL（最多超出 %3 毫秒），%4 次续期</translation>
+        <translation>
+            <numerusform>%1 个在释放前丢失，%2 个持有超过 TTL（最多超出 %3 毫秒），%4 次续期</numerusform>
+        </translation>
     </message>
     <message>
         <source>Bad habits</source>
@@ -18078,6 +18349,22 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>No violations occurred, but not every requested fault was injected.</source>
         <translation>未发生违规，但部分指定的故障未注入。</translation>
+    </message>
+    <message>
+        <source>%1, %2, TTL %3 ms, hold %4 to %5 ms</source>
+        <translation>%1，%2，TTL %3 毫秒，持锁 %4 到 %5 毫秒</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 clients</source>
+        <translation>
+            <numerusform>%1 个客户端</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 keys</source>
+        <translation>
+            <numerusform>%1 个键</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -18228,7 +18515,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>The lock service granted the lock to both clients.</source>
-        <translation>锁服务个锁给了双方。</translation>
+        <translation>锁服务将锁授予了两个客户端。</translation>
     </message>
     <message numerus="yes">
         <source>%Ln deletions of another client&apos;s lock</source>
@@ -18690,6 +18977,10 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>This holder acquired the lock after you made your selection. The release will apply to the new holder&apos;s lock.</source>
         <translation>此持有者在您选择之后才获取该锁。释放将作用于这个新持有者。</translation>
+    </message>
+    <message>
+        <source>Unknown: the server has not confirmed this lock.</source>
+        <translation>未知：服务器尚未确认此锁。</translation>
     </message>
 </context>
 <context>
@@ -19698,9 +19989,11 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <source>Score</source>
         <translation>分值</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>%1, %2 bytes</source>
-        <translation>%1，%2 字节</translation>
+        <translation>
+            <numerusform>%1，%2 字节</numerusform>
+        </translation>
     </message>
     <message>
         <source>%1, elements: %2</source>
@@ -19718,9 +20011,11 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <source>Bytes %1 to %2 of %3</source>
         <translation>第 %1 至 %2 字节，共 %3</translation>
     </message>
-    <message>
+    <message numerus="yes">
         <source>%1 of %2 elements</source>
-        <translation>%1 / %2 个元素</translation>
+        <translation>
+            <numerusform>%1 / %2 个元素</numerusform>
+        </translation>
     </message>
     <message>
         <source>Value in hexadecimal</source>
@@ -19969,6 +20264,22 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>In version 8 of the gem, jobs block in BLMOVE, and CLIENT LIST does not show which key they are waiting for. Version 9 does not store waiters.</source>
         <translation>在该 gem 的版本 8 中，作业阻塞在 BLMOVE 上，CLIENT LIST 不显示它们等待的键。版本 9 不保存等待者。</translation>
+    </message>
+    <message>
+        <source>There are no waiters: the run is queued again if its lock is held.</source>
+        <translation>没有等待者：如果锁已被持有，该次运行会重新入队。</translation>
+    </message>
+    <message>
+        <source>There are no waiters: a worker skips the training if the lock is held.</source>
+        <translation>没有等待者：如果锁已被持有，工作进程会跳过训练。</translation>
+    </message>
+    <message>
+        <source>Waiting requests poll the key every 6 seconds.</source>
+        <translation>等待中的请求每 6 秒轮询一次该键。</translation>
+    </message>
+    <message>
+        <source>There are no waiters: the scheduler offers another task.</source>
+        <translation>没有等待者：调度器会分配另一个任务。</translation>
     </message>
 </context>
 <context>
