@@ -116,6 +116,13 @@ bool holdsSecret(const QJsonObject& object)
     return std::ranges::any_of(texts, [](const QString& one) { return withoutSecrets(one, LoneWord::Judged) != one; });
 }
 
+void removeField(QJsonObject& object, const char* name)
+{
+    // Qt 6.8 can crash when it looks up a null key.
+    if (const QString key = keyOf(object, name); !key.isEmpty())
+        object.remove(key);
+}
+
 /// A URI that does not parse may still have a password in it.
 QJsonObject withoutPasswords(QJsonObject object)
 {
@@ -123,7 +130,7 @@ QJsonObject withoutPasswords(QJsonObject object)
     const QJsonArray written = listOf(fieldOf(object, "uris"));
     for (const QJsonValue& value : written)
         uris.append(withoutSecrets(value.toString(), LoneWord::Judged));
-    object.remove(keyOf(object, "uris"));
+    removeField(object, "uris");
     object.insert(QStringLiteral("uris"), uris);
     for (const char* name : { "name", "note" }) {
         if (const QString key = keyOf(object, name); !key.isEmpty() && object.value(key).isString())
@@ -131,7 +138,7 @@ QJsonObject withoutPasswords(QJsonObject object)
     }
     object.remove(QStringLiteral("password_value"));
     if (textOf(object, "sentinel_password") != passwordSourceName(PasswordSource::Keychain))
-        object.remove(keyOf(object, "sentinel_password"));
+        removeField(object, "sentinel_password");
     return object;
 }
 
