@@ -44,6 +44,7 @@ public:
     void readKey();
 
 private:
+    void sendReads();
     template <typename Reader> ReplyHandler taking(Reader reader)
     {
         return [self = shared_from_this(), reader](const Result<ReplyView>& reply) {
@@ -86,6 +87,11 @@ private:
 };
 
 void Inspection::readKey()
+{
+    identifyServer(m_connection, [self = shared_from_this()] { self->sendReads(); });
+}
+
+void Inspection::sendReads()
 {
     const QByteArray& key = m_sample.key;
     const auto self = shared_from_this();

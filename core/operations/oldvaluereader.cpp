@@ -47,6 +47,7 @@ void readOldValue(
 {
     auto reading = std::make_shared<Reading>();
     reading->handler = std::move(handler);
+    identifyServer(connection);
     connection.send({ "TYPE", key }, [reading](const Result<ReplyView>& reply) {
         if (reply)
             reading->value.type = displayText(reply->bytes()).toUtf8();

@@ -27,6 +27,7 @@ public:
 
     void readPage(const QByteArray& cursor)
     {
+        identifyServer(m_connection);
         m_connection.send({ "SCAN", cursor, "COUNT", pageKeys },
             [self = shared_from_this()](const Result<ReplyView>& reply) { self->takePage(reply); });
     }

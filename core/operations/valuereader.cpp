@@ -53,6 +53,7 @@ private:
 void ValueLook::readKind()
 {
     const auto self = shared_from_this();
+    identifyServer(m_connection);
     m_connection.send({ "MEMORY", "USAGE", m_page.key }, [self](const Result<ReplyView>& reply) {
         if (reply && reply->kind() == ReplyKind::Integer)
             self->m_page.memoryBytes = reply->toInteger(-1);

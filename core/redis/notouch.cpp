@@ -9,8 +9,22 @@ namespace lockscope {
 
 namespace {
 
-/// A dynamic property of the connection, so that a refusal reaches the server's error counters and ACL log only once.
-constexpr const char* noTouchRefusedProperty = "noTouchRefused";
+/// Dynamic properties of the connection. The second is also cleared by a refusal, so that the refusal reaches the
+/// server's error counters and ACL log only once.
+constexpr const char* greetedLinkProperty = "greetedLink";
+constexpr const char* noTouchUsableProperty = "noTouchUsable";
+
+/// After a reconnection, another server or version may be at the same address.
+bool isGreeted(const Connection& connection)
+{
+    const QVariant link = connection.property(greetedLinkProperty);
+    return link.isValid() && link.toULongLong() == connection.traffic().reconnects;
+}
+
+bool isNoTouchUsable(const Connection& connection)
+{
+    return connection.isReady() && isGreeted(connection) && connection.property(noTouchUsableProperty).toBool();
+}
 
 } // namespace
 
@@ -22,10 +36,46 @@ ReadEffect readEffectOf(const ServerFacts& facts)
     return policy.startsWith("volatile") ? ReadEffect::KeysWithTtl : ReadEffect::AllKeys;
 }
 
-void requestNoTouch(Connection& connection, const ServerFacts& facts, UniqueFunction<void(bool)> handler)
+bool isNoTouchSafe(const ServerFacts& facts)
 {
     const QVersionNumber version = QVersionNumber::fromString(QLatin1StringView(facts.version));
-    if (!version.isNull() && version < QVersionNumber(7, 2))
+    if (facts.mode == "standalone")
+        return version >= QVersionNumber(7, 2);
+    return facts.mode == "cluster" && version >= (facts.flavour == "redis" ? QVersionNumber(8, 4) : QVersionNumber(9));
+}
+
+void noteGreeting(Connection& connection, const Result<ReplyView>& hello)
+{
+    if (!hello && hello.error().serverCode.isEmpty())
+        return; // the server did not reply
+    ServerFacts facts;
+    for (qsizetype i = 0; hello && i + 1 < hello->size(); i += 2) {
+        const QByteArrayView field = hello->at(i).bytes();
+        if (field == "server")
+            facts.flavour = hello->at(i + 1).toByteArray();
+        else if (field == "version")
+            facts.version = hello->at(i + 1).toByteArray();
+        else if (field == "mode")
+            facts.mode = hello->at(i + 1).toByteArray();
+    }
+    connection.setProperty(greetedLinkProperty, connection.traffic().reconnects);
+    connection.setProperty(noTouchUsableProperty, isNoTouchSafe(facts));
+}
+
+void identifyServer(Connection& connection, UniqueFunction<void()> next)
+{
+    if (!connection.isReady() || isGreeted(connection))
+        return next();
+    // Unlike INFO, HELLO needs no permission.
+    connection.send({ "HELLO" }, [&connection, next = std::move(next)](const Result<ReplyView>& reply) mutable {
+        noteGreeting(connection, reply);
+        next();
+    });
+}
+
+void requestNoTouch(Connection& connection, const ServerFacts& facts, UniqueFunction<void(bool)> handler)
+{
+    if (!isNoTouchSafe(facts) && !isNoTouchUsable(connection))
         return handler(false);
     connection.send(
         { "CLIENT", "NO-TOUCH", "ON" }, [handler = std::move(handler)](const Result<ReplyView>& reply) mutable {
@@ -35,13 +85,13 @@ void requestNoTouch(Connection& connection, const ServerFacts& facts, UniqueFunc
 
 UntouchedReads::UntouchedReads(Connection& connection)
     : m_connection(connection)
-    , m_isSent(connection.isReady() && !connection.property(noTouchRefusedProperty).toBool())
+    , m_isSent(isNoTouchUsable(connection))
 {
     if (!m_isSent)
         return;
     connection.send({ "CLIENT", "NO-TOUCH", "ON" }, [link = QPointer(&connection)](const Result<ReplyView>& reply) {
         if (link && !reply && isRefusal(reply.error()))
-            link->setProperty(noTouchRefusedProperty, true);
+            link->setProperty(noTouchUsableProperty, false);
     });
 }
 

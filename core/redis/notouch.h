@@ -12,12 +12,27 @@ enum class ReadEffect : quint8 { None, KeysWithTtl, AllKeys };
 /// The effect of a read without CLIENT NO-TOUCH. An unknown policy counts as the worst case.
 [[nodiscard]] ReadEffect readEffectOf(const ServerFacts& facts);
 
-/// Sends CLIENT NO-TOUCH ON unless `facts` show a server older than 7.2. For connections that only read. `handler`
-/// learns whether the mode is on, before the handler of any later command is called. A refusal is not an error.
+/// Whether the server has CLIENT NO-TOUCH and is known to survive it. Some versions of Redis and Valkey crash if a key
+/// is looked up for such a client outside a command (redis/redis#14415), which a cluster node does while it migrates
+/// the key's slot. The affected patch releases are not documented, so a cluster node needs Redis 8.4 or Valkey 9.
+/// Uses `flavour`, `version` and `mode`; false if the version or the mode is unknown.
+[[nodiscard]] bool isNoTouchSafe(const ServerFacts& facts);
+
+/// Remembers what a reply to HELLO says about the server, until the connection reconnects.
+void noteGreeting(Connection& connection, const Result<ReplyView>& hello);
+/// Sends HELLO unless its reply is already known. Calls `next` exactly once, also after an error, and possibly before
+/// returning.
+void identifyServer(
+    Connection& connection, UniqueFunction<void()> next = [] {});
+
+/// Sends CLIENT NO-TOUCH ON if `facts` or a noted greeting show that this is safe. For connections that only read.
+/// `handler` learns whether the mode is on, before the handler of any later command is called. A refusal is not an
+/// error.
 void requestNoTouch(Connection& connection, const ServerFacts& facts, UniqueFunction<void(bool)> handler);
 
 /// While it exists, commands sent on the connection do not count as an access, where the server allows that. For
-/// connections that also write, because a write must count. Use it as a local variable around the send() calls.
+/// connections that also write, because a write must count. Use it as a local variable around the send() calls. It has
+/// no effect until identifyServer() has finished.
 class UntouchedReads {
 public:
     explicit UntouchedReads(Connection& connection);

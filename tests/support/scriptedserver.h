@@ -57,6 +57,11 @@ public:
 
     /// What a client without password and database number goes through: CLIENT SETNAME and PING.
     [[nodiscard]] static Script handshake();
+    /// A reply to HELLO.
+    [[nodiscard]] static QByteArray greeting(const QByteArray& version = "7.2.0", const QByteArray& mode = "standalone")
+    {
+        return "*6\r\n+server\r\n+redis\r\n+version\r\n+" + version + "\r\n+mode\r\n+" + mode + "\r\n";
+    }
     void addConnection(Script script);
     [[nodiscard]] ConnectionSpec spec() const;
     /// Lets every link go on that has come to pause().

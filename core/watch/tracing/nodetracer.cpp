@@ -5,6 +5,7 @@
 #include "base/errortext.h"
 #include "base/randomtoken.h"
 #include "redis/link/linkoptions.h"
+#include "redis/notouch.h"
 #include "redis/serverfacts.h"
 #include "watch/tracing/tracekeyreader.h"
 #include "watch/tracing/tracesafety.h"
@@ -55,7 +56,6 @@ void NodeTracer::measure(std::function<void()> done)
 {
     m_onMeasured = std::move(done);
     connect(&m_control, &Connection::ready, this, [this] {
-        m_control.send({ "CLIENT", "NO-TOUCH", "ON" }, [](const Result<ReplyView>&) {});
         m_control.send({ "CONFIG", "GET", "client-output-buffer-limit" }, [this](const Result<ReplyView>& reply) {
             m_load.bufferLimitBytes = reply ? normalBufferLimitOf(reply->at(1).toByteArray()) : -1;
         });
@@ -64,6 +64,7 @@ void NodeTracer::measure(std::function<void()> done)
             noteRefusal(reply, "+info");
             if (!reply)
                 return finishMeasuring(reply.error());
+            requestNoTouch(m_control, factsIn(reply->bytes()), [](bool /*isOn*/) {});
             QTimer::singleShot(loadSampleInterval, this,
                 [this, info = reply->toByteArray(), at = steadyNow()] { sampleLoad(info, at); });
         });

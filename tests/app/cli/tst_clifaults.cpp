@@ -202,6 +202,8 @@ void CliFaultsTest::aLostReleaseIsSettledByLooking()
     server.addConnection(ScriptedServer::handshake()
                              .expect("EVALSHA")
                              .send("-NOSCRIPT No matching script\r\n")
+                             .expect("HELLO")
+                             .send(ScriptedServer::greeting())
                              .expect("TIME")
                              .send("*2\r\n$10\r\n1700000000\r\n$1\r\n0\r\n")
                              .expect("SCRIPT EXISTS")
@@ -239,8 +241,8 @@ void CliFaultsTest::anInterruptedWriteIsOutcomeUnknown()
 {
     ScriptedServer server;
     ScriptedServer::Script script = ScriptedServer::handshake();
-    for (const char* look : { "TIME", "SCRIPT EXISTS", "OBJECT IDLETIME", "MEMORY USAGE", "TYPE", "CLIENT NO-TOUCH",
-             "STRLEN", "GETRANGE", "PTTL", "CLIENT NO-TOUCH" })
+    for (const char* look :
+        { "HELLO", "TIME", "SCRIPT EXISTS", "OBJECT IDLETIME", "MEMORY USAGE", "TYPE", "STRLEN", "GETRANGE", "PTTL" })
         script.expect(look).send("-NOPERM\r\n");
     server.addConnection(script.expect("EVALSHA"));
     const auto process = m_cli->start({ QStringLiteral("release"), QStringLiteral("lock:a"), QStringLiteral("--token"),

@@ -40,6 +40,7 @@ Script answering(const QByteArray& command, const QByteArray& answer)
 Script answeringLook(const QByteArray& token)
 {
     Script script = ScriptedServer::handshake();
+    script.expect("HELLO").send(ScriptedServer::greeting());
     script.expect("TIME").send("*2\r\n$10\r\n1700000000\r\n$1\r\n0\r\n");
     script.expect("SCRIPT EXISTS").send("*0\r\n");
     script.expect("OBJECT IDLETIME").send(token.isEmpty() ? "$-1\r\n" : ":3\r\n");
