@@ -142,6 +142,9 @@ private:
         bool wasDeleterRefused = false;
         bool hasPeerMovedOn = false; ///< its connection has tried to acquire the key since
         std::optional<TraceSeverity> reportedAs;
+        /// Set if the deleter may have meant to release a hold that it had already lost: the first loss in that chain.
+        /// Neither is reported until this hold's owner shows that it still needed the lock.
+        std::shared_ptr<LostHold> origin;
     };
 
     // keytrace.cpp: holds.

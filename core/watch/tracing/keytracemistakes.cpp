@@ -60,6 +60,8 @@ void KeyTrace::reportLateUse(const LostHold& lost, const LockEffect& effect)
 void KeyTrace::reportForeignRelease(
     LostHold& lost, const PeerRef& victim, TraceSeverity severity, TraceCertainty certainty)
 {
+    if (const auto origin = std::exchange(lost.origin, nullptr))
+        reportForeignRelease(*origin, origin->hold.peers.latest(), severity, TraceCertainty::Probable);
     if (lost.reportedAs >= severity)
         return;
     if (lost.reportedAs) {
@@ -113,13 +115,17 @@ void KeyTrace::judgeDelete(const LockEffect& effect)
     const auto read = std::ranges::find_if(m_reads, [&](const auto& entry) { return entry.first == peer; });
     const auto own = std::ranges::find_if(m_lostHolds, [&](const LostHold& lost) {
         return !lost.hasPeerMovedOn && lost.hold.peers.contains(peer) && lost.deletedBy != peer
-            && (lost.deletedBy ? !isSameHost(lost.deletedBy, peer) || lost.wasDeleterRefused
+            && (lost.deletedBy ? !isSameHost(lost.deletedBy, peer) || lost.wasDeleterRefused || lost.origin
                                : effect.timeUs > lost.hold.expiresUs + expiryDoubtUs);
     });
     // In a pool, the current holder may use a connection whose earlier hold was left to expire. Another connection of
     // the same host is therefore blamed only if it did nothing else in between.
-    const bool isLate = own != m_lostHolds.end() && !(hold && hold->peers.contains(peer))
+    const bool mayBeLate = own != m_lostHolds.end() && !(hold && hold->peers.contains(peer))
         && (!mayBeHolder || (!peer->isShared && peer->lastWorkUs <= own->hold.lastActiveUs));
+    // A pool may also send each holder's DEL on any connection, including one that was just refused. As long as every
+    // DEL finds a hold of its own host, a hold that only appears to have been deleted by another client proves nothing.
+    const bool mayBePool = mayBeLate && mayBeHolder && own->deletedBy && own->reportedAs != TraceSeverity::Critical;
+    const bool isLate = mayBeLate && !mayBePool;
     const qint64 heldSinceUs = isLate ? own->hold.sinceUs : (hold ? hold->sinceUs : traceNever);
     if (read != m_reads.end()) {
         if (read->second >= heldSinceUs && !peer->isShared && !effect.isAtomic) {
@@ -129,6 +135,12 @@ void KeyTrace::judgeDelete(const LockEffect& effect)
             incident.measureUs = std::max(incident.measureUs, effect.timeUs - read->second);
         }
         m_reads.erase(read);
+    }
+    if (mayBePool) {
+        auto origin = own->origin ? own->origin : std::make_shared<LostHold>(*own);
+        m_lostHolds.erase(own);
+        loseHold(*hold, peer).origin = std::move(origin);
+        return;
     }
     if (isLate) {
         if (!own->deletedBy)

@@ -255,6 +255,8 @@ private Q_SLOTS:
     void blockingTreeStartsAtTheRoot();
     void deleteAfterAFailedAttempt();
     void deleteOnTheSameHostNeedsProof();
+    void pooledDeletesAreNotForeign();
+    void pooledDeleteAfterAnAssumedHold();
     void handOverIsOnlyInformation();
     void getThenDelete();
     void watchedDeleteIsAtomic();
@@ -484,6 +486,42 @@ void TraceAnalysisTest::deleteOnTheSameHostNeedsProof()
     QCOMPARE(problems(withPlainDelete), "foreign_release 127.0.0.1:2>127.0.0.1:1");
     capture.release("127.0.0.1:1", invoice(), token(1), false);
     QCOMPARE(problems(capture), "foreign_release 127.0.0.1:2>127.0.0.1:1");
+}
+
+// Two threads hold the lock in turn, and each sends its DEL on another connection of the pool.
+void TraceAnalysisTest::pooledDeletesAreNotForeign()
+{
+    MonitorCapture capture = afterARelease();
+    capture.setNx("10.0.0.1:1", invoice(), token(1));
+    capture.setNx("10.0.0.1:2", invoice(), token(2));
+    capture.command("10.0.0.1:2", { "DEL", invoice() });
+    capture.setNx("10.0.0.1:3", invoice(), token(2));
+    capture.command("10.0.0.1:1", { "DEL", invoice() });
+    QCOMPARE(problems(capture), "");
+
+    // No pool explains a third release for two acquisitions.
+    const QByteArray both = "foreign_release 10.0.0.1:1,10.0.0.1:2>10.0.0.1:1,10.0.0.1:3";
+    MonitorCapture withPlainDelete = capture;
+    withPlainDelete.command("10.0.0.1:3", { "DEL", invoice() });
+    QCOMPARE(problems(withPlainDelete), both);
+    MonitorCapture withScript = capture;
+    withScript.release("10.0.0.1:3", invoice(), token(2), false);
+    QCOMPARE(problems(withScript), both);
+
+    capture.setNx("10.0.0.1:4", invoice(), token(3));
+    capture.command("10.0.0.1:3", { "DEL", invoice() });
+    QCOMPARE(problems(capture), "");
+}
+
+// The trace begins while Bob holds the lock, so the first attempt only appears to succeed.
+void TraceAnalysisTest::pooledDeleteAfterAnAssumedHold()
+{
+    MonitorCapture capture;
+    capture.setNx("10.0.0.1:1", invoice(), token(1));
+    capture.command(bob(), { "DEL", invoice() });
+    capture.setNx("10.0.0.1:2", invoice(), token(2));
+    capture.command("10.0.0.1:1", { "DEL", invoice() });
+    QCOMPARE(problems(capture), "");
 }
 
 void TraceAnalysisTest::handOverIsOnlyInformation()
