@@ -208,8 +208,11 @@ void KeyHistory::expireFirst(const State& state, quint32 index, qint64 now, int 
         return;
     for (const quint32 other : m_pending) {
         const LockOperation& late = m_operations[other];
-        if (other != index && late.phase != LockPhase::Release && late.outcome == LockOperation::Outcome::Ok
-            && earliestExpiry(late) <= now && !isDone(state, other) && canHappen(state, late))
+        // A grant without a reply cannot take effect after its release, so this is its last chance.
+        const bool mayHaveSucceeded = late.outcome == LockOperation::Outcome::Ok
+            || (late.outcome == LockOperation::Outcome::Unknown && late.grant() == m_operations[index].grant());
+        if (other != index && late.phase != LockPhase::Release && mayHaveSucceeded && earliestExpiry(late) <= now
+            && !isDone(state, other) && canHappen(state, late))
             reach(after(state, other), index, now, depth + 1, found);
     }
 }

@@ -343,6 +343,9 @@ void VirtualClient::onRevoked(const LockOutcome& outcome)
 {
     if (m_revokeIsLogged && outcome.kind == LockOutcome::Kind::Done)
         record(LockPhase::Release, LockOperation::Outcome::Ok, m_answeredAt);
+    // It may have released the lock, which the linearizability check needs to explain the next grant.
+    if (m_revokeIsLogged && outcome.kind == LockOutcome::Kind::Unknown)
+        record(LockPhase::Release, LockOperation::Outcome::Unknown, LockOperation::never);
     const bool isSettled = outcome.kind == LockOutcome::Kind::Done || outcome.kind == LockOutcome::Kind::Refused;
     if (!isSettled && m_revokeIsLogged)
         m_host.referee().abandoned(m_choice.key, m_index, m_section, m_answeredAt);

@@ -4,6 +4,7 @@
 #include "support/testsupport.h"
 
 #include <QJsonArray>
+#include <QJsonDocument>
 
 #include <csignal>
 
@@ -16,6 +17,7 @@ private Q_SLOTS:
     void initTestCase() { m_cli = std::make_unique<CliFixture>(QStringLiteral(LOCKSCOPE_CLI)); }
     void aCleanRunIsStatusZero();
     void aViolationIsStatusFour();
+    void aCleanupWithoutReplyIsInTheHistory();
     void strategiesAreCompared();
     void aFaultThatWasNotInjectedIsNamed_data();
     void aFaultThatWasNotInjectedIsNamed();
@@ -55,6 +57,27 @@ void CliStressTest::aViolationIsStatusFour()
     QFile html(file);
     QVERIFY(html.open(QIODevice::ReadOnly));
     QVERIFY(html.readAll().contains("<svg"));
+}
+
+// After an acquire without a reply, the client releases its token. That release may explain the next grant.
+void CliStressTest::aCleanupWithoutReplyIsInTheHistory()
+{
+    QFile file(m_cli->path(QStringLiteral("history.jsonl")));
+    const CliResult result
+        = run(QStringLiteral("stress --strategy set-nx --clients 16 --keys 1 --ttl 30000 --hold 1..2 --duration 7 "
+                             "--timeout 2000 --fault drop-answers:at=500ms,for=6s --history ")
+            + file.fileName());
+    QVERIFY2(result.status == 0, (result.out + result.err).constData());
+    QVERIFY(file.open(QIODevice::ReadOnly));
+    QSet<std::pair<int, int>> acquires;
+    QSet<std::pair<int, int>> releases;
+    while (!file.atEnd()) {
+        const QJsonDocument operation = QJsonDocument::fromJson(file.readLine());
+        if (operation[u"outcome"].toString() == u"unknown")
+            (operation[u"op"].toString() == u"acquire" ? acquires : releases)
+                .insert({ operation[u"client"].toInt(), operation[u"section"].toInt() });
+    }
+    QVERIFY(acquires.intersects(releases));
 }
 
 void CliStressTest::strategiesAreCompared()

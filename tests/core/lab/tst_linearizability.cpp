@@ -109,6 +109,8 @@ void LinearizabilityTest::histories_data()
     row("a lost answer is known by its release", true, { unknown(1, 0), release(1, 10, 20), acquire(2, 30, 40) });
     row("a lost answer and its release before another grant", true,
         { unknown(1, 0), release(1, 10, 40), acquire(2, 20, 30), refusal(3, 50, 60), release(2, 70, 80) });
+    row("a grant without a reply expired before its release", true,
+        { unknown(1, 0), refusal(2, 0, 1700), lost(1, 1100, 1200) });
     row("a lost answer need not have happened", true, { unknown(1, 0), acquire(2, 10, 20) });
     row("a lost answer that was taken back explains nothing later", false,
         { unknown(1, 0), lost(1, 30, 40), refusal(2, 50, 60) });
@@ -177,6 +179,7 @@ static std::vector<LockOperation> soundHistory(int sections, quint32 clients, qu
 }
 
 /// The history of a correct lock with a TTL, whose requests and replies are sometimes delayed for longer than the TTL.
+/// Some replies are lost.
 static std::vector<LockOperation> delayedHistory(quint32 clients, int operations, QRandomGenerator& random)
 {
     const auto delay = [&random] { return 1 + random.bounded(random.bounded(6) == 0 ? 3 * ttl : ttl / 10); };
@@ -198,9 +201,16 @@ static std::vector<LockOperation> delayedHistory(quint32 clients, int operations
         operation.outcome = succeeds ? Outcome::Ok : Outcome::Refused;
         operation.returned = now + delay();
         history.push_back(operation);
+        const bool isLost = operation.phase != LockPhase::Renew && random.bounded(20) == 0;
+        if (isLost) {
+            history.back().outcome = Outcome::Unknown;
+            history.back().returned = LockOperation::never;
+        }
         if (std::ssize(history) >= operations)
             continue;
-        if (succeeds && operation.phase != LockPhase::Release) {
+        if (isLost && operation.phase == LockPhase::Acquire) {
+            operation.phase = LockPhase::Release;
+        } else if (succeeds && operation.phase != LockPhase::Release) {
             operation.phase = random.bounded(3) == 0 ? LockPhase::Renew : LockPhase::Release;
         } else {
             operation.phase = LockPhase::Acquire;
