@@ -67,7 +67,7 @@ void CliStressTest::aCleanupWithoutReplyIsInTheHistory()
         = run(QStringLiteral("stress --strategy set-nx --clients 16 --keys 1 --ttl 30000 --hold 1..2 --duration 7 "
                              "--timeout 2000 --fault drop-answers:at=500ms,for=6s --history ")
             + file.fileName());
-    QVERIFY2(result.status == 0, (result.out + result.err).constData());
+    QVERIFY2(result.status == 0, QByteArray(result.out + result.err).constData());
     QVERIFY(file.open(QIODevice::ReadOnly));
     QSet<std::pair<int, int>> acquires;
     QSet<std::pair<int, int>> releases;
