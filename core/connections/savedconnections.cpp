@@ -353,7 +353,7 @@ QJsonObject entryOf(const SavedConnection& connection)
     changed += { QStringLiteral("uris"), QStringLiteral("password") }; // may have had a password in it
     QJsonObject entry = connection.entry.written;
     for (const QString& name : std::as_const(changed)) {
-        entry.remove(keyOf(entry, name.toLatin1().constData()));
+        removeField(entry, name.toLatin1().constData());
         if (now.contains(name))
             entry.insert(name, now.value(name));
     }
