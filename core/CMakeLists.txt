@@ -6,7 +6,7 @@ set_source_files_properties(base/version.cpp PROPERTIES
 # The hot paths, which tests/bench measures. The quick build optimizes only these fully; otherwise all sources get the same flags.
 set(fast
     "redis/(command|link/(connection|linkwaiter|reply|respreader|subscriber|transport|tcptransport|unixtransport))"
-    "locks/(keypattern|namevocabulary|namewords|renewalrhythm)"
+    "locks/(keypattern|namevocabulary|namewords|renewalrhythm|suspicion)"
     "families/(namepattern|nameindex|declaredfamily|familyregistry|plainfamily|plainname[a-z]+rules|stringfamily|tokenshape|valuekind|recordfields|countednumber|serialisedtext)"
     "watch/(nodewatcher|watchengine|lockexaminer|quorumtable|watcheddatabases|load/[a-z]+|listening/[a-z]+|scanning/(scanner|passrunner|scanreplica|keysampler|keyselector)|discovery/(keytemplate|nameshapes))"
     "watch/state/(announcedholds|holdending|lockendings|losscheck|lossevidence)"

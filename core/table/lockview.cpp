@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "table/lockview.h"
 
+#include "base/bringnear.h"
 #include "base/heap.h"
 
 #include <algorithm>
@@ -30,6 +31,8 @@ LockView::ChangedRows LockView::absorb(LockDelta&& delta, SteadyTime now)
     const size_t ended = values.size();
     constexpr size_t ahead = 8; // what a change replaces lies anywhere in some hundred megabytes
     for (size_t i = 0; i < delta.changed.size(); ++i) {
+        if (i + 2 * ahead < delta.changed.size() && delta.changed[i + 2 * ahead])
+            bringNear(&*delta.changed[i + 2 * ahead], sizeof(LockRecord));
         if (i + ahead < delta.changed.size() && delta.changed[i + ahead])
             m_rows->prefetch(delta.changed[i + ahead]->id.slot);
         SharedLock& changed = delta.changed[i];

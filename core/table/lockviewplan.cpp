@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "table/lockviewplan.h"
 
+#include "base/bringnear.h"
 #include "base/heap.h"
 #include "table/lockview.h"
 
@@ -163,8 +164,12 @@ bool LockView::classifyDirty(std::vector<quint32>& leaving, std::vector<quint32>
     bool anyMoves = false;
     for (size_t i = 0; i < m_dirty.size(); ++i) {
         constexpr size_t ahead = 8;
-        if (i + ahead < m_dirty.size())
-            m_rows->prefetch(m_dirty[i + ahead]);
+        if (i + ahead < m_dirty.size()) {
+            const quint32 next = m_dirty[i + ahead];
+            m_rows->prefetch(next);
+            if (m_flags[next] & Shadowed)
+                bringNear(&placed(next), sizeof(LockRecord));
+        }
         const quint32 slot = m_dirty[i];
         if (m_flags[slot] & Resting)
             continue;

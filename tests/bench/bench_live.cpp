@@ -3,6 +3,7 @@
 // (G3), how long the window keeps its user waiting and how often it paints while rows are scrolled (G5), the round trip
 // of a force-release meanwhile (G8), and whether the table is right when the traffic has ended.
 // Usage: bench_live [locks] [seconds] [changes a second]
+// LOCKSCOPE_BENCH_WINDOW sets the size of the window (1600x1000).
 #include "base/platform/tuning.h"
 #include "bench/benchreport.h"
 #include "common/settings.h"
@@ -171,7 +172,8 @@ Live::Live(const SandboxServer& server, quint32 locks)
 bool Live::load()
 {
     const double before = bench::residentMb();
-    m_window.resize(windowSize);
+    const QStringList size = qEnvironmentVariable("LOCKSCOPE_BENCH_WINDOW").split(u'x');
+    m_window.resize(size.size() == 2 ? QSize(size[0].toInt(), size[1].toInt()) : windowSize);
     m_window.show();
     ConnectionChoice choice;
     choice.spec = m_server.spec();
@@ -273,6 +275,8 @@ bool Live::run(int seconds, int changesPerSecond)
         { QStringLiteral("events_heard"), qint64(heard) }, { QStringLiteral("resident_mb"), residentMb },
         { QStringLiteral("gap_open"), m_window.status().gapOpen },
         { QStringLiteral("frames"), qint64(frames.frames().size()) },
+        { QStringLiteral("table_width"), m_window.view()->viewport()->width() },
+        { QStringLiteral("table_height"), m_window.view()->viewport()->height() },
         { QStringLiteral("frame_p50_ms"), bench::median(frames.frames()) },
         { QStringLiteral("wait_p99_ms"), bench::percentile(waited, 0.99) },
         { QStringLiteral("releases"), qint64(m_releases.size()) },
