@@ -11,6 +11,7 @@
 #include "reports/tracetext.h"
 #include "watch/discovery/keytemplate.h"
 
+#include <QCoreApplication>
 #include <QDateTime>
 #include <QRegularExpression>
 #include <QTimeZone>
