@@ -8,6 +8,7 @@
 #include "cli/comparison.h"
 #include "cli/session.h"
 #include "cli/stressverdict.h"
+#include "lab/shorttoken.h"
 #include "lab/stresshtml.h"
 #include "lab/stressjson.h"
 #include "lab/stressrun.h"
@@ -137,9 +138,8 @@ QString Stress::violationLine(const Violation& violation)
     const auto party = [](const ViolationParty& one) {
         if (one.client >= 0 && one.token.isEmpty())
             return QString::number(one.client);
-        return one.client < 0
-            ? QStringLiteral("-")
-            : QString::number(one.client) + QStringLiteral(" (…") + displayText(one.token).right(12) + QLatin1Char(')');
+        return one.client < 0 ? QStringLiteral("-")
+                              : QStringLiteral("%1 (%2)").arg(QString::number(one.client), shortToken(one.token));
     };
     return QStringLiteral("  %1 (%2) %3  %4, %5  %6 to %7 ms\n")
         .arg(violationName(violation.kind), causeName(violation.cause), displayText(violation.key, 40),

@@ -4,6 +4,7 @@
 #include "base/bytetext.h"
 #include "base/plural.h"
 #include "base/version.h"
+#include "lab/shorttoken.h"
 #include "lab/stressplots.h"
 #include "lab/stresstext.h"
 
@@ -123,9 +124,8 @@ QString partyText(const ViolationParty& party)
 {
     if (party.client >= 0 && party.token.isEmpty())
         return QString::number(party.client);
-    return party.client < 0
-        ? QStringLiteral("-")
-        : QString::number(party.client) + QStringLiteral(" · …") + displayText(party.token).right(12);
+    return party.client < 0 ? QStringLiteral("-")
+                            : QString::number(party.client) + QStringLiteral(" · ") + shortToken(party.token);
 }
 
 QString violationTable(const StressReport& report)

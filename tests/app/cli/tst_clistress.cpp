@@ -5,6 +5,7 @@
 
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <QRegularExpression>
 
 #include <csignal>
 
@@ -54,6 +55,8 @@ void CliStressTest::aViolationIsStatusFour()
         + file);
     QVERIFY2(result.status == 4, result.err.constData());
     QVERIFY2(result.out.contains("overlap (refusal_ignored)"), result.out.constData());
+    static const QRegularExpression bothEnds(QStringLiteral("\\([0-9a-f]{8}…[0-9a-f]{12}\\)"));
+    QVERIFY2(QString::fromUtf8(result.out).contains(bothEnds), result.out.constData());
     QFile html(file);
     QVERIFY(html.open(QIODevice::ReadOnly));
     QVERIFY(html.readAll().contains("<svg"));
