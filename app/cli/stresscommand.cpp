@@ -8,10 +8,10 @@
 #include "cli/comparison.h"
 #include "cli/session.h"
 #include "cli/stressverdict.h"
-#include "lab/shorttoken.h"
 #include "lab/stresshtml.h"
 #include "lab/stressjson.h"
 #include "lab/stressrun.h"
+#include "lab/stresstoken.h"
 
 #include <QTimer>
 

@@ -4,9 +4,9 @@
 #include "base/bytetext.h"
 #include "base/plural.h"
 #include "base/version.h"
-#include "lab/shorttoken.h"
 #include "lab/stressplots.h"
 #include "lab/stresstext.h"
+#include "lab/stresstoken.h"
 
 namespace lockscope {
 

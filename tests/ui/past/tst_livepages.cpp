@@ -219,13 +219,13 @@ void LivePagesTest::presentationModeHidesRecordedHolders()
 
 void LivePagesTest::theServerPageHasEarlierRoundTrips()
 {
-    RateHistory history;
+    const auto history = std::make_shared<RateHistory>();
     const QMetaObject::Connection feed = connect(&session(), &Session::statusChanged, this,
-        [&] { history.note(session().status(), QDateTime::currentMSecsSinceEpoch()); });
+        [this, history] { history->note(session().status(), QDateTime::currentMSecsSinceEpoch()); });
     const auto stop = qScopeGuard([&feed] { disconnect(feed); });
     const auto isMeasured
         = [](const RateHistory::Sample& sample) { return sample.values[size_t(Rate::RoundTrip)] > 0; };
-    QTRY_VERIFY_WITH_TIMEOUT(std::ranges::count_if(history.samples(), isMeasured) >= 2, patienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(std::ranges::count_if(history->samples(), isMeasured) >= 2, patienceMs);
 }
 
 void LivePagesTest::vulnerabilitiesAreFolded()
