@@ -78,7 +78,7 @@ void TestOutages::killAndRestart()
     fixture.server().kill();
     QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("old") && fixture.lock("old")->state == LockState::Stale, patience);
     QTRY_VERIFY_WITH_TIMEOUT(fixture.engine().status().gapOpen, patience);
-    QCOMPARE(fixture.engine().status().link, LinkState::Lost);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.engine().status().link, LinkState::Lost, patience);
     QVERIFY(!fixture.engine().status().completeness.complete);
     VERIFY_RESULT(fixture.server().restart());
     fixture.client().reconnect();
