@@ -101,7 +101,7 @@ bool hasSameHolder(const LockRecord& before, const LockRecord& now)
 
 SharedLock withEarlierKnowledge(const SharedLock& record, const LockRecord& before)
 {
-    const bool isOlder = before.heldSince() < record->heldSince();
+    const bool isOlder = before.surelyHeldSince() < record->heldSince();
     const bool hasCounted = record->extras->waiters < 0 && before.extras->waiters >= 0;
     if (!isOlder && !hasCounted && !before.extras->doubts && !before.extras->rhythm)
         return record;
@@ -111,7 +111,7 @@ SharedLock withEarlierKnowledge(const SharedLock& record, const LockRecord& befo
     if (isOlder) { // a lower bound: the acquisition itself was not seen by this watch
         known.acquiredAt = unknownTime;
         known.isAcquiredAtEarliest = false;
-        known.firstSeen = before.heldSince();
+        known.firstSeen = before.surelyHeldSince();
         known.setIdleSeconds(-1);
     }
     if (before.extras->doubts)

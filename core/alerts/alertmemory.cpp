@@ -85,7 +85,7 @@ void MemoryWriter::lock(const LockRecord& record)
 {
     json.name("lock");
     json.beginObject();
-    since("held_ms", record.heldSince());
+    since("held_ms", record.surelyHeldSince()); // it is restored as a lower bound
     if (record.hasDeadline())
         number("ttl_ms", record.remaining(m_moment.now).count());
     number("node", record.node);

@@ -264,6 +264,7 @@ private Q_SLOTS:
     void everyHoldExpires_data();
     void everyHoldExpires();
     void stateOfTheFirstVersionIsNotSentAgain();
+    void restartDoesNotTurnAnUpperBoundIntoALowerBound();
 };
 
 void TestAlertJudge::healthyLocksAreSilent()
@@ -1310,6 +1311,26 @@ void TestAlertJudge::stateOfTheFirstVersionIsNotSentAgain()
     watch.setLink(LinkState::Ready, false);
     QVERIFY(watch.wait(10min).isEmpty());
     QCOMPARE(watch.judge().notices(watch.moment()).value(0).state, NoticeState::Firing);
+}
+
+void TestAlertJudge::restartDoesNotTurnAnUpperBoundIntoALowerBound()
+{
+    ToldWatch watch;
+    LockRecord lock = watch.orphan("orders:1");
+    lock.acquiredAt -= 5h; // the time in the token
+    lock.isAcquiredAtEarliest = true;
+    watch.change(lock);
+    QCOMPARE(watch.wait(10s).size(), 1);
+    const auto reported = [&watch] { return watch.judge().notices(watch.moment()).last().locks.value(0); };
+    QCOMPARE(reported().heldBound, HeldBound::AtMost);
+    watch.restart();
+    QCOMPARE(reported().heldBound, HeldBound::AtLeast);
+    QCOMPARE(reported().heldMs, 10'000);
+    lock.firstSeen = watch.moment().now;
+    watch.change(lock);
+    watch.setLink(LinkState::Ready, false);
+    QVERIFY(watch.take().isEmpty());
+    QCOMPARE(reported().heldBound, HeldBound::AtMost);
 }
 
 QTEST_GUILESS_MAIN(TestAlertJudge)
