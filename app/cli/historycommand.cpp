@@ -245,9 +245,10 @@ void HistoryCommand::writeStatistics(Session& session, const LockHistory& histor
         const HoldStatistics& sum = sums[index];
         if (invocation().json && !lines.write(statisticsToJson(sum)))
             return;
+        const QLatin1StringView sign = heldSign(sum.isLowerBound ? HeldBound::AtLeast : HeldBound::Exact);
         if (!invocation().json)
             rows.push_back({ displayText(sum.shownName(), longestHistoryCell), QString::number(sum.holds),
-                durationText(Milliseconds(sum.totalMs)), durationText(Milliseconds(sum.longestMs)),
+                sign + durationText(Milliseconds(sum.totalMs)), sign + durationText(Milliseconds(sum.longestMs)),
                 sum.waitersMax < 0 ? QStringLiteral("-") : QString::number(sum.waitersMax),
                 QString::number(sum.expired), QString::number(sum.forced), QString::number(sum.lost) });
     }

@@ -22,6 +22,7 @@ void add(HoldStatistics& sum, const HoldStatistics& more)
     sum.expired += more.expired;
     sum.forced += more.forced;
     sum.lost += more.lost;
+    sum.isLowerBound = sum.isLowerBound || more.isLowerBound;
 }
 
 void add(HoldStatistics& sum, const HeldInterval& held)
@@ -34,6 +35,7 @@ void add(HoldStatistics& sum, const HeldInterval& held)
     sum.expired += held.ended == HoldEnd::Expired;
     sum.forced += held.ended == HoldEnd::Forced;
     sum.lost += held.ended == HoldEnd::Lost || held.ended == HoldEnd::Evicted;
+    sum.isLowerBound = sum.isLowerBound || !held.isFromKnown;
 }
 
 /// By the holder's print.

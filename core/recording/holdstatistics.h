@@ -18,6 +18,7 @@ struct HoldStatistics {
     quint32 expired = 0; ///< under their holder
     quint32 forced = 0;
     quint32 lost = 0; ///< evicted, or lost in a restart, failover or flush
+    bool isLowerBound = false; ///< a hold began at an unknown time, so both durations may be longer
 
     [[nodiscard]] QByteArray shownName() const { return holder == 0 ? name : shownPrint(holder); }
 };

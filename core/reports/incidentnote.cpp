@@ -97,7 +97,9 @@ QString sinceLine(const IncidentFacts& facts)
 QString holdLine(const NotedHold& hold)
 {
     return NoteText::tr("%1, for %2: %3 (%4)")
-        .arg(instantText(hold.fromMs), durationText(Milliseconds(hold.untilMs - hold.fromMs)),
+        .arg((hold.isFromKnown ? QString() : QStringLiteral("\u2264 ")) + instantText(hold.fromMs),
+            (hold.isFromKnown ? QString() : QStringLiteral("\u2265 "))
+                + durationText(Milliseconds(hold.untilMs - hold.fromMs)),
             hold.fingerprint.isEmpty() ? NoteText::tr("the holder information could not be read")
                                        : holderLine(hold.fingerprint, hold.owner),
             holdEndText(hold.ended));
@@ -205,7 +207,7 @@ QList<NotedHold> recordedHolds(const QString& recording, const QByteArray& key, 
         const HeldInterval& held = history.intervals[i];
         const HistoryHolder holder = history.holderOf(held);
         const QString print = held.holder == 0 ? QString() : QString::fromLatin1(shownPrint(holder.token)).mid(1);
-        holds.append({ print, holder.owner, held.fromMs, held.untilMs, held.ended });
+        holds.append({ print, holder.owner, held.fromMs, held.untilMs, held.ended, held.isFromKnown });
     }
     return holds;
 }

@@ -15,6 +15,7 @@ struct NotedHold {
     qint64 fromMs = 0; ///< wall clock
     qint64 untilMs = 0;
     HoldEnd ended = HoldEnd::StillHeld;
+    bool isFromKnown = true; ///< false: the hold began at `fromMs` or earlier
 };
 
 /// What a ticket should say of a lock: everything that is known of it at one moment. Tokens appear as fingerprints.

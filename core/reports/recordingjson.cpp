@@ -173,6 +173,8 @@ QByteArray statisticsToJson(const HoldStatistics& statistics)
     json.integer(qint64(statistics.forced));
     json.name("lost");
     json.integer(qint64(statistics.lost));
+    json.name("held_bound");
+    json.string(heldBoundName(statistics.isLowerBound ? HeldBound::AtLeast : HeldBound::Exact));
     json.endObject();
     return json.take();
 }

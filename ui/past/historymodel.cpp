@@ -27,6 +27,11 @@ template <typename Items, typename Value> void sortBy(Items& items, Qt::SortOrde
     });
 }
 
+QString boundedHeldText(qint64 ms, bool isLowerBound)
+{
+    return (isLowerBound ? QStringLiteral("\u2265 ") : QString()) + heldForText(ms);
+}
+
 } // namespace
 
 HistoryModel::HistoryModel(QObject* parent)
@@ -176,7 +181,7 @@ QString HistoryModel::holdCell(const HeldInterval& held, HoldColumn column) cons
     case From:
         return (held.isFromKnown ? QString() : QStringLiteral("\u2264 ")) + wallTimeText(held.fromMs);
     case HeldFor:
-        return (held.isFromKnown ? QString() : QStringLiteral("\u2265 ")) + heldForText(held.untilMs - held.fromMs);
+        return boundedHeldText(held.untilMs - held.fromMs, !held.isFromKnown);
     case Key:
         return displayText(history.locks[held.lock].key, longestHistoryKey);
     case Holder: {
@@ -203,9 +208,9 @@ QString HistoryModel::sumCell(const HoldStatistics& sum, SumColumn column)
     case Holds:
         return QString::number(sum.holds);
     case InAll:
-        return heldForText(sum.totalMs);
+        return boundedHeldText(sum.totalMs, sum.isLowerBound);
     case Longest:
-        return heldForText(sum.longestMs);
+        return boundedHeldText(sum.longestMs, sum.isLowerBound);
     case MostWaiters:
         return waitersText(sum.waitersMax);
     case Expired:

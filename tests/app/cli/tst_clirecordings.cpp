@@ -67,8 +67,10 @@ std::unique_ptr<QProcess> CliRecordingsTest::record(const QString& more)
     QStringList arguments { QStringLiteral("record"), QStringLiteral("--enable-notifications") };
     arguments += more.isEmpty() ? QStringList { QStringLiteral("--out"), m_file } : more.split(QLatin1Char(' '));
     std::unique_ptr<QProcess> process = m_cli->start(arguments);
+    // Not QTRY_VERIFY, which checks twice: an earlier recording satisfies this only until the new process appends to
+    // it.
     if (more.isEmpty())
-        [&] { QTRY_VERIFY_WITH_TIMEOUT(isRecorded("lock:there"), 20000); }();
+        [&] { QVERIFY(QTest::qWaitFor([this] { return isRecorded("lock:there"); }, 20000)); }();
     return process;
 }
 
@@ -319,6 +321,11 @@ void CliRecordingsTest::historyTellsWhoAndHowItEnded()
     const CliResult sums = m_cli->run({ QStringLiteral("history"), QStringLiteral("--stats"), QStringLiteral("--by"),
         QStringLiteral("holder"), QStringLiteral("--in"), m_file, QStringLiteral("--json") });
     QCOMPARE(sums.lines().size(), 3);
+    QCOMPARE(sums.out.count(R"("held_bound":"at_least")"), 1);
+    QCOMPARE(sums.out.count(R"("held_bound":"exact")"), 2);
+    const CliResult byPrefix = m_cli->run({ QStringLiteral("history"), QStringLiteral("--stats"),
+        QStringLiteral("--by"), QStringLiteral("prefix"), QStringLiteral("--in"), m_file });
+    QVERIFY2(byPrefix.out.count(" >") == 2, byPrefix.out.constData()); // the total and the longest hold
     const CliResult events = m_cli->run({ QStringLiteral("watch"), QStringLiteral("--in"), m_file,
         QStringLiteral("--speed"), QStringLiteral("1000"), QStringLiteral("--json") });
     QCOMPARE(events.status, 0);

@@ -14,6 +14,7 @@ private Q_SLOTS:
     void saysWhoHasItAndWhatWasDone();
     void hasNoToken();
     void whatIsOldSaysSo();
+    void holdWithAnUnknownStartIsALowerBound();
     void foreignTextStaysText_data();
     void foreignTextStaysText();
     void aLockThatIsGoneHasANote();
@@ -82,6 +83,16 @@ void IncidentNoteTest::whatIsOldSaysSo()
     const QString note = incidentNote(facts);
     QVERIFY2(note.contains(QStringLiteral("**Seen:** 2027-01-15 08:00:00 UTC")), qPrintable(note));
     QVERIFY2(note.contains(QStringLiteral("the server did not reply at 2027-01-15 08:00:09 UTC")), qPrintable(note));
+}
+
+void IncidentNoteTest::holdWithAnUnknownStartIsALowerBound()
+{
+    IncidentFacts facts = heldFacts();
+    facts.holds = { { QStringLiteral("aa"), {}, noteTime - 9000, noteTime - 5000, HoldEnd::Released, false },
+        { QStringLiteral("bb"), {}, noteTime - 5000, noteTime - 2000, HoldEnd::Released, true } };
+    const QString note = incidentNote(facts);
+    QVERIFY2(note.contains(QStringLiteral("\u2264 2027-01-15 07:59:51 UTC, for \u2265 4.0 s")), qPrintable(note));
+    QVERIFY2(note.contains(QStringLiteral("07:59:55 UTC, for 3.0 s")), qPrintable(note));
 }
 
 void IncidentNoteTest::foreignTextStaysText_data()
