@@ -21,11 +21,11 @@ constexpr auto nameVocabulary = std::to_array<TopicWords>({
         "refresh reset revision saml secret sess session sessions sha sid signature sso ticket token tokens trace "
         "uid uuid verification verifier verify xsrf " },
     { WordTopic::Measure,
-        "attempt attempts average avg battery config configuration count counter delay disable disabled duration "
-        "enable enabled error errors expiry fail failed fails failure failures feature features flag flags "
-        "history interval latency level limit log logs max maximum metric metrics min minimum ms name number "
-        "option options permits policy rate reason retries retry screen seconds setting settings size stat state "
-        "statistics stats status timeout toggle total tries ttl type version wait waiters waiting waits " },
+        "attempt attempts average avg battery bytes config configuration count counter delay disable disabled "
+        "duration enable enabled error errors expiry fail failed fails failure failures feature features "
+        "flag flags history interval latency level limit log logs max maximum metric metrics min minimum ms name "
+        "number option options permits policy rate reason retries retry screen seconds setting settings size stat "
+        "state statistics stats status timeout toggle total tries ttl type version wait waiters waiting waits " },
     { WordTopic::Checksum, "checksum digest etag hash md sha " },
     { WordTopic::Work, "busy doing executing inflight inprogress ongoing processing running underway working " },
     { WordTopic::Activity,

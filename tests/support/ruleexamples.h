@@ -108,6 +108,7 @@ inline constexpr auto ruleExamples = std::to_array<RuleExample>({
     // Numbers and identifiers.
     { "running_job:7", "913544", 7200, Verdict::Lock },
     { "running_jobs", "12", 7200, Verdict::None },
+    { "processing_bytes", "1048576", 7200, Verdict::None },
     { "running_total:7", "913544", 7200, Verdict::None },
     { "jobId_7", exampleUuid, 60, Verdict::Lock },
     { "sessionId_7", exampleUuid, 60, Verdict::Possible },
