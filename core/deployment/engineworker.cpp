@@ -22,6 +22,8 @@ namespace {
 constexpr auto deltaInterval = 16ms; // about one screen frame
 constexpr auto drainLimit = 1000ms;
 constexpr auto restBeforeTrim = 2s; // after a pass: by then everybody has taken what it found
+/// Scanned keys and events. A trim visits the heaps of all threads, which the rescan of a small server is not worth.
+constexpr quint64 leastWorkBeforeTrim = 10'000;
 
 } // namespace
 
@@ -172,7 +174,7 @@ void EngineWorker::startWatch()
     connect(m_watch.get(), &WatchEngine::deltaAvailable, this, &EngineWorker::scheduleDelta);
     connect(m_watch.get(), &WatchEngine::statusChanged, this, &EngineWorker::onWatchStatus);
     connect(m_watch.get(), &WatchEngine::passCompleted, this, &EngineWorker::settleSnapshots);
-    connect(m_watch.get(), &WatchEngine::passCompleted, &m_trimRest, [this] { m_trimRest.start(restBeforeTrim); });
+    connect(m_watch.get(), &WatchEngine::passCompleted, this, &EngineWorker::scheduleTrim);
     connect(m_watch.get(), &WatchEngine::failed, this, [this](const Error& error) {
         m_watchFailure = error;
         failSnapshots(error);
@@ -183,6 +185,18 @@ void EngineWorker::startWatch()
         connect(m_demo.get(), &DemoWorkload::inFullSwing, m_watch.get(), &WatchEngine::start);
     else
         m_watch->start();
+}
+
+void EngineWorker::scheduleTrim()
+{
+    const WatchStatus& status = m_watch->status();
+    const quint64 events = status.eventsTotal - std::min(m_eventsAtLastScan, status.eventsTotal);
+    m_eventsAtLastScan = status.eventsTotal;
+    m_workSinceTrim += status.completeness.keysScanned + events;
+    if (m_workSinceTrim < leastWorkBeforeTrim)
+        return;
+    m_workSinceTrim = 0;
+    m_trimRest.start(restBeforeTrim);
 }
 
 void EngineWorker::scheduleDelta()

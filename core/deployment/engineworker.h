@@ -72,6 +72,7 @@ private:
     void rememberTaken(const QByteArray& key, const QByteArray& token, const LockLocation& place);
     void onTopologyKnown();
     void startWatch();
+    void scheduleTrim();
     void scheduleDelta();
     void publishDelta();
     void publishTaken();
@@ -109,6 +110,8 @@ private:
     QTimer m_linkPatience;
     QTimer m_drainLimit;
     QTimer m_trimRest;
+    quint64 m_workSinceTrim = 0; // scanned keys and events
+    quint64 m_eventsAtLastScan = 0;
     std::shared_ptr<LockRecorder> m_recorder;
     std::unique_ptr<ForcedEndings> m_forced; // with the watch
     std::optional<LockDelta> m_taken; // from the watch; waits for the audit log

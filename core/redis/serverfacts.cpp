@@ -70,14 +70,18 @@ qint64 infoNumber(QByteArrayView info, QByteArrayView name, qint64 fallback)
     return ok ? number : fallback;
 }
 
+QByteArray serverModeIn(QByteArrayView info)
+{
+    const QByteArray mode = infoField(info, "redis_mode");
+    return mode.isEmpty() ? infoField(info, "server_mode") : mode; // Valkey's name for the field
+}
+
 ServerFacts factsIn(QByteArrayView info)
 {
     ServerFacts facts;
     readName(facts, info);
     facts.role = wordOf(infoField(info, "role"));
-    facts.mode = infoField(info, "redis_mode");
-    if (facts.mode.isEmpty())
-        facts.mode = infoField(info, "server_mode"); // so Valkey calls it
+    facts.mode = serverModeIn(info);
     facts.runId = infoField(info, "run_id");
     facts.uptimeSeconds = infoNumber(info, "uptime_in_seconds");
     facts.memoryPolicy = infoField(info, "maxmemory_policy");

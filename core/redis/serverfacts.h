@@ -41,6 +41,8 @@ struct ServerFacts {
 
 /// Reads an INFO answer, or the sections of one that there are.
 [[nodiscard]] ServerFacts factsIn(QByteArrayView info);
+/// `standalone`, `cluster` or `sentinel`; empty if the INFO reply does not say.
+[[nodiscard]] QByteArray serverModeIn(QByteArrayView info);
 /// For the fields that only one reader needs: fit to be shown whatever the server wrote; empty where it has none.
 [[nodiscard]] QByteArray infoField(QByteArrayView info, QByteArrayView name);
 [[nodiscard]] qint64 infoNumber(QByteArrayView info, QByteArrayView name, qint64 fallback = -1);

@@ -119,7 +119,7 @@ Error completed(Error error, const QList<Error>& told)
 QList<Error> serverTroubles(QByteArrayView info, const ConnectionSpec& spec)
 {
     QList<Error> troubles;
-    const QByteArray mode = factsIn(info).mode;
+    const QByteArray mode = serverModeIn(info);
     if (mode == "sentinel")
         return { sentinelTrouble(info, spec) };
     if (mode == "cluster" && spec.memberOf != Topology::Cluster)

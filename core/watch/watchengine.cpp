@@ -11,8 +11,12 @@ namespace {
 
 using namespace std::chrono_literals;
 constexpr auto statusInterval = 250ms;
-/// Health checks make an idle watch's own traffic fluctuate, which is not worth waking every consumer for.
+/// While no event arrives and no scan runs. Timer wakeups are most of an idle watch's CPU time.
+constexpr auto idleStatusInterval = 1s;
 constexpr auto trafficStatusInterval = 1500ms;
+/// Health checks make an idle watch's own traffic fluctuate, which is not worth waking every consumer for.
+constexpr auto idleTrafficStatusInterval = 5s;
+constexpr double mostIdleCommandsPerSecond = 50;
 /// How long a lock may be on its way to a quorum, or from one, before it is shown as one that has none.
 constexpr auto settleTime = 200ms;
 
@@ -48,6 +52,7 @@ public:
     void noteStatusChange();
     void refreshStatus();
     void tick();
+    void paceStatus(bool isBusy);
     void handlePass();
     void handleFailure();
     void concludeListing();
@@ -70,9 +75,11 @@ public:
     RateMeter commandMeter;
     RateMeter byteMeter;
     SteadyTime statusSignalledAt {};
+    SteadyTime trafficSentAt {}; ///< when the command and byte rates last went into a delta
+    double sentCommandRate = 0; ///< commands per second at that time
     bool statusDirty = false; ///< the consumer has not got the newest
     bool statusPending = false; ///< statusChanged() is owed
-    bool trafficPending = false; ///< the command or byte rate has changed since the last statusChanged()
+    bool trafficPending = false; ///< the command or byte rate has changed since `trafficSentAt`
     bool announced = false;
     bool minoritiesRead = false; ///< a single listing: once more, after all masters were read
     bool isConcluded = false;
@@ -143,6 +150,8 @@ void WatchEngine::Private::announce()
     }
     if (statusPending && clock.now() - statusSignalledAt >= statusInterval)
         tick();
+    else if (statusPending)
+        paceStatus(true);
     if (!options.follow)
         concludeListing();
 }
@@ -172,15 +181,31 @@ void WatchEngine::Private::tick()
     status.commandsPerSecond = commandMeter.update(now, traffic.commands);
     status.bytesPerSecond = byteMeter.update(now, traffic.bytesSent + traffic.bytesReceived);
     trafficPending = trafficPending || rates[1] != status.commandsPerSecond || rates[2] != status.bytesPerSecond;
-    const bool moved
-        = rates[0] != status.eventsPerSecond || (trafficPending && now - statusSignalledAt >= trafficStatusInterval);
-    if (!moved && !statusPending && !status.completeness.passRunning && !passWasRunning)
+    const bool isTrafficIdle = std::max(status.commandsPerSecond, sentCommandRate) <= mostIdleCommandsPerSecond;
+    const Milliseconds trafficInterval = isTrafficIdle ? idleTrafficStatusInterval : trafficStatusInterval;
+    const bool moved = rates[0] != status.eventsPerSecond || (trafficPending && now - trafficSentAt >= trafficInterval);
+    paceStatus(status.eventsPerSecond > 0 || status.completeness.passRunning);
+    const bool hasChanged = moved || status.completeness.passRunning || passWasRunning;
+    if (!hasChanged && !statusPending)
         return;
-    statusPending = trafficPending = false;
-    statusDirty = true;
+    statusPending = false;
     statusSignalledAt = now;
-    noteChange();
+    // A change that is only waiting for its signal has caused a delta already.
+    if (hasChanged || statusDirty) {
+        statusDirty = true;
+        trafficPending = false;
+        trafficSentAt = now;
+        sentCommandRate = status.commandsPerSecond;
+        noteChange();
+    }
     Q_EMIT q->statusChanged();
+}
+
+void WatchEngine::Private::paceStatus(bool isBusy)
+{
+    const Milliseconds interval = isBusy ? statusInterval : idleStatusInterval;
+    if (interval != statusTimer.intervalAsDuration())
+        statusTimer.setInterval(interval);
 }
 
 void WatchEngine::Private::handlePass()

@@ -120,8 +120,21 @@ CompletenessStrip::CompletenessStrip(const Session& session, QAction* enableActi
         layout->addWidget(widget);
     connect(&session, &Session::statusChanged, this, &CompletenessStrip::refresh);
     connect(m_timer, &QTimer::timeout, this, &CompletenessStrip::refresh);
-    m_timer->start(std::chrono::seconds(1));
+    m_timer->setInterval(std::chrono::seconds(1));
     refresh();
+}
+
+void CompletenessStrip::showEvent(QShowEvent* event)
+{
+    QFrame::showEvent(event);
+    m_timer->start();
+    refresh();
+}
+
+void CompletenessStrip::hideEvent(QHideEvent* event)
+{
+    QFrame::hideEvent(event);
+    m_timer->stop();
 }
 
 void CompletenessStrip::setPaused(std::optional<qsizetype> waiting)

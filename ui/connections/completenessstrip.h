@@ -29,6 +29,10 @@ public:
     /// Says that the table is paused, and how many locks have changed behind it; nothing: it is not.
     void setPaused(std::optional<qsizetype> waiting);
 
+protected:
+    void showEvent(QShowEvent* event) override;
+    void hideEvent(QHideEvent* event) override;
+
 private:
     void refresh(); // the age moves on by itself
     void showListening(const WatchStatus& status);

@@ -14,7 +14,7 @@ using namespace std::chrono_literals;
 constexpr auto turnInterval = 50ms;
 constexpr int turnsPerSecond = 20;
 /// For a small table in which no lock was due, because timer wakeups are most of an idle watch's CPU time.
-constexpr auto idleTurnInterval = 250ms;
+constexpr auto idleTurnInterval = 500ms;
 /// Known locks are read again in turn, each at most once in this time.
 constexpr auto verifyRound = 1500ms;
 /// Even without a limit the round of re-reading is only a round.

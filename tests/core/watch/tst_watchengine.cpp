@@ -46,6 +46,7 @@ private Q_SLOTS:
     void verifyKeysWithoutNotifications();
     void eventsNotKept();
     void signalsOnceUntilTaken();
+    void idleWatchReportsTheEventRate();
 };
 
 void TestWatchEngine::findsWhatIsThere()
@@ -493,6 +494,25 @@ void TestWatchEngine::signalsOnceUntilTaken()
     QCOMPARE(fixture.engine().takeDelta().changed.size(), size_t(100));
     fixture.run({ "SET", "another", "t", "PX", "60000" });
     QTRY_COMPARE_WITH_TIMEOUT(available.size(), 2, patience);
+}
+
+void TestWatchEngine::idleWatchReportsTheEventRate()
+{
+    WatchFixture fixture;
+    fixture.watch();
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.engine().status().completeness.complete, patience);
+    double rate = 0;
+    double highestRate = 0;
+    const auto take = [&] {
+        rate = fixture.engine().takeDelta().status.eventsPerSecond;
+        highestRate = std::max(highestRate, rate);
+    };
+    connect(&fixture.engine(), &WatchEngine::deltaAvailable, &fixture.engine(), take);
+    take();
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.engine().status().commandsPerSecond > 0, patience); // the meters have started
+    fixture.run({ "SET", "k", "t", "PX", "60000" });
+    QTRY_VERIFY_WITH_TIMEOUT(highestRate > 0, patience);
+    QTRY_COMPARE_WITH_TIMEOUT(rate, 0.0, patience);
 }
 
 QTEST_GUILESS_MAIN(TestWatchEngine)
