@@ -37,6 +37,8 @@ void stopAges(AlertSubject& subject, const LockRecord& unconfirmed)
 AlertJudge::AlertJudge(AlertSetting setting)
     : m_setting(std::move(setting))
 {
+    // Every changed lock is looked up and few are subjects, so most lookups should end at an empty bucket.
+    m_subjects.max_load_factor(0.25F);
     setRules(shippedAlertRules(), {});
 }
 
@@ -405,12 +407,9 @@ QList<Notice> AlertJudge::take(const LockDelta& delta, const AlertMoment& moment
     }
     for (const LockId& id : delta.removed)
         noteRemoved(id, moment);
-    constexpr size_t ahead = 8;
     for (size_t i = 0; i < delta.changed.size(); ++i) {
-        if (i + 2 * ahead < delta.changed.size())
-            bringNear(&*delta.changed[i + 2 * ahead], sizeof(LockRecord));
-        if (i + ahead < delta.changed.size())
-            m_locks.prefetch(delta.changed[i + ahead]);
+        if (i % LockPrefetch::batchSize == 0)
+            m_locks.prefetch(std::span(delta.changed).subspan(i));
         m_locks.put(delta.changed[i]);
         judge(delta.changed[i], moment);
     }

@@ -81,7 +81,8 @@ private:
         friend bool operator==(const SubjectName&, const SubjectName&) = default;
     };
     struct SubjectHash {
-        size_t operator()(const SubjectName& name) const noexcept { return qHash(name.key, size_t(name.database)); }
+        // Not noexcept, so that libstdc++ stores each hash. Otherwise a lookup reads and hashes other subjects' keys.
+        size_t operator()(const SubjectName& name) const { return qHash(name.key, size_t(name.database)); }
     };
     /// How much is known at present.
     enum class Sight : quint8 {

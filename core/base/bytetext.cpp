@@ -64,6 +64,8 @@ void appendHexByte(QString& text, uchar byte)
 
 QString withEscapedBytes(QByteArrayView bytes)
 {
+    if (std::ranges::all_of(bytes, [](char byte) { return byte >= ' ' && byte <= '~'; }))
+        return QString::fromLatin1(bytes);
     QString text;
     text.reserve(bytes.size());
     while (!bytes.isEmpty()) {

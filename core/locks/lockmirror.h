@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "base/bringnear.h"
 #include "base/slottable.h"
 #include "locks/lockdelta.h"
+#include "locks/lockprefetch.h"
 
 namespace lockscope {
 
@@ -19,11 +19,17 @@ public:
     /// Answers what was there; null: that lock had gone already.
     SharedLock remove(LockId id);
     void put(const SharedLock& lock);
-    /// Has what is in the place of a lock brought near: put() will take it out soon.
-    [[gnu::always_inline]] void prefetch(const SharedLock& lock) const
+    /// Loads the first batch of `changed` into the CPU cache, with the records that put() will replace.
+    [[gnu::always_inline]] void prefetch(std::span<const SharedLock> changed) const
     {
-        if (const SharedLock* old = m_locks.find(lock->id.slot); old && *old)
-            bringNear(&**old, sizeof **old);
+        LockPrefetch batch;
+        for (const SharedLock& lock : firstPrefetchBatch(changed))
+            batch.add(&*lock);
+        for (const SharedLock& lock : firstPrefetchBatch(changed)) {
+            const SharedLock* old = m_locks.find(lock->id.slot);
+            batch.add(old && *old ? &**old : nullptr);
+        }
+        batch.finish();
     }
 
     [[nodiscard]] const WatchStatus& status() const { return m_status; }
@@ -33,7 +39,11 @@ public:
     /// Calls `visitor(lock)` for all, by slot.
     template <typename Visitor> void each(const Visitor& visitor) const
     {
-        m_locks.each([&visitor](quint32 /*slot*/, const SharedLock& lock) {
+        m_locks.each([this, &visitor](quint32 slot, const SharedLock& lock) {
+            if (const SharedLock* next = m_locks.find(slot + 2 * LockPrefetch::batchSize); next && *next)
+                bringNear(&**next, sizeof(LockRecord));
+            if (const SharedLock* next = m_locks.find(slot + LockPrefetch::batchSize); next && *next)
+                bringNear(&*(*next)->extras, sizeof(LockExtras));
             if (lock)
                 visitor(lock);
         });

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "table/lockview.h"
 
-#include "base/bringnear.h"
 #include "base/heap.h"
+#include "locks/lockprefetch.h"
 
 #include <algorithm>
 
@@ -12,6 +12,24 @@ namespace {
 
 constexpr auto shortestGhostHold = std::chrono::seconds(2);
 constexpr size_t ghostLimit = 1000;
+
+[[gnu::always_inline]] inline void prefetchRemoved(const LockRows& rows, std::span<const LockId> removed)
+{
+    LockPrefetch batch;
+    for (const LockId& id : firstPrefetchBatch(removed))
+        batch.add(rows.at(id.slot));
+    batch.finish();
+}
+
+[[gnu::always_inline]] inline void prefetchChanged(const LockRows& rows, std::span<const SharedLock> changed)
+{
+    LockPrefetch batch;
+    for (const SharedLock& lock : firstPrefetchBatch(changed))
+        batch.add(lock ? &*lock : nullptr);
+    for (const SharedLock& lock : firstPrefetchBatch(changed))
+        batch.add(lock ? rows.at(lock->id.slot) : nullptr);
+    batch.finish();
+}
 
 } // namespace
 
@@ -24,23 +42,25 @@ LockView::ChangedRows LockView::absorb(LockDelta&& delta, SteadyTime now)
 {
     std::vector<quint32> values;
     const auto guard = m_rows->lockForWriting();
-    for (const LockId& id : delta.removed) {
-        if (takeRemoved(id, now))
-            values.push_back(id.slot);
+    for (size_t i = 0; i < delta.removed.size(); ++i) {
+        if (i % LockPrefetch::batchSize == 0)
+            prefetchRemoved(*m_rows, std::span(delta.removed).subspan(i));
+        if (takeRemoved(delta.removed[i], now))
+            values.push_back(delta.removed[i].slot);
     }
     const size_t ended = values.size();
-    constexpr size_t ahead = 8; // what a change replaces lies anywhere in some hundred megabytes
     for (size_t i = 0; i < delta.changed.size(); ++i) {
-        if (i + 2 * ahead < delta.changed.size() && delta.changed[i + 2 * ahead])
-            bringNear(&*delta.changed[i + 2 * ahead], sizeof(LockRecord));
-        if (i + ahead < delta.changed.size() && delta.changed[i + ahead])
-            m_rows->prefetch(delta.changed[i + ahead]->id.slot);
+        if (i % LockPrefetch::batchSize == 0)
+            prefetchChanged(*m_rows, std::span(delta.changed).subspan(i));
         SharedLock& changed = delta.changed[i];
         if (changed && changed->id.isValid())
             takeChanged(std::move(changed), now, values);
     }
     for (const LockEvent& event : delta.events)
         m_traces.explain(event);
+    // Under heavy traffic, a whole second's worth of these would take longer than a frame to place.
+    if (!m_isFrozen)
+        unfoldGrown(now);
     useBriefNames(m_filter);
     if (m_isFrozen)
         values.resize(ended);
@@ -165,13 +185,18 @@ void LockView::foldBrief(bool fold)
 void LockView::reviewBrief(SteadyTime now)
 {
     m_brief.review(now);
+    unfoldGrown(now);
+    useBriefNames(m_filter);
+}
+
+void LockView::unfoldGrown(SteadyTime now)
+{
     for (const LockId& id : m_brief.takeGrown(now)) {
         if (!m_rows->find(id) || (m_flags[id.slot] & InOrder))
             continue;
         touch(id.slot); // an arrangement that is being worked out has left it out
         markDirty(id.slot);
     }
-    useBriefNames(m_filter);
 }
 
 // What is looked for is shown, however brief.

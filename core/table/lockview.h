@@ -44,7 +44,7 @@ public:
     /// Whether locks that come and go within seconds go without rows where no filter is in force; brief() tells of
     /// them. In force with the next arrangement.
     void foldBrief(bool fold);
-    /// Once a second: what has grown old gets its row with the next plan.
+    /// Call once per second. Folded locks that have grown old get a row with the next plan, as they do in absorb().
     void reviewBrief(SteadyTime now);
     [[nodiscard]] const BriefLocks& brief() const { return m_brief; }
 
@@ -102,6 +102,7 @@ private:
     void takeChanged(SharedLock&& lock, SteadyTime now, std::vector<quint32>& values);
     void markDirty(quint32 slot);
     void touch(quint32 slot);
+    void unfoldGrown(SteadyTime now);
     void useBriefNames(LockFilter& filter) const;
     void shadow(quint32 slot); ///< keeps what its row shows now
     [[nodiscard]] ChangedRows rowsOf(const std::vector<quint32>& slots) const;

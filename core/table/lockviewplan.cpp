@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "table/lockviewplan.h"
 
-#include "base/bringnear.h"
 #include "base/heap.h"
+#include "locks/lockprefetch.h"
 #include "table/lockview.h"
 
 #include <algorithm>
@@ -163,12 +163,13 @@ bool LockView::classifyDirty(std::vector<quint32>& leaving, std::vector<quint32>
 {
     bool anyMoves = false;
     for (size_t i = 0; i < m_dirty.size(); ++i) {
-        constexpr size_t ahead = 8;
-        if (i + ahead < m_dirty.size()) {
-            const quint32 next = m_dirty[i + ahead];
-            m_rows->prefetch(next);
-            if (m_flags[next] & Shadowed)
-                bringNear(&placed(next), sizeof(LockRecord));
+        if (i % LockPrefetch::batchSize == 0) {
+            LockPrefetch batch;
+            for (const quint32 next : firstPrefetchBatch<quint32>(std::span(m_dirty).subspan(i))) {
+                batch.add(m_rows->at(next));
+                batch.add(m_flags[next] & Shadowed ? &placed(next) : nullptr);
+            }
+            batch.finish();
         }
         const quint32 slot = m_dirty[i];
         if (m_flags[slot] & Resting)

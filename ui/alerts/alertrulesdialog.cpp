@@ -3,7 +3,6 @@
 
 #include "alerts/ruleform.h"
 #include "base/bytetext.h"
-#include "base/durationtext.h"
 #include "base/savefile.h"
 #include "common/elidedlabel.h"
 #include "common/icons.h"

@@ -3,7 +3,6 @@
 
 #include "alerts/presentablenotice.h"
 #include "base/bytetext.h"
-#include "base/durationtext.h"
 #include "base/typedbytes.h"
 #include "common/clipboard.h"
 #include "common/elidedlabel.h"

@@ -72,8 +72,9 @@ QIcon themedIcon(const QString& name)
 
 QPixmap tintedPixmap(const QString& name, const QColor& color, int size, qreal devicePixelRatio)
 {
-    const QString cacheKey
-        = QStringLiteral("lockscope/%1/%2/%3/%4").arg(name, color.name()).arg(size).arg(devicePixelRatio);
+    // The table calls this for each row of each frame, and QString::arg() would take longer than drawing the icon.
+    const QString cacheKey = QLatin1StringView("lockscope/") + name + u'/' + QString::number(color.rgb(), 16) + u'/'
+        + QString::number(size) + u'/' + QString::number(qRound(devicePixelRatio * 1000));
     QPixmap pixmap;
     if (QPixmapCache::find(cacheKey, &pixmap))
         return pixmap;

@@ -396,10 +396,13 @@ void MainWindow::followDeployment()
 
 void MainWindow::showDelta(LockDelta&& delta)
 {
-    const auto events = std::make_shared<const std::vector<LockEvent>>(delta.events);
+    m_session->trace().flow().take(delta);
+    const auto events = std::make_shared<const std::vector<LockEvent>>(std::exchange(delta.events, {}));
     m_activity->append(events);
     details()->appendEvents(events);
-    m_session->trace().flow().take(delta);
+    // The table only uses the events that end a hold, and copying all of them is slow under heavy traffic.
+    std::ranges::copy_if(
+        *events, std::back_inserter(delta.events), [](const LockEvent& event) { return holdEndOf(event).has_value(); });
     const WatchStatus status = delta.status;
     const LockId next = m_guide->nextHold(delta.changed);
     const bool isShown = !m_past->holdsBack(delta);

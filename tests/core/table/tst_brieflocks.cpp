@@ -19,6 +19,7 @@ private Q_SLOTS:
     void anotherHolderIsAnotherHold();
     void aSilentPatternIsForgotten();
     void whatGrowsDuringASortIsNotLost();
+    void eachDeltaUnfoldsTheLocksThatHaveGrownOld();
 
 private:
     [[nodiscard]] LockRecord make(const QByteArray& key);
@@ -164,6 +165,19 @@ void BriefLocksTest::whatGrowsDuringASortIsNotLost()
     m_now += 6s;
     m_view->reviewBrief(m_now);
     m_view->carryOut(m_view->adopt(std::move(job), m_now));
+    QCOMPARE(rows(), QList<QByteArray> { "stock:77" });
+}
+
+void BriefLocksTest::eachDeltaUnfoldsTheLocksThatHaveGrownOld()
+{
+    churn("stock:");
+    absorb({ make("stock:77") });
+    m_now += 5s;
+    m_view->setFrozen(true);
+    m_view->absorb({}, m_now);
+    QCOMPARE(m_view->pendingCount(), 0);
+    m_view->setFrozen(false);
+    absorb({});
     QCOMPARE(rows(), QList<QByteArray> { "stock:77" });
 }
 
