@@ -91,6 +91,7 @@ NodeWatcher::NodeWatcher(const ConnectionSpec& spec, const std::shared_ptr<const
     connect(&m_feed, &ChangeFeed::lost, this, &NodeWatcher::handleDeafness);
     connect(&m_feed, &ChangeFeed::flushed, this, &NodeWatcher::handleFlush);
     connect(&m_feed, &ChangeFeed::changed, this, &NodeWatcher::handleHearingChanged);
+    m_feed.setPrefetch([this](std::span<const QByteArrayView> keys) { m_tracker.prefetch(keys); });
     if (spec.scanOnReplica)
         m_passes.useReplica(m_replica);
     m_search.setHandlers(

@@ -319,6 +319,7 @@ void ServerLink::readAvailable(bool everything)
         return readLater(standBackStep);
     m_reading = true;
     readOnce(everything);
+    m_user.linkReadEnded();
     m_reading = false;
     m_retiredReaders.clear();
     if (m_closedWhileReading) {

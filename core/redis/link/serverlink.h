@@ -26,6 +26,8 @@ public:
     virtual void linkReplied(ReplyView reply) = 0;
     /// Offers the bytes that arrive after the handshake. True consumes them without RESP parsing.
     [[nodiscard]] virtual bool linkConsumed(QByteArrayView /*bytes*/) { return false; }
+    /// No more replies are passed on in this turn of the event loop.
+    virtual void linkReadEnded() { }
     /// The link is down (state BackingOff, or Closed without reconnecting), or could not come up.
     virtual void linkLost(const Error& error) = 0;
     /// The command whose answer has been awaited longest, when the link ends; empty: none.

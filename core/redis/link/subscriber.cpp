@@ -36,6 +36,7 @@ public:
     void linkStateChanged(Connection::State state) override { isReady = state == Connection::State::Ready; }
     void linkReady() override;
     void linkReplied(ReplyView reply) override;
+    void linkReadEnded() override { endRun(); }
     void linkLost(const Error& error) override;
     [[nodiscard]] QByteArray awaitedCommand() const override;
     [[nodiscard]] bool linkReauthenticate(const Command& auth) override;
@@ -50,6 +51,7 @@ public:
     void subscribe(const char* verb, const QList<QByteArray>& names);
     void confirm();
     void deliver(ReplyView reply);
+    void endRun();
     void pongArrived(Status status);
     void checkLiveness();
     [[nodiscard]] Milliseconds livenessStep() const
@@ -68,6 +70,7 @@ public:
     ServerLink link;
     QTimer livenessTimer;
     MessageHandler messageHandler;
+    UniqueFunction<void()> runEndHandler;
     QList<QByteArray> patterns;
     QList<QByteArray> channels;
     std::optional<QList<QByteArray>> trackedPrefixes; ///< where keys are tracked
@@ -189,6 +192,9 @@ void Subscriber::Private::linkReplied(ReplyView reply)
         deliver(reply);
         return;
     }
+    endRun();
+    if (!isReady)
+        return; // the handler has closed the subscription
     // Without any subscription, a pong is no array. BUSY in answer to a ping is a sign of life, too.
     if (!awaitedPongs.empty() && unconfirmed == 0)
         pongArrived(reply.isError() ? Status(fail(errorFromReply(reply.toByteArray(), link.endpoint()))) : Status());
@@ -211,6 +217,7 @@ void Subscriber::Private::deliver(ReplyView reply)
     if (kind == "pmessage" && reply.size() == 4) {
         message.pattern = following();
     } else if (kind != "message" || reply.size() != 3) {
+        endRun();
         if (kind == "psubscribe" || kind == "subscribe")
             confirm();
         else if (kind == "pong")
@@ -222,6 +229,12 @@ void Subscriber::Private::deliver(ReplyView reply)
     message.body = *part;
     if (messageHandler)
         messageHandler(message);
+}
+
+void Subscriber::Private::endRun()
+{
+    if (runEndHandler)
+        runEndHandler();
 }
 
 void Subscriber::Private::confirm()
@@ -291,6 +304,7 @@ QByteArray Subscriber::Private::awaitedCommand() const
 
 void Subscriber::Private::linkLost(const Error& error)
 {
+    endRun();
     const bool isCut
         = error.kind == ErrorKind::ConnectionLost && !awaitedCommand().isEmpty() && error.command == awaitedCommand();
     end(ErrorKind::ConnectionLost, error);
@@ -332,6 +346,8 @@ Subscriber::~Subscriber()
 }
 
 void Subscriber::setMessageHandler(MessageHandler handler) { d->messageHandler = std::move(handler); }
+
+void Subscriber::setRunEndHandler(UniqueFunction<void()> handler) { d->runEndHandler = std::move(handler); }
 
 void Subscriber::open(const QList<QByteArray>& patterns, const QList<QByteArray>& channels)
 {

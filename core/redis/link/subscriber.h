@@ -26,6 +26,9 @@ public:
 
     /// Called for each message, on this object's thread, directly from the reader: must be quick.
     void setMessageHandler(MessageHandler handler);
+    /// Called when a run of messages ends: before any other reply is processed, before `lost`, and before the reader
+    /// returns to the event loop. A message handler that collects messages must process them here to keep their order.
+    void setRunEndHandler(UniqueFunction<void()> handler);
     /// Opens the link and subscribes; `subscribed` follows when the server has confirmed every one.
     void open(const QList<QByteArray>& patterns, const QList<QByteArray>& channels = {});
     /// Has the server send the names of changed keys that begin with one of the prefixes (none: of all keys, in every

@@ -25,6 +25,12 @@ ChangeFeed::ChangeFeed(Connection& connection, const std::shared_ptr<const Comma
     connect(&m_takeover, &QTimer::timeout, this, &ChangeFeed::update);
 }
 
+void ChangeFeed::setPrefetch(const KeyEventBatch::Prefetch& prefetch)
+{
+    m_keyspaceListener.setPrefetch(prefetch);
+    m_trackingListener.setPrefetch(prefetch);
+}
+
 void ChangeFeed::connectEar(Ear& ear)
 {
     connect(&ear.listener, &ChangeListener::subscribed, this, [this, &ear] { handleSubscribed(ear); });

@@ -26,6 +26,7 @@ public:
     /// `connection` is for questions about the setting; the listeners have their own, with `options`.
     ChangeFeed(Connection& connection, const std::shared_ptr<const CommandGate>& gate, const ConnectionOptions& options,
         Options hearing, ChangeListener::EventHandler handler);
+    void setPrefetch(const KeyEventBatch::Prefetch& prefetch);
 
     /// The server was probed on a new link.
     void begin(const ServerFacts& facts);

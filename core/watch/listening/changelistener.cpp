@@ -11,9 +11,10 @@ ChangeListener::ChangeListener(const ConnectionSpec& spec, std::shared_ptr<const
     , m_subscriber(spec, std::move(gate), std::move(options))
     , m_database(spec.database)
     , m_globs(std::move(globs))
-    , m_handler(std::move(handler))
+    , m_batch(std::move(handler))
 {
     m_subscriber.setMessageHandler([this](const PubSubMessage& message) { receive(message); });
+    m_subscriber.setRunEndHandler([this] { m_batch.deliver(); });
     connect(&m_subscriber, &Subscriber::subscribed, this, &ChangeListener::subscribed);
     connect(&m_subscriber, &Subscriber::lost, this, &ChangeListener::handleLoss);
 }
@@ -21,7 +22,13 @@ ChangeListener::ChangeListener(const ConnectionSpec& spec, std::shared_ptr<const
 void ChangeListener::hear(const KeyEvent& event, bool isMatched)
 {
     if (isMatched || m_globs.isEmpty() || globsMatch(m_globs, event.key))
-        m_handler(event);
+        m_batch.add(event);
+}
+
+void ChangeListener::hearFlush()
+{
+    m_batch.deliver();
+    Q_EMIT flushed();
 }
 
 } // namespace lockscope

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "redis/link/subscriber.h"
-#include "watch/listening/keyevent.h"
+#include "watch/listening/keyeventbatch.h"
 
 #include <QObject>
 
@@ -12,9 +12,9 @@ namespace lockscope {
 class ChangeListener : public QObject {
     Q_OBJECT
 public:
-    /// Must be quick; the view in the event dies with the call.
-    using EventHandler = UniqueFunction<void(const KeyEvent&)>;
+    using EventHandler = KeyEventBatch::Handler;
 
+    void setPrefetch(KeyEventBatch::Prefetch prefetch) { m_batch.setPrefetch(std::move(prefetch)); }
     virtual void close() { m_subscriber.close(); }
     [[nodiscard]] bool isSubscribed() const { return m_subscriber.isSubscribed(); }
     [[nodiscard]] TrafficCounters traffic() const { return m_subscriber.traffic(); }
@@ -37,13 +37,15 @@ protected:
     virtual void handleLoss(const Error& error) = 0;
     /// Tells of a change, if a glob matches. `isMatched`: the server has compared the name with them already.
     void hear(const KeyEvent& event, bool isMatched = false);
+    /// Emits flushed(), after the events that preceded it.
+    void hearFlush();
 
     Subscriber m_subscriber;
     const qint32 m_database;
     const QList<QByteArray> m_globs;
 
 private:
-    EventHandler m_handler;
+    KeyEventBatch m_batch;
 };
 
 } // namespace lockscope

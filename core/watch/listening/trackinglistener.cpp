@@ -77,7 +77,7 @@ void TrackingListener::handleLoss(const Error& error)
 void TrackingListener::receive(const PubSubMessage& message)
 {
     if (message.body.isNil()) {
-        Q_EMIT flushed();
+        hearFlush();
         return;
     }
     const auto read = [this](ReplyView key) {

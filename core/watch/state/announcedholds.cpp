@@ -10,15 +10,13 @@ constexpr size_t rememberedNames = 4096;
 /// How long the invalidation for a release may lag behind the read that found the key missing.
 constexpr Milliseconds invalidationLag { 10 };
 
-QByteArray borrowedKey(QByteArrayView key) { return QByteArray::fromRawData(key.data(), key.size()); }
-
 } // namespace
 
 const AnnouncedHolds::Entry* AnnouncedHolds::find(QByteArrayView key) const
 {
     if (m_entries.isEmpty())
         return nullptr;
-    const auto found = m_entries.constFind(borrowedKey(key));
+    const auto found = m_entries.constFind(HashedKey::borrow(key));
     return found == m_entries.constEnd() ? nullptr : &*found;
 }
 
@@ -28,7 +26,7 @@ AnnouncedHolds::Entry& AnnouncedHolds::entryOf(QByteArrayView key)
         return *entry;
     if (m_entries.size() >= mostAnnouncedKeys)
         m_entries.clear(); // reads are far behind, which the watch reports as a gap
-    return m_entries[key.toByteArray()];
+    return m_entries[HashedKey(key.toByteArray())];
 }
 
 void AnnouncedHolds::noteTouch(Entry& entry, SteadyTime now)
@@ -180,7 +178,7 @@ void AnnouncedHolds::noteHandover(QByteArrayView key)
 void AnnouncedHolds::forget(QByteArrayView key)
 {
     if (!m_entries.isEmpty())
-        m_entries.remove(borrowedKey(key));
+        m_entries.remove(HashedKey::borrow(key));
 }
 
 void AnnouncedHolds::rememberName(QByteArrayView key, FamilyId family)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "base/hashedkey.h"
 #include "locks/lockrecord.h"
 #include "watch/listening/keyevent.h"
 
@@ -87,7 +88,7 @@ private:
     [[nodiscard]] static std::vector<UnreadHold> take(Entry& entry, quint32 unexplainedTouches);
     void dropIfEmpty(QByteArrayView key, const Entry& entry);
 
-    QHash<QByteArray, Entry> m_entries;
+    QHash<HashedKey, Entry> m_entries;
     std::vector<Name> m_names; // direct-mapped by hash; empty until the first lock ends
 };
 

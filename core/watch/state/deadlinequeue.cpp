@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/state/deadlinequeue.h"
 
+#include "base/bringnear.h"
+
 #include <algorithm>
 
 namespace lockscope {
@@ -29,6 +31,14 @@ void DeadlineQueue::set(quint32 slot, SteadyTime when)
         siftUp(position);
     else
         siftDown(position);
+}
+
+void DeadlineQueue::prefetch(std::span<const quint32> slots) const
+{
+    for (const quint32 slot : slots) {
+        if (slot < m_positions.size() && m_positions[slot] != absent)
+            bringNear(&m_heap[m_positions[slot]], sizeof(Entry));
+    }
 }
 
 void DeadlineQueue::remove(quint32 slot)

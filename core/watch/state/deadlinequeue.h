@@ -4,6 +4,7 @@
 #include "base/clock.h"
 
 #include <optional>
+#include <span>
 #include <vector>
 
 namespace lockscope {
@@ -21,6 +22,8 @@ public:
 
     /// Enters a slot, or moves it to another time.
     void set(quint32 slot, SteadyTime when);
+    /// Loads the entries of these slots into the CPU cache. Ignores slots that are not queued.
+    void prefetch(std::span<const quint32> slots) const;
     void remove(quint32 slot);
     void clear();
     [[nodiscard]] bool isEmpty() const { return m_heap.empty(); }

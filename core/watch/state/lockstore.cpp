@@ -31,11 +31,11 @@ size_t LockStore::findCell(quint32 hash, qint32 database, QByteArrayView key) co
     return position;
 }
 
-void LockStore::prefetch(qint32 database, std::span<const QByteArrayView> keys) const
+LockStore::PrefetchedSlots LockStore::prefetch(qint32 database, std::span<const QByteArrayView> keys) const
 {
     constexpr size_t mostCachedLocks = 10'000;
     if (m_size <= mostCachedLocks)
-        return;
+        return {};
     const size_t count = std::min(keys.size(), mostPrefetchedKeys);
     const size_t mask = m_index.size() - 1;
     std::array<quint32, mostPrefetchedKeys> hashes {};
@@ -43,24 +43,21 @@ void LockStore::prefetch(qint32 database, std::span<const QByteArrayView> keys) 
         hashes[i] = hashOf(database, keys[i]);
         bringNear(&m_index[hashes[i] & mask], sizeof(quint32));
     }
-    std::array<const Slot*, mostPrefetchedKeys> likely {};
-    size_t found = 0;
+    PrefetchedSlots likely;
     for (size_t i = 0; i < count; ++i) {
         size_t position = hashes[i] & mask;
         while (m_index[position] != emptyCell && m_index[position] != cellFor(slotIn(m_index[position]), hashes[i]))
             position = (position + 1) & mask;
         if (m_index[position] == emptyCell)
             continue;
-        likely[found] = &slot(slotIn(m_index[position]));
-        bringNear(likely[found++], sizeof(Slot));
+        likely.push_back(slotIn(m_index[position]));
+        bringNear(&slot(likely.back()), sizeof(Slot));
     }
-    for (size_t i = 0; i < found; ++i)
-        bringNear(likely[i]->m_node.data(), sizeof(SharedLock::Node));
-    for (size_t i = 0; i < found; ++i) {
-        const LockRecord& record = likely[i]->record();
-        bringNear(record.key.constData(), 1);
-        bringNear(record.token.constData(), 1);
-    }
+    LockPrefetch batch;
+    for (const quint32 index : std::as_const(likely))
+        batch.add(slot(index).m_node.data());
+    batch.finish();
+    return likely;
 }
 
 /// Where a slot that is alive stands: without a look at any other's memory.

@@ -3,6 +3,9 @@
 
 #include "base/bringnear.h"
 #include "locks/lockdelta.h"
+#include "locks/lockprefetch.h"
+
+#include <QVarLengthArray>
 
 #include <array>
 #include <deque>
@@ -67,10 +70,12 @@ public:
 
     static constexpr quint32 prefetchDistance = 8; ///< slots ahead of such a walk
 
+    static constexpr size_t mostPrefetchedKeys = LockPrefetch::batchSize;
+    using PrefetchedSlots = QVarLengthArray<quint32, mostPrefetchedKeys>;
     /// Loads what find() reads for these keys into the CPU cache. In a large store, each lookup waits for memory four
     /// times in a row; the keys of one call wait together. Keys after the first `mostPrefetchedKeys` are ignored.
-    void prefetch(qint32 database, std::span<const QByteArrayView> keys) const;
-    static constexpr size_t mostPrefetchedKeys = 16;
+    /// Returns the slots that the keys probably have.
+    PrefetchedSlots prefetch(qint32 database, std::span<const QByteArrayView> keys) const;
 
     /// The slot of a key, or nullptr. Stays where it is until it is removed.
     [[nodiscard]] Slot* find(qint32 database, QByteArrayView key);

@@ -46,7 +46,10 @@ public:
 
     [[nodiscard]] bool knows(QByteArrayView key) { return find(key) != nullptr; }
     /// As LockStore::prefetch(), in this tracker's database.
-    void prefetch(std::span<const QByteArrayView> keys) const { m_store.prefetch(m_database, keys); }
+    void prefetch(std::span<const QByteArrayView> keys) const
+    {
+        m_deadlines.prefetch(m_store.prefetch(m_database, keys));
+    }
     /// Whether the operator has marked this key, or Lockscope has acquired it.
     [[nodiscard]] bool isMarked(QByteArrayView key) const
     {

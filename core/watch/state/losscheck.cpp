@@ -124,7 +124,7 @@ bool LossCheck::defer(const KeyReading& reading, const ChangeHints& hints)
     } else if (!m_isSampling && m_timer.interval() > 0 && !isWorthWaiting(*gone)) {
         return false;
     }
-    m_deferred.insert(reading.sample.key, { reading, hints });
+    m_deferred.insert(HashedKey(reading.sample.key), { reading, hints });
     return true;
 }
 
@@ -132,7 +132,7 @@ void LossCheck::release(QByteArrayView key)
 {
     if (m_deferred.isEmpty())
         return;
-    const QByteArray name = QByteArray::fromRawData(key.data(), key.size());
+    const HashedKey name = HashedKey::borrow(key);
     if (!m_deferred.contains(name))
         return;
     const Deferred deferred = m_deferred.take(name);
@@ -146,7 +146,7 @@ void LossCheck::releaseAll()
     m_timer.stop();
     if (m_deferred.isEmpty())
         return;
-    const QHash<QByteArray, Deferred> all = std::exchange(m_deferred, {});
+    const QHash<HashedKey, Deferred> all = std::exchange(m_deferred, {});
     std::vector<const Deferred*> order;
     order.reserve(size_t(all.size()));
     for (const Deferred& deferred : all)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "base/hashedkey.h"
 #include "redis/link/connection.h"
 #include "watch/state/locktracker.h"
 
@@ -52,7 +53,7 @@ private:
     const Clock& m_clock;
     LockTracker& m_tracker;
     ReadingHandler m_handler;
-    QHash<QByteArray, Deferred> m_deferred;
+    QHash<HashedKey, Deferred> m_deferred;
     QTimer m_timer; // until the next sample is allowed
     std::optional<SteadyTime> m_checkedAt; // when a disappearance last caused a sample
     std::optional<SteadyTime> m_longHoldCheckedAt;

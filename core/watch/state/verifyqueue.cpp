@@ -6,6 +6,7 @@
 #include "families/plainfamily.h"
 #include "families/tokenshape.h"
 #include "locks/lockage.h"
+#include "locks/lockprefetch.h"
 
 namespace lockscope {
 
@@ -16,7 +17,7 @@ constexpr int batchKeys = 500;
 constexpr int mostNeededInFlight = 1000;
 /// Of the budget, what is less urgent gets at least one part in this many.
 constexpr int shareDivisor = 4;
-constexpr size_t prefetchedKeys = 16;
+constexpr size_t prefetchedKeys = LockPrefetch::batchSize;
 constexpr size_t leastPlaces = 1024;
 constexpr qint64 unsentLimit = 4 * 1024 * 1024;
 
@@ -50,14 +51,11 @@ VerifyQueue::VerifyQueue(
     connect(&m_budgetTimer, &QTimer::timeout, this, &VerifyQueue::pump);
 }
 
-bool VerifyQueue::contains(QByteArrayView key) const
-{
-    return m_index.contains(QByteArray::fromRawData(key.data(), key.size()));
-}
+bool VerifyQueue::contains(QByteArrayView key) const { return m_index.contains(HashedKey::borrow(key)); }
 
 bool VerifyQueue::hasUnreadChange(const QByteArray& key) const
 {
-    const auto known = m_index.constFind(key);
+    const auto known = m_index.constFind(HashedKey::borrow(key));
     return known != m_index.constEnd() && (m_entries[*known].hints.byEvent || m_entries[*known].later.byEvent);
 }
 
@@ -75,13 +73,13 @@ quint32 VerifyQueue::newEntry(QByteArrayView key)
     entry = Entry();
     entry.reading.sample.key = key.toByteArray();
     entry.ticket = ++m_lastTicket;
-    m_index.insert(entry.reading.sample.key, index);
+    m_index.insert(HashedKey(entry.reading.sample.key), index);
     return index;
 }
 
 void VerifyQueue::request(QByteArrayView key, Priority priority, const ChangeHints& hints, bool asking)
 {
-    const auto known = m_index.constFind(QByteArray::fromRawData(key.data(), key.size()));
+    const auto known = m_index.constFind(HashedKey::borrow(key));
     const bool isNew = known == m_index.constEnd();
     const quint32 index = isNew ? newEntry(key) : *known;
     Entry& entry = m_entries[index];
@@ -128,7 +126,7 @@ void VerifyQueue::dropStalePlaces(std::deque<Place>& places) const
 
 void VerifyQueue::cancel(QByteArrayView key)
 {
-    const auto known = m_index.constFind(QByteArray::fromRawData(key.data(), key.size()));
+    const auto known = m_index.constFind(HashedKey::borrow(key));
     if (known == m_index.constEnd())
         return;
     Entry& entry = m_entries[*known];
@@ -583,7 +581,7 @@ void VerifyQueue::release(quint32 index)
 {
     Entry& entry = m_entries[index];
     servePass(entry);
-    m_index.remove(entry.reading.sample.key);
+    m_index.remove(HashedKey::borrow(entry.reading.sample.key));
     entry = Entry();
     m_free.push_back(index);
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "base/hashedkey.h"
 #include "families/structurereader.h"
 #include "watch/load/loadbudget.h"
 #include "watch/scanning/keyreading.h"
@@ -154,7 +155,7 @@ private:
     QTimer m_budgetTimer;
     std::vector<Entry> m_entries;
     std::vector<quint32> m_free;
-    QHash<QByteArray, quint32> m_index;
+    QHash<HashedKey, quint32> m_index;
     std::array<std::deque<Place>, 6> m_queues;
     quint32 m_lastTicket = 0;
     std::deque<Place> m_sent; // in the order of sending, which is nearly that of the replies

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redis/link/subscriber.h"
 #include "redis/sandboxserver.h"
+#include "support/blockingclient.h"
 #include "support/connectionsupport.h"
 #include "support/testsupport.h"
 
@@ -17,6 +18,7 @@ private Q_SLOTS:
     void trackingComesBackAfterItsLinkWasKilled();
     void forbiddenTrackingIsReported();
     void aMarkComesBehindWhatWasSentBefore();
+    void aRunOfMessagesEndsBeforeAMarkAndBeforeTheEventLoop();
     void aMarkWithoutALinkFailsAtOnce();
     void subscribesAgainAfterItsLinkWasKilled();
     void subscribesAgainAfterARestart();
@@ -161,6 +163,30 @@ void SubscriberTest::aMarkComesBehindWhatWasSentBefore()
     int messagesAtMark = -1;
     subscriber.mark([&](Status status) { messagesAtMark = status ? messages : -2; });
     QTRY_COMPARE(messagesAtMark, count);
+}
+
+void SubscriberTest::aRunOfMessagesEndsBeforeAMarkAndBeforeTheEventLoop()
+{
+    int collected = 0;
+    int processed = 0;
+    Subscriber subscriber(m_server->spec(), openGate());
+    subscriber.setMessageHandler([&collected](const PubSubMessage&) { ++collected; });
+    subscriber.setRunEndHandler([&] { processed = collected; });
+    QSignalSpy subscribed(&subscriber, &Subscriber::subscribed);
+    subscriber.open({ "run:*" });
+    QTRY_COMPARE(subscribed.size(), 1);
+    BlockingClient publisher(m_server->socketPath());
+    publisher.run({ "PUBLISH", "run:x", "alone" });
+    QTRY_COMPARE(collected, 1);
+    QCOMPARE(processed, 1);
+    // The message and the pong must arrive in one read, so the event loop may only send the PING.
+    publisher.run({ "PUBLISH", "run:x", "before the mark" });
+    int processedAtMark = -1;
+    subscriber.mark([&](const Status& status) { processedAtMark = status ? processed : -2; });
+    QCoreApplication::sendPostedEvents();
+    publisher.run({ "PING" });
+    publisher.run({ "PING" });
+    QTRY_COMPARE(processedAtMark, 2);
 }
 
 void SubscriberTest::aMarkWithoutALinkFailsAtOnce()
