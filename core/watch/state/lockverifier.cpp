@@ -14,7 +14,9 @@ using namespace std::chrono_literals;
 constexpr auto turnInterval = 50ms;
 constexpr int turnsPerSecond = 20;
 /// For a small table in which no lock was due, because timer wakeups are most of an idle watch's CPU time.
-constexpr auto idleTurnInterval = 500ms;
+constexpr auto idleTurnInterval = 250ms;
+/// The same while changes are announced, so that reading locks again is only a safeguard.
+constexpr auto idleLiveTurnInterval = 500ms;
 /// Known locks are read again in turn, each at most once in this time.
 constexpr auto verifyRound = 1500ms;
 /// Even without a limit the round of re-reading is only a round.
@@ -319,7 +321,8 @@ void LockVerifier::verifyInTurn()
         ++asked;
     }
     const bool isIdle = slots <= reviewedPerTurn && m_queue.backlog() == 0;
-    if (const Milliseconds interval = isIdle ? idleTurnInterval : turnInterval;
+    const Milliseconds idleInterval = m_nonLocks.isHeard() ? idleLiveTurnInterval : idleTurnInterval;
+    if (const Milliseconds interval = isIdle ? idleInterval : turnInterval;
         interval != m_turnTimer.intervalAsDuration())
         m_turnTimer.start(interval);
 }
