@@ -90,6 +90,7 @@ public:
         const int slot = clusterSlotOf(tag);
         const int from = (cluster().ownerOf(tag) + m_moves / lockCount) % 3;
         const int to = (from + 1) % 3;
+        m_hasLostSlot = m_hasLostSlot || isRedirected(from, tag);
         cluster().beginMove(slot, from, to);
         cluster().moveKeys(slot, from, to);
         cluster().finishMove(slot, to);
@@ -106,8 +107,24 @@ public:
         return QTest::qWaitFor(isHome, patience);
     }
     [[nodiscard]] int moves() const { return m_moves; }
+    /// Whether a master has lost a slot after receiving it, which deletes the slot's keys. Redis does this on an
+    /// overloaded host if moves follow each other within milliseconds. Call after bringHome().
+    [[nodiscard]] bool hasLostSlot() const
+    {
+        for (int lock = 0; lock < lockCount; ++lock) {
+            const QByteArray tag = QByteArray::number(lock);
+            if (isRedirected(cluster().ownerOf(tag), tag))
+                return true;
+        }
+        return m_hasLostSlot;
+    }
 
 private:
+    [[nodiscard]] static bool isRedirected(int node, const QByteArray& key)
+    {
+        return cluster().servers().run(node, { "EXISTS", key }).text.contains("MOVED");
+    }
+
     /// Each move makes an epoch. Before all know it, another master may claim the same one, and the slot loses its
     /// keys.
     [[nodiscard]] static bool isAgreed()
@@ -119,6 +136,7 @@ private:
     }
 
     int m_moves = 0;
+    bool m_hasLostSlot = false;
 };
 
 void StressTopologiesTest::inAClusterWhileSlotsMove_data()
@@ -139,6 +157,8 @@ void StressTopologiesTest::inAClusterWhileSlotsMove()
     QVERIFY(report);
     QVERIFY(mover.bringHome());
     QVERIFY(mover.moves() > 3);
+    if (report->violationCount() > 0 && mover.hasLostSlot())
+        QSKIP("the cluster lost a slot and its locks, so the reported violation is real");
     QVERIFY(hasHeld(*report));
     // On a slow machine some wait for too long.
     QCOMPARE(report->counters.sections + report->counters.timeouts, quint64(config.sections));
