@@ -61,6 +61,15 @@ void BriefLocks::ended(const LockRecord& lock, SteadyTime now)
     }
 }
 
+void BriefLocks::countHold(const QByteArray& key, SteadyTime now)
+{
+    const auto found = m_groups.isEmpty() ? m_groups.end() : m_groups.find(keyPatternOf(key));
+    if (found == m_groups.end())
+        return;
+    ++found->ended;
+    found->lastBegan = now;
+}
+
 void BriefLocks::learn(const LockRecord& lock, SteadyTime now)
 {
     if (now - m_candidatesSince >= learningTime) {
@@ -80,7 +89,7 @@ void BriefLocks::learn(const LockRecord& lock, SteadyTime now)
 void BriefLocks::review(SteadyTime now)
 {
     for (Counted& counted : m_groups) {
-        const int began = std::exchange(counted.began, 0);
+        const int began = std::max(std::exchange(counted.began, 0), std::exchange(counted.ended, 0));
         double& rate = counted.group.perSecond;
         rate = rate == 0 ? began : rate + newestShare * (began - rate);
     }

@@ -40,6 +40,8 @@ public:
     /// A lock is new, or another; `before` is null for a new one.
     void changed(const LockRecord* before, const LockRecord& lock, SteadyTime now);
     void ended(const LockRecord& lock, SteadyTime now);
+    /// A hold of this key has ended. Holds that are shorter than a delta never reach changed().
+    void countHold(const QByteArray& key, SteadyTime now);
     /// Once a second: counts, and forgets patterns that have fallen silent.
     void review(SteadyTime now);
     /// Those that have grown too old to go without a row, each once.
@@ -56,6 +58,7 @@ private:
         SteadyTime since {};
         SteadyTime lastBegan {};
         int began = 0; // since the last review
+        int ended = 0; // since the last review, including the holds that had no record
     };
     struct Young {
         LockId id;

@@ -56,8 +56,11 @@ LockView::ChangedRows LockView::absorb(LockDelta&& delta, SteadyTime now)
         if (changed && changed->id.isValid())
             takeChanged(std::move(changed), now, values);
     }
-    for (const LockEvent& event : delta.events)
+    for (const LockEvent& event : delta.events) {
         m_traces.explain(event);
+        if (holdEndOf(event))
+            m_brief.countHold(event.key, now);
+    }
     // Under heavy traffic, a whole second's worth of these would take longer than a frame to place.
     if (!m_isFrozen)
         unfoldGrown(now);

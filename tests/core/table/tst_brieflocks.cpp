@@ -19,6 +19,7 @@ private Q_SLOTS:
     void anotherHolderIsAnotherHold();
     void aSilentPatternIsForgotten();
     void whatGrowsDuringASortIsNotLost();
+    void rateIncludesHoldsThatHadNoRecord();
     void eachDeltaUnfoldsTheLocksThatHaveGrownOld();
 
 private:
@@ -166,6 +167,22 @@ void BriefLocksTest::whatGrowsDuringASortIsNotLost()
     m_view->reviewBrief(m_now);
     m_view->carryOut(m_view->adopt(std::move(job), m_now));
     QCOMPARE(rows(), QList<QByteArray> { "stock:77" });
+}
+
+void BriefLocksTest::rateIncludesHoldsThatHadNoRecord()
+{
+    churn("stock:");
+    LockDelta delta;
+    for (int i = 0; i < 400; ++i) {
+        for (const LockEventKind kind : { LockEventKind::Acquired, LockEventKind::Released }) {
+            LockEvent& event = delta.events.emplace_back();
+            event.key = (i < 300 ? "stock:" : "orders:") + QByteArray::number(i);
+            event.kind = kind;
+        }
+    }
+    m_view->absorb(std::move(delta), m_now);
+    m_view->reviewBrief(m_now);
+    QCOMPARE(m_view->brief().groups().at(0).perSecond, 300.0);
 }
 
 void BriefLocksTest::eachDeltaUnfoldsTheLocksThatHaveGrownOld()
