@@ -19,19 +19,6 @@ constexpr auto handOverTime = 2s;
 /// An age from a token includes the time spent waiting, so even a lock that seems old is observed this long first.
 constexpr Milliseconds shortestAgeObservation = 30s;
 
-/// Makes the ages in messages about `subject` stop where the age of the `unconfirmed` lock does.
-void stopAges(AlertSubject& subject, const LockRecord& unconfirmed)
-{
-    for (AlertFinding& finding : subject.findings) {
-        if (!finding.lock || finding.endedHoldMs || !hasSameHolder(*finding.lock, unconfirmed))
-            continue;
-        LockRecord lock = *finding.lock;
-        lock.state = LockState::Stale;
-        lock.verifiedAt = unconfirmed.verifiedAt;
-        finding.lock = SharedLock(std::move(lock));
-    }
-}
-
 } // namespace
 
 AlertJudge::AlertJudge(AlertSetting setting)
@@ -180,12 +167,24 @@ void AlertJudge::follow(
         lookAt(found->readyAt);
 }
 
+void AlertJudge::stopAges(AlertSubject& subject, const LockRecord& unconfirmed, SteadyTime confirmedAt)
+{
+    for (AlertFinding& finding : subject.findings) {
+        if (!finding.lock || finding.endedHoldMs || !hasSameHolder(*finding.lock, unconfirmed))
+            continue;
+        LockRecord lock = *finding.lock;
+        lock.state = LockState::Stale;
+        lock.verifiedAt = confirmedAt;
+        finding.lock = SharedLock(std::move(lock));
+    }
+}
+
 void AlertJudge::judge(const SharedLock& told, const AlertMoment& moment)
 {
     AlertSubject* subject = m_subjects.empty() ? nullptr : find(told->database, told->key);
     if (told->state == LockState::Stale) {
         if (subject) {
-            stopAges(*subject, *told);
+            stopAges(*subject, *told, told->verifiedAt);
             loseSight(*subject, moment);
         }
         return;

@@ -118,6 +118,8 @@ private:
     void rememberSubject(const QJsonObject& json, const std::vector<AlertGroup*>& groups, const AlertMoment& moment);
 
     // alertjudge.cpp: locks and conditions
+    /// Makes the ages in messages about the hold of `unconfirmed` stop at `confirmedAt`.
+    static void stopAges(AlertSubject& subject, const LockRecord& unconfirmed, SteadyTime confirmedAt);
     void judge(const SharedLock& told, const AlertMoment& moment);
     void follow(AlertSubject& subject, qsizetype rule, bool holds, bool isOtherHolder, const AlertMoment& moment);
     void begin(AlertSubject& subject, AlertFinding finding, const AlertMoment& moment);

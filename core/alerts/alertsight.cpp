@@ -140,6 +140,9 @@ void AlertJudge::noteStatus(const WatchStatus& status, const AlertMoment& moment
     for (auto& [name, subject] : m_subjects) {
         const bool isHidden = subject.isRule() ? m_blindness.has_value()
                                                : sightOf(subject.lock ? subject.lock->node : 0) == Sight::None;
+        // The watch marks its locks as unconfirmed only when it gives the connection up, several seconds later.
+        if (isHidden && subject.lock && !subject.unknownSince && status.silentSince)
+            stopAges(subject, *subject.lock, *status.silentSince);
         if (isHidden)
             loseSight(subject, moment);
     }

@@ -264,6 +264,7 @@ private Q_SLOTS:
     void everyHoldExpires_data();
     void everyHoldExpires();
     void stateOfTheFirstVersionIsNotSentAgain();
+    void ageStopsWhileTheServerIsSilent();
     void restartDoesNotTurnAnUpperBoundIntoALowerBound();
 };
 
@@ -1311,6 +1312,22 @@ void TestAlertJudge::stateOfTheFirstVersionIsNotSentAgain()
     watch.setLink(LinkState::Ready, false);
     QVERIFY(watch.wait(10min).isEmpty());
     QCOMPARE(watch.judge().notices(watch.moment()).value(0).state, NoticeState::Firing);
+}
+
+void TestAlertJudge::ageStopsWhileTheServerIsSilent()
+{
+    ToldWatch watch;
+    watch.change(watch.orphan("orders:1"));
+    QCOMPARE(watch.wait(10s).size(), 1);
+    const auto reported = [&watch] { return watch.judge().notices(watch.moment()).last().locks.value(0); };
+    watch.setSilentSince(watch.moment().now);
+    (void)watch.wait(5s);
+    QCOMPARE(reported().heldMs, 10'000);
+    QCOMPARE(reported().heldBound, HeldBound::AtLeast);
+    watch.setSilentSince(std::nullopt);
+    (void)watch.wait(1s);
+    QCOMPARE(reported().heldMs, 16'000);
+    QCOMPARE(reported().heldBound, HeldBound::Exact);
 }
 
 void TestAlertJudge::restartDoesNotTurnAnUpperBoundIntoALowerBound()
