@@ -245,10 +245,13 @@ void HistoryCommand::writeStatistics(Session& session, const LockHistory& histor
         const HoldStatistics& sum = sums[index];
         if (invocation().json && !lines.write(statisticsToJson(sum)))
             return;
-        const QLatin1StringView sign = heldSign(sum.isLowerBound ? HeldBound::AtLeast : HeldBound::Exact);
+        const QString sign = QString(heldSign(sum.isLowerBound ? HeldBound::AtLeast : HeldBound::Exact))
+            + QLatin1StringView(sum.isUncertain ? "~" : "");
+        const bool isUnknown = grouping == HistoryGrouping::Holder && sum.name.isEmpty() && sum.holder == 0;
         if (!invocation().json)
-            rows.push_back({ displayText(sum.shownName(), longestHistoryCell), QString::number(sum.holds),
-                sign + durationText(Milliseconds(sum.totalMs)), sign + durationText(Milliseconds(sum.longestMs)),
+            rows.push_back({ isUnknown ? Cli::tr("unknown") : displayText(sum.shownName(), longestHistoryCell),
+                QString::number(sum.holds), sign + durationText(Milliseconds(sum.totalMs)),
+                sign + durationText(Milliseconds(sum.longestMs)),
                 sum.waitersMax < 0 ? QStringLiteral("-") : QString::number(sum.waitersMax),
                 QString::number(sum.expired), QString::number(sum.forced), QString::number(sum.lost) });
     }

@@ -23,6 +23,7 @@ void add(HoldStatistics& sum, const HoldStatistics& more)
     sum.forced += more.forced;
     sum.lost += more.lost;
     sum.isLowerBound = sum.isLowerBound || more.isLowerBound;
+    sum.isUncertain = sum.isUncertain || more.isUncertain;
 }
 
 void add(HoldStatistics& sum, const HeldInterval& held)
@@ -36,6 +37,7 @@ void add(HoldStatistics& sum, const HeldInterval& held)
     sum.forced += held.ended == HoldEnd::Forced;
     sum.lost += held.ended == HoldEnd::Lost || held.ended == HoldEnd::Evicted;
     sum.isLowerBound = sum.isLowerBound || !held.isFromKnown;
+    sum.isUncertain = sum.isUncertain || (held.isPartlyUnobserved() && !held.isUnread);
 }
 
 /// By the holder's print.

@@ -19,6 +19,7 @@ struct HoldStatistics {
     quint32 forced = 0;
     quint32 lost = 0; ///< evicted, or lost in a restart, failover or flush
     bool isLowerBound = false; ///< a hold began at an unknown time, so both durations may be longer
+    bool isUncertain = false; ///< a hold overlaps a gap, during which the lock may have been free
 
     [[nodiscard]] QByteArray shownName() const { return holder == 0 ? name : shownPrint(holder); }
 };

@@ -173,8 +173,10 @@ QByteArray statisticsToJson(const HoldStatistics& statistics)
     json.integer(qint64(statistics.forced));
     json.name("lost");
     json.integer(qint64(statistics.lost));
-    json.name("held_bound");
-    json.string(heldBoundName(statistics.isLowerBound ? HeldBound::AtLeast : HeldBound::Exact));
+    json.name("lower_bound");
+    json.boolean(statistics.isLowerBound);
+    json.name("uncertain");
+    json.boolean(statistics.isUncertain);
     json.endObject();
     return json.take();
 }

@@ -27,9 +27,10 @@ template <typename Items, typename Value> void sortBy(Items& items, Qt::SortOrde
     });
 }
 
-QString boundedHeldText(qint64 ms, bool isLowerBound)
+QString boundedHeldText(qint64 ms, bool isLowerBound, bool isUncertain = false)
 {
-    return (isLowerBound ? QStringLiteral("\u2265 ") : QString()) + heldForText(ms);
+    return (isLowerBound ? QStringLiteral("\u2265 ") : QString()) + QLatin1StringView(isUncertain ? "~" : "")
+        + heldForText(ms);
 }
 
 } // namespace
@@ -131,6 +132,8 @@ void HistoryModel::sortSums(Rows& rows)
         return by([](const HoldStatistics& sum) { return sum.expired; });
     case Forced:
         return by([](const HoldStatistics& sum) { return sum.forced; });
+    case Lost:
+        return by([](const HoldStatistics& sum) { return sum.lost; });
     case InAll:
     case sumColumnCount:
         break;
@@ -165,6 +168,9 @@ QVariant HistoryModel::data(const QModelIndex& index, int role) const
         return {};
     if (m_rows.form == Form::ByHolder && column == Name && Presentation::isOn())
         return Presentation::word();
+    if (m_rows.form == Form::ByHolder && column == Name
+        && m_rows.sums[m_rows.sorted[size_t(index.row())]].shownName().isEmpty())
+        return tr("unknown");
     if (held && column == Holder && role == Qt::ToolTipRole) {
         if (const QString tip = recordedHolderTip(m_rows.history->holderOf(*held)); !tip.isEmpty())
             return plainTip(tip);
@@ -208,15 +214,17 @@ QString HistoryModel::sumCell(const HoldStatistics& sum, SumColumn column)
     case Holds:
         return QString::number(sum.holds);
     case InAll:
-        return boundedHeldText(sum.totalMs, sum.isLowerBound);
+        return boundedHeldText(sum.totalMs, sum.isLowerBound, sum.isUncertain);
     case Longest:
-        return boundedHeldText(sum.longestMs, sum.isLowerBound);
+        return boundedHeldText(sum.longestMs, sum.isLowerBound, sum.isUncertain);
     case MostWaiters:
         return waitersText(sum.waitersMax);
     case Expired:
         return QString::number(sum.expired);
     case Forced:
         return QString::number(sum.forced);
+    case Lost:
+        return QString::number(sum.lost);
     case sumColumnCount:
         break;
     }
@@ -239,7 +247,7 @@ QVariant HistoryModel::headerData(int section, Qt::Orientation orientation, int 
             tr("Waiters") }
             .at(section);
     return QStringList { tr("Name"), tr("Holds"), tr("Total"), tr("Longest"), tr("Waiters"), tr("Expired"),
-        tr("Forced") }
+        tr("Forced"), tr("Lost") }
         .at(section);
 }
 

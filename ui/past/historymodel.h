@@ -14,7 +14,7 @@ class HistoryModel final : public QAbstractTableModel {
 public:
     enum class Form : quint8 { Holds, ByLock, ByPrefix, ByHolder };
     enum HoldColumn : quint8 { From, HeldFor, Key, Holder, Ended, Renewals, Waiters, holdColumnCount };
-    enum SumColumn : quint8 { Name, Holds, InAll, Longest, MostWaiters, Expired, Forced, sumColumnCount };
+    enum SumColumn : quint8 { Name, Holds, InAll, Longest, MostWaiters, Expired, Forced, Lost, sumColumnCount };
 
     explicit HistoryModel(QObject* parent = nullptr);
 

@@ -33,7 +33,7 @@ constexpr std::chrono::milliseconds typingRest { 300 };
 constexpr qint64 anHourMs = 3'600'000;
 constexpr int longestNameOfLock = 24;
 // Column widths, in digits.
-constexpr int narrowestHistoryName = 20;
+constexpr int narrowestHistoryName = 14;
 constexpr int historyFigureWidth = 7;
 constexpr int historyDurationWidth = 12;
 constexpr int narrowestHoldTexts = 36; // Key, Holder and Ended together
@@ -272,7 +272,12 @@ void HistoryPage::fitColumns()
     if (m_laidOutForm != HistoryModel::Form::Holds) {
         for (int column = HistoryModel::Holds; column < HistoryModel::sumColumnCount; ++column) {
             const bool isDuration = column == HistoryModel::InAll || column == HistoryModel::Longest;
-            spare -= fit(column, digit * (isDuration ? historyDurationWidth : historyFigureWidth));
+            // The header's own size hint is too generous for eight columns in a narrow page.
+            const int label = header->fontMetrics().horizontalAdvance(
+                m_model->headerData(column, Qt::Horizontal, Qt::DisplayRole).toString());
+            header->resizeSection(
+                column, std::max(label + 2 * digit, digit * (isDuration ? historyDurationWidth : historyFigureWidth)));
+            spare -= header->sectionSize(column);
         }
         fit(HistoryModel::Name, std::max(spare, digit * narrowestHistoryName));
         return;

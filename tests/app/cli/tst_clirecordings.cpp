@@ -321,8 +321,8 @@ void CliRecordingsTest::historyTellsWhoAndHowItEnded()
     const CliResult sums = m_cli->run({ QStringLiteral("history"), QStringLiteral("--stats"), QStringLiteral("--by"),
         QStringLiteral("holder"), QStringLiteral("--in"), m_file, QStringLiteral("--json") });
     QCOMPARE(sums.lines().size(), 3);
-    QCOMPARE(sums.out.count(R"("held_bound":"at_least")"), 1);
-    QCOMPARE(sums.out.count(R"("held_bound":"exact")"), 2);
+    QCOMPARE(sums.out.count(R"("lower_bound":true)"), 1);
+    QCOMPARE(sums.out.count(R"("lower_bound":false)"), 2);
     const CliResult byPrefix = m_cli->run({ QStringLiteral("history"), QStringLiteral("--stats"),
         QStringLiteral("--by"), QStringLiteral("prefix"), QStringLiteral("--in"), m_file });
     QVERIFY2(byPrefix.out.count(" >") == 2, byPrefix.out.constData()); // the total and the longest hold

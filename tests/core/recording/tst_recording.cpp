@@ -76,6 +76,7 @@ private Q_SLOTS:
     void waitersAreRemembered();
     void aForcedEndHasItsReason();
     void theStatisticsAddUp();
+    void totalsSayWhichDurationsAreNotExact();
     void aReplayTellsTheSameAgain();
     void aCutHoldsItsPart();
     void hiddenNamesAreTheSameEverywhere();
@@ -471,6 +472,26 @@ void RecordingTest::theStatisticsAddUp()
     const LargeVector<HoldStatistics> holders = statisticsOf(all, HistoryGrouping::Holder);
     QCOMPARE(holders.size(), size_t(4));
     QCOMPARE(holders[longestFirst(holders).front()].shownName(), shownPrint(tokenPrintOf("t3")));
+}
+
+void RecordingTest::totalsSayWhichDurationsAreNotExact()
+{
+    LockHistory all;
+    for (const char* key : { "a:1", "a:2", "b:1" }) {
+        HeldInterval& held = all.intervals.emplace_back();
+        held.lock = quint32(all.locks.size());
+        held.isFromKnown = true;
+        all.locks.emplace_back().key = key;
+    }
+    all.intervals[0].isFromKnown = false;
+    all.intervals[1].isUncertain = true;
+    all.intervals[2].isUncertain = all.intervals[2].isOnlyEndingUncertain = true;
+    const LargeVector<HoldStatistics> locks = statisticsOf(all, HistoryGrouping::Lock);
+    QVERIFY(locks[0].isLowerBound && !locks[0].isUncertain);
+    QVERIFY(!locks[1].isLowerBound && locks[1].isUncertain);
+    const LargeVector<HoldStatistics> prefixes = statisticsOf(all, HistoryGrouping::Prefix);
+    QVERIFY(prefixes[0].isLowerBound && prefixes[0].isUncertain);
+    QVERIFY(!prefixes[1].isLowerBound && !prefixes[1].isUncertain);
 }
 
 void RecordingTest::aReplayTellsTheSameAgain()
