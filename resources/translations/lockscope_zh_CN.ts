@@ -11430,6 +11430,10 @@ are recorded here before anything is sent to a server.</source>
         <source>Held since</source>
         <translation>开始持有</translation>
     </message>
+    <message>
+        <source>Lost</source>
+        <translation>已丢失</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::HistoryPage</name>
@@ -17362,6 +17366,10 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>No known lock scripts were cached when Lockscope connected.</source>
         <translation>Lockscope 连接时，服务器未缓存任何已知的锁脚本。</translation>
+    </message>
+    <message>
+        <source>outdated: no reply for %1</source>
+        <translation>已过时：%1 无响应</translation>
     </message>
 </context>
 <context>

@@ -130,6 +130,9 @@ QString pictureText(const WatchStatus& status, SteadyTime now)
 {
     const Completeness& whole = status.completeness;
     const QLocale locale;
+    if (status.silentSince)
+        return ServerText::tr("outdated: no reply for %1")
+            .arg(durationText(std::chrono::duration_cast<Milliseconds>(now - *status.silentSince)));
     if (whole.complete && whole.completedAt)
         return ServerText::tr("complete: %1 locks, last scan finished %2 ago", nullptr, pluralCount(status.locks))
             .arg(locale.toString(qulonglong(status.locks)),
@@ -162,7 +165,7 @@ QString scanSourceText(const WatchStatus& status)
 QString gapText(const WatchStatus& status)
 {
     if (!status.gapOpen)
-        return ServerText::tr("none open");
+        return status.silentSince ? unknownFigure() : ServerText::tr("none open");
     return ServerText::tr("open since %1").arg(wallTimeText(status.gapSinceMs));
 }
 

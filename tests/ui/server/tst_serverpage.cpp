@@ -64,6 +64,7 @@ private Q_SLOTS:
     void historyIsBounded();
     void emptyBeforeTheFirstFigures();
     void tellsWhatTheServerIs();
+    void silentServerIsNotShownAsComplete();
     void aScriptDoesNotNameAVersion();
     void aSmallPageHasOneScrollBar();
     void refusalsAreSaid();
@@ -135,6 +136,18 @@ void TestServerPage::tellsWhatTheServerIs()
                 .contains(QStringLiteral("release, acquire")));
     fixture.fake->changeStatus([](WatchStatus& status) { status.completeness.complete = false; });
     QTRY_VERIFY_WITH_TIMEOUT(textOf(*page, QStringLiteral("Lock list:")).contains(QStringLiteral("partial")), 20000);
+}
+
+void TestServerPage::silentServerIsNotShownAsComplete()
+{
+    WindowFixture fixture;
+    fixture.action(ActionId::ShowServer)->trigger();
+    const ServerPage* page = fixture.window.findChild<ServerPage*>();
+    QVERIFY(page);
+    QTRY_COMPARE_WITH_TIMEOUT(textOf(*page, QStringLiteral("Gap:")), QStringLiteral("none open"), 20000);
+    fixture.fake->changeStatus([](WatchStatus& status) { status.silentSince = steadyNow() - 3s; });
+    QTRY_VERIFY_WITH_TIMEOUT(textOf(*page, QStringLiteral("Lock list:")).startsWith(u"outdated: no reply for"), 20000);
+    QVERIFY(textOf(*page, QStringLiteral("Gap:")) != u"none open");
 }
 
 void TestServerPage::aScriptDoesNotNameAVersion()
