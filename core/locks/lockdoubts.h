@@ -33,13 +33,24 @@ struct LockDoubts {
     quint8 holdFactorLog2 = 0; ///< how many times it doubles that, rounded down
     QByteArray pattern; ///< the names that were compared
 
+    /// Polling: other clients keep accessing the key while its value and deadline do not change, as waiters do when
+    /// they retry. Both times are cleared when the accesses stop or the hold ends.
+    SteadyTime polledSince {}; ///< the first evidence of polling; the polling may have begun earlier
+    SteadyTime lastPolled {}; ///< the latest evidence of polling
+    /// The watch has checked this hold for long enough to tell whether it is polled. False means unknown, not "no".
+    bool isPollingKnown = false;
+
+    [[nodiscard]] bool isPolled() const { return polledSince != SteadyTime {}; }
     [[nodiscard]] HoldLength holdLength() const
     {
         if (usualHoldMs == 0)
             return usualHolds == 0 ? HoldLength::Unknown : HoldLength::LikePeers;
         return usualHolds == 0 ? HoldLength::LongForItsTtl : HoldLength::LongerThanPeers;
     }
-    [[nodiscard]] bool isEmpty() const { return link == HolderLink::Unknown && holdLength() == HoldLength::Unknown; }
+    [[nodiscard]] bool isEmpty() const
+    {
+        return link == HolderLink::Unknown && holdLength() == HoldLength::Unknown && !isPolled() && !isPollingKnown;
+    }
     friend bool operator==(const LockDoubts&, const LockDoubts&) = default;
 };
 

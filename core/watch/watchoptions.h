@@ -41,6 +41,9 @@ struct WatchOptions {
     const FamilyRegistry* registry = nullptr; ///< null: all that there are; outlives the engine
     std::shared_ptr<const AwaitedWork> standsBackFor {}; ///< nothing is read while this comes first; may be null
     std::shared_ptr<HoldHistory> holds {}; ///< where usual hold times are learned; null: privately
+    /// Checks locks for polling (LockDoubts::isPolled()) as soon and as often as the load budget allows. For a short
+    /// watch that must reach a verdict. Requires `follow`.
+    bool probesEagerly = false;
 };
 
 } // namespace lockscope
