@@ -11,7 +11,7 @@ set(fast
     "watch/(nodewatcher|watchengine|lockexaminer|quorumtable|watcheddatabases|load/[a-z]+|listening/[a-z]+|scanning/(scanner|passrunner|scanreplica|keysampler|keyselector)|discovery/(keytemplate|nameshapes))"
     "watch/state/(announcedholds|holdending|lockendings|losscheck|lossevidence)"
     "watch/state/(behaviourevidence|deadlinequeue|lockbehaviour|lockdeadlines|lockhabits|lockjudgement|lockstore|locktracker|lockverifier|verifyqueue|watchedlocks)"
-    "watch/tracing/(monitorparser|effectreader|keytrace[a-z]*|tracepeer|nodetrace)"
+    "trace/(monitorparser|effectreader|keytrace[a-z]*|tracepeer|nodetrace)"
     "table/(brieflocks|lock[a-z]+)"
     "base/jsonwriter"
     "reports/lockjson"

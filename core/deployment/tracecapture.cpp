@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/tracecapture.h"
 
-#include "watch/tracing/traceanalysis.h"
+#include "trace/traceanalysis.h"
 
 #include <QCoreApplication>
 #include <QFile>

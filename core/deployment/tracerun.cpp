@@ -3,7 +3,7 @@
 
 #include "base/errortext.h"
 #include "base/logging.h"
-#include "watch/tracing/tracesafety.h"
+#include "trace/tracesafety.h"
 
 #include <QDateTime>
 #include <QLocale>

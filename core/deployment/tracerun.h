@@ -4,8 +4,8 @@
 #include "audit/auditwriter.h"
 #include "base/platform/sleepwatcher.h"
 #include "redis/topology/topologymap.h"
-#include "watch/tracing/nodetracer.h"
-#include "watch/tracing/traceanalysis.h"
+#include "trace/nodetracer.h"
+#include "trace/traceanalysis.h"
 
 namespace lockscope {
 

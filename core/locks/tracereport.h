@@ -32,9 +32,12 @@ struct TracedHolder {
     TracedClient client;
     TraceCertainty certainty = TraceCertainty::Observed;
     quint64 tokenId = 0; ///< traceTokenId() of the token; 0 if unknown. Valid within this process only.
-    qint64 lastActiveMs = 0; ///< last command on this lock; 0 if unknown
+    /// The last command that proves that the holder runs: an acquisition, a renewal or a passed ownership check. 0 if
+    /// none was observed, which includes every holder that was guessed from CLIENT LIST.
+    qint64 lastActiveMs = 0;
     qint64 lastRenewedMs = 0; ///< 0 if no renewal was observed
     std::optional<bool> isConnected; ///< by CLIENT LIST. A closed pooled connection does not prove a dead holder.
+    qint64 renewalIntervalMs = 0; ///< the usual time between its renewals; 0 if unknown
 };
 
 struct TracedWaiter {
@@ -69,6 +72,13 @@ struct TracedLock {
     QList<TracedHolder> holders; ///< the identified ones; several for read locks and semaphores
     QList<TracedWaiter> waiters; ///< at the end of the trace, longest wait first
     qint64 queued = -1; ///< subscribers or queue entries that the server reports for the lock; -1 if unknown
+    qint64 leaseMs = -1; ///< the TTL that holders or waiters ask for; -1 if unknown or none
+    qint64 releases = 0;
+    qint64 expiries = 0; ///< holds that ended by expiry during the trace
+    qint64 contendedExpiries = 0; ///< of `expiries`, those that ended while other clients waited
+    qint64 longestReleasedHoldMs = 0;
+    qint64 observedMs = 0; ///< how long the trace has seen the current hold continuously, without a handover
+    bool onlyChecked = false; ///< all waiters only read the key; none tried to acquire it
 
     /// Whether the trace saw any client use the lock.
     [[nodiscard]] bool hasActivity() const

@@ -4,7 +4,7 @@
 #include "reports/tracehtml.h"
 #include "reports/tracejson.h"
 #include "reports/tracetext.h"
-#include "watch/tracing/traceanalysis.h"
+#include "trace/traceanalysis.h"
 
 #include <QJsonDocument>
 

@@ -24,6 +24,7 @@ const QHash<QString, int>& floors()
         { QStringLiteral("audit"), 3 },
         { QStringLiteral("connections"), 3 },
         { QStringLiteral("watch"), 4 },
+        { QStringLiteral("trace"), 4 },
         { QStringLiteral("operations"), 4 },
         { QStringLiteral("table"), 4 },
         { QStringLiteral("demo"), 5 },

@@ -3,7 +3,7 @@
 
 #include "lab/stressreport.h"
 #include "redis/link/monitorstream.h"
-#include "watch/tracing/traceanalysis.h"
+#include "trace/traceanalysis.h"
 
 namespace lockscope {
 

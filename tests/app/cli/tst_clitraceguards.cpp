@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/savefile.h"
 #include "support/tracefixture.h"
-#include "watch/tracing/tracesafety.h"
+#include "trace/tracesafety.h"
 
 #include <QFile>
 #include <QTcpServer>

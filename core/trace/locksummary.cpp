@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "watch/tracing/locksummary.h"
+#include "trace/locksummary.h"
 
 #include <algorithm>
 
@@ -268,7 +268,7 @@ void NodeSummarizer::guessHolder(TracedLockSummary& summary)
     const std::optional<ClientIndex::Match> named = m_clientIndex->find(summary.key->token);
     const ListedClient* client = named ? listedClientAt(m_node, named->address) : nullptr;
     if (client && !client->address.startsWith('/') && !isYoungerThanLock(*client, m_node, summary))
-        addListedHolder(summary, *client, 0);
+        addListedHolder(summary, *client);
 }
 
 /// Names a connection that fell silent when a lock was written, unless another explanation is equally good.
@@ -295,18 +295,17 @@ void NodeSummarizer::guessIdleHolders(std::vector<TracedLockSummary>& summaries)
         if (matchedLocks[guess.second] > 1 || std::ranges::any_of(contended, hasRival))
             continue;
         const qint64 writeUs = lastLockWriteUs(summary);
-        addListedHolder(summary, *guess.second, writeUs);
+        addListedHolder(summary, *guess.second);
         summary.lock.heldMs = std::max(*summary.lock.heldMs, (m_node.nowUs() - writeUs) / traceMillisecond);
     }
 }
 
-void NodeSummarizer::addListedHolder(TracedLockSummary& summary, const ListedClient& client, qint64 lastActiveUs) const
+void NodeSummarizer::addListedHolder(TracedLockSummary& summary, const ListedClient& client) const
 {
     TracedHolder holder;
     holder.client = { client.address, client.name, client.library, m_scope.names.nameOf(client.address), {} };
     holder.certainty = TraceCertainty::Probable;
     holder.tokenId = summary.soleHold()->token.id;
-    holder.lastActiveMs = reportedMs(lastActiveUs);
     holder.isConnected = true;
     summary.lock.holders.append(holder);
 }

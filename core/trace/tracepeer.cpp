@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "watch/tracing/tracepeer.h"
+#include "trace/tracepeer.h"
 
 #include <QList>
 

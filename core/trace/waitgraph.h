@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "watch/tracing/locksummary.h"
+#include "trace/locksummary.h"
 
 namespace lockscope {
 

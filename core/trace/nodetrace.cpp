@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "watch/tracing/nodetrace.h"
+#include "trace/nodetrace.h"
 
 #include "families/valuekind.h"
 #include "locks/namewords.h"

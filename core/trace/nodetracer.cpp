@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "watch/tracing/nodetracer.h"
+#include "trace/nodetracer.h"
 
 #include "base/durationtext.h"
 #include "base/errortext.h"
@@ -7,8 +7,8 @@
 #include "redis/link/linkoptions.h"
 #include "redis/notouch.h"
 #include "redis/serverfacts.h"
-#include "watch/tracing/tracekeyreader.h"
-#include "watch/tracing/tracesafety.h"
+#include "trace/tracekeyreader.h"
+#include "trace/tracesafety.h"
 
 #include <QDateTime>
 #include <QLocale>

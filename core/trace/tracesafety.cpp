@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "watch/tracing/tracesafety.h"
+#include "trace/tracesafety.h"
 
 #include "redis/serverfacts.h"
 

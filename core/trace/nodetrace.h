@@ -3,8 +3,8 @@
 
 #include "families/familyregistry.h"
 #include "locks/tracerequest.h"
-#include "watch/tracing/effectreader.h"
-#include "watch/tracing/keytrace.h"
+#include "trace/effectreader.h"
+#include "trace/keytrace.h"
 
 #include <deque>
 

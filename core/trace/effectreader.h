@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "watch/tracing/lockeffect.h"
-#include "watch/tracing/monitorparser.h"
+#include "trace/lockeffect.h"
+#include "trace/monitorparser.h"
 
 #include <string>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "redis/link/connection.h"
-#include "watch/tracing/nodetrace.h"
+#include "trace/nodetrace.h"
 
 namespace lockscope {
 

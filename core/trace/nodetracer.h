@@ -2,7 +2,7 @@
 #pragma once
 
 #include "redis/link/monitorstream.h"
-#include "watch/tracing/nodetrace.h"
+#include "trace/nodetrace.h"
 
 #include <QTimer>
 

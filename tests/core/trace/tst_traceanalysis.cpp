@@ -4,7 +4,7 @@
 #include "reports/tracetext.h"
 #include "support/monitorcapture.h"
 #include "support/testseed.h"
-#include "watch/tracing/traceanalysis.h"
+#include "trace/traceanalysis.h"
 
 #include <QCryptographicHash>
 #include <QFile>

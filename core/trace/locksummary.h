@@ -2,7 +2,7 @@
 #pragma once
 
 #include "locks/clientlist.h"
-#include "watch/tracing/nodetrace.h"
+#include "trace/nodetrace.h"
 
 namespace lockscope {
 
@@ -41,7 +41,7 @@ private:
     void addHolds(TracedLockSummary& summary) const;
     void guessHolder(TracedLockSummary& summary);
     void guessIdleHolders(std::vector<TracedLockSummary>& summaries) const;
-    void addListedHolder(TracedLockSummary& summary, const ListedClient& client, qint64 lastActiveUs) const;
+    void addListedHolder(TracedLockSummary& summary, const ListedClient& client) const;
     [[nodiscard]] std::span<const ListedClient* const> idleClientsSince(qint64 timeUs) const;
     [[nodiscard]] bool isWaiting(const TracedWait& wait, const TracedKey& key) const;
     [[nodiscard]] qint64 reportedMs(qint64 timeUs) const;

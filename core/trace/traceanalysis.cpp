@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "watch/tracing/traceanalysis.h"
+#include "trace/traceanalysis.h"
 
 #include "base/globpattern.h"
-#include "watch/tracing/tracefindings.h"
+#include "trace/tracefindings.h"
 
 #include <QCoreApplication>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "locks/keytype.h"
-#include "watch/tracing/tracepeer.h"
+#include "trace/tracepeer.h"
 
 #include <limits>
 #include <span>

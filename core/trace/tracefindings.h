@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "watch/tracing/waitgraph.h"
+#include "trace/waitgraph.h"
 
 namespace lockscope {
 

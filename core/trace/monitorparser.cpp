@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "watch/tracing/monitorparser.h"
+#include "trace/monitorparser.h"
 
 #include <algorithm>
 #include <charconv>

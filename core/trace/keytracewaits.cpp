@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "watch/tracing/keytrace.h"
+#include "trace/keytrace.h"
 
 #include <algorithm>
 

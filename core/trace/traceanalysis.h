@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "watch/tracing/nodetrace.h"
+#include "trace/nodetrace.h"
 
 namespace lockscope {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "locks/tracereport.h"
-#include "watch/tracing/lockeffect.h"
+#include "trace/lockeffect.h"
 
 namespace lockscope {
 

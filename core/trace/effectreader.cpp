@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "watch/tracing/effectreader.h"
+#include "trace/effectreader.h"
 
 #include "families/tokenshape.h"
 #include "families/valuekind.h"
