@@ -229,6 +229,23 @@ void Session::note(const QString& text)
         complain(text);
 }
 
+void Session::noteCoverage(const Coverage& coverage)
+{
+    const QList<BlindSpot> spots = coverage.blindSpots();
+    const auto print = [this](const QString& text, bool couldChangeAnswer) {
+        if (couldChangeAnswer)
+            complain(Cli::tr("incomplete: %1").arg(text));
+        else
+            note(text);
+    };
+    if (m_invocation.verbose || spots.size() < 2) {
+        for (const BlindSpot& spot : spots)
+            print(spot.message, spot.couldChangeAnswer);
+        return;
+    }
+    print(Cli::tr("%1; use --verbose to list all blind spots").arg(coverage.summary()), !coverage.isComplete());
+}
+
 int Session::report(const Error& error)
 {
     if (error.kind == ErrorKind::Cancelled && interrupted())

@@ -4,6 +4,7 @@
 #include "base/signalwatcher.h"
 #include "cli/invocation.h"
 #include "cli/run.h"
+#include "locks/coverage.h"
 
 #include <QEventLoop>
 #include <QFutureWatcher>
@@ -76,6 +77,9 @@ public:
     void complain(const QString& text);
     /// A remark on standard error, unless --quiet.
     void note(const QString& text);
+    /// Prints the blind spots of a result on standard error: one line, or one line each with --verbose. --quiet hides
+    /// only those that cannot change the answer.
+    void noteCoverage(const Coverage& coverage);
     /// The error in the contract's form; answers its exit status. An interruption is said by its status alone.
     [[nodiscard]] int report(const Error& error);
     /// Why standard output could not be written, if that is an error.

@@ -28,26 +28,26 @@ std::optional<ListenChoice> listenChoiceByName(const QString& name)
     return {};
 }
 
-QList<BlindSpot> blindSpots(ListenMode mode, bool isDeferring)
+QList<ListenLimit> listenLimits(ListenMode mode, bool isDeferring)
 {
-    QList<BlindSpot> spots;
+    QList<ListenLimit> spots;
     switch (mode) {
     case ListenMode::Notifications:
-        spots = { BlindSpot::Flush, BlindSpot::SwapDatabases };
+        spots = { ListenLimit::Flush, ListenLimit::SwapDatabases };
         break;
     case ListenMode::Tracking:
-        spots = { BlindSpot::HowItEnded, BlindSpot::BetweenReads, BlindSpot::SwapDatabases };
+        spots = { ListenLimit::HowItEnded, ListenLimit::BetweenReads, ListenLimit::SwapDatabases };
         break;
     case ListenMode::Polling:
-        return { BlindSpot::ShortHolds, BlindSpot::HowItEnded };
+        return { ListenLimit::ShortHolds, ListenLimit::HowItEnded };
     case ListenMode::None:
         return {};
     }
     if (isDeferring)
-        spots.append(BlindSpot::ShortHolds);
+        spots.append(ListenLimit::ShortHolds);
     return spots;
 }
 
-QLatin1StringView blindSpotName(BlindSpot spot) { return QLatin1StringView(spotNames[size_t(spot)]); }
+QLatin1StringView listenLimitName(ListenLimit spot) { return QLatin1StringView(spotNames[size_t(spot)]); }
 
 } // namespace lockscope

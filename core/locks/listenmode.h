@@ -32,7 +32,7 @@ enum class ListenChoice : quint8 {
 [[nodiscard]] std::optional<ListenChoice> listenChoiceByName(const QString& name);
 
 /// What a way of listening cannot see, or only later.
-enum class BlindSpot : quint8 {
+enum class ListenLimit : quint8 {
     Flush, ///< FLUSHDB, FLUSHALL: found by the next pass
     SwapDatabases, ///< SWAPDB: found by the next pass
     HowItEnded, ///< whether a lock was released, has expired or was evicted: told by its deadline alone
@@ -40,8 +40,8 @@ enum class BlindSpot : quint8 {
     ShortHolds, ///< locks held for less than the time between two passes: all, or those whose names do not say so
 };
 /// `isDeferring`: more keys change than are read at once.
-[[nodiscard]] QList<BlindSpot> blindSpots(ListenMode mode, bool isDeferring);
+[[nodiscard]] QList<ListenLimit> listenLimits(ListenMode mode, bool isDeferring);
 /// `flush`, `swapdb`, `how_it_ended`, `between_reads`, `short_holds`.
-[[nodiscard]] QLatin1StringView blindSpotName(BlindSpot spot);
+[[nodiscard]] QLatin1StringView listenLimitName(ListenLimit spot);
 
 } // namespace lockscope

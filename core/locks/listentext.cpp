@@ -10,23 +10,23 @@ namespace lockscope {
 
 namespace {
 
-QString blindSpotText(BlindSpot spot, const WatchStatus& status)
+QString listenLimitText(ListenLimit spot, const WatchStatus& status)
 {
     switch (spot) {
-    case BlindSpot::Flush:
+    case ListenLimit::Flush:
         return QCoreApplication::translate("lockscope::Listening",
             "FLUSHDB and FLUSHALL send no notifications, so a flush is detected only by the next scan.");
-    case BlindSpot::SwapDatabases:
+    case ListenLimit::SwapDatabases:
         return QCoreApplication::translate(
             "lockscope::Listening", "SWAPDB sends no notifications, so a swap is detected only by the next scan.");
-    case BlindSpot::HowItEnded:
+    case ListenLimit::HowItEnded:
         return QCoreApplication::translate("lockscope::Listening",
             "The server does not report why a lock disappeared. Lockscope uses the lock's expiry time to infer whether "
             "it expired, was released or was evicted.");
-    case BlindSpot::BetweenReads:
+    case ListenLimit::BetweenReads:
         return QCoreApplication::translate(
             "lockscope::Listening", "A lock that is acquired and released between two reads can be missed.");
-    case BlindSpot::ShortHolds:
+    case ListenLimit::ShortHolds:
         break;
     }
     if (status.listening != ListenMode::Polling)
@@ -97,8 +97,8 @@ QString listenReason(const WatchStatus& status)
 QStringList blindSpotTexts(const WatchStatus& status)
 {
     QStringList texts;
-    for (const BlindSpot spot : blindSpots(status.listening, status.eventsDeferred > 0))
-        texts += blindSpotText(spot, status);
+    for (const ListenLimit spot : listenLimits(status.listening, status.eventsDeferred > 0))
+        texts += listenLimitText(spot, status);
     return texts;
 }
 

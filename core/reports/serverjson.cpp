@@ -74,8 +74,8 @@ void writeListening(JsonWriter& json, const WatchStatus& status)
     json.string(listenChoiceName(status.listenChoice));
     json.name("blind_spots");
     json.beginArray();
-    for (const BlindSpot spot : blindSpots(status.listening, status.eventsDeferred > 0))
-        json.string(blindSpotName(spot));
+    for (const ListenLimit spot : listenLimits(status.listening, status.eventsDeferred > 0))
+        json.string(listenLimitName(spot));
     json.endArray();
     writeCount(json, "events_total", status.eventsTotal);
     writeCount(json, "events_merged", status.eventsMerged);

@@ -103,12 +103,12 @@ void TestListenPlan::everyModeSaysWhatItCannotSee()
         status.listening = mode;
         QVERIFY(!listenText(status).isEmpty());
         const QStringList texts = blindSpotTexts(status);
-        QCOMPARE(texts.size(), blindSpots(mode, false).size());
+        QCOMPARE(texts.size(), listenLimits(mode, false).size());
         QVERIFY(!texts.isEmpty());
         QCOMPARE(QSet<QString>(texts.begin(), texts.end()).size(), texts.size());
     }
-    QVERIFY(blindSpots(ListenMode::Tracking, false).contains(BlindSpot::HowItEnded));
-    QVERIFY(!blindSpots(ListenMode::Notifications, false).contains(BlindSpot::HowItEnded));
+    QVERIFY(listenLimits(ListenMode::Tracking, false).contains(ListenLimit::HowItEnded));
+    QVERIFY(!listenLimits(ListenMode::Notifications, false).contains(ListenLimit::HowItEnded));
     status.listening = ListenMode::Polling;
     QVERIFY(listenText(status).contains(durationText(status.pollInterval)));
     status.trackingRefused = true;
