@@ -66,6 +66,10 @@ public:
         const QByteArray job = withoutSuffix(key, bullSuffix);
         return { { job, bullJobRole }, { job.left(job.lastIndexOf(':') + 1) + "stalled", bullStalledRole } };
     }
+    [[nodiscard]] JobSource jobSource(const KeySample& sample) const override
+    {
+        return { .key = withoutSuffix(sample.key, bullSuffix), .type = KeyType::Hash, .field = "name" };
+    }
     [[nodiscard]] WaiterSource waiters(const QByteArray& /*key*/) const override
     {
         return { WaiterSource::Kind::None, {}, bullInQueue };

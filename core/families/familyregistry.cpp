@@ -339,6 +339,15 @@ QByteArray FamilyRegistry::queueLeftBy(const QByteArray& lock) const
     return lock.startsWith("redisson_") ? QByteArray() : redissonPrefixed("redisson_lock_queue", lock);
 }
 
+QByteArray FamilyRegistry::lockKeyOf(const QByteArray& name) const
+{
+    for (const auto& known : m_families) {
+        if (QByteArray key = known->lockKeyOf(name); !key.isEmpty())
+            return key;
+    }
+    return {};
+}
+
 QList<OwnerHint> FamilyRegistry::ownerHints(FamilyId id, const QByteArray& token) const
 {
     QList<OwnerHint> hints;

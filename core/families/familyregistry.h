@@ -57,6 +57,8 @@ public:
     [[nodiscard]] LockReading read(FamilyId id, const KeySample& sample) const;
     /// The queue that may be left of a lock which is gone; empty: of none such a thing is left.
     [[nodiscard]] QByteArray queueLeftBy(const QByteArray& lock) const;
+    /// LockFamily::lockKeyOf() of the first family that knows this name; empty if none does.
+    [[nodiscard]] QByteArray lockKeyOf(const QByteArray& name) const;
     /// What the token of a lock of this family tells: the operator's patterns first, then the family itself. Each name
     /// once. None: nothing.
     [[nodiscard]] QList<OwnerHint> ownerHints(FamilyId id, const QByteArray& token) const;

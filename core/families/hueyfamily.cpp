@@ -40,6 +40,7 @@ constexpr const char* onlyField = QT_TRANSLATE_NOOP("lockscope::Recipes",
 class HueyLocks final : public LockFamily {
 public:
     [[nodiscard]] QLatin1StringView name() const override { return QLatin1StringView("huey"); }
+    [[nodiscard]] bool storesOtherData() const override { return true; }
     [[nodiscard]] std::optional<KeyType> keyType() const override { return KeyType::Hash; }
 
     [[nodiscard]] FamilyFacts facts() const override

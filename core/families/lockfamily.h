@@ -71,6 +71,14 @@ struct WaiterSource {
     QByteArray channel {};
 };
 
+/// Where a library stores the name of the job that a lock protects. All empty: nowhere.
+struct JobSource {
+    QString name {}; ///< the lock's own key contains the name, so nothing has to be read
+    QByteArray key {};
+    KeyType type = KeyType::Hash; ///< Hash: `field` is a field. String: `field` is a member of a JSON object.
+    QByteArray field {};
+};
+
 /// What a notification says of a lock of a family, before anything is read.
 enum class EventMeaning : quint8 {
     Nothing, ///< no change of holder or lease
@@ -133,6 +141,12 @@ public:
     [[nodiscard]] virtual QList<AuxiliaryKey> auxiliaryKeys(const QByteArray& key) const;
     /// By default nowhere, because waiters ask again and again and store nothing.
     [[nodiscard]] virtual WaiterSource waiters(const QByteArray& key) const;
+    /// `sample` was recognised. Nowhere by default.
+    [[nodiscard]] virtual JobSource jobSource(const KeySample& /*sample*/) const { return {}; }
+    /// The key of the lock that the library's logs call `name`, if that is another key. Empty by default.
+    [[nodiscard]] virtual QByteArray lockKeyOf(const QByteArray& /*name*/) const { return {}; }
+    /// Whether the key also stores application data, so that an access to it need not concern the lock.
+    [[nodiscard]] virtual bool storesOtherData() const { return false; }
     /// Whether a lock of this family may stand in several keys that hold one token: then they are released together, as
     /// KEYS behind those of releaseKeys(). False by default.
     [[nodiscard]] virtual bool spansKeys(QByteArrayView token) const;

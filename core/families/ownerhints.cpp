@@ -3,11 +3,13 @@
 
 #include "base/bytetext.h"
 #include "base/clock.h"
+#include "families/familyregistry.h"
 #include "families/tokenshape.h"
 
 #include <QCoreApplication>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QRegularExpression>
 
 #include <optional>
 #include <utility>
@@ -24,6 +26,7 @@ constexpr const char* epochRule
 constexpr const char* jsonRule = QT_TRANSLATE_NOOP("lockscope::Rules", "fields of the JSON token");
 constexpr const char* shedLockRule
     = QT_TRANSLATE_NOOP("lockscope::Rules", "a timestamp and host name in ShedLock's format");
+constexpr const char* isoTimeRule = QT_TRANSLATE_NOOP("lockscope::Rules", "an ISO 8601 timestamp in the token");
 
 struct JsonField {
     const char* field;
@@ -97,10 +100,33 @@ QList<OwnerHint> fromShedLock(const QByteArray& token)
     return hints;
 }
 
+/// `TIME`, `TIME::REST` or `REST|TIME`. The colons of the time must not be taken for those of `host:pid:thread`.
+std::optional<QList<OwnerHint>> fromIsoTime(const QByteArray& token)
+{
+    if (token.size() > maximumShapeBytes || token.count(':') < 2 || token.count('-') < 2 || token.startsWith('{')
+        || token.startsWith("ADDED:"))
+        return {};
+    static const QRegularExpression expression(QStringLiteral(
+        R"([:|@_#/ -]*(\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:\.\d+)?(Z|[+-]\d\d:?\d\d(?!\w))?)[:|@_#/ -]*)"));
+    const QRegularExpressionMatch match = expression.match(QString::fromLatin1(token));
+    if (!match.hasMatch())
+        return {};
+    QList<OwnerHint> hints;
+    // Without a zone, the time could be off by hours.
+    const QDateTime time = QDateTime::fromString(match.captured(1).replace(u' ', u'T'), Qt::ISODateWithMs);
+    if (time.isValid() && match.hasCaptured(2))
+        hints.append({ "created_at", rfc3339(time), isoTimeRule });
+    const qsizetype start = match.capturedStart();
+    appendNewHints(hints, ownerHintsByShape(start > 0 ? token.first(start) : token.sliced(match.capturedEnd())));
+    return hints;
+}
+
 } // namespace
 
 QList<OwnerHint> ownerHintsByShape(const QByteArray& token)
 {
+    if (std::optional<QList<OwnerHint>> timed = fromIsoTime(token))
+        return std::move(*timed);
     QList<OwnerHint> hints;
     switch (tokenShape(token)) {
     case TokenShape::TimeUuid: {
@@ -159,11 +185,38 @@ QString ownerText(const QList<OwnerHint>& hints)
             parts.append(std::exchange(user, QString()) + hint.value);
         else if (hint.name == "pid" || hint.name == "thread" || hint.name == "node")
             parts.append(QString::fromLatin1(hint.name) + u' ' + hint.value);
+        else if (hint.name == "job_name")
+            parts.append(QStringLiteral("job ") + hint.value);
     }
     // Every program has a thread 31.
     if (!isPlaced && !parts.isEmpty() && !program.isEmpty())
         parts.prepend(program);
     return parts.join(QStringLiteral(" · "));
+}
+
+QByteArray processKeyOf(const QByteArray& token, const QList<OwnerHint>& hints)
+{
+    const auto valueOf = [&hints](const char* name) {
+        const auto found = std::ranges::find(hints, QByteArray(name), &OwnerHint::name);
+        return found == hints.end() ? QByteArray() : found->value.toUtf8();
+    };
+    const QByteArray prefix = processKeyPrefix.toByteArray();
+    // A process ID alone is not enough: in containers, most processes have the same one.
+    if (const QByteArray host = valueOf("host"), pid = valueOf("pid"); !host.isEmpty() && !pid.isEmpty())
+        return prefix + host + ':' + pid;
+    for (const char* client : { "uuid", "worker", "identity" }) { // Redisson, BullMQ, redis_queued_locks
+        if (const QByteArray id = valueOf(client); !id.isEmpty())
+            return prefix + id;
+    }
+    constexpr qsizetype sequenceAndNodeDigits = 16;
+    if (decodeTimeUuid(token))
+        return prefix + token.toLower().replace('-', QByteArrayView()).last(sequenceAndNodeDigits);
+    return {};
+}
+
+QByteArray processKeyOf(FamilyId family, const QByteArray& token)
+{
+    return processKeyOf(token, FamilyRegistry::instance().ownerHints(family, token));
 }
 
 AgeEvidence ageEvidenceOf(qint64 sinceMs, const QList<OwnerHint>& hints, qint64 serverMs, qint64 idleSeconds)

@@ -96,6 +96,7 @@ public:
     }
     [[nodiscard]] std::optional<KeyType> keyType() const override { return KeyType::Hash; }
     [[nodiscard]] bool hasAuxiliaries() const override { return false; }
+    [[nodiscard]] bool storesOtherData() const override { return m_hasData; }
     [[nodiscard]] FamilyFacts facts() const override
     {
         return { m_hasData ? "Custom locks in a hash that also contains other data"

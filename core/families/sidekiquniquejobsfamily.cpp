@@ -2,6 +2,7 @@
 #include "families/bytetests.h"
 #include "families/elements.h"
 #include "families/families.h"
+#include "families/jobname.h"
 
 #include "base/bytetext.h"
 
@@ -152,6 +153,21 @@ public:
     [[nodiscard]] QList<OwnerHint> ownerHints(const QByteArray& token) const override
     {
         return { { "job", displayText(token, 80), jobRule } };
+    }
+
+    [[nodiscard]] JobSource jobSource(const KeySample& sample) const override
+    {
+        // Version 9 describes the job in the lock. Version 8 uses another key, if `lock_info` is enabled.
+        if (!sample.elements.empty() && sample.elements.front().value.startsWith('{'))
+            return { .name = jobNameIn(sample.elements.front().value, "worker") };
+        return { .key = withoutSuffix(sample.key, lockedSuffix) + ":INFO", .type = KeyType::String, .field = "worker" };
+    }
+
+    [[nodiscard]] QByteArray lockKeyOf(const QByteArray& name) const override
+    {
+        const QByteArray digest = withoutSuffix(name, ":RUN");
+        const bool isDigest = digestStart(name) >= 0 && isDigestDigits(digest.sliced(digest.lastIndexOf(':') + 1));
+        return isDigest ? name + lockedSuffix.toByteArray() : QByteArray();
     }
 
     [[nodiscard]] bool isAuxiliary(QByteArrayView key, KeyType type) const override

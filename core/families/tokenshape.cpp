@@ -25,6 +25,10 @@ bool isHost(QByteArrayView bytes)
         return false;
     if (bytes.size() >= 16 && isHex(bytes))
         return false;
+    // The date and hour of an ISO 8601 time, whose minutes would pass for a process ID.
+    if (const QByteArrayView end = bytes.last(std::min<qsizetype>(bytes.size(), 13));
+        end.size() == 13 && end[4] == '-' && end[7] == '-' && end[10] == 'T' && isDecimal(end.first(4)))
+        return false;
     const bool allowed = std::all_of(bytes.begin(), bytes.end(),
         [](char c) { return isLetter(c) || isDigit(c) || c == '-' || c == '.' || c == '_'; });
     const bool named

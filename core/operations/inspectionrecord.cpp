@@ -2,6 +2,7 @@
 #include "operations/inspectionrecord.h"
 
 #include "families/familyregistry.h"
+#include "families/jobname.h"
 #include "families/lockholders.h"
 #include "families/ownerhints.h"
 #include "locks/verdict.h"
@@ -54,6 +55,7 @@ LockRecord recordOf(const LockInspection& seen)
     record.extras.set(&LockExtras::waiters, qint32(std::min<qint64>(seen.waiters, std::numeric_limits<qint32>::max())));
     record.state = lookedState(seen);
     record.extras.set(&LockExtras::owner, ownerText(seen.owner));
+    record.extras.set(&LockExtras::job, jobNameOf(seen.owner));
     if (seen.holders.size() > 1)
         record.extras.set(&LockExtras::holders, std::make_shared<const std::vector<LockHolder>>(seen.holders));
     return record;
@@ -79,6 +81,7 @@ LockInspection inspectionOf(const LockRecord& lock, const WatchStatus& status, S
     seen.family = lock.family;
     seen.confidence = lock.confidence;
     seen.owner = lock.hasToken ? FamilyRegistry::instance().ownerHints(lock.family, lock.token) : QList<OwnerHint>();
+    seen.owner = withJobName(seen.owner, lock.extras->job);
     seen.database = lock.database;
     seen.node = status.nodeName(lock.node);
     seen.at = lock.verifiedAt;

@@ -5,6 +5,7 @@
 #include "base/errortext.h"
 #include "families/countednumber.h"
 #include "families/fingerprintprobe.h"
+#include "families/jobname.h"
 #include "families/lockholders.h"
 #include "families/ownerhints.h"
 #include "families/structurereader.h"
@@ -63,7 +64,8 @@ private:
     void readElements(KeyType type);
     void checkIdleTime();
     void conclude();
-    void lookForQueue();
+    void inspectInstead(const QByteArray& key);
+    void classify();
     void askTellingKey(const QByteArray& key);
     void recognise();
     void readHolders();
@@ -177,8 +179,20 @@ void Inspection::conclude()
         m_seen.type = "none";
         m_seen.ttlMs = -1;
         m_seen.valueBytes = 0;
-        return lookForQueue();
     }
+    if (const QByteArray lock = m_registry.lockKeyOf(m_seen.key); !lock.isEmpty())
+        return inspectInstead(lock);
+    // Of a lock that is gone its waiters may be left, and who stands first among them keeps all others out: that is
+    // what somebody wants to see who asks for the lock.
+    if (const QByteArray queue = m_registry.queueLeftBy(m_seen.key); !m_seen.exists && !queue.isEmpty())
+        return inspectInstead(queue);
+    classify();
+}
+
+void Inspection::classify()
+{
+    if (!m_seen.exists)
+        return m_handler(std::move(m_seen));
     m_sample.ttlMs = m_seen.ttlMs;
     const QByteArray telling = m_registry.tellingKey(m_sample);
     if (!telling.isEmpty())
@@ -186,18 +200,14 @@ void Inspection::conclude()
     recognise();
 }
 
-/// Of a lock that is gone its waiters may be left, and who stands first among them keeps all others out: that is what
-/// somebody wants to see who asks for the lock.
-void Inspection::lookForQueue()
+/// Inspects `key` in place of the requested key, if it exists.
+void Inspection::inspectInstead(const QByteArray& key)
 {
-    const QByteArray queue = m_registry.queueLeftBy(m_seen.key);
-    if (queue.isEmpty())
-        return m_handler(std::move(m_seen));
-    m_connection.send({ "EXISTS", queue }, [self = shared_from_this(), queue](const Result<ReplyView>& reply) {
+    m_connection.send({ "EXISTS", key }, [self = shared_from_this(), key](const Result<ReplyView>& reply) {
         if (!reply || reply->toInteger() == 0)
-            return self->m_handler(std::move(self->m_seen));
+            return self->classify();
         std::make_shared<Inspection>(
-            self->m_connection, self->m_clock, self->m_registry, queue, std::move(self->m_handler))
+            self->m_connection, self->m_clock, self->m_registry, key, std::move(self->m_handler))
             ->readKey();
     });
 }
@@ -316,6 +326,11 @@ void Inspection::readAround()
                 seen.fence = fence;
         });
     }
+    ++m_awaited;
+    readJobName(m_connection, family.jobSource(m_sample), [self = shared_from_this()](const QString& job) {
+        self->m_seen.owner = withJobName(self->m_seen.owner, job);
+        self->answered();
+    });
     const WaiterSource source = family.waiters(m_seen.key);
     if (source.kind == WaiterSource::Kind::None)
         m_seen.waitersReason = QCoreApplication::translate("lockscope::Waiters", source.reason);

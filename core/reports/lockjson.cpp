@@ -4,6 +4,7 @@
 #include "base/bytetext.h"
 #include "base/workahead.h"
 #include "families/familyregistry.h"
+#include "families/jobname.h"
 #include "families/lockholders.h"
 #include "locks/fencing.h"
 #include "locks/holdend.h"
@@ -267,7 +268,9 @@ void writeLockFields(
     writeHolders(json, listedHolders(record), holderCountOf(record), left, passed.count(), isPast);
     if (isPast && !past->holder.tokenPrefix.isEmpty())
         json.bytes("token_prefix", past->holder.tokenPrefix);
-    writeOwner(json, isPast ? past->holder.owner : hintsOf(record.family, record.hasToken, record.token));
+    writeOwner(json,
+        isPast ? past->holder.owner
+               : withJobName(hintsOf(record.family, record.hasToken, record.token), record.extras->job));
     writeTimes(json, record, now);
     const std::optional<qint64> fence = record.hasToken && !isPast ? fenceOfToken(record.token) : std::nullopt;
     writeQueue(json, countOrNull(record.extras->waiters), isPast ? past->holder.fence : fence);

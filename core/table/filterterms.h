@@ -29,6 +29,7 @@ public:
     ExactPattern() = default;
     explicit ExactPattern(const QString& value);
 
+    [[nodiscard]] bool startsWith(QByteArrayView prefix) const { return m_literals.value(0).startsWith(prefix); }
     [[nodiscard]] bool matches(QByteArrayView bytes) const;
     /// The same pattern for SCAN MATCH.
     [[nodiscard]] QByteArray redisGlob() const;

@@ -2,16 +2,24 @@
 #include "table/holdermatch.h"
 
 #include "families/familyregistry.h"
+#include "families/jobname.h"
 #include "families/lockholders.h"
 #include "families/ownerhints.h"
 
 namespace lockscope {
 
+QString sameHolderTerm(const LockRecord& lock)
+{
+    if (const QByteArray process = processKeyOf(lock.family, lock.token); !process.isEmpty())
+        return exactHolderTerm(process);
+    return exactHolderTerm(lock.extras->owner.isEmpty() ? lock.token : lock.extras->owner.toUtf8());
+}
+
 LockRecord withOnlyHolder(LockRecord lock, const LockHolder& holder)
 {
     if (holder.token != lock.token)
-        lock.extras.set(
-            &LockExtras::owner, ownerText(FamilyRegistry::instance().ownerHints(lock.family, holder.token)));
+        lock.extras.set(&LockExtras::owner,
+            ownerText(withJobName(FamilyRegistry::instance().ownerHints(lock.family, holder.token), lock.extras->job)));
     lock.token = holder.token;
     lock.extras.set(&LockExtras::holders, std::make_shared<const std::vector<LockHolder>>(1, holder));
     lock.extras.set(&LockExtras::holderCount, 0);

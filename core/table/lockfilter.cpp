@@ -4,6 +4,7 @@
 #include "base/letters.h"
 #include "base/typedbytes.h"
 #include "families/familyregistry.h"
+#include "families/ownerhints.h"
 #include "locks/suspicion.h"
 #include "table/brieflocks.h"
 #include "table/filtersyntax.h"
@@ -233,6 +234,9 @@ bool LockFilter::holdsForText(const Term& term, const LockRecord& record)
         return isIn(record.key) || (record.hasToken && isIn(record.token)) || isInOwner();
     if (term.kind == Term::Kind::Holder)
         return anyToken(isIn) || isInOwner();
+    const auto isOfProcess = [&](const QByteArray& token) { return isWhole(processKeyOf(record.family, token)); };
+    if (term.kind == Term::Kind::HolderExact && term.exact.startsWith(processKeyPrefix) && anyToken(isOfProcess))
+        return true;
     return anyToken(isWhole) || (!owner.isEmpty() && isWhole(owner.toUtf8()));
 }
 

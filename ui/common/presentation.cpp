@@ -27,6 +27,7 @@ LockRecord presentable(const LockRecord& lock)
     LockRecord shown = lock;
     shown.token = word;
     shown.extras.set(&LockExtras::owner, QString());
+    shown.extras.set(&LockExtras::job, QString());
     if (lock.extras->holders) {
         auto holders = std::make_shared<std::vector<LockHolder>>(*lock.extras->holders);
         for (LockHolder& holder : *holders)
