@@ -16,10 +16,10 @@
 #include "deployment/watchsession.h"
 #include "families/familyfilewatcher.h"
 #include "gui/guioptions.h"
-#include "mainwindow/mainwindow.h"
-#include "mainwindow/pastcontrol.h"
-#include "mainwindow/screenshot.h"
+#include "shell/screenshot.h"
 #include "shell/shellwindow.h"
+#include "tab/deploymenttab.h"
+#include "tab/pastcontrol.h"
 
 #include <QApplication>
 #include <QTextStream>
@@ -78,7 +78,7 @@ DeploymentFactory liveFactory(const GuiOptions& options)
     };
 }
 
-void prepareScreenshot(MainWindow& window, const QString& file)
+void prepareScreenshot(DeploymentTab& window, const QString& file)
 {
     auto* screenshot = new Screenshot(&window, file, &window);
     QObject::connect(screenshot, &Screenshot::written, qApp, [] { QCoreApplication::exit(0); });
@@ -101,7 +101,7 @@ SavedConnection withGivenPasswords(SavedConnection saved, const ConnectionChoice
 }
 
 /// Each deployment connects and retries on its own. The first one is shown.
-void openDeployments(ShellWindow& shell, const std::function<MainWindow*()>& openTab, const GuiOptions& options,
+void openDeployments(ShellWindow& shell, const std::function<DeploymentTab*()>& openTab, const GuiOptions& options,
     const ConnectionChoice& choice)
 {
     for (SavedConnection saved : options.deployments) {
@@ -115,7 +115,7 @@ void openDeployments(ShellWindow& shell, const std::function<MainWindow*()>& ope
 void beginWatching(ShellWindow& shell, const GuiOptions& options, const ConnectionChoice& choice)
 {
     const auto openTab = [&shell, &options] {
-        MainWindow* tab = shell.openTab();
+        DeploymentTab* tab = shell.openTab();
         if (!options.screenshotFile.isEmpty() && shell.tabs().size() == 1)
             prepareScreenshot(*tab, options.screenshotFile);
         return tab;
@@ -142,7 +142,7 @@ void suspendProcess(const ShellWindow& shell)
         if (--*pending == 0)
             ::raise(SIGSTOP);
     };
-    for (const MainWindow* tab : shell.tabs()) {
+    for (const DeploymentTab* tab : shell.tabs()) {
         ++*pending;
         tab->findChild<TraceFlow*>()->suspend(disconnected);
     }
@@ -191,15 +191,10 @@ int runGui(int argc, char** argv)
     choice.readOnly = choice.readOnly || (options->saved && options->saved->readOnly);
     const SavedConnectionsFile book;
     KeychainSecretStore secrets;
-    const auto makeTab = [&] {
-        auto* made = new MainWindow(liveFactory(*options), settings,
-            { options->choice.readOnly, !picture, options->verifyRate, qEnvironmentVariable("LOCKSCOPE_AUDIT_FILE"),
-                !picture });
-        made->setFamilyFile(families);
-        made->setConnections(book, secrets);
-        return made;
-    };
-    ShellWindow shell(makeTab, settings, book);
+    ShellWindow shell({ liveFactory(*options), settings, book, secrets,
+        { options->choice.readOnly, !picture, options->verifyRate, qEnvironmentVariable("LOCKSCOPE_AUDIT_FILE"),
+            !picture } });
+    shell.setFamilyFile(families);
     int endedBy = 0;
     SignalWatcher signalWatcher;
     signalWatcher.catchStops();

@@ -36,7 +36,7 @@ static void writeHeaders(const QDir& root)
         QStringLiteral("core/watch/watchengine.h"), QStringLiteral("core/watch/watchoptions.h"),
         QStringLiteral("core/operations/lockoperation.h"), QStringLiteral("core/operations/locktarget.h"),
         QStringLiteral("core/table/lockview.h"), QStringLiteral("core/deployment/deployment.h"),
-        QStringLiteral("ui/mainwindow/mainwindow.h"), QStringLiteral("app/cli/command.h") };
+        QStringLiteral("ui/tab/deploymenttab.h"), QStringLiteral("app/cli/command.h") };
     for (const QString& header : headers)
         write(root, header, licence + QStringLiteral("#pragma once\n"));
 }
@@ -64,7 +64,7 @@ void IncludeOrderTest::aGoodTreeHasNoFault()
     write(root, QStringLiteral("core/deployment/good.cpp"),
         licence + QStringLiteral("#include \"watch/watchengine.h\"\nvoid f() { engine->moveToThread(thread); }\n"));
     write(root, QStringLiteral("app/gui/main.cpp"),
-        licence + QStringLiteral("#include \"mainwindow/mainwindow.h\"\n#include \"watch/watchoptions.h\"\n"));
+        licence + QStringLiteral("#include \"tab/deploymenttab.h\"\n#include \"watch/watchoptions.h\"\n"));
     write(root, QStringLiteral("core/base/platform/good.cpp"),
         licence + QStringLiteral("#include <sys/prctl.h>\nvoid f() { QProcess p; ::kill(::fork(), 0); }\n"));
     write(root, QStringLiteral("core/redis/good.cpp"),
@@ -87,13 +87,11 @@ void IncludeOrderTest::everyRuleFindsItsFault_data()
     row("upward", "core/locks/bad.cpp", "#include \"watch/watchengine.h\"", "locks may not include watch");
     row("blanks around", "core/base/bad.h", "  #  include  \"redis/link/connection.h\"", "base may not include redis");
     row("between neighbours", "core/watch/bad.cpp", "#include \"table/lockview.h\"", "watch may not include table");
-    row("core of ui", "core/deployment/bad.cpp", "#include \"mainwindow/mainwindow.h\"",
-        "deployment may not include ui");
-    row("ui of app", "ui/mainwindow/bad.cpp", "#include \"cli/command.h\"", "ui may not include app");
-    row("internals in ui", "ui/mainwindow/bad.cpp", "#include \"redis/link/connection.h\"",
+    row("core of ui", "core/deployment/bad.cpp", "#include \"tab/deploymenttab.h\"", "deployment may not include ui");
+    row("ui of app", "ui/tab/bad.cpp", "#include \"cli/command.h\"", "ui may not include app");
+    row("internals in ui", "ui/tab/bad.cpp", "#include \"redis/link/connection.h\"",
         "ui may not include redis/link/connection.h");
-    row("engine in ui", "ui/mainwindow/bad.cpp", "#include \"watch/watchengine.h\"",
-        "ui may not include watch/watchengine.h");
+    row("engine in ui", "ui/tab/bad.cpp", "#include \"watch/watchengine.h\"", "ui may not include watch/watchengine.h");
     row("internals in app", "app/cli/bad.cpp", "#include \"operations/locktarget.h\"",
         "app may not include operations/locktarget.h");
     row("no such file", "core/watch/bad.cpp", "#include \"watch/nothing.h\"", "watch/nothing.h names no file");
@@ -102,22 +100,20 @@ void IncludeOrderTest::everyRuleFindsItsFault_data()
     row("gui by class", "core/base/bad.cpp", "#include <QColor>", "core may not use QtGui");
     row("hiredis in watch", "core/watch/bad.cpp", "#include <hiredis/read.h>", "only core/redis uses hiredis");
     row("move to thread", "core/watch/bad.cpp", "void f() { engine->moveToThread(t); }", "moveToThread");
-    row("nested loop", "ui/mainwindow/bad.cpp", "void f() { QEventLoop loop; loop.exec(); }",
-        "nested event loop: QEventLoop");
+    row("nested loop", "ui/tab/bad.cpp", "void f() { QEventLoop loop; loop.exec(); }", "nested event loop: QEventLoop");
     row("process events", "core/watch/bad.cpp", "void f() { QCoreApplication::processEvents(); }", "processEvents");
     row("blocking wait", "core/redis/bad.cpp", "void f() { socket.waitForConnected(100); }", "waitForConnected");
-    row("text that lupdate misses", "ui/mainwindow/bad.cpp", "auto t = tr(QT_TRANSLATE_NOOP(\"A\", \"b\"));",
-        "lupdate");
-    row("tip that may be HTML", "ui/mainwindow/bad.cpp", "void f() { w->setToolTip(displayText(key)); }", "plainTip()");
-    row("a file written in a way of its own", "ui/mainwindow/bad.cpp", "void f() { QSaveFile file(path); }",
+    row("text that lupdate misses", "ui/tab/bad.cpp", "auto t = tr(QT_TRANSLATE_NOOP(\"A\", \"b\"));", "lupdate");
+    row("tip that may be HTML", "ui/tab/bad.cpp", "void f() { w->setToolTip(displayText(key)); }", "plainTip()");
+    row("a file written in a way of its own", "ui/tab/bad.cpp", "void f() { QSaveFile file(path); }",
         "base/savefile.h");
-    row("icon that needs a plugin", "ui/mainwindow/bad.cpp", "QIcon icon(QStringLiteral(\":/icons/lock.svg\"));",
+    row("icon that needs a plugin", "ui/tab/bad.cpp", "QIcon icon(QStringLiteral(\":/icons/lock.svg\"));",
         "common/icons.h");
     row("Linux header", "core/lab/bad.cpp", "#include <sys/epoll.h>", "core/base/platform: sys/epoll.h");
     row("Linux call", "app/cli/bad.cpp", "void f() { ::pipe2(ends, 0); }", "core/base/platform: pipe2");
     row("Linux path", "core/base/bad.cpp", "QFile f(QStringLiteral(\"/proc/self/stat\"));", "core/base/platform");
-    row("system switch", "ui/mainwindow/bad.cpp", "#ifdef Q_OS_LINUX", "core/base/platform: Q_OS_LINUX");
-    row("D-Bus", "ui/mainwindow/bad.cpp", "#include <QDBusConnection>", "core/base/platform: QDBusConnection");
+    row("system switch", "ui/tab/bad.cpp", "#ifdef Q_OS_LINUX", "core/base/platform: Q_OS_LINUX");
+    row("D-Bus", "ui/tab/bad.cpp", "#include <QDBusConnection>", "core/base/platform: QDBusConnection");
     row("own QProcess", "core/lab/bad.cpp", "auto p = std::make_unique<QProcess>();", "core/base/platform: QProcess");
     row("own fork", "core/redis/bad.cpp", "void f() { fork(); }", "core/base/platform: fork(");
     row("own kill", "app/cli/bad.cpp", "void f() { ::kill(-id, SIGKILL); }", "core/base/platform: ::kill(");

@@ -10,9 +10,9 @@
 #include "deployment/livedeployment.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
-#include "mainwindow/mainwindow.h"
 #include "redis/sandboxserver.h"
 #include "support/blockingclient.h"
+#include "ui/tabinshell.h"
 
 #include <QApplication>
 #include <QEventLoop>
@@ -145,7 +145,8 @@ private:
     const quint32 m_locks;
     QTemporaryDir m_home;
     Settings m_settings = Settings::inMemory();
-    MainWindow m_window;
+    TabInShell m_host;
+    DeploymentTab& m_window = m_host.window;
     std::mt19937 m_random { 7 };
     std::vector<double> m_releases;
     int m_asked = 0; // force-releases that are on their way
@@ -154,7 +155,7 @@ private:
 Live::Live(const SandboxServer& server, quint32 locks)
     : m_server(server)
     , m_locks(locks)
-    , m_window(
+    , m_host(
           [this](const ConnectionChoice& choice) -> Result<std::unique_ptr<Deployment>> {
               DeploymentOptions options;
               options.specs = { choice.spec };
@@ -173,8 +174,7 @@ bool Live::load()
 {
     const double before = bench::residentMb();
     const QStringList size = qEnvironmentVariable("LOCKSCOPE_BENCH_WINDOW").split(u'x');
-    m_window.resize(size.size() == 2 ? QSize(size[0].toInt(), size[1].toInt()) : windowSize);
-    m_window.show();
+    m_host.shell.resize(size.size() == 2 ? QSize(size[0].toInt(), size[1].toInt()) : windowSize);
     ConnectionChoice choice;
     choice.spec = m_server.spec();
     choice.matches = { "lock:*" };

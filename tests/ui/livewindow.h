@@ -3,9 +3,9 @@
 
 #include "common/settings.h"
 #include "deployment/livedeployment.h"
-#include "mainwindow/actionregistry.h"
-#include "mainwindow/mainwindow.h"
 #include "support/clifixture.h"
+#include "tab/actionregistry.h"
+#include "ui/tabinshell.h"
 
 #include <QTest>
 
@@ -31,12 +31,11 @@ struct LiveWindow {
             return LiveDeployment::create(options).map(
                 [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
         };
-        MainWindow::Options options;
+        DeploymentTab::Options options;
         options.auditFile = cli.auditFile();
         options.records = true;
-        window = std::make_unique<MainWindow>(factory, settings, options);
-        window->resize(1280, 800);
-        window->show();
+        host = std::make_unique<TabInShell>(factory, settings, options);
+        window = &host->window;
         ConnectionChoice choice;
         choice.spec = cli.server().spec();
         window->connectTo(choice);
@@ -56,7 +55,8 @@ struct LiveWindow {
 
     CliFixture cli;
     Settings settings = Settings::inMemory();
-    std::unique_ptr<MainWindow> window;
+    std::unique_ptr<TabInShell> host;
+    DeploymentTab* window = nullptr;
 };
 
 } // namespace lockscope

@@ -5,21 +5,19 @@
 #include "common/theme.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
-#include "mainwindow/mainwindow.h"
 #include "support/fakedeployment.h"
+#include "ui/tabinshell.h"
 
 #include <QTest>
 
 namespace lockscope {
 
-/// A main window over a FakeDeployment, with settings in memory.
+/// A tab in the shell, over a FakeDeployment, with settings in memory.
 struct WindowFixture {
     explicit WindowFixture(const FakeDeployment::Options& options = {}, bool connectNow = true)
         : fakeOptions(options)
-        , window(factory(), settings, MainWindow::Options { false, true })
+        , host(factory(), settings)
     {
-        window.resize(1280, 800);
-        window.show();
         if (connectNow)
             connectWindow();
     }
@@ -62,7 +60,9 @@ struct WindowFixture {
     std::optional<Error> factoryError;
     ConnectionChoice lastChoice;
     FakeDeployment* fake = nullptr;
-    MainWindow window;
+    TabInShell host;
+    ShellWindow& shell = host.shell;
+    DeploymentTab& window = host.window;
 };
 
 } // namespace lockscope

@@ -145,7 +145,6 @@ QLayout* ConnectionsDialog::buildBottom()
     };
     connect(addBottom(tr("&Another server\u2026")), &QPushButton::clicked, this, &ConnectionsDialog::otherRequested);
     bottom->addStretch(1);
-    m_openNew = addBottom(tr("Open in a ne&w tab"));
     m_open = addBottom(tr("&Connect"));
     m_open->setDefault(true);
     connect(addBottom(tr("Close")), &QPushButton::clicked, this, &QDialog::reject);
@@ -159,7 +158,7 @@ void ConnectionsDialog::wire()
         updateButtons();
     });
     connect(m_tree, &QTreeWidget::itemSelectionChanged, this, &ConnectionsDialog::updateButtons);
-    connect(m_tree, &QTreeWidget::itemDoubleClicked, this, [this] { openSelected(false); });
+    connect(m_tree, &QTreeWidget::itemDoubleClicked, this, [this] { openSelected(); });
     connect(m_tree, &ConnectionTree::moveRequested, this, &ConnectionsDialog::move);
     connect(m_asideButton, &QPushButton::clicked, this, &ConnectionsDialog::setAside);
     connect(m_undoButton, &QPushButton::clicked, this, &ConnectionsDialog::undo);
@@ -169,8 +168,7 @@ void ConnectionsDialog::wire()
     connect(qApp, &QGuiApplication::lastWindowClosed, this, &ConnectionsDialog::forgetRemoved);
     m_retry->setSingleShot(true);
     connect(m_retry, &QTimer::timeout, this, &ConnectionsDialog::writeChanges);
-    connect(m_open, &QPushButton::clicked, this, [this] { openSelected(false); });
-    connect(m_openNew, &QPushButton::clicked, this, [this] { openSelected(true); });
+    connect(m_open, &QPushButton::clicked, this, [this] { openSelected(); });
 }
 
 ConnectionEditor* ConnectionsDialog::editor() const { return m_editor; }
@@ -257,8 +255,7 @@ void ConnectionsDialog::updateButtons()
     const SavedConnection* connection = current();
     for (QPushButton* button : { m_edit, m_duplicate })
         button->setEnabled(connection != nullptr);
-    for (QPushButton* button : { m_open, m_openNew })
-        button->setEnabled(connection && !m_wait->isOn());
+    m_open->setEnabled(connection && !m_wait->isOn());
     m_delete->setEnabled(!m_tree->selectedIds().isEmpty());
     m_testButton->setEnabled(connection && !m_wait->isOn() && connection->specs.first().topology != Topology::Sandbox);
     const Environment environment = connection ? connection->environment : Environment::Unspecified;
@@ -456,7 +453,7 @@ void ConnectionsDialog::shift(int by)
     });
 }
 
-void ConnectionsDialog::openSelected(bool inNewWindow)
+void ConnectionsDialog::openSelected()
 {
     const SavedConnection* connection = current();
     if (!connection || m_wait->isOn())
@@ -469,14 +466,11 @@ void ConnectionsDialog::openSelected(bool inNewWindow)
     });
     m_wait->begin(wanted.passwordSource);
     updateButtons();
-    openSaved(wanted, m_secrets, this, [this, inNewWindow](const OpenedConnection& opened) {
+    openSaved(wanted, m_secrets, this, [this](const OpenedConnection& opened) {
         m_wait->end();
         updateButtons();
         accept();
-        if (inNewWindow)
-            Q_EMIT chosenForNewWindow(opened.choice, opened.note);
-        else
-            Q_EMIT chosen(opened.choice, opened.note);
+        Q_EMIT chosen(opened.choice, opened.note);
     });
 }
 
@@ -565,7 +559,7 @@ bool ConnectionsDialog::eventFilter(QObject* watched, QEvent* event)
     else if (key->matches(QKeySequence::Undo) && !m_removed.isEmpty())
         undo();
     else if (key->key() == Qt::Key_Return || key->key() == Qt::Key_Enter)
-        openSelected(key->modifiers().testFlag(Qt::ControlModifier));
+        openSelected();
     else
         return QDialog::eventFilter(watched, event);
     return true;

@@ -42,7 +42,6 @@ public:
 Q_SIGNALS:
     /// `note`: why there is no password; empty where nothing is missing.
     void chosen(const lockscope::ConnectionChoice& choice, const QString& note);
-    void chosenForNewWindow(const lockscope::ConnectionChoice& choice, const QString& note);
     void otherRequested(); ///< a connection that is not saved
 
 protected:
@@ -78,7 +77,7 @@ private:
     void forgetRemoved();
     void move(const QStringList& ids, const QString& group, const QString& before);
     void shift(int by);
-    void openSelected(bool inNewWindow);
+    void openSelected();
     void test();
     void chooseImport();
     void endImport(const QList<SavedConnection>& connections, const QString& note, bool isSaved);
@@ -109,7 +108,6 @@ private:
     QPushButton* m_delete = nullptr;
     QPushButton* m_testButton = nullptr;
     QPushButton* m_open = nullptr;
-    QPushButton* m_openNew = nullptr;
     QPointer<ConnectionEditor> m_editor;
 };
 

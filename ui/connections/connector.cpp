@@ -6,9 +6,7 @@
 #include "common/messagestrip.h"
 #include "common/session.h"
 #include "common/settings.h"
-#include "connections/connectioneditor.h"
 #include "connections/connectionopener.h"
-#include "connections/connectionsdialog.h"
 #include "connections/passwordwait.h"
 #include "connections/secretstore.h"
 #include "deployment/followedaddress.h"
@@ -26,17 +24,6 @@ void applyScope(ConnectionChoice& choice, const ConnectionChoice& wanted)
         choice.matches = wanted.matches;
     if (wanted.databases != DatabaseChoice())
         choice.databases = wanted.databases;
-}
-
-/// The form starts with the current connection, or else with the most recent one.
-SavedConnection connectionToPropose(const ConnectionChoice& current, const Settings& settings)
-{
-    SavedConnection connection = connectionOf(current);
-    if (parseConnectionUri(storableUri(current.spec)))
-        return connection;
-    connection.specs = parseConnectionUris(settings.recentUris().value(0)).value_or(QList<ConnectionSpec>());
-    connection.listen = settings.listenChoice();
-    return connection;
 }
 
 /// By the same rule as Settings::environmentOf(): the database and the user make no difference.
@@ -69,12 +56,6 @@ Connector::Connector(DeploymentFactory factory, Settings& settings, Session& ses
 }
 
 Connector::~Connector() = default;
-
-void Connector::setBook(const SavedConnectionsFile& book, SecretStore& secrets)
-{
-    m_book = &book;
-    m_secrets = &secrets;
-}
 
 void Connector::setVerifyRate(int keysPerSecond)
 {
@@ -150,7 +131,7 @@ void Connector::connectSaved(const SavedConnection& connection, const Connection
 {
     auto* wait = new PasswordWait(&m_notice, this);
     wait->begin(connection.passwordSource);
-    openSaved(connection, *m_secrets, this, [this, wait, wanted](const OpenedConnection& opened) {
+    openSaved(connection, m_options.secrets, this, [this, wait, wanted](const OpenedConnection& opened) {
         wait->end();
         wait->deleteLater();
         ConnectionChoice choice = opened.choice;
@@ -166,18 +147,12 @@ void Connector::changeTo(const SavedConnection& connection, const DatabaseChoice
     ConnectionChoice wanted;
     wanted.databases = databases;
     wanted.listen = m_settings.listenChoice();
-    afterHeldLocks(m_held, m_window, [this, connection, wanted] {
-        if (m_secrets)
-            return connectSaved(connection, wanted);
-        ConnectionChoice choice = choiceOf(connection);
-        applyScope(choice, wanted);
-        connectNoted(choice, {});
-    });
+    afterHeldLocks(m_held, m_window, [this, connection, wanted] { connectSaved(connection, wanted); });
 }
 
 QList<SavedConnection> Connector::savedConnections() const
 {
-    const Result<SavedConnections> saved = m_book ? m_book->load() : Result<SavedConnections>();
+    const Result<SavedConnections> saved = m_options.book.load();
     return saved ? saved->connections : QList<SavedConnection>();
 }
 
@@ -233,62 +208,6 @@ void Connector::protectLike(const ConnectionChoice& production)
     m_notice.showMessage(Tone::Warning,
         tr("This server was opened as production in another tab, so this tab has reconnected with writes disabled."),
         heldLocks ? tr("The locks that you held in this tab are no longer renewed and will expire.") : QString());
-}
-
-void Connector::openDialog()
-{
-    afterHeldLocks(m_held, m_window, [this] { openForm(); });
-}
-
-void Connector::openForm()
-{
-    static KeychainSecretStore unused; // without a book nothing is saved, so no secret is read or written
-    const Result<SavedConnections> book = m_book ? m_book->load() : Result<SavedConnections>();
-    auto* form = new ConnectionEditor(connectionToPropose(m_choice, m_settings), book ? book->groups() : QStringList(),
-        m_secrets ? *m_secrets : unused, m_window);
-    form->setAttribute(Qt::WA_DeleteOnClose);
-    form->offerConnect({ m_settings.recentUris(), m_options.alwaysReadOnly, hasBook(),
-        [settings = &m_settings](const QList<ConnectionSpec>& masters) { return settings->environmentOf(masters); } });
-    connect(form, &ConnectionEditor::saveRequested, this,
-        [this, form](const SavedConnection& connection) { saveFrom(*form, connection); });
-    connect(
-        form, &ConnectionEditor::connectRequested, this, [this](const ConnectionChoice& choice, const QString& note) {
-            if (choice.savedName.isEmpty())
-                m_settings.setListenChoice(choice.listen);
-            connectTo(choice);
-            showPasswordNote(note);
-        });
-    form->open();
-}
-
-void Connector::saveFrom(ConnectionEditor& form, SavedConnection connection)
-{
-    connection.lastUsedMs = SystemClock::instance().wallNow().toMSecsSinceEpoch();
-    const auto saved = m_book->tryUpdate([&connection](SavedConnections& book) { book.put(connection); });
-    if (!saved)
-        form.showSaveError(
-            makeError(ErrorKind::Storage, tr("Another program is updating the connections. Try again.")));
-    else if (!*saved)
-        form.showSaveError(saved->error());
-    else
-        form.connectToSaved(connection);
-}
-
-QWidget* Connector::makeBookDialog()
-{
-    if (!m_book)
-        return nullptr;
-    auto* dialog = new ConnectionsDialog(*m_book, *m_secrets, m_window);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &ConnectionsDialog::chosen, this, [this](const ConnectionChoice& choice, const QString& note) {
-        afterHeldLocks(m_held, m_window, [this, choice, note] { connectNoted(choice, note); });
-    });
-    connect(dialog, &ConnectionsDialog::chosenForNewWindow, this, &Connector::newWindowRequested);
-    connect(dialog, &ConnectionsDialog::otherRequested, this, [this, dialog] {
-        dialog->accept();
-        openDialog();
-    });
-    return dialog;
 }
 
 } // namespace lockscope

@@ -9,8 +9,6 @@
 namespace lockscope {
 
 class SavedConnectionsFile;
-class ConnectionEditor;
-class ConnectionsDialog;
 class HeldLocks;
 class MessageStrip;
 struct SavedConnection;
@@ -18,12 +16,14 @@ class SecretStore;
 class Session;
 class Settings;
 
-/// Leads a window to its server: asks which one, fetches the password, makes the deployment, owns it, puts it into the
+/// Connects a tab to its server: fetches the password, makes the deployment, owns it, puts it into the
 /// session, and remembers what was chosen.
 class Connector final : public QObject {
     Q_OBJECT
 public:
     struct Options {
+        const SavedConnectionsFile& book;
+        SecretStore& secrets;
         bool alwaysReadOnly = false; ///< no dialog can lift it
         bool rememberConnections = true;
     };
@@ -32,9 +32,6 @@ public:
         const Options& options, QWidget* window);
     ~Connector() override;
 
-    /// Without them there is no dialog for the saved connections.
-    void setBook(const SavedConnectionsFile& book, SecretStore& secrets);
-    [[nodiscard]] bool hasBook() const { return m_book != nullptr; }
     [[nodiscard]] const ConnectionChoice& choice() const { return m_choice; }
     void setVerifyRate(int keysPerSecond); ///< from now on, for every connection
 
@@ -48,19 +45,14 @@ public:
     void watchOnly(const QList<QByteArray>& matches);
     /// If `production` shares a server with this connection, reconnects as production at once and says so.
     void protectLike(const ConnectionChoice& production);
-    void openDialog(); ///< the connection form, for any address
-    [[nodiscard]] QWidget* makeBookDialog(); ///< for the saved ones; deletes itself when closed
+    void showPasswordNote(const QString& note); ///< why the password is missing; empty: it is not
 
 Q_SIGNALS:
     void aboutToConnect();
     void failed(const lockscope::Error& error); ///< the deployment could not be made, or has given up
-    void newWindowRequested(const std::optional<lockscope::ConnectionChoice>& choice, const QString& note);
 
 private:
     void connectKnown(ConnectionChoice choice, const QString& note);
-    void showPasswordNote(const QString& note);
-    void openForm();
-    void saveFrom(ConnectionEditor& form, SavedConnection connection);
     void adopt(std::unique_ptr<Deployment> deployment);
     void followOrFail(const Error& error);
     void remember(const QList<ConnectionSpec>& masters);
@@ -72,8 +64,6 @@ private:
     MessageStrip& m_notice;
     const Options m_options;
     QWidget* m_window;
-    const SavedConnectionsFile* m_book = nullptr;
-    SecretStore* m_secrets = nullptr;
     ConnectionChoice m_choice;
     bool m_hasSentinelRefused = false; ///< the last failure: typed credentials are for the Sentinels
     int m_verifyRate;

@@ -3,7 +3,7 @@
 
 #include "common/icons.h"
 #include "connections/savedconnections.h"
-#include "mainwindow/actionregistry.h"
+#include "tab/actionregistry.h"
 
 #include <QMenu>
 #include <QSet>

@@ -43,7 +43,7 @@ struct JumpTab {
 struct JumpScope {
     QList<JumpPlace> places;
     QList<JumpTab> tabs;
-    std::function<void(const LockLink&)> openLink {}; ///< empty: the current tab opens links
+    std::function<void(const LockLink&)> openLink {}; ///< in the tab that shows its server
 };
 
 /// Everything that the menus offer at this moment, in their order, and then the commands that are in no menu.

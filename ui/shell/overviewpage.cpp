@@ -9,8 +9,7 @@
 #include "common/presentation.h"
 #include "common/settings.h"
 #include "connections/locklink.h"
-#include "mainwindow/commonactions.h"
-#include "mainwindow/mainmenu.h"
+#include "tab/mainmenu.h"
 
 #include <QHeaderView>
 #include <QLabel>
@@ -20,7 +19,6 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
-#include <array>
 
 namespace lockscope {
 
@@ -32,11 +30,6 @@ constexpr int overviewIconSize = 16;
 constexpr int overviewRowPadding = 12;
 
 enum OverviewColumn : quint8 { OpenName, OpenEnvironment, OpenHealth, OpenLocks, OpenStuck, OpenAlerts };
-
-constexpr std::array overviewActions { ActionId::NewWindow, ActionId::OpenRecording, ActionId::TrySandbox,
-    ActionId::Preferences, ActionId::Quit, ActionId::GoTo, ActionId::NextTab, ActionId::PreviousTab,
-    ActionId::ThemeSystem, ActionId::ThemeLight, ActionId::ThemeDark, ActionId::FullScreen, ActionId::Presentation,
-    ActionId::Manual, ActionId::Shortcuts, ActionId::About };
 
 /// A list below a heading, as high as its rows where there is room. Hiding the list's parent hides both.
 QWidget* overviewSection(const QString& title, QTreeWidget* list)
@@ -100,12 +93,13 @@ void showOverviewCount(QTreeWidgetItem* row, int column, std::optional<qsizetype
 
 } // namespace
 
-OverviewPage::OverviewPage(Settings& settings, const SavedConnectionsFile& book, QWidget* parent)
+OverviewPage::OverviewPage(
+    const ActionRegistry& registry, Settings& settings, const SavedConnectionsFile& book, QWidget* parent)
     : QWidget(parent)
     , m_settings(settings)
     , m_book(book)
-    , m_registry(new ActionRegistry(this))
-    , m_menus(makeMainMenus(*m_registry, {}, this))
+    , m_registry(registry)
+    , m_menus(makeMainMenus(registry, {}, this))
     , m_notice(new MessageStrip(this))
     , m_uri(new QLineEdit(this))
     , m_open(new QTreeWidget(this))
@@ -134,11 +128,8 @@ OverviewPage::OverviewPage(Settings& settings, const SavedConnectionsFile& book,
     centre->addStretch(1);
     centre->addWidget(column, 1000);
     centre->addStretch(1);
-    wireCommonActions(*m_registry, settings, this);
-    connect(
-        m_registry->action(ActionId::Presentation), &QAction::toggled, &Presentation::instance(), &Presentation::setOn);
-    connect(&Presentation::instance(), &Presentation::changed, this, &OverviewPage::enableActions);
-    enableActions();
+    connect(&Presentation::instance(), &Presentation::changed, this, &OverviewPage::followPresentation);
+    followPresentation();
     fillDeployments();
 }
 
@@ -179,7 +170,7 @@ QWidget* OverviewPage::buildOpener()
     connect(m_uri, &QLineEdit::returnPressed, open, &QPushButton::click);
     connect(open, &QPushButton::clicked, this, [this] {
         if (m_uri->text().trimmed().isEmpty())
-            m_registry->action(ActionId::Connect)->trigger();
+            m_registry.action(ActionId::Connect)->trigger();
         else
             openTyped(m_uri->text().trimmed());
     });
@@ -191,7 +182,7 @@ QWidget* OverviewPage::buildOpener()
              std::pair(ActionId::Connections, tr("Saved connections…")),
              std::pair(ActionId::OpenRecording, tr("Open recording…")),
              std::pair(ActionId::TrySandbox, tr("Try the demo")) }) {
-        QAction* action = m_registry->action(id);
+        QAction* action = m_registry.action(id);
         auto* button = new QPushButton(
             id == ActionId::Connect ? themedIcon(QStringLiteral("add")) : action->icon(), text, opener);
         button->setObjectName(action->objectName() + QStringLiteral("Button"));
@@ -237,14 +228,9 @@ void OverviewPage::buildLists()
     }
 }
 
-void OverviewPage::enableActions()
+void OverviewPage::followPresentation()
 {
     const bool showsHosts = !Presentation::isOn();
-    for (int id = 0; id < actionCount; ++id)
-        m_registry->action(ActionId(id))->setEnabled(std::ranges::count(overviewActions, ActionId(id)) > 0);
-    for (const ActionId id : { ActionId::Connect, ActionId::Connections })
-        m_registry->action(id)->setEnabled(showsHosts);
-    m_registry->action(ActionId::Presentation)->setChecked(!showsHosts);
     m_opener->setVisible(showsHosts);
     if (!showsHosts)
         m_notice->showMessage(Tone::Info, tr("Tokens and hosts are hidden until you press F8 again."));

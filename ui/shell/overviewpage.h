@@ -2,8 +2,8 @@
 #pragma once
 
 #include "connections/savedconnections.h"
-#include "mainwindow/actionregistry.h"
-#include "mainwindow/tabsummary.h"
+#include "tab/actionregistry.h"
+#include "tab/tabsummary.h"
 
 #include <QWidget>
 
@@ -20,11 +20,10 @@ class Settings;
 class OverviewPage final : public QWidget {
     Q_OBJECT
 public:
-    /// Both outlive it.
-    OverviewPage(Settings& settings, const SavedConnectionsFile& book, QWidget* parent = nullptr);
+    /// All three outlive it.
+    OverviewPage(const ActionRegistry& registry, Settings& settings, const SavedConnectionsFile& book,
+        QWidget* parent = nullptr);
 
-    /// Only the actions that need no deployment are enabled.
-    [[nodiscard]] const ActionRegistry& registry() const { return *m_registry; }
     [[nodiscard]] const QList<QMenu*>& menus() const { return m_menus; } ///< for the menu bar
     [[nodiscard]] MessageStrip& notice() const { return *m_notice; }
 
@@ -45,13 +44,13 @@ private:
     [[nodiscard]] QLayout* buildHeader();
     [[nodiscard]] QWidget* buildOpener();
     void buildLists();
-    void enableActions();
+    void followPresentation();
     void openTyped(const QString& text);
     void fillDeployments();
 
     Settings& m_settings;
     const SavedConnectionsFile& m_book;
-    ActionRegistry* m_registry;
+    const ActionRegistry& m_registry;
     QList<QMenu*> m_menus;
     MessageStrip* m_notice;
     QLineEdit* m_uri;

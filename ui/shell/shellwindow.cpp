@@ -8,21 +8,24 @@
 #include "common/separatorline.h"
 #include "common/settings.h"
 #include "connections/connectionopener.h"
+#include "connections/connectionsdialog.h"
 #include "connections/connector.h"
 #include "connections/locklink.h"
 #include "jump/jumpdialog.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
-#include "mainwindow/mainwindow.h"
-#include "mainwindow/pagebar.h"
-#include "mainwindow/pagelist.h"
-#include "mainwindow/pastcontrol.h"
 #include "operations/heldlocksquestion.h"
+#include "shell/connectiondialogs.h"
 #include "shell/deploymenttabbar.h"
+#include "shell/helpdialogs.h"
 #include "shell/manualwindow.h"
 #include "shell/overviewpage.h"
 #include "shell/preferencesdialog.h"
 #include "shell/storedtabs.h"
+#include "tab/deploymenttab.h"
+#include "tab/pagebar.h"
+#include "tab/pagelist.h"
+#include "tab/pastcontrol.h"
 
 #include <QApplication>
 #include <QCloseEvent>
@@ -51,34 +54,39 @@ QStringList storableUris(const QList<ConnectionSpec>& masters)
 
 } // namespace
 
-ShellWindow::ShellWindow(TabMaker makeTab, Settings& settings, const SavedConnectionsFile& book, QWidget* parent)
+ShellWindow::ShellWindow(DeploymentTab::Services services, QWidget* parent)
     : QMainWindow(parent)
-    , m_makeTab(std::move(makeTab))
-    , m_settings(settings)
-    , m_book(book)
+    , m_services(std::move(services))
+    , m_settings(m_services.settings)
+    , m_book(m_services.book)
+    , m_registry(new ActionRegistry(this))
+    , m_connectionDialogs(new ConnectionDialogs(
+          m_services, [this] { return openTab(); }, this))
     , m_bar(new DeploymentTabBar(this))
     , m_stack(new QStackedWidget(this))
-    , m_overview(new OverviewPage(settings, book, m_stack))
+    , m_overview(new OverviewPage(*m_registry, m_settings, m_book, m_stack))
 {
     build();
+    wireActions();
     wireOverview();
     connect(m_bar, &QTabBar::currentChanged, this, &ShellWindow::showCurrent);
     connect(m_bar, &QTabBar::tabCloseRequested, this, [this](int index) {
-        MainWindow* tab = m_tabs.at(index - 1);
+        DeploymentTab* tab = m_tabs.at(index - 1);
         if (!mayLeave(*tab->heldLocks()))
             setCurrentTab(tab); // it will ask a question
         tab->close();
     });
     resize(fitToScreen(*this, defaultShellSize));
-    restoreGeometry(settings.bytes(Setting::WindowGeometry));
+    restoreGeometry(m_settings.bytes(Setting::WindowGeometry));
     showCurrent();
 }
 
-// The tabs must go while this object is still a ShellWindow.
+// The tabs and dialogs must go while this object is still a ShellWindow.
 ShellWindow::~ShellWindow()
 {
     m_bar->disconnect(this);
-    qDeleteAll(m_stack->findChildren<MainWindow*>(Qt::FindDirectChildrenOnly));
+    qDeleteAll(findChildren<QDialog*>(Qt::FindDirectChildrenOnly));
+    qDeleteAll(m_stack->findChildren<DeploymentTab*>(Qt::FindDirectChildrenOnly));
 }
 
 void ShellWindow::build()
@@ -87,7 +95,7 @@ void ShellWindow::build()
     add->setObjectName(QStringLiteral("newTabButton"));
     add->setIcon(themedIcon(QStringLiteral("add")));
     add->setAutoRaise(true);
-    const QAction* action = m_overview->registry().action(ActionId::NewWindow);
+    const QAction* action = m_registry->action(ActionId::NewWindow);
     add->setToolTip(action->toolTip());
     add->setText(actionTitle(action));
     connect(add, &QToolButton::clicked, action, &QAction::trigger);
@@ -110,9 +118,6 @@ void ShellWindow::build()
 
 void ShellWindow::wireOverview()
 {
-    wireActions(m_overview->registry());
-    connect(m_overview->registry().action(ActionId::Connect), &QAction::triggered, this,
-        [this] { spareTab()->connector().openDialog(); });
     connect(m_overview, &OverviewPage::addressChosen, this, &ShellWindow::openAddress);
     connect(m_overview, &OverviewPage::savedChosen, this, &ShellWindow::openSaved);
     connect(
@@ -125,18 +130,16 @@ void ShellWindow::wireOverview()
     });
 }
 
-void ShellWindow::wireActions(const ActionRegistry& registry)
+void ShellWindow::wireActions()
 {
-    // Replaces the tab's own handler, which would reuse the tab instead of opening another one.
-    const auto on = [this, &registry](ActionId id, auto slot) {
-        disconnect(registry.action(id), &QAction::triggered, nullptr, nullptr);
-        connect(registry.action(id), &QAction::triggered, this, slot);
-    };
+    const auto on
+        = [this](ActionId id, auto slot) { connect(m_registry->action(id), &QAction::triggered, this, slot); };
     on(ActionId::NewWindow, [this] {
         setCurrentTab(nullptr);
         m_overview->setFocus(Qt::ShortcutFocusReason);
     });
-    on(ActionId::Connections, [this] { spareTab()->openConnections(); });
+    on(ActionId::Connect, [this] { m_connectionDialogs->openForm(currentTab()); });
+    on(ActionId::Connections, [this] { m_connectionDialogs->openSaved(); });
     on(ActionId::OpenRecording, &ShellWindow::askForRecording);
     on(ActionId::TrySandbox,
         [this] { openAddress({ *parseConnectionUri(QStringLiteral("sandbox:?workload=demo")) }); });
@@ -145,19 +148,40 @@ void ShellWindow::wireActions(const ActionRegistry& registry)
     on(ActionId::PreviousTab, [this] { stepTab(-1); });
     on(ActionId::GoTo, &ShellWindow::showGoTo);
     on(ActionId::Manual, &ShellWindow::showManual);
+    on(ActionId::Shortcuts, [this] { showShortcuts(*m_registry, this); });
+    on(ActionId::About, [this] { showAbout(this); });
+    on(ActionId::Quit, [] { QApplication::closeAllWindows(); });
+    on(ActionId::FullScreen,
+        [this](bool isFull) { setWindowState(windowState().setFlag(Qt::WindowFullScreen, isFull)); });
+    for (const ThemeMode mode : { ThemeMode::System, ThemeMode::Light, ThemeMode::Dark }) {
+        on(ActionId(int(ActionId::ThemeSystem) + int(mode)), [this, mode] {
+            m_settings.setThemeMode(mode);
+            applyTheme(mode);
+        });
+    }
+    connect(
+        m_registry->action(ActionId::Presentation), &QAction::toggled, &Presentation::instance(), &Presentation::setOn);
+    connect(&Presentation::instance(), &Presentation::changed, this, &ShellWindow::followPresentation);
+    followPresentation();
 }
 
-void ShellWindow::wireTab(MainWindow* tab)
+void ShellWindow::followPresentation()
 {
-    connect(tab, &MainWindow::newWindowRequested, this,
-        [this](const std::optional<ConnectionChoice>& choice, const QString& note) {
-            if (choice)
-                openTab()->connectNoted(*choice, note);
-        });
-    connect(tab, &MainWindow::recordingRequested, this, &ShellWindow::openRecording);
-    connect(tab, &MainWindow::summaryChanged, this, [this, tab] { showSummary(tab); });
-    connect(tab, &MainWindow::closed, this, [this, tab] { removeTab(tab); });
-    connect(tab, &MainWindow::attentionWanted, this, [this, tab] {
+    m_registry->action(ActionId::Presentation)->setChecked(Presentation::isOn());
+    for (const ActionId id : { ActionId::Connect, ActionId::Connections })
+        m_registry->action(id)->setEnabled(!Presentation::isOn());
+    if (Presentation::isOn())
+        m_connectionDialogs->closeAll();
+}
+
+void ShellWindow::wireTab(DeploymentTab* tab)
+{
+    connect(tab->registry().action(ActionId::SaveConnection), &QAction::triggered, this,
+        [this, tab] { m_connectionDialogs->openSaved()->saveNew(tab->connector().choice()); });
+    connect(tab, &DeploymentTab::recordingRequested, this, &ShellWindow::openRecording);
+    connect(tab, &DeploymentTab::summaryChanged, this, [this, tab] { showSummary(tab); });
+    connect(tab, &DeploymentTab::closed, this, [this, tab] { removeTab(tab); });
+    connect(tab, &DeploymentTab::attentionWanted, this, [this, tab] {
         if (!QApplication::activeModalWidget()) // it would stand in front of the wrong tab
             setCurrentTab(tab);
         setWindowState(windowState() & ~Qt::WindowMinimized);
@@ -167,49 +191,31 @@ void ShellWindow::wireTab(MainWindow* tab)
     connect(
         tab, &QWidget::windowTitleChanged, this, [this] { setWindowTitle(m_stack->currentWidget()->windowTitle()); });
     connect(&tab->connector(), &Connector::aboutToConnect, this, [this, tab] {
-        if (tab == m_spare)
-            addTab(std::exchange(m_spare, nullptr));
         m_pending.remove(tab);
         if (const ConnectionChoice& choice = tab->connector().choice(); choice.environment == Environment::Production) {
-            for (const MainWindow* other : std::as_const(m_tabs))
+            for (const DeploymentTab* other : std::as_const(m_tabs))
                 other->connector().protectLike(choice);
         }
         storeTabs();
     });
 }
 
-MainWindow* ShellWindow::spareTab()
+DeploymentTab* ShellWindow::openTab()
 {
-    if (!m_spare) {
-        m_spare = m_makeTab();
-        m_spare->setParent(m_stack, Qt::Widget);
-        m_spare->hide();
-        wireTab(m_spare);
-    }
-    return m_spare;
-}
-
-MainWindow* ShellWindow::openTab()
-{
-    MainWindow* tab = m_makeTab();
-    tab->setParent(m_stack, Qt::Widget);
+    auto* tab = new DeploymentTab(m_services, *m_registry, m_stack);
+    if (m_familyFile)
+        tab->setFamilyFile(*m_familyFile);
     wireTab(tab);
-    addTab(tab);
-    return tab;
-}
-
-void ShellWindow::addTab(MainWindow* tab)
-{
-    wireActions(tab->registry());
     m_tabs += tab;
     m_stack->addWidget(tab);
     m_bar->addDeployment();
     showSummary(tab);
     setCurrentTab(tab);
     tab->view()->setFocus(Qt::MouseFocusReason); // selects no row
+    return tab;
 }
 
-void ShellWindow::removeTab(MainWindow* tab)
+void ShellWindow::removeTab(DeploymentTab* tab)
 {
     const auto index = int(m_tabs.indexOf(tab));
     if (index < 0)
@@ -231,9 +237,9 @@ void ShellWindow::removeTab(MainWindow* tab)
         close();
 }
 
-MainWindow* ShellWindow::findTab(const std::function<bool(const ConnectionChoice&)>& isMeant)
+DeploymentTab* ShellWindow::findTab(const std::function<bool(const ConnectionChoice&)>& isMeant)
 {
-    for (MainWindow* tab : std::as_const(m_tabs)) {
+    for (DeploymentTab* tab : std::as_const(m_tabs)) {
         const bool isActive = tab->status().link != LinkState::Closed || m_pending.contains(tab);
         if (isActive && isMeant(m_pending.value(tab, tab->connector().choice()))) {
             setCurrentTab(tab);
@@ -243,59 +249,61 @@ MainWindow* ShellWindow::findTab(const std::function<bool(const ConnectionChoice
     return nullptr;
 }
 
-MainWindow* ShellWindow::openSaved(const SavedConnection& connection)
+DeploymentTab* ShellWindow::openSaved(const SavedConnection& connection)
 {
     const ConnectionChoice choice = choiceOf(connection);
-    if (MainWindow* open = findTab([&choice](const ConnectionChoice& other) {
+    if (DeploymentTab* open = findTab([&choice](const ConnectionChoice& other) {
             return other.savedName == choice.savedName
                 && storableUris(other.masters()) == storableUris(choice.masters());
         }))
         return open;
-    MainWindow* tab = openTab();
+    DeploymentTab* tab = openTab();
     ConnectionChoice wanted;
     wanted.listen = m_settings.listenChoice();
     connectSaved(tab, connection, wanted);
     return tab;
 }
 
-void ShellWindow::connectSaved(MainWindow* tab, const SavedConnection& connection, const ConnectionChoice& wanted)
+void ShellWindow::connectSaved(DeploymentTab* tab, const SavedConnection& connection, const ConnectionChoice& wanted)
 {
     m_pending.insert(tab, choiceOf(connection));
     showSummary(tab);
     tab->connectSaved(connection, wanted);
 }
 
-MainWindow* ShellWindow::openAddress(const QList<ConnectionSpec>& masters)
+DeploymentTab* ShellWindow::openAddress(const QList<ConnectionSpec>& masters)
 {
-    if (MainWindow* open = findTab([&masters](const ConnectionChoice& other) { return other.masters() == masters; }))
+    if (DeploymentTab* open = findTab([&masters](const ConnectionChoice& other) { return other.masters() == masters; }))
         return open;
     ConnectionChoice choice;
     choice.spec = masters.first();
     choice.furtherMasters = masters.sliced(1);
-    MainWindow* tab = openTab();
+    DeploymentTab* tab = openTab();
     tab->connectNoted(choice, {});
     return tab;
 }
 
-MainWindow* ShellWindow::openLink(const LockLink& link, Environment environment)
+DeploymentTab* ShellWindow::openLink(const LockLink& link, Environment environment)
 {
-    MainWindow* tab = findTab([&link](const ConnectionChoice& other) { return leadsTo(link, other.masters()); });
+    DeploymentTab* tab = findTab([&link](const ConnectionChoice& other) { return leadsTo(link, other.masters()); });
     if (!tab)
         tab = openTab();
     tab->openLink(link, environment);
     return tab;
 }
 
-MainWindow* ShellWindow::openRecording(const QString& file)
+DeploymentTab* ShellWindow::openRecording(const QString& file)
 {
-    MainWindow* tab = openTab();
+    DeploymentTab* tab = openTab();
     tab->past()->openFile(file);
     return tab;
 }
 
-MainWindow* ShellWindow::currentTab() const { return m_tabs.value(m_bar->currentIndex() - 1); }
+DeploymentTab* ShellWindow::currentTab() const { return m_tabs.value(m_bar->currentIndex() - 1); }
 
-void ShellWindow::setCurrentTab(MainWindow* tab) { m_bar->setCurrentIndex(int(m_tabs.indexOf(tab)) + 1); }
+const ActionRegistry& ShellWindow::registry() const { return currentTab() ? currentTab()->registry() : *m_registry; }
+
+void ShellWindow::setCurrentTab(DeploymentTab* tab) { m_bar->setCurrentIndex(int(m_tabs.indexOf(tab)) + 1); }
 
 void ShellWindow::stepTab(int step)
 {
@@ -304,7 +312,7 @@ void ShellWindow::stepTab(int step)
 
 void ShellWindow::showCurrent()
 {
-    MainWindow* tab = currentTab();
+    DeploymentTab* tab = currentTab();
     QWidget* page = tab ? static_cast<QWidget*>(tab) : m_overview;
     QWidget* before = m_stack->currentWidget();
     if (before != page) {
@@ -314,7 +322,6 @@ void ShellWindow::showCurrent()
     menuBar()->clear();
     for (QMenu* menu : tab ? tab->menus() : m_overview->menus())
         menuBar()->addMenu(menu);
-    (tab ? tab->registry() : m_overview->registry()).action(ActionId::FullScreen)->setChecked(isFullScreen());
     setWindowTitle(page->windowTitle());
 }
 
@@ -343,10 +350,10 @@ void ShellWindow::swapDialogs(QWidget* before, const QWidget* after)
     }
 }
 
-void ShellWindow::showSummary(MainWindow* tab)
+void ShellWindow::showSummary(DeploymentTab* tab)
 {
     QList<TabSummary> all;
-    for (MainWindow* open : std::as_const(m_tabs)) {
+    for (DeploymentTab* open : std::as_const(m_tabs)) {
         all += open->summary();
         if (const auto pending = m_pending.constFind(open); pending != m_pending.cend()) {
             all.last().name = presentable(cleanLine(pending->savedName));
@@ -373,7 +380,7 @@ void ShellWindow::showPreferences()
     auto* dialog = new PreferencesDialog(m_settings, this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &PreferencesDialog::applied, this, [this](bool hasNewBudget) {
-        for (MainWindow* tab : m_stack->findChildren<MainWindow*>(Qt::FindDirectChildrenOnly))
+        for (DeploymentTab* tab : std::as_const(m_tabs))
             tab->applySettings(hasNewBudget);
     });
     dialog->open();
@@ -388,7 +395,7 @@ void ShellWindow::showManual()
     m_manual->show();
     m_manual->raise();
     m_manual->activateWindow();
-    const MainWindow* tab = currentTab();
+    const DeploymentTab* tab = currentTab();
     m_manual->showTopic(tab ? manualTopicOf(tab->pages().current()) : QStringLiteral("window.md#overview"));
 }
 
@@ -396,7 +403,7 @@ JumpScope ShellWindow::jumpScope()
 {
     JumpScope scope;
     scope.openLink = [this](const LockLink& link) { openLink(link); };
-    for (MainWindow* tab : std::as_const(m_tabs)) {
+    for (DeploymentTab* tab : std::as_const(m_tabs)) {
         if (tab == currentTab())
             continue;
         const auto show = [this, guarded = QPointer(tab)] { setCurrentTab(guarded); };
@@ -418,13 +425,13 @@ JumpScope ShellWindow::jumpScope()
 void ShellWindow::showGoTo()
 {
     const JumpScope scope = jumpScope();
-    if (MainWindow* tab = currentTab())
+    if (DeploymentTab* tab = currentTab())
         return tab->openGoTo(scope);
     // The Overview has no deployment of its own to search.
     auto* session = new Session(this);
     auto* model = new LockTableModel(SystemClock::instance(), session);
-    auto* dialog = new JumpDialog(
-        *session, *model, scope.places + placesInMenus(m_overview->menus(), m_overview->registry()), this);
+    auto* dialog
+        = new JumpDialog(*session, *model, scope.places + placesInMenus(m_overview->menus(), *m_registry), this);
     dialog->setOtherTabs(scope.tabs);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &QObject::destroyed, session, &QObject::deleteLater);
@@ -461,7 +468,7 @@ bool ShellWindow::restoreTabs()
         choice.environment = stricterOf(choice.environment, m_settings.environmentOf(choice.masters()));
         Result<SavedConnection> saved
             = book && !choice.savedName.isEmpty() ? book->find(choice.savedName) : fail(ErrorKind::Usage);
-        MainWindow* tab = openTab();
+        DeploymentTab* tab = openTab();
         if (!saved) {
             choice.savedName.clear();
             tab->connectTo(choice);
@@ -483,7 +490,7 @@ void ShellWindow::storeTabs()
     if (m_isClosing)
         return;
     StoredTabs stored;
-    for (MainWindow* tab : std::as_const(m_tabs)) {
+    for (DeploymentTab* tab : std::as_const(m_tabs)) {
         const ConnectionChoice choice = m_pending.value(tab, tab->connector().choice());
         if (choice.spec.endpoints.isEmpty())
             continue; // the demo, a recording, or nothing
@@ -502,21 +509,21 @@ void ShellWindow::end()
     m_isClosing = true;
     if (m_tabs.isEmpty())
         close();
-    const QList<MainWindow*> open = m_tabs;
-    for (MainWindow* tab : open)
+    const QList<DeploymentTab*> open = m_tabs;
+    for (DeploymentTab* tab : open)
         tab->end();
 }
 
-void ShellWindow::confirmClosing(QList<QPointer<MainWindow>> remaining)
+void ShellWindow::confirmClosing(QList<QPointer<DeploymentTab>> remaining)
 {
-    remaining.removeIf([](const QPointer<MainWindow>& tab) { return !tab || mayLeave(*tab->heldLocks()); });
+    remaining.removeIf([](const QPointer<DeploymentTab>& tab) { return !tab || mayLeave(*tab->heldLocks()); });
     if (remaining.isEmpty()) {
         storeTabs();
         m_isClosing = true;
         close();
         return;
     }
-    MainWindow* tab = remaining.takeFirst();
+    DeploymentTab* tab = remaining.takeFirst();
     setCurrentTab(tab);
     afterHeldLocks(*tab->heldLocks(), tab, [this, remaining] { confirmClosing(remaining); });
 }
@@ -524,14 +531,14 @@ void ShellWindow::confirmClosing(QList<QPointer<MainWindow>> remaining)
 void ShellWindow::closeEvent(QCloseEvent* event)
 {
     if (!m_isClosing
-        && !std::ranges::all_of(m_tabs, [](const MainWindow* tab) { return mayLeave(*tab->heldLocks()); })) {
+        && !std::ranges::all_of(m_tabs, [](const DeploymentTab* tab) { return mayLeave(*tab->heldLocks()); })) {
         event->ignore();
         confirmClosing({ m_tabs.cbegin(), m_tabs.cend() });
         return;
     }
     storeTabs();
     m_isClosing = true;
-    if (MainWindow* tab = currentTab() ? currentTab() : m_tabs.value(0))
+    if (DeploymentTab* tab = currentTab() ? currentTab() : m_tabs.value(0))
         tab->saveLayout();
     m_settings.setValue(Setting::WindowGeometry, saveGeometry());
     QMainWindow::closeEvent(event);
@@ -540,10 +547,8 @@ void ShellWindow::closeEvent(QCloseEvent* event)
 void ShellWindow::changeEvent(QEvent* event)
 {
     QMainWindow::changeEvent(event);
-    if (event->type() == QEvent::WindowStateChange) {
-        const ActionRegistry& registry = currentTab() ? currentTab()->registry() : m_overview->registry();
-        registry.action(ActionId::FullScreen)->setChecked(isFullScreen());
-    }
+    if (event->type() == QEvent::WindowStateChange)
+        m_registry->action(ActionId::FullScreen)->setChecked(isFullScreen());
 }
 
 } // namespace lockscope

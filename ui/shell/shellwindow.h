@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "connections/connectionchoice.h"
+#include "tab/deploymenttab.h"
 
 #include <QMainWindow>
 #include <QPointer>
@@ -12,47 +12,42 @@ class QStackedWidget;
 
 namespace lockscope {
 
-class ActionRegistry;
+class ConnectionDialogs;
 class DeploymentTabBar;
-class MainWindow;
 class ManualWindow;
 class OverviewPage;
-class SavedConnectionsFile;
-class Settings;
-struct JumpScope;
-struct LockLink;
-struct SavedConnection;
 
-/// The program's one top-level window: the Overview, and a tab for each deployment. The shell only shows, hides and
-/// closes tabs. It never forwards an action to "the current tab": every tab has its own actions and menus. GUI thread.
+/// The program's one top-level window: the Overview, and a tab for each deployment. The shell owns the
+/// application actions and their dialogs. Actions on locks belong to each tab and are never forwarded. GUI thread.
 class ShellWindow final : public QMainWindow {
     Q_OBJECT
 public:
-    /// Creates a tab that nobody owns yet and that is connected to nothing.
-    using TabMaker = std::function<MainWindow*()>;
-
-    /// `settings` and `book` outlive it.
-    ShellWindow(TabMaker makeTab, Settings& settings, const SavedConnectionsFile& book, QWidget* parent = nullptr);
+    explicit ShellWindow(DeploymentTab::Services services, QWidget* parent = nullptr);
     ~ShellWindow() override;
 
+    /// As DeploymentTab::setFamilyFile(), for the tabs that are opened from now on.
+    void setFamilyFile(FamilyFileWatcher& file) { m_familyFile = &file; }
+
     /// Adds an unconnected tab and switches to it.
-    MainWindow* openTab();
-    /// As MainWindow::connectSaved(), but the tab has its name while it waits for the password.
-    void connectSaved(MainWindow* tab, const SavedConnection& connection, const ConnectionChoice& wanted);
+    DeploymentTab* openTab();
+    /// As DeploymentTab::connectSaved(), but the tab has its name while it waits for the password.
+    void connectSaved(DeploymentTab* tab, const SavedConnection& connection, const ConnectionChoice& wanted);
     /// These switch to the tab that already shows the deployment, if there is one.
-    MainWindow* openSaved(const SavedConnection& connection);
-    MainWindow* openAddress(const QList<ConnectionSpec>& masters);
-    MainWindow* openLink(const LockLink& link, Environment environment = Environment::Unspecified);
-    MainWindow* openRecording(const QString& file);
+    DeploymentTab* openSaved(const SavedConnection& connection);
+    DeploymentTab* openAddress(const QList<ConnectionSpec>& masters);
+    DeploymentTab* openLink(const LockLink& link, Environment environment = Environment::Unspecified);
+    DeploymentTab* openRecording(const QString& file);
     /// For a start without a target: restores the last session's tabs. If there were none, opens `local` provided that
     /// its TCP port accepts a connection. Otherwise the Overview stays. startFinished() follows.
     void resume(const ConnectionChoice& local);
     /// Releases the locks that are held in any tab, and then closes the window. Asks nothing.
     void end();
 
-    [[nodiscard]] const QList<MainWindow*>& tabs() const { return m_tabs; } ///< from left to right
-    [[nodiscard]] MainWindow* currentTab() const; ///< null: the Overview
-    void setCurrentTab(MainWindow* tab); ///< null: the Overview
+    [[nodiscard]] const QList<DeploymentTab*>& tabs() const { return m_tabs; } ///< from left to right
+    [[nodiscard]] DeploymentTab* currentTab() const; ///< null: the Overview
+    void setCurrentTab(DeploymentTab* tab); ///< null: the Overview
+    /// The actions of the current tab, or of the Overview. Both include the application actions.
+    [[nodiscard]] const ActionRegistry& registry() const;
     [[nodiscard]] OverviewPage* overview() const { return m_overview; }
 
 Q_SIGNALS:
@@ -65,14 +60,13 @@ protected:
 private:
     void build();
     void wireOverview();
-    void wireActions(const ActionRegistry& registry);
-    void wireTab(MainWindow* tab);
-    [[nodiscard]] MainWindow* spareTab();
-    void addTab(MainWindow* tab);
-    void removeTab(MainWindow* tab);
-    [[nodiscard]] MainWindow* findTab(const std::function<bool(const ConnectionChoice&)>& isMeant);
+    void wireActions();
+    void followPresentation();
+    void wireTab(DeploymentTab* tab);
+    void removeTab(DeploymentTab* tab);
+    [[nodiscard]] DeploymentTab* findTab(const std::function<bool(const ConnectionChoice&)>& isMeant);
     void showCurrent();
-    void showSummary(MainWindow* tab);
+    void showSummary(DeploymentTab* tab);
     void swapDialogs(QWidget* before, const QWidget* after);
     void stepTab(int step);
     void askForRecording();
@@ -82,18 +76,20 @@ private:
     [[nodiscard]] JumpScope jumpScope();
     [[nodiscard]] bool restoreTabs();
     void storeTabs();
-    void confirmClosing(QList<QPointer<MainWindow>> remaining);
+    void confirmClosing(QList<QPointer<DeploymentTab>> remaining);
 
-    const TabMaker m_makeTab;
+    const DeploymentTab::Services m_services;
     Settings& m_settings;
     const SavedConnectionsFile& m_book;
+    FamilyFileWatcher* m_familyFile = nullptr;
+    ActionRegistry* m_registry;
+    ConnectionDialogs* m_connectionDialogs;
     DeploymentTabBar* m_bar;
     QStackedWidget* m_stack;
     OverviewPage* m_overview;
-    QList<MainWindow*> m_tabs; // tab i has index i + 1 in the bar
-    MainWindow* m_spare = nullptr; // owns the Overview's connection dialogs, and becomes a tab when it connects
+    QList<DeploymentTab*> m_tabs; // tab i has index i + 1 in the bar
     QList<QPointer<QWidget>> m_hiddenDialogs; // of background tabs
-    QHash<MainWindow*, ConnectionChoice> m_pending; // of tabs that are still waiting for their password
+    QHash<DeploymentTab*, ConnectionChoice> m_pending; // of tabs that are still waiting for their password
     QPointer<ManualWindow> m_manual;
     bool m_ownsStoredTabs = false; // a session with only demos and recordings leaves the stored tabs alone
     bool m_isClosing = false; // confirmed: nothing is asked or stored any more

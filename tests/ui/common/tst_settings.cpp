@@ -173,12 +173,12 @@ void SettingsTest::aMarkThatCannotBeKeptIsSaid()
     QVERIFY(writeFile(path, earlierFile));
     disk.fill();
     Settings settings = Settings::inFile(path);
-    MainWindow window(
+    TabInShell host(
         [](const ConnectionChoice&) -> Result<std::unique_ptr<Deployment>> {
             return std::make_unique<FakeDeployment>(FakeDeployment::Options());
         },
         settings, {});
-    window.show();
+    DeploymentTab& window = host.window;
     ConnectionChoice choice;
     choice.spec.endpoints = { Endpoint { QStringLiteral("cache-9"), 6379, {} } };
     choice.environment = Environment::Production;
@@ -200,12 +200,12 @@ void SettingsTest::noSecretInTheFile()
     {
         Settings settings = Settings::inFile(path);
         FakeDeployment::Options options;
-        MainWindow window(
+        TabInShell host(
             [&](const ConnectionChoice&) -> Result<std::unique_ptr<Deployment>> {
                 return std::make_unique<FakeDeployment>(options);
             },
             settings, {});
-        window.show();
+        DeploymentTab& window = host.window;
         ConnectionChoice choice;
         choice.spec.endpoints = { Endpoint { QStringLiteral("cache-1"), 6379, {} } };
         choice.spec.user = QStringLiteral("ops");
@@ -229,15 +229,15 @@ void SettingsTest::windowRemembersItsLayout()
         return std::make_unique<FakeDeployment>(FakeDeployment::Options());
     };
     {
-        MainWindow window(factory, settings, {});
-        window.show();
+        TabInShell host(factory, settings, {});
+        DeploymentTab& window = host.window;
         window.registry().action(ActionId::ShowActivity)->setChecked(false);
         window.model()->sort(int(LockColumn::Key), Qt::DescendingOrder);
         window.view()->sortByColumn(int(LockColumn::Key), Qt::DescendingOrder);
         window.close();
     }
-    MainWindow window(factory, settings, {});
-    window.show();
+    TabInShell host(factory, settings, {});
+    DeploymentTab& window = host.window;
     QVERIFY(!window.registry().action(ActionId::ShowActivity)->isChecked());
     QVERIFY(window.registry().action(ActionId::ShowDetails)->isChecked());
     QCOMPARE(window.model()->sortSpec(), (LockSort { LockColumn::Key, Qt::DescendingOrder }));

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/messagestrip.h"
-#include "common/session.h"
 #include "common/settings.h"
 #include "connections/connector.h"
 #include "deployment/livedeployment.h"
-#include "operations/heldlocks.h"
+#include "shell/shellwindow.h"
 #include "support/clifixture.h"
 #include "ui/connections/connectionsfixture.h"
 #include "ui/onscreen.h"
@@ -41,9 +40,7 @@ private:
     std::unique_ptr<CliFixture> m_cli;
     std::unique_ptr<DialogFixture> m_saved;
     std::unique_ptr<Settings> m_settings;
-    std::unique_ptr<Session> m_session;
-    std::unique_ptr<HeldLocks> m_held;
-    std::unique_ptr<QWidget> m_window;
+    std::unique_ptr<ShellWindow> m_window;
     Connector* m_connector = nullptr;
 };
 
@@ -54,9 +51,6 @@ void ConnectFormTest::init()
     m_cli->setEnvironment(QStringLiteral("XDG_CONFIG_HOME"), m_saved->folder.path());
     m_cli->clearEnvironment(QStringLiteral("LOCKSCOPE_URI"));
     m_settings = std::make_unique<Settings>(Settings::inMemory());
-    m_session = std::make_unique<Session>();
-    m_held = std::make_unique<HeldLocks>(*m_session);
-    m_window = std::make_unique<QWidget>();
     const auto factory = [this](const ConnectionChoice& choice) -> Result<std::unique_ptr<Deployment>> {
         DeploymentOptions options;
         options.specs = choice.masters();
@@ -64,22 +58,21 @@ void ConnectFormTest::init()
         return LiveDeployment::create(options).map(
             [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
     };
-    m_connector = new Connector(
-        factory, *m_settings, *m_session, *m_held, *new MessageStrip(m_window.get()), {}, m_window.get());
-    m_connector->setBook(m_saved->file, m_saved->secrets);
+    m_window = std::make_unique<ShellWindow>(
+        DeploymentTab::Services { factory, *m_settings, m_saved->file, m_saved->secrets });
+    m_connector = &m_window->openTab()->connector();
     m_window->show();
 }
 
 void ConnectFormTest::cleanup()
 {
     m_window.reset();
-    m_held.reset();
     m_settings.reset();
 }
 
 ConnectionEditor* ConnectFormTest::openForm()
 {
-    m_connector->openDialog();
+    m_window->registry().action(ActionId::Connect)->trigger();
     return m_window->findChild<ConnectionEditor*>();
 }
 
@@ -120,7 +113,7 @@ void ConnectFormTest::savesEverythingForBothPrograms()
     field("name")->setText(QStringLiteral("jobs"));
     keepPicture(*form, QStringLiteral("connect-form"));
     click(form, QStringLiteral("Save"));
-    QTRY_VERIFY_WITH_TIMEOUT(m_session->deployment(), 30'000);
+    QTRY_VERIFY_WITH_TIMEOUT(m_window->currentTab()->deployment(), 30'000);
     QCOMPARE(m_connector->choice().savedName, QStringLiteral("jobs"));
 
     m_connector->connectTo({ *parseConnectionUri(m_cli->uri()), false, {} });
@@ -151,7 +144,7 @@ void ConnectFormTest::connectsWithoutSaving()
     field("password")->setText(QStringLiteral("open-sesame"));
     QTest::keyClick(field("password"), Qt::Key_Return);
     QVERIFY(form->isHidden());
-    QVERIFY(m_session->deployment());
+    QVERIFY(m_window->currentTab()->deployment());
     QTRY_VERIFY_WITH_TIMEOUT(m_cli->ask({ "CLIENT", "LIST" }).contains("name=lockscope"), 30'000);
     QVERIFY(m_connector->choice().savedName.isEmpty());
     QVERIFY(m_saved->book().connections.isEmpty());
@@ -190,10 +183,10 @@ void ConnectFormTest::keepsItsValuesIfSavingFails()
     field("name")->setText(QStringLiteral("jobs"));
     click(form, QStringLiteral("Save"));
     QVERIFY(form->isVisible());
-    QVERIFY(!m_session->deployment());
+    QVERIFY(!m_window->currentTab()->deployment());
     QCOMPARE(form->findChild<MessageStrip*>()->tone(), Tone::Danger);
     click(form, QStringLiteral("Connect"));
-    QVERIFY(m_session->deployment());
+    QVERIFY(m_window->currentTab()->deployment());
 }
 
 } // namespace lockscope

@@ -11,10 +11,11 @@
 #include "connections/connectiontree.h"
 #include "connections/importdialog.h"
 #include "deployment/livedeployment.h"
-#include "mainwindow/mainwindow.h"
-#include "mainwindow/pagelist.h"
 #include "shell/shellwindow.h"
+#include "tab/deploymenttab.h"
+#include "tab/pagelist.h"
 #include "ui/connections/connectionsfixture.h"
+#include "ui/tabinshell.h"
 
 #include <QApplication>
 #include <QCheckBox>
@@ -482,12 +483,11 @@ void ConnectionsDialogTest::nothingSecretStaysBehind()
     DialogFixture fixture;
     {
         Settings settings = Settings::inFile(fixture.folder.filePath(QStringLiteral("lockscope/lockscope.ini")));
-        MainWindow window(
-            liveFactory(), settings, { false, true, 0, fixture.folder.filePath(QStringLiteral("audit.sqlite")) });
-        window.setConnections(fixture.file, fixture.secrets);
-        window.show();
-        window.openConnections();
-        auto* dialog = window.findChild<ConnectionsDialog*>();
+        ShellWindow shell({ liveFactory(), settings, fixture.file, fixture.secrets,
+            { false, true, 0, fixture.folder.filePath(QStringLiteral("audit.sqlite")) } });
+        shell.show();
+        shell.registry().action(ActionId::Connections)->trigger();
+        auto* dialog = shell.findChild<ConnectionsDialog*>();
         QVERIFY(dialog);
         click(dialog, QStringLiteral("New"));
         ConnectionEditor* editor = dialog->editor();
@@ -503,10 +503,11 @@ void ConnectionsDialogTest::nothingSecretStaysBehind()
         QTRY_COMPARE(fixture.secrets.secrets.value(id).reveal(), (secretWord + QLatin1Char('2')).toUtf8());
         QTRY_VERIFY(dialog->isEnabled() && button(dialog, QStringLiteral("Connect"))->isEnabled());
         click(dialog, QStringLiteral("Connect"));
-        QTRY_VERIFY(window.deployment());
+        QTRY_VERIFY(shell.currentTab());
+        DeploymentTab& window = *shell.currentTab();
         QTRY_VERIFY_WITH_TIMEOUT(window.status().completeness.complete, 30000);
         QVERIFY(!window.windowTitle().contains(secretWord));
-        window.close();
+        shell.close();
     }
     QVERIFY(folderHolds(fixture.folder.path(), "guarded"));
     QVERIFY(!folderHolds(fixture.folder.path(), secretWord.toUtf8()));
@@ -526,22 +527,18 @@ void ConnectionsDialogTest::tabsLiveSideBySide()
     const SavedConnectionsFile file(folder.filePath(QStringLiteral("connections.json")));
     MemorySecretStore secrets;
     Settings settings = Settings::inMemory();
-    const auto makeTab = [&] {
-        auto* made
-            = new MainWindow(liveFactory(), settings, { false, false, 0, folder.filePath(QStringLiteral("a.sqlite")) });
-        made->setConnections(file, secrets);
-        return made;
-    };
-    ShellWindow shell(makeTab, settings, file);
+    ShellWindow shell(
+        { liveFactory(), settings, file, secrets, { false, false, 0, folder.filePath(QStringLiteral("a.sqlite")) } });
     shell.show();
-    MainWindow* one = shell.openTab();
+    DeploymentTab* one = shell.openTab();
     ConnectionChoice choice;
     choice.spec = first->tcpSpec();
     one->connectTo(choice);
     choice.spec = second->tcpSpec();
-    Q_EMIT one->newWindowRequested(choice, {});
+    shell.registry().action(ActionId::Connections)->trigger();
+    Q_EMIT shell.findChild<ConnectionsDialog*>()->chosen(choice, {});
     QCOMPARE(shell.tabs().size(), 2);
-    MainWindow* other = shell.tabs().last();
+    DeploymentTab* other = shell.tabs().last();
     QTRY_VERIFY_WITH_TIMEOUT(one->status().completeness.complete && other->status().completeness.complete, 30000);
     QVERIFY(one->windowTitle() != other->windowTitle());
     one->close();
@@ -576,14 +573,14 @@ void ConnectionsDialogTest::dialogsShowTheEnvironment()
     QVERIFY(server);
     Settings settings = Settings::inMemory();
     QTemporaryDir folder;
-    MainWindow window(liveFactory(), settings, { false, false, 0, folder.filePath(QStringLiteral("a.sqlite")) });
-    window.show();
+    TabInShell host(liveFactory(), settings, { false, false, 0, folder.filePath(QStringLiteral("a.sqlite")) });
+    DeploymentTab& window = host.window;
     ConnectionChoice choice;
     choice.spec = server->tcpSpec();
     choice.environment = Environment::Staging;
     window.connectTo(choice);
     QTRY_VERIFY_WITH_TIMEOUT(window.status().completeness.complete, 30000);
-    for (const ActionId id : { ActionId::FindLocks, ActionId::Acquire, ActionId::Shortcuts }) {
+    for (const ActionId id : { ActionId::FindLocks, ActionId::Acquire }) {
         QTRY_VERIFY(window.registry().action(id)->isEnabled());
         window.registry().action(id)->trigger();
         const QPointer<QWidget> opened = openedBy(window);
@@ -636,8 +633,8 @@ void ConnectionsDialogTest::theConnectDialogTellsWhatItUnderstood()
 void ConnectionsDialogTest::insecureTlsIsBadged()
 {
     Settings settings = Settings::inMemory();
-    MainWindow window(liveFactory(), settings, { false, false, 0, {} });
-    window.show();
+    TabInShell host(liveFactory(), settings, { false, false, 0, {} });
+    DeploymentTab& window = host.window;
     auto* badge = window.findChild<QWidget*>(QStringLiteral("insecureBadge"));
     QVERIFY(badge && !badge->isVisible());
     ConnectionChoice choice;

@@ -4,7 +4,7 @@
 #include "connections/connectionopener.h"
 #include "connections/secretstore.h"
 #include "deployment/livedeployment.h"
-#include "mainwindow/mainwindow.h"
+#include "shell/shellwindow.h"
 #include "support/blockingclient.h"
 #include "support/secretsearch.h"
 #include "support/secretservicefixture.h"
@@ -324,16 +324,16 @@ void SecretServiceTest::absentIsSaid()
     const QTemporaryDir folder;
     const SavedConnectionsFile file(folder.filePath(QStringLiteral("connections.json")));
     Settings settings = Settings::inMemory();
-    MainWindow window(
-        [](const ConnectionChoice& choice) -> Result<std::unique_ptr<Deployment>> {
-            DeploymentOptions options;
-            options.specs = { choice.spec };
-            return LiveDeployment::create(options).map(
-                [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
-        },
-        settings, { false, false, 0, folder.filePath(QStringLiteral("a.sqlite")) });
-    window.setConnections(file, store);
-    window.show();
+    ShellWindow shell(
+        { [](const ConnectionChoice& choice) -> Result<std::unique_ptr<Deployment>> {
+             DeploymentOptions options;
+             options.specs = { choice.spec };
+             return LiveDeployment::create(options).map(
+                 [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
+         },
+            settings, file, store, { false, false, 0, folder.filePath(QStringLiteral("a.sqlite")) } });
+    shell.show();
+    DeploymentTab& window = *shell.openTab();
     window.connectSaved(guarded(server.uri("ops")), {});
     QTRY_VERIFY_WITH_TIMEOUT(says(&window, absent), longWait);
     QTRY_VERIFY_WITH_TIMEOUT(says(&window, QStringLiteral("The server requires a username and password")), longWait);

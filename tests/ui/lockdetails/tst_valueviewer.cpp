@@ -229,7 +229,7 @@ void TestValueViewer::aSelectionInTheDetailsStays()
     const QString selected = reason->selectedText();
     // The panel refreshes four times a second; each delta refreshes it, too.
     for (int i = 0; i < 5; ++i) {
-        QSignalSpy shown(&fixture.window, &MainWindow::statusShown);
+        QSignalSpy shown(&fixture.window, &DeploymentTab::statusShown);
         fixture.fake->changeStatus([](WatchStatus& status) { ++status.eventsTotal; });
         QVERIFY(shown.wait(10000));
         QCOMPARE(reason->selectedText(), selected);

@@ -76,7 +76,7 @@ void GroupsPanelTest::namesStayReadableInANarrowWindow()
 {
     constexpr int patience = 30'000;
     WindowFixture fixture;
-    fixture.window.resize(720, 640);
+    fixture.shell.resize(720, 640);
     for (const LockGrouping grouping : { LockGrouping::Holder, LockGrouping::Prefix }) {
         const QTreeWidget* tree = openPanel(fixture, grouping)->tree();
         QTRY_VERIFY_WITH_TIMEOUT(tree->topLevelItemCount() > 0, patience);

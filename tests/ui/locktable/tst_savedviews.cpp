@@ -38,7 +38,7 @@ namespace {
 
 const SavedView mine { QStringLiteral("Mine"), QStringLiteral("holder:worker-7"), QByteArray("layout\0", 7), false };
 
-QAction* entry(const MainWindow& window, const QString& name)
+QAction* entry(const DeploymentTab& window, const QString& name)
 {
     for (QAction* action : window.findChild<ViewsMenu*>()->actions()) {
         if (action->text() == name)
@@ -159,8 +159,7 @@ void SavedViewsTest::isRenamedAndDeleted()
     WindowFixture fixture;
     Settings& settings = fixture.settings;
     settings.setValue(Setting::SavedViews, QByteArray(R"([{"name":"A"},{"name":"B"}])"));
-    MainWindow window(fixture.factory(), settings, MainWindow::Options {});
-    window.show();
+    DeploymentTab& window = *fixture.shell.openTab();
     QVERIFY(entry(window, QStringLiteral("A")) && entry(window, QStringLiteral("B")));
     window.findChild<ViewsMenu*>()->openManager();
     auto* dialog = window.findChild<QDialog*>(QStringLiteral("manageViewsDialog"));
@@ -183,14 +182,14 @@ void SavedViewsTest::isRenamedAndDeleted()
 void SavedViewsTest::windowsShareThem()
 {
     WindowFixture fixture;
-    MainWindow other(fixture.factory(), fixture.settings, MainWindow::Options {});
-    other.show();
+    TabInShell second(fixture.factory(), fixture.settings);
+    DeploymentTab& other = second.window;
     SavedViews here(fixture.settings);
     SavedViews there(fixture.settings);
     QVERIFY(here.save({ QStringLiteral("X"), {} }));
     QVERIFY(there.save({ QStringLiteral("Y"), {} }));
     QCOMPARE(here.own().size(), 2);
-    for (MainWindow* window : { &other, &fixture.window }) {
+    for (DeploymentTab* window : { &other, &fixture.window }) {
         window->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(window));
         QVERIFY(entry(*window, QStringLiteral("X")) && entry(*window, QStringLiteral("Y")));
@@ -237,7 +236,7 @@ void SavedViewsTest::databasesStayTold()
     Q_EMIT view->columnMenu()->aboutToShow();
     menuEntry(lockColumnTitle(LockColumn::Database))->trigger();
     QVERIFY(!isTold());
-    QSignalSpy shown(&fixture.window, &MainWindow::statusShown);
+    QSignalSpy shown(&fixture.window, &DeploymentTab::statusShown);
     watch({ 0, 3, 4 });
     QTRY_COMPARE(shown.size(), 1);
     QVERIFY(!isTold());

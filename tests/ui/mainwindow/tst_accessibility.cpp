@@ -9,7 +9,6 @@
 #include "families/familyfilewatcher.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "locktable/groupspanel.h"
-#include "mainwindow/pagelist.h"
 #include "operations/acquiredialog.h"
 #include "operations/forcereleasecontroller.h"
 #include "operations/forcereleasedialog.h"
@@ -18,6 +17,7 @@
 #include "server/serverpage.h"
 #include "stresslab/stresslabwindow.h"
 #include "support/testsupport.h"
+#include "tab/pagelist.h"
 #include "ui/memorysecretstore.h"
 #include "ui/windowfixture.h"
 
@@ -156,8 +156,8 @@ QStringList windowTexts(const QWidget* window)
         if (label->buddy() && isSeen(label))
             texts += label->text();
     }
-    if (const auto* tab = qobject_cast<const MainWindow*>(window)) {
-        for (const QMenu* menu : tab->menus())
+    if (const auto* shell = qobject_cast<const ShellWindow*>(window)) {
+        for (const QMenu* menu : shell->currentTab()->menus())
             texts += menu->title();
     }
     return texts;
@@ -193,20 +193,14 @@ QList<QDialog*> openAll(WindowFixture& fixture)
     for (const ActionId id : { ActionId::Acquire, ActionId::ForceRelease, ActionId::Connect, ActionId::Shortcuts,
              ActionId::About, ActionId::SaveView, ActionId::ShowGroups })
         fixture.action(id)->trigger();
-    return fixture.window.findChildren<QDialog*>();
+    return fixture.shell.findChildren<QDialog*>();
 }
 
 /// What a window needs for all of its dialogs; outlives it.
 struct Office {
     QTemporaryDir folder;
-    SavedConnectionsFile book { folder.filePath(QStringLiteral("connections.json")) };
-    MemorySecretStore secrets;
     FamilyFileWatcher families { folder.filePath(QStringLiteral("families.conf")) };
-    void serve(MainWindow& window)
-    {
-        window.setConnections(book, secrets);
-        window.setFamilyFile(families);
-    }
+    void serve(DeploymentTab& window) { window.setFamilyFile(families); }
 };
 
 /// All that a menu or a key opens, but for what ends the window, covers it, or shows something else in it.
@@ -217,6 +211,9 @@ void openEverything(WindowFixture& fixture)
         case ActionId::Quit:
         case ActionId::NewWindow:
         case ActionId::CloseTab:
+        case ActionId::NextTab:
+        case ActionId::PreviousTab:
+        case ActionId::OpenRecording: // the platform's dialog
         case ActionId::ThemeLight:
         case ActionId::ThemeDark:
         case ActionId::ReduceMotion:
@@ -257,7 +254,7 @@ void AccessibilityTest::everyWidgetHasAName()
     WindowFixture fixture;
     fixture.fake->put("lock:mine", "t", 60s);
     QTRY_VERIFY(fixture.select("lock:mine"));
-    QStringList unnamed = unnamedIn(&fixture.window);
+    QStringList unnamed = unnamedIn(&fixture.shell);
     const QList<QDialog*> dialogs = openAll(fixture);
     QVERIFY(dialogs.size() >= 6);
     for (const QDialog* dialog : dialogs) {
@@ -306,11 +303,11 @@ void AccessibilityTest::mnemonicsAreUnique()
     }
     for (const ActionId page : pagesOfATab) {
         fixture.window.pages().open(page);
-        doubles += doubleMnemonics(windowTexts(&fixture.window));
+        doubles += doubleMnemonics(windowTexts(&fixture.shell));
         for (QComboBox* box : fixture.window.findChildren<QComboBox*>()) {
             for (int i = 0; box->isVisible() && i < std::min(box->count(), 12); ++i) {
                 box->setCurrentIndex(i);
-                doubles += doubleMnemonics(windowTexts(&fixture.window));
+                doubles += doubleMnemonics(windowTexts(&fixture.shell));
             }
         }
     }
@@ -349,7 +346,7 @@ void AccessibilityTest::shortcutListNamesEveryAction()
 {
     WindowFixture fixture;
     fixture.action(ActionId::Shortcuts)->trigger();
-    const auto* tree = fixture.window.findChild<QDialog*>(QStringLiteral("shortcutsDialog"))->findChild<QTreeView*>();
+    const auto* tree = fixture.shell.findChild<QDialog*>(QStringLiteral("shortcutsDialog"))->findChild<QTreeView*>();
     QSet<QString> listed;
     const QAbstractItemModel* model = tree->model();
     for (int group = 0; group < model->rowCount(); ++group) {
@@ -451,12 +448,12 @@ void AccessibilityTest::windowsFitTheScreen()
     WindowFixture fixture;
     office.serve(fixture.window);
     const QSize room = fixture.window.screen()->availableSize();
-    const MainWindow another(fixture.factory(), fixture.settings, {});
+    const ShellWindow another({ fixture.factory(), fixture.settings, fixture.host.book, fixture.host.secrets });
     QVERIFY(another.height() < room.height());
     openEverything(fixture);
     QStringList tooLarge;
     for (const QWidget* window : QApplication::topLevelWidgets()) {
-        const bool isOurs = window->isVisible() && window != &fixture.window && window->windowType() != Qt::Popup;
+        const bool isOurs = window->isVisible() && window != &fixture.shell && window->windowType() != Qt::Popup;
         if (isOurs && (window->width() > room.width() || window->height() >= room.height()))
             tooLarge += window->windowTitle();
     }
@@ -471,17 +468,17 @@ void AccessibilityTest::noLabelIsClipped()
     Office office;
     WindowFixture fixture;
     office.serve(fixture.window);
-    fixture.window.resize(small);
+    fixture.shell.resize(small);
     fixture.fake->put("lock:forever", "t", -1ms);
     QTRY_VERIFY(fixture.select("lock:forever"));
-    QTRY_VERIFY2(clippedIn(&fixture.window).isEmpty(), qPrintable(clippedIn(&fixture.window).join(u'\n')));
-    QCOMPARE(fixture.window.size(), small);
+    QTRY_VERIFY2(clippedIn(&fixture.shell).isEmpty(), qPrintable(clippedIn(&fixture.shell).join(u'\n')));
+    QCOMPARE(fixture.shell.size(), small);
 
     openEverything(fixture);
     const auto clippedInDialogs = [&] {
         QStringList clipped;
         for (QWidget* window : QApplication::topLevelWidgets()) {
-            if (!window->isVisible() || window == &fixture.window || window->windowType() == Qt::Popup)
+            if (!window->isVisible() || window == &fixture.shell || window->windowType() == Qt::Popup)
                 continue;
             window->resize(window->size().boundedTo(small));
             if (window->size().boundedTo(small) != window->size())
@@ -493,7 +490,7 @@ void AccessibilityTest::noLabelIsClipped()
     QTRY_VERIFY2(clippedInDialogs().isEmpty(), qPrintable(clippedInDialogs().join(u'\n')));
     for (const ActionId page : pagesOfATab) {
         fixture.window.pages().open(page);
-        QTRY_VERIFY2(clippedIn(&fixture.window).isEmpty(), qPrintable(clippedIn(&fixture.window).join(u'\n')));
+        QTRY_VERIFY2(clippedIn(&fixture.shell).isEmpty(), qPrintable(clippedIn(&fixture.shell).join(u'\n')));
     }
 }
 
@@ -502,14 +499,14 @@ void AccessibilityTest::badNewsDoesNotWidenTheWindow()
     WindowFixture fixture;
     fixture.fake->put("lock:forever", "t", -1ms);
     QTRY_VERIFY(fixture.window.model()->totalCount() > 0);
-    fixture.window.resize(1000, 600);
+    fixture.shell.resize(1000, 600);
     fixture.fake->changeStatus([](WatchStatus& status) { status.silentSince = SystemClock::instance().now() - 5s; });
     QTest::qWait(50);
-    QCOMPARE(fixture.window.width(), 1000);
+    QCOMPARE(fixture.shell.width(), 1000);
     fixture.fake->lose(makeError(ErrorKind::Timeout));
     QTRY_VERIFY(fixture.window.status().link == LinkState::Lost);
     QTest::qWait(50);
-    QCOMPARE(fixture.window.width(), 1000);
+    QCOMPARE(fixture.shell.width(), 1000);
 }
 
 } // namespace lockscope

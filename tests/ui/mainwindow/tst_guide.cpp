@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "mainwindow/guide.h"
+#include "tab/guide.h"
 
 #include "common/messagestrip.h"
 #include "connections/connectioneditor.h"
@@ -206,17 +206,13 @@ void GuideTest::aLinkToAStrangeServerAsksFirst()
 
 void GuideTest::aLinkToASavedServerNeedsNoQuestion()
 {
-    const QTemporaryDir folder;
-    const SavedConnectionsFile book(folder.filePath(QStringLiteral("connections.json")));
-    MemorySecretStore secrets;
     SavedConnection shop;
     shop.id = newConnectionId();
     shop.name = QStringLiteral("shop");
     shop.specs = { *parseConnectionUri(QStringLiteral("redis://ops@shop.example:7000/0")) };
     shop.environment = Environment::Production;
-    QVERIFY(book.update([&shop](SavedConnections& all) { all.put(shop); }));
     WindowFixture fixture;
-    fixture.window.setConnections(book, secrets);
+    QVERIFY(fixture.host.book.update([&shop](SavedConnections& all) { all.put(shop); }));
     fixture.window.openLink(
         lockLink({ *parseConnectionUri(QStringLiteral("redis://shop.example:7000/3")) }, 3, "lock:a"));
     QCOMPARE(fixture.lastChoice.spec.endpoint().text(), QStringLiteral("shop.example:7000"));
@@ -228,15 +224,11 @@ void GuideTest::aLinkToASavedServerNeedsNoQuestion()
 
 void GuideTest::theServerOfTheWindowIsSaved()
 {
-    const QTemporaryDir folder;
-    const SavedConnectionsFile book(folder.filePath(QStringLiteral("connections.json")));
-    MemorySecretStore secrets;
     WindowFixture fixture;
-    fixture.window.setConnections(book, secrets);
     fixture.fake->changeStatus([](WatchStatus& status) { status.locks += 1; });
     QTRY_VERIFY(fixture.action(ActionId::SaveConnection)->isEnabled());
     fixture.action(ActionId::SaveConnection)->trigger();
-    const auto* editor = fixture.window.findChild<ConnectionEditor*>();
+    const auto* editor = fixture.shell.findChild<ConnectionEditor*>();
     QVERIFY(editor);
     QStringList texts;
     for (const QLineEdit* field : editor->findChildren<QLineEdit*>())

@@ -108,7 +108,7 @@ void HoldingStatesTest::windows()
         QTRY_VERIFY(fixture.window.model()->rowOf(fixture.fake->lock("lock:gone")->id) >= 0);
         QCOMPARE(ownRows(*fixture.window.model()),
             QStringList({ QStringLiteral("lock:batch:2026-11"), QStringLiteral("lock:maintenance") }));
-        QCOMPARE(fixture.window.size(), QSize(1280, 800));
+        QCOMPARE(fixture.shell.size(), QSize(1280, 800));
         keepPicture(fixture.window,
             QString::fromLatin1(QTest::currentDataTag()).replace(QLatin1Char(' '), QLatin1Char('-')) + QLatin1Char('-')
                 + themeModeName(mode));

@@ -10,6 +10,7 @@
 #include "support/await.h"
 #include "support/testsupport.h"
 #include "ui/onscreen.h"
+#include "ui/tabinshell.h"
 #include "ui/windowfixture.h"
 
 #include <QLineEdit>
@@ -40,7 +41,8 @@ private:
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<SandboxServer> m_server;
     Settings m_settings = Settings::inMemory();
-    std::unique_ptr<MainWindow> m_window;
+    std::unique_ptr<TabInShell> m_host;
+    DeploymentTab* m_window = nullptr;
 };
 
 void LeavingTest::init()
@@ -49,7 +51,7 @@ void LeavingTest::init()
     Result<std::unique_ptr<SandboxServer>> server = SandboxServer::start();
     VERIFY_RESULT(server);
     m_server = std::move(*server);
-    MainWindow::Options options;
+    DeploymentTab::Options options;
     options.auditFile = m_folder->filePath(QStringLiteral("audit.db"));
     const auto factory
         = [file = options.auditFile](const ConnectionChoice& choice) -> Result<std::unique_ptr<Deployment>> {
@@ -61,8 +63,8 @@ void LeavingTest::init()
         return LiveDeployment::create(wanted).map(
             [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
     };
-    m_window = std::make_unique<MainWindow>(factory, m_settings, options);
-    m_window->show();
+    m_host = std::make_unique<TabInShell>(factory, m_settings, options);
+    m_window = &m_host->window;
     m_window->connectTo({ m_server->spec(), false, {} });
     QTRY_VERIFY_WITH_TIMEOUT(m_window->status().completeness.complete, 20000);
 }
@@ -71,13 +73,13 @@ void LeavingTest::cleanup()
 {
     if (m_server)
         m_server->resume();
-    m_window.reset();
+    m_host.reset();
     m_server.reset();
 }
 
 QDialog* LeavingTest::question() const
 {
-    for (auto* question : m_window->findChildren<SentActsQuestion*>()) {
+    for (auto* question : m_host->shell.findChildren<SentActsQuestion*>()) {
         if (question->isVisible())
             return question;
     }
@@ -123,14 +125,14 @@ void LeavingTest::acquireFromAHangingServer(const QString& key)
 void LeavingTest::anAcquisitionIsAwaited()
 {
     acquireFromAHangingServer(QStringLiteral("lock:mine"));
-    QVERIFY(!m_window->close());
+    QVERIFY(!m_host->shell.close());
     QVERIFY(question());
     QVERIFY(allText(*question()).contains(QStringLiteral("lock:mine")));
     m_server->resume();
     QTRY_VERIFY_WITH_TIMEOUT(!question(), 10000);
-    QVERIFY(m_window->isVisible());
+    QVERIFY(m_host->shell.isVisible());
     QCOMPARE(m_window->heldLocks()->heldCount(), 1);
-    QVERIFY(!m_window->close());
+    QVERIFY(!m_host->shell.close());
     QVERIFY(!question());
     QVERIFY(m_window->findChild<HeldLocksQuestion*>()); // what was taken is the next question
 }
@@ -140,26 +142,26 @@ void LeavingTest::whatNobodyWantsAnyMoreIsNotAskedFor()
 {
     acquireFromAHangingServer(QStringLiteral("lock:mine"));
     m_window->findChild<AcquireDialog*>()->close();
-    m_window->end(); // waits until nobody takes a lock any more
-    QTRY_VERIFY_WITH_TIMEOUT(!m_window->isVisible(), 60000);
+    m_host->shell.end(); // waits until nobody takes a lock any more
+    QTRY_VERIFY_WITH_TIMEOUT(!m_host->shell.isVisible(), 60000);
     QVERIFY(!question());
 }
 
 void LeavingTest::aForceReleaseIsAwaited()
 {
     forceRelease("lock:theirs", false);
-    QVERIFY(!m_window->close());
+    QVERIFY(!m_host->shell.close());
     QVERIFY(question());
     QVERIFY(allText(*question()).contains(QStringLiteral("lock:theirs")));
     buttonIn(*question(), QStringLiteral("Wait"))->click();
     QVERIFY(!question());
-    QVERIFY(m_window->isVisible());
-    QVERIFY(!m_window->close());
+    QVERIFY(m_host->shell.isVisible());
+    QVERIFY(!m_host->shell.close());
     QVERIFY(question());
     m_server->resume();
     QTRY_VERIFY_WITH_TIMEOUT(!question(), 10000);
     QVERIFY(allText(*m_window).contains(QStringLiteral("Force-release: ")));
-    QVERIFY(m_window->close());
+    QVERIFY(m_host->shell.close());
 }
 
 void LeavingTest::aRestoreIsAwaited()
@@ -178,21 +180,21 @@ void LeavingTest::aRestoreIsAwaited()
     m_server->suspend();
     restore->click();
     dialog->reject();
-    QVERIFY(!m_window->close());
+    QVERIFY(!m_host->shell.close());
     QVERIFY(question());
     QVERIFY(allText(*question()).contains(QStringLiteral("lock:theirs")));
     m_server->resume();
     QTRY_VERIFY_WITH_TIMEOUT(!question(), 10000);
-    QVERIFY(m_window->close());
+    QVERIFY(m_host->shell.close());
 }
 
 void LeavingTest::whoeverWillNotWaitGoes()
 {
     forceRelease("lock:theirs", false);
-    QVERIFY(!m_window->close());
+    QVERIFY(!m_host->shell.close());
     QVERIFY(question());
     buttonIn(*question(), QStringLiteral("Continue"))->click();
-    QTRY_VERIFY(!m_window->isVisible());
+    QTRY_VERIFY(!m_host->shell.isVisible());
 }
 
 } // namespace lockscope

@@ -34,8 +34,8 @@ void LiveForceReleaseTest::filterSortSelectRelease()
         return LiveDeployment::create(options).map(
             [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
     };
-    MainWindow window(factory, settings, {});
-    window.show();
+    TabInShell host(factory, settings, {});
+    DeploymentTab& window = host.window;
     const Result<ConnectionSpec> spec = parseConnectionUri(QStringLiteral("sandbox:"));
     VERIFY_RESULT(spec);
     window.connectTo({ *spec, false, {} });

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "mainwindow/pagelist.h"
+#include "tab/pagelist.h"
 
 #include "activity/activitypanel.h"
 #include "alerts/alertspanel.h"

@@ -26,7 +26,7 @@ private:
     static constexpr int patience = 20000;
 };
 
-static QAction* markOf(MainWindow& window, const QString& text)
+static QAction* markOf(DeploymentTab& window, const QString& text)
 {
     const auto menus = window.findChildren<QMenu*>();
     for (const QMenu* menu : menus) {
@@ -69,8 +69,8 @@ void PossibleLocksTest::aSwitchShowsThemAndAMarkKeepsOne()
         return LiveDeployment::create(options).map(
             [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
     };
-    MainWindow window(factory, settings, {});
-    window.show();
+    TabInShell host(factory, settings, {});
+    DeploymentTab& window = host.window;
     window.connectTo({ (*server)->spec(), false, {} });
     LockTableModel* model = window.model();
     QTRY_VERIFY_WITH_TIMEOUT(window.status().completeness.complete && model->totalCount() == 1, patience);

@@ -213,10 +213,6 @@ void ProductionTest::aSavedConnectionKeepsWhatIsRemembered()
 void ProductionTest::aSavedConnectionOpensAsTheCommandLineSays()
 {
     WindowFixture fixture(production(), false);
-    const QTemporaryDir folder;
-    const SavedConnectionsFile book(folder.filePath(QStringLiteral("connections.json")));
-    MemorySecretStore secrets;
-    fixture.window.setConnections(book, secrets);
     SavedConnection saved;
     saved.specs = { *parseConnectionUri(QStringLiteral("redis://cache-1.example.net")) };
     ConnectionChoice wanted;
@@ -245,8 +241,8 @@ void ProductionTest::aForceReleaseIsPutBackFromTheNotice()
         return LiveDeployment::create(options).map(
             [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
     };
-    MainWindow window(factory, settings, { false, true, 0, audit });
-    window.show();
+    TabInShell host(factory, settings, { false, true, 0, audit });
+    DeploymentTab& window = host.window;
     const Result<ConnectionSpec> spec = parseConnectionUri(QStringLiteral("sandbox:"));
     VERIFY_RESULT(spec);
     window.connectTo({ *spec, false, {} });

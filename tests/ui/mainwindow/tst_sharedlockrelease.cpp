@@ -126,8 +126,8 @@ void SharedLockReleaseTest::releaseFromWindow(const QByteArray& token)
         return LiveDeployment::create(options).map(
             [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
     };
-    MainWindow window(factory, settings, {});
-    window.show();
+    TabInShell host(factory, settings, {});
+    DeploymentTab& window = host.window;
     window.connectTo({ m_cli->server().spec(), false, {} });
     window.filterBar()->setText(QStringLiteral("holder:=") + QString::fromLatin1(token));
     QTRY_VERIFY_WITH_TIMEOUT(window.model()->rowCount() == 1 && window.status().completeness.complete, 30'000);

@@ -195,13 +195,13 @@ void StatesTest::windows()
     for (const ThemeMode mode : { ThemeMode::Light, ThemeMode::Dark }) {
         applyTheme(mode);
         WindowFixture fixture(options);
-        fixture.window.resize(size);
+        fixture.shell.resize(size);
         if (options.connectAtOnce)
             QTRY_VERIFY(fixture.window.status().completeness.pass > 0);
         script(fixture);
         settle(fixture);
         // Long names and long messages must not push the window wider than it was made.
-        QCOMPARE(fixture.window.size(), size);
+        QCOMPARE(fixture.shell.size(), size);
         keepPicture(fixture.window, nameOf(QTest::currentDataTag(), mode));
     }
 }
@@ -279,7 +279,7 @@ void StatesTest::dialogs()
         QTRY_VERIFY(fixture.window.model()->rowCount() > 0);
         script(fixture);
         settle(fixture);
-        auto* dialog = fixture.window.findChild<QDialog*>();
+        auto* dialog = fixture.shell.findChild<QDialog*>();
         QVERIFY(dialog && dialog->isVisible());
         QVERIFY2(dialog->width() <= 800 && dialog->height() <= 760,
             qPrintable(QStringLiteral("%1x%2").arg(dialog->width()).arg(dialog->height())));

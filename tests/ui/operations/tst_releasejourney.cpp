@@ -9,12 +9,13 @@
 #include "locktable/filterbar.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
-#include "mainwindow/mainwindow.h"
 #include "operations/forcereleasecontroller.h"
 #include "operations/releaselist.h"
 #include "support/clifixture.h"
 #include "support/timetoken.h"
+#include "tab/deploymenttab.h"
 #include "ui/onscreen.h"
+#include "ui/tabinshell.h"
 
 #include <QComboBox>
 #include <QCryptographicHash>
@@ -63,7 +64,8 @@ private:
     ListenChoice m_listen = ListenChoice::Auto;
     std::unique_ptr<CliFixture> m_cli;
     std::unique_ptr<Settings> m_settings;
-    std::unique_ptr<MainWindow> m_window;
+    std::unique_ptr<TabInShell> m_host;
+    DeploymentTab* m_window = nullptr;
 };
 
 void ReleaseJourneyTest::initTestCase()
@@ -84,14 +86,13 @@ void ReleaseJourneyTest::init()
         return LiveDeployment::create(options).map(
             [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
     };
-    MainWindow::Options options;
+    DeploymentTab::Options options;
     options.auditFile = m_cli->auditFile();
-    m_window = std::make_unique<MainWindow>(factory, *m_settings, options);
-    m_window->resize(1280, 800);
-    m_window->show();
+    m_host = std::make_unique<TabInShell>(factory, *m_settings, options);
+    m_window = &m_host->window;
 }
 
-void ReleaseJourneyTest::cleanup() { m_window.reset(); }
+void ReleaseJourneyTest::cleanup() { m_host.reset(); }
 
 /// Locks without a TTL that one process holds.
 void ReleaseJourneyTest::putLocks(int count, QByteArray (*token)(int))

@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "mainwindow/pastcontrol.h"
 #include "past/recordingkeeper.h"
 #include "past/recordingsign.h"
+#include "tab/pastcontrol.h"
 #include "ui/windowfixture.h"
 
 #include <QTemporaryDir>
 
 namespace lockscope {
 
-/// A main window that records what its FakeDeployment tells, into a folder of the test.
+/// A tab that records what its FakeDeployment tells, into a folder of the test.
 struct RecordedWindow {
     explicit RecordedWindow(bool sandbox = false)
-        : window(
+        : host(
             [this, sandbox](const ConnectionChoice&) -> Result<std::unique_ptr<Deployment>> {
                 FakeDeployment::Options options;
                 options.locks = 3;
@@ -22,11 +22,9 @@ struct RecordedWindow {
                 fake = made.get();
                 return made;
             },
-            settings, MainWindow::Options { false, false, 0, {}, true })
+            settings, DeploymentTab::Options { false, false, 0, {}, true })
     {
         qputenv("XDG_DATA_HOME", QFile::encodeName(data.path()));
-        window.resize(1280, 800);
-        window.show();
         connectWindow();
     }
     void connectWindow()
@@ -50,7 +48,8 @@ struct RecordedWindow {
     QTemporaryDir data; // where recordings go
     Settings settings = Settings::inMemory();
     FakeDeployment* fake = nullptr;
-    MainWindow window;
+    TabInShell host;
+    DeploymentTab& window = host.window;
 };
 
 } // namespace lockscope

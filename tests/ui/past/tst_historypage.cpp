@@ -136,10 +136,10 @@ void HistoryPageTest::aSavedPartIsOpenedWithoutAServer()
     QCOMPARE(page->message()->tone(), Tone::Positive);
 
     Settings settings = Settings::inMemory();
-    MainWindow window(
+    TabInShell host(
         [](const ConnectionChoice&) -> Result<std::unique_ptr<Deployment>> { return fail(ErrorKind::NotSupported); },
-        settings, MainWindow::Options {});
-    window.show();
+        settings, DeploymentTab::Options {});
+    DeploymentTab& window = host.window;
     window.past()->openFile(file);
     QTRY_VERIFY(window.model()->totalCount() > 0); // as it was at the end
     QVERIFY(window.windowTitle().contains(QStringLiteral("part.lockrec")));
@@ -150,10 +150,10 @@ void HistoryPageTest::aSavedPartIsOpenedWithoutAServer()
 void HistoryPageTest::anOldRecordingTellsOfItsLastDay()
 {
     Settings settings = Settings::inMemory();
-    MainWindow window(
+    TabInShell host(
         [](const ConnectionChoice&) -> Result<std::unique_ptr<Deployment>> { return fail(ErrorKind::NotSupported); },
-        settings, MainWindow::Options {});
-    window.show();
+        settings, DeploymentTab::Options {});
+    DeploymentTab& window = host.window;
     window.past()->openFile(
         QStringLiteral(LOCKSCOPE_SOURCE_DIR) + QStringLiteral("/tests/core/recording/samples/version1.lockrec"));
     window.registry().action(ActionId::ShowHistory)->trigger();
@@ -165,10 +165,10 @@ void HistoryPageTest::anOldRecordingTellsOfItsLastDay()
 void HistoryPageTest::whatIsNoRecordingIsSaid()
 {
     Settings settings = Settings::inMemory();
-    MainWindow window(
+    TabInShell host(
         [](const ConnectionChoice&) -> Result<std::unique_ptr<Deployment>> { return fail(ErrorKind::NotSupported); },
-        settings, MainWindow::Options {});
-    window.show();
+        settings, DeploymentTab::Options {});
+    DeploymentTab& window = host.window;
     window.past()->openFile(QStringLiteral("/dev/null"));
     QTRY_VERIFY(std::ranges::any_of(window.findChildren<MessageStrip*>(),
         [](const MessageStrip* strip) { return strip->isVisible() && strip->tone() == Tone::Danger; }));

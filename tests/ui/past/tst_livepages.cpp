@@ -10,13 +10,13 @@
 #include "locktable/filterbar.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
-#include "mainwindow/pastcontrol.h"
 #include "past/historypage.h"
 #include "past/recordingkeeper.h"
 #include "server/ratehistory.h"
 #include "stresslab/runview.h"
 #include "stresslab/stresslabwindow.h"
 #include "stresslab/violationmodel.h"
+#include "tab/pastcontrol.h"
 #include "ui/livewindow.h"
 
 #include <QApplication>
@@ -171,7 +171,7 @@ void LivePagesTest::holdersOnOneHostDiffer()
 
 void LivePagesTest::aSmallHistoryPageShowsTheEnding()
 {
-    m_live->window->resize(720, 640);
+    m_live->host->shell.resize(720, 640);
     m_live->action(ActionId::ShowHistory)->trigger();
     const auto* page = m_live->part<HistoryPage>();
     QTRY_COMPARE_WITH_TIMEOUT(page->model()->rowCount(), 2, patienceMs);

@@ -161,7 +161,7 @@ void TestServerPage::aSmallPageHasOneScrollBar()
 {
     WindowFixture fixture;
     fixture.fake->setServerFacts(report());
-    fixture.window.resize(720, 640);
+    fixture.shell.resize(720, 640);
     fixture.action(ActionId::ShowServer)->trigger();
     const ServerPage* page = fixture.window.findChild<ServerPage*>();
     QTRY_VERIFY_WITH_TIMEOUT(page->draws() > 1, 30000);
@@ -195,7 +195,7 @@ void TestServerPage::aHiddenPageDoesNothing()
     const int draws = page->draws();
     const int asked = fixture.fake->serverInspections();
     for (int i = 0; i < 5; ++i) {
-        QSignalSpy shown(&fixture.window, &MainWindow::statusShown);
+        QSignalSpy shown(&fixture.window, &DeploymentTab::statusShown);
         fixture.fake->changeStatus([](WatchStatus& status) { ++status.eventsTotal; });
         QVERIFY(shown.wait(10000));
     }

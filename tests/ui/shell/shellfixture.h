@@ -7,11 +7,11 @@
 #include "deployment/watchsession.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
-#include "mainwindow/mainwindow.h"
-#include "mainwindow/pagelist.h"
 #include "shell/overviewpage.h"
 #include "shell/shellwindow.h"
 #include "support/fakedeployment.h"
+#include "tab/deploymenttab.h"
+#include "tab/pagelist.h"
 #include "ui/memorysecretstore.h"
 
 #include <QAbstractButton>
@@ -42,7 +42,9 @@ struct ShellFixture {
         fakes.clear();
         (void)settings.sync();
         settings = Settings::inFile(settingsFile());
-        shell = std::make_unique<ShellWindow>([this] { return makeTab(); }, settings, book);
+        shell = std::make_unique<ShellWindow>(
+            DeploymentTab::Services { [this](const ConnectionChoice& choice) { return makeDeployment(choice); },
+                settings, book, secrets, { false, true, 0, auditFile(), true } });
         shell->resize(1280, 800);
         shell->show();
     }
@@ -62,17 +64,14 @@ struct ShellFixture {
         return connection;
     }
 
-    MainWindow* openFake(const QString& name, Environment environment = Environment::Unspecified) const
+    DeploymentTab* openFake(const QString& name, Environment environment = Environment::Unspecified) const
     {
         return shell->openSaved(
             save(name, *parseConnectionUri(QStringLiteral("redis://%1.example.net").arg(name)), environment));
     }
 
     /// The action of the current tab, or of the Overview.
-    [[nodiscard]] QAction* action(ActionId id) const
-    {
-        return (shell->currentTab() ? shell->currentTab()->registry() : shell->overview()->registry()).action(id);
-    }
+    [[nodiscard]] QAction* action(ActionId id) const { return shell->registry().action(id); }
 
     /// The visible widget with this object name; null: there is none.
     template <typename Widget = QWidget> [[nodiscard]] Widget* visible(const char* name) const
@@ -96,7 +95,7 @@ struct ShellFixture {
     }
 
     /// False: the tab has no row for this key yet.
-    static bool select(const MainWindow* tab, const QByteArray& key)
+    static bool select(const DeploymentTab* tab, const QByteArray& key)
     {
         for (int row = 0; const LockRecord* lock = tab->model()->recordAt(row); ++row) {
             if (lock->key != key || tab->model()->isGhost(row))
@@ -136,14 +135,6 @@ private:
         WatchSession::configure(options.watch);
         return LiveDeployment::create(options).map(
             [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
-    }
-
-    MainWindow* makeTab()
-    {
-        auto* tab = new MainWindow([this](const ConnectionChoice& choice) { return makeDeployment(choice); }, settings,
-            { false, true, 0, auditFile(), true });
-        tab->setConnections(book, secrets);
-        return tab;
     }
 };
 

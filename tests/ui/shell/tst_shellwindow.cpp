@@ -2,16 +2,17 @@
 #include "base/translations.h"
 #include "common/messagestrip.h"
 #include "common/presentation.h"
+#include "connections/connectioneditor.h"
 #include "connections/connectionsdialog.h"
 #include "connections/connector.h"
 #include "doctor/doctorpage.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "locktable/lockcolumns.h"
-#include "mainwindow/pagebar.h"
 #include "operations/safetysettings.h"
 #include "past/recordingsign.h"
 #include "shell/manualwindow.h"
 #include "shell/preferencesdialog.h"
+#include "tab/pagebar.h"
 #include "ui/onscreen.h"
 #include "ui/shell/shellfixture.h"
 
@@ -38,6 +39,7 @@ using namespace std::chrono_literals;
 class ShellWindowTest final : public QObject {
     Q_OBJECT
 private Q_SLOTS:
+    void ownsApplicationActionsAndDialogs();
     void initTestCase() { applyTheme(ThemeMode::Light); }
     void cleanup();
     void theOverviewOpensWhatIsPasted();
@@ -182,7 +184,7 @@ void ShellWindowTest::everyStartJobIsOneClickAway()
 void ShellWindowTest::everyPageIsOneClickAwayAndMadeOnDemand()
 {
     const ShellFixture fixture;
-    MainWindow* tab = fixture.openFake(QStringLiteral("orders"));
+    DeploymentTab* tab = fixture.openFake(QStringLiteral("orders"));
     QTRY_COMPARE_WITH_TIMEOUT(tab->summary().health, TabHealth::Live, shellPatience);
     QVERIFY(!tab->findChild<DoctorPage*>());
     for (const ActionId page : shellPages) {
@@ -206,7 +208,7 @@ void ShellWindowTest::everyPageIsOneClickAwayAndMadeOnDemand()
 void ShellWindowTest::detailsAppearOnlyWithASelection()
 {
     const ShellFixture fixture;
-    const MainWindow* tab = fixture.openFake(QStringLiteral("orders"));
+    const DeploymentTab* tab = fixture.openFake(QStringLiteral("orders"));
     fixture.fakes.first()->put("lock:mine", "t", 600s);
     QVERIFY(!tab->details()->isVisible());
     for (int i = 0; i < 2; ++i) {
@@ -240,11 +242,11 @@ void ShellWindowTest::panelsOfTheDockLayoutAreKept()
 void ShellWindowTest::goToSearchesAllTabs()
 {
     const ShellFixture fixture;
-    MainWindow* first = fixture.openFake(QStringLiteral("orders"));
-    MainWindow* second = fixture.openFake(QStringLiteral("billing"));
+    DeploymentTab* first = fixture.openFake(QStringLiteral("orders"));
+    DeploymentTab* second = fixture.openFake(QStringLiteral("billing"));
     const LockId id = fixture.fakes.first()->put("lock:zebra:42", "t", 600s);
     QTRY_VERIFY_WITH_TIMEOUT(first->model()->record(id), shellPatience);
-    const auto goTo = [&fixture](MainWindow* from, const QString& text) {
+    const auto goTo = [&fixture](DeploymentTab* from, const QString& text) {
         fixture.shell->setCurrentTab(from);
         fixture.action(ActionId::GoTo)->trigger();
         auto* edit = fixture.visible<QLineEdit>("jumpEdit");
@@ -252,7 +254,7 @@ void ShellWindowTest::goToSearchesAllTabs()
         QTest::keyClick(edit, Qt::Key_Return);
         QTRY_VERIFY_WITH_TIMEOUT(!fixture.visible("jumpDialog"), shellPatience);
     };
-    for (MainWindow* from : { second, static_cast<MainWindow*>(nullptr) }) {
+    for (DeploymentTab* from : { second, static_cast<DeploymentTab*>(nullptr) }) {
         first->pages().open(ActionId::ShowAlerts);
         goTo(from, QStringLiteral("zebra"));
         QCOMPARE(fixture.shell->currentTab(), first);
@@ -306,7 +308,7 @@ void ShellWindowTest::preferencesReachEveryTab()
 void ShellWindowTest::theThemeChangesWhileRunning()
 {
     const ShellFixture fixture;
-    MainWindow* tab = fixture.openFake(QStringLiteral("orders"), Environment::Production);
+    DeploymentTab* tab = fixture.openFake(QStringLiteral("orders"), Environment::Production);
     QTRY_VERIFY_WITH_TIMEOUT(ShellFixture::select(tab, "migrations:lock"), shellPatience);
     for (const ActionId page : shellPages)
         tab->pages().open(page);
@@ -338,7 +340,7 @@ void ShellWindowTest::theManualOpensAtTheCurrentPage()
     const auto* manual = fixture.visible<ManualWindow>("manualWindow");
     QVERIFY(manual);
     QCOMPARE(manual->topic(), QStringLiteral("window.md#overview"));
-    MainWindow* tab = fixture.openFake(QStringLiteral("orders"));
+    DeploymentTab* tab = fixture.openFake(QStringLiteral("orders"));
     auto* text = manual->findChild<QTextBrowser*>();
     QCOMPARE(fixture.action(ActionId::Manual)->shortcut(), QKeySequence(Qt::Key_F1));
     for (const ActionId page : shellPages) {
@@ -356,7 +358,8 @@ void ShellWindowTest::theManualOpensAtTheCurrentPage()
 void ShellWindowTest::presentationModeHidesHostsInTabsAndOverview()
 {
     const ShellFixture fixture;
-    MainWindow* tab = fixture.shell->openAddress({ *parseConnectionUri(QStringLiteral("redis://zebra.example.net")) });
+    DeploymentTab* tab
+        = fixture.shell->openAddress({ *parseConnectionUri(QStringLiteral("redis://zebra.example.net")) });
     const auto* bar = fixture.shell->findChild<QTabBar*>();
     QVERIFY(bar->tabText(1).contains(u"zebra"));
     tab->pages().open(ActionId::ShowAudit);
@@ -388,7 +391,7 @@ void ShellWindowTest::everyPageFits()
     const ShellFixture fixture;
     fixture.shell->resize(size);
     fixture.openFake(QStringLiteral("staging"), Environment::Staging);
-    MainWindow* tab = fixture.openFake(QStringLiteral("orders"), Environment::Production);
+    DeploymentTab* tab = fixture.openFake(QStringLiteral("orders"), Environment::Production);
     applyTheme(isDark ? ThemeMode::Dark : ThemeMode::Light);
     const auto check = [&fixture, size](const QString& name) {
         QTRY_COMPARE_WITH_TIMEOUT(layoutFaults(*fixture.shell).join(u'\n'), QString(), shellPatience);
@@ -415,6 +418,25 @@ void ShellWindowTest::everyPageFits()
     check(QStringLiteral("overview"));
     fixture.action(ActionId::Preferences)->trigger();
     keepPicture(*fixture.visible("preferencesDialog"), QStringLiteral("shell-preferences-") + language);
+}
+
+void ShellWindowTest::ownsApplicationActionsAndDialogs()
+{
+    ShellFixture fixture;
+    fixture.action(ActionId::Connections)->trigger();
+    fixture.action(ActionId::Connect)->trigger();
+    auto* form = fixture.shell->findChild<ConnectionEditor*>();
+    QVERIFY(form && fixture.shell->findChild<ConnectionsDialog*>());
+    QVERIFY(fixture.shell->findChildren<DeploymentTab*>().isEmpty());
+    form->reject();
+
+    const DeploymentTab* first = fixture.openFake(QStringLiteral("orders"));
+    const DeploymentTab* second = fixture.openFake(QStringLiteral("billing"));
+    for (int i = 0; i < actionCount; ++i) {
+        const auto id = ActionId(i);
+        QCOMPARE(first->registry().action(id) == second->registry().action(id), isApplicationAction(id));
+    }
+    QVERIFY(!first->inherits("QMainWindow"));
 }
 
 } // namespace lockscope

@@ -10,7 +10,6 @@
 #include "connections/completenessstrip.h"
 #include "connections/connector.h"
 #include "locktable/lockcolumns.h"
-#include "mainwindow/pastcontrol.h"
 #include "operations/acquiredialog.h"
 #include "operations/armdialog.h"
 #include "operations/forcereleasecontroller.h"
@@ -25,6 +24,7 @@
 #include "support/await.h"
 #include "support/blockingclient.h"
 #include "support/testsupport.h"
+#include "tab/pastcontrol.h"
 #include "ui/onscreen.h"
 #include "ui/shell/shellfixture.h"
 
@@ -72,8 +72,8 @@ private:
     std::unique_ptr<SandboxServer> m_first;
     std::unique_ptr<SandboxServer> m_second;
     std::unique_ptr<ShellFixture> m_fixture;
-    MainWindow* m_firstTab = nullptr;
-    MainWindow* m_secondTab = nullptr;
+    DeploymentTab* m_firstTab = nullptr;
+    DeploymentTab* m_secondTab = nullptr;
 };
 
 void TabsTest::init()
@@ -101,7 +101,7 @@ void TabsTest::openBoth(Environment environment)
     m_firstTab = m_fixture->shell->openSaved(m_fixture->save(QStringLiteral("first"), m_first->tcpSpec(), environment));
     m_secondTab
         = m_fixture->shell->openSaved(m_fixture->save(QStringLiteral("second"), m_second->tcpSpec(), environment));
-    for (const MainWindow* tab : { m_firstTab, m_secondTab }) {
+    for (const DeploymentTab* tab : { m_firstTab, m_secondTab }) {
         QTRY_COMPARE_WITH_TIMEOUT(tab->summary().health, TabHealth::Live, patience);
         QTRY_VERIFY_WITH_TIMEOUT(ShellFixture::select(tab, "lock:orders"), patience);
     }
@@ -314,7 +314,7 @@ void TabsTest::tabsAreRestoredUnarmedAndWithoutSecrets()
     QCOMPARE(typed.database, 3);
     QCOMPARE(typed.user, QStringLiteral("ops"));
     QVERIFY(typed.password.isEmpty());
-    const MainWindow* restored = m_fixture->shell->currentTab();
+    const DeploymentTab* restored = m_fixture->shell->currentTab();
     QCOMPARE(restored, m_fixture->shell->tabs().last());
     QTRY_COMPARE_WITH_TIMEOUT(restored->summary().health, TabHealth::Live, patience);
     QCOMPARE(restored->summary().name, QStringLiteral("orders"));
@@ -387,7 +387,7 @@ void TabsTest::productionProtectsTabsThatAreAlreadyOpen()
     m_firstTab = m_fixture->shell->openAddress({ m_first->tcpSpec() });
     QTRY_VERIFY_WITH_TIMEOUT(m_fixture->action(ActionId::Acquire)->isEnabled(), patience);
     acquireInFirstTab();
-    const MainWindow* saved = m_fixture->shell->openSaved(
+    const DeploymentTab* saved = m_fixture->shell->openSaved(
         m_fixture->save(QStringLiteral("a"), m_first->tcpSpec(), Environment::Production));
     QTRY_VERIFY_WITH_TIMEOUT(saved->deployment(), patience);
     QVERIFY(m_firstTab->deployment()->writeAccess().needsArming());

@@ -4,7 +4,6 @@
 #include "common/badge.h"
 #include "common/messagestrip.h"
 #include "lockdetails/lockdetailspanel.h"
-#include "mainwindow/pastcontrol.h"
 #include "redis/sandboxserver.h"
 #include "stresslab/comparepage.h"
 #include "stresslab/compareplot.h"
@@ -19,6 +18,7 @@
 #include "stresslab/violationmodel.h"
 #include "support/blockingclient.h"
 #include "support/testsupport.h"
+#include "tab/pastcontrol.h"
 #include "ui/exporting.h"
 #include "ui/windowfixture.h"
 

@@ -32,7 +32,7 @@ constexpr int tracePatience = 30'000;
 struct TracedWindow {
     TracedWindow()
         : fixture(QStringLiteral(LOCKSCOPE_CLI))
-        , window(
+        , host(
               [this](const ConnectionChoice& choice) -> Result<std::unique_ptr<Deployment>> {
                   DeploymentOptions options;
                   options.specs = { choice.spec };
@@ -42,8 +42,6 @@ struct TracedWindow {
               },
               settings, { false, false, 0, fixture.cli.auditFile() })
     {
-        window.resize(1280, 800);
-        window.show();
     }
 
     [[nodiscard]] static bool waitUntil(const std::function<bool()>& condition)
@@ -127,7 +125,8 @@ struct TracedWindow {
 
     TraceFixture fixture;
     Settings settings = Settings::inMemory();
-    MainWindow window;
+    TabInShell host;
+    DeploymentTab& window = host.window;
 };
 
 void keepTracePictures(QWidget& widget, const QString& name, const QList<QSize>& sizes)
@@ -399,7 +398,7 @@ void TracePageTest::namesSavesAndOffersKeys()
 void TracePageTest::drawsTheSandboxDeadlock()
 {
     TracedWindow ui;
-    ui.trigger(ActionId::TrySandbox);
+    ui.window.connectTo({ *parseConnectionUri(QStringLiteral("sandbox:?workload=demo")), false, {} });
     QVERIFY(ui.select("lock:account:alice"));
     ui.trigger(ActionId::Trace);
     // A screenshot needs a complete trace of the default duration.

@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "shell/connectiondialogs.h"
+
+#include "common/settings.h"
+#include "connections/connectioneditor.h"
+#include "connections/connectionsdialog.h"
+#include "connections/connector.h"
+#include "operations/heldlocksquestion.h"
+
+namespace lockscope {
+
+namespace {
+
+/// The form starts with the current connection, or else with the most recent one.
+SavedConnection connectionToPropose(const ConnectionChoice& current, const Settings& settings)
+{
+    SavedConnection connection = connectionOf(current);
+    if (parseConnectionUri(storableUri(current.spec)))
+        return connection;
+    connection.specs = parseConnectionUris(settings.recentUris().value(0)).value_or(QList<ConnectionSpec>());
+    connection.listen = settings.listenChoice();
+    return connection;
+}
+
+} // namespace
+
+ConnectionDialogs::ConnectionDialogs(const DeploymentTab::Services& services, TabOpener openTab, QWidget* shell)
+    : QObject(shell)
+    , m_services(services)
+    , m_openTab(std::move(openTab))
+    , m_shell(shell)
+{
+}
+
+void ConnectionDialogs::openForm(DeploymentTab* tab)
+{
+    if (tab)
+        afterHeldLocks(*tab->heldLocks(), tab, [this, tab] { showForm(tab); });
+    else
+        showForm(nullptr);
+}
+
+void ConnectionDialogs::showForm(DeploymentTab* tab)
+{
+    Settings* settings = &m_services.settings;
+    const Result<SavedConnections> book = m_services.book.load();
+    // As a child of its tab, the form cannot outlive the tab.
+    auto* form
+        = new ConnectionEditor(connectionToPropose(tab ? tab->connector().choice() : ConnectionChoice(), *settings),
+            book ? book->groups() : QStringList(), m_services.secrets, tab ? tab : m_shell);
+    form->setAttribute(Qt::WA_DeleteOnClose);
+    form->offerConnect({ settings->recentUris(), m_services.options.alwaysReadOnly, true,
+        [settings](const QList<ConnectionSpec>& masters) { return settings->environmentOf(masters); } });
+    connect(form, &ConnectionEditor::saveRequested, this,
+        [this, form](const SavedConnection& connection) { save(*form, connection); });
+    connect(form, &ConnectionEditor::connectRequested, this,
+        [this, tab, settings](const ConnectionChoice& choice, const QString& note) {
+            if (choice.savedName.isEmpty())
+                settings->setListenChoice(choice.listen);
+            Connector& connector = (tab ? tab : m_openTab())->connector();
+            connector.connectTo(choice);
+            connector.showPasswordNote(note);
+        });
+    m_form = form;
+    form->open();
+}
+
+void ConnectionDialogs::save(ConnectionEditor& form, SavedConnection connection) const
+{
+    connection.lastUsedMs = SystemClock::instance().wallNow().toMSecsSinceEpoch();
+    const auto saved = m_services.book.tryUpdate([&connection](SavedConnections& book) { book.put(connection); });
+    if (!saved)
+        form.showSaveError(
+            makeError(ErrorKind::Storage, tr("Another program is updating the connections. Try again.")));
+    else if (!*saved)
+        form.showSaveError(saved->error());
+    else
+        form.connectToSaved(connection);
+}
+
+ConnectionsDialog* ConnectionDialogs::openSaved()
+{
+    // A dialog that was closed may not have been deleted yet.
+    if (!m_saved || m_saved->isHidden()) {
+        m_saved = new ConnectionsDialog(m_services.book, m_services.secrets, m_shell);
+        m_saved->setAttribute(Qt::WA_DeleteOnClose);
+        connect(m_saved, &ConnectionsDialog::chosen, this,
+            [this](const ConnectionChoice& choice, const QString& note) { m_openTab()->connectNoted(choice, note); });
+        connect(m_saved, &ConnectionsDialog::otherRequested, this, [this] {
+            m_saved->accept();
+            showForm(nullptr);
+        });
+    }
+    m_saved->show();
+    m_saved->raise();
+    m_saved->activateWindow();
+    return m_saved;
+}
+
+void ConnectionDialogs::closeAll()
+{
+    if (m_form)
+        m_form->close();
+    if (!m_saved)
+        return;
+    for (QDialog* dialog : m_saved->findChildren<QDialog*>())
+        dialog->close();
+    m_saved->close();
+}
+
+} // namespace lockscope

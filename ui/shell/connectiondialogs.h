@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "tab/deploymenttab.h"
+
+namespace lockscope {
+
+class ConnectionEditor;
+class ConnectionsDialog;
+
+/// Opens the connection form and the list of saved connections for the shell. GUI thread.
+class ConnectionDialogs final : public QObject {
+    Q_OBJECT
+public:
+    using TabOpener = std::function<DeploymentTab*()>;
+
+    /// `services` outlives it. `openTab` adds an unconnected tab to `shell`.
+    ConnectionDialogs(const DeploymentTab::Services& services, TabOpener openTab, QWidget* shell);
+
+    /// Opens the form to change the server of `tab`, after asking about its held locks. If `tab` is null, the chosen
+    /// server gets a new tab.
+    void openForm(DeploymentTab* tab);
+    /// Shows the saved connections. The one that the user chooses gets a new tab.
+    ConnectionsDialog* openSaved();
+    void closeAll();
+
+private:
+    void showForm(DeploymentTab* tab);
+    void save(ConnectionEditor& form, SavedConnection connection) const;
+
+    const DeploymentTab::Services& m_services;
+    const TabOpener m_openTab;
+    QWidget* m_shell;
+    QPointer<ConnectionEditor> m_form;
+    QPointer<ConnectionsDialog> m_saved;
+};
+
+} // namespace lockscope

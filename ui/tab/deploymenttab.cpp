@@ -1,0 +1,540 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tab/deploymenttab.h"
+
+#include "activity/activitypanel.h"
+#include "alerts/alertcontrol.h"
+#include "alerts/alertspanel.h"
+#include "board/wallboard.h"
+#include "common/clipboard.h"
+#include "common/messagestrip.h"
+#include "common/separatorline.h"
+#include "common/sessiontrace.h"
+#include "common/settings.h"
+#include "connections/armstrip.h"
+#include "connections/choicetarget.h"
+#include "connections/completenessstrip.h"
+#include "connections/connectionstrip.h"
+#include "deployment/watchsession.h"
+#include "families/familiesdialog.h"
+#include "families/familyfaults.h"
+#include "families/familyfilewatcher.h"
+#include "lockdetails/lockdetailspanel.h"
+#include "locktable/filterbar.h"
+#include "locktable/groupspanel.h"
+#include "locktable/locktablemodel.h"
+#include "locktable/locktableview.h"
+#include "locktable/viewsmenu.h"
+#include "operations/heldlocksquestion.h"
+#include "operations/holdingspanel.h"
+#include "past/recordingkeeper.h"
+#include "past/recordingsign.h"
+#include "tab/connectioncontrol.h"
+#include "tab/detailscontrol.h"
+#include "tab/guide.h"
+#include "tab/lockspage.h"
+#include "tab/mainmenu.h"
+#include "tab/operationcontrol.h"
+#include "tab/pagebar.h"
+#include "tab/pagelist.h"
+#include "tab/pastcontrol.h"
+#include "tab/presentationswitch.h"
+#include "tab/serverwindows.h"
+#include "tab/statuspanel.h"
+#include "tab/tablecontrol.h"
+#include "tab/tracecontrol.h"
+
+#include <QCloseEvent>
+#include <QKeyEvent>
+#include <QLabel>
+#include <QMenu>
+#include <QStackedWidget>
+#include <QStatusBar>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+constexpr std::chrono::milliseconds frameTime { 16 };
+
+/// Keys that act on the lock table. On other pages they belong to the page.
+bool isKeyOfLockTable(const QKeyEvent& event)
+{
+    return event.matches(QKeySequence::Copy) || event.key() == Qt::Key_Delete || event.key() == Qt::Key_F5
+        || event.key() == Qt::Key_Escape;
+}
+
+} // namespace
+
+DeploymentTab::DeploymentTab(const Services& services, const ActionRegistry& application, QWidget* parent)
+    : QWidget(parent)
+    , m_settings(services.settings)
+    , m_options(services.options)
+    , m_session(new Session(this))
+    , m_registry(new ActionRegistry(application, this))
+    , m_pages(new PageList(*m_registry, this))
+    , m_notice(new MessageStrip(this))
+    , m_heldLocks(new HeldLocks(*m_session, this))
+    , m_alerts(new AlertControl(this))
+    , m_statusBar(new QStatusBar(this))
+    , m_activity(new ActivityModel(ActivityModel::defaultCapacity, this))
+    , m_activityPanel(new ActivityPanel(m_activity, m_registry->action(ActionId::PauseActivity),
+          m_registry->action(ActionId::SelectedActivity), this))
+    , m_statusPanel(new StatusPanel(*m_session, statusBar()))
+    , m_families(new MessageStrip(this))
+    , m_linkQuestion(new MessageStrip(this))
+{
+    const WindowContext context { this, *m_session, *m_registry, *m_pages, m_settings, *m_notice, m_options.auditFile };
+    m_connection = new ConnectionControl(context, services.factory, *m_heldLocks,
+        { services.book, services.secrets, m_options.alwaysReadOnly, m_options.rememberConnections });
+    m_table = new TableControl(context);
+    m_past = new PastControl(*m_session, *m_registry, m_settings, { m_options.records, m_options.auditFile }, this);
+    m_details = new DetailsControl(context, m_connection->connector(), *m_table, m_past->keeper());
+    m_operations = new OperationControl(context, *m_heldLocks, *m_table, *details());
+    m_guide = new Guide(*m_session, m_connection->connector(), *m_table, *details(), *m_notice, *m_linkQuestion, this);
+    auto* serverWindows = new ServerWindows(context, m_connection->connector());
+    connect(serverWindows, &ServerWindows::recordingRequested, this, &DeploymentTab::recordingRequested);
+    new TraceControl(context, *m_table, *details());
+    buildLocksPage(context);
+    buildCentre();
+    buildStatusBar();
+    new PresentationSwitch(context);
+    buildMenus();
+    wireActions();
+    wireTable();
+    wireGuide();
+    wireAlerts();
+    wireSession();
+    wirePast();
+    restoreSettings();
+    m_session->setDeployment(nullptr);
+    setTabOrder(filterBar()->focusProxy(), view());
+    view()->setFocus();
+}
+
+// Those who subscribe to the session, or are shown what the window owns, must not outlive either.
+DeploymentTab::~DeploymentTab()
+{
+    blockSignals(true);
+    m_session->setDeployment(nullptr);
+    blockSignals(false);
+    delete m_pages;
+    delete m_connection;
+}
+
+Connector& DeploymentTab::connector() const { return m_connection->connector(); }
+
+LockTableModel* DeploymentTab::model() const { return m_table->model(); }
+
+LockTableView* DeploymentTab::view() const { return m_table->view(); }
+
+FilterBar* DeploymentTab::filterBar() const { return m_table->filterBar(); }
+
+LockDetailsPanel* DeploymentTab::details() const { return m_details->panel(); }
+
+ForceReleaseController* DeploymentTab::forceRelease() const { return m_operations->forceRelease(); }
+
+void DeploymentTab::setFamilyFile(FamilyFileWatcher& file)
+{
+    m_registry->action(ActionId::LockFamilies)->setEnabled(true);
+    m_pages->addWindow(ActionId::LockFamilies, [this, &file] {
+        auto* dialog = new FamiliesDialog(file, *m_session, this);
+        dialog->setAttribute(Qt::WA_DeleteOnClose);
+        return dialog;
+    });
+    connect(&file, &FamilyFileWatcher::installed, this, [this] {
+        if (deployment())
+            deployment()->useNewFamilies();
+    });
+    followFamilyFaults(file, *m_families);
+}
+
+void DeploymentTab::connectTo(const ConnectionChoice& choice) { m_connection->connector().connectTo(choice); }
+
+void DeploymentTab::connectNoted(const ConnectionChoice& choice, const QString& note)
+{
+    m_connection->connector().connectNoted(choice, note);
+}
+
+void DeploymentTab::connectSaved(const SavedConnection& connection, const ConnectionChoice& wanted)
+{
+    m_connection->connector().connectSaved(connection, wanted);
+}
+
+void DeploymentTab::openLink(const LockLink& link, Environment environment) { m_guide->openLink(link, environment); }
+
+void DeploymentTab::showLock(LockId id)
+{
+    m_pages->open(ActionId::FocusTable);
+    m_guide->showLock(id);
+}
+
+void DeploymentTab::openGoTo(JumpScope scope)
+{
+    scope.places += placesInMenus(m_menus, *m_registry);
+    m_guide->ask(scope);
+}
+
+void DeploymentTab::buildLocksPage(const WindowContext& context)
+{
+    auto* page = new LocksPage(context,
+        { filterBar(), filterBar()->remarks(), m_connection->completeness(), view(), details(),
+            m_operations->holdings(), m_table->groups(), m_past->timeline(), m_activityPanel });
+    connect(details(), &LockDetailsPanel::lockChanged, page,
+        [this, page] { page->setHasLock(details()->lock().has_value()); });
+    connect(page, &LocksPage::detailsClosed, this, [this] {
+        view()->setFocus(Qt::OtherFocusReason);
+        view()->selectionModel()->clear();
+        details()->showNothing();
+    });
+    leaveCopyKeyToText(*this);
+}
+
+void DeploymentTab::buildCentre()
+{
+    m_notice->setClosable(true);
+    m_linkQuestion->hide();
+    // Above the pages, because they concern the whole deployment.
+    auto* content = new QVBoxLayout;
+    content->addWidget(m_linkQuestion);
+    content->addWidget(m_past->strip());
+    for (QWidget* strip : m_connection->strips())
+        content->addWidget(strip);
+    content->addWidget(m_families);
+    content->addWidget(m_notice);
+    content->addWidget(m_operations->undoStrip());
+    content->addWidget(m_pages->stack(), 1);
+    m_pageBar = new PageBar(*m_registry, *m_pages, this);
+    auto* row = new QHBoxLayout;
+    row->addWidget(m_pageBar);
+    row->addLayout(content, 1);
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(m_connection->armStrip());
+    layout->addLayout(row, 1);
+    layout->addWidget(separatorLine(this));
+    layout->addWidget(m_statusBar);
+}
+
+void DeploymentTab::buildStatusBar()
+{
+    // Bad news must not push the window over the edge of the screen.
+    m_connection->server()->setMinimumWidth(1);
+    m_connection->server()->setContentsMargins(4, 0, 0, 0);
+    statusBar()->addWidget(m_connection->server());
+    statusBar()->addPermanentWidget(m_past->sign());
+    statusBar()->addPermanentWidget(m_alerts->badge());
+    statusBar()->setSizeGripEnabled(false);
+    connect(m_past->sign(), &RecordingSign::preferencesWanted, m_registry->action(ActionId::Preferences),
+        &QAction::trigger);
+}
+
+void DeploymentTab::buildMenus()
+{
+    auto* lockMenu = new QMenu(this);
+    for (const ActionId id : { ActionId::ForceRelease, ActionId::Acquire, ActionId::Trace, ActionId::Look,
+             ActionId::Why, ActionId::ShowValue, ActionId::ShowHolder, ActionId::ShowLockHistory })
+        lockMenu->addAction(m_registry->action(id));
+    lockMenu->addSeparator();
+    lockMenu->addMenu(m_details->copyMenu());
+    lockMenu->addMenu(m_table->markMenu());
+    connect(view(), &LockTableView::lockMenuRequested, lockMenu, [lockMenu](const QPoint& at) { lockMenu->popup(at); });
+    m_menus = makeMainMenus(
+        *m_registry, { m_details->copyMenu(), view()->columnMenu(), view()->sortMenu(), m_table->viewsMenu() }, this);
+}
+
+void DeploymentTab::wireActions()
+{
+    const auto on
+        = [this](ActionId id, auto slot) { connect(m_registry->action(id), &QAction::triggered, this, slot); };
+    m_registry->action(ActionId::LockFamilies)->setEnabled(false); // until there is a file
+    on(ActionId::WallBoard, &DeploymentTab::toggleBoard);
+    on(ActionId::CloseTab, &QWidget::close);
+    on(ActionId::Filter, [this] {
+        m_pages->open(ActionId::FocusTable);
+        filterBar()->focusSearch();
+    });
+    for (const ActionId id :
+        { ActionId::ShowHolder, ActionId::PauseTable, ActionId::OpenViews, ActionId::ChooseColumns })
+        on(id, [this] { m_pages->open(ActionId::FocusTable); });
+}
+
+void DeploymentTab::wireTable()
+{
+    connect(view(), &LockTableView::currentLockChanged, this, &DeploymentTab::showCurrentLock);
+    connect(view(), &LockTableView::lockActivated, this, [this] {
+        m_pages->open(ActionId::ShowDetails);
+        details()->look();
+    });
+    connect(view(), &LockTableView::visibleLocksChanged, this, &DeploymentTab::tellVisibleLocks);
+    connect(view(), &LockTableView::pausedChanged, m_statusPanel, &StatusPanel::setPaused);
+    connect(view(), &LockTableView::pausedChanged, this, &DeploymentTab::showPaused);
+    connect(m_session, &Session::statusChanged, this, &DeploymentTab::showPaused);
+    connect(m_activityPanel, &ActivityPanel::keyActivated, this,
+        [this](const QByteArray& key, qint32 database, quint16 node) {
+            if (!m_table->select(key, database, node))
+                m_table->tellMissing(key);
+        });
+}
+
+void DeploymentTab::wireGuide()
+{
+    connect(m_guide, &Guide::led, this, [this] { m_pages->open(ActionId::ShowDetails); });
+    connect(m_guide, &Guide::tableWanted, this, [this] { m_pages->open(ActionId::FocusTable); });
+}
+
+void DeploymentTab::wireAlerts()
+{
+    QAction* onFilter = m_registry->action(ActionId::AlertOnFilter);
+    onFilter->setEnabled(false);
+    connect(onFilter, &QAction::triggered, m_alerts, &AlertControl::alertOnFilter);
+    connect(filterBar(), &FilterBar::filterChanged, this, [this, onFilter] {
+        m_alerts->setFilter(filterBar()->text());
+        onFilter->setEnabled(!filterBar()->text().trimmed().isEmpty());
+    });
+    m_alerts->panel()->hide();
+    m_pages->addPage(ActionId::ShowAlerts, [this] { return m_alerts->panel(); });
+    connect(m_alerts, &AlertControl::panelWanted, this, [this] {
+        Q_EMIT attentionWanted();
+        m_pages->open(ActionId::ShowAlerts);
+    });
+    connect(m_alerts, &AlertControl::noticesChanged, this, &DeploymentTab::updateSummary);
+    connect(m_alerts, &AlertControl::noticesChanged, this, [this] { model()->setNoticed(m_alerts->noticedLocks()); });
+    connect(m_alerts, &AlertControl::lockWanted, this, [this](const NoticedLock& lock) {
+        m_pages->open(ActionId::FocusTable);
+        if (model()->record(lock.id))
+            m_guide->showLock(lock.id);
+        else
+            m_table->tellMissing(lock.key);
+    });
+}
+
+void DeploymentTab::wireSession()
+{
+    const Connector& connector = m_connection->connector();
+    connect(&connector, &Connector::aboutToConnect, this, [this, &connector] {
+        m_past->keeper().setServers(connector.choice().masters());
+        m_table->setUser(connector.choice().spec.user);
+    });
+    connect(m_connection, &ConnectionControl::failed, this, &DeploymentTab::connectionFailed);
+    connect(m_session, &Session::deploymentChanged, this, &DeploymentTab::followDeployment);
+    connect(m_session, &Session::statusChanged, this, &DeploymentTab::updateSummary);
+    connect(m_heldLocks, &HeldLocks::lost, this, [this] {
+        m_hasUnseenLoss = !isVisible();
+        updateSummary();
+    });
+    connect(model(), &LockTableModel::countsChanged, this, &DeploymentTab::updateSummary);
+}
+
+void DeploymentTab::wirePast()
+{
+    m_pages->addPage(ActionId::ShowHistory, [this] { return m_past->makeHistory(); });
+    connect(m_registry->action(ActionId::ShowLockHistory), &QAction::triggered, this, [this] {
+        m_pages->open(ActionId::ShowHistory);
+        m_past->showLockHistory();
+    });
+    connect(
+        filterBar(), &FilterBar::filterChanged, this, [this] { m_past->timeline()->setFilter(filterBar()->text()); });
+    connect(m_past, &PastControl::momentRead, this, [this](LockDelta all) {
+        m_pages->open(ActionId::FocusTable);
+        showLocks(std::move(all));
+    });
+    connect(m_past, &PastControl::lockWanted, this,
+        [this](const LockName& lock) { m_table->select(lock.key, lock.database); });
+    connect(m_past, &PastControl::lockReached, this, [this](LockId id) {
+        if (model()->rowOf(id) >= 0)
+            view()->selectLock(id);
+        else
+            m_guide->showLock(id);
+    });
+    connect(m_past, &PastControl::failed, m_notice, &MessageStrip::showError);
+    connect(m_past, &PastControl::fileOpened, m_connection, &ConnectionControl::setRecording);
+    connect(m_past, &PastControl::fileOpened, this, [this](const QString& file) {
+        m_recording = file;
+        updateSummary();
+    });
+    connect(m_session, &Session::momentChanged, this, [this] {
+        const qint64 until = m_session->past() ? m_session->past()->atMs : 0;
+        m_activity->setUntil(until);
+        details()->showEventsUntil(until);
+    });
+}
+
+void DeploymentTab::followDeployment()
+{
+    m_watch.reset();
+    m_activity->clear();
+    m_activityPanel->setSelectedLock(std::nullopt);
+    if (!deployment())
+        return;
+    const ConnectionChoice& choice = m_connection->connector().choice();
+    WatchSession::Options options { choice.masters(), commandTarget(choice), frameTime };
+    options.consumer = [this](LockDelta&& delta) { showDelta(std::move(delta)); };
+    options.windowAlerts = &m_alerts->watch();
+    if (Result<std::unique_ptr<WatchSession>> opened = WatchSession::open(*deployment(), std::move(options)))
+        m_watch = std::move(*opened);
+    else
+        m_notice->showError(opened.error());
+}
+
+void DeploymentTab::showDelta(LockDelta&& delta)
+{
+    m_session->trace().flow().take(delta);
+    const auto events = std::make_shared<const std::vector<LockEvent>>(std::exchange(delta.events, {}));
+    m_activity->append(events);
+    details()->appendEvents(events);
+    // The table only uses the events that end a hold, and copying all of them is slow under heavy traffic.
+    std::ranges::copy_if(
+        *events, std::back_inserter(delta.events), [](const LockEvent& event) { return holdEndOf(event).has_value(); });
+    const WatchStatus status = delta.status;
+    const LockId next = m_guide->nextHold(delta.changed);
+    const bool isShown = !m_past->holdsBack(delta);
+    if (isShown)
+        showLocks(std::move(delta));
+    m_session->setStatus(status);
+    if (isShown && next.isValid())
+        m_guide->follow(next);
+    Q_EMIT statusShown();
+}
+
+// Where all is told anew, locks have other ids: the shown one is found again by its name.
+void DeploymentTab::showLocks(LockDelta&& delta)
+{
+    const std::optional<LockRecord>& shown = details()->lock();
+    if (!shown || !delta.reset) {
+        m_table->apply(std::move(delta));
+        if (shown)
+            details()->updateLock(model()->record(shown->id));
+        return;
+    }
+    const auto same = std::find_if(delta.changed.begin(), delta.changed.end(),
+        [&shown](const SharedLock& lock) { return lock->key == shown->key && lock->database == shown->database; });
+    const SharedLock found = same == delta.changed.end() ? SharedLock() : *same;
+    m_table->apply(std::move(delta));
+    details()->updateLock(found ? &*found : nullptr);
+    if (found)
+        view()->selectLock(found->id);
+}
+
+void DeploymentTab::showPaused()
+{
+    m_connection->completeness()->setPaused(
+        view()->isPaused() ? std::optional<qsizetype>(model()->heldBackCount()) : std::nullopt);
+}
+
+void DeploymentTab::updateSummary()
+{
+    TabSummary summary = summarizeTab(*m_session, connector().choice(), m_recording, *model(), m_alerts->watch());
+    summary.hasLostLock = m_hasUnseenLoss;
+    if (std::exchange(m_summary, summary) == summary)
+        return;
+    m_pageBar->setAlertCount(summary.alerts.value_or(0), summary.alertTone());
+    Q_EMIT summaryChanged();
+}
+
+void DeploymentTab::showCurrentLock()
+{
+    const QModelIndex current = view()->currentIndex();
+    // What the row shows, even where its lock has just ended: what is copied must be what is aimed at.
+    const LockRecord* record = current.isValid() ? model()->recordAt(current.row()) : nullptr;
+    if (!record)
+        return;
+    details()->showLock(*record);
+    if (model()->isGhost(current.row()))
+        details()->updateLock(nullptr);
+    m_activityPanel->setSelectedLock(ActivityFilter { record->key, record->database, record->node });
+    m_past->setLock(LockName { record->key, record->database });
+    tellVisibleLocks();
+}
+
+// The selected lock counts as seen, wherever it is: its details are on screen.
+void DeploymentTab::tellVisibleLocks()
+{
+    if (!deployment() || m_session->past())
+        return;
+    std::vector<LockId> ids = view()->visibleLocks();
+    const std::optional<LockRecord>& shown = details()->lock();
+    if (shown && shown->id.isValid() && !details()->isGone()
+        && std::find(ids.begin(), ids.end(), shown->id) == ids.end())
+        ids.insert(ids.begin(), shown->id);
+    deployment()->setVisibleLocks(ids);
+}
+
+void DeploymentTab::toggleBoard()
+{
+    if (m_board) {
+        m_board->close();
+        return;
+    }
+    m_board = new WallBoard(*m_session, *model(), this);
+    m_board->setAttribute(Qt::WA_DeleteOnClose);
+    m_board->addAction(m_registry->action(ActionId::WallBoard)); // its key closes it, too
+    m_board->show();
+}
+
+void DeploymentTab::restoreSettings()
+{
+    view()->restoreLayout(m_settings.bytes(Setting::TableLayout));
+    m_activityPanel->restoreLayout(m_settings.bytes(Setting::ActivityLayout));
+    connector().setVerifyRate(m_options.verifyRate);
+    applySettings(m_options.verifyRate == 0);
+}
+
+void DeploymentTab::applySettings(bool withBudget)
+{
+    if (withBudget)
+        connector().setVerifyRate(std::max(defaultVerifyRate, m_settings.value(Setting::VerifyRate).toInt()));
+    m_past->keeper().record();
+    m_registry->action(ActionId::ReduceMotion)->setChecked(m_settings.value(Setting::ReducedMotion).toBool());
+}
+
+void DeploymentTab::saveLayout()
+{
+    m_settings.setValue(Setting::TableLayout, view()->saveLayout());
+    m_settings.setValue(Setting::ActivityLayout, m_activityPanel->saveLayout());
+}
+
+bool DeploymentTab::event(QEvent* event)
+{
+    if (event->type() == QEvent::ShortcutOverride && m_pages->current() != ActionId::FocusTable
+        && isKeyOfLockTable(*static_cast<QKeyEvent*>(event))) {
+        event->accept();
+        return true;
+    }
+    // Widgets that color themselves by the status do so again, in the new theme.
+    if (event->type() == QEvent::PaletteChange)
+        QMetaObject::invokeMethod(m_session, &Session::refreshRights, Qt::QueuedConnection);
+    if (event->type() == QEvent::Show && std::exchange(m_hasUnseenLoss, false))
+        updateSummary();
+    return QWidget::event(event);
+}
+
+void DeploymentTab::end()
+{
+    connect(m_heldLocks, &HeldLocks::allReleased, this, [this] {
+        m_mayClose = true;
+        close();
+    });
+    m_heldLocks->releaseAll();
+}
+
+void DeploymentTab::closeEvent(QCloseEvent* event)
+{
+    if (!m_mayClose && !mayLeave(*m_heldLocks)) {
+        event->ignore();
+        afterHeldLocks(*m_heldLocks, this, [this] {
+            m_mayClose = true;
+            close();
+        });
+        return;
+    }
+    saveLayout();
+    QWidget::closeEvent(event);
+    Q_EMIT closed();
+}
+
+} // namespace lockscope

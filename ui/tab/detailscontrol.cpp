@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tab/detailscontrol.h"
+
+#include "common/clipboard.h"
+#include "common/presentation.h"
+#include "common/session.h"
+#include "lockdetails/lockcopy.h"
+#include "lockdetails/lockdetailspanel.h"
+#include "lockdetails/valueviewer.h"
+#include "locktable/locktableview.h"
+#include "past/recordingkeeper.h"
+#include "tab/lockshare.h"
+#include "tab/pagelist.h"
+#include "tab/tablecontrol.h"
+
+#include <QMenu>
+
+namespace lockscope {
+
+DetailsControl::DetailsControl(
+    const WindowContext& context, const Connector& connector, TableControl& table, const RecordingKeeper& recordings)
+    : QObject(context.window)
+    , m_context(context)
+    , m_table(table)
+    , m_recordings(recordings)
+    , m_share(new LockShare(context.session, connector, context.auditFile, context.notice, this))
+    , m_copyMenu(new QMenu(tr("&Copy as"), context.window))
+    , m_panel(makePanel())
+{
+    wireActions();
+    wireCopying();
+    connect(m_panel, &LockDetailsPanel::lockChanged, this, &DetailsControl::updateActions);
+    connect(&context.session, &Session::statusChanged, this, &DetailsControl::updateActions);
+}
+
+LockDetailsPanel* DetailsControl::makePanel()
+{
+    const auto action = [this](ActionId id) { return m_context.registry.action(id); };
+    for (const ActionId id : { ActionId::CopyKey, ActionId::CopyToken, ActionId::CopyJson, ActionId::CopyRedisCli,
+             ActionId::CopyLink, ActionId::CopyNote })
+        m_copyMenu->addAction(action(id));
+    return new LockDetailsPanel(m_context.session,
+        { action(ActionId::Acquire), action(ActionId::ForceRelease), action(ActionId::Look),
+            action(ActionId::CopyToken), action(ActionId::ShowValue), action(ActionId::ShowHolder), m_copyMenu,
+            action(ActionId::Trace) },
+        m_context.window);
+}
+
+template <typename Function> void DetailsControl::withLock(ActionId id, Function text)
+{
+    connect(m_context.registry.action(id), &QAction::triggered, this, [this, text] {
+        if (const std::optional<LockRecord>& shown = m_panel->lock())
+            text(*shown);
+    });
+}
+
+void DetailsControl::wireActions()
+{
+    connect(m_context.registry.action(ActionId::Look), &QAction::triggered, m_panel, &LockDetailsPanel::look);
+    connect(m_context.registry.action(ActionId::Why), &QAction::triggered, this, [this] {
+        m_context.pages.open(ActionId::ShowDetails);
+        m_panel->look();
+        m_panel->showExplanation();
+    });
+    connect(m_context.registry.action(ActionId::ShowValue), &QAction::triggered, this, &DetailsControl::openValue);
+    withLock(ActionId::ShowHolder, [this](const LockRecord& lock) {
+        if (lock.hasToken)
+            m_table.showAllOf(lock);
+    });
+}
+
+void DetailsControl::wireCopying()
+{
+    withLock(ActionId::CopyKey, [this](const LockRecord& lock) {
+        if (m_table.view()->selectedLocks().size() > 1)
+            m_table.view()->copyKeys();
+        else
+            copyBytes(lock.key);
+    });
+    withLock(ActionId::CopyToken, [](const LockRecord& lock) { copyBytes(presentable(lock).token); });
+    withLock(ActionId::CopyJson, [this](const LockRecord& lock) {
+        copyText(lockJsonText(presentable(lock), m_context.session.status(), SystemClock::instance()));
+    });
+    // What only works with host and token says that they are hidden.
+    const auto copyWhole = [this](ActionId id, auto text) {
+        withLock(id, [text](const LockRecord& lock) {
+            if (Presentation::isOn())
+                copyText(tr("Tokens and hosts are hidden: presentation mode is on."));
+            else
+                text(lock);
+        });
+    };
+    copyWhole(ActionId::CopyRedisCli,
+        [this](const LockRecord& lock) { copyText(lockRedisCliText(lock, m_context.session.status())); });
+    copyWhole(ActionId::CopyLink, [this](const LockRecord& lock) { m_share->copyLink(lock); });
+    copyWhole(ActionId::CopyNote, [this](const LockRecord& lock) { m_share->copyNote(lock, m_recordings.file()); });
+}
+
+void DetailsControl::updateActions()
+{
+    const std::optional<LockRecord>& lock = m_panel->lock();
+    const bool isShown = lock.has_value();
+    const bool isPresent = isShown && !m_context.session.past();
+    const auto enable = [this](std::initializer_list<ActionId> ids, bool enabled) {
+        for (const ActionId id : ids)
+            m_context.registry.action(id)->setEnabled(enabled);
+    };
+    enable({ ActionId::Why, ActionId::CopyKey, ActionId::CopyLink }, isShown);
+    // They would say what is no more.
+    enable({ ActionId::CopyJson, ActionId::CopyRedisCli, ActionId::CopyNote }, isPresent);
+    enable({ ActionId::ShowLockHistory }, lock.has_value());
+    enable({ ActionId::CopyToken, ActionId::ShowHolder }, isShown && lock->hasToken);
+    enable({ ActionId::Look, ActionId::ShowValue }, isPresent && m_context.session.status().link == LinkState::Ready);
+}
+
+void DetailsControl::openValue()
+{
+    Deployment* deployment = m_context.session.deployment();
+    const std::optional<LockRecord>& shown = m_panel->lock();
+    if (!deployment || !shown)
+        return;
+    auto* viewer = new ValueViewer(deployment, shown->key, m_context.window, shown->database,
+        shown->extras->votes ? QString() : m_context.session.status().nodeName(shown->node));
+    viewer->setAttribute(Qt::WA_DeleteOnClose);
+    // Its value is that of this server, and must not stand there under the name of the next one.
+    connect(&m_context.session, &Session::deploymentChanged, viewer, &QWidget::close);
+    viewer->show();
+}
+
+} // namespace lockscope

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tab/emptytext.h"
+
+#include "locks/omissiontext.h"
+#include "past/pasttext.h"
+
+#include <QCoreApplication>
+
+namespace lockscope {
+
+namespace {
+
+// Why, and what to do, stands in the strip above the table.
+EmptyText withoutConnection(const WatchStatus& status)
+{
+    switch (status.link) {
+    case LinkState::Connecting:
+        return { QCoreApplication::translate("lockscope::EmptyText", "Connecting…"), {} };
+    case LinkState::Lost:
+        if (status.wasReached())
+            return { QCoreApplication::translate("lockscope::EmptyText", "Connection lost. Reconnecting…"), {} };
+        return { QCoreApplication::translate("lockscope::EmptyText", "No locks to show yet"),
+            QCoreApplication::translate("lockscope::EmptyText", "Connect to another server, or try the sandbox.") };
+    case LinkState::Ready:
+    case LinkState::Closed:
+        break;
+    }
+    return { QCoreApplication::translate("lockscope::EmptyText", "Not connected"),
+        QCoreApplication::translate("lockscope::EmptyText", "Choose a server with Connect (Ctrl+O).") };
+}
+
+} // namespace
+
+EmptyText emptyText(const WatchStatus& status, EmptyReason reason, bool sandbox, const QString& user)
+{
+    if (reason == EmptyReason::Arranging)
+        return { QCoreApplication::translate("lockscope::EmptyText", "Sorting…"), {} };
+    const Completeness& pass = status.completeness;
+    if (reason == EmptyReason::Filtered && !pass.complete && pass.keysExpected > pass.keysScanned)
+        return { QCoreApplication::translate(
+                     "lockscope::EmptyText", "No matches yet; %1% of the keys have not been scanned")
+                     .arg(100 - pass.keysScanned * 100 / pass.keysExpected),
+            QCoreApplication::translate("lockscope::EmptyText", "Press Ctrl+K to look up a key immediately.") };
+    if (reason == EmptyReason::Filtered)
+        return { QCoreApplication::translate("lockscope::EmptyText", "No locks match the filter"),
+            QCoreApplication::translate("lockscope::EmptyText",
+                "Press Esc in the filter box to clear it, or Ctrl+K to look up a key on the server.") };
+    if (status.link != LinkState::Ready)
+        return withoutConnection(status);
+    if (!status.completeness.complete)
+        return { QCoreApplication::translate("lockscope::EmptyText", "Scanning the keyspace…"),
+            QCoreApplication::translate("lockscope::EmptyText", "No locks found so far.") };
+    if (status.unreadable > 0)
+        return { QCoreApplication::translate("lockscope::EmptyText", "No locks among the readable keys"),
+            omissionTexts(status, user).join(QLatin1Char('\n')) };
+    if (status.sampledOut > 0)
+        return { QCoreApplication::translate("lockscope::EmptyText", "No locks among the keys that were read"),
+            QCoreApplication::translate(
+                "lockscope::EmptyText", "Use Deep scan (Shift+F5) to read the keys that were skipped by sampling.") };
+    if (sandbox)
+        return { QCoreApplication::translate("lockscope::EmptyText", "No locks at the moment"),
+            QCoreApplication::translate("lockscope::EmptyText",
+                "This sandbox is available only in this window. Use Acquire (Ctrl+N) to create a lock.") };
+    QString detail = QCoreApplication::translate(
+        "lockscope::EmptyText", "The scan is complete. Use Find my locks to search for locks with unusual names.");
+    if (status.possible > 0)
+        detail += QLatin1Char('\n')
+            + QCoreApplication::translate(
+                "lockscope::EmptyText", "Some keys may be locks. Use the button next to the filter to show them.");
+    if (const QString elsewhere = elsewhereText(status); !elsewhere.isEmpty())
+        detail += QLatin1Char('\n')
+            + QCoreApplication::translate("lockscope::EmptyText", "This database has no locks, but %1.").arg(elsewhere);
+    if (status.listening == ListenMode::Polling)
+        detail += QLatin1Char('\n')
+            + QCoreApplication::translate("lockscope::EmptyText",
+                "Lockscope is polling, so it can miss locks that are held briefly between scans.");
+    detail += QLatin1Char('\n')
+        + QCoreApplication::translate(
+            "lockscope::EmptyText", "To try Lockscope with demo locks, open the sandbox from Connect (Ctrl+O).");
+    return { QCoreApplication::translate("lockscope::EmptyText", "No locks"), detail };
+}
+
+EmptyText emptyPastText(const PastMoment& past)
+{
+    if (past.gap)
+        return { QCoreApplication::translate("lockscope::EmptyText", "Unknown"), gapSentence(*past.gap) };
+    return { QCoreApplication::translate("lockscope::EmptyText", "No locks were held at that time"), {} };
+}
+
+} // namespace lockscope

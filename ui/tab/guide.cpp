@@ -1,0 +1,306 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tab/guide.h"
+
+#include "base/bytetext.h"
+#include "base/typedbytes.h"
+#include "base/workerpool.h"
+#include "common/messagestrip.h"
+#include "connections/connector.h"
+#include "connections/savedconnections.h"
+#include "jump/jumpdialog.h"
+#include "lockdetails/lockdetailspanel.h"
+#include "locktable/filterbar.h"
+#include "locktable/locktablemodel.h"
+#include "locktable/locktableview.h"
+#include "operations/inspectionrecord.h"
+#include "tab/tablecontrol.h"
+#include "table/filterterms.h"
+
+#include <QPushButton>
+
+#include <algorithm>
+
+namespace lockscope {
+
+using namespace std::chrono_literals;
+
+namespace {
+
+constexpr int longestGuideText = 120;
+constexpr auto unlistedPause = 1s;
+constexpr auto quietPatience = 1s; // before somebody is told that he waits for the server
+constexpr size_t mostSearched = 10'000; // a frame must not wait for it
+
+DatabaseChoice databaseOf(const LockLink& link, const SavedConnection& connection)
+{
+    const bool isOwn = connection.specs.first().database == link.database;
+    return isOwn ? DatabaseChoice() : DatabaseChoice { false, { link.database } };
+}
+
+} // namespace
+
+Guide::Guide(const Session& session, Connector& connector, TableControl& table, LockDetailsPanel& details,
+    MessageStrip& notice, MessageStrip& question, QWidget* window)
+    : QObject(window)
+    , m_session(session)
+    , m_connector(connector)
+    , m_table(table)
+    , m_details(details)
+    , m_notice(notice)
+    , m_window(window)
+    , m_question(question)
+{
+    m_question.setObjectName(QStringLiteral("linkQuestion"));
+    connect(m_question.addButton(tr("C&onnect")), &QPushButton::clicked, this, [this] {
+        m_question.clear();
+        if (const std::optional<LockLink> link = std::exchange(m_asked, {}))
+            connectLinked(*link);
+    });
+    connect(m_question.addButton(tr("&No")), &QPushButton::clicked, this, [this] {
+        m_question.clear();
+        m_asked.reset();
+    });
+    m_refresh.setInterval(unlistedPause);
+    connect(&m_refresh, &QTimer::timeout, this, &Guide::refreshUnlisted);
+    connect(&session, &Session::statusChanged, this, &Guide::goOn);
+    connect(&session, &Session::deploymentChanged, this, &Guide::arrive);
+    connect(table.view(), &LockTableView::currentLockChanged, this, [this](LockId id) {
+        // Somebody has chosen another one meanwhile.
+        if (id.isValid())
+            m_wanted = {};
+    });
+    connect(table.model(), &LockTableModel::structureChanged, this, &Guide::selectWanted);
+}
+
+void Guide::ask(const JumpScope& scope)
+{
+    auto* dialog = new JumpDialog(m_session, *m_table.model(), scope.places, m_window);
+    dialog->setOtherTabs(scope.tabs);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &JumpDialog::lockChosen, this, [this](const SharedLock& lock) { showLock(lock->id); });
+    connect(
+        dialog, &JumpDialog::keyChosen, this, [this](const QString& typed) { showKey(readingsOf(typed.toUtf8())); });
+    connect(dialog, &JumpDialog::ownerChosen, this, [this](const QString& owner, bool isPart) {
+        Q_EMIT tableWanted();
+        m_table.showOwner(owner, isPart);
+        m_table.view()->setFocus(Qt::OtherFocusReason);
+    });
+    connect(dialog, &JumpDialog::linkChosen, this, [this, openElsewhere = scope.openLink](const QString& text) {
+        const Result<LockLink> link = parseLockLink(text);
+        if (!link)
+            m_notice.showError(link.error());
+        else
+            openElsewhere(*link);
+    });
+    dialog->open();
+}
+
+void Guide::showLock(LockId id)
+{
+    const LockRecord* lock = m_table.model()->record(id);
+    if (!lock)
+        return;
+    // First, because the focus can make a row current, which cancels the request.
+    m_table.view()->setFocus(Qt::OtherFocusReason);
+    m_wanted = id;
+    m_isFollowing = false;
+    // A filter hides it, or it shares a row with others that come and go: its own word shows it.
+    if (m_table.model()->rowOf(id) < 0)
+        m_table.filterBar()->setText(exactKeyTerm(lock->key));
+    selectWanted();
+}
+
+LockId Guide::nextHold(const std::vector<SharedLock>& changed) const
+{
+    const std::optional<LockRecord>& shown = m_details.lock();
+    if (!shown || changed.size() > mostSearched || m_table.view()->selectedLocks().size() > 1)
+        return {};
+    const auto next = std::ranges::find_if(changed, [&shown](const SharedLock& lock) {
+        return lock->id != shown->id && lock->key == shown->key && lock->database == shown->database;
+    });
+    return next == changed.end() ? LockId() : (*next)->id;
+}
+
+void Guide::follow(LockId id)
+{
+    m_wanted = id;
+    m_isFollowing = true;
+    selectWanted();
+}
+
+void Guide::selectWanted()
+{
+    if (!m_wanted.isValid() || m_table.model()->rowOf(m_wanted) < 0)
+        return;
+    m_table.view()->selectLock(std::exchange(m_wanted, {}));
+    if (std::exchange(m_isFollowing, false))
+        return;
+    m_table.view()->setFocus(Qt::OtherFocusReason);
+    Q_EMIT led();
+}
+
+void Guide::showKey(const QByteArrayList& readings, int database)
+{
+    m_sought = readings;
+    m_database = database;
+    m_wanted = {};
+    ++m_visit;
+    goOn();
+    // Whoever waits for a server must know that, and for what.
+    QTimer::singleShot(quietPatience, this, [this, key = readings.first(), visit = m_visit] {
+        if (visit != m_visit || !m_session.deployment())
+            return;
+        m_notice.showMessage(
+            Tone::Info, tr("%1 will be looked up when the server responds.").arg(displayText(key, longestGuideText)));
+        m_isWaitingTold = true;
+    });
+}
+
+/// What was sought is found, or surely not there, or not wanted any more.
+void Guide::endSearch()
+{
+    ++m_visit;
+    if (std::exchange(m_isWaitingTold, false))
+        m_notice.clear();
+}
+
+void Guide::goOn()
+{
+    if (m_sought.isEmpty() || !m_session.deployment() || m_session.status().link != LinkState::Ready)
+        return;
+    const QByteArrayList readings = std::exchange(m_sought, {});
+    findRow(readings, [this, readings](LockId id) {
+        if (!id.isValid())
+            return look(readings);
+        endSearch();
+        showLock(id);
+    });
+}
+
+/// In a worker; `found` is told an invalid id where the list has none of these keys.
+void Guide::findRow(const QByteArrayList& readings, std::function<void(LockId)> found)
+{
+    LockSearch search = m_table.model()->search(displayText(readings.first()));
+    search.limit = 1;
+    runInPool<LockSearch>(this, std::move(search), searchLocks,
+        [this, readings, found = std::move(found), visit = m_visit](const LockSearch& done) {
+            if (visit != m_visit)
+                return;
+            const SharedLock lock = done.locks.empty() ? SharedLock() : done.locks.front();
+            const bool isIt = lock && readings.contains(lock->key) && (m_database < 0 || lock->database == m_database);
+            found(isIt ? lock->id : LockId());
+        });
+}
+
+/// What the server says of the first of these keys that it has.
+void Guide::look(const QByteArrayList& readings)
+{
+    if (!m_session.deployment())
+        return;
+    onFinished(m_session.deployment()->inspect({ readings.first(), { m_database, {} } }), this,
+        [this, readings, visit = m_visit](const Result<LockInspection>& seen) {
+            if (visit != m_visit)
+                return;
+            if (!seen && isNoAnswer(seen.error())) {
+                m_sought = readings;
+                return;
+            }
+            if (!(seen && seen->exists) && readings.size() > 1)
+                return look(readings.sliced(1));
+            endSearch();
+            if (seen && seen->exists)
+                return showUnlisted(*seen);
+            const QString key = displayText(readings.first(), longestGuideText);
+            if (seen)
+                m_notice.showMessage(
+                    Tone::Neutral, tr("%1 is not held.").arg(key), tr("The key does not exist on the server."));
+            else
+                m_notice.showError(seen.error());
+        });
+}
+
+void Guide::showUnlisted(const LockInspection& seen)
+{
+    // What is selected is what is acted on: it must not be another lock than the one that is shown.
+    m_table.view()->clearSelection();
+    m_table.view()->setCurrentIndex({});
+    m_details.showLock(recordOf(seen));
+    m_isListRead = false;
+    m_refresh.start();
+    Q_EMIT led();
+}
+
+void Guide::refreshUnlisted()
+{
+    const std::optional<LockRecord>& shown = m_details.lock();
+    if (!shown || shown->id.isValid() || !m_session.deployment())
+        return m_refresh.stop();
+    // The first pass may have brought its row while the server was asked.
+    if (m_session.status().completeness.complete && !std::exchange(m_isListRead, true))
+        findRow({ shown->key }, [this](LockId id) {
+            if (id.isValid() && m_details.unlisted())
+                follow(id);
+        });
+    onFinished(m_session.deployment()->inspect({ shown->key, { shown->database, {} } }), this,
+        [this, key = shown->key](const Result<LockInspection>& seen) {
+            const std::optional<LockRecord>& now = m_details.lock();
+            if (!now || now->id.isValid() || now->key != key)
+                return;
+            LockRecord record = seen ? recordOf(*seen) : *now;
+            if (!seen) {
+                record.state = LockState::Stale;
+            } else if (record.acquiredAt == unknownTime && now->token == record.token) {
+                record.firstSeen = now->firstSeen;
+                record.setIdleSeconds(now->idleSeconds());
+            }
+            m_details.updateLock(seen && !seen->exists ? nullptr : &record);
+        });
+}
+
+void Guide::openLink(const LockLink& link, Environment environment)
+{
+    m_environment = environment;
+    m_question.clear();
+    m_asked.reset();
+    if (m_session.deployment() && leadsTo(link, m_connector.choice().masters())) {
+        if (!link.key.isEmpty())
+            showKey({ link.key }, link.database);
+        return;
+    }
+    SavedConnections saved;
+    saved.connections = m_connector.savedConnections();
+    if (savedFor(link, saved))
+        return connectLinked(link);
+    m_asked = link;
+    m_question.showMessage(Tone::Warning, tr("This link connects to %1.").arg(link.serversText()),
+        tr("The server is not one of your saved connections. Connect only if you trust the source of the link."));
+}
+
+void Guide::connectLinked(const LockLink& link)
+{
+    SavedConnections saved;
+    saved.connections = m_connector.savedConnections();
+    SavedConnection connection;
+    connection.specs = link.servers;
+    connection.passwordSource = PasswordSource::None;
+    if (const SavedConnection* known = savedFor(link, saved))
+        connection = *known;
+    connection.environment = stricterOf(connection.environment, m_environment);
+    m_leading = link;
+    m_connector.changeTo(connection, databaseOf(link, connection));
+}
+
+/// Another server: what was sought belongs to the one before, unless a link has led here.
+void Guide::arrive()
+{
+    if (!m_session.deployment())
+        return;
+    m_sought.clear();
+    m_wanted = {};
+    ++m_visit;
+    const std::optional<LockLink> link = std::exchange(m_leading, {});
+    if (link && !link->key.isEmpty() && leadsTo(*link, m_connector.choice().masters()))
+        showKey({ link->key }, link->database);
+}
+
+} // namespace lockscope

@@ -1,0 +1,284 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tab/lockspage.h"
+
+#include "common/icons.h"
+#include "common/labels.h"
+#include "common/settings.h"
+#include "locktable/filterbar.h"
+#include "tab/pagelist.h"
+
+#include <QBoxLayout>
+#include <QFocusEvent>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QLabel>
+#include <QSplitter>
+#include <QToolButton>
+
+#include <array>
+
+namespace lockscope {
+
+namespace {
+
+constexpr int sidePanelWidth = 320;
+constexpr int groupsPanelWidth = 260;
+constexpr int activityPanelHeight = 190;
+constexpr int narrowLocksPage = 930; // leaves the table too little room beside the details
+constexpr QSize smallestLocksPage { 560, 320 };
+
+struct StoredPanel {
+    ActionId id;
+    const char* name;
+    bool isShownByDefault;
+};
+constexpr std::array storedPanels { StoredPanel { ActionId::ShowDetails, "details", true },
+    StoredPanel { ActionId::ShowActivity, "activity", false }, StoredPanel { ActionId::ShowGroups, "groups", false } };
+
+/// Version 0.1 had docks. QMainWindow::saveState() wrote each dock's name, and then flags whose lowest bit is
+/// "visible".
+bool wasDockShown(const QByteArray& windowState, const StoredPanel& panel)
+{
+    QByteArray name; // in big-endian UTF-16
+    const QByteArray dock = QByteArray(panel.name) + "Dock";
+    for (const char letter : dock)
+        name.append('\0').append(letter);
+    const qsizetype at = windowState.indexOf(name);
+    if (at < 0 || at + name.size() >= windowState.size())
+        return panel.isShownByDefault;
+    return (windowState.at(at + name.size()) & 1) != 0;
+}
+
+QSplitter* splitterOf(Qt::Orientation orientation, std::initializer_list<QWidget*> widgets, int stretched)
+{
+    auto* splitter = new QSplitter(orientation);
+    splitter->setChildrenCollapsible(false);
+    for (QWidget* widget : widgets)
+        splitter->addWidget(widget);
+    splitter->setStretchFactor(stretched, 1);
+    return splitter;
+}
+
+} // namespace
+
+LocksPage::LocksPage(const WindowContext& context, const Parts& parts)
+    : QWidget(context.window)
+    , m_context(context)
+    , m_timeline(parts.timeline)
+    , m_activity(parts.activity)
+{
+    setObjectName(QStringLiteral("locksPage"));
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addLayout(buildToolBar(parts));
+    layout->addWidget(parts.remarks);
+    buildSplitters(parts);
+    parts.table->installEventFilter(this);
+    context.pages.setLocksPage(this);
+    context.pages.addPanel(ActionId::ShowActivity, parts.activity);
+    context.pages.addPanel(ActionId::ShowTimeline, parts.timeline);
+    restorePanels();
+    for (const ActionId id :
+        { ActionId::ShowDetails, ActionId::ShowHoldings, ActionId::ShowGroups, ActionId::ShowActivity })
+        connect(context.registry.action(id), &QAction::toggled, this, &LocksPage::showPanels);
+    for (const ActionId id : { ActionId::ShowTimeline, ActionId::ShowActivity })
+        connect(context.registry.action(id), &QAction::toggled, this, &LocksPage::sizeRows);
+    showPanels();
+    sizeRows();
+}
+
+QLayout* LocksPage::buildToolBar(const Parts& parts)
+{
+    buildAlertButton(*parts.filter);
+    auto* actions = new QHBoxLayout;
+    actions->setSpacing(6);
+    actions->addWidget(parts.completeness);
+    actions->addStretch();
+    for (const ActionId id : { ActionId::Trace, ActionId::Acquire, ActionId::ForceRelease }) {
+        auto* button = new QToolButton(this);
+        button->setDefaultAction(m_context.registry.action(id));
+        button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+        actions->addWidget(button);
+    }
+    m_toolBar = new QBoxLayout(QBoxLayout::LeftToRight);
+    m_toolBar->setContentsMargins(8, 5, 8, 5);
+    m_toolBar->setSpacing(8);
+    m_toolBar->addWidget(parts.filter, 1);
+    m_toolBar->addLayout(actions);
+    return m_toolBar;
+}
+
+void LocksPage::buildAlertButton(FilterBar& filter)
+{
+    QAction* action = m_context.registry.action(ActionId::AlertOnFilter);
+    m_alertButton = new QToolButton(&filter);
+    m_alertButton->setObjectName(QStringLiteral("alertOnFilterButton"));
+    m_alertButton->setDefaultAction(action);
+    m_alertButton->setAccessibleName(actionTitle(action));
+    const int iconWidth = m_alertButton->sizeHint().width();
+    m_alertButton->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    m_alertTextWidth = m_alertButton->sizeHint().width() - iconWidth;
+    filter.addFilterButton(m_alertButton);
+    // The action is enabled while there is a filter, except in presentation mode.
+    m_alertButton->setVisible(action->isEnabled());
+    connect(action, &QAction::enabledChanged, m_alertButton, &QWidget::setVisible);
+}
+
+void LocksPage::buildSplitters(const Parts& parts)
+{
+    m_details = buildPanel(ActionId::ShowDetails, parts.details);
+    m_holdings = buildPanel(ActionId::ShowHoldings, parts.holdings);
+    m_groups = buildPanel(ActionId::ShowGroups, parts.groups);
+    m_side = splitterOf(Qt::Vertical, { m_details, m_holdings }, 0);
+    parts.table->setMinimumHeight(8 * fontMetrics().height()); // the header and about four rows
+    m_tableAndSide = splitterOf(Qt::Horizontal, { parts.table, m_side }, 0);
+    m_tableAndSide->setSizes({ sidePanelWidth, sidePanelWidth });
+    QSplitter* columns = splitterOf(Qt::Horizontal, { m_groups, m_tableAndSide }, 1);
+    columns->setSizes({ groupsPanelWidth, groupsPanelWidth });
+    auto* activity = new QWidget;
+    auto* section = new QVBoxLayout(activity);
+    section->setContentsMargins(0, 0, 0, 0);
+    section->setSpacing(0);
+    section->addWidget(buildActivityHeader(), 0, Qt::AlignLeft);
+    section->addWidget(parts.activity, 1);
+    m_rows = splitterOf(Qt::Vertical, { columns, parts.timeline, activity }, 0);
+    m_rows->setObjectName(QStringLiteral("timelineSplitter"));
+    static_cast<QVBoxLayout*>(layout())->addWidget(m_rows, 1);
+}
+
+QWidget* LocksPage::buildPanel(ActionId id, QWidget* content)
+{
+    QAction* action = m_context.registry.action(id);
+    auto* panel = new QWidget;
+    QLabel* title = headingLabel(actionTitle(action), panel);
+    title->setContentsMargins(9, 0, 0, 0);
+    auto* close = new QToolButton(panel);
+    close->setObjectName(action->objectName() + QStringLiteral("Close"));
+    close->setIcon(themedIcon(QStringLiteral("close")));
+    close->setAutoRaise(true);
+    close->setToolTip(tr("Close this panel"));
+    close->setAccessibleName(close->toolTip());
+    // Closed details come back with the next selection.
+    if (id == ActionId::ShowDetails)
+        connect(close, &QToolButton::clicked, this, &LocksPage::detailsClosed);
+    else
+        connect(close, &QToolButton::clicked, action, [action] { action->setChecked(false); });
+    auto* header = new QHBoxLayout;
+    header->addWidget(title, 1);
+    header->addWidget(close);
+    auto* layout = new QVBoxLayout(panel);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addLayout(header);
+    layout->addWidget(content, 1);
+    m_context.pages.addPanel(id, content);
+    return panel;
+}
+
+QWidget* LocksPage::buildActivityHeader()
+{
+    QAction* action = m_context.registry.action(ActionId::ShowActivity);
+    auto* header = new QToolButton(this);
+    header->setObjectName(QStringLiteral("activityHeader"));
+    header->setText(actionTitle(action));
+    header->setToolTip(action->toolTip());
+    header->setAutoRaise(true);
+    header->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    header->setArrowType(Qt::RightArrow);
+    connect(header, &QToolButton::clicked, action, &QAction::trigger);
+    connect(action, &QAction::toggled, header,
+        [header](bool isShown) { header->setArrowType(isShown ? Qt::DownArrow : Qt::RightArrow); });
+    return header;
+}
+
+void LocksPage::restorePanels()
+{
+    const QJsonObject stored = QJsonDocument::fromJson(m_context.settings.bytes(Setting::Panels)).object();
+    const QByteArray docks = m_context.settings.bytes(Setting::WindowState);
+    for (const StoredPanel& panel : storedPanels) {
+        QAction* action = m_context.registry.action(panel.id);
+        action->setChecked(stored.value(QLatin1StringView(panel.name)).toBool(wasDockShown(docks, panel)));
+        connect(action, &QAction::toggled, this, &LocksPage::savePanels);
+    }
+}
+
+void LocksPage::savePanels()
+{
+    QJsonObject stored;
+    for (const StoredPanel& panel : storedPanels)
+        stored.insert(QLatin1StringView(panel.name), m_context.registry.action(panel.id)->isChecked());
+    m_context.settings.setValue(Setting::Panels, QJsonDocument(stored).toJson(QJsonDocument::Compact));
+}
+
+void LocksPage::setHasLock(bool hasLock)
+{
+    if (std::exchange(m_hasLock, hasLock) != hasLock)
+        showPanels();
+}
+
+void LocksPage::showPanels()
+{
+    const auto isChecked = [this](ActionId id) { return m_context.registry.action(id)->isChecked(); };
+    m_details->setVisible(m_hasLock && isChecked(ActionId::ShowDetails));
+    m_holdings->setVisible(isChecked(ActionId::ShowHoldings));
+    m_side->setVisible(!m_details->isHidden() || !m_holdings->isHidden());
+    m_groups->setVisible(isChecked(ActionId::ShowGroups));
+    m_activity->setVisible(isChecked(ActionId::ShowActivity));
+    QWidget* section = m_activity->parentWidget();
+    section->setMaximumHeight(m_activity->isHidden() ? section->layout()->sizeHint().height() : QWIDGETSIZE_MAX);
+}
+
+void LocksPage::sizeRows()
+{
+    // In a small window, the table and the details below it need most of the height.
+    const int most = isVisible() && width() < narrowLocksPage ? m_rows->height() / 4 : QWIDGETSIZE_MAX;
+    const int timeline = std::min(m_timeline->sizeHint().height(), most);
+    const int activity = std::min({ activityPanelHeight, m_activity->parentWidget()->maximumHeight(), most });
+    m_rows->setSizes({ std::max(1, m_rows->height() - timeline - activity), timeline, activity });
+}
+
+// The parts must not widen the window when bad news adds badges to the toolbar.
+QSize LocksPage::minimumSizeHint() const { return smallestLocksPage; }
+
+bool LocksPage::event(QEvent* event)
+{
+    if (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest)
+        adaptToWidth();
+    return QWidget::event(event);
+}
+
+// Returning from another window or from a menu must not select the first row and open the details.
+bool LocksPage::eventFilter(QObject* watched, QEvent* event)
+{
+    const Qt::FocusReason reason
+        = event->type() == QEvent::FocusIn ? static_cast<QFocusEvent*>(event)->reason() : Qt::NoFocusReason;
+    if (reason != Qt::ActiveWindowFocusReason && reason != Qt::PopupFocusReason && reason != Qt::MenuBarFocusReason)
+        return QWidget::eventFilter(watched, event);
+    QFocusEvent quiet(QEvent::FocusIn, Qt::MouseFocusReason);
+    return watched->event(&quiet);
+}
+
+void LocksPage::adaptToWidth()
+{
+    if (!m_rows)
+        return;
+    const bool isNarrow = width() < narrowLocksPage;
+    const bool hasText = !m_alertButton->isHidden() && m_alertButton->toolButtonStyle() != Qt::ToolButtonIconOnly;
+    const int filterRow
+        = m_toolBar->itemAt(0)->minimumSize().width() - (hasText ? m_alertTextWidth : 0) + 2 * m_toolBar->spacing();
+    const int oneRow = filterRow + m_toolBar->itemAt(1)->sizeHint().width() + m_toolBar->spacing();
+    const bool wraps = isNarrow || oneRow > width();
+    m_toolBar->setDirection(wraps ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    const bool textFits = (wraps ? filterRow : oneRow) + m_alertTextWidth <= width();
+    m_alertButton->setToolButtonStyle(textFits ? Qt::ToolButtonTextBesideIcon : Qt::ToolButtonIconOnly);
+    const Qt::Orientation orientation = isNarrow ? Qt::Vertical : Qt::Horizontal;
+    if (orientation == m_tableAndSide->orientation())
+        return;
+    m_tableAndSide->setOrientation(orientation);
+    m_side->setOrientation(isNarrow ? Qt::Horizontal : Qt::Vertical);
+    const int side = isNarrow ? height() * 2 / 5 : sidePanelWidth;
+    m_tableAndSide->setSizes({ side, side });
+}
+
+} // namespace lockscope

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "tab/windowcontext.h"
+
+#include <QWidget>
+
+class QBoxLayout;
+class QSplitter;
+class QToolButton;
+
+namespace lockscope {
+
+class FilterBar;
+
+/// Lays out the Locks page: the toolbar, the table, and the panels around the table. In a narrow window, the toolbar
+/// wraps and the details move below the table, so that the table keeps its main columns.
+class LocksPage final : public QWidget {
+    Q_OBJECT
+public:
+    /// The page takes ownership of these widgets.
+    struct Parts {
+        FilterBar* filter;
+        QWidget* remarks;
+        QWidget* completeness;
+        QWidget* table;
+        QWidget* details;
+        QWidget* holdings;
+        QWidget* groups;
+        QWidget* timeline;
+        QWidget* activity;
+    };
+    LocksPage(const WindowContext& context, const Parts& parts);
+
+    /// The details are visible only while there is a lock to show.
+    void setHasLock(bool hasLock);
+    [[nodiscard]] QSize minimumSizeHint() const override;
+
+Q_SIGNALS:
+    void detailsClosed(); ///< by the panel's button
+
+protected:
+    bool event(QEvent* event) override;
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    [[nodiscard]] QLayout* buildToolBar(const Parts& parts);
+    [[nodiscard]] QWidget* buildPanel(ActionId id, QWidget* content);
+    [[nodiscard]] QWidget* buildActivityHeader();
+    void buildAlertButton(FilterBar& filter);
+    void buildSplitters(const Parts& parts);
+    void restorePanels();
+    void savePanels();
+    void showPanels();
+    void sizeRows();
+    void adaptToWidth();
+
+    const WindowContext m_context;
+    QBoxLayout* m_toolBar = nullptr;
+    QToolButton* m_alertButton = nullptr;
+    int m_alertTextWidth = 0; // what its text adds to its width
+    QSplitter* m_rows = nullptr; // the table with its side panels, the timeline, the activity
+    QSplitter* m_tableAndSide = nullptr;
+    QSplitter* m_side = nullptr; // details and own locks
+    QWidget* m_details = nullptr;
+    QWidget* m_holdings = nullptr;
+    QWidget* m_groups = nullptr;
+    QWidget* m_timeline;
+    QWidget* m_activity;
+    bool m_hasLock = false;
+};
+
+} // namespace lockscope

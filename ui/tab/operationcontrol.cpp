@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tab/operationcontrol.h"
+
+#include "audit/auditwindow.h"
+#include "audit/undooffer.h"
+#include "base/bytetext.h"
+#include "base/errortext.h"
+#include "common/messagestrip.h"
+#include "lockdetails/lockdetailspanel.h"
+#include "locktable/filterbar.h"
+#include "locktable/locktablemodel.h"
+#include "locktable/locktableview.h"
+#include "operations/acquiredialog.h"
+#include "operations/forcereleasecontroller.h"
+#include "operations/forcereleasedialog.h"
+#include "operations/holdingspanel.h"
+#include "operations/releasetext.h"
+#include "tab/pagelist.h"
+#include "tab/tablecontrol.h"
+
+namespace lockscope {
+
+namespace {
+
+constexpr int longestLostKey = 120;
+
+} // namespace
+
+OperationControl::OperationControl(
+    const WindowContext& context, HeldLocks& held, const TableControl& table, const LockDetailsPanel& details)
+    : QObject(context.window)
+    , m_context(context)
+    , m_held(held)
+    , m_table(table)
+    , m_details(details)
+    , m_forceRelease(new ForceReleaseController(context.session, context.window))
+    , m_holdings(new HoldingsPanel(&held, context.window))
+    , m_undo(new MessageStrip(context.window))
+{
+    context.pages.addWindow(ActionId::Acquire, [this] { return makeAcquireDialog(); });
+    wireHoldings();
+    wireReleases();
+    wireUndo();
+    updateActions();
+}
+
+void OperationControl::wireHoldings()
+{
+    connect(&m_held, &HeldLocks::heldChanged, this, [this] { m_table.model()->setOwnTokens(m_held.heldTokens()); });
+    connect(&m_held, &HeldLocks::lost, this, &OperationControl::showLoss);
+    connect(&m_held, &HeldLocks::changed, this, [this, last = quint64(0)](quint64 id) mutable {
+        // Once for each that was taken: what is held must not be out of sight.
+        if (id <= last)
+            return;
+        last = id;
+        m_context.pages.open(ActionId::ShowHoldings);
+    });
+}
+
+void OperationControl::wireReleases()
+{
+    connect(m_context.registry.action(ActionId::ForceRelease), &QAction::triggered, this,
+        [this] { m_forceRelease->open(chosenLocks(), LockFilter::parse(m_table.filterBar()->text())); });
+    connect(m_forceRelease, &ForceReleaseController::refusalChanged, this, &OperationControl::updateActions);
+    connect(m_table.view(), &LockTableView::selectionCountChanged, this, &OperationControl::updateActions);
+    connect(m_table.view(), &LockTableView::selectedLocksChanged, this, &OperationControl::updateActions);
+    connect(&m_details, &LockDetailsPanel::lockChanged, this, &OperationControl::updateActions);
+    connect(m_forceRelease, &ForceReleaseController::finishedUnattended, this,
+        [this](const QList<ForceReleaseResult>& results) {
+            m_context.notice.showMessage(
+                Tone::Info, tr("Force-release: %1").arg(releaseSummary(results)), releaseResultLines(results));
+        });
+    connect(m_forceRelease, &ForceReleaseController::failedUnattended, this,
+        [this](const Error& error, const QString& locks) {
+            m_context.notice.showMessage(
+                Tone::Danger, tr("Force-release of %1: %2").arg(locks, errorMessage(error)), errorHint(error));
+        });
+}
+
+void OperationControl::wireUndo()
+{
+    auto* undo = new UndoOffer(*m_undo, m_context.session, m_context.window, this);
+    connect(m_forceRelease, &ForceReleaseController::finished, this,
+        [this, undo](const QList<ForceReleaseResult>& results, quint64 selection) {
+            for (const ForceReleaseResult& result : results) {
+                if (result.outcome == ReleaseOutcome::Released)
+                    m_table.model()->noteForced(result.target.place.database, result.target.key);
+            }
+            undo->offer(results, selection);
+            if (auto* audit = m_context.window->findChild<AuditWindow*>())
+                audit->reload();
+        });
+    connect(undo, &UndoOffer::taken, this, [this](qint64 id) {
+        auto* audit = qobject_cast<AuditWindow*>(m_context.pages.open(ActionId::ShowAudit));
+        audit->restoreEntry(id);
+    });
+}
+
+void OperationControl::updateActions()
+{
+    const QString refusal = m_forceRelease->refusal();
+    // Why a button is grey must be findable: the reason takes the place of the explanation.
+    QAction* release = m_context.registry.action(ActionId::ForceRelease);
+    release->setEnabled(refusal.isEmpty() && (m_table.view()->hasLiveSelection() || m_details.unlisted()));
+    release->setToolTip(!refusal.isEmpty() ? refusal
+            : release->isEnabled()         ? tr("Review and force-release the selected locks (%1)")
+                                         .arg(release->shortcut().toString(QKeySequence::NativeText))
+                                   : tr("Select a lock first"));
+    QAction* acquire = m_context.registry.action(ActionId::Acquire);
+    acquire->setEnabled(refusal.isEmpty());
+    acquire->setToolTip(refusal.isEmpty()
+            ? tr("Acquire a lock manually (%1)").arg(acquire->shortcut().toString(QKeySequence::NativeText))
+            : refusal);
+}
+
+/// What is selected; else the lock of the details that no list has.
+QList<LockRecord> OperationControl::chosenLocks() const
+{
+    const std::optional<LockRecord> unlisted = m_details.unlisted();
+    return unlisted && !m_table.view()->hasLiveSelection() ? QList<LockRecord> { *unlisted }
+                                                           : m_table.view()->selectedLocks();
+}
+
+void OperationControl::showLoss(quint64 heldLock)
+{
+    const HeldLock* lock = m_held.find(heldLock);
+    if (!lock)
+        return;
+    const Error why = lock->error.value_or(makeError(ErrorKind::Expired));
+    m_context.notice.showMessage(Tone::Danger,
+        tr("You have lost the lock %1: %2").arg(displayText(lock->grant.key, longestLostKey), errorMessage(why)),
+        tr("Another client may now hold the lock. Stop any work that depends on it."));
+    m_context.pages.open(ActionId::ShowHoldings);
+    m_holdings->select(heldLock);
+}
+
+QWidget* OperationControl::makeAcquireDialog()
+{
+    Deployment* deployment = m_context.session.deployment();
+    if (!deployment)
+        return nullptr;
+    const WatchStatus& status = m_context.session.status();
+    const std::optional<LockRecord>& shown = m_details.lock();
+    const AcquireDialog::Start start { shown ? shown->key : QByteArray(), status.databases,
+        shown ? shown->database : status.database };
+    auto* dialog = new AcquireDialog(deployment, &m_held, start, m_context.window);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(&m_context.session, &Session::deploymentChanged, dialog, &QObject::deleteLater);
+    return dialog;
+}
+
+} // namespace lockscope

@@ -1,0 +1,418 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tab/pastcontrol.h"
+
+#include "base/bytetext.h"
+#include "base/durationtext.h"
+#include "common/locktext.h"
+#include "common/messagestrip.h"
+#include "common/session.h"
+#include "common/settings.h"
+#include "past/gototimedialog.h"
+#include "past/historypage.h"
+#include "past/pasttext.h"
+#include "past/recordingkeeper.h"
+#include "past/recordingsign.h"
+#include "tab/actionregistry.h"
+
+#include <QPushButton>
+#include <QTimer>
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+constexpr std::chrono::milliseconds shortestRefresh { 1000 };
+constexpr std::chrono::milliseconds longestRefresh { 60'000 };
+constexpr int restAfterReading = 20; // times as long as it took
+constexpr int longestName = 80;
+
+} // namespace
+
+PastControl::PastControl(
+    Session& session, const ActionRegistry& registry, Settings& settings, const Options& options, QWidget* window)
+    : QObject(window)
+    , m_session(session)
+    , m_auditFile(options.auditFile)
+    , m_window(window)
+    , m_unfold(registry.action(ActionId::ShowTimeline))
+    , m_keeper(new RecordingKeeper(session, settings, options.records, this))
+    , m_travel(new TimeTravel(this))
+    , m_reader(new HistoryReader(options.auditFile, this))
+    , m_timeline(new Timeline(window))
+    , m_strip(new MessageStrip(window))
+    , m_previousOverlap(m_strip->addButton(tr("Previous vi&olation")))
+    , m_nextOverlap(m_strip->addButton(tr("Ne&xt violation")))
+    , m_sign(new RecordingSign(*m_keeper, window))
+    , m_refresh(new QTimer(this))
+    , m_words(new QTimer(this))
+{
+    m_strip->setObjectName(QStringLiteral("pastStrip"));
+    for (QPushButton* button : { m_previousOverlap, m_nextOverlap }) {
+        button->setToolTip(tr("Show periods when an exclusive lock had several holders at once"));
+        button->hide();
+        connect(button, &QPushButton::clicked, this, [this, button] { goToOverlap(button == m_nextOverlap); });
+    }
+    for (const ActionId id : { ActionId::PreviousChange, ActionId::NextChange, ActionId::ShowPresent }) {
+        QAction* action = registry.action(id);
+        QPushButton* button = m_strip->addButton(actionTitle(action));
+        button->setToolTip(action->toolTip());
+        connect(button, &QPushButton::clicked, action, &QAction::trigger);
+        connect(action, &QAction::changed, button, [button, action, id] {
+            button->setEnabled(action->isEnabled());
+            // A file has no present, and the words need the room.
+            button->setHidden(id == ActionId::ShowPresent && !action->isEnabled());
+        });
+    }
+    wire(registry, settings);
+    follow();
+}
+
+void PastControl::wire(const ActionRegistry& registry, Settings& settings)
+{
+    connect(&m_session, &Session::deploymentChanged, this, &PastControl::follow);
+    connect(m_travel, &TimeTravel::arrived, this, &PastControl::show);
+    connect(m_travel, &TimeTravel::failed, this, [this](const Error& error) {
+        m_timeline->setMoment(m_session.past() ? std::optional(m_session.past()->atMs) : std::nullopt);
+        Q_EMIT failed(error);
+    });
+    connect(m_reader, &HistoryReader::arrived, this, &PastControl::takeHistory);
+    connect(m_reader, &HistoryReader::failed, this, &PastControl::tellNothingRead);
+    connect(m_timeline, &Timeline::momentWanted, this, &PastControl::go);
+    connect(m_timeline, &Timeline::presentWanted, this, &PastControl::goToPresent);
+    connect(m_timeline, &Timeline::timeEntryWanted, this, &PastControl::askForTime);
+    connect(m_timeline, &Timeline::lockWanted, this, &PastControl::lockWanted);
+    connect(m_unfold, &QAction::toggled, this, [this, &settings](bool unfolded) {
+        if (m_openedFile.isEmpty())
+            settings.setValue(Setting::ShowTimeline, unfolded);
+        m_timeline->setFolded(!unfolded);
+        if (unfolded)
+            m_timeline->setFocus(Qt::ShortcutFocusReason);
+        readHistory();
+    });
+    connect(m_timeline, &Timeline::foldWanted, this, [this](bool folded) { m_unfold->setChecked(!folded); });
+    m_unfold->setChecked(settings.value(Setting::ShowTimeline).toBool());
+    connect(registry.action(ActionId::PreviousChange), &QAction::triggered, this, [this] { goToChange(false); });
+    connect(registry.action(ActionId::NextChange), &QAction::triggered, this, [this] { goToChange(true); });
+    connect(registry.action(ActionId::GoToTime), &QAction::triggered, this, &PastControl::askForTime);
+    QAction* present = registry.action(ActionId::ShowPresent);
+    connect(present, &QAction::triggered, this, &PastControl::goToPresent);
+    connect(&m_session, &Session::statusChanged, present,
+        [this, present] { present->setEnabled(m_session.past() && m_openedFile.isEmpty()); });
+    m_refresh->setSingleShot(true);
+    connect(m_refresh, &QTimer::timeout, this, &PastControl::readHistory);
+    m_words->setInterval(std::chrono::seconds(1));
+    connect(m_words, &QTimer::timeout, this, &PastControl::showWords);
+}
+
+// Another server, or another file.
+void PastControl::follow()
+{
+    if (m_session.deployment() && !m_openedFile.isEmpty()) {
+        m_openedFile.clear();
+        Q_EMIT fileOpened(m_openedFile);
+    }
+    m_isLeaving = false;
+    m_wantedChange.reset();
+    m_overlap.reset();
+    m_history.reset();
+    const QString file = m_openedFile.isEmpty() ? m_keeper->file() : m_openedFile;
+    m_travel->setFile(file);
+    m_reader->setFile(file);
+    if (m_historyPage)
+        m_historyPage->setFile(file, !m_openedFile.isEmpty());
+    m_timeline->setHistory(nullptr);
+    m_timeline->setMoment(std::nullopt);
+    m_timeline->setLive(m_openedFile.isEmpty());
+    m_timeline->setEmptyText(file.isEmpty() ? tr("Connect to a server, or open a recording.") : tr("Reading…"));
+    if (m_session.past())
+        m_session.showMoment(std::nullopt);
+    showWords();
+    readHistory();
+}
+
+void PastControl::openFile(const QString& file)
+{
+    m_openedFile = file;
+    m_unfold->setChecked(true);
+    follow();
+    Q_EMIT fileOpened(file);
+}
+
+QWidget* PastControl::makeHistory()
+{
+    m_historyPage = new HistoryPage(m_auditFile, m_window);
+    m_historyPage->setFile(m_reader->file(), !m_openedFile.isEmpty());
+    m_historyPage->setLock(m_lock);
+    connect(m_historyPage, &HistoryPage::momentWanted, this, [this](qint64 ms, const LockName& lock) {
+        m_wantedLock = lock;
+        go(ms);
+    });
+    connect(m_historyPage, &HistoryPage::timeEntryWanted, this, &PastControl::askForTime);
+    connect(m_historyPage, &HistoryPage::preferencesWanted, sign(), &RecordingSign::preferencesWanted);
+    return m_historyPage;
+}
+
+void PastControl::showLockHistory()
+{
+    if (m_historyPage)
+        m_historyPage->showOnlyLock();
+}
+
+void PastControl::askForTime()
+{
+    if (m_reader->file().isEmpty())
+        return; // neither a server nor a recording
+    auto* dialog = new GoToTimeDialog(m_window);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &GoToTimeDialog::timeChosen, this, &PastControl::go);
+    dialog->open();
+}
+
+// Folded, the time line shows no more than where something is known.
+void PastControl::readHistory()
+{
+    m_refresh->stop();
+    if (m_reader->file().isEmpty())
+        return;
+    const bool isFolded = m_timeline->isFolded() && !m_wantedChange;
+    m_reader->follow(isFolded ? HistoryFollower::Wish::OnlyGaps : HistoryFollower::Wish::All);
+}
+
+void PastControl::takeHistory(const SharedHistory& history, HistoryFollower::Wish wish)
+{
+    const bool isFirst = !m_history;
+    m_history = history;
+    if (m_overlap && *m_overlap >= history->overlaps.size())
+        m_overlap.reset(); // the file was replaced
+    m_isWhole = wish == HistoryFollower::Wish::All;
+    m_timeline->setHistory(history);
+    if (isFirst && m_openedFile.isEmpty())
+        m_timeline->showLatest();
+    m_timeline->setEmptyText(
+        history->firstMs == 0 ? tr("Nothing has been recorded yet.") : tr("This recording contains no holds."));
+    m_nextOverlap->setHidden(history->overlaps.empty());
+    m_previousOverlap->setHidden(history->overlaps.size() < 2);
+    if (isFirst && !m_openedFile.isEmpty()) {
+        m_timeline->showAll();
+        if (history->overlaps.empty())
+            goToPresent();
+        else
+            goToOverlap(true); // what somebody opens it for
+    }
+    if (m_isWhole && m_wantedChange)
+        goToChange(*std::exchange(m_wantedChange, std::nullopt));
+    const Milliseconds rest = m_reader->lastTook() * restAfterReading * (m_timeline->isFolded() ? 10 : 1);
+    if (m_openedFile.isEmpty())
+        m_refresh->start(
+            std::clamp(rest, m_timeline->isFolded() ? 10 * shortestRefresh : shortestRefresh, longestRefresh));
+}
+
+void PastControl::tellNothingRead(const Error& error)
+{
+    const bool isWanted = m_keeper->isWantedHere() && m_keeper->isWantedAtAll();
+    m_timeline->setEmptyText(isWanted || !m_openedFile.isEmpty()
+            ? tr("Nothing has been recorded yet.")
+            : tr("This connection is not being recorded. Click the recording indicator in the status bar to start."));
+    if (!m_openedFile.isEmpty())
+        Q_EMIT failed(error);
+    else
+        m_refresh->start(shortestRefresh * 5);
+}
+
+void PastControl::go(qint64 atMs)
+{
+    m_isLeaving = false;
+    m_timeline->setMoment(atMs);
+    m_travel->go(atMs);
+}
+
+void PastControl::goToPresent()
+{
+    if (!m_openedFile.isEmpty()) {
+        if (m_history && m_history->lastMs > 0)
+            go(m_history->lastMs);
+        return;
+    }
+    m_travel->forget();
+    m_timeline->setMoment(std::nullopt);
+    m_isLeaving = m_session.past().has_value();
+    if (m_isLeaving && m_session.deployment())
+        m_session.deployment()->tellAll();
+}
+
+bool PastControl::holdsBack(const LockDelta& delta)
+{
+    if (m_isLeaving && delta.reset) {
+        m_isLeaving = false;
+        m_session.showMoment(std::nullopt);
+        showWords();
+    }
+    return m_session.past().has_value();
+}
+
+void PastControl::show(const PastLocks& past)
+{
+    if (m_isLeaving)
+        return;
+    WatchStatus status = past.snapshot.status;
+    status.link = past.gap && past.snapshot.locks.empty() ? LinkState::Ready : status.link;
+    m_omitted = past.filters.isEmpty() ? QString() : filterSentence(past.filters.last());
+    m_session.showMoment(PastMoment { past.snapshot.takenAtMs, status, past.gap });
+    LockDelta all;
+    all.reset = true;
+    all.changed = past.snapshot.locks;
+    all.status = status;
+    Q_EMIT momentRead(std::move(all));
+    if (const std::optional<LockName> wanted = std::exchange(m_wantedLock, std::nullopt)) {
+        const auto found = std::ranges::find_if(past.snapshot.locks, [&wanted](const SharedLock& lock) {
+            return lock->key == wanted->key && lock->database == wanted->database;
+        });
+        if (found != past.snapshot.locks.end())
+            Q_EMIT lockReached((*found)->id);
+    }
+    showWords();
+}
+
+void PastControl::showWords()
+{
+    const std::optional<PastMoment>& past = m_session.past();
+    if (!past) {
+        m_words->stop();
+        return m_strip->clear();
+    }
+    if (!m_words->isActive())
+        m_words->start();
+    const Milliseconds ago(SystemClock::instance().wallNow().toMSecsSinceEpoch() - past->atMs);
+    if (const std::optional<size_t> shown = shownOverlap()) {
+        const HoldOverlap& overlap = m_history->overlaps[*shown];
+        return m_strip->showMessage(Tone::Danger,
+            tr("Violated: %1").arg(displayText(m_history->locks[overlap.lock].key, longestName)),
+            overlapSentence(*m_history, overlap));
+    }
+    const QString calm = m_openedFile.isEmpty()
+        ? tr("History is read-only. Lockscope keeps watching the server in the background.")
+        : tr("This is a recording, so locks cannot be changed.");
+    m_strip->showMessage(Tone::Warning, tr("History: %1, %2 ago.").arg(wallTimeText(past->atMs), durationText(ago)),
+        past->gap                 ? gapSentence(*past->gap)
+            : m_omitted.isEmpty() ? calm
+                                  : m_omitted);
+}
+
+void PastControl::setLock(const std::optional<LockName>& lock)
+{
+    m_lock = lock;
+    // Whoever selects another lock asks about that one; on the way to a violation nobody has selected anything.
+    if (lock && !m_wantedLock && m_overlap && !isOf(m_history->overlaps[*m_overlap], *lock) && overlapNow(lock))
+        m_overlap.reset();
+    if (m_session.past())
+        showWords();
+    m_timeline->setSelected(lock);
+    if (m_historyPage)
+        m_historyPage->setLock(lock);
+}
+
+// The picture may be older than the last change.
+void PastControl::goToChange(bool next)
+{
+    if (!m_history || !m_isWhole) {
+        m_wantedChange = next;
+        return readHistory();
+    }
+    const qint64 shownMs = m_session.past() ? m_session.past()->atMs : m_session.clock().wallNow().toMSecsSinceEpoch();
+    const bool isAtChange = m_change && m_change->shownMs == shownMs;
+    const std::optional<qint64> at = changeBeside(isAtChange ? m_change->atMs : shownMs, next);
+    if (!at)
+        return next ? goToPresent() : void();
+    m_change = settled(*at);
+    go(m_change->shownMs);
+}
+
+void PastControl::goToOverlap(bool next)
+{
+    if (!m_history || m_history->overlaps.empty())
+        return;
+    const std::vector<HoldOverlap>& all = m_history->overlaps;
+    if (!m_session.past()) {
+        // The table shows the end of a millisecond: at first one that is longer.
+        const auto longer
+            = std::find_if(all.begin(), all.end(), [](const HoldOverlap& one) { return one.untilMs > one.fromMs; });
+        return goTo(longer == all.end() ? 0 : size_t(longer - all.begin()));
+    }
+    // Many may begin in one millisecond: from one of them the way leads by their order, not by the time.
+    const qint64 shownMs = m_session.past()->atMs;
+    const std::optional<size_t> shown = shownOverlap();
+    const bool isAtOne = shown && all[*shown].fromMs == shownMs;
+    const auto notBefore = std::lower_bound(
+        all.begin(), all.end(), shownMs, [](const HoldOverlap& one, qint64 ms) { return one.fromMs < ms; });
+    const size_t here = isAtOne ? *shown : size_t(notBefore - all.begin());
+    goTo((next ? here + (isAtOne ? 1 : 0) : here + all.size() - 1) % all.size());
+}
+
+void PastControl::goTo(size_t overlap)
+{
+    m_overlap = overlap;
+    const HoldOverlap& to = m_history->overlaps[overlap];
+    const RecordedName& lock = m_history->locks[to.lock];
+    m_wantedLock = LockName { lock.key, lock.database };
+    go(to.fromMs);
+}
+
+bool PastControl::isOf(const HoldOverlap& overlap, const LockName& lock) const
+{
+    const RecordedName& name = m_history->locks[overlap.lock];
+    return name.key == lock.key && name.database == lock.database;
+}
+
+std::optional<size_t> PastControl::shownOverlap() const
+{
+    if (!m_history || !m_session.past())
+        return std::nullopt;
+    const std::vector<HoldOverlap>& all = m_history->overlaps;
+    if (m_overlap && all[*m_overlap].fromMs == m_session.past()->atMs)
+        return m_overlap;
+    const std::optional<size_t> own = m_lock ? overlapNow(m_lock) : std::nullopt;
+    return own ? own : overlapNow(std::nullopt);
+}
+
+std::optional<size_t> PastControl::overlapNow(const std::optional<LockName>& lock) const
+{
+    if (!m_history || !m_session.past())
+        return std::nullopt;
+    const qint64 shownMs = m_session.past()->atMs;
+    // The last that has begun: an earlier one may go on meanwhile.
+    std::optional<size_t> last;
+    for (size_t i = 0; i < m_history->overlaps.size(); ++i) {
+        const HoldOverlap& one = m_history->overlaps[i];
+        if (one.fromMs <= shownMs && shownMs <= one.untilMs && (!lock || isOf(one, *lock)))
+            last = i;
+    }
+    return last;
+}
+
+PastControl::Change PastControl::settled(qint64 atMs) const
+{
+    const qint64 nextMs = changeBeside(atMs, true).value_or(atMs + settlingMs + 1);
+    return { atMs, std::max(atMs, std::min(atMs + settlingMs, nextMs - 1)) };
+}
+
+std::optional<qint64> PastControl::changeBeside(qint64 atMs, bool next) const
+{
+    std::optional<qint64> nearest;
+    const auto consider = [&](qint64 ms) {
+        if (next ? ms > atMs && (!nearest || ms < *nearest) : ms < atMs && (!nearest || ms > *nearest))
+            nearest = ms;
+    };
+    for (const HeldInterval& held : m_history->intervals) {
+        const RecordedName& name = m_history->locks[held.lock];
+        if (m_lock && (name.key != m_lock->key || name.database != m_lock->database))
+            continue;
+        consider(held.fromMs);
+        if (held.ended != HoldEnd::StillHeld)
+            consider(held.untilMs);
+    }
+    return nearest;
+}
+
+} // namespace lockscope

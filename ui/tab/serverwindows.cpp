@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tab/serverwindows.h"
+
+#include "audit/auditwindow.h"
+#include "common/session.h"
+#include "connections/connector.h"
+#include "discovery/findlocksdialog.h"
+#include "doctor/doctorpage.h"
+#include "server/serverpage.h"
+#include "stresslab/stresslabwindow.h"
+#include "tab/pagelist.h"
+
+#include <QDateTime>
+
+namespace lockscope {
+
+ServerWindows::ServerWindows(const WindowContext& context, Connector& connector)
+    : QObject(context.window)
+    , m_context(context)
+    , m_connector(connector)
+{
+    PageList& pages = context.pages;
+    pages.addPage(
+        ActionId::ShowServer, [this] { return new ServerPage(m_context.session, m_rates, m_context.window); });
+    pages.addPage(ActionId::ShowDoctor, [this] { return new DoctorPage(m_context.session, m_context.window); });
+    pages.addWindow(ActionId::FindLocks, [this] { return makeFindDialog(); });
+    pages.addPage(ActionId::ShowStressLab, [this] { return makeStressLab(); });
+    pages.addPage(ActionId::ShowAudit, [this] { return makeAuditWindow(); });
+    connect(&context.session, &Session::deploymentChanged, this, [this] { m_rates.clear(); });
+    connect(&context.session, &Session::statusChanged, this, &ServerWindows::followStatus);
+}
+
+void ServerWindows::followStatus()
+{
+    const WatchStatus& status = m_context.session.status();
+    m_rates.note(status, QDateTime::currentMSecsSinceEpoch());
+    m_context.registry.action(ActionId::FindLocks)
+        ->setEnabled(status.link == LinkState::Ready && !m_context.session.past());
+}
+
+QWidget* ServerWindows::makeFindDialog()
+{
+    if (!m_context.session.deployment())
+        return nullptr;
+    auto* dialog = new FindLocksDialog(m_context.session.deployment(), m_context.window);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &FindLocksDialog::watchRequested, &m_connector, &Connector::watchOnly);
+    connect(&m_context.session, &Session::deploymentChanged, dialog, &QObject::deleteLater);
+    return dialog;
+}
+
+QWidget* ServerWindows::makeStressLab()
+{
+    auto* lab = new StressLabWindow(m_context.settings, m_context.window);
+    const auto tell = [this, lab] {
+        const ConnectionChoice& choice = m_connector.choice();
+        LabConnection connection;
+        if (const Deployment* deployment = m_context.session.deployment()) {
+            connection.servers = choice.masters();
+            connection.title = deployment->title();
+        }
+        connection.production = choice.environment == Environment::Production;
+        connection.readOnly = choice.readOnly;
+        lab->setConnection(connection);
+    };
+    connect(&m_context.session, &Session::deploymentChanged, lab, tell);
+    connect(lab, &StressLabWindow::recordingWanted, this, &ServerWindows::recordingRequested);
+    tell();
+    return lab;
+}
+
+QWidget* ServerWindows::makeAuditWindow()
+{
+    auto* audit = new AuditWindow(m_context.session, m_context.auditFile, m_context.window);
+    const auto tell = [this, audit] { audit->setServers(m_connector.choice().masters()); };
+    connect(&m_context.session, &Session::deploymentChanged, audit, tell);
+    tell();
+    return audit;
+}
+
+} // namespace lockscope

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "server/ratehistory.h"
+#include "tab/windowcontext.h"
+
+class QWidget;
+
+namespace lockscope {
+
+class Connector;
+
+/// The pages and dialogs about the server and not about one lock: its figures, the doctor, the search for locks, the
+/// stress lab, and the log of what was done. Each is made when it is wanted. GUI thread.
+class ServerWindows final : public QObject {
+    Q_OBJECT
+public:
+    /// Both outlive it.
+    ServerWindows(const WindowContext& context, Connector& connector);
+
+Q_SIGNALS:
+    void recordingRequested(const QString& file); ///< in a new tab
+
+private:
+    void followStatus();
+    [[nodiscard]] QWidget* makeFindDialog();
+    [[nodiscard]] QWidget* makeStressLab();
+    [[nodiscard]] QWidget* makeAuditWindow();
+
+    const WindowContext m_context;
+    Connector& m_connector;
+    RateHistory m_rates; // kept while nobody looks
+};
+
+} // namespace lockscope

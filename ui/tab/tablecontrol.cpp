@@ -1,0 +1,318 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tab/tablecontrol.h"
+
+#include "base/bytetext.h"
+#include "common/messagestrip.h"
+#include "common/motion.h"
+#include "common/presentation.h"
+#include "common/session.h"
+#include "common/settings.h"
+#include "locktable/filterbar.h"
+#include "locktable/groupspanel.h"
+#include "locktable/locktablemodel.h"
+#include "locktable/locktableview.h"
+#include "locktable/recentchangepaint.h"
+#include "locktable/unknownagecounter.h"
+#include "locktable/viewsmenu.h"
+#include "tab/emptytext.h"
+#include "table/filtersyntax.h"
+#include "table/filterterms.h"
+
+#include <QBoxLayout>
+#include <QMenu>
+#include <QScrollBar>
+#include <QToolButton>
+
+#include <algorithm>
+#include <array>
+
+namespace lockscope {
+
+namespace {
+
+constexpr int longestMissingKey = 120;
+/// What leads on from an empty table.
+constexpr std::array offeredActions { ActionId::FindLocks, ActionId::Connect, ActionId::Connections,
+    ActionId::TrySandbox };
+
+} // namespace
+
+TableControl::TableControl(const WindowContext& context)
+    : QObject(context.window)
+    , m_context(context)
+    , m_session(context.session)
+    , m_savedViews(context.settings)
+    , m_model(new LockTableModel(m_session.clock(), this))
+    , m_view(new LockTableView(m_model, context.window))
+    , m_filterBar(new FilterBar(m_view, context.window))
+    , m_groups(new GroupsPanel(m_model, context.window))
+    , m_viewsMenu(new ViewsMenu(m_savedViews, context.registry.action(ActionId::SaveView), context.window))
+    , m_markMenu(new QMenu(tr("&Mark as"), context.window))
+{
+    m_view->setAccessibleName(tr("Locks"));
+    buildOffers();
+    wireFilter();
+    wireViews();
+    wireLooks();
+    fillMarkMenu();
+    connect(&m_session, &Session::deploymentChanged, this, [this] {
+        m_view->setPaused(false);
+        LockDelta nothing;
+        nothing.reset = true;
+        m_model->apply(std::move(nothing));
+        if (m_session.deployment()) {
+            m_session.deployment()->showPossible(m_filterBar->showsPossible());
+            m_session.deployment()->lookFor(LockFilter::parse(m_filterBar->text()).soughtKeys());
+        }
+    });
+    connect(&m_session, &Session::statusChanged, this, &TableControl::refresh);
+    refresh();
+}
+
+// In the lower part of the table, below what the table itself says while it is empty.
+void TableControl::buildOffers()
+{
+    auto* row = new QHBoxLayout;
+    row->addStretch();
+    for (const ActionId id : offeredActions) {
+        auto* button = new QToolButton(m_view->viewport());
+        button->setDefaultAction(m_context.registry.action(id));
+        button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+        button->setFocusPolicy(Qt::TabFocus);
+        button->hide();
+        row->addWidget(button);
+        m_offers += button;
+    }
+    row->addStretch();
+    auto* layout = new QVBoxLayout(m_view->viewport());
+    layout->addStretch(3);
+    layout->addLayout(row);
+    layout->addStretch(1);
+}
+
+void TableControl::wireFilter()
+{
+    auto* unknownAges = new UnknownAgeCounter(*m_model, m_model);
+    connect(m_filterBar, &FilterBar::filterChanged, unknownAges, &UnknownAgeCounter::setFilter);
+    connect(unknownAges, &UnknownAgeCounter::counted, m_filterBar, &FilterBar::setUnknownAges);
+    connect(m_filterBar, &FilterBar::filterChanged, m_model, &LockTableModel::setFilter);
+    connect(m_filterBar, &FilterBar::filterChanged, this, [this](const LockFilter& filter) {
+        if (m_session.deployment())
+            m_session.deployment()->lookFor(filter.soughtKeys());
+        m_isNewFilter = !filter.isEmpty();
+        selectFirstMatch(); // unless a worker has to arrange the rows first
+        refresh();
+    });
+    connect(m_model, &LockTableModel::structureChanged, this, &TableControl::selectFirstMatch);
+    connect(m_model, &LockTableModel::countsChanged, this, &TableControl::refresh);
+    connect(m_model, &LockTableModel::structureChanged, this, &TableControl::refresh);
+    connect(m_model, &LockTableModel::arrangingChanged, this, [this](bool arranging) {
+        m_filterBar->setArranging(arranging);
+        showEmptyText();
+    });
+    connect(m_filterBar, &FilterBar::possibleToggled, this, [this](bool shown) {
+        if (m_session.deployment())
+            m_session.deployment()->showPossible(shown);
+        showCounts();
+    });
+    connect(m_groups, &GroupsPanel::groupChosen, this, &TableControl::putIntoFilter);
+    connect(m_filterBar, &FilterBar::filterChanged, this, [this] {
+        if (m_groupWord.isEmpty() || filterTermTexts(m_filterBar->text()).contains(m_groupWord))
+            return;
+        m_groupWord.clear();
+        m_groups->clearChoice();
+    });
+    connect(m_view, &LockTableView::briefActivated, this, [this](const QByteArray& pattern) {
+        m_filterBar->setText(keyPatternTerm(pattern));
+        m_filterBar->focusSearch(); // Escape leads back
+    });
+    connect(m_context.registry.action(ActionId::Filter), &QAction::triggered, m_filterBar, &FilterBar::focusSearch);
+    connect(m_context.registry.action(ActionId::FocusTable), &QAction::triggered, m_view,
+        [this] { m_view->setFocus(Qt::ShortcutFocusReason); });
+}
+
+/// The details must not show a lock that the filter has just hidden: whoever types one key wants to read of that.
+void TableControl::selectFirstMatch()
+{
+    if (m_model->isArranging() || !std::exchange(m_isNewFilter, false) || !m_filterBar->focusProxy()->hasFocus())
+        return;
+    const LockRecord* first = m_model->recordAt(0);
+    if (first && !m_model->isGhost(0) && m_model->rowOf(m_view->currentLock()) < 0)
+        m_view->selectLock(first->id);
+}
+
+void TableControl::wireViews()
+{
+    m_filterBar->setViewsMenu(m_viewsMenu);
+    connect(m_viewsMenu, &ViewsMenu::viewChosen, this, &TableControl::applyView);
+    connect(m_context.registry.action(ActionId::SaveView), &QAction::triggered, this, [this] {
+        m_viewsMenu->askToSave({ {}, m_filterBar->text(), m_view->saveLayout(), false });
+    });
+    connect(
+        m_context.registry.action(ActionId::OpenViews), &QAction::triggered, m_filterBar, &FilterBar::openViewsMenu);
+    connect(m_context.registry.action(ActionId::ChooseColumns), &QAction::triggered, this,
+        [this] { m_view->columnMenu()->popup(m_view->mapToGlobal(QPoint(0, m_view->height() / 8))); });
+    connect(&m_savedViews, &SavedViews::notKept, this, [this](const Error& error) {
+        m_context.notice.showMessage(Tone::Danger, tr("The change to your views was not saved."), error.detail);
+    });
+}
+
+// What the operator wants to see, remembered.
+void TableControl::wireLooks()
+{
+    const auto bind = [this](ActionId id, Setting setting, bool whenSet, const std::function<void(bool)>& use) {
+        QAction* action = m_context.registry.action(id);
+        action->setChecked(m_context.settings.value(setting).toBool() == whenSet);
+        use(action->isChecked());
+        connect(action, &QAction::toggled, this, [this, setting, whenSet, use](bool on) {
+            m_context.settings.setValue(setting, on == whenSet);
+            use(on);
+        });
+    };
+    bind(ActionId::ShowEnded, Setting::HideEnded, false,
+        [this](bool shown) { m_model->setGhostTime(shown ? endedRowTime : Milliseconds(0)); });
+    bind(ActionId::FoldBrief, Setting::ShowBrief, false, [this](bool fold) { m_model->foldBrief(fold); });
+    bind(ActionId::ReduceMotion, Setting::ReducedMotion, true, setMotionReduced);
+    connect(m_view, &LockTableView::selectionRefused, this, [this](int limit) {
+        m_context.notice.showMessage(Tone::Info, tr("At most %Ln locks can be selected at a time.", nullptr, limit),
+            tr("Narrow the list with the filter first."));
+    });
+    connect(&Presentation::instance(), &Presentation::changed, this, [this] {
+        // Who holds what may stand in the filter as well.
+        if (Presentation::isOn()
+            && std::ranges::any_of(parseFilterClauses(m_filterBar->text()),
+                [](const FilterClause& clause) { return clause.field == FilterField::Holder; }))
+            m_filterBar->setText({});
+    });
+    QAction* pause = m_context.registry.action(ActionId::PauseTable);
+    connect(pause, &QAction::toggled, m_view, &LockTableView::setPaused);
+    connect(m_view, &LockTableView::pausedChanged, pause, &QAction::setChecked);
+}
+
+void TableControl::applyView(const SavedView& view)
+{
+    if (!view.layout.isEmpty())
+        m_view->restoreLayout(view.layout);
+    if (view.rankBy)
+        m_view->rankBy(*view.rankBy);
+    m_filterBar->setText(upgradedFilter(view.filter));
+}
+
+// The word takes the place of the one before it; what else was typed stays.
+void TableControl::putIntoFilter(const QString& groupWord)
+{
+    QStringList words = filterTermTexts(m_filterBar->text());
+    if (!m_groupWord.isEmpty())
+        words.removeAll(m_groupWord);
+    words.removeAll(groupWord);
+    words.append(groupWord);
+    m_groupWord = groupWord;
+    m_filterBar->setText(words.join(QLatin1Char(' ')));
+}
+
+// The rest of the filter would hide some of the holder's locks, so the term replaces it.
+void TableControl::showAllOf(const LockRecord& holder)
+{
+    m_groupWord = exactHolderTerm(holder.extras->owner.isEmpty() ? holder.token : holder.extras->owner.toUtf8());
+    m_filterBar->setText(m_groupWord);
+}
+
+void TableControl::showOwner(const QString& owner, bool isPart)
+{
+    m_groupWord = isPart ? holderPartTerm(owner.toUtf8()) : exactHolderTerm(owner.toUtf8());
+    m_filterBar->setText(m_groupWord);
+}
+
+void TableControl::apply(LockDelta&& delta)
+{
+    const bool isReset = delta.reset;
+    QScrollBar* bar = m_view->verticalScrollBar();
+    const int scrolled = bar->value();
+    m_model->apply(std::move(delta));
+    if (isReset)
+        bar->setValue(scrolled);
+}
+
+bool TableControl::select(const QByteArray& key, qint32 database, std::optional<quint16> node)
+{
+    for (int row = 0; const LockRecord* record = m_model->recordAt(row); ++row) {
+        if (record->key == key && record->database == database && (!node || record->node == *node)) {
+            m_view->selectLock(record->id);
+            return true;
+        }
+    }
+    return false;
+}
+
+void TableControl::tellMissing(const QByteArray& key) const
+{
+    m_context.notice.showMessage(Tone::Info, tr("%1 is not in the table.").arg(displayText(key, longestMissingKey)),
+        tr("The lock was released, has expired, or is hidden by the filter."));
+}
+
+void TableControl::fillMarkMenu()
+{
+    const auto add = [this](const QString& text, std::optional<KeyMark> mark) {
+        connect(m_markMenu->addAction(text), &QAction::triggered, this, [this, mark] { markSelected(mark); });
+    };
+    add(tr("A &lock"), KeyMark::Lock);
+    add(tr("&Not a lock"), KeyMark::None);
+    add(tr("&Remove mark"), std::nullopt);
+    connect(&m_session, &Session::momentChanged, m_markMenu, [this] { m_markMenu->setEnabled(!m_session.past()); });
+}
+
+void TableControl::markSelected(std::optional<KeyMark> mark) const
+{
+    const QList<LockRecord> selected = m_view->selectedLocks();
+    for (const LockRecord& record : selected) {
+        if (!m_session.deployment())
+            break;
+        if (const Status kept = m_session.deployment()->markKey(record.database, record.key, mark); !kept)
+            return m_context.notice.showError(kept.error());
+    }
+    if (mark == KeyMark::None)
+        m_context.notice.showMessage(Tone::Neutral,
+            tr("%Ln keys are no longer treated as locks. To undo this, choose Mark as › Remove mark.", nullptr,
+                int(selected.size())));
+}
+
+void TableControl::refresh()
+{
+    m_view->setColumnWanted(LockColumn::Database, m_session.shownStatus().databases.size() > 1);
+    showCounts();
+    showEmptyText();
+}
+
+void TableControl::showCounts()
+{
+    const WatchStatus& status = m_session.shownStatus();
+    FilterBar::Picture picture = status.tellsAll() ? FilterBar::Picture::Whole : FilterBar::Picture::Partial;
+    if (!status.completeness.complete && status.link == LinkState::Ready)
+        picture = FilterBar::Picture::Scanning;
+    m_filterBar->setPossible(status.possible);
+    m_filterBar->setStuck(m_model->stuckCount());
+    m_filterBar->setCounts(m_model->liveRowCount(), m_model->totalCount(), picture);
+}
+
+void TableControl::showEmptyText()
+{
+    const WatchStatus& status = m_session.shownStatus();
+    EmptyReason reason = EmptyReason::NoLocks;
+    if (m_model->totalCount() > 0 && m_model->isArranging())
+        reason = EmptyReason::Arranging;
+    else if (m_model->totalCount() > 0 && !m_filterBar->text().trimmed().isEmpty())
+        reason = EmptyReason::Filtered;
+    const bool isSandbox = m_session.deployment() && m_session.deployment()->isSandbox();
+    const bool isPast = m_session.past() && reason == EmptyReason::NoLocks;
+    const EmptyText text = isPast ? emptyPastText(*m_session.past()) : emptyText(status, reason, isSandbox, m_user);
+    m_view->setEmptyText(text.title, text.detail);
+    const bool isEmpty = m_model->totalCount() == 0 && !m_session.past();
+    const bool isReached = status.link == LinkState::Ready;
+    const bool isNowhere = status.link == LinkState::Closed || (status.link == LinkState::Lost && !status.wasReached());
+    m_offers[0]->setVisible(isEmpty && isReached && status.completeness.complete);
+    m_offers[1]->setVisible(isEmpty && isNowhere);
+    m_offers[2]->setVisible(isEmpty && isNowhere && m_context.registry.action(ActionId::Connections)->isEnabled());
+    m_offers[3]->setVisible(isEmpty && isNowhere);
+}
+
+} // namespace lockscope

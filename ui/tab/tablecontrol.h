@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "locks/keymarks.h"
+#include "locktable/savedviews.h"
+#include "tab/windowcontext.h"
+
+class QMenu;
+class QToolButton;
+
+namespace lockscope {
+
+class FilterBar;
+class GroupsPanel;
+class LockTableModel;
+class LockTableView;
+struct LockDelta;
+struct LockRecord;
+class ViewsMenu;
+
+/// What the table shows, and what it says while it is empty: joins table, filter, saved views and groups to the
+/// operator's actions. GUI thread.
+class TableControl final : public QObject {
+    Q_OBJECT
+public:
+    explicit TableControl(const WindowContext& context);
+
+    // Widgets for the window to place.
+    [[nodiscard]] LockTableView* view() const { return m_view; }
+    [[nodiscard]] FilterBar* filterBar() const { return m_filterBar; }
+    [[nodiscard]] GroupsPanel* groups() const { return m_groups; }
+    [[nodiscard]] ViewsMenu* viewsMenu() const { return m_viewsMenu; }
+    [[nodiscard]] QMenu* markMenu() const { return m_markMenu; } ///< what an operator says of the selected keys
+    [[nodiscard]] LockTableModel* model() const { return m_model; }
+
+    /// Shows what has changed. Where all is told anew, the table stays where it was scrolled to.
+    void apply(LockDelta&& delta);
+    /// Selects the row of this lock; false where it has none.
+    bool select(const QByteArray& key, qint32 database, std::optional<quint16> node = {});
+    /// Says that no row has this key.
+    void tellMissing(const QByteArray& key) const;
+    void showAllOf(const LockRecord& holder);
+    void showOwner(const QString& owner, bool isPart); ///< all that it has, or all whose owner has that in it
+    /// The account of the connection; empty for the default one.
+    void setUser(const QString& user) { m_user = user; }
+
+private:
+    void buildOffers();
+    void wireFilter();
+    void wireViews();
+    void wireLooks();
+    void fillMarkMenu();
+    void markSelected(std::optional<KeyMark> mark) const;
+    void applyView(const SavedView& view);
+    void putIntoFilter(const QString& groupWord);
+    void selectFirstMatch();
+    void refresh();
+    void showCounts();
+    void showEmptyText();
+
+    const WindowContext m_context;
+    const Session& m_session;
+    SavedViews m_savedViews;
+    LockTableModel* m_model;
+    LockTableView* m_view;
+    FilterBar* m_filterBar;
+    GroupsPanel* m_groups;
+    ViewsMenu* m_viewsMenu;
+    QMenu* m_markMenu;
+    QList<QToolButton*> m_offers; // in the empty table, by offeredActions
+    QString m_groupWord; // that the groups have put into the filter
+    QString m_user;
+    bool m_isNewFilter = false; // and its rows are not there yet
+};
+
+} // namespace lockscope

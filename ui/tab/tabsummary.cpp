@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tab/tabsummary.h"
+
+#include "common/presentation.h"
+#include "common/session.h"
+#include "connections/connectionchoice.h"
+#include "connections/savedconnections.h"
+#include "deployment/alertwatch.h"
+#include "locktable/locktablemodel.h"
+
+#include <QCoreApplication>
+#include <QFileInfo>
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+struct TabSummaryText {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::TabSummaryText)
+};
+
+/// A slow link is not a silent server.
+constexpr auto tabSilence = std::chrono::seconds(2);
+
+TabHealth healthOfTab(const WatchStatus& status)
+{
+    switch (status.link) {
+    case LinkState::Connecting:
+        return TabHealth::Connecting;
+    case LinkState::Lost:
+        return TabHealth::Unreachable;
+    case LinkState::Closed:
+        return status.error ? TabHealth::Failed : TabHealth::Disconnected;
+    case LinkState::Ready:
+        break;
+    }
+    if (status.silentSince && SystemClock::instance().now() - *status.silentSince >= tabSilence)
+        return TabHealth::Silent;
+    if ((status.memberCount() > 1 && status.membersUp() < status.memberCount()) || status.hidingTrouble())
+        return TabHealth::Partial;
+    if (status.tellsAll())
+        return TabHealth::Live;
+    return status.completeness.complete || status.error ? TabHealth::Partial : TabHealth::Scanning;
+}
+
+QString nameOfTab(const ConnectionChoice& choice)
+{
+    if (!choice.savedName.isEmpty())
+        return presentable(cleanLine(choice.savedName));
+    if (choice.spec.topology == Topology::Sandbox)
+        return TabSummaryText::tr("Demo");
+    if (choice.spec.endpoints.isEmpty())
+        return TabSummaryText::tr("New tab");
+    QString name
+        = choice.spec.topology == Topology::Sentinel ? choice.spec.sentinelMaster : choice.spec.endpoint().text();
+    if (choice.spec.database != 0)
+        name += QStringLiteral("/%1").arg(choice.spec.database);
+    if (!choice.furtherMasters.isEmpty())
+        name += QStringLiteral(" +%1").arg(choice.furtherMasters.size());
+    return presentable(cleanLine(name));
+}
+
+} // namespace
+
+TabSummary summarizeTab(const Session& session, const ConnectionChoice& choice, const QString& recording,
+    const LockTableModel& model, const AlertWatch& alerts)
+{
+    TabSummary summary;
+    if (!recording.isEmpty()) {
+        summary.name = cleanLine(QFileInfo(recording).fileName());
+        summary.address = cleanLine(recording);
+        summary.health = TabHealth::Recording;
+        return summary;
+    }
+    const Deployment* deployment = session.deployment();
+    summary.name = nameOfTab(choice);
+    summary.address = deployment ? presentable(deployment->title()) : QString();
+    summary.environment = choice.environment;
+    summary.health = healthOfTab(session.status());
+    const bool isLive = summary.health == TabHealth::Live;
+    const bool isPartial = summary.health == TabHealth::Scanning || summary.health == TabHealth::Partial;
+    // The model holds the past while the tab shows it, and 0 is no useful lower bound.
+    const auto known = [isLive](qsizetype count) { return isLive || count > 0 ? std::optional(count) : std::nullopt; };
+    if ((isLive || isPartial) && !session.past()) {
+        summary.locks = known(model.totalCount());
+        summary.stuck = known(model.stuckCount());
+    }
+    if (alerts.firingCount() > 0 || (isLive && !alerts.isBlind()))
+        summary.alerts = alerts.firingCount();
+    summary.hasCriticalAlert = std::ranges::any_of(alerts.notices(), [](const Notice& notice) {
+        return notice.state == NoticeState::Firing && !notice.silenced && notice.severity == AlertSeverity::Critical;
+    });
+    return summary;
+}
+
+HealthLook healthLook(TabHealth health)
+{
+    switch (health) {
+    case TabHealth::Recording:
+        return { TabSummaryText::tr("Recording file"), QStringLiteral("recording"), Tone::Neutral };
+    case TabHealth::Connecting:
+        return { TabSummaryText::tr("Connecting"), QStringLiteral("link-connecting"), Tone::Info };
+    case TabHealth::Scanning:
+        return { TabSummaryText::tr("Scanning"), QStringLiteral("state-due"), Tone::Info };
+    case TabHealth::Live:
+        return { TabSummaryText::tr("Live"), QStringLiteral("link-ready"), Tone::Positive };
+    case TabHealth::Partial:
+        return { TabSummaryText::tr("Incomplete"), QStringLiteral("warning"), Tone::Warning };
+    case TabHealth::Silent:
+        return { TabSummaryText::tr("Not responding"), QStringLiteral("state-stale"), Tone::Warning };
+    case TabHealth::Unreachable:
+        return { TabSummaryText::tr("Unreachable"), QStringLiteral("link-lost"), Tone::Danger };
+    case TabHealth::Failed:
+        return { TabSummaryText::tr("Connection failed"), QStringLiteral("danger"), Tone::Danger };
+    case TabHealth::Disconnected:
+        break;
+    }
+    return { TabSummaryText::tr("Not connected"), QStringLiteral("link-closed"), Tone::Neutral };
+}
+
+} // namespace lockscope

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tab/tracecontrol.h"
+
+#include "common/session.h"
+#include "common/sessiontrace.h"
+#include "lockdetails/lockdetailspanel.h"
+#include "locktable/locktablemodel.h"
+#include "locktable/locktableview.h"
+#include "tab/pagelist.h"
+#include "tab/tablecontrol.h"
+#include "trace/tracepage.h"
+
+namespace lockscope {
+
+TraceControl::TraceControl(const WindowContext& context, TableControl& table, const LockDetailsPanel& details)
+    : QObject(context.window)
+    , m_context(context)
+    , m_table(table)
+    , m_details(details)
+    , m_tip(context.registry.action(ActionId::Trace)->toolTip())
+{
+    context.pages.addPage(ActionId::Trace, [this] { return makePage(); });
+    connect(context.registry.action(ActionId::Trace), &QAction::triggered, this, &TraceControl::propose);
+    connect(&context.session.trace(), &SessionTrace::refusalChanged, this, &TraceControl::updateAction);
+    connect(&context.session.trace(), &SessionTrace::locksChanged, this, &TraceControl::updateTable);
+    updateAction();
+}
+
+QWidget* TraceControl::makePage()
+{
+    auto* page = new TracePage(m_context.session, m_context.window);
+    connect(page, &TracePage::lockActivated, this, [this](const QByteArray& key, qint32 database) {
+        if (!m_table.select(key, database))
+            m_table.tellMissing(key);
+        m_context.pages.open(ActionId::FocusTable);
+    });
+    return page;
+}
+
+void TraceControl::propose()
+{
+    const bool isOneLock = m_table.view()->selectedLocks().size() == 1 || m_details.unlisted();
+    if (auto* page = qobject_cast<TracePage*>(m_context.pages.open(ActionId::Trace)))
+        page->propose(isOneLock ? m_details.lock() : std::nullopt);
+}
+
+void TraceControl::updateAction()
+{
+    const QString refusal = m_context.session.trace().refusal();
+    QAction* action = m_context.registry.action(ActionId::Trace);
+    action->setEnabled(refusal.isEmpty());
+    action->setToolTip(refusal.isEmpty() ? m_tip : refusal);
+}
+
+void TraceControl::updateTable()
+{
+    const LockTraces traces = m_context.session.trace().locks();
+    m_table.model()->setTraces(traces);
+    m_table.view()->setColumnWanted(LockColumn::Waiters, traces.hasWaiters());
+}
+
+} // namespace lockscope

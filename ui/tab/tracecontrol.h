@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "tab/windowcontext.h"
+
+namespace lockscope {
+
+class LockDetailsPanel;
+class TableControl;
+
+/// Connects the Trace action to the trace page, and the trace's results to the table. GUI thread.
+class TraceControl final : public QObject {
+    Q_OBJECT
+public:
+    /// `table` and `details` outlive it.
+    TraceControl(const WindowContext& context, TableControl& table, const LockDetailsPanel& details);
+
+private:
+    [[nodiscard]] QWidget* makePage();
+    void propose();
+    void updateAction();
+    void updateTable();
+
+    const WindowContext m_context;
+    TableControl& m_table;
+    const LockDetailsPanel& m_details;
+    const QString m_tip;
+};
+
+} // namespace lockscope
