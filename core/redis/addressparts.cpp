@@ -24,7 +24,7 @@ QString AddressParts::address() const
     const bool isBareIpv6
         = !place.contains(QLatin1Char(',')) && place.count(QLatin1Char(':')) > 1 && !place.startsWith(QLatin1Char('['));
     const QString scheme = !master.isEmpty() ? QStringLiteral("redis-sentinel://")
-        : isCluster                          ? QStringLiteral("redis-cluster://")
+        : isCluster || place.contains(u',')  ? QStringLiteral("redis-cluster://")
                                              : QStringLiteral("redis://");
     return scheme + (isBareIpv6 ? QString(QLatin1Char('[') + place + QLatin1Char(']')) : place)
         + (port.isEmpty() ? QString() : QString(QLatin1Char(':') + port));

@@ -8,7 +8,7 @@ namespace lockscope {
 
 /// An address in the parts in which other programs have it, on its way into a URI. Nothing in it is escaped.
 struct AddressParts {
-    QString place; ///< host, host:port, several with commas between them, or the path of a socket
+    QString place; ///< host, host:port, a socket's path, or a comma-separated list of Sentinels or cluster nodes
     QString port;
     QString user;
     QString password;

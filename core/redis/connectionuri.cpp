@@ -306,6 +306,10 @@ Status UriReader::readDatabase(const QString& text)
 
 Status UriReader::readQuery(const QString& query)
 {
+    // PHP's session.save_path lists its servers in this form. An ignored option must not swallow a server.
+    static const QRegularExpression nextServer(QStringLiteral("[,;] *(tcp|tls|unix|rediss?|valkeys?)://"));
+    if (query.contains(nextServer))
+        return wrong(RedisText::tr("the text contains several independent servers. Connect to one server at a time"));
     QList<UriOption> seen;
     for (const QString& part : query.split(QLatin1Char('&'), Qt::SkipEmptyParts)) {
         const qsizetype equals = part.indexOf(QLatin1Char('='));

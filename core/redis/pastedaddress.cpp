@@ -83,10 +83,6 @@ Result<QString> uriOfConfiguration(const QString& text)
     }
     if (places.isEmpty())
         return wrongPaste(RedisText::tr("the text contains no server address; use redis://HOST:PORT"));
-    if (places.size() > 1 && parts.master.isEmpty())
-        return wrongPaste(RedisText::tr(
-            "the text contains several server addresses. For a cluster, use redis-cluster://HOST:PORT,HOST:PORT. For a "
-            "master with replicas, enter only the master's address"));
     parts.place = places.join(QLatin1Char(','));
     return parts.uri();
 }
@@ -118,6 +114,11 @@ Result<QString> uriOfPasted(const QString& text)
         "^(\\S+@)?(\\[[0-9A-Fa-f:.]+\\]|[^\\s/:@,?#]+):[0-9]{1,5}(/[0-9]*)?$|^[A-Za-z0-9-]+(\\.[A-Za-z0-9-]+)+$"));
     if (bare.contains(place))
         return QString(QStringLiteral("redis://") + bare);
+    // Such a list is read as a cluster. Independent servers then cause an error, so none is silently left out.
+    static const QString node = QStringLiteral("(\\[[0-9A-Fa-f:.]+\\]|[\\w.-]+)(:[0-9]{1,5})?");
+    static const QRegularExpression nodes(QStringLiteral("^%1(, *%1)+$").arg(node));
+    if (bare.contains(nodes))
+        return uriOfConfiguration(bare);
     return uriOfSettings(text).value_or(text);
 }
 

@@ -138,6 +138,13 @@ bool isRedisUri(const QString& value)
 
 tl::unexpected<Error> wrongSetting(const QString& detail) { return fail(ErrorKind::Usage, detail); }
 
+/// `tcp://a:1, tcp://b:2` as `a:1,b:2`; any other value as it is.
+QString withoutListSchemes(QString value)
+{
+    static const QRegularExpression list(QStringLiteral("^(tcp://)?[\\w.-]+:[0-9]+(, *(tcp://)?[\\w.-]+:[0-9]+)+$"));
+    return value.contains(list) ? value.remove(QLatin1StringView("tcp://")).remove(u' ') : value;
+}
+
 class SettingsReader {
 public:
     std::optional<Result<QString>> read(const QString& text);
@@ -164,11 +171,12 @@ Status SettingsReader::put(QString& part, const QString& value)
 Status SettingsReader::take(const PastedSetting& setting)
 {
     const QString& name = setting.name;
-    const QString value = plainValue(setting.value);
+    const QString value = withoutListSchemes(plainValue(setting.value));
     const bool isAboutTls = endsWithWord(name, { "ssl", "tls", "ssl.enabled", "tls.enabled", "use.ssl", "use.tls" });
     const bool isPassword = isPasswordName(name);
     const bool isPlace = endsWithWord(name,
-        { "url", "uri", "dsn", "location", "host", "hostname", "server", "address", "addr", "endpoint", "nodes" });
+        { "url", "uri", "dsn", "location", "host", "hostname", "server", "address", "addr", "endpoint", "nodes",
+            "servers", "hosts", "addrs", "addresses", "endpoints" });
     const bool isPort = endsWithWord(name, { "port" });
     const bool isDatabase = endsWithWord(name, { "db", "database" });
     const bool isUser = endsWithWord(name, { "username", "user" });

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redis/urioption.h"
 
-#include <QString>
+#include <QRegularExpression>
 
 namespace lockscope {
 
@@ -62,7 +62,12 @@ constexpr const char* namesOfTheirs[] = { "sslcheckhostname", "timeout", "socket
     "identitysuffix", "disableidentity", "routebylatency", "routerandomly", "family", "keepalive", "nodelay",
     "connectionname", "connecttimeout", "commandtimeout", "lazyconnect", "maxretriesperrequest", "enablereadycheck",
     "enableofflinequeue", "allowusernameinuri", "keyprefix", "prefix", "persistent", "weight", "retryinterval", "async",
-    "tcpnodelay", "throwonerror" };
+    "tcpnodelay", "throwonerror", "idletimeoutseconds", "connectiontimeout", "reconnectattempts", "reconnectdelay",
+    "reconnectinterval", "retryonerror", "socketreadsize", "socketkeepaliveoptions", "maxredirects", "readbuffersize",
+    "writebuffersize", "disableindentity", "unstableresp3", "connmaxlifetimejitter", "tcpkeepalive", "persistentid",
+    "lazy", "maxidle", "minidle", "maxactive", "maxtotal", "maxwait", "pingtimeout", "pinginterval", "synctimeout",
+    "asynctimeout", "connectretry", "abortconnect", "retryattempts", "visibilitytimeout", "enableautopipelining",
+    "autoresubscribe", "clientsidecache" };
 
 } // namespace
 
@@ -79,6 +84,18 @@ std::optional<UriOption> uriOptionByName(QStringView name)
             return UriOption::OfTheirs;
     }
     return std::nullopt;
+}
+
+QStringList ignoredUriOptions(const QString& text)
+{
+    static const QRegularExpression option(QStringLiteral("[?&]([\\w-]+)="));
+    QStringList names;
+    for (auto found = option.globalMatch(text); found.hasNext();) {
+        const QString name = found.next().captured(1);
+        if (uriOptionByName(name) == UriOption::OfTheirs && !names.contains(name))
+            names += name;
+    }
+    return names;
 }
 
 } // namespace lockscope

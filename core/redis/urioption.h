@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <QStringList>
 #include <QStringView>
 
 #include <optional>
@@ -33,5 +34,7 @@ enum class UriOption : quint8 {
 
 /// Case, `_` and `-` do not count. Nothing: no library's that is known here.
 [[nodiscard]] std::optional<UriOption> uriOptionByName(QStringView name);
+/// The names of the UriOption::OfTheirs options in a text with URIs, as they are spelled there, each once.
+[[nodiscard]] QStringList ignoredUriOptions(const QString& text);
 
 } // namespace lockscope

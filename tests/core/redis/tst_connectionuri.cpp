@@ -257,6 +257,12 @@ void ConnectionUriTest::whatOthersHandOutIsRead_data()
         "redis-sentinel://:pw@s1,s2:26380/2?master=m");
     row("go-redis, Sentinel", "redis://u:pw@s1:26379/1?master_name=m&addr=s2:5&dial_timeout=3s",
         "redis-sentinel://u:pw@s1,s2:5/1?master=m");
+    row("Harbor", "redis://h/2?idle_timeout_seconds=30", "redis://h/2");
+    row("list of hosts", "h1:1,h2:2, [::1]:3,h4", "redis-cluster://h1:1,h2:2,[::1]:3,h4");
+    row("list of hosts with a password", "h1:1,h2:2,password=pw", "redis-cluster://:pw@h1:1,h2:2");
+    row("Shlink, Sentinels", "REDIS_SENTINEL_SERVICE: m\nREDIS_SERVERS: s1:1,s2:2",
+        "redis-sentinel://s1:1,s2:2?master=m");
+    row("Shlink, cluster", "REDIS_SERVERS=tcp://h1:1,tcp://h2:2", "redis-cluster://h1:1,h2:2");
     row("go-redis, cluster", "redis://h1:1?addr=h2:2&addr=h3:3", "redis-cluster://h1:1,h2:2,h3:3");
     row("go-redis without a check", "rediss://h?skip_verify=true", "rediss://h?insecure=true");
     row("Spring", "redis://h:6380?ssl=true", "rediss://h:6380");
@@ -347,7 +353,8 @@ void ConnectionUriTest::whatCannotBeReadIsSpelledOut_data()
         QTest::newRow(theirs) << QString::fromUtf8(theirs) << QString::fromUtf8(advice);
     };
     row("localhost", "redis://HOST:PORT");
-    row("h1:1,h2:2,password=SECRET", "redis-cluster://HOST:PORT");
+    row("tcp://a:1?auth=SECRET&weight=1,tcp://b:2?weight=1", "several independent servers");
+    row("tcp://a:1?weight=1&timeout=3, tcp://b:2?weight=1&timeout=3", "several independent servers");
     row("h,password=SECRET,ssl=perhaps", "'true' or 'false'");
     row("redis://:SECRET@h1:1,h2:2", "redis-cluster://HOST,HOST");
     row("redis-sentinel://:SECRET@h1", "?master=NAME");
