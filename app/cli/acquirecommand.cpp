@@ -6,6 +6,7 @@
 #include "cli/commands.h"
 #include "cli/granttext.h"
 #include "cli/lockedchild.h"
+#include "cli/progress.h"
 #include "cli/session.h"
 #include "cli/sharedoptions.h"
 #include "cli/typedlock.h"
@@ -133,7 +134,10 @@ Result<int> AcquireCommand::run(Session& session)
         if (const Status possible = checkScripts(session, request.key); !possible)
             return fail(possible.error());
     }
-    const Result<AcquireGrant> grant = session.awaitWrite(session.deployment().acquire(request));
+    const Result<AcquireGrant> grant = [&] {
+        const Progress progress(session, Cli::tr("Waiting for %1").arg(displayText(request.key, 40)), m_wait);
+        return session.awaitWrite(session.deployment().acquire(request));
+    }();
     if (!grant && grant.error().kind == ErrorKind::Taken) {
         (void)session.report(withHolder(session, grant.error()));
         return session.exitStatus(m_conflictStatus);

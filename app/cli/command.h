@@ -25,6 +25,8 @@ public:
         None,
         Key, ///< one KEY, always
         Own, ///< one at most; check() says which
+        Pattern, ///< one at most, which is the same as --match
+        Words, ///< any number; check() says which
     };
     /// A line that works as it is typed, and what for.
     struct Example {

@@ -3,10 +3,13 @@
 
 #include "base/addresssecrets.h"
 #include "base/bytetext.h"
+#include "base/typedbytes.h"
+#include "cli/commandhints.h"
 #include "cli/outputoptions.h"
 #include "cli/sharedoptions.h"
 
 #include <QCommandLineParser>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -27,10 +30,7 @@ void addOptions(QCommandLineParser& parser, const std::vector<CommandPointer>& c
             if (known.contains(name))
                 continue;
             known += name;
-            QStringList names { name };
-            if (name == QLatin1StringView("help"))
-                names += QStringLiteral("h");
-            parser.addOption(QCommandLineOption(names, QString(), QString::fromLatin1(option.value)));
+            parser.addOption(QCommandLineOption(name, QString(), QString::fromLatin1(option.value)));
         }
     };
     Invocation nobody;
@@ -41,25 +41,6 @@ void addOptions(QCommandLineParser& parser, const std::vector<CommandPointer>& c
         add(command->options());
 }
 
-/// An unknown option as it was typed. The parser takes `-json` for four options of one letter.
-QString typedOption(const QString& unknown, const QStringList& arguments)
-{
-    for (const QString& argument : arguments) {
-        const bool isMeant = unknown.size() == 1 && argument.size() > 1 && argument.startsWith(u'-')
-            && argument[1] != u'-' && argument.contains(unknown);
-        if (isMeant)
-            return argument.section(u'=', 0, 0);
-    }
-    return dashDash + unknown;
-}
-
-tl::unexpected<Error> unknownOption(const QString& typed, const QStringList& known)
-{
-    const QString near = nearestWord(typed.mid(typed.startsWith(dashDash) ? 2 : 1), known);
-    return usage(near.isEmpty() ? Cli::tr("unknown option %1").arg(typed)
-                                : Cli::tr("unknown option %1; did you mean --%2?").arg(typed, near));
-}
-
 QStringList optionNames(const std::vector<Option>& options)
 {
     QStringList names;
@@ -68,16 +49,34 @@ QStringList optionNames(const std::vector<Option>& options)
     return names;
 }
 
-tl::unexpected<Error> unknownCommand(const QString& typed, const std::vector<CommandPointer>& commands)
+NativeWords nativeWords(const std::vector<CommandPointer>& commands)
 {
-    if (typed.contains(QLatin1StringView("://")))
-        return usage(Cli::tr("pass the address with --uri, before or after the command"));
-    QStringList names { QStringLiteral("help") };
-    for (const CommandPointer& command : commands)
-        names += command->name();
-    const QString near = nearestWord(typed, names);
-    return usage(near.isEmpty() ? Cli::tr("unknown command '%1'").arg(typed)
-                                : Cli::tr("unknown command '%1'; did you mean %2?").arg(typed, near));
+    NativeWords words;
+    const auto add = [&words](const std::vector<Option>& options) {
+        for (const Option& option : options) {
+            if (option.value[0])
+                words.valuedOptions += dashDash + QLatin1StringView(option.name);
+        }
+    };
+    Invocation nobody;
+    add(sharedOptions(nobody));
+    for (const CommandPointer& command : commands) {
+        words.commands += command->name();
+        add(command->options());
+    }
+    return words;
+}
+
+/// The first unknown option as it was typed, without its value. The parser takes `-json` for four options of one
+/// letter.
+QString firstUnknownOption(const QCommandLineParser& parser, const QStringList& arguments)
+{
+    const QString unknown = parser.unknownOptionNames().value(0);
+    for (const QString& argument : arguments) {
+        if (unknown.size() == 1 && argument.startsWith(u'-' + unknown))
+            return argument.section(u'=', 0, 0);
+    }
+    return dashDash + unknown;
 }
 
 /// Gives each option that was typed its value; `hasTargets` selects those for before or after settleTargets().
@@ -106,7 +105,7 @@ Status checkOptions(const QCommandLineParser& parser, const Command& command, co
     const QStringList own = optionNames(command.options());
     const QStringList known = own + optionNames(shared);
     for (const QString& name : parser.optionNames()) {
-        if (known.contains(name) || name == QLatin1StringView("h"))
+        if (known.contains(name))
             continue;
         const QString near = nearestWord(name, own);
         return usage(near.isEmpty()
@@ -121,8 +120,12 @@ Status checkArguments(const Command& command)
     using Argument = Command::Argument;
     const QStringList& arguments = command.invocation().arguments;
     const qsizetype most = command.facts().argument == Argument::None ? 0 : 1;
-    if (arguments.size() > most)
+    if (arguments.size() > most && command.facts().argument != Argument::Words)
         return usage(Cli::tr("unexpected argument '%1'").arg(arguments.at(most)));
+    // As a pattern, an address would list nothing on the default server.
+    static const QRegularExpression address(QStringLiteral("^([a-z+-]+://|sandbox:($|\\?))"));
+    if (command.facts().argument == Argument::Pattern && arguments.value(0).contains(address))
+        return usage(Cli::tr("pass the address with --uri, before or after the command"));
     if (command.facts().argument == Argument::Key && command.invocation().key().isEmpty())
         return usage(Cli::tr("%1 requires a KEY").arg(command.name()));
     return {};
@@ -134,6 +137,9 @@ Status readCommand(const QCommandLineParser& parser, Command& command, const std
     Status status = checkOptions(parser, command, shared);
     if (status && rest)
         status = command.takeRest(*rest);
+    if (Invocation& typed = command.invocation();
+        command.facts().argument == Command::Argument::Pattern && !typed.arguments.isEmpty())
+        typed.deployment.watch.matches += patternOfTyped(typed.key());
     if (status)
         status = readOptions(parser, shared);
     if (status)
@@ -152,10 +158,10 @@ Status readCommand(const QCommandLineParser& parser, Command& command, const std
     return status ? checkArguments(command) : status;
 }
 
-Result<ParsedCommandLine> parse(const QStringList& arguments)
+Result<ParsedCommandLine> parse(const NativeArguments& native, std::vector<CommandPointer> commands)
 {
     using Kind = ParsedCommandLine::Kind;
-    std::vector<CommandPointer> commands = allCommands();
+    const QStringList& arguments = native.arguments;
     // What follows `--` is not ours, options of the command among it.
     const qsizetype dashes = arguments.indexOf(dashDash);
     const QStringList typed = QStringList { QStringLiteral("lockscope-cli") } + arguments.mid(0, dashes);
@@ -170,26 +176,34 @@ Result<ParsedCommandLine> parse(const QStringList& arguments)
         return ParsedCommandLine { Kind::Version, nullptr };
     if (wantsHelp && words.isEmpty())
         return ParsedCommandLine { Kind::Help, nullptr };
+    if (wantsHelp && (words.first() == u"filter" || words.first() == u"filters"))
+        return ParsedCommandLine { Kind::FilterHelp, nullptr };
     const auto named = std::find_if(commands.begin(), commands.end(),
         [&words](const CommandPointer& command) { return command->name() == words.value(0); });
     const Command* const command = named == commands.end() ? nullptr : named->get();
     if (command && wantsHelp)
         return ParsedCommandLine { Kind::Help, std::move(*named) };
+    // Before any complaint about options, because --force or --yes often comes with these commands.
+    const bool hasToken = finder.isSet(QStringLiteral("token")) || finder.isSet(QStringLiteral("token-file"));
+    if (isRemovalWord(words.value(0)) || (words.value(0) == u"release" && !hasToken))
+        return releaseWithoutToken();
     QCommandLineParser parser;
     addOptions(parser, commands, command);
     const bool isUnderstood = parser.parse(typed);
-    if (const QStringList unknown = parser.unknownOptionNames(); !unknown.isEmpty()) {
+    if (!parser.unknownOptionNames().isEmpty()) {
         Invocation nobody;
-        return unknownOption(typedOption(unknown.first(), typed),
+        return unknownOption(firstUnknownOption(parser, typed),
             optionNames(sharedOptions(nobody)) + (command ? optionNames(command->options()) : QStringList()));
     }
     if (words.isEmpty())
         return usage(Cli::tr("no command was given"));
     if (!command)
-        return unknownCommand(words.first(), commands);
+        return unknownCommand(words.first(), nativeWords(commands).commands);
     if (!isUnderstood)
         return usage(parser.errorText());
     (*named)->invocation().arguments = parser.positionalArguments().mid(1);
+    (*named)->invocation().typed.client = native.client;
+    (*named)->invocation().isWide = native.isWide;
     const Status read
         = readCommand(parser, **named, dashes < 0 ? std::nullopt : std::optional(arguments.mid(dashes + 1)));
     if (!read)
@@ -201,7 +215,9 @@ Result<ParsedCommandLine> parse(const QStringList& arguments)
 
 Result<ParsedCommandLine> parseCommandLine(const QStringList& arguments)
 {
-    Result<ParsedCommandLine> parsed = parse(arguments);
+    std::vector<CommandPointer> commands = allCommands();
+    const Result<NativeArguments> native = nativeArguments(arguments, nativeWords(commands));
+    Result<ParsedCommandLine> parsed = native ? parse(*native, std::move(commands)) : fail(native.error());
     // What was typed in the wrong place may be an address with its password.
     if (!parsed)
         parsed.error().detail = withoutSecrets(parsed.error().detail);
@@ -210,7 +226,8 @@ Result<ParsedCommandLine> parseCommandLine(const QStringList& arguments)
 
 bool wantsJson(const QStringList& arguments)
 {
-    return arguments.mid(0, arguments.indexOf(dashDash)).contains(QStringLiteral("--json"));
+    static const QRegularExpression json(QStringLiteral("\n(--json|(-o|--output)[\n=]?json)\n"));
+    return QString(u'\n' + arguments.mid(0, arguments.indexOf(dashDash)).join(u'\n') + u'\n').contains(json);
 }
 
 } // namespace lockscope::cli

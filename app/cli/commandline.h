@@ -7,7 +7,7 @@ namespace lockscope::cli {
 
 /// What a command line asks for.
 struct ParsedCommandLine {
-    enum class Kind : quint8 { Run, Help, Version };
+    enum class Kind : quint8 { Run, Help, FilterHelp, Version };
     Kind kind = Kind::Run;
     CommandPointer command; ///< with all that was typed; Help: whose help is wanted, null for that of all
 };

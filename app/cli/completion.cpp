@@ -54,7 +54,10 @@ const OptionWord* findOption(const Grammar& grammar, const Place& place, const Q
 Place placeBehind(const Grammar& grammar, const QStringList& words)
 {
     static const QStringList targetOptions { QStringLiteral("--uri"), QStringLiteral("--connection"),
-        QStringLiteral("--password-file"), QStringLiteral("--families-file"), QStringLiteral("--db") };
+        QStringLiteral("--password-file"), QStringLiteral("--families-file"), QStringLiteral("--db"),
+        QStringLiteral("-u"), QStringLiteral("-h"), QStringLiteral("-p"), QStringLiteral("-s"), QStringLiteral("-n"),
+        QStringLiteral("-a"), QStringLiteral("--user"), QStringLiteral("--tls"), QStringLiteral("--cacert"),
+        QStringLiteral("--sni"), QStringLiteral("--insecure") };
     Place place;
     bool isTarget = false;
     for (const QString& word : words) {
@@ -64,7 +67,7 @@ Place placeBehind(const Grammar& grammar, const QStringList& words)
             place.option = nullptr;
         } else if (word == QLatin1StringView("--")) {
             place.isBehindDashes = true;
-        } else if (!place.isBehindDashes && word.startsWith(QLatin1StringView("--"))) {
+        } else if (!place.isBehindDashes && word.startsWith(u'-')) {
             const OptionWord* option = findOption(grammar, place, word);
             isTarget = option && targetOptions.contains(option->name);
             if (isTarget)

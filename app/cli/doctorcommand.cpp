@@ -2,13 +2,11 @@
 #include "cli/commands.h"
 #include "cli/session.h"
 #include "cli/sharedoptions.h"
+#include "cli/terminalstyle.h"
 #include "reports/doctorjson.h"
 #include "reports/doctorreporttext.h"
 
 #include <algorithm>
-
-#include <sys/ioctl.h>
-#include <unistd.h>
 
 namespace lockscope::cli {
 
@@ -19,10 +17,8 @@ constexpr int usualWidth = 100;
 
 int outputWidth(const Streams& streams)
 {
-    winsize size {};
-    if (!streams.outIsTerminal || ::ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) != 0 || size.ws_col == 0)
-        return usualWidth;
-    return std::min<int>(size.ws_col, usualWidth + 20);
+    const int width = TerminalStyle::of(streams.out).width;
+    return width == 0 ? usualWidth : std::min(width, usualWidth + 20);
 }
 
 class DoctorCommand final : public Command {
@@ -50,7 +46,7 @@ Result<int> DoctorCommand::run(Session& session)
     if (session.streams().outIsTerminal && !invocation().json) {
         QObject::connect(
             &session.deployment(), &Deployment::examinationProgressed, &session, [&session](int done, int parts) {
-                session.note(Cli::tr("completed %1 of %2 checks").arg(done).arg(parts));
+                session.showStatus(Cli::tr("completed %1 of %2 checks").arg(done).arg(parts));
             });
     }
     const Result<DoctorReport> report = session.await(session.deployment().examine({}));

@@ -24,6 +24,9 @@ Grammar readGrammar()
 {
     Invocation nobody;
     Grammar grammar { optionWords(sharedOptions(nobody)), {} };
+    for (const ClientOptionHelp& option : clientOptionHelp())
+        grammar.options.push_back(
+            { QString::fromLatin1(option.name), QString::fromLatin1(option.value), Cli::tr(option.summary) });
     for (const CommandPointer& command : allCommands())
         grammar.commands.push_back({ command->name(), QString::fromUtf8(command->facts().synopsis),
             command->facts().summary, optionWords(command->options()) });

@@ -2,14 +2,15 @@
 #include "cli/help.h"
 
 #include "cli/commands.h"
-#include "cli/locktext.h"
 #include "cli/sharedoptions.h"
+#include "cli/texttable.h"
 
 namespace lockscope::cli {
 
 namespace {
 
 constexpr int helpWidth = 80;
+constexpr int optionColumn = 28;
 
 QString groupTitle(CommandGroup group)
 {
@@ -28,47 +29,19 @@ QString groupTitle(CommandGroup group)
     return Cli::tr("Servers and lock libraries");
 }
 
-/// `left`, and from a column on the text, which goes on there.
 QString helpLine(const QString& left, const QString& text, int column)
 {
-    QString lines = QStringLiteral("  ") + left;
-    int used = cellWidth(lines);
-    const auto toColumn = [&lines, &used, column] {
-        lines += QString(std::max(0, column - used), QLatin1Char(' '));
-        used = std::max(used, column);
-    };
-    if (used + 1 >= column) {
-        lines += QLatin1Char('\n');
-        used = 0;
-    }
-    toColumn();
-    bool isFirst = true;
-    for (const QString& word : text.split(QLatin1Char(' '))) {
-        const int width = cellWidth(word);
-        if (!isFirst && used + 1 + width > helpWidth) {
-            lines += QLatin1Char('\n');
-            used = 0;
-            toColumn();
-        } else if (!isFirst) {
-            lines += QLatin1Char(' ');
-            ++used;
-        }
-        lines += word;
-        used += width;
-        isFirst = false;
-    }
-    return lines + QLatin1Char('\n');
+    return hangingLines(QStringLiteral("  ") + left, text, column, helpWidth);
 }
 
 QString optionLines(const std::vector<Option>& options)
 {
-    constexpr int column = 28;
     QString text;
     for (const Option& option : options) {
         QString left = QStringLiteral("--") + QString::fromLatin1(option.name);
         if (option.value[0])
             left += QLatin1Char(' ') + QString::fromUtf8(option.value);
-        text += helpLine(left, option.summary, column);
+        text += helpLine(left, option.summary, optionColumn);
     }
     return text;
 }
@@ -116,11 +89,44 @@ QString generalHelp()
     }
     Invocation nobody;
     text += paragraph(Cli::tr("Global options"), optionLines(sharedOptions(nobody)));
+    QString clientLines;
+    for (const ClientOptionHelp& option : clientOptionHelp())
+        clientLines += helpLine(QLatin1StringView(option.name) + u' ' + QLatin1StringView(option.value),
+            Cli::tr(option.summary), optionColumn);
+    text += paragraph(Cli::tr("Options from redis-cli and kubectl"), clientLines);
     return text + QLatin1Char('\n') + Cli::tr("Run lockscope-cli help COMMAND for a command's options and examples.")
-        + QLatin1Char('\n') + Cli::tr("TIME is a duration such as 250ms, 90s, 5m or 2h.") + QStringLiteral("\n\n")
+        + QLatin1Char('\n') + Cli::tr("Run lockscope-cli help filter for the filter language.") + QLatin1Char('\n')
+        + Cli::tr("TIME is a duration such as 250ms, 90s, 5m or 2h.") + QStringLiteral("\n\n")
         + Cli::tr("Exit status: 0 success; 1 lock not acquired, not held or lost; 2 usage error; 3 connection failed "
                   "or request refused; 4 stress test found a violation; 5 serious finding; 130 interrupted.")
         + QLatin1Char('\n');
+}
+
+QString filterHelp()
+{
+    const std::pair<const char*, QString> terms[] = {
+        { "orders", Cli::tr("the key, token or holder contains the text") },
+        { "key:orders:*", Cli::tr("the key matches the pattern, or contains the text if it has no * or ?") },
+        { "holder:web-3", Cli::tr("the token or holder contains the text") },
+        { "holder:=web-3", Cli::tr("the whole token or holder matches, ignoring case") },
+        { "key==orders:42", Cli::tr("the key is exactly this text, including case") },
+        { "state:no_ttl", Cli::tr("the lock has this state; family:, mode: and type: work the same way") },
+        { "ttl<5s held>10m", Cli::tr("compare the remaining TTL or the age, in ms, s, m, h or d") },
+        { "waiters>0", Cli::tr("compare a count: waiters, renewals, missed (renewals) or db") },
+        { "stuck:", Cli::tr("the lock is possibly stuck") },
+        { "!session", Cli::tr("the term does not match") },
+    };
+    QString lines;
+    for (const auto& [term, meaning] : terms)
+        lines += helpLine(QString::fromLatin1(term), meaning, 22);
+    return hangingLines({},
+               Cli::tr("A filter selects locks for --filter, alert rules and silences. Separate terms with spaces; a "
+                       "lock must match all of them. Put text that contains spaces in double quotes."),
+               0, helpWidth)
+        + paragraph(Cli::tr("Terms"), lines)
+        + paragraph(Cli::tr("Examples"),
+            exampleLines({ { QStringLiteral("lockscope-cli list --filter 'holder:web-3 held>10m'"),
+                Cli::tr("list the locks that web-3 has held for more than 10 minutes") } }));
 }
 
 QString commandHelp(const Command& command)

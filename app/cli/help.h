@@ -11,5 +11,7 @@ namespace lockscope::cli {
 [[nodiscard]] QString generalHelp();
 /// One command with its own options and examples.
 [[nodiscard]] QString commandHelp(const Command& command);
+/// `help filter`: the filter language.
+[[nodiscard]] QString filterHelp();
 
 } // namespace lockscope::cli

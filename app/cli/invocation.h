@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "cli/clientoptions.h"
 #include "cli/rawargument.h"
 #include "connections/givenpassword.h"
 #include "deployment/livedeployment.h"
@@ -18,6 +19,7 @@ struct TypedTargets {
     QStringList uris;
     std::optional<QString> connection;
     QStringList deployments; ///< saved connections that are each settled by settleDeployment()
+    ClientOptions client;
     CredentialOptions credentials;
     std::optional<QString> environment;
     bool readOnly = false;
@@ -46,6 +48,7 @@ struct Invocation {
     QList<QByteArray> savedMatches; ///< of the saved connection
     bool isListenGiven = false; ///< --listen replaces the method of the saved connection
     bool json = false;
+    bool isWide = false; ///< tables are not fitted to the terminal
     bool quiet = false;
     bool verbose = false;
     QStringList remarks; ///< about what was typed, to be said before the command runs

@@ -5,29 +5,25 @@
 #include "base/globpattern.h"
 #include "base/plural.h"
 #include "cli/commands.h"
+#include "cli/locklisting.h"
 #include "cli/locktext.h"
 #include "cli/pastoptions.h"
 #include "cli/session.h"
 #include "cli/sharedoptions.h"
 #include "cli/tablechoice.h"
-#include "cli/texttable.h"
 #include "cli/waitercounts.h"
 #include "families/familyregistry.h"
 #include "locks/omissiontext.h"
-#include "locks/suspicion.h"
 #include "reports/lockjson.h"
 #include "table/filterremarks.h"
 #include "table/unknownage.h"
 
 #include <algorithm>
-#include <array>
 #include <vector>
 
 namespace lockscope::cli {
 
 namespace {
-
-using LockRow = TextTable::Row;
 
 /// Without what may be none.
 qsizetype lockCount(const LockSnapshot& snapshot)
@@ -36,104 +32,13 @@ qsizetype lockCount(const LockSnapshot& snapshot)
         snapshot.locks.begin(), snapshot.locks.end(), [](const LockRecord& record) { return !isPossible(record); });
 }
 
-/// Where a lock is stands beside it only where that is a question.
-std::vector<LockColumn> columnsOf(const WatchStatus& status)
-{
-    std::vector<LockColumn> columns { LockColumn::State, LockColumn::Key, LockColumn::Family, LockColumn::Token,
-        LockColumn::Owner, LockColumn::Remaining, LockColumn::Held };
-    if (status.databases.size() > 1)
-        columns.push_back(LockColumn::Database);
-    if (status.memberCount() > 1 && status.quorum == 0)
-        columns.push_back(LockColumn::Node);
-    return columns;
-}
-
-using Writer = TextTable::Writer;
-
-TextTable lockTable(const std::vector<LockColumn>& columns, const Writer& write)
-{
-    std::vector<TextTable::Column> shapes;
-    for (const LockColumn column : columns)
-        shapes.push_back(
-            { column == LockColumn::Remaining || column == LockColumn::Held || column == LockColumn::Database });
-    return { std::move(shapes), write };
-}
-
-void writeTable(const LockSnapshot& snapshot, const std::vector<LockColumn>& columns, const Writer& write)
-{
-    TextTable table = lockTable(columns, write);
-    LockRow titles;
-    for (const LockColumn column : columns)
-        titles.push_back(columnTitle(column));
-    table.add(std::move(titles));
-    for (const LockRecord& lock : snapshot.locks) {
-        if (isPossible(lock))
-            continue;
-        LockRow row;
-        for (const LockColumn column : columns)
-            row.push_back(columnText(lock, column, snapshot.status, snapshot.takenAt));
-        table.add(std::move(row));
-    }
-    table.flush();
-}
-
-/// What a program reads: nothing is shortened, one tab between two columns. `withTitles`: their names on top.
-void writeTabbed(
-    const LockSnapshot& snapshot, const std::vector<LockColumn>& columns, bool withTitles, const Writer& write)
-{
-    constexpr qsizetype pieceSize = 64 * 1024;
-    QString text;
-    const auto line = [&](auto cellOf) {
-        for (size_t i = 0; i < columns.size(); ++i)
-            text += (i > 0 ? QStringLiteral("\t") : QString()) + cellOf(columns[i]);
-        text += QLatin1Char('\n');
-        if (text.size() > pieceSize)
-            write(std::exchange(text, {}).toUtf8());
-    };
-    if (withTitles)
-        line([](LockColumn column) -> QString { return columnTitle(column); });
-    for (const LockRecord& lock : snapshot.locks)
-        line([&](LockColumn column) -> QString {
-            return column == LockColumn::Key  ? displayText(lock.key)
-                : column == LockColumn::Token ? displayText(lock.token)
-                                              : columnText(lock, column, snapshot.status, snapshot.takenAt);
-        });
-    write(text.toUtf8());
-}
-
-/// What may be a lock, below those that are, each with what speaks against it.
-void writePossible(const LockSnapshot& snapshot, const Writer& write)
-{
-    std::vector<LockColumn> columns { LockColumn::Key, LockColumn::Token, LockColumn::Remaining };
-    if (snapshot.status.databases.size() > 1)
-        columns.push_back(LockColumn::Database);
-    std::vector<LockRow> rows(1);
-    for (const LockColumn column : columns)
-        rows[0].push_back(columnTitle(column));
-    rows[0].push_back(Cli::tr("WHY IT MAY BE NONE"));
-    for (const LockRecord& record : snapshot.locks) {
-        if (!isPossible(record))
-            continue;
-        LockRow& row = rows.emplace_back();
-        for (const LockColumn column : columns)
-            row.push_back(columnText(record, column, snapshot.status, snapshot.takenAt));
-        row.push_back(doubtText(record));
-    }
-    if (rows.size() == 1)
-        return;
-    std::sort(rows.begin() + 1, rows.end());
-    columns.push_back(LockColumn::Owner);
-    write('\n' + Cli::tr("Possible locks:").toUtf8() + '\n');
-    TextTable table = lockTable(columns, write);
-    for (LockRow& row : rows)
-        table.add(std::move(row));
-    table.flush();
-}
-
 /// What somebody needs to know who expected locks.
 QStringList nothingFoundTexts(const LockSnapshot& snapshot, const Invocation& invocation)
 {
     QStringList texts;
+    if (const QByteArray pattern = invocation.key(); !pattern.isEmpty() && !pattern.contains('*'))
+        texts += Cli::tr("a pattern must match the whole key. To search within keys, use '*%1*'")
+                     .arg(displayText(pattern));
     if (snapshot.status.possible > 0 && !invocation.deployment.watch.possible)
         texts += Cli::tr("use --possible to show possible locks and why they may not be locks");
     if (const QString elsewhere = elsewhereText(snapshot.status); !elsewhere.isEmpty())
@@ -145,50 +50,18 @@ QStringList nothingFoundTexts(const LockSnapshot& snapshot, const Invocation& in
     return texts;
 }
 
-constexpr std::array suspectColumns { LockColumn::Suspicion, LockColumn::Key, LockColumn::Family, LockColumn::Token,
-    LockColumn::Held, LockColumn::Rhythm };
-
-/// Each suspect in a line, and the evidence below it.
-QByteArray suspectText(const LockSnapshot& snapshot)
-{
-    QString text;
-    for (const LockRecord& record : snapshot.locks) {
-        QStringList words;
-        for (const LockColumn column : suspectColumns)
-            words += columnText(record, column, snapshot.status, snapshot.takenAt);
-        words.front() = words.front().rightJustified(3);
-        text += words.join(QStringLiteral("  ")) + QLatin1Char('\n');
-        for (const Suspicion& suspicion : suspicionsOf(record))
-            text
-                += QStringLiteral("     %1: %2\n")
-                       .arg(suspicionName(suspicion.kind), suspicionEvidence(record, suspicion.kind, snapshot.takenAt));
-    }
-    return text.toUtf8();
-}
-
-QString suspectNote(const LockSnapshot& snapshot, qsizetype locks, bool isWatched)
-{
-    QString text
-        = Cli::tr("%1 of %2 possibly stuck").arg(snapshot.locks.size()).arg(completenessText(snapshot.status, locks));
-    if (!isWatched)
-        text += QStringLiteral(" - ")
-            + Cli::tr("renewals cannot be detected from a single snapshot; use --duration 30 to observe renewals, hold "
-                      "times and connections before the locks are listed");
-    return text;
-}
-
 class ListCommand final : public Command {
 public:
     ListCommand();
+    [[nodiscard]] QString moreHelp() const override;
     [[nodiscard]] Status check() override;
     [[nodiscard]] Result<int> run(Session& session) override;
 
 private:
     [[nodiscard]] bool isWatched() const { return m_duration.count() > 0; }
     void noteUnknownAges(Session& session, const LockSnapshot& snapshot) const;
-    void arrange(LockSnapshot& snapshot) const;
-    /// Whether something was shortened.
-    [[nodiscard]] bool writeLocks(Session& session, const LockSnapshot& snapshot) const;
+    void arrange(LockSnapshot& snapshot, bool isOnTerminal) const;
+    void writeLocks(Session& session, const LockSnapshot& snapshot) const;
     [[nodiscard]] QString summary(const LockSnapshot& snapshot, qsizetype locks) const;
     void tell(Session& session, const LockSnapshot& snapshot, qsizetype locks) const;
 
@@ -202,7 +75,7 @@ private:
 };
 
 ListCommand::ListCommand()
-    : Command({ "list", CommandGroup::Look, Argument::None, "", Cli::tr("list the current locks"),
+    : Command({ "list", CommandGroup::Look, Argument::Pattern, "[PATTERN]", Cli::tr("list the current locks"),
         { { QStringLiteral("lockscope-cli list --filter 'ttl<5m' --sort -held"),
               Cli::tr("list locks that expire within five minutes, oldest first") },
             { QStringLiteral("lockscope-cli list --stuck --duration 30s"),
@@ -223,6 +96,16 @@ ListCommand::ListCommand()
     add(databasesOption(invocation()));
     add(budgetOption(invocation()));
     add(deepOption(invocation()));
+}
+
+QString ListCommand::moreHelp() const
+{
+    return u'\n'
+        + hangingLines({},
+            Cli::tr("PATTERN is the same as --match. On a terminal, possibly stuck locks come first, and the table is "
+                    "fitted to the width unless you add -o wide. Other commands accept a key or token that is "
+                    "truncated with …; show KEY and --json print the full values."),
+            0, 80);
 }
 
 Status ListCommand::check()
@@ -249,15 +132,16 @@ void ListCommand::noteUnknownAges(Session& session, const LockSnapshot& snapshot
 }
 
 /// What was asked for, in its order.
-void ListCommand::arrange(LockSnapshot& snapshot) const
+void ListCommand::arrange(LockSnapshot& snapshot, bool isOnTerminal) const
 {
     std::erase_if(snapshot.locks, [&](const LockRecord& lock) {
-        return !m_choice.accepts(lock, snapshot.takenAt) || (m_stuck && suspicionScore(lock) == 0);
+        return !m_choice.accepts(lock, snapshot.takenAt) || (m_stuck && problemRank(lock) == 0);
     });
     if (invocation().json && !m_stuck && !m_choice.sort)
         return;
+    const bool hasProblemsFirst = !m_choice.sort && (m_stuck || isOnTerminal);
     std::sort(snapshot.locks.begin(), snapshot.locks.end(), [&](const LockRecord& one, const LockRecord& other) {
-        const int difference = m_stuck && !m_choice.sort ? suspicionScore(one) - suspicionScore(other) : 0;
+        const int difference = hasProblemsFirst ? problemRank(one) - problemRank(other) : 0;
         if (difference != 0)
             return difference > 0;
         if (!m_stuck || m_choice.sort)
@@ -268,31 +152,27 @@ void ListCommand::arrange(LockSnapshot& snapshot) const
     });
 }
 
-bool ListCommand::writeLocks(Session& session, const LockSnapshot& snapshot) const
+void ListCommand::writeLocks(Session& session, const LockSnapshot& snapshot) const
 {
-    bool isShortened = false;
-    const Writer write = [&](const QByteArray& piece) {
-        isShortened = isShortened || piece.contains("\u2026");
-        session.write(piece);
-    };
-    const std::vector<LockColumn>& columns = m_choice.columns;
-    if (!columns.empty() && !session.streams().outIsTerminal) {
-        writeTabbed(snapshot, columns, !invocation().quiet, write);
-    } else if (m_stuck && columns.empty()) {
-        write(suspectText(snapshot));
-    } else {
-        writeTable(snapshot, columns.empty() ? columnsOf(snapshot.status) : columns, write);
-        writePossible(snapshot, write);
-    }
-    return isShortened;
+    const bool isOnTerminal = session.streams().outIsTerminal;
+    TerminalStyle style = TerminalStyle::of(session.streams().out);
+    if (invocation().isWide)
+        style.width = 0;
+    const LockListing listing(snapshot, style, [&session](const QByteArray& piece) { session.write(piece); });
+    if (!m_choice.columns.empty() && !isOnTerminal)
+        listing.writeTabbed(m_choice.columns, !invocation().quiet);
+    else if (m_stuck && m_choice.columns.empty())
+        listing.writeSuspects(isOnTerminal);
+    else
+        listing.writeTable(m_choice.columns);
 }
 
 /// `locks`: how many there were before any was left out.
 QString ListCommand::summary(const LockSnapshot& snapshot, qsizetype locks) const
 {
-    if (m_stuck)
-        return suspectNote(snapshot, locks, isWatched());
     const QString all = completenessText(snapshot.status, locks);
+    if (m_stuck)
+        return Cli::tr("%1 possibly stuck (total: %2)").arg(snapshot.locks.size()).arg(all);
     if (!m_choice.filter)
         return all;
     return Cli::tr("%1 matching (total: %2)").arg(lockCount(snapshot)).arg(all);
@@ -302,6 +182,12 @@ void ListCommand::tell(Session& session, const LockSnapshot& snapshot, qsizetype
 {
     session.note(summary(snapshot, locks) + scanSourceText(snapshot.status) + QStringLiteral(" - ")
         + serverText(snapshot.status));
+    if (m_stuck && !isWatched())
+        session.note(Cli::tr("a single snapshot cannot show renewals. Add --duration 30s to observe them first"));
+    const auto problems
+        = std::ranges::count_if(snapshot.locks, [](const LockRecord& lock) { return problemRank(lock) > 0; });
+    if (problems > 0 && !m_stuck && session.streams().outIsTerminal)
+        session.note(Cli::tr("possibly stuck locks: %1. Add --stuck to see the evidence").arg(problems));
     for (const QString& omission : omissionTexts(snapshot.status, invocation().deployment.specs.first().user))
         session.note(omission);
     if (snapshot.status.sampledOut > 0)
@@ -328,14 +214,14 @@ Result<int> ListCommand::tellPast(Session& session)
     });
     past.filters.removeIf([&query](const RecordedFilter& filter) { return !filter.mayOmit(query); });
     noteUnknownAges(session, past.snapshot);
-    arrange(past.snapshot);
+    arrange(past.snapshot, session.streams().outIsTerminal);
     if (invocation().json) {
         writePastJson(past, [&session](const QByteArray& piece) { session.write(piece); });
         session.write("\n");
         return 0;
     }
     if (!past.snapshot.locks.empty())
-        (void)writeLocks(session, past.snapshot);
+        writeLocks(session, past.snapshot);
     if (past.gap)
         session.note(gapText(*past.gap));
     else if (!past.snapshot.status.tellsAll())
@@ -362,15 +248,19 @@ Result<int> ListCommand::run(Session& session)
         return fail(counted.error());
     const qsizetype locks = lockCount(*snapshot);
     noteUnknownAges(session, *snapshot);
-    arrange(*snapshot);
+    arrange(*snapshot, session.streams().outIsTerminal);
     if (invocation().json) {
         writeSnapshotJson(*snapshot, [&session](const QByteArray& piece) { session.write(piece); });
         session.write("\n");
         return 0;
     }
-    if (writeLocks(session, *snapshot))
-        session.note(Cli::tr("values that contain … are truncated; use show KEY or list --json to see the full values. "
-                             "You can also pass a truncated value to other commands"));
+    writeLocks(session, *snapshot);
+    const auto hasLongKey = [&snapshot](const LockRecord& lock) {
+        return columnText(lock, LockColumn::Key, snapshot->status, snapshot->takenAt).contains(u'\u2026');
+    };
+    if (m_choice.columns.empty() && std::ranges::any_of(snapshot->locks, hasLongKey))
+        session.note(
+            Cli::tr("keys that contain … are truncated. show KEY accepts a truncated key and prints the full one"));
     tell(session, *snapshot, locks);
     return 0;
 }

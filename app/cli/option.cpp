@@ -11,9 +11,25 @@
 #include <QDateTime>
 
 #include <algorithm>
-#include <iterator>
 
 namespace lockscope::cli {
+
+namespace {
+
+/// One slip of the fingers, or two in a long word. Short words that begin differently are different words.
+bool isTypoOf(const QString& typed, const QString& word)
+{
+    constexpr qsizetype longestShortWord = 4;
+    constexpr qsizetype shortestLongWord = 7;
+    if (std::abs(typed.size() - word.size()) > 2 || word.isEmpty())
+        return false;
+    const int distance = wordDistance(typed, word);
+    if (distance == 2)
+        return typed.size() >= shortestLongWord || std::ranges::is_permutation(typed, word);
+    return distance == 1 && (typed.size() > longestShortWord || typed.front() == word.front());
+}
+
+} // namespace
 
 Option::Reader flag(bool& place)
 {
@@ -107,16 +123,23 @@ Option::Reader rate(double& place)
 
 QString nearestWord(const QString& typed, const QStringList& known)
 {
+    // Almost any word is close to one or two letters.
+    constexpr qsizetype fewestLetters = 3;
     const QString bare = typed.toLower();
+    if (bare.size() < fewestLetters || known.contains(bare))
+        return known.contains(bare) ? bare : QString();
     QStringList begun;
-    std::copy_if(known.begin(), known.end(), std::back_inserter(begun),
-        [&bare](const QString& word) { return !bare.isEmpty() && word.startsWith(bare); });
+    QStringList mistyped;
+    for (const QString& word : known) {
+        if (word.startsWith(bare))
+            begun += word;
+        if (isTypoOf(bare, word))
+            mistyped += word;
+    }
     if (begun.size() == 1)
         return begun.first();
-    const auto near = closestWord(known, bare);
-    // With half of its letters changed it is another word.
-    const bool isNear = near != known.end() && wordDistance(bare, *near) * 2 <= std::max(bare.size(), near->size());
-    return isNear ? *near : QString();
+    const auto near = closestWord(std::as_const(mistyped), bare);
+    return near == mistyped.cend() ? QString() : *near;
 }
 
 tl::unexpected<Error> unknownWord(const QString& typed, const QStringList& known)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/jsonwriter.h"
+#include "cli/commandhints.h"
 #include "cli/commands.h"
 #include "cli/session.h"
 #include "cli/sharedoptions.h"
@@ -24,10 +25,7 @@ public:
         add(oneDatabaseOption(invocation()));
         add(armOption(invocation()));
     }
-    [[nodiscard]] Status check() override
-    {
-        return m_token ? Status() : usage(Cli::tr("%1 requires --token T or --token-file FILE").arg(name()));
-    }
+    [[nodiscard]] Status check() override { return m_token ? Status() : releaseWithoutToken(); }
     [[nodiscard]] Result<int> run(Session& session) override;
 
 private:

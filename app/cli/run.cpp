@@ -5,6 +5,7 @@
 #include "base/errortext.h"
 #include "base/textfile.h"
 #include "base/version.h"
+#include "cli/commandhints.h"
 #include "cli/commandline.h"
 #include "cli/commands.h"
 #include "cli/commandtarget.h"
@@ -29,11 +30,13 @@ QByteArray misunderstoodText(const Error& error, const QStringList& arguments)
         if (arguments.contains(command->name()))
             page = QStringLiteral("lockscope-cli help ") + command->name();
     }
+    if (error.detail == releaseWithoutToken().value().detail)
+        page = QStringLiteral("lockscope-cli help force-release");
     return QStringLiteral("lockscope-cli: %1 (%2)\n").arg(errorMessage(error), Cli::tr("see %1").arg(page)).toUtf8();
 }
 
-/// The server wants a password and there is somebody to ask. Masters of one quorum that have none share it.
-bool askForPassword(Session& session, const Error& error)
+/// Whether a password was entered. Masters of one quorum that have none share it.
+bool askForPassword(Session& session)
 {
     QList<ConnectionSpec*> specs;
     QStringList uris;
@@ -43,9 +46,7 @@ bool askForPassword(Session& session, const Error& error)
         specs.append(&spec);
         uris.append(spec.redactedUri());
     }
-    // A user without a password was tried with an empty one, which the server calls wrong.
-    const bool wanted = error.serverCode == "NOAUTH" || error.serverCode == "WRONGPASS";
-    if (!wanted || specs.isEmpty() || !TerminalPrompt::isPossible())
+    if (specs.isEmpty() || !TerminalPrompt::isPossible())
         return false;
     TerminalPrompt prompt;
     const std::optional<QByteArray> password = prompt.ask(
@@ -106,7 +107,10 @@ Result<int> runWithPassword(Command& command, Session& session)
 {
     Result<int> status = command.run(session);
     const QList<ConnectionSpec> before = session.invocation().deployment.specs;
-    if (!status && askForPassword(session, status.error())) {
+    // A user without a password was tried with an empty one, which the server calls wrong.
+    const bool isWanted
+        = !status && (status.error().serverCode == "NOAUTH" || status.error().serverCode == "WRONGPASS");
+    if (isWanted && askForPassword(session)) {
         status = command.run(session);
         if (!status && status.error().serverCode == "WRONGPASS" && forgetLoneWords(session, before))
             status = command.run(session);
@@ -121,6 +125,8 @@ int runCommand(Command& command, const Streams& streams)
         QLoggingCategory::setFilterRules(QStringLiteral("lockscope.*=true"));
     Session session(invocation, streams);
     tellDoubts(session, command.globs());
+    if (invocation.typed.client.asksForPassword && !askForPassword(session) && session.interrupted())
+        return session.exitStatus(0);
     Result<int> status = runWithPassword(command, session);
     if (!status && followAddress(session, status.error()))
         status = runWithPassword(command, session);
@@ -150,6 +156,9 @@ int run(const QStringList& arguments, const Streams& streams)
     switch (parsed->kind) {
     case ParsedCommandLine::Kind::Help:
         streams.out->write((parsed->command ? commandHelp(*parsed->command) : generalHelp()).toUtf8());
+        return 0;
+    case ParsedCommandLine::Kind::FilterHelp:
+        streams.out->write(filterHelp().toUtf8());
         return 0;
     case ParsedCommandLine::Kind::Version:
         streams.out->write(QByteArray("lockscope-cli " + productVersion().toLatin1() + '\n'));

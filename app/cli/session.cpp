@@ -6,6 +6,9 @@
 #include "base/diagnosis.h"
 #include "base/errortext.h"
 #include "cli/commandtarget.h"
+#include "cli/locktext.h"
+#include "cli/progress.h"
+#include "cli/terminalstyle.h"
 #include "deployment/followedaddress.h"
 #include "reports/lockjson.h"
 
@@ -134,6 +137,7 @@ Result<LockSnapshot> Session::listOnce()
     m_invocation.deployment.watch.keepEvents = false;
     if (const Status opened = open(); !opened)
         return fail(opened.error());
+    const Progress progress(*this, Cli::tr("Scanning keys"));
     return await(m_deployment->completeSnapshot());
 }
 
@@ -146,6 +150,7 @@ Result<LockSnapshot> Session::listAfter(Milliseconds watching)
     std::optional<Error> failure;
     connect(m_deployment.get(), &Deployment::failed, &loop, [why = &failure](const Error& error) { *why = error; });
     connect(m_deployment.get(), &Deployment::failed, &loop, &QEventLoop::quit);
+    const Progress progress(*this, Cli::tr("Watching locks"), watching);
     runLoop(loop, watching, true, [] { return false; });
     if (failure)
         return fail(*failure);
@@ -204,6 +209,7 @@ qint64 Session::writeSome(const char* bytes, qint64 size)
 
 void Session::write(const QByteArray& bytes)
 {
+    showStatus({});
     const char* rest = bytes.constData();
     qint64 left = bytes.size();
     while (left > 0 && !m_outputClosed) {
@@ -221,7 +227,23 @@ void Session::write(const QByteArray& bytes)
     }
 }
 
-void Session::complain(const QString& text) { m_streams.err->write("lockscope-cli: " + text.toUtf8() + '\n'); }
+void Session::showStatus(const QString& text)
+{
+    if (text.isEmpty() && !m_showsStatus)
+        return;
+    const TerminalStyle style = TerminalStyle::of(m_streams.err);
+    m_showsStatus = !text.isEmpty() && style.canRewriteLine && !m_invocation.quiet;
+    // A line that wraps could not be erased.
+    const QString line = style.width > 1 ? fitted(text, style.width - 1).trimmed() : text;
+    if (m_showsStatus || text.isEmpty())
+        m_streams.err->write("\r\x1b[K" + line.toUtf8());
+}
+
+void Session::complain(const QString& text)
+{
+    showStatus({});
+    m_streams.err->write("lockscope-cli: " + text.toUtf8() + '\n');
+}
 
 void Session::note(const QString& text)
 {
@@ -248,6 +270,7 @@ void Session::noteCoverage(const Coverage& coverage)
 
 int Session::report(const Error& error)
 {
+    showStatus({});
     if (error.kind == ErrorKind::Cancelled && interrupted())
         return exitStatus(0);
     m_streams.err->write(errorText(withReadOnlySource(error, m_invocation), m_invocation.command, m_invocation.json));

@@ -80,6 +80,9 @@ public:
     /// Prints the blind spots of a result on standard error: one line, or one line each with --verbose. --quiet hides
     /// only those that cannot change the answer.
     void noteCoverage(const Coverage& coverage);
+    /// Replaces the status line on standard error, if that is a terminal and --quiet is not given. Empty text erases
+    /// the line, and so does any other output.
+    void showStatus(const QString& text);
     /// The error in the contract's form; answers its exit status. An interruption is said by its status alone.
     [[nodiscard]] int report(const Error& error);
     /// Why standard output could not be written, if that is an error.
@@ -113,6 +116,7 @@ private:
     std::unique_ptr<LiveDeployment> m_deployment;
     int m_signalCount = 0; // how many came
     bool m_outputClosed = false;
+    bool m_showsStatus = false;
     std::optional<Error> m_outputError;
     SteadyTime m_writeDeadline = SteadyTime::max();
 };

@@ -4,10 +4,12 @@
 #include "base/bytetext.h"
 #include "base/secretfile.h"
 #include "base/typedbytes.h"
+#include "cli/terminalprompt.h"
 #include "connections/givenpassword.h"
 #include "connections/passwordcommand.h"
 #include "connections/savedconnections.h"
 #include "families/familyregistry.h"
+#include "redis/urioption.h"
 
 #include <algorithm>
 
@@ -82,20 +84,38 @@ Status loadFamilies(Invocation& invocation)
     return {};
 }
 
-Result<QList<ConnectionSpec>> addressedSpecs(QStringList uris)
+QStringList addressedUris(const TypedTargets& typed)
 {
-    if (uris.isEmpty()) {
-        const QString fromEnvironment = qEnvironmentVariable("LOCKSCOPE_URI");
-        uris << (fromEnvironment.isEmpty() ? QStringLiteral("redis://127.0.0.1:6379/0") : fromEnvironment);
-    }
-    QList<ConnectionSpec> specs;
-    for (const QString& uri : std::as_const(uris)) {
-        Result<ConnectionSpec> spec = parseConnectionUri(uri);
-        if (!spec)
-            return fail(std::move(spec.error()));
-        specs.append(std::move(*spec));
-    }
-    return specs;
+    if (!typed.uris.isEmpty())
+        return typed.uris;
+    const QString fromEnvironment = qEnvironmentVariable("LOCKSCOPE_URI");
+    return { fromEnvironment.isEmpty() ? QStringLiteral("redis://127.0.0.1:6379/0") : fromEnvironment };
+}
+
+void noteIgnoredUriOptions(Invocation& invocation)
+{
+    const QStringList ignored = ignoredUriOptions(addressedUris(invocation.typed).join(u' '));
+    if (!ignored.isEmpty() && !invocation.typed.connection && !invocation.quiet)
+        invocation.remarks
+            += Cli::tr("ignoring URI options that apply only to other clients: %1").arg(ignored.join(u", "));
+}
+
+/// Applies -a and --askpass, which take precedence over `$REDISCLI_AUTH` as they do in redis-cli.
+Status applyTypedCredentials(Invocation& invocation, bool usesEnvironment)
+{
+    const ClientOptions& client = invocation.typed.client;
+    CredentialOptions credentials = invocation.typed.credentials;
+    const bool hasOwnSource = credentials.passwordCommand || !credentials.passwordFiles.isEmpty();
+    if ((client.password || client.asksForPassword) && hasOwnSource)
+        return usage(Cli::tr("-a and --askpass cannot be used together with --password-file or --password-command"));
+    if (client.password && client.warnsOfPassword)
+        invocation.remarks += Cli::tr("warning: a password given with -a can be exposed in the shell history and the "
+                                      "process list. Use --askpass, --password-file or $REDISCLI_AUTH instead");
+    if (client.asksForPassword && !TerminalPrompt::isPossible())
+        credentials.passwordFiles = { QStringLiteral("-") };
+    const QByteArray password = client.password ? client.password->reveal() : qgetenv("REDISCLI_AUTH");
+    return applyCredentials(
+        invocation.deployment.specs, credentials, usesEnvironment && !client.asksForPassword ? password : QByteArray());
 }
 
 /// The saved connection that is named, or nothing.
@@ -105,6 +125,9 @@ Result<std::optional<SavedConnection>> savedConnection(const TypedTargets& typed
         return std::nullopt;
     if (!typed.uris.isEmpty())
         return usage(Cli::tr("--connection and --uri cannot be used together"));
+    if (typed.client.changesAddress())
+        return usage(Cli::tr("-n, --user and the TLS options cannot be used with a saved connection. Use --db to "
+                             "select another database"));
     const Result<SavedConnections> book = SavedConnectionsFile().load();
     if (!book)
         return fail(book.error());
@@ -153,15 +176,15 @@ Status settleServers(Invocation& invocation)
     if (!saved)
         return fail(saved.error());
     const Result<QList<ConnectionSpec>> specs
-        = *saved ? Result<QList<ConnectionSpec>>((*saved)->specs) : addressedSpecs(typed.uris);
+        = *saved ? Result<QList<ConnectionSpec>>((*saved)->specs) : addressedSpecs(typed);
     if (!specs)
         return fail(specs.error());
     deployment.specs = *specs;
     // One deployment's password must not be sent to another that has its own, or needs none.
     const bool ignoresShell = typed.deployments.size() > 1 && *saved
         && ((*saved)->passwordSource == PasswordSource::None || (*saved)->passwordSource == PasswordSource::Command);
-    const QByteArray shellPassword = ignoresShell ? QByteArray() : qgetenv("REDISCLI_AUTH");
-    if (const Status read = applyCredentials(deployment.specs, typed.credentials, shellPassword); !read)
+    noteIgnoredUriOptions(invocation);
+    if (const Status read = applyTypedCredentials(invocation, !ignoresShell); !read)
         return read;
     if (const Status read = *saved ? applySaved(**saved, invocation) : Status(); !read)
         return read;
@@ -376,6 +399,20 @@ std::vector<Option> confirmationOptions(Invocation& invocation)
 {
     return { { "dry-run", "", Cli::tr("show what would be done without doing it"), flag(invocation.dryRun) },
         { "yes", "", Cli::tr("do not ask for confirmation"), flag(invocation.yes) } };
+}
+
+Result<QList<ConnectionSpec>> addressedSpecs(const TypedTargets& typed)
+{
+    QList<ConnectionSpec> specs;
+    for (const QString& uri : addressedUris(typed)) {
+        Result<ConnectionSpec> spec = parseConnectionUri(uri);
+        if (!spec)
+            return fail(std::move(spec.error()));
+        if (const Status applied = typed.client.applyTo(*spec); !applied)
+            return fail(applied.error());
+        specs.append(std::move(*spec));
+    }
+    return specs;
 }
 
 void applySavedPatterns(Invocation& invocation)

@@ -30,6 +30,9 @@ namespace lockscope::cli {
 /// A copy of `shared`, which has `--deployment` options, for the saved connection `name`. The connection's password
 /// command is not run. Errors: as settleTargets().
 [[nodiscard]] Result<Invocation> settleDeployment(const Invocation& shared, const QString& name);
+/// The servers that the options or `$LOCKSCOPE_URI` name, with only the passwords that their URIs contain. Errors:
+/// Usage.
+[[nodiscard]] Result<QList<ConnectionSpec>> addressedSpecs(const TypedTargets& typed);
 /// Uses the key patterns of the saved connection unless --match was given.
 void applySavedPatterns(Invocation& invocation);
 

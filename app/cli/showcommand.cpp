@@ -95,12 +95,15 @@ QString lookText(const ReleaseImpact& impact, std::optional<KeyMark> mark)
     if (seen.mode != LockMode::Exclusive)
         line(QT_TRANSLATE_NOOP("lockscope::Cli", "mode"), lockModeName(seen.mode));
     if (seen.holders.size() > 1 || (!seen.holders.empty() && seen.holders.front().count != 1)) {
-        for (const LockHolder& holder : seen.holders)
+        for (const LockHolder& holder : seen.holders) {
             line(QT_TRANSLATE_NOOP("lockscope::Cli", "holder"), holderText(holder));
+            line(QT_TRANSLATE_NOOP("lockscope::Cli", "fingerprint"), u'#' + tokenFingerprint(holder.token));
+        }
         if (seen.holderCount > seen.holders.size())
             line(QT_TRANSLATE_NOOP("lockscope::Cli", "holders"), QString::number(seen.holderCount));
     } else if (seen.hasToken) {
         line(QT_TRANSLATE_NOOP("lockscope::Cli", "token"), displayText(seen.token));
+        line(QT_TRANSLATE_NOOP("lockscope::Cli", "fingerprint"), u'#' + tokenFingerprint(seen.token));
     } else if (!seen.held) {
         line(QT_TRANSLATE_NOOP("lockscope::Cli", "holder"), Cli::tr("the lock is not held at this time"));
     } else if (seen.type == "string") {

@@ -23,7 +23,7 @@ constexpr std::array columnWords { ColumnWord { "state", LockColumn::State }, Co
     ColumnWord { "database", LockColumn::Database }, ColumnWord { "node", LockColumn::Node },
     ColumnWord { "rhythm", LockColumn::Rhythm }, ColumnWord { "waiters", LockColumn::Waiters },
     ColumnWord { "suspicion", LockColumn::Suspicion }, ColumnWord { "db", LockColumn::Database },
-    ColumnWord { "ttl", LockColumn::Remaining } };
+    ColumnWord { "ttl", LockColumn::Remaining }, ColumnWord { "holder", LockColumn::Owner } };
 
 Result<LockColumn> columnOf(const QString& typed)
 {
@@ -78,8 +78,8 @@ Option filterOption(std::optional<LockFilter>& filter, QString& typedFilter)
         typedFilter = typed;
         return {};
     };
-    Option option { "filter", "TEXT", Cli::tr("only locks that match a filter, such as 'holder:web-3 held>10m'"),
-        read };
+    Option option { "filter", "TEXT",
+        Cli::tr("only locks that match a filter, such as 'holder:web-3 held>10m' (see help filter)"), read };
     option.needsTargets = true;
     return option;
 }

@@ -5,6 +5,7 @@
 #include "base/jsonwriter.h"
 #include "base/randomtoken.h"
 #include "cli/commands.h"
+#include "cli/progress.h"
 #include "cli/session.h"
 #include "cli/sharedoptions.h"
 #include "cli/typedlock.h"
@@ -105,6 +106,8 @@ Result<int> WaitCommand::run(Session& session)
         return fail(opened.error());
     if (const Status found = findTypedKey(session); !found)
         return fail(found.error());
+    const Progress progress(
+        session, Cli::tr("Waiting for %1").arg(displayText(invocation().key(), 40)), m_longest.value_or(0ms));
     bool wasSeen = false;
     bool isLost = false;
     while (true) {

@@ -482,7 +482,7 @@ private:
 };
 
 WatchCommand::WatchCommand()
-    : Command({ "watch", CommandGroup::Look, Argument::None, "",
+    : Command({ "watch", CommandGroup::Look, Argument::Pattern, "[PATTERN]",
         Cli::tr("watch locks in real time, as a table or an event stream"),
         { { QStringLiteral("lockscope-cli watch --filter family:redisson"),
               Cli::tr("open the terminal UI (press ? for shortcuts, q to quit)") },

@@ -47,6 +47,7 @@ bool isOpenTo(const QString& include, const QString& target)
         QStringLiteral("connections"), QStringLiteral("table"), QStringLiteral("recording"), QStringLiteral("alerts"),
         QStringLiteral("reports"), QStringLiteral("deployment"), QStringLiteral("ui"), QStringLiteral("app") };
     static const QStringList openHeaders { QStringLiteral("redis/connectionuri.h"),
+        QStringLiteral("redis/addressparts.h"), QStringLiteral("redis/urioption.h"),
         QStringLiteral("redis/environment.h"), QStringLiteral("redis/serverfacts.h"),
         QStringLiteral("redis/writeaccess.h"), QStringLiteral("watch/watchoptions.h"),
         QStringLiteral("audit/auditentry.h"), QStringLiteral("operations/acttext.h"),

@@ -146,9 +146,9 @@ void CliSecretsTest::inTheWrongPlace()
 {
     const ProgramHome home;
     const QString uri = QStringLiteral("redis://%1@127.0.0.1:1/0").arg(QString::fromUtf8(secret));
-    const QString configuration = QStringLiteral("h:1,h:2,password=") + QString::fromUtf8(secret);
+    const QString configuration = QStringLiteral("127.0.0.1:1,ssl=maybe,password=") + QString::fromUtf8(secret);
     const QList<QStringList> commands { { uri }, { uri, QStringLiteral("list") }, { QStringLiteral("list"), uri },
-        { QStringLiteral("list"), QStringLiteral("--url=") + uri },
+        { QStringLiteral("list"), QStringLiteral("--address=") + uri },
         { QStringLiteral("show"), QStringLiteral("a"), uri },
         { QStringLiteral("list"), QStringLiteral("--uri"), configuration },
         { QStringLiteral("list"), QStringLiteral("--uri"), uri + QStringLiteral("?sni") } };

@@ -175,7 +175,7 @@ void CommandLineTest::wrongUsageIsStatusTwo_data()
     row("record k");
     row("history k l");
     row("list --bogus");
-    row("list extra");
+    row("list pattern extra");
     row("list --ttl 5");
     row("list --pace fast");
     row("list --listen auto");

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "cli/texttable.h"
+#include "locks/lockdelta.h"
+#include "table/lockcolumn.h"
+
+#include <vector>
+
+namespace lockscope::cli {
+
+/// How urgently a lock needs attention, from 0 (no problem is known) to 100. Decides the order and color of a list.
+[[nodiscard]] int problemRank(const LockRecord& lock);
+
+/// Writes the locks of a snapshot as text, in the snapshot's order. The snapshot outlives this object.
+class LockListing {
+public:
+    LockListing(const LockSnapshot& snapshot, const TerminalStyle& style, TextTable::Writer write);
+
+    /// The locks, then the possible locks. `chosen`: empty for the default columns, of which a narrow terminal may hide
+    /// some.
+    void writeTable(const std::vector<LockColumn>& chosen) const;
+    /// For programs: nothing is shortened, and columns are separated by tabs.
+    void writeTabbed(const std::vector<LockColumn>& columns, bool withTitles) const;
+    /// Each lock on a line, with the evidence below it. `asTable`: aligned, under a header.
+    void writeSuspects(bool asTable) const;
+
+private:
+    [[nodiscard]] TextTable table(const std::vector<LockColumn>& columns, bool mayHide) const;
+    [[nodiscard]] TextTable::Row row(const LockRecord& lock, const std::vector<LockColumn>& columns) const;
+    void writePossible() const;
+
+    const LockSnapshot& m_snapshot;
+    TerminalStyle m_style;
+    TextTable::Writer m_write;
+};
+
+} // namespace lockscope::cli

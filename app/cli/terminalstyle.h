@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QIODevice>
+#include <QString>
+
+namespace lockscope::cli {
+
+enum class Tone : quint8 { Plain, Heading, Warning, Critical };
+
+/// What the terminal behind a stream can show.
+struct TerminalStyle {
+    int width = 0; ///< in cells; 0: the stream is not a terminal, or its size is unknown
+    bool hasColor = false; ///< false with `NO_COLOR` or `TERM=dumb`
+    bool canRewriteLine = false; ///< false with `TERM=dumb`, and for a background job
+
+    [[nodiscard]] static TerminalStyle of(const QIODevice* stream);
+    /// The text between the escape sequences of its tone, if the terminal has color.
+    [[nodiscard]] QString painted(const QString& text, Tone tone) const;
+};
+
+} // namespace lockscope::cli
