@@ -26,9 +26,49 @@ QByteArray identityOf(const QByteArray& name)
     return name.startsWith(ownClientPrefix) ? name.sliced(ownClientPrefix.size()) : name;
 }
 
-bool isWholeWord(QByteArrayView token, qsizetype begin, qsizetype end)
+QByteArrayView wordAt(QByteArrayView text, qsizetype begin)
 {
-    return (begin == 0 || !isWordByte(token[begin - 1])) && (end == token.size() || !isWordByte(token[end]));
+    const QByteArrayView rest = text.sliced(std::min(begin, text.size()));
+    return rest.first(std::find_if_not(rest.begin(), rest.end(), isWordByte) - rest.begin());
+}
+
+/// A hyphen continues a name, unless a generated ID follows, as in `worker-7-5f1c0a9e`.
+bool isWholeName(QByteArrayView text, qsizetype begin, qsizetype end)
+{
+    constexpr qsizetype shortestId = 8;
+    if (begin > 0 && (isWordByte(text[begin - 1]) || text[begin - 1] == '-'))
+        return false;
+    if (end == text.size() || text[end] != '-')
+        return end == text.size() || !isWordByte(text[end]);
+    const QByteArrayView next = wordAt(text, end + 1);
+    return next.size() >= shortestId && std::any_of(next.begin(), next.end(), isDigit);
+}
+
+/// The position after the first occurrence of `name` as a whole name; -1 if there is none.
+qsizetype endOfName(QByteArrayView text, QByteArrayView name)
+{
+    for (qsizetype at = name.isEmpty() ? -1 : text.indexOf(name); at >= 0; at = text.indexOf(name, at + 1)) {
+        if (isWholeName(text, at, at + name.size()))
+            return at + name.size();
+    }
+    return -1;
+}
+
+ClientTie hostTie(QByteArrayView name, const HolderTraits& holder)
+{
+    if (holder.host.size() < shortestName)
+        return ClientTie::None;
+    if (!holder.pid.isEmpty() && endOfName(name, QByteArray(holder.host + '-' + holder.pid)) >= 0)
+        return ClientTie::Process;
+    const qsizetype end = endOfName(name, holder.host);
+    if (end < 0 || holder.pid.isEmpty())
+        return end < 0 ? ClientTie::None : ClientTie::Host;
+    if (endOfName(name.sliced(end), holder.pid) >= 0
+        || endOfName(name.first(end - holder.host.size()), holder.pid) >= 0)
+        return ClientTie::Process;
+    // `HOST:PID` and `PID@HOST` name another process on that host.
+    const auto isNumber = [](QByteArrayView word) { return !word.isEmpty() && std::ranges::all_of(word, isDigit); };
+    return isNumber(wordAt(name, end + 1)) || isNumber(wordAt(name, 0)) ? ClientTie::None : ClientTie::Host;
 }
 
 } // namespace
@@ -48,6 +88,14 @@ std::vector<ServerClient> parseClientList(QByteArrayView list)
                 client.address = field.sliced(5).toByteArray();
             else if (field.startsWith("name="))
                 client.name = field.sliced(5).toByteArray();
+            else if (field.startsWith("id="))
+                client.id = field.sliced(3).toLongLong();
+            else if (field.startsWith("cmd="))
+                client.command = field.sliced(4).toByteArray();
+            else if (field.startsWith("age="))
+                client.ageSeconds = field.sliced(4).toLongLong();
+            else if (field.startsWith("idle="))
+                client.idleSeconds = field.sliced(5).toLongLong();
             word = stop + 1;
         }
         if (!client.address.isEmpty())
@@ -55,6 +103,26 @@ std::vector<ServerClient> parseClientList(QByteArrayView list)
         begin = end + 1;
     }
     return clients;
+}
+
+ClientTie clientTie(const ServerClient& client, const HolderTraits& holder)
+{
+    constexpr qsizetype shortestId = 8;
+    const QByteArray name = identityOf(client.name);
+    for (const QByteArray& id : holder.ids + QByteArrayList { holder.token }) {
+        if (id.size() >= shortestId && saysSomething(name) && endOfName(name, id) >= 0)
+            return ClientTie::Id;
+    }
+    const ClientTie byHost = hostTie(name, holder);
+    if (byHost == ClientTie::Process || (byHost == ClientTie::Host && name == holder.host))
+        return byHost;
+    if (ClientIndex({ client }).find(holder.token))
+        return ClientTie::Name;
+    if (client.name.startsWith("lockscope"))
+        return ClientTie::None;
+    const bool isFromHost
+        = !holder.host.isEmpty() && client.address.left(client.address.lastIndexOf(':')) == holder.host;
+    return byHost == ClientTie::None && isFromHost ? ClientTie::Address : byHost;
 }
 
 ClientIndex::ClientIndex(const std::vector<ServerClient>& clients)
@@ -84,7 +152,7 @@ std::optional<ClientIndex::Match> ClientIndex::find(const QByteArray& token) con
             continue;
         const qsizetype limit = std::min(text.size(), begin + m_longest);
         for (qsizetype end = begin + shortestName; end <= limit; ++end) {
-            if (!isWholeWord(text, begin, end) || (best && best->identity.size() >= end - begin))
+            if (!isWholeName(text, begin, end) || (best && best->identity.size() >= end - begin))
                 continue;
             const QByteArray word = QByteArray::fromRawData(text.data() + begin, end - begin);
             const auto found = m_addresses.constFind(word);

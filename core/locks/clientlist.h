@@ -2,6 +2,7 @@
 #pragma once
 
 #include <QByteArray>
+#include <QByteArrayList>
 #include <QHash>
 
 #include <optional>
@@ -13,6 +14,10 @@ namespace lockscope {
 struct ServerClient {
     QByteArray address; ///< `10.0.0.5:40312`, or the socket's path
     QByteArray name; ///< CLIENT SETNAME; empty: none
+    qint64 id = 0;
+    QByteArray command {}; ///< the last one
+    qint64 ageSeconds = -1;
+    qint64 idleSeconds = -1;
 
     friend bool operator==(const ServerClient&, const ServerClient&) = default;
 };
@@ -20,6 +25,26 @@ struct ServerClient {
 inline constexpr QByteArrayView ownClientPrefix = "lockscope-operations/";
 /// One line a client, `key=value` words; what cannot be read is left out.
 [[nodiscard]] std::vector<ServerClient> parseClientList(QByteArrayView list);
+
+/// What a token reveals about its holder. Unknown parts are empty.
+struct HolderTraits {
+    QByteArray token;
+    QByteArray host {};
+    QByteArray pid {};
+    QByteArrayList ids {}; ///< UUIDs and worker IDs in the token
+};
+/// What ties a connection to a holder, from the weakest evidence to the strongest.
+enum class ClientTie : quint8 {
+    None,
+    Address, ///< the connection comes from the holder's host address
+    Host, ///< the client name contains the holder's host, and no other process ID
+    Name, ///< the token contains the client's name or address
+    Process, ///< the client name contains the holder's host and process ID
+    Id, ///< the client name contains the token or one of its IDs
+};
+/// Only whole names match: `web-1` is not part of `web-12` or `web-1-canary`. A connection of Lockscope matches only
+/// the locks that its process holds.
+[[nodiscard]] ClientTie clientTie(const ServerClient& client, const HolderTraits& holder);
 
 /// Which connections could be meant by a token: by name or by address. Names of Lockscope's own connections (but for
 /// those that hold locks), and those that say too little (shorter than three characters, or only digits), are no
@@ -32,7 +57,7 @@ public:
         QByteArray identity; ///< name or address, as it stands in the token
         QByteArray address; ///< of one such connection
     };
-    /// The connection that a token names: by an address, else by the longest name, in it as a whole word.
+    /// The connection that a token names: by an address, else by the longest name. This is ClientTie::Name, indexed.
     [[nodiscard]] std::optional<Match> find(const QByteArray& token) const;
     /// The address of a connection of this name or address; none if there is none.
     [[nodiscard]] std::optional<QByteArray> addressOf(const QByteArray& identity) const;

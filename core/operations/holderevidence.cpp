@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/holderevidence.h"
+#include "locks/clientlist.h"
 #include "operations/operationtext.h"
 
 #include <QCoreApplication>
@@ -11,119 +12,63 @@ namespace lockscope {
 namespace {
 
 constexpr size_t mostClients = 20;
-/// Shorter words would be found in names by chance.
-constexpr qsizetype shortestWord = 3;
 
-QByteArrayView fieldOf(QByteArrayView line, QByteArrayView name)
+HolderTraits traitsOf(const QByteArray& token, const QList<OwnerHint>& owner)
 {
-    for (qsizetype at = 0; at < line.size();) {
-        const qsizetype end = line.indexOf(' ', at);
-        const QByteArrayView word = line.sliced(at, (end < 0 ? line.size() : end) - at);
-        if (word.startsWith(name) && word.size() > name.size() && word[name.size()] == '=')
-            return word.sliced(name.size() + 1);
-        if (end < 0)
-            break;
-        at = end + 1;
-    }
-    return {};
-}
-
-/// What of a holder a connection could bear.
-struct Traits {
-    QList<QByteArray> ids; ///< token, UUID, worker…: one of them in a name is as good as proof
-    QByteArray host;
-    QByteArray pid;
-    [[nodiscard]] bool isEmpty() const { return ids.isEmpty() && host.isEmpty(); }
-};
-
-Traits traitsOf(const QByteArray& token, const QList<OwnerHint>& owner)
-{
-    Traits traits;
+    HolderTraits traits { token };
     for (const OwnerHint& hint : owner) {
-        const QByteArray value = hint.value.toUtf8();
         if (hint.name == "host")
-            traits.host = value;
+            traits.host = hint.value.toUtf8();
         else if (hint.name == "pid")
-            traits.pid = value;
-        else if ((hint.name == "uuid" || hint.name == "worker" || hint.name == "client") && value.size() >= 8)
-            traits.ids.append(value);
+            traits.pid = hint.value.toUtf8();
+        else if (hint.name == "uuid" || hint.name == "worker" || hint.name == "client")
+            traits.ids.append(hint.value.toUtf8());
     }
-    if (token.size() >= 8 && !traits.isEmpty())
-        traits.ids.prepend(token);
-    if (traits.host.size() < shortestWord)
-        traits.host.clear();
     return traits;
 }
 
-/// How sure it is that the client is the holder's: 0 not at all, 3 as good as proof.
-int likeness(const Traits& traits, const ClientSeen& client, QString& why)
+QString clientTieText(ClientTie tie)
 {
-    for (const QByteArray& id : traits.ids) {
-        if (client.name.contains(id)) {
-            why = OperationText::tr("the client name contains the holder's token or ID");
-            return 3;
-        }
-    }
-    if (traits.host.isEmpty())
-        return 0;
-    const bool named = client.name.contains(traits.host);
-    if (named && !traits.pid.isEmpty() && client.name.contains(traits.pid)) {
-        why = OperationText::tr("the client name contains the holder's host and process ID");
-        return 3;
-    }
-    if (named) {
-        why = OperationText::tr(
+    switch (tie) {
+    case ClientTie::Id:
+        return OperationText::tr("the client name contains the holder's token or ID");
+    case ClientTie::Process:
+        return OperationText::tr("the client name contains the holder's host and process ID");
+    case ClientTie::Name:
+        return OperationText::tr("the token contains the client's name or address");
+    case ClientTie::Host:
+        return OperationText::tr(
             "the client name contains the holder's host name, but several programs may run on that host");
-        return 2;
+    case ClientTie::Address:
+    case ClientTie::None:
+        break;
     }
-    const qsizetype port = client.address.lastIndexOf(':');
-    if (port > 0 && client.address.first(port) == traits.host) {
-        why = OperationText::tr(
-            "the client is connected from the holder's address, but several programs may share that address");
-        return 1;
-    }
-    return 0;
-}
-
-ClientSeen clientFrom(QByteArrayView line)
-{
-    ClientSeen client;
-    client.id = fieldOf(line, "id").toLongLong();
-    client.address = fieldOf(line, "addr").toByteArray();
-    client.name = fieldOf(line, "name").toByteArray();
-    client.command = fieldOf(line, "cmd").toByteArray();
-    client.ageSeconds = fieldOf(line, "age").toLongLong();
-    client.idleSeconds = fieldOf(line, "idle").toLongLong();
-    return client;
+    return OperationText::tr(
+        "the client is connected from the holder's address, but several programs may share that address");
 }
 
 } // namespace
 
 HolderEvidence holderEvidence(QByteArrayView clientList, const QByteArray& token, const QList<OwnerHint>& owner)
 {
-    const Traits traits = traitsOf(token, owner);
-    HolderEvidence evidence;
-    std::vector<std::pair<int, ClientSeen>> found;
-    for (qsizetype at = 0; at < clientList.size();) {
-        const qsizetype end = clientList.indexOf('\n', at);
-        const QByteArrayView line = clientList.sliced(at, (end < 0 ? clientList.size() : end) - at);
-        at = end < 0 ? clientList.size() : end + 1;
-        ClientSeen client = clientFrom(line);
-        if (client.id == 0)
-            continue;
-        ++evidence.connections;
-        // A connection of ours that is not surely the holder's is only somebody who looks.
-        const int leastLike = client.name.startsWith("lockscope") ? 3 : 1;
-        if (const int like = likeness(traits, client, client.why); like >= leastLike)
-            found.emplace_back(like, std::move(client));
+    const HolderTraits traits = traitsOf(token, owner);
+    const std::vector<ServerClient> clients = parseClientList(clientList);
+    std::vector<std::pair<ClientTie, const ServerClient*>> found;
+    for (const ServerClient& client : clients) {
+        if (const ClientTie tie = clientTie(client, traits); tie != ClientTie::None)
+            found.emplace_back(tie, &client);
     }
     std::stable_sort(
         found.begin(), found.end(), [](const auto& one, const auto& other) { return one.first > other.first; });
-    for (size_t i = 0; i < std::min(found.size(), mostClients); ++i)
-        evidence.clients.append(std::move(found[i].second));
-    evidence.verdict = !evidence.clients.isEmpty() ? HolderEvidence::Verdict::Connected
-        : traits.isEmpty()                         ? HolderEvidence::Verdict::Undecidable
-                                                   : HolderEvidence::Verdict::NotSeen;
+    found.resize(std::min(found.size(), mostClients));
+    HolderEvidence evidence;
+    evidence.connections = std::ssize(clients);
+    for (const auto& [tie, client] : found)
+        evidence.clients.append({ client->id, client->address, client->name, client->command, client->ageSeconds,
+            client->idleSeconds, clientTieText(tie) });
+    evidence.verdict = !found.empty()                   ? HolderEvidence::Verdict::Connected
+        : traits.ids.isEmpty() && traits.host.isEmpty() ? HolderEvidence::Verdict::Undecidable
+                                                        : HolderEvidence::Verdict::NotSeen;
     return evidence;
 }
 

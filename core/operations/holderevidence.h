@@ -5,9 +5,8 @@
 
 namespace lockscope {
 
-/// What the answer of CLIENT LIST tells of a holder, by its token and what that tells (LockInspection::owner): a
-/// connection is taken for the holder's where its name contains the token or one of its ids, or the host, or where it
-/// comes from the host's address. Connections of Lockscope's own are left out. At most 20 clients are named.
+/// The connections in a CLIENT LIST reply that may belong to a holder, as clientTie() decides. `owner` is what the
+/// token reveals (LockInspection::owner). At most 20 clients are returned.
 [[nodiscard]] HolderEvidence holderEvidence(
     QByteArrayView clientList, const QByteArray& token, const QList<OwnerHint>& owner);
 
