@@ -118,7 +118,7 @@ QString columnText(const LockRecord& record, LockColumn column, const WatchStatu
         return remainingText(record, now);
     case LockColumn::Held:
         // Only what was seen to be acquired is known: the rest is held for longer than we watch.
-        return heldSign(record.heldBound(now)) + durationText(record.heldFor(now));
+        return heldSign(record.heldBound(now)) + durationText(record.heldFor(now)) + heldMark(record);
     case LockColumn::Renewals:
         return QString::number(record.renewals);
     case LockColumn::Database:

@@ -58,7 +58,7 @@ void writeClients(JsonWriter& json, const HolderEvidence& evidence)
 QByteArray impactText(const ReleaseImpact& impact, const ForceReleaseTarget& target, PlanDetail detail)
 {
     QString text;
-    for (const ImpactLine& line : detail == PlanDetail::Brief ? QList<ImpactLine>() : impactLines(impact))
+    for (const ImpactLine& line : detail == PlanDetail::Brief ? QList<ImpactLine>() : impactLines(impact).all())
         text += QStringLiteral("  %1: %2\n").arg(line.subject, line.text);
     if (const QString missing = missingRightsText(impact, target.act); !missing.isEmpty())
         text += QStringLiteral("  %1\n").arg(missing);
@@ -82,10 +82,8 @@ void writeImpactJson(JsonWriter& json, const ReleaseImpact& impact, const ForceR
     json.integerOrNull(impact.seen.waiters >= 0 ? std::optional(impact.seen.waiters) : std::nullopt);
     json.name("fence");
     json.integerOrNull(impact.seen.fence);
-    for (const ImpactLine& line : impactLines(impact).mid(3, 1)) {
-        json.name("afterwards");
-        json.string(line.text);
-    }
+    json.name("afterwards");
+    json.string(impactLines(impact).afterwards.text);
     json.name("danger");
     json.stringOrNull(dangerText(impact.seen.family));
     json.name("gentler");

@@ -250,7 +250,7 @@ QByteArray batchPlanText(const ReleaseReview& review)
         text += displayText(candidate.seen.key) + QStringLiteral(": ") + parts.join(QStringLiteral("; "))
             + QLatin1Char('\n') + otherHoldersText(expected, isSent ? review.keptHoldersAt(i) : 0);
         const QList<ImpactLine> facts
-            = isSent && candidate.impact ? impactLines(*candidate.impact) : QList<ImpactLine>();
+            = isSent && candidate.impact ? impactLines(*candidate.impact).all() : QList<ImpactLine>();
         for (const ImpactLine& fact : facts) {
             if (fact.worrying)
                 text += QStringLiteral("  ! ") + fact.text + QLatin1Char('\n');

@@ -122,7 +122,7 @@ QString lookText(const ReleaseImpact& impact, std::optional<KeyMark> mark)
         line(QT_TRANSLATE_NOOP("lockscope::Cli", "held for"),
             heldSign(seen.heldBound) + durationText(Milliseconds(seen.heldMs)));
     if (seen.held && seen.family != FamilyId::None)
-        line(QT_TRANSLATE_NOOP("lockscope::Cli", "alive?"), impactLines(impact).first().text);
+        line(QT_TRANSLATE_NOOP("lockscope::Cli", "alive?"), impactLines(impact).alive.text);
     line(QT_TRANSLATE_NOOP("lockscope::Cli", "remaining"),
         seen.ttlMs < 0 ? Cli::tr("no TTL: the lock will never expire") : durationText(Milliseconds(seen.ttlMs)));
     if (seen.idleSeconds >= 0)

@@ -205,7 +205,8 @@ QString NoticeWriter::evidenceOf(const AlertFinding& finding) const
         text = AlertText::tr("The hold has ended.");
     else if (text.isEmpty())
         text = AlertText::tr("Held for %1.")
-                   .arg(heldSign(record.heldBound(m_moment.now)) + durationText(record.heldFor(m_moment.now)));
+                   .arg(heldSign(record.heldBound(m_moment.now)) + durationText(record.heldFor(m_moment.now))
+                       + heldMark(record));
     if (record.extras->waiters > 0)
         text += QLatin1Char(' ') + AlertText::tr("Waiters: %1.").arg(record.extras->waiters);
     return text;

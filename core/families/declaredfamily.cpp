@@ -314,7 +314,7 @@ LockReading DeclaredFamily::read(const KeySample& sample) const
             scaled.elements.push_back({ member.name, {}, member.score * double(m_declared.scoreUnitMs) });
         reading.holders = membersBeforeDeadline(scaled, m_declared.mode);
     }
-    if (m_declared.valueUnitMs > 0) {
+    if (m_declared.valueUnitMs > 0 && !reading.holders.empty()) {
         const double end = sample.value.toDouble() * double(m_declared.valueUnitMs);
         if (isEpochMs(end))
             reading.holders.front().ttlMs = qint64(end) - sample.serverMs;

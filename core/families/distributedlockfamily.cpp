@@ -60,7 +60,11 @@ public:
     {
         if (!key.endsWith(writerSuffix))
             return {};
-        return { { withoutSuffix(key, writerSuffix) + ".readers", readersRole } };
+        return { { excludingKey(key), readersRole } };
+    }
+    [[nodiscard]] QByteArray excludingKey(const QByteArray& key) const override
+    {
+        return key.endsWith(writerSuffix) ? withoutSuffix(key, writerSuffix) + ".readers" : QByteArray();
     }
 
     [[nodiscard]] QByteArray operatorToken(const QByteArray& /*holder*/, const QByteArray& who) const override

@@ -76,7 +76,12 @@ public:
 
     [[nodiscard]] QList<AuxiliaryKey> auxiliaryKeys(const QByteArray& key) const override
     {
-        return { { withoutSuffix(key, readersSuffix) + ".writer", writerRole } };
+        return { { excludingKey(key), writerRole } };
+    }
+
+    [[nodiscard]] QByteArray excludingKey(const QByteArray& key) const override
+    {
+        return withoutSuffix(key, readersSuffix) + ".writer";
     }
 
     [[nodiscard]] WaiterSource waiters(const QByteArray& /*key*/) const override

@@ -42,7 +42,11 @@ void readFieldTtls(Connection& connection, const QByteArray& key, StructureReadi
             if (reply && size_t(reply->size()) == hash.elements.size()) {
                 auto field = hash.elements.begin();
                 for (const ReplyView ttl : *reply)
-                    (field++)->ttlMs = std::max<qint64>(ttl.toInteger(-1), -1);
+                    (field++)->ttlMs = ttl.toInteger(-1);
+                // -2: the field has expired since it was read.
+                const size_t expired
+                    = std::erase_if(hash.elements, [](const KeyElement& one) { return one.ttlMs == -2; });
+                hash.size -= std::min<quint64>(hash.size, expired);
             } else if (!reply && isNoAnswer(reply.error())) {
                 hash.error = reply.error();
             } else if (!reply) {
@@ -60,7 +64,7 @@ void applyFieldTtls(const LockFamily& family, const KeySample& sample, LockReadi
     if (std::none_of(sample.elements.begin(), sample.elements.end(), expires))
         return;
     for (LockHolder& holder : reading.holders) {
-        const QByteArray name = family.holderStorage(holder.token).names.value(0);
+        const QByteArray name = family.holderStorage(holder.token).names.value(0, holder.token);
         const auto field = std::find_if(sample.elements.begin(), sample.elements.end(),
             [&name](const KeyElement& element) { return element.name == name; });
         if (field != sample.elements.end() && expires(*field) && (holder.ttlMs < 0 || field->ttlMs < holder.ttlMs))

@@ -8,7 +8,7 @@ namespace lockscope {
 
 // Hash fields with a TTL of their own (HPEXPIRE; Redis 7.4 and Valkey 9).
 
-/// Adds KeyElement::ttlMs to the fields of a hash that has no TTL. HPTTL is sent only if a family recognises the hash,
+/// Adds KeyElement::ttlMs to the fields of a hash. HPTTL is sent only if a family recognises the hash,
 /// and is not sent again on a connection that has refused it. The handler is called exactly once, possibly before the
 /// function returns. `asking`: as in readStructure().
 void readFieldTtls(Connection& connection, const QByteArray& key, StructureReading hash, bool asking,

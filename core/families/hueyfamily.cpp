@@ -79,6 +79,8 @@ public:
         return { { "lock", displayText(token.mid(at + mark.size()), 80), lockRule } };
     }
 
+    [[nodiscard]] bool isSharedToken(QByteArrayView /*token*/) const override { return true; }
+
     [[nodiscard]] EventMeaning meaningOf(QByteArrayView event) const override { return elementEventMeaning(event); }
 
     [[nodiscard]] HolderStorage holderStorage(const QByteArray& token) const override

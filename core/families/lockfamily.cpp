@@ -4,6 +4,7 @@
 #include "base/randomtoken.h"
 #include "families/ownerhints.h"
 #include "families/releasescripts.h"
+#include "families/valuekind.h"
 
 #include <QCoreApplication>
 
@@ -27,6 +28,21 @@ WaiterSource LockFamily::waiters(const QByteArray& /*key*/) const
 }
 
 bool LockFamily::spansKeys(QByteArrayView /*token*/) const { return false; }
+
+bool LockFamily::isSharedToken(QByteArrayView token) const
+{
+    constexpr qsizetype longestFlag = 2; // a longer number may be a process ID
+    const ValueSense value = valueSenseOf(token);
+    if (value.kind == ValueKind::Number)
+        return token.size() <= longestFlag;
+    return value.kind == ValueKind::Empty || value.kind == ValueKind::Off || value.kind == ValueKind::Mark
+        || value.kind == ValueKind::State || ((value.saysLocked || value.saysBusy) && value.kind == ValueKind::Word);
+}
+
+// redis-py is a declared family, and acquires with a plain SET NX.
+bool LockFamily::createsFreshKey() const { return name() == QLatin1StringView("redis-py"); }
+
+QByteArray LockFamily::excludingKey(const QByteArray& /*key*/) const { return {}; }
 
 QByteArray LockFamily::fencingCounter(const QByteArray& /*key*/) const { return {}; }
 

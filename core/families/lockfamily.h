@@ -36,9 +36,9 @@ struct LockReading {
     LockMode mode = LockMode::Exclusive;
     /// The live ones; the first is the one that the table shows. Empty where the family stores none (a plain counting
     /// semaphore) or nobody holds it at this moment (then `held` tells which).
-    std::vector<LockHolder> holders;
+    std::vector<LockHolder> holders {};
     bool held = true; ///< false: the key is there, but nobody has the lock
-    std::optional<qint64> freePermits; ///< semaphores that store it
+    std::optional<qint64> freePermits {}; ///< semaphores that store it
     qint64 sinceMs = 0; ///< when it was taken, by what the key stores, ms since the epoch; 0: not stored
     quint64 holderCount = 0; ///< where there are more than `holders`, which were read; else 0
 };
@@ -129,7 +129,8 @@ public:
     [[nodiscard]] virtual ValueSizes valueSizes() const { return {}; }
     /// Is called for each key whose holder is new, of keyType() or any: then it looks at the type first.
     [[nodiscard]] virtual Recognition recognise(const KeySample& sample) const = 0;
-    /// `sample` was recognised. By default the value is the token of one exclusive holder.
+    /// `sample` may have no elements even if its size is not 0, because the reads are not atomic. By default the value
+    /// is the token of one exclusive holder.
     [[nodiscard]] virtual LockReading read(const KeySample& sample) const;
     /// By default what the token's shape alone tells.
     [[nodiscard]] virtual QList<OwnerHint> ownerHints(const QByteArray& token) const;
@@ -147,9 +148,16 @@ public:
     [[nodiscard]] virtual QByteArray lockKeyOf(const QByteArray& /*name*/) const { return {}; }
     /// Whether the key also stores application data, so that an access to it need not concern the lock.
     [[nodiscard]] virtual bool storesOtherData() const { return false; }
-    /// Whether a lock of this family may stand in several keys that hold one token: then they are released together, as
-    /// KEYS behind those of releaseKeys(). False by default.
+    /// Whether a lock of this family may consist of several keys that contain this token. False by default.
     [[nodiscard]] virtual bool spansKeys(QByteArrayView token) const;
+    /// Whether successive holders all write this token, so that comparing it cannot tell them apart. By default, true
+    /// for flags and status words, such as `1` and `locked`.
+    [[nodiscard]] virtual bool isSharedToken(QByteArrayView token) const;
+    /// Whether every acquisition creates the key, and does not store a string from a script. Neither scripts nor
+    /// background saves can then inflate the idle time.
+    [[nodiscard]] virtual bool createsFreshKey() const;
+    /// The key whose holders exclude the holders of `key`, such as the writer's key for readers; empty by default.
+    [[nodiscard]] virtual QByteArray excludingKey(const QByteArray& key) const;
     /// The counter of fencing tokens beside this lock; empty by default.
     [[nodiscard]] virtual QByteArray fencingCounter(const QByteArray& key) const;
     /// By the keyspace event's name (`set`, `hincrby`…). By default that of a string key.

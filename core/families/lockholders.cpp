@@ -15,7 +15,7 @@ bool isExclusive(LockMode mode) { return mode == LockMode::Exclusive || mode == 
 /// Whether `token` alone says all that there is to say.
 bool isPlainHolder(const LockHolder& holder, LockMode mode)
 {
-    return holder.count == 1 && holder.ttlMs < 0 && holder.mode == mode;
+    return holder.count == 1 && holder.ttlMs < 0 && holder.mode == mode && holder.since == unknownTime;
 }
 
 bool hasHolder(const std::vector<LockHolder>& holders, const QByteArray& token)
@@ -38,11 +38,31 @@ size_t holderCount(const LockRecord& record)
 
 bool isWorthTelling(const LockHolder& before, const LockHolder& now, Milliseconds elapsed)
 {
-    if (before.token != now.token || before.count != now.count || before.mode != now.mode)
+    if (before.token != now.token || before.count != now.count || before.mode != now.mode || before.since != now.since)
         return true;
     if (before.ttlMs < 0 || now.ttlMs < 0)
         return before.ttlMs != now.ttlMs;
     return std::abs(before.ttlMs - elapsed.count() - now.ttlMs) > holderTtlTolerance;
+}
+
+/// A holder that joins a lock must not inherit the age of the holders before it.
+std::vector<LockHolder> datedHolders(const LockRecord& record, const LockReading& reading, const HolderReadTime& time)
+{
+    std::vector<LockHolder> holders = reading.holders;
+    if (time.at == unknownTime)
+        return holders;
+    const std::vector<LockHolder> before = time.isFirst ? std::vector<LockHolder>() : listedHolders(record);
+    for (LockHolder& holder : holders) {
+        const auto known = std::ranges::find_if(before,
+            [&holder](const LockHolder& one) { return one.token == holder.token && one.storedMs == holder.storedMs; });
+        if (known != before.end())
+            holder.since = known->since;
+        else if (holder.storedMs > 0)
+            holder.since = time.at - Milliseconds(std::clamp<qint64>(time.serverMs - holder.storedMs, 0, maximumTtlMs));
+        else if (!time.isFirst)
+            holder.since = time.at;
+    }
+    return holders;
 }
 
 } // namespace
@@ -66,9 +86,12 @@ HolderChange compareHolders(const LockRecord& record, const LockReading& reading
     return wasExclusive && record.token != now.front().token ? HolderChange::Replaced : HolderChange::Others;
 }
 
-bool setHolders(LockRecord& record, const LockReading& reading, Milliseconds elapsed)
+bool setHolders(LockRecord& record, const LockReading& reading, Milliseconds elapsed, const HolderReadTime& time)
 {
-    const std::vector<LockHolder>& now = reading.holders;
+    // Strings are the common case, and need no copy.
+    const bool isString = record.type == KeyType::String;
+    const std::vector<LockHolder> dated = isString ? std::vector<LockHolder>() : datedHolders(record, reading, time);
+    const std::vector<LockHolder>& now = isString ? reading.holders : dated;
     const bool isPlain = now.empty() || (now.size() == 1 && isPlainHolder(now.front(), reading.mode));
     const bool hasToken = !now.empty();
     bool changed
@@ -91,7 +114,7 @@ bool setHolders(LockRecord& record, const LockReading& reading, Milliseconds ela
         record.token = now.front().token;
     if (isPlain)
         record.extras.set(&LockExtras::holders, {});
-    else if (!record.extras->holders || *record.extras->holders != now)
+    else if (changed || !record.extras->holders || *record.extras->holders != now)
         record.extras.set(&LockExtras::holders, std::make_shared<const std::vector<LockHolder>>(now));
     return changed;
 }

@@ -15,9 +15,16 @@ enum class HolderChange : quint8 {
 /// What became of the holders of `record`.
 [[nodiscard]] HolderChange compareHolders(const LockRecord& record, const LockReading& reading);
 
+/// When the holders of a lock were read.
+struct HolderReadTime {
+    SteadyTime at = unknownTime; ///< unknownTime: LockHolder::since is not set
+    qint64 serverMs = 0; ///< the server's clock at that time
+    bool isFirst = false; ///< the first reading of this lock, so its holders share the age of the record
+};
+
 /// Puts mode, holders, token and hasToken of a reading into the record. True if something of it is worth telling:
 /// times of holders that have only passed are not. `elapsed` is the time since the record's own reading.
-bool setHolders(LockRecord& record, const LockReading& reading, Milliseconds elapsed);
+bool setHolders(LockRecord& record, const LockReading& reading, Milliseconds elapsed, const HolderReadTime& time = {});
 
 /// Every holder of a lock that can have several, and of one that counts.
 [[nodiscard]] std::vector<LockHolder> listedHolders(const LockRecord& record);

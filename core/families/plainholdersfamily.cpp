@@ -82,6 +82,8 @@ bool isHoldDetail(const KeyElement& field)
 
 bool isReentrantLock(const KeySample& sample, const NameSense& name)
 {
+    if (sample.elements.empty())
+        return false;
     const KeyElement& only = sample.elements.front();
     return sample.type == KeyType::Hash && sample.size == 1 && sample.ttlMs >= 0
         && sample.ttlMs <= longestReentrantTtlMs && only.value.size() == 1 && isEntryCount(only.value)

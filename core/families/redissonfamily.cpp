@@ -98,6 +98,8 @@ public:
 
     [[nodiscard]] LockReading read(const KeySample& sample) const override
     {
+        if (sample.elements.empty())
+            return { .held = false };
         const KeyElement& field = sample.elements.front();
         return { LockMode::Exclusive, { { field.name, -1, field.value.toLongLong(), LockMode::Exclusive } }, true,
             std::nullopt };
@@ -142,6 +144,8 @@ public:
     {
         return redissonPrefixed("redisson_lock_token", key);
     }
+
+    [[nodiscard]] bool createsFreshKey() const override { return true; }
 
     [[nodiscard]] EventMeaning meaningOf(QByteArrayView event) const override { return elementEventMeaning(event); }
 

@@ -61,6 +61,8 @@ public:
     {
         if (sample.elements.empty())
             return { LockMode::Exclusive, {}, false, std::nullopt };
+        if (sample.elements.empty())
+            return { .held = false };
         return { LockMode::Exclusive, { { sample.elements.front().name, -1, 1, LockMode::Exclusive } }, true,
             std::nullopt };
     }

@@ -68,8 +68,8 @@ public:
         LockReading reading;
         reading.mode = LockMode::Semaphore;
         for (const KeyElement& field : sample.elements) {
-            reading.holders.push_back({ field.name, -1, 1, LockMode::Semaphore });
             const qint64 taken = qint64(field.value.toDouble() * 1000);
+            reading.holders.push_back({ field.name, -1, 1, LockMode::Semaphore, taken });
             reading.sinceMs = reading.sinceMs == 0 ? taken : std::min(reading.sinceMs, taken);
         }
         sortByToken(reading.holders);
@@ -78,6 +78,8 @@ public:
     }
 
     [[nodiscard]] QList<OwnerHint> ownerHints(const QByteArray& /*token*/) const override { return {}; }
+
+    [[nodiscard]] bool isSharedToken(QByteArrayView /*token*/) const override { return true; }
 
     [[nodiscard]] bool isAuxiliary(QByteArrayView key, KeyType type) const override
     {

@@ -138,7 +138,8 @@ public:
             const double takenMs = described.value(QLatin1StringView("time")).toDouble(job.value.toDouble()) * 1000;
             if (isEpochMs(takenMs))
                 reading.sinceMs = reading.sinceMs == 0 ? qint64(takenMs) : std::min(reading.sinceMs, qint64(takenMs));
-            reading.holders.push_back({ job.name, -1, 1, LockMode::Exclusive });
+            reading.holders.push_back(
+                { job.name, -1, 1, LockMode::Exclusive, isEpochMs(takenMs) ? qint64(takenMs) : 0 });
             const bool several = described.value(QLatin1StringView("limit")).toInteger(1) > 1;
             if (several || sample.size > 1)
                 reading.mode = LockMode::Semaphore;

@@ -124,7 +124,11 @@ private:
     {
         send(m_commands.elements, [](StructureLook& look, ReplyView reply) {
             const bool scanned = look.m_type == KeyType::Hash || look.m_type == KeyType::Set;
-            look.m_reading.elements = elementsOf(look.m_type, scanned ? reply.at(1) : reply);
+            const ReplyView items = scanned ? reply.at(1) : reply;
+            look.m_reading.elements = elementsOf(look.m_type, items);
+            // HLEN counts an expired field until the server reclaims it, but a complete HSCAN does not return it.
+            if (look.m_type == KeyType::Hash && reply.at(0).bytes() == "0")
+                look.m_reading.size = std::min(look.m_reading.size, quint64(items.size() / 2));
         });
         askTtl();
     }
@@ -161,7 +165,7 @@ private:
     }
     void finish()
     {
-        if (m_type == KeyType::Hash && m_reading.ttlMs == -1 && !m_reading.error)
+        if (m_type == KeyType::Hash && m_reading.ttlMs != -2 && !m_reading.error)
             readFieldTtls(m_connection, m_key, std::move(m_reading), m_asking, std::move(m_handler));
         else
             m_handler(std::move(m_reading));

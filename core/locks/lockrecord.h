@@ -56,6 +56,16 @@ enum class HeldBound : quint8 { Exact, AtLeast, AtMost };
 /// `exact`, `at_least`, `at_most`: the JSON field `held_bound`.
 [[nodiscard]] QLatin1StringView heldBoundName(HeldBound bound);
 
+/// Why a lock may be younger than its age says. Lists and alerts use such an age; a release does not.
+enum class AgeDoubt : quint8 {
+    None,
+    Scripts, ///< before Redis 7.2, a string that a script stores inherits the idle time of a reused object
+    Save, ///< a key that is written during a background save keeps its old idle time
+    FormerLfu, ///< the idle time may be an access counter that an LFU policy has left
+    Unchecked, ///< the server facts that would exclude these causes are not available
+    Rewritten, ///< the key was written again with the same token, which may have been a new acquisition
+};
+
 /// Deadline of a lock without TTL; sorts behind all others.
 inline constexpr SteadyTime noDeadline = SteadyTime::max();
 /// "Not known", for acquiredAt.
@@ -70,8 +80,15 @@ struct LockHolder {
     qint64 ttlMs = -1; ///< what was left when the record was verified; -1: the key's own TTL, or none
     qint64 count = 1; ///< how often this holder has entered
     LockMode mode = LockMode::Exclusive;
+    qint64 storedMs = 0; ///< this holder's acquisition time as the key stores it, ms since the epoch; 0: not stored
+    /// `storedMs` on the local clock. Without it, when this holder was first seen, if it joined a known lock.
+    SteadyTime since = unknownTime;
 
-    friend bool operator==(const LockHolder&, const LockHolder&) = default;
+    /// Ignores the acquisition time, which recordings do not keep.
+    friend bool operator==(const LockHolder& a, const LockHolder& b)
+    {
+        return a.token == b.token && a.ttlMs == b.ttlMs && a.count == b.count && a.mode == b.mode;
+    }
 };
 
 /// What one of several independent masters says of a lock.
@@ -194,7 +211,9 @@ struct LockRecord {
     SteadyTime acquiredAt = unknownTime; ///< when it was seen to be acquired, or is known to have been
     SteadyTime verifiedAt {}; ///< when the server last confirmed token and TTL, or that neither had changed
     LeaseLength lease; ///< longest TTL seen for this holder: the full length of its countdown bar
-    quint32 renewals = 0; ///< seen extensions by the same holder
+    quint32 renewals : 28 = 0; ///< seen extensions by the same holder
+    AgeDoubt ageDoubt : 3 = AgeDoubt::None;
+    bool isReadOnce : 1 = false; ///< listed without change detection, so nothing is known after `verifiedAt`
     qint32 database = 0;
     quint16 node = 0; ///< index into WatchStatus::nodes; in a quorum group the first one that votes for `token`
     FamilyId family = FamilyId::None;
@@ -245,9 +264,9 @@ struct LockRecord {
     }
     /// The start of the age that is shown, filtered and sorted. heldBound() qualifies it.
     [[nodiscard]] SteadyTime heldSince() const { return hasUpperBound() ? acquiredAt : surelyHeldSince(); }
-    /// The age. For an unconfirmed lock, this is the lower bound at the last confirmation.
+    /// The age. If the lock is unconfirmed or was read only once, this is the age at the last confirmation.
     [[nodiscard]] Milliseconds heldFor(SteadyTime now) const { return ageSince(heldSince(), now); }
-    /// The proven part of the age: less than heldFor() only if the bound is HeldBound::AtMost.
+    /// The lower bound of the age: less than heldFor() only if the bound is HeldBound::AtMost.
     [[nodiscard]] Milliseconds surelyHeldFor(SteadyTime now) const { return ageSince(surelyHeldSince(), now); }
     [[nodiscard]] HeldBound heldBound(SteadyTime /*now*/) const
     {
@@ -255,6 +274,13 @@ struct LockRecord {
             return HeldBound::AtLeast;
         return isAcquiredAtEarliest ? HeldBound::AtMost : HeldBound::Exact;
     }
+    /// False if heldFor() rests on evidence that can overstate the age; `ageDoubt` says why.
+    [[nodiscard]] bool isAgeProven() const
+    {
+        return ageDoubt == AgeDoubt::None || (hasUpperBound() && isAcquiredAtEarliest);
+    }
+    /// Whether the age stops growing at `verifiedAt`.
+    [[nodiscard]] bool isAgeFrozen() const { return state == LockState::Stale || isReadOnce; }
     /// The true age may exceed heldFor().
     [[nodiscard]] bool mayBeHeldLonger(SteadyTime now) const { return heldBound(now) == HeldBound::AtLeast; }
 
@@ -265,7 +291,7 @@ private:
     [[nodiscard]] bool hasUpperBound() const { return acquiredAt != unknownTime && state != LockState::Stale; }
     [[nodiscard]] Milliseconds ageSince(SteadyTime start, SteadyTime now) const
     {
-        const SteadyTime until = state == LockState::Stale ? std::min(now, std::max(verifiedAt, start)) : now;
+        const SteadyTime until = isAgeFrozen() ? std::min(now, std::max(verifiedAt, start)) : now;
         return std::chrono::duration_cast<Milliseconds>(until - start);
     }
 };

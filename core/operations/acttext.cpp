@@ -179,28 +179,50 @@ QString actCommands(const QList<ForceReleaseTarget>& targets)
     return lines.join(QLatin1Char('\n'));
 }
 
-QList<ImpactLine> impactLines(const ReleaseImpact& impact)
+QList<ImpactLine> ImpactLines::all() const
 {
-    if (!impact.seen.exists)
+    QList<ImpactLine> lines { together, alive, waiting, fencing, afterwards, sharedToken, danger, cluster };
+    lines.removeIf([](const ImpactLine& line) { return line.text.isEmpty(); });
+    return lines;
+}
+
+QString sharedTokenText(FamilyId family, const QByteArray& token)
+{
+    if (!familyOf(family).isSharedToken(token))
         return {};
-    QList<ImpactLine> lines { evidenceLine(impact.evidence), waitersLine(impact.seen), fencingLine(impact.seen) };
-    lines.append({ ImpactText::tr("Afterwards"),
-        QCoreApplication::translate("lockscope::Afterwards", familyOf(impact.seen.family).facts().afterwards)
-            .remove(QLatin1Char('`')) });
-    if (const QString danger = dangerText(impact.seen.family); !danger.isEmpty())
-        lines.append({ ImpactText::tr("Danger"),
-            ImpactText::tr("%1. Safer alternative: %2").arg(danger, actTitle(*gentlerAct(impact.seen.family))), true });
-    if (!impact.seen.together.isEmpty())
-        lines.append({ ImpactText::tr("Together"),
+    return ImpactText::tr("Every holder of this lock writes the same token, so the token check cannot tell a dead "
+                          "holder from a live successor. Make sure that no other client has acquired the lock.");
+}
+
+ImpactLines impactLines(const ReleaseImpact& impact)
+{
+    const LockInspection& seen = impact.seen;
+    if (!seen.exists)
+        return {};
+    ImpactLines lines;
+    lines.alive = evidenceLine(impact.evidence);
+    lines.waiting = waitersLine(seen);
+    lines.fencing = fencingLine(seen);
+    lines.afterwards = { ImpactText::tr("Afterwards"),
+        QCoreApplication::translate("lockscope::Afterwards", familyOf(seen.family).facts().afterwards)
+            .remove(QLatin1Char('`')) };
+    if (seen.hasToken)
+        lines.sharedToken = { ImpactText::tr("Warning"), sharedTokenText(seen.family, seen.token), true };
+    if (const QString danger = dangerText(seen.family); !danger.isEmpty())
+        lines.danger = { ImpactText::tr("Danger"),
+            ImpactText::tr("%1. Safer alternative: %2").arg(danger, actTitle(*gentlerAct(seen.family))), true };
+    if (!seen.together.isEmpty())
+        lines.together = { ImpactText::tr("Together"),
             ImpactText::tr("These keys belong to the same lock and hold the same token: %1. Releasing the lock removes "
                            "all of them.")
-                .arg(listed(impact.seen.together)) });
+                .arg(listed(seen.together)),
+            true };
     if (!impact.otherSlots.isEmpty())
-        lines.append({ ImpactText::tr("Cluster"),
+        lines.cluster = { ImpactText::tr("Cluster"),
             ImpactText::tr("These related keys are in other cluster slots and cannot be updated atomically with the "
                            "lock: %1. They will be left unchanged, and their waiters will not be notified.")
                 .arg(listed(impact.otherSlots)),
-            true });
+            true };
     return lines;
 }
 

@@ -28,9 +28,24 @@ struct ImpactLine {
     QString text;
     bool worrying = false; ///< the operator should stop at it
 };
-/// Who holds it, whether that one seems alive, who waits, whether there is fencing, what the holder does afterwards,
-/// what cannot be done in one step. What is not known is named, too.
-[[nodiscard]] QList<ImpactLine> impactLines(const ReleaseImpact& impact);
+/// The preview of a release. A line that does not apply has an empty text; what is unknown is stated as such.
+struct ImpactLines {
+    ImpactLine together; ///< other keys with the same token
+    ImpactLine alive;
+    ImpactLine waiting;
+    ImpactLine fencing;
+    ImpactLine afterwards; ///< how a holder of this library reacts
+    ImpactLine sharedToken; ///< the token does not identify one holder
+    ImpactLine danger;
+    ImpactLine cluster; ///< related keys in other slots
+
+    /// The lines that apply, in display order.
+    [[nodiscard]] QList<ImpactLine> all() const;
+};
+/// All lines are empty if the lock does not exist.
+[[nodiscard]] ImpactLines impactLines(const ReleaseImpact& impact);
+/// The warning for a token that every holder writes; empty for other tokens.
+[[nodiscard]] QString sharedTokenText(FamilyId family, const QByteArray& token);
 /// `NODE: TOKEN, 4.2 s`, `NODE: nothing`, or why it could not be asked.
 [[nodiscard]] QString nodeLookText(const NodeLook& look);
 /// `NODE: TOKEN, 4.2 s: released`, what an act would come to there.

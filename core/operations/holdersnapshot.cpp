@@ -91,7 +91,7 @@ void HolderSnapshot::takeContext(Result<HolderContext> context)
     m_sample.elements = std::move(context->elements);
     if (!context->isComplete) {
         finish(OldValueState::TooLarge);
-    } else if (m_sample.type == KeyType::Hash && m_sample.ttlMs == -1) {
+    } else if (m_sample.type == KeyType::Hash) {
         readFieldTtls(m_connection, m_sample.key, { m_sample.size, m_sample.elements, -1, {} }, false,
             [self = shared_from_this()](StructureReading hash) {
                 self->m_sample.elements = std::move(hash.elements);

@@ -46,6 +46,8 @@ LockRecord recordOf(const LockInspection& seen)
     record.database = seen.database;
     record.firstSeen = record.verifiedAt = seen.at;
     record.setIdleSeconds(seen.idleSeconds);
+    if (seen.idleSeconds > 1 && seen.heldBound == HeldBound::AtLeast)
+        record.ageDoubt = AgeDoubt::Unchecked;
     if (seen.heldMs >= 0 && seen.heldBound != HeldBound::AtLeast) {
         record.acquiredAt = seen.at - Milliseconds(seen.heldMs);
         record.isAcquiredAtEarliest = seen.heldBound == HeldBound::AtMost;

@@ -288,7 +288,7 @@ void Inspection::takeHolders(const LockReading& lock)
     m_seen.ttlMs = leaseTimes(m_seen.ttlMs, lock.holders).ttlMs;
     LockRecord record;
     record.type = m_sample.type;
-    setHolders(record, lock, Milliseconds(0));
+    setHolders(record, lock, Milliseconds(0), { m_seen.at, m_sample.serverMs, true });
     m_seen.holders = listedHolders(record);
     if (m_seen.hasToken)
         m_seen.owner = m_registry.ownerHints(m_seen.family, m_seen.token);

@@ -147,6 +147,7 @@ LockRecord recordOf(
     record.acquiredAt = lock.acquiredMs < 0 ? unknownTime : pastTime(lock.acquiredMs);
     record.isAcquiredAtEarliest = lock.isAcquiredAtEarliest;
     record.setIdleSeconds(lock.idleSeconds);
+    record.ageDoubt = lock.idleSeconds > 1 ? AgeDoubt::Unchecked : AgeDoubt::None;
     record.verifiedAt = pastTime(lock.verifiedMs);
     record.lease = Milliseconds(lock.leaseMs);
     if (holder)

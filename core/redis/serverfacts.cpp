@@ -48,6 +48,19 @@ QMap<qint32, quint64> databasesIn(QByteArrayView info)
     return result;
 }
 
+qint64 lastForkIn(QByteArrayView info)
+{
+    const qint64 forks = infoNumber(info, "total_forks");
+    if (infoNumber(info, "rdb_bgsave_in_progress") != 0 || infoNumber(info, "aof_rewrite_in_progress") != 0
+        || infoNumber(info, "aof_last_rewrite_time_sec") >= 0)
+        return -1;
+    if (forks <= 0 && infoNumber(info, "rdb_last_bgsave_time_sec") < 0)
+        return 0;
+    const bool areAllSaves = forks >= 0 && forks <= infoNumber(info, "rdb_saves");
+    return areAllSaves && infoField(info, "rdb_last_bgsave_status") == "ok" ? infoNumber(info, "rdb_last_save_time")
+                                                                            : -1;
+}
+
 } // namespace
 
 QByteArray infoField(QByteArrayView info, QByteArrayView name)
@@ -92,6 +105,9 @@ ServerFacts factsIn(QByteArrayView info)
     facts.blockedClients = infoNumber(info, "blocked_clients");
     facts.commandsPerSecond = infoNumber(info, "instantaneous_ops_per_sec");
     facts.replicas = infoNumber(info, "connected_slaves");
+    if (const qint64 cached = infoNumber(info, "number_of_cached_scripts"); cached >= 0)
+        facts.scripts = cached + infoNumber(info, "number_of_functions", 0);
+    facts.lastForkSeconds = lastForkIn(info);
     facts.databases = databasesIn(info);
     return facts;
 }

@@ -28,6 +28,10 @@ struct ServerFacts {
     qint64 blockedClients = -1;
     qint64 commandsPerSecond = -1; ///< of all clients
     qint64 replicas = -1;
+    qint64 scripts = -1; ///< cached scripts and loaded functions
+    /// When the last background save ended, in seconds since the epoch; 0: the server has never forked; -1: a child
+    /// process is running, or INFO does not date the last one (AOF rewrite, diskless replication).
+    qint64 lastForkSeconds = -1;
     QMap<qint32, quint64> databases; ///< that have keys: number → how many
 
     // What probeServer() asks besides.

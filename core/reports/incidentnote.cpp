@@ -233,7 +233,7 @@ QString incidentNote(const IncidentFacts& facts)
             seen.ttlMs < 0 ? NoteText::tr("never (the lock has no TTL)")
                            : NoteText::tr("in %1, unless it is renewed").arg(durationText(Milliseconds(seen.ttlMs))));
     }
-    for (const ImpactLine& impact : impactLines(facts.impact))
+    for (const ImpactLine& impact : impactLines(facts.impact).all())
         line(impact.subject.endsWith(QLatin1Char('?')) ? impact.subject : impact.subject + QLatin1Char(':'),
             sentence(impact.text));
     for (const NodeLook& node : seen.nodes)

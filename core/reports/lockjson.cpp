@@ -136,11 +136,12 @@ void writeTimes(JsonWriter& json, const LockRecord& record, const JsonInstant& n
     writeOptionalTime(
         json, "acquired_at", isAcquisitionKnown ? std::optional(now.wallOf(record.acquiredAt)) : std::nullopt);
     json.name("held_ms");
-    json.integer(qMax<qint64>(0,
-        record.state == LockState::Stale ? record.heldFor(now.steady).count()
-                                         : now.wallMs - now.wallOf(record.heldSince())));
+    json.integer(qMax<qint64>(
+        0, record.isAgeFrozen() ? record.heldFor(now.steady).count() : now.wallMs - now.wallOf(record.heldSince())));
     json.name("held_bound");
     json.string(heldBoundName(record.heldBound(now.steady)));
+    json.name("held_proven");
+    json.boolean(record.isAgeProven());
     json.name("idle_s");
     json.integerOrNull(record.idleSeconds() < 0 ? std::nullopt : std::optional(record.idleSeconds()));
     json.name("renewals");

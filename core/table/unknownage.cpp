@@ -22,7 +22,7 @@ LockRecord withExactAge(LockRecord lock, Milliseconds age, SteadyTime now)
 {
     lock.acquiredAt = now - age;
     lock.isAcquiredAtEarliest = false;
-    if (lock.state == LockState::Stale)
+    if (lock.isAgeFrozen())
         lock.verifiedAt = now; // where the age of an unconfirmed lock ends
     return lock;
 }

@@ -128,6 +128,7 @@ NodeWatcher::NodeWatcher(const ConnectionSpec& spec, const std::shared_ptr<const
             handlePassCompleted();
     });
     m_tracker.doubtClock(m_options.follow);
+    m_tracker.setReadOnce(!m_options.follow);
     connect(&m_verifier, &LockVerifier::overloaded, this, &NodeWatcher::handleOverload);
     for (QTimer* timer : { &m_probeTimer, &m_passTimer, &m_subscribeTimer, &m_flushTimer }) {
         timer->setSingleShot(true);

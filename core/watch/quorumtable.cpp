@@ -433,6 +433,7 @@ void QuorumTable::fillTimes(LockRecord& record, const Group& group, const Count&
     bool hasIdleTime = false;
     record.deadline = noDeadline;
     record.verifiedAt = SteadyTime::max();
+    record.ageDoubt = AgeDoubt::None;
     for (const size_t master : supporters(group, votes)) {
         const LockRecord* other = recordOf(group, master);
         if (!other)
@@ -440,6 +441,7 @@ void QuorumTable::fillTimes(LockRecord& record, const Group& group, const Count&
         seen.push_back(other->firstSeen);
         accessed.push_back(other->firstSeen - std::chrono::seconds(std::max<qint64>(other->idleSeconds(), 0)));
         isEarliest = isEarliest || other->isAcquiredAtEarliest;
+        record.ageDoubt = std::max(AgeDoubt(record.ageDoubt), AgeDoubt(other->ageDoubt));
         hasIdleTime = hasIdleTime || other->idleSeconds() >= 0;
         if (other->acquiredAt != unknownTime)
             acquired.push_back(other->acquiredAt);

@@ -7,6 +7,7 @@
 
 #include <QCoreApplication>
 #include <QPointer>
+#include <QVersionNumber>
 
 #include <algorithm>
 
@@ -77,6 +78,9 @@ void ServerRoleCheck::noteDatabases()
 {
     const bool hasOwn = m_facts.databases.contains(m_connection.spec().database);
     m_tracker.setHasOtherDatabases(m_facts.databases.size() > (hasOwn ? 1 : 0));
+    m_tracker.setIdleTimeFacts({ m_facts.flavour == "redis" || m_facts.flavour == "valkey",
+        QVersionNumber::fromString(QLatin1StringView(m_facts.version)) < QVersionNumber(7, 2), m_facts.scripts != 0,
+        m_facts.lastForkSeconds, m_facts.uptimeSeconds });
 }
 
 void ServerRoleCheck::expectLoss(LossCause cause)

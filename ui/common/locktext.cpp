@@ -7,6 +7,7 @@
 #include "common/presentation.h"
 #include "families/familyregistry.h"
 #include "locks/holdend.h"
+#include "locks/lockage.h"
 #include "table/lockorder.h"
 
 #include <QCoreApplication>
@@ -233,7 +234,7 @@ QString remainingText(const LockRecord& record, SteadyTime now)
 
 QString heldText(const LockRecord& record, SteadyTime now)
 {
-    return heldText(record.heldFor(now), record.heldBound(now));
+    return heldText(record.heldFor(now), record.heldBound(now)) + heldMark(record);
 }
 
 QString heldText(Milliseconds held, HeldBound bound)

@@ -9,6 +9,7 @@
 #include "common/presentation.h"
 #include "families/familyregistry.h"
 #include "families/lockholders.h"
+#include "locks/lockage.h"
 #include "locks/suspicion.h"
 
 #include <QCoreApplication>
@@ -108,7 +109,7 @@ QString remainingCell(const LockRecord& lock, SteadyTime now)
 
 QString heldCell(const LockRecord& lock, SteadyTime now)
 {
-    const QString text = calmDurationText(lock.heldFor(now));
+    const QString text = calmDurationText(lock.heldFor(now)) + heldMark(lock);
     if (lock.heldBound(now) == HeldBound::AtMost)
         return QStringLiteral("≤ ") + text;
     return lock.mayBeHeldLonger(now) ? QStringLiteral("≥ ") + text : text;

@@ -27,9 +27,6 @@ namespace lockscope {
 namespace {
 
 constexpr int maximumCardToken = 80;
-// Positions in the result of impactLines().
-constexpr qsizetype waitersImpactLine = 1;
-constexpr qsizetype fencingImpactLine = 2;
 
 QLabel* makeValue(QWidget* parent, bool wraps = false)
 {
@@ -234,18 +231,19 @@ void TargetCard::showHolders(const ReleaseCandidate& candidate)
 
 void TargetCard::showImpact(const ReleaseCandidate& candidate)
 {
-    QList<ImpactLine> lines;
-    if (candidate.impact && !candidate.result)
-        lines = impactLines(*candidate.impact);
-    if (!lines.isEmpty() && m_isUnconfirmed)
-        lines.first().text = tr("Unknown: the server has not confirmed this lock.");
-    else if (!lines.isEmpty())
-        tellLife(lines.first(), candidate);
-    if (!lines.isEmpty() && m_isBrief) {
-        lines.removeAt(fencingImpactLine);
-        if (candidate.impact->seen.waiters <= 0)
-            lines.removeAt(waitersImpactLine);
+    ImpactLines facts;
+    if (candidate.impact && candidate.impact->seen.exists && !candidate.result) {
+        facts = impactLines(*candidate.impact);
+        if (m_isUnconfirmed)
+            facts.alive.text = tr("Unknown: the server has not confirmed this lock.");
+        else
+            tellLife(facts.alive, candidate);
+        if (m_isBrief)
+            facts.fencing = {};
+        if (m_isBrief && candidate.impact->seen.waiters <= 0)
+            facts.waiting = {};
     }
+    QList<ImpactLine> lines = facts.all();
     if (!candidate.found.nodes.isEmpty() && !candidate.result)
         lines.append(mastersLine(candidate));
     while (m_impact.size() < lines.size()) {
@@ -295,7 +293,7 @@ void TargetCard::tick()
     const SteadyTime now = m_overSince.value_or(SystemClock::instance().now());
     const LockRecord current = currentRecord(m_candidate, now, m_validity);
     m_held->setText(tr("%1; renewals seen: %2").arg(heldText(current, now)).arg(current.renewals));
-    m_remaining->setText(m_overSince ? tr("expired") : remainingText(current, now));
+    m_remaining->setText(m_overSince ? tr("no longer held by this holder") : remainingText(current, now));
     const bool isUnconfirmedNow = isUnconfirmed(m_candidate, now, m_validity);
     if (std::exchange(m_isUnconfirmed, isUnconfirmedNow) != isUnconfirmedNow) {
         showImpact(m_candidate);

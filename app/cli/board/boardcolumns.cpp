@@ -138,7 +138,7 @@ QString boardCell(const LockRecord& lock, LockColumn column, const WatchStatus& 
             return columnText(lock, column, status, now);
         return lock.hasDeadline() ? wholeSeconds(lock.remaining(now)) : Cli::tr("no TTL");
     case LockColumn::Held:
-        return heldSign(lock.heldBound(now)) + wholeSeconds(lock.heldFor(now));
+        return heldSign(lock.heldBound(now)) + wholeSeconds(lock.heldFor(now)) + heldMark(lock);
     case LockColumn::Owner:
         return columnText(lock, lock.extras->owner.isEmpty() ? LockColumn::Token : column, status, now);
     default:

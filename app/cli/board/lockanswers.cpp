@@ -5,6 +5,7 @@
 #include "cli/board/boardcolumns.h"
 #include "cli/clitext.h"
 #include "cli/locktext.h"
+#include "locks/lockage.h"
 #include "locks/suspicion.h"
 #include "operations/acttext.h"
 
@@ -57,13 +58,13 @@ QString heldSinceText(const LockRecord* watched, const ReleaseImpact* impact, St
 {
     const bool isInspected = impact && impact->seen.heldMs >= 0;
     if (!isInspected && !watched)
-        return Cli::tr("unknown: neither the key nor the token identifies the holder");
+        return Cli::tr("unknown: neither the key nor the token contains an acquisition time");
     // The watch has the better evidence: it read the idle time first, and may have observed the acquisition.
     const SteadyTime since = watched ? watched->heldSince() : impact->seen.at - Milliseconds(impact->seen.heldMs);
     const auto age = std::chrono::duration_cast<Milliseconds>(now - since);
     const HeldBound bound = watched ? watched->heldBound(now) : impact->seen.heldBound;
     const bool mayBeOver = watched && watched->state == LockState::Stale;
-    const QString held = wholeSeconds(watched ? watched->heldFor(now) : age);
+    const QString held = watched ? wholeSeconds(watched->heldFor(now)) + heldMark(*watched) : wholeSeconds(age);
     if (watched ? since != watched->acquiredAt : bound == HeldBound::AtLeast)
         return Cli::tr("more than %1 (the lock was already held when Lockscope started watching)").arg(held);
     if (bound == HeldBound::AtMost)
@@ -76,15 +77,15 @@ QString heldSinceText(const LockRecord* watched, const ReleaseImpact* impact, St
 }
 
 /// The best evidence first: what was seen of its renewals, then what the list of connections tells.
-QList<LockAnswer> isAlive(const LockRecord* watched, const QList<ImpactLine>& facts, SteadyTime now)
+QList<LockAnswer> isAlive(const LockRecord* watched, const ImpactLine& connections, SteadyTime now)
 {
     QList<LockAnswer> answers;
     for (const Suspicion& suspicion : watched ? suspicionsOf(*watched) : std::vector<Suspicion>())
         answers += { {}, suspicionEvidence(*watched, suspicion.kind, now), TextStyle::Warning };
     if (watched && watched->extras->rhythm)
         answers += { {}, rhythmText(*watched, now) };
-    if (!facts.isEmpty())
-        answers += { {}, facts.first().text };
+    if (!connections.text.isEmpty())
+        answers += { {}, connections.text };
     if (answers.isEmpty())
         answers += { {}, Cli::tr("unknown: no renewal was observed") };
     answers.first().question = Cli::tr("Alive?");
@@ -109,12 +110,12 @@ QList<LockAnswer> lockAnswers(const LockRecord* watched, const ReleaseImpact* im
     QList<LockAnswer> answers = whoHolds(watched, impact);
     if (impact && !impact->seen.exists)
         return answers;
-    const QList<ImpactLine> facts = impact ? impactLines(*impact) : QList<ImpactLine>();
+    ImpactLines facts = impact ? impactLines(*impact) : ImpactLines();
     answers += { Cli::tr("Held since"), heldSinceText(watched, impact, now, nowMs) };
-    answers += isAlive(watched, facts, now);
+    answers += isAlive(watched, std::exchange(facts.alive, {}), now);
     answers += { Cli::tr("Expires"), endsText(watched, impact, now),
         watched && !watched->hasDeadline() ? TextStyle::Warning : TextStyle::Plain };
-    for (const ImpactLine& fact : facts.mid(1))
+    for (const ImpactLine& fact : facts.all())
         answers += { fact.subject, fact.text, fact.worrying ? TextStyle::Warning : TextStyle::Plain };
     for (const NodeLook& node : impact ? impact->seen.nodes : QList<NodeLook>())
         answers += { Cli::tr("Master"), nodeLookText(node) };

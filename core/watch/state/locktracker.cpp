@@ -247,7 +247,7 @@ void LockTracker::reexamine(LockStore::Slot& slot, LockLook& look)
     const auto elapsed = duration_cast<Milliseconds>(look.reading.receivedAt - record.verifiedAt);
     takeMatch(record, look.match);
     record.type = look.reading.sample.type;
-    setHolders(record, look.lock, elapsed);
+    setHolders(record, look.lock, elapsed, { look.reading.receivedAt, look.reading.sample.serverMs });
     record.extras.set(&LockExtras::owner, ownerOf(record));
     record.extras.set(&LockExtras::waiters, -1);
     record.lease = std::max<Milliseconds>(record.lease, leaseOf(look.reading, look.deadline.at));
@@ -264,15 +264,24 @@ void LockTracker::setHolder(LockRecord& record, const LockLook& look)
 {
     takeMatch(record, look.match);
     record.type = look.reading.sample.type;
-    setHolders(record, look.lock, 0ms);
+    const KeySample& sample = look.reading.sample;
+    setHolders(record, look.lock, 0ms, { look.reading.receivedAt, sample.serverMs, true });
     shareStorage(record.key, record.token);
     const QList<OwnerHint> hints
         = record.hasToken ? registry().ownerHints(record.family, record.token) : QList<OwnerHint>();
     record.extras.set(&LockExtras::owner, ownerText(hints));
     record.renewals = 0;
     record.firstSeen = look.reading.receivedAt;
-    setAge(
-        record, ageEvidenceOf(look.lock.sinceMs, hints, look.reading.sample.serverMs, m_idleTimes.take(look.reading)));
+    AgeEvidence age = ageEvidenceOf(look.lock.sinceMs, hints, sample.serverMs, m_idleTimes.take(look.reading));
+    age.idleDoubt
+        = idleTimeDoubt({ age.idleSeconds, sample.serverMs, sample.type == KeyType::String ? sample.value.size() : -1,
+                            registry().family(record.family).createsFreshKey() },
+            m_idleTimeFacts);
+    setAge(record, age);
+    // The first holder's token cannot confirm the idle time for the other holders.
+    if (look.lock.holders.size() > 1 && look.lock.sinceMs == 0 && record.idleSeconds() >= 0)
+        record.ageDoubt = age.idleDoubt;
+    record.isReadOnce = m_isReadOnce;
     record.lease = leaseOf(look.reading, look.deadline.at);
     record.extras.set(&LockExtras::rhythm, {});
     record.extras.set(&LockExtras::doubts, {});
@@ -298,7 +307,7 @@ void LockTracker::insert(const LockLook& look)
     if (isNew && look.hints.written)
         setAcquired(record, look.hints.writtenAt);
     else if (isNew && record.acquiredAt < m_completePassStartedAt) // the value is older than this hold: restored, say
-        setAge(record, { .idleSeconds = record.idleSeconds() });
+        setAge(record, { .idleSeconds = record.idleSeconds(), .idleDoubt = record.ageDoubt });
     LockStore::Slot& slot = m_store.insert(std::move(record));
     forgetAwaited(slot);
     slot.pass = m_pass;
@@ -322,6 +331,13 @@ void LockTracker::update(LockStore::Slot& slot, const LockLook& look)
     if (wasExamined)
         setOtherHolders(slot, look);
     if (change == HolderChange::None) {
+        // Without a TTL there is nothing to renew, so a write that leaves the token unchanged may be a new hold.
+        if (const LockRecord& known = slot.record(); look.hints.byEvent && !known.hasDeadline()
+            && look.deadline.at == noDeadline && known.ageDoubt != AgeDoubt::Rewritten
+            && reading.receivedAt - known.firstSeen > 1s) {
+            m_store.edit(slot).ageDoubt = AgeDoubt::Rewritten;
+            m_store.touch(slot);
+        }
         updateDeadline(slot, reading, look.hints, look.deadline);
         noteQuiet(slot, reading.receivedAt);
     } else {
@@ -347,7 +363,8 @@ void LockTracker::setOtherHolders(LockStore::Slot& slot, const LockLook& look)
     const bool typeChanged = record.type != look.reading.sample.type;
     record.type = look.reading.sample.type;
     const auto elapsed = duration_cast<Milliseconds>(look.reading.receivedAt - slot.verifiedAt);
-    const bool changed = setHolders(record, look.lock, elapsed);
+    const bool changed
+        = setHolders(record, look.lock, elapsed, { look.reading.receivedAt, look.reading.sample.serverMs });
     if (record.token != tokenBefore)
         record.extras.set(&LockExtras::owner, ownerOf(record));
     if (changed || typeChanged || familyBefore != record.family)

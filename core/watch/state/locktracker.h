@@ -2,6 +2,7 @@
 #pragma once
 
 #include "locks/keymarks.h"
+#include "locks/lockage.h"
 #include "watch/lockexaminer.h"
 #include "watch/scanning/keycounter.h"
 #include "watch/state/announcedholds.h"
@@ -126,6 +127,8 @@ public:
     /// A lease that ends later than before although nobody told of a renewal may come from a server's clock that was
     /// set back: it waits until explainDeadlines() says how far that went since it was last asked (0: not at all).
     void doubtClock(bool doubted) { m_doubtsClock = doubted; }
+    void setReadOnce(bool isReadOnce) { m_isReadOnce = isReadOnce; } ///< LockRecord::isReadOnce of new records
+    void setIdleTimeFacts(const IdleTimeFacts& facts) { m_idleTimeFacts = facts; }
     [[nodiscard]] bool hasUnexplained() const { return !m_unexplained.empty(); }
     void explainDeadlines(Milliseconds jump);
     /// A pass came upon a key. True if it is a lock that was read after `since` and was not doubted: it counts as seen.
@@ -254,6 +257,8 @@ private:
     QByteArray m_newlyMarked;
     SimilarKeys m_similar;
     IdleMemory m_idleTimes;
+    IdleTimeFacts m_idleTimeFacts;
+    bool m_isReadOnce = false;
     BehaviourEvidence m_behaviour;
     bool m_isNewlyEvident = false; ///< the current reading revealed a lock that already existed
     QSet<size_t> m_registries; ///< of Spring Integration: LockTracker::registryOf()

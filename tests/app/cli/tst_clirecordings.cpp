@@ -281,10 +281,11 @@ void CliRecordingsTest::thePastIsWhatWasListedThen()
         // What two looks at a lock say a little differently: when it was first seen, and to the millisecond what is
         // left.
         for (const QString& field : lock.keys()) {
-            const bool isOfTheLook = QStringList { QStringLiteral("token"), QStringLiteral("ttl_ms"),
-                QStringLiteral("expires_at"), QStringLiteral("first_seen"), QStringLiteral("acquired_at"),
-                QStringLiteral("held_ms"), QStringLiteral("held_bound"), QStringLiteral("idle_s") }
-                                         .contains(field);
+            const bool isOfTheLook
+                = QStringList { QStringLiteral("token"), QStringLiteral("ttl_ms"), QStringLiteral("expires_at"),
+                      QStringLiteral("first_seen"), QStringLiteral("acquired_at"), QStringLiteral("held_ms"),
+                      QStringLiteral("held_bound"), QStringLiteral("held_proven"), QStringLiteral("idle_s") }
+                      .contains(field);
             QVERIFY2(recorded.contains(field), qPrintable(field));
             if (!isOfTheLook)
                 QCOMPARE(recorded.value(field), lock.value(field));

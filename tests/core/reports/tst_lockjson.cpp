@@ -92,6 +92,7 @@ void LockJsonTest::aLockHasEveryFieldOfTheContract()
         { QStringLiteral("acquired_at"), QJsonValue::Null },
         { QStringLiteral("held_ms"), 2000 },
         { QStringLiteral("held_bound"), QStringLiteral("at_least") },
+        { QStringLiteral("held_proven"), true },
         { QStringLiteral("idle_s"), QJsonValue::Null },
         { QStringLiteral("renewals"), 3 },
         { QStringLiteral("renewal_period_ms"), QJsonValue() },

@@ -182,14 +182,14 @@ void TargetCardTest::whatIsOverCountsNoMore()
 {
     ReleaseCandidate lock = candidate("plain");
     TargetCard card(lock);
-    QVERIFY(valueOf(card, QStringLiteral("Remaining:")) != QStringLiteral("expired"));
+    QVERIFY(valueOf(card, QStringLiteral("Remaining:")) != QStringLiteral("no longer held by this holder"));
     for (const auto look : { ReleaseCandidate::Look::Gone, ReleaseCandidate::Look::HolderChanged }) {
         lock.look = look;
         card.show(lock, false);
-        QCOMPARE(valueOf(card, QStringLiteral("Remaining:")), QStringLiteral("expired"));
+        QCOMPARE(valueOf(card, QStringLiteral("Remaining:")), QStringLiteral("no longer held by this holder"));
         lock.look = ReleaseCandidate::Look::Same; // taken again with the same token
         card.show(lock, false);
-        QVERIFY(valueOf(card, QStringLiteral("Remaining:")) != QStringLiteral("expired"));
+        QVERIFY(valueOf(card, QStringLiteral("Remaining:")) != QStringLiteral("no longer held by this holder"));
     }
     // After the act nobody follows it.
     lock.result = ForceReleaseResult();
