@@ -12,7 +12,7 @@ CommandTarget commandTarget(const Invocation& invocation)
 {
     const TypedTargets& typed = invocation.typed;
     CommandTarget target = CommandTarget::of(invocation.deployment.specs);
-    if (!target.uris.isEmpty())
+    if (target.hasServer())
         target.savedName = typed.connection.value_or(QString());
     target.environment = invocation.deployment.environment;
     target.readOnly = invocation.deployment.readOnly;

@@ -7,6 +7,7 @@
 #include "cli/session.h"
 #include "cli/sharedoptions.h"
 #include "connections/connectionimport.h"
+#include "connections/kubeaccess.h"
 
 #include <QSet>
 
@@ -116,6 +117,9 @@ Result<SavedConnection> typedConnection(const Invocation& invocation, const QStr
     if (connection.name.isEmpty() || path.contains(u"://"))
         return usage(Cli::tr("expected a connection name, such as orders or shop/orders"));
     connection.specs = *specs;
+    // The environment belongs to this cluster, not to whichever context is current later.
+    if (const Status pinned = prepareKube(connection.specs, KubePreparation::Context); !pinned)
+        return fail(pinned.error());
     for (ConnectionSpec& spec : connection.specs) {
         spec.settleLoneWord();
         spec.forgetPasswords();

@@ -17,6 +17,9 @@ namespace lockscope::cli {
 /// What the options say of servers and families, before it is looked up.
 struct TypedTargets {
     QStringList uris;
+    std::optional<QString> kube;
+    std::optional<QString> kubeSecret;
+    std::optional<Milliseconds> timeout;
     std::optional<QString> connection;
     QStringList deployments; ///< saved connections that are each settled by settleDeployment()
     ClientOptions client;

@@ -5,6 +5,7 @@
 #include "base/errortext.h"
 #include "cli/sharedoptions.h"
 #include "connections/commandpasswordprovider.h"
+#include "connections/kubeaccess.h"
 #include "deployment/followedaddress.h"
 #include "deployment/recordingplace.h"
 
@@ -22,6 +23,8 @@ Status checkDeploymentOptions(const TypedTargets& typed)
 {
     if (typed.connection || !typed.uris.isEmpty())
         return usage(Cli::tr("--deployment cannot be combined with --connection or --uri"));
+    if (typed.kube || typed.kubeSecret)
+        return usage(Cli::tr("--deployment cannot be combined with --kube or --kube-secret"));
     const CredentialOptions& given = typed.credentials;
     if (typed.deployments.size() > 1
         && (!given.passwordFiles.isEmpty() || given.passwordCommand || !given.sentinelPasswordFile.isEmpty()))
@@ -96,6 +99,15 @@ void RecordedDeployment::fetchPassword()
 {
     const SavedConnection& saved = m_target.saved;
     m_target.invocation.deployment.specs = m_specs;
+    // The Secret is read for each attempt, so a changed password is picked up.
+    if (needsKubePreparation(m_specs))
+        return prepareKube(m_specs, this, [this](const Result<QList<ConnectionSpec>>& specs) {
+            const std::optional<Error> error = specs ? std::nullopt : std::optional(specs.error());
+            if (std::exchange(m_passwordError, error) != error && error)
+                m_job.complain(errorMessage(*error));
+            m_target.invocation.deployment.specs = specs.value_or(m_specs);
+            open();
+        });
     if (saved.passwordSource != PasswordSource::Command || saved.passwordCommand.isEmpty()
         || std::ranges::none_of(m_specs, lacksSavedPassword))
         return open();

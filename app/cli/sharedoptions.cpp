@@ -6,6 +6,7 @@
 #include "base/typedbytes.h"
 #include "cli/terminalprompt.h"
 #include "connections/givenpassword.h"
+#include "connections/kubeaccess.h"
 #include "connections/passwordcommand.h"
 #include "connections/savedconnections.h"
 #include "families/familyregistry.h"
@@ -86,7 +87,7 @@ Status loadFamilies(Invocation& invocation)
 
 QStringList addressedUris(const TypedTargets& typed)
 {
-    if (!typed.uris.isEmpty())
+    if (!typed.uris.isEmpty() || typed.kube)
         return typed.uris;
     const QString fromEnvironment = qEnvironmentVariable("LOCKSCOPE_URI");
     return { fromEnvironment.isEmpty() ? QStringLiteral("redis://127.0.0.1:6379/0") : fromEnvironment };
@@ -108,6 +109,12 @@ Status applyTypedCredentials(Invocation& invocation, bool usesEnvironment)
     const bool hasOwnSource = credentials.passwordCommand || !credentials.passwordFiles.isEmpty();
     if ((client.password || client.asksForPassword) && hasOwnSource)
         return usage(Cli::tr("-a and --askpass cannot be used together with --password-file or --password-command"));
+    if (invocation.typed.kubeSecret && (client.password || client.asksForPassword || hasOwnSource))
+        return usage(Cli::tr("--kube-secret cannot be combined with another password option"));
+    // A password in the environment may be meant for another server.
+    const bool hasSecret
+        = invocation.typed.kubeSecret || !invocation.deployment.specs.constFirst().kubeSecret.isEmpty();
+    usesEnvironment = usesEnvironment && (client.password || !hasSecret);
     if (client.password && client.warnsOfPassword)
         invocation.remarks += Cli::tr("warning: a password given with -a can be exposed in the shell history and the "
                                       "process list. Use --askpass, --password-file or $REDISCLI_AUTH instead");
@@ -118,6 +125,20 @@ Status applyTypedCredentials(Invocation& invocation, bool usesEnvironment)
         invocation.deployment.specs, credentials, usesEnvironment && !client.asksForPassword ? password : QByteArray());
 }
 
+/// Pins the context, and reads the Secret unless the recorder does so for each attempt.
+Status settleKube(Invocation& invocation)
+{
+    const TypedTargets& typed = invocation.typed;
+    DeploymentOptions& deployment = invocation.deployment;
+    const Result<QList<ConnectionSpec>> specs = withKube(deployment.specs, {}, typed.kubeSecret.value_or(QString()));
+    if (!specs)
+        return fail(specs.error());
+    deployment.specs = *specs;
+    deployment.timeout = typed.timeout.value_or(kubeTargetOf(*specs) ? defaultKubeTimeout : deployment.timeout);
+    return prepareKube(
+        deployment.specs, typed.deployments.isEmpty() ? KubePreparation::ContextAndSecret : KubePreparation::Context);
+}
+
 /// The saved connection that is named, or nothing.
 Result<std::optional<SavedConnection>> savedConnection(const TypedTargets& typed)
 {
@@ -125,6 +146,8 @@ Result<std::optional<SavedConnection>> savedConnection(const TypedTargets& typed
         return std::nullopt;
     if (!typed.uris.isEmpty())
         return usage(Cli::tr("--connection and --uri cannot be used together"));
+    if (typed.kube)
+        return usage(Cli::tr("--connection and --kube cannot be used together"));
     if (typed.client.changesAddress())
         return usage(Cli::tr("-n, --user and the TLS options cannot be used with a saved connection. Use --db to "
                              "select another database"));
@@ -250,7 +273,7 @@ Status checkConsent(const Invocation& invocation)
 
 Status settleConnection(Invocation& invocation)
 {
-    for (const auto step : { &settleServers, &settleFamilies, &settleDatabases }) {
+    for (const auto step : { &settleServers, &settleKube, &settleFamilies, &settleDatabases }) {
         if (const Status settled = step(invocation); !settled)
             return settled;
     }
@@ -280,6 +303,10 @@ std::vector<Option> sharedOptions(Invocation& invocation)
             texts(typed.uris), true },
         { "connection", "NAME", Cli::tr("use a saved connection instead of --uri: NAME or GROUP/NAME"),
             text(typed.connection) },
+        { "kube", "TARGET", Cli::tr("connect through kubectl, for example shop/svc/redis or CONTEXT/NAMESPACE/POD"),
+            text(typed.kube) },
+        { "kube-secret", "NAME[:KEY]", Cli::tr("read the password from this Kubernetes Secret"),
+            text(typed.kubeSecret) },
         { "password-file", "FILE", Cli::tr("read the password from the first line of a file"),
             texts(typed.credentials.passwordFiles), true },
         { "password-command", "COMMAND",
@@ -297,7 +324,7 @@ std::vector<Option> sharedOptions(Invocation& invocation)
             Cli::tr("file that declares your own lock families (default: $LOCKSCOPE_FAMILIES_FILE)"),
             text(typed.familiesFile) },
         { "timeout", "TIME", Cli::tr("how long to wait for the server (default: 5s)"),
-            duration(deployment.timeout, { Milliseconds(1), Milliseconds(1), longestTimeout }) },
+            duration(typed.timeout, { Milliseconds(1), Milliseconds(1), longestTimeout }) },
         { "json", "", Cli::tr("print JSON: a single document, or one object per line for streaming output"),
             flag(invocation.json) },
         { "pace", "auto|gentle|full", Cli::tr("how much load a scan may put on the server (default: auto)"),
@@ -408,11 +435,20 @@ Result<QList<ConnectionSpec>> addressedSpecs(const TypedTargets& typed)
         Result<ConnectionSpec> spec = parseConnectionUri(uri);
         if (!spec)
             return fail(std::move(spec.error()));
-        if (const Status applied = typed.client.applyTo(*spec); !applied)
-            return fail(applied.error());
         specs.append(std::move(*spec));
     }
-    return specs;
+    // An empty value, as from an unset shell variable, must not fall back to a direct connection.
+    if (typed.kube && typed.kube->isEmpty())
+        return fail(parseKubeTarget({}).error());
+    Result<QList<ConnectionSpec>> reached
+        = withKube(specs, typed.kube.value_or(QString()), typed.kubeSecret.value_or(QString()));
+    if (!reached)
+        return reached;
+    for (ConnectionSpec& spec : *reached) {
+        if (const Status applied = typed.client.applyTo(spec); !applied)
+            return fail(applied.error());
+    }
+    return reached;
 }
 
 void applySavedPatterns(Invocation& invocation)
@@ -424,6 +460,7 @@ void applySavedPatterns(Invocation& invocation)
 Status settleTargets(Invocation& invocation)
 {
     const Status loaded = loadFamilies(invocation);
+    invocation.deployment.timeout = invocation.typed.timeout.value_or(invocation.deployment.timeout);
     return loaded && invocation.typed.deployments.isEmpty() ? settleConnection(invocation) : loaded;
 }
 

@@ -22,7 +22,7 @@ QString stars(qsizetype length) { return QString(std::min(length, longestStars),
 QString withoutUserInfo(const QString& text, LoneWord lone)
 {
     static const QRegularExpression addresses(QStringLiteral("(?<=://)\\S+"));
-    static const QRegularExpression ways(QStringLiteral("[?&]ssh="));
+    static const QRegularExpression ways(QStringLiteral("[?&](?:ssh|kube)="));
     QString result;
     qsizetype from = 0;
     for (auto found = addresses.globalMatch(text); found.hasNext();) {

@@ -27,11 +27,16 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
         QT_TRANSLATE_NOOP(
             "lockscope::Diagnosis", "this server is one node of a cluster and stores only some of the locks"),
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "only this node's locks are shown"),
-        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "connect to the whole cluster: %2") },
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis",
+            "connect to the whole cluster: %2. If this is a forwarded port, use --kube or ssh=HOST instead, which "
+            "reach every node") },
     { "key_elsewhere",
         QT_TRANSLATE_NOOP(
             "lockscope::Diagnosis", "this server is one node of a cluster, and the key is on another node"),
-        nullptr, QT_TRANSLATE_NOOP("lockscope::Diagnosis", "nothing was changed; connect to the whole cluster: %2") },
+        nullptr,
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis",
+            "nothing was changed; connect to the whole cluster: %2. If this is a forwarded port, use --kube or "
+            "ssh=HOST instead, which reach every node") },
     { "replica_without_data",
         QT_TRANSLATE_NOOP(
             "lockscope::Diagnosis", "this replica has not synchronized yet, so held locks may be missing"),
@@ -125,7 +130,8 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
             "lockscope::Diagnosis", "the servers announced an address that is unreachable from this machine"),
         nullptr,
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
-            "the address was announced by %2. Connect through SSH (ssh=HOST in the URI), or configure the servers to "
+            "the address was announced by %2. Connect through Kubernetes (--kube) or SSH (ssh=HOST in the URI), or "
+            "configure the servers to "
             "announce a reachable address (cluster-announce-ip, replica-announce-ip)") },
     { "password_rejected",
         QT_TRANSLATE_NOOP(

@@ -23,6 +23,7 @@ constexpr std::array<KindFacts, errorKindCount> facts { {
     { "connect", 3 },
     { "tls", 3 },
     { "ssh", 3 },
+    { "kube", 3 },
     { "authentication", 3 },
     { "permission", 3 },
     { "timeout", 3 },

@@ -14,6 +14,7 @@ enum class ErrorKind : quint8 {
     Connect, ///< nobody answered, or the connection was refused
     Tls, ///< the TLS handshake or the certificate check failed
     Ssh, ///< ssh was refused on its way: keys, known hosts, configuration
+    Kube, ///< kubectl is missing or was refused: login, permissions, configuration
     Authentication, ///< NOAUTH, WRONGPASS, DENIED
     Permission, ///< NOPERM, or a script that the ACL stopped
     Timeout, ///< no answer within the deadline, and nothing was written that could have changed the server
@@ -67,7 +68,7 @@ struct Error {
 [[nodiscard]] inline bool isFinal(const Error& error)
 {
     return error.kind == ErrorKind::Authentication || error.kind == ErrorKind::Permission
-        || error.kind == ErrorKind::Ssh;
+        || error.kind == ErrorKind::Ssh || error.kind == ErrorKind::Kube;
 }
 /// Nobody answered, so that nothing is known of what the server would have said.
 [[nodiscard]] inline bool isNoAnswer(const Error& error)
@@ -77,6 +78,7 @@ struct Error {
     case ErrorKind::Connect:
     case ErrorKind::Tls:
     case ErrorKind::Ssh:
+    case ErrorKind::Kube:
     case ErrorKind::Timeout:
     case ErrorKind::ConnectionLost:
         return true;

@@ -26,6 +26,8 @@ QString errorTitle(ErrorKind kind)
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "TLS failed"));
     case ErrorKind::Ssh:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "ssh failed"));
+    case ErrorKind::Kube:
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "cannot connect through Kubernetes"));
     case ErrorKind::Authentication:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "not authenticated"));
     case ErrorKind::Permission:
@@ -139,6 +141,10 @@ QString hintOfKind(ErrorKind kind)
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
             "check that you can connect to the host with ssh without being prompted (check the SSH agent, your key and "
             "known_hosts)"));
+    case ErrorKind::Kube:
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
+            "check that kubectl get pods works in this context and namespace and shows the target; docs/kubernetes.md "
+            "lists the required permissions"));
     case ErrorKind::Authentication:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
             "provide the username and password in the URI, in $REDISCLI_AUTH or with --password-file"));
@@ -231,8 +237,9 @@ QString errorHint(const Error& error)
         return translated(QT_TRANSLATE_NOOP(
             "lockscope::ErrorText", "a long-running command is blocking the server; wait until it finishes"));
     const Diagnosis diagnosis = diagnose(error);
+    const bool isKubeFailure = error.kind == ErrorKind::Connect && error.endpoint.contains(u" via kube:");
     if (diagnosis.next.isEmpty())
-        return hintOfKind(error.kind);
+        return hintOfKind(isKubeFailure ? ErrorKind::Kube : error.kind);
     QString text = diagnosis.works.isEmpty() ? QString() : QString(diagnosis.works + QStringLiteral("; "));
     text += diagnosis.next;
     if (!diagnosis.commands.isEmpty())

@@ -298,7 +298,12 @@ ConnectionImport readOwnList(const SavedConnections& book)
             imported.notes.append(
                 ConnectionText::tr("The password command was not imported: %1")
                     .arg(displayText(connection.passwordCommand.join(QLatin1Char(' ')).toUtf8(), longestName)));
-        if (connection.passwordSource != PasswordSource::None)
+        const QString secret = connection.specs.first().kubeSecret;
+        if (!secret.isEmpty())
+            imported.notes.append(ConnectionText::tr("The Kubernetes Secret was not imported: %1").arg(secret));
+        for (ConnectionSpec& spec : connection.specs)
+            spec.kubeSecret.clear();
+        if (connection.passwordSource != PasswordSource::None || !secret.isEmpty())
             connection.passwordSource = PasswordSource::Ask;
         connection.passwordCommand.clear();
         connection.hasSentinelPassword = false; // the keychain entry belongs to the old id

@@ -4,6 +4,7 @@
 #include "base/errortext.h"
 #include "connections/probeadvice.h"
 #include "connections/savedconnections.h"
+#include "redis/kube/kubetarget.h"
 #include "redis/link/linkoptions.h"
 #include "redis/topology/sentinelspec.h"
 
@@ -190,6 +191,8 @@ QString ConnectionProbe::passedText(ProbeStep::Kind kind) const
     default:
         break;
     }
+    if (const std::optional<KubeTarget> target = kubeTargetOf(m_server.spec.endpoint()))
+        return ConnectionText::tr("connected with kubectl through %1").arg(target->text());
     const QString via = m_server.spec.endpoint().via;
     return via.isEmpty() ? ConnectionText::tr("connected")
                          : ConnectionText::tr("connected over SSH through %1").arg(via);

@@ -5,6 +5,7 @@
 #include "base/diagnosis.h"
 #include "base/errortext.h"
 #include "connections/savedconnections.h"
+#include "redis/kube/kubetarget.h"
 #include "redis/link/certificatefault.h"
 #include "redis/link/sshdestination.h"
 
@@ -163,6 +164,8 @@ QString standInAdvice(ProbePart part)
 
 QString probeAdvice(ProbeStep::Kind step, const Error& error, const ConnectionSpec& spec, ProbePart part)
 {
+    if (kubeTargetOf(spec.endpoint()) && (error.kind == ErrorKind::Kube || step == AdvisedStep::Connect))
+        return errorHint(makeError(ErrorKind::Kube));
     const bool isThroughSsh = !spec.endpoint().via.isEmpty();
     if (error.kind == ErrorKind::Ssh || (isThroughSsh && step == AdvisedStep::Connect))
         return sshAdvice(error, spec);

@@ -7,6 +7,7 @@
 #include "base/textfile.h"
 #include "base/truthword.h"
 #include "base/typedbytes.h"
+#include "connections/kubeaccess.h"
 
 #include <QDateTime>
 #include <QJsonDocument>
@@ -85,7 +86,7 @@ QString cleanLines(const QString& text)
 
 /// What the file has of redis://X@host: where the password is kept elsewhere, X is the user, unless it speaks against
 /// itself: earlier versions kept there what was a password.
-Result<QList<ConnectionSpec>> readSpecs(const QJsonArray& uris, PasswordSource source)
+Result<QList<ConnectionSpec>> readSpecs(const QJsonObject& object, const QJsonArray& uris, PasswordSource source)
 {
     const bool isElsewhere = source == PasswordSource::Keychain || source == PasswordSource::Command;
     QList<ConnectionSpec> specs;
@@ -96,11 +97,19 @@ Result<QList<ConnectionSpec>> readSpecs(const QJsonArray& uris, PasswordSource s
         if (isElsewhere && !spec->password.isEmpty() && !looksLikePassword(QString::fromUtf8(spec->password.reveal())))
             spec->givePassword(Secret());
         spec->settleLoneWord();
+        for (Endpoint& endpoint : spec->endpoints) {
+            if (kubeTargetOf(endpoint) && !textOf(object, "kube").isEmpty())
+                endpoint.via.clear(); // the field takes precedence over its copy
+        }
         specs.append(std::move(*spec));
     }
-    if (specs.isEmpty())
+    // Ignoring a malformed target would connect to the pod's address from this machine.
+    const QJsonValue kube = fieldOf(object, "kube");
+    if (!kube.isString() && !kube.isUndefined() && !kube.isNull())
+        return fail(parseKubeTarget({}).error());
+    if (specs.isEmpty() && kube.toString().isEmpty())
         return fail(ErrorKind::Usage, ConnectionText::tr("the connection has no URI"));
-    return specs;
+    return withKube(specs, kube.toString(), textOf(object, "kube_secret"));
 }
 
 /// One text is a list of one.
@@ -159,7 +168,7 @@ bool doubtUnknownFields(const QJsonObject& object, QStringList& doubts)
 {
     constexpr std::array fields { "id", "name", "group", "uris", "environment", "read_only", "password",
         "password_command", "note", "last_used", "password_refresh", "sentinel_password", "databases", "match",
-        "listen" };
+        "listen", "kube", "kube_secret" };
     const QStringList guardWords { QStringLiteral("env"), QStringLiteral("stage"), QStringLiteral("production"),
         QStringLiteral("prod"), QStringLiteral("protected"), QStringLiteral("writable") };
     QStringList known;
@@ -259,7 +268,7 @@ Result<SavedConnection> readConnection(const QJsonObject& object, QStringList& d
         doubts.append(ConnectionText::tr("'password' must be none, ask, keychain or command. Until you fix this, you "
                                          "will be prompted for the password"));
     connection.passwordSource = source.value_or(PasswordSource::Ask);
-    Result<QList<ConnectionSpec>> specs = readSpecs(listOf(fieldOf(object, "uris")), connection.passwordSource);
+    Result<QList<ConnectionSpec>> specs = readSpecs(object, listOf(fieldOf(object, "uris")), connection.passwordSource);
     if (!specs)
         return fail(specs.error());
     connection.specs = std::move(*specs);
@@ -303,6 +312,13 @@ QJsonObject toJson(const SavedConnection& connection)
         { QStringLiteral("environment"), QString(environmentName(connection.environment)) },
         { QStringLiteral("read_only"), connection.readOnly },
         { QStringLiteral("password"), QString(passwordSourceName(connection.passwordSource)) } };
+    // The URIs repeat the target, so that a version without Kubernetes refuses them instead of dialing them.
+    const std::optional<KubeTarget> kube = kubeTargetOf(connection.specs);
+    const auto isInKube = [&kube](const ConnectionSpec& spec) { return kubeTargetOf(spec.endpoint()) == kube; };
+    if (kube && std::ranges::all_of(connection.specs, isInKube))
+        object.insert(QStringLiteral("kube"), kube->text());
+    if (kube && !connection.specs.first().kubeSecret.isEmpty())
+        object.insert(QStringLiteral("kube_secret"), connection.specs.first().kubeSecret);
     if (!connection.group.isEmpty())
         object.insert(QStringLiteral("group"), connection.group);
     if (!connection.passwordCommand.isEmpty())

@@ -4,18 +4,34 @@
 #include "base/bytetext.h"
 #include "base/shellword.h"
 #include "base/typedbytes.h"
-#include "redis/connectionuri.h"
+#include "connections/kubeaccess.h"
 
 #include <QUrl>
+
+#include <algorithm>
 
 namespace lockscope {
 
 CommandTarget CommandTarget::of(const QList<ConnectionSpec>& masters)
 {
     CommandTarget target;
-    for (const ConnectionSpec& master : masters) {
-        if (master.topology != Topology::Sandbox)
-            target.uris += master.redactedUri();
+    const std::optional<KubeTarget> kube = kubeTargetOf(masters);
+    const auto isInKube = [&kube](const ConnectionSpec& master) { return kubeTargetOf(master.endpoint()) == kube; };
+    if (kube) {
+        target.kube = std::ranges::all_of(masters, isInKube) ? kube->text() : QString();
+        target.kubeSecret = masters.first().kubeSecret;
+    }
+    for (ConnectionSpec master : masters) {
+        if (master.topology == Topology::Sandbox || (masters.size() == 1 && isKubeDefault(master)))
+            continue;
+        // Without `kube=`, a URI that has no port means port 6379.
+        if (!target.kube.isEmpty() && master.endpoint().port != 0) {
+            for (Endpoint& endpoint : master.endpoints)
+                endpoint.via.clear();
+        }
+        if (!master.kubeSecret.isEmpty())
+            master.password = Secret();
+        target.uris += master.redactedUri();
     }
     target.database = masters.isEmpty() ? 0 : masters.first().database;
     return target;
@@ -24,7 +40,7 @@ CommandTarget CommandTarget::of(const QList<ConnectionSpec>& masters)
 CommandTarget CommandTarget::orNode(const QString& node) const
 {
     CommandTarget target = *this;
-    if (!savedName.isEmpty() || !uris.isEmpty() || node.isEmpty())
+    if (!savedName.isEmpty() || hasServer() || node.isEmpty())
         return target;
     if (node.startsWith(u'/'))
         target.uris += QStringLiteral("unix://") + QString::fromLatin1(QUrl::toPercentEncoding(node, "/"));
@@ -100,6 +116,10 @@ void SuggestedCommand::addTarget(const CommandTarget& target)
     if (!target.savedName.isEmpty()) {
         option("connection", target.savedName.toUtf8());
     } else {
+        if (!target.kube.isEmpty())
+            option("kube", target.kube.toUtf8());
+        if (!target.kubeSecret.isEmpty())
+            option("kube-secret", target.kubeSecret.toUtf8());
         for (const QString& uri : target.uris)
             option("uri", uri.toUtf8());
     }

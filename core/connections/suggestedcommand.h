@@ -23,7 +23,11 @@ struct CommandTarget {
     QString familiesFile; ///< absolute path; empty: the default
     QByteArrayList matches; ///< the globs of `--match`
     QStringList families; ///< the names of `--family`
+    QString kube; ///< the value of `--kube`, with the pinned context; `uris` may then be empty
+    QString kubeSecret; ///< the value of `--kube-secret`
 
+    /// Whether the target says how to connect.
+    [[nodiscard]] bool hasServer() const { return !uris.isEmpty() || !kube.isEmpty(); }
     /// A sandbox gets no URI, because its URI would start another server.
     [[nodiscard]] static CommandTarget of(const QList<ConnectionSpec>& masters);
     /// Uses the address of a node (`host:port` or a socket path) if the target names no server.

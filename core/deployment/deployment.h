@@ -105,6 +105,10 @@ public:
     /// Suspended.
     virtual void stopTrace(TraceStop /*reason*/) { }
 
+    /// The names of the pods that may be clients, read now; empty without Kubernetes. trace() adds them to its request
+    /// by itself. HostNames::isGone() also knows the pods that earlier calls saw. Errors: Kube, Connect.
+    [[nodiscard]] virtual QFuture<Result<HostNames>> hostNames() { return readyFuture(Result<HostNames>()); }
+
     /// The size of a value, and one page of it if that is wanted.
     [[nodiscard]] virtual QFuture<Result<ValuePage>> readValue(const ValueRequest& request) = 0;
     /// What the server says of itself at this moment.

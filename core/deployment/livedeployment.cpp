@@ -4,6 +4,8 @@
 #include "base/errortext.h"
 #include "base/logging.h"
 #include "base/plainthread.h"
+#include "connections/kubeaccess.h"
+#include "connections/podnames.h"
 #include "deployment/enginethread.h"
 #include "deployment/markfile.h"
 #include "deployment/traceservice.h"
@@ -57,6 +59,8 @@ public:
                 Q_EMIT q->failed(*error);
         };
         connect(&thread, &EngineThread::failureNoted, q, tell, Qt::QueuedConnection);
+        if (const std::optional<KubeTarget> target = kubeTargetOf(options.specs))
+            pods = std::make_unique<PodNames>(*target);
     }
 
     template <typename T, typename Method, typename Request>
@@ -89,6 +93,8 @@ public:
     std::shared_ptr<AnswerBox> answers;
     std::shared_ptr<LockRecorder> recorder; ///< fed by the engine; null: nothing is recorded
     RecordingOptions recording; ///< as given for `recorder`
+    std::unique_ptr<PodNames> pods; ///< null without Kubernetes
+    quint64 traceStops = 0; ///< calls of stopTrace(), which also cancel a trace that waits for pod names
 };
 
 LiveDeployment::LiveDeployment() = default;
@@ -118,6 +124,7 @@ LiveDeployment::~LiveDeployment()
     if (d->thread.isRunning())
         d->thread.post([](EngineWorker& worker) { worker.shutDown(); });
     d->thread.join();
+    d->pods.reset();
     // Everything has an answer by now, Cancelled at least.
     d->answers->run();
 }
@@ -228,22 +235,46 @@ QFuture<Result<TraceReport>> LiveDeployment::trace(const TraceRequest& request)
 {
     Completion<TraceReport> completion(d->answers);
     QFuture<Result<TraceReport>> future = completion.future();
-    auto progress = latestTraceProgress(d->answers, *this);
-    d->thread.post([request, progress, completion = std::move(completion)](EngineWorker& worker) mutable {
-        const Result<TraceService*> traces = worker.traces();
-        if (!traces)
-            return completion.finish(fail(traces.error()));
-        (*traces)->trace(request, progress, std::move(completion));
-    });
+    auto begin = [this, named = request, stops = d->traceStops, completion = std::move(completion)](
+                     const Result<HostNames>& pods) mutable {
+        if (stops != d->traceStops)
+            return;
+        if (pods)
+            named.scope.names.complete(*pods);
+        else
+            qCWarning(logDeployment).noquote() << "pod names are unavailable:" << errorMessage(pods.error());
+        auto progress = latestTraceProgress(d->answers, *this);
+        d->thread.post([named, progress, done = std::move(completion)](EngineWorker& worker) mutable {
+            const Result<TraceService*> traces = worker.traces();
+            if (!traces)
+                return done.finish(fail(traces.error()));
+            (*traces)->trace(named, progress, std::move(done));
+        });
+    };
+    if (d->pods)
+        d->pods->read(std::move(begin));
+    else
+        begin(HostNames());
     return future;
 }
 
 void LiveDeployment::stopTrace(TraceStop reason)
 {
+    ++d->traceStops;
     d->thread.post([reason](EngineWorker& worker) {
         if (const Result<TraceService*> traces = worker.traces())
             (*traces)->stop(reason);
     });
+}
+
+QFuture<Result<HostNames>> LiveDeployment::hostNames()
+{
+    if (!d->pods)
+        return Deployment::hostNames();
+    Completion<HostNames> completion(d->answers);
+    QFuture<Result<HostNames>> future = completion.future();
+    d->pods->read(finishing(std::move(completion)));
+    return future;
 }
 
 void LiveDeployment::lookFor(const QByteArray& glob)

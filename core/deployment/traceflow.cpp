@@ -128,7 +128,8 @@ void TraceFlow::start(bool force)
 
 void TraceFlow::showReport(TraceReport report)
 {
-    applyHostNames(report, m_request.scope.names);
+    if (!m_request.scope.names.isEmpty()) // otherwise the pod names stay
+        applyHostNames(report, m_request.scope.names);
     m_locks.add(report);
     m_report = std::move(report);
     Q_EMIT reportChanged();

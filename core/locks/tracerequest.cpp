@@ -22,6 +22,16 @@ QString normalizedIp(const QByteArray& text)
     return isIpv4 ? QHostAddress(ipv4).toString() : address.toString();
 }
 
+/// The normalized IP address in `IP:PORT` or `[IP]:PORT`.
+QString clientIp(const QByteArray& address)
+{
+    const QByteArray ip = address.left(address.lastIndexOf(':'));
+    return normalizedIp(ip.startsWith('[') ? ip.mid(1, ip.size() - 2) : ip);
+}
+
+/// One more than is shown.
+constexpr qsizetype mostNamesOfAddress = 4;
+
 } // namespace
 
 Result<HostNames> HostNames::parse(const QByteArray& text)
@@ -40,8 +50,7 @@ Result<HostNames> HostNames::parse(const QByteArray& text)
                     "line %1 must contain an IP address followed by a name, such as: 10.0.3.7 billing-1")
                     .arg(i + 1));
         }
-        if (!names.m_names.contains(ip))
-            names.m_names.insert(ip, QString::fromUtf8(words[1]));
+        names.add(ip, QString::fromUtf8(words[1]));
     }
     return names;
 }
@@ -51,12 +60,44 @@ Result<HostNames> HostNames::load(const QString& path)
     return readText(path, qint64(16) * 1024 * 1024).and_then(&HostNames::parse);
 }
 
+void HostNames::add(const QString& ip, const QString& name)
+{
+    const QString address = normalizedIp(ip.toLatin1());
+    if (address.isEmpty())
+        return;
+    QStringList& names = m_names[address];
+    if (names.size() < mostNamesOfAddress && !names.contains(name))
+        names += name;
+}
+
+void HostNames::addFormer(const QString& ip, const QString& name)
+{
+    if (const QString address = normalizedIp(ip.toLatin1()); !address.isEmpty())
+        m_former.insert(address, name);
+}
+
+void HostNames::complete(const HostNames& other)
+{
+    HostNames merged = other;
+    merged.m_names.insert(m_names);
+    merged.m_former.insert(m_former);
+    *this = merged;
+}
+
 QString HostNames::nameOf(const QByteArray& address) const
 {
-    if (m_names.isEmpty())
-        return {};
-    const QByteArray ip = address.left(address.lastIndexOf(':'));
-    return m_names.value(normalizedIp(ip.startsWith('[') ? ip.mid(1, ip.size() - 2) : ip));
+    QStringList names = m_names.isEmpty() ? QStringList() : m_names.value(clientIp(address));
+    if (names.size() <= 1)
+        return names.value(0);
+    if (names.size() == mostNamesOfAddress)
+        names.last() = QChar(0x2026);
+    return QCoreApplication::translate("lockscope::Trace", "ambiguous: %1").arg(names.join(u", "));
+}
+
+QString HostNames::goneName(const QByteArray& address) const
+{
+    const QString ip = clientIp(address);
+    return m_names.contains(ip) ? QString() : m_former.value(ip);
 }
 
 } // namespace lockscope

@@ -20,11 +20,26 @@ public:
     /// Reads and parses a file. Blocks. Errors: Unreadable, Usage.
     [[nodiscard]] static Result<HostNames> load(const QString& path);
 
-    /// The name for `IP:PORT` or `[IP]:PORT`; empty if there is none.
+    /// Adds a name for an IP address. Anything else is ignored.
+    void add(const QString& ip, const QString& name);
+    /// Records the pod that last had this IP address. It counts as gone unless add() gives the address a name.
+    void addFormer(const QString& ip, const QString& name);
+    /// Takes over what `other` knows about the addresses that have no name here.
+    void complete(const HostNames& other);
+    [[nodiscard]] bool isEmpty() const { return m_names.isEmpty(); }
+
+    /// The name for `IP:PORT` or `[IP]:PORT`; empty if there is none. For an address with several names, a translated
+    /// text that calls it ambiguous and lists them.
     [[nodiscard]] QString nameOf(const QByteArray& address) const;
+    /// Whether the address belonged to a pod that has finished or was deleted, and no listed pod has it now. False
+    /// whenever that is unknown.
+    [[nodiscard]] bool isGone(const QByteArray& address) const { return !goneName(address).isEmpty(); }
+    /// The name of that pod; empty unless isGone().
+    [[nodiscard]] QString goneName(const QByteArray& address) const;
 
 private:
-    QHash<QString, QString> m_names; // by normalized IP address
+    QHash<QString, QStringList> m_names; // by normalized IP address
+    QHash<QString, QString> m_former; // likewise
 };
 
 inline constexpr Milliseconds defaultTraceDuration { 10'000 };

@@ -41,6 +41,7 @@ bool refusesAgain(ErrorKind kind)
     case ErrorKind::NotSupported:
     case ErrorKind::Tls:
     case ErrorKind::Ssh:
+    case ErrorKind::Kube:
         return true;
     default:
         return false;

@@ -3,6 +3,7 @@
 
 #include "base/truthword.h"
 #include "redis/ipv6literal.h"
+#include "redis/kube/kubetarget.h"
 #include "redis/link/sshdestination.h"
 #include "redis/pastedaddress.h"
 #include "redis/redistext.h"
@@ -110,7 +111,7 @@ private:
     Status readOption(UriOption option, const QString& name, const QString& value);
     Status readNetworkOption(UriOption option, const QString& name, const QString& value);
     Status readNode(const QString& value);
-    Status readSsh(const QString& value);
+    Status readTunnel(const Result<QString>& via);
     Status readScan(const QString& value);
     Status readFollow(const QString& value);
     Status readTls(const QString& value);
@@ -122,6 +123,7 @@ private:
     Status finish();
 
     ConnectionSpec m_spec;
+    QString m_via;
     QString m_pathMaster; // `/mymaster/0`
     std::optional<QString> m_givenUser; // as options
     Secret m_givenPassword;
@@ -369,7 +371,9 @@ Status UriReader::readNetworkOption(UriOption option, const QString& name, const
     case UriOption::Node:
         return readNode(value);
     case UriOption::Ssh:
-        return readSsh(value);
+        return readTunnel(parseSshDestination(value).map(&SshDestination::text));
+    case UriOption::Kube:
+        return readTunnel(parseKubeTarget(value).map(&KubeTarget::via));
     case UriOption::Scan:
         return readScan(value);
     case UriOption::Follow:
@@ -402,13 +406,12 @@ Status UriReader::readNode(const QString& value)
     return {};
 }
 
-Status UriReader::readSsh(const QString& value)
+Status UriReader::readTunnel(const Result<QString>& via)
 {
-    const Result<SshDestination> destination = parseSshDestination(value);
-    if (!destination)
-        return fail(destination.error());
-    for (Endpoint& endpoint : m_spec.endpoints)
-        endpoint.via = destination->text();
+    if (!via)
+        return fail(via.error());
+    if (!std::exchange(m_via, *via).isEmpty())
+        return wrong(RedisText::tr("the 'ssh' and 'kube' options cannot be used together"));
     return {};
 }
 
@@ -513,7 +516,9 @@ Status UriReader::finish()
     if (m_spec.topology == Topology::Standalone && m_spec.endpoints.size() > 1)
         m_spec.topology = Topology::Cluster;
     for (Endpoint& endpoint : m_spec.endpoints) {
-        if (endpoint.port == 0 && endpoint.path.isEmpty())
+        endpoint.via = m_via;
+        const std::optional<KubeTarget> target = kubeTargetOf(endpoint);
+        if (endpoint.port == 0 && endpoint.path.isEmpty() && !(target && target->defaultEndpoint() == endpoint))
             endpoint.port = m_spec.topology == Topology::Sentinel ? sentinelPort : serverPort;
     }
     if (m_spec.sentinelMaster.isEmpty())

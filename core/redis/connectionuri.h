@@ -20,15 +20,17 @@ enum class LinkKind : quint8 { Tcp, Tls, Unix };
 /// One address: a host with a port, or (LinkKind::Unix) the path of a socket.
 struct Endpoint {
     QString host; ///< name or IP address without brackets
-    quint16 port = 6379;
+    quint16 port = 6379; ///< 0 with a Kubernetes target: the Redis port of the target
     QString path; ///< of the Unix socket
-    /// `[user@]host[:port]` of the ssh that leads there; empty: no ssh. What one endpoint names (Sentinel, slots,
-    /// MOVED, ASK) has the same.
+    /// The tunnel that leads there: `[user@]host[:port]` for ssh, KubeTarget::via() for kubectl; empty: none. What one
+    /// endpoint names (Sentinel, slots, MOVED, ASK) has the same.
     QString via {};
 
-    /// `host:port`, `[v6]:port` or the path: the `node` of the contract's JSON. Behind ssh ` via DESTINATION` follows,
+    /// `host:port`, `[v6]:port` or the path: the `node` of the contract's JSON. Behind a tunnel ` via TUNNEL` follows,
     /// for 127.0.0.1 is another server on each host.
     [[nodiscard]] QString text() const;
+    /// The URI option that selects the tunnel: `ssh=…` or `kube=…`; empty without a tunnel.
+    [[nodiscard]] QString tunnelOption() const;
     friend bool operator==(const Endpoint&, const Endpoint&) = default;
 };
 
@@ -74,6 +76,9 @@ struct ConnectionSpec {
     std::shared_ptr<PasswordProvider> passwordProvider {};
     QString sentinelUser {}; ///< see hasSentinelCredentials()
     Secret sentinelPassword {}; ///< never part of redactedUri()
+    /// `NAME[:KEY]` of the Kubernetes Secret with the password. No URI, link or import can set it, because whoever
+    /// chooses both the Secret and the address could have the Secret sent anywhere.
+    QString kubeSecret {};
 
     [[nodiscard]] Endpoint endpoint() const { return endpoints.isEmpty() ? Endpoint {} : endpoints.first(); }
     /// The URI with the password as `***`; fit for titles, logs and settings. Read again it is the same without the

@@ -34,8 +34,9 @@ QStringList namesOfMasters(QByteArrayView info)
 QString uriOf(const char* scheme, const ConnectionSpec& spec, QStringList options = {})
 {
     Endpoint place = spec.endpoint();
-    if (const QString ssh = std::exchange(place.via, {}); !ssh.isEmpty())
-        options += QStringLiteral("ssh=") + ssh;
+    if (!place.via.isEmpty())
+        options += place.tunnelOption();
+    place.via.clear();
     const QLatin1StringView tls(spec.link == LinkKind::Tls ? "rediss" : "redis");
     const QString uri = tls + QLatin1StringView(scheme) + QStringLiteral("://") + place.text();
     return options.isEmpty() ? uri : uri + QStringLiteral("/?") + options.join(QLatin1Char('&'));

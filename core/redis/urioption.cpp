@@ -32,6 +32,7 @@ constexpr UriOptionName uriOptionNames[] = {
     { "sentinelpassword", UriOption::SentinelPassword },
     { "addr", UriOption::Node },
     { "ssh", UriOption::Ssh },
+    { "kube", UriOption::Kube },
     { "scan", UriOption::Scan },
     { "follow", UriOption::Follow },
     { "cacert", UriOption::CaFile },

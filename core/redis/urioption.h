@@ -18,6 +18,7 @@ enum class UriOption : quint8 {
     SentinelPassword,
     Node, ///< one more host:port
     Ssh,
+    Kube,
     Scan,
     Follow, ///< false: the address is meant as it is
     CaFile,

@@ -4,6 +4,7 @@
 
 #include "base/addresssecrets.h"
 #include "base/bytetext.h"
+#include "redis/kube/kubetarget.h"
 
 #include <QUrl>
 
@@ -62,7 +63,8 @@ QStringList optionsOf(const ConnectionSpec& spec)
     add(QLatin1StringView("master"), spec.sentinelMaster);
     if (spec.topology == Topology::Sentinel)
         add(QLatin1StringView("sentinel_username"), spec.sentinelUser);
-    add(QLatin1StringView("ssh"), spec.endpoint().via);
+    if (!spec.endpoint().via.isEmpty())
+        options += spec.endpoint().tunnelOption();
     if (spec.scanOnReplica)
         add(QLatin1StringView("scan"), QStringLiteral("replica"));
     if (spec.staysThere)
@@ -90,8 +92,16 @@ QString Endpoint::text() const
     QString shown = displayText(host.toUtf8());
     if (host.contains(QLatin1Char(':')))
         shown = QLatin1Char('[') + shown + QLatin1Char(']');
-    shown += QLatin1Char(':') + QString::number(port);
+    if (port != 0 || host.isEmpty())
+        shown += QLatin1Char(':') + QString::number(port);
     return via.isEmpty() ? shown : QString(shown + QLatin1StringView(" via ") + via);
+}
+
+QString Endpoint::tunnelOption() const
+{
+    if (const std::optional<KubeTarget> target = kubeTargetOf(*this))
+        return QStringLiteral("kube=") + percentEncoded(target->text(), "/:@");
+    return via.isEmpty() ? QString() : QString(QStringLiteral("ssh=") + percentEncoded(via, "/:@[]"));
 }
 
 QString ConnectionSpec::redactedUri() const

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redis/link/linkwaiter.h"
 
+#include "base/diagnosis.h"
+
 #include <algorithm>
 
 namespace lockscope {
@@ -11,8 +13,17 @@ namespace {
 Error notReached(const Connection& connection)
 {
     const Error error = connection.lastError();
-    return error.kind == ErrorKind::Internal ? makeError(ErrorKind::Timeout, {}, connection.spec().endpoint().text())
-                                             : error;
+    if (error.kind != ErrorKind::Internal)
+        return error;
+    const ConnectionSpec& spec = connection.spec();
+    Error silence = makeError(ErrorKind::Timeout, {}, spec.endpoint().text());
+    // An address inside a private network drops packets. A longer timeout would not help.
+    if (connection.state() == Connection::State::Connecting && !spec.toldBy.isEmpty()
+        && spec.endpoint().via.isEmpty()) {
+        silence.trouble = Trouble::ToldOutOfReach;
+        silence.elsewhere = spec.toldBy;
+    }
+    return silence;
 }
 
 } // namespace

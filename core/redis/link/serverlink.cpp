@@ -4,6 +4,7 @@
 #include "base/diagnosis.h"
 #include "base/logging.h"
 #include "base/secretfile.h"
+#include "redis/kube/kubetarget.h"
 #include "redis/link/handshake.h"
 #include "redis/link/linkcredentials.h"
 #include "redis/servertroubles.h"
@@ -19,7 +20,9 @@ namespace {
 // How long one turn of the event loop may go on reading: other sockets, timers and threads' messages wait meanwhile.
 constexpr Milliseconds readBudget { 2 };
 constexpr Milliseconds standBackStep { 2 };
-constexpr Milliseconds sshRefusalPause { 20'000 };
+constexpr Milliseconds tunnelRefusalPause { 20'000 };
+/// Each attempt starts kubectl twice and queries the API server.
+constexpr Milliseconds kubeRetryPause { 1'000 };
 /// Where all places for clients are taken, each attempt takes one from somebody else.
 constexpr Milliseconds fullHousePause { 5'000 };
 constexpr qsizetype earlyFlush = 1024 * 1024;
@@ -78,6 +81,7 @@ void ServerLink::drop(const Error& reason)
 {
     if (!m_transport)
         return;
+    m_isTunnelRefused = reason.kind == ErrorKind::Ssh || reason.kind == ErrorKind::Kube;
     Error error = judgedEnd(reason);
     // Without a password nothing is sent that could be refused: the next step is.
     if ((m_state == State::Authenticating && !error.serverCode.isEmpty()) || error.serverCode == "NOAUTH") {
@@ -128,8 +132,12 @@ Error ServerLink::judgedEnd(const Error& reason) const
         error.trouble = Trouble::TlsWanted;
     else if (isPlain && isClosed && m_state > State::Securing && m_firstByte == 0)
         error.trouble = Trouble::ClosedAtOnce;
+    // Once kubectl has worked, a watch outlasts an expired login and an announced pod that no longer exists.
+    if (error.kind == ErrorKind::Kube && (m_wasReady || !m_spec.toldBy.isEmpty()))
+        error.kind = ErrorKind::Connect;
     const bool isAway = error.kind == ErrorKind::Connect || error.kind == ErrorKind::Resolve;
-    if (isAway && !m_wasReady && error.serverCode.isEmpty() && !m_spec.toldBy.isEmpty()) {
+    if (isAway && !kubeTargetOf(m_spec.endpoint()) && !m_wasReady && error.serverCode.isEmpty()
+        && !m_spec.toldBy.isEmpty()) {
         error.trouble = Trouble::ToldOutOfReach;
         error.elsewhere = m_spec.toldBy;
     }
@@ -448,8 +456,10 @@ Milliseconds ServerLink::backoffDelay()
     if (isFinal(m_lastError))
         longest = m_options.backoffLimit;
     // A guarded host shuts out whoever knocks too often with the wrong key.
-    if (m_lastError.kind == ErrorKind::Ssh)
-        longest = std::max(longest, sshRefusalPause);
+    if (m_isTunnelRefused)
+        longest = std::max(longest, tunnelRefusalPause);
+    if (kubeTargetOf(m_spec.endpoint()))
+        longest = std::max(longest, kubeRetryPause);
     if (troubleOf(m_lastError) == Trouble::TooManyClients)
         longest = std::max(longest, fullHousePause);
     return longest / 2 + Milliseconds(QRandomGenerator::global()->bounded(int(longest.count()) / 2 + 1));

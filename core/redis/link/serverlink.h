@@ -127,6 +127,7 @@ private:
     Error m_lastError;
     int m_failedAttempts = 0;
     bool m_wasReady = false;
+    bool m_isTunnelRefused = false; ///< in the last attempt
     std::optional<Status> m_refusedAsPassword; ///< a lone word of the address, which is then tried as a user
     std::optional<Error> m_unknownDatabases; ///< the peer knows no SELECT, and is asked who it is
     QTimer m_connectTimer;

@@ -2,8 +2,6 @@
 #include "redis/link/sshtunnel.h"
 
 #include "base/bytetext.h"
-#include "base/logging.h"
-#include "base/platform/descriptors.h"
 #include "redis/link/sshdestination.h"
 #include "redis/redistext.h"
 
@@ -11,15 +9,11 @@
 #include <array>
 #include <csignal>
 
-#include <unistd.h>
-
 namespace lockscope {
 
 namespace {
 
-constexpr int patienceMs = 1000;
 constexpr std::chrono::milliseconds sshGrace { 300 };
-constexpr qsizetype mostWords = 16 * 1024;
 
 // Signs that trying again cannot help: a person has to mend keys, known hosts or the configuration.
 constexpr std::array refusals { "Permission denied", "Host key verification failed", "Too many authentication failures",
@@ -60,93 +54,26 @@ QStringList linesOf(const QByteArray& words)
 } // namespace
 
 SshTunnel::SshTunnel(Endpoint endpoint)
-    : m_endpoint(std::move(endpoint))
-    , m_process(sshOptions, this)
-    , m_patience(this)
+    : Tunnel(std::move(endpoint), QStringLiteral("ssh"), sshOptions, sshGrace)
 {
-    m_patience.setSingleShot(true);
-    m_patience.setInterval(patienceMs);
-    connect(&m_patience, &QTimer::timeout, this, &SshTunnel::conclude);
-    connect(&m_process, &QProcess::started, this, &SshTunnel::started);
-    connect(&m_process, &QProcess::readyReadStandardError, this, &SshTunnel::collect);
-    connect(&m_process, &QProcess::errorOccurred, this, [this](QProcess::ProcessError error) {
-        if (error != QProcess::FailedToStart)
-            return;
-        m_missing = true;
-        m_patience.start();
-        if (m_linkError)
-            conclude();
-    });
-    connect(&m_process, &QProcess::finished, this, [this] {
-        collect();
-        m_patience.start();
-        if (m_linkError)
-            conclude();
-    });
 }
 
-SshTunnel::~SshTunnel() { stop(); }
-
-Result<qintptr> SshTunnel::start()
+void SshTunnel::start()
 {
-    const Result<SshDestination> destination = parseSshDestination(m_endpoint.via);
+    const Result<SshDestination> destination = parseSshDestination(endpoint().via);
     if (!destination)
-        return fail(destination.error());
-    const std::optional<DescriptorPair> ends = openSocketPair();
-    if (!ends)
-        return fail(ErrorKind::Connect, QStringLiteral("cannot create a socket pair"), m_endpoint.text());
-    m_process.setStandardStreams((*ends)[1]);
-    const QStringList arguments = argumentsOf(m_endpoint, *destination);
-    qCDebug(logRedis).noquote() << "ssh" << arguments.join(QLatin1Char(' '));
-    m_process.launch(QStringLiteral("ssh"), arguments);
-    ::close((*ends)[1]);
-    return (*ends)[0];
+        return refuse(destination.error());
+    launchOnSocket(argumentsOf(endpoint(), *destination));
 }
 
-void SshTunnel::stop()
+std::optional<Error> SshTunnel::errorOf(const QByteArray& words, bool carried) const
 {
-    m_over = true;
-    m_process.disconnect(this);
-    m_patience.stop();
-    m_process.stop(sshGrace);
+    return errorOfSsh(words, carried, endpoint());
 }
 
-void SshTunnel::noteEnd(const Error& error)
+Error SshTunnel::missingProgramError() const
 {
-    m_linkError = error;
-    if (m_process.state() == QProcess::NotRunning)
-        conclude();
-    else
-        m_patience.start();
-}
-
-void SshTunnel::collect()
-{
-    m_words += m_process.readAllStandardError();
-    // The last words tell why it ended.
-    if (m_words.size() > mostWords)
-        m_words = m_words.last(mostWords);
-}
-
-void SshTunnel::conclude()
-{
-    if (std::exchange(m_over, true))
-        return;
-    m_patience.stop();
-    Q_EMIT ended(verdict());
-}
-
-Error SshTunnel::verdict() const
-{
-    if (m_missing)
-        return makeError(ErrorKind::NotSupported,
-            RedisText::tr("ssh is not installed (Debian package: openssh-client)"), m_endpoint.text());
-    if (const std::optional<Error> error = errorOfSsh(m_words, m_carried, m_endpoint))
-        return *error;
-    if (m_process.state() == QProcess::NotRunning && m_process.exitStatus() == QProcess::CrashExit)
-        return makeError(m_carried ? ErrorKind::ConnectionLost : ErrorKind::Connect,
-            RedisText::tr("ssh was terminated by a signal"), m_endpoint.text());
-    return m_linkError.value_or(makeError(ErrorKind::ConnectionLost, RedisText::tr("ssh exited"), m_endpoint.text()));
+    return makeError(ErrorKind::NotSupported, RedisText::tr("ssh is not installed (Debian package: openssh-client)"));
 }
 
 std::optional<Error> errorOfSsh(const QByteArray& words, bool carried, const Endpoint& endpoint)
@@ -172,5 +99,3 @@ std::optional<Error> errorOfSsh(const QByteArray& words, bool carried, const End
 }
 
 } // namespace lockscope
-
-#include "moc_sshtunnel.cpp"

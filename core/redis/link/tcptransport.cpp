@@ -6,9 +6,8 @@ namespace lockscope {
 TcpTransport::TcpTransport(Endpoint endpoint)
     : m_endpoint(std::move(endpoint))
     , m_dialer(m_endpoint)
+    , m_tunnel(Tunnel::make(m_endpoint))
 {
-    if (!m_endpoint.via.isEmpty())
-        m_tunnel = std::make_unique<SshTunnel>(m_endpoint);
     connect(&m_dialer, &HostDialer::connected, this, [this](qintptr descriptor) {
         adopt(m_socket, descriptor);
         Q_EMIT opened();
@@ -41,19 +40,15 @@ void TcpTransport::abort()
         m_tunnel->stop();
 }
 
-void TcpTransport::openThrough(SshTunnel& tunnel, QTcpSocket& socket, Transport& context, std::function<void()> begin)
+void TcpTransport::openThrough(Tunnel& tunnel, QTcpSocket& socket, Transport& context, std::function<void()> begin)
 {
-    connect(&tunnel, &SshTunnel::started, &context, std::move(begin));
-    connect(&tunnel, &SshTunnel::ended, &context, &Transport::closed);
-    connect(&socket, &QTcpSocket::readyRead, &tunnel, &SshTunnel::noteArrival);
-    Result<qintptr> descriptor = tunnel.start();
-    if (!descriptor) {
-        // Never from inside open(): the caller is not ready for its end yet.
-        QMetaObject::invokeMethod(
-            &context, [&context, error = descriptor.error()] { Q_EMIT context.closed(error); }, Qt::QueuedConnection);
-        return;
-    }
-    adopt(socket, *descriptor);
+    connect(&tunnel, &Tunnel::established, &context, [&socket, begin = std::move(begin)](qintptr descriptor) {
+        adopt(socket, descriptor);
+        begin();
+    });
+    connect(&tunnel, &Tunnel::ended, &context, &Transport::closed);
+    connect(&socket, &QTcpSocket::readyRead, &tunnel, &Tunnel::noteArrival);
+    tunnel.start();
 }
 
 void TcpTransport::adopt(QTcpSocket& socket, qintptr descriptor)

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "redis/link/hostdialer.h"
-#include "redis/link/sshtunnel.h"
 #include "redis/link/transport.h"
+#include "redis/link/tunnel.h"
 
 #include <QTcpSocket>
 
@@ -12,7 +12,7 @@
 
 namespace lockscope {
 
-/// Plain TCP, or (an endpoint with `via`) the same bytes through ssh.
+/// Plain TCP, or (an endpoint with `via`) the same bytes through a tunnel.
 class TcpTransport final : public Transport {
     Q_OBJECT
 public:
@@ -25,9 +25,9 @@ public:
 
     /// Puts the socket on top of a link that stands.
     static void adopt(QTcpSocket& socket, qintptr descriptor);
-    /// Puts the socket on top of ssh. `begin` is called when ssh runs, on `context`'s thread and not before this
-    /// returns.
-    static void openThrough(SshTunnel& tunnel, QTcpSocket& socket, Transport& context, std::function<void()> begin);
+    /// Puts the socket on top of a tunnel. `begin` is called when it is established, on `context`'s thread and not
+    /// before this returns.
+    static void openThrough(Tunnel& tunnel, QTcpSocket& socket, Transport& context, std::function<void()> begin);
     /// The kind of a socket's error: not resolved, not reached, or lost.
     [[nodiscard]] static Error errorOf(const QTcpSocket& socket, const Endpoint& endpoint);
 
@@ -38,7 +38,7 @@ private:
     Endpoint m_endpoint;
     HostDialer m_dialer;
     QTcpSocket m_socket;
-    std::unique_ptr<SshTunnel> m_tunnel;
+    std::unique_ptr<Tunnel> m_tunnel;
 };
 
 } // namespace lockscope

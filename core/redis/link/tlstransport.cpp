@@ -48,9 +48,8 @@ TlsTransport::TlsTransport(Endpoint endpoint, TlsOptions options)
     : m_endpoint(std::move(endpoint))
     , m_options(std::move(options))
     , m_dialer(m_endpoint)
+    , m_tunnel(Tunnel::make(m_endpoint))
 {
-    if (!m_endpoint.via.isEmpty())
-        m_tunnel = std::make_unique<SshTunnel>(m_endpoint);
     connect(&m_dialer, &HostDialer::connected, this, [this](qintptr descriptor) {
         TcpTransport::adopt(m_socket, descriptor);
         secure();

@@ -3,8 +3,8 @@
 
 #include "base/result.h"
 #include "redis/link/hostdialer.h"
-#include "redis/link/sshtunnel.h"
 #include "redis/link/transport.h"
+#include "redis/link/tunnel.h"
 
 #include <QSslSocket>
 
@@ -12,8 +12,8 @@
 
 namespace lockscope {
 
-/// TLS over TCP, or through ssh (an endpoint with `via`): the peer is verified against its certificate and name, and
-/// any doubt ends the link, unless the options say `insecure`.
+/// TLS over TCP, or through a tunnel (an endpoint with `via`): the peer is verified against its certificate and name,
+/// and any doubt ends the link, unless the options say `insecure`.
 class TlsTransport final : public Transport {
     Q_OBJECT
 public:
@@ -40,7 +40,7 @@ private:
     TlsOptions m_options;
     HostDialer m_dialer;
     QSslSocket m_socket;
-    std::unique_ptr<SshTunnel> m_tunnel;
+    std::unique_ptr<Tunnel> m_tunnel;
     QString m_certificateFault;
 };
 

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "base/uniquefunction.h"
+#include "locks/tracerequest.h"
+#include "redis/kube/kubeinventory.h"
+#include "redis/kube/kubetarget.h"
+
+#include <QObject>
+
+#include <vector>
+
+namespace lockscope {
+
+/// Turns successive pod lists into names for client addresses, and notices pods that have disappeared. No I/O.
+class PodHistory {
+public:
+    /// Pods outside the namespace `space` are named `NAMESPACE/POD`.
+    explicit PodHistory(QString space);
+    /// `isClusterWide`: the list covers all namespaces. Only then does it prove that nobody has reused the address of a
+    /// finished pod.
+    [[nodiscard]] HostNames update(const QList<KubePod>& pods, bool isClusterWide);
+
+private:
+    QString m_space;
+    QHash<QString, QString> m_lastOwners; ///< by address: the last pod that was seen running there
+};
+
+/// Reads the names of the pods that may be clients of a target. One thread; destroying it kills kubectl.
+class PodNames final : public QObject {
+public:
+    using Handler = UniqueFunction<void(const Result<HostNames>&)>;
+
+    explicit PodNames(KubeTarget target);
+    /// Lists the pods of all namespaces if that is permitted and quick, otherwise those of the target's namespace.
+    /// Calls `handler` from the event loop, unless this object is destroyed first. Errors: Kube, Connect.
+    void read(Handler handler);
+
+private:
+    void query();
+    void finish(const Result<KubeInventory>& inventory);
+
+    const KubeTarget m_target;
+    PodHistory m_history;
+    std::vector<Handler> m_waiting;
+    bool m_isClusterWide = true;
+};
+
+} // namespace lockscope

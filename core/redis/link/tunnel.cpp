@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "redis/link/tunnel.h"
+
+#include "base/logging.h"
+#include "base/platform/descriptors.h"
+#include "redis/link/kubetunnel.h"
+#include "redis/link/sshtunnel.h"
+#include "redis/redistext.h"
+
+#include <unistd.h>
+
+namespace lockscope {
+
+namespace {
+
+constexpr int tunnelPatienceMs = 1000;
+constexpr qsizetype mostTunnelWords = 16 * 1024;
+
+} // namespace
+
+std::unique_ptr<Tunnel> Tunnel::make(const Endpoint& endpoint)
+{
+    if (const std::optional<KubeTarget> target = kubeTargetOf(endpoint))
+        return std::make_unique<KubeTunnel>(endpoint, *target);
+    return endpoint.via.isEmpty() ? nullptr : std::make_unique<SshTunnel>(endpoint);
+}
+
+Tunnel::Tunnel(Endpoint endpoint, QString program, const ChildOptions& options, std::chrono::milliseconds grace)
+    : m_endpoint(std::move(endpoint))
+    , m_program(std::move(program))
+    , m_grace(grace)
+    , m_process(options, this)
+    , m_patience(this)
+{
+    m_patience.setSingleShot(true);
+    connect(&m_patience, &QTimer::timeout, this, &Tunnel::conclude);
+    connect(&m_process, &QProcess::readyReadStandardError, this, &Tunnel::collect);
+    connect(&m_process, &QProcess::started, this, [this] {
+        if (m_socket >= 0)
+            establish(std::exchange(m_socket, -1));
+    });
+    connect(&m_process, &QProcess::errorOccurred, this, [this](QProcess::ProcessError error) {
+        if (error == QProcess::FailedToStart)
+            refuse(missingProgramError());
+    });
+    connect(&m_process, &QProcess::finished, this, [this] {
+        collect();
+        // The transport first reads what has arrived.
+        m_patience.start(m_isEstablished && !m_linkError ? tunnelPatienceMs : 0);
+    });
+}
+
+Tunnel::~Tunnel() { stop(); }
+
+void Tunnel::launch(const QStringList& arguments)
+{
+    qCDebug(logRedis).noquote() << m_program << arguments.join(u' ');
+    m_process.launch(m_program, arguments);
+}
+
+void Tunnel::launchOnSocket(const QStringList& arguments)
+{
+    const std::optional<DescriptorPair> ends = openSocketPair();
+    if (!ends)
+        return refuse(makeError(ErrorKind::Connect, QStringLiteral("cannot create a socket pair")));
+    m_socket = (*ends)[0];
+    m_process.setStandardStreams((*ends)[1]);
+    launch(arguments);
+    ::close((*ends)[1]);
+}
+
+void Tunnel::establish(qintptr descriptor)
+{
+    m_isEstablished = true;
+    if (m_over)
+        ::close(int(descriptor));
+    else
+        Q_EMIT established(descriptor);
+}
+
+void Tunnel::refuse(const Error& error)
+{
+    m_linkError = error;
+    m_patience.start(0);
+}
+
+void Tunnel::stop()
+{
+    m_over = true;
+    m_process.disconnect(this);
+    m_patience.stop();
+    m_process.stop(m_grace);
+    if (m_socket >= 0)
+        ::close(std::exchange(m_socket, -1));
+}
+
+void Tunnel::noteEnd(const Error& error)
+{
+    m_linkError = error;
+    if (m_process.state() == QProcess::NotRunning)
+        conclude();
+    else
+        m_patience.start(tunnelPatienceMs);
+}
+
+void Tunnel::collect()
+{
+    m_words += m_process.readAllStandardError();
+    // The last words explain the end.
+    m_words = m_words.right(mostTunnelWords);
+}
+
+void Tunnel::conclude()
+{
+    if (std::exchange(m_over, true))
+        return;
+    m_patience.stop();
+    Error error = verdict();
+    error.endpoint = m_endpoint.text();
+    Q_EMIT ended(error);
+}
+
+Error Tunnel::verdict() const
+{
+    if (const std::optional<Error> error = errorOf(m_words, m_carried))
+        return *error;
+    const ErrorKind kind = m_carried ? ErrorKind::ConnectionLost : ErrorKind::Connect;
+    if (m_process.state() == QProcess::NotRunning && m_process.exitStatus() == QProcess::CrashExit)
+        return makeError(kind, RedisText::tr("%1 was terminated by a signal").arg(m_program));
+    return m_linkError.value_or(makeError(kind, RedisText::tr("%1 exited").arg(m_program)));
+}
+
+} // namespace lockscope
+
+#include "moc_tunnel.cpp"
