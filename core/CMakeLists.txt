@@ -8,7 +8,7 @@ set(fast
     "redis/(command|link/(connection|linkwaiter|reply|respreader|subscriber|transport|tcptransport|unixtransport))"
     "locks/(keypattern|namevocabulary|namewords|renewalrhythm|suspicion)"
     "families/(namepattern|nameindex|declaredfamily|familyregistry|plainfamily|plainname[a-z]+rules|stringfamily|tokenshape|valuekind|recordfields|countednumber|serialisedtext)"
-    "watch/(nodewatcher|watchengine|lockexaminer|quorumtable|watcheddatabases|load/[a-z]+|listening/[a-z]+|scanning/(scanner|passrunner|scanreplica|keysampler|keyselector)|discovery/(keytemplate|nameshapes))"
+    "watch/(nodewatcher|watchengine|lockexaminer|quorumtable|watcheddatabases|load/[a-z]+|listening/[a-z]+|scanning/(scanner|scansplit|typeprobe|passrunner|scanreplica|keysampler|keyselector)|discovery/(keytemplate|nameshapes))"
     "watch/state/(announcedholds|holdending|lockendings|losscheck|lossevidence)"
     "watch/state/(behaviourevidence|deadlinequeue|lockbehaviour|lockdeadlines|lockhabits|lockjudgement|lockstore|locktracker|lockverifier|verifyqueue|watchedlocks)"
     "trace/(monitorparser|effectreader|keytrace[a-z]*|tracepeer|nodetrace)"

@@ -394,6 +394,7 @@ Result<Selection> ForceReleaseCommand::selectMany(Session& session)
 {
     invocation().deployment.watch.possible = true; // what is left out is counted
     invocation().deployment.watch.deep = true; // a bulk release must see every lock that it selects
+    invocation().deployment.watch.maySplitScan = false;
     const Result<LockSnapshot> snapshot = session.listOnce();
     if (!snapshot)
         return fail(snapshot.error());

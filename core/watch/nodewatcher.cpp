@@ -5,6 +5,7 @@
 #include "redis/link/linkkeepalive.h"
 #include "redis/link/linkoptions.h"
 #include "redis/serverprobe.h"
+#include "redis/servertroubles.h"
 #include "redis/topology/neighbourcheck.h"
 #include "watch/listening/notifyflags.h"
 #include "watch/scanning/passinterval.h"
@@ -219,17 +220,28 @@ void NodeWatcher::handleFacts(const Result<ServerFacts>& facts)
     const auto& troubles = facts->troubles;
     const auto node = std::find_if(
         troubles.begin(), troubles.end(), [](const Error& told) { return told.trouble == Trouble::ClusterNode; });
-    if (!m_options.leadsOn || node == troubles.end())
+    if ((!m_options.leadsOn && !m_options.isQuorumMember) || node == troubles.end())
         return watchHere(*facts);
-    new NeighbourCheck(m_connection, std::min<Milliseconds>(m_options.commandTimeout, neighbourPatience),
-        [self = QPointer(this), facts = *facts, whole = *node](bool isReached) {
-            if (!self || self->m_link != LinkState::Ready || !self->m_connection.isReady())
-                return;
-            if (isReached)
-                self->giveUp(whole);
-            else
-                self->watchHere(facts);
-        });
+    Error part = *node;
+    if (m_options.isQuorumMember)
+        part.detail = QCoreApplication::translate("lockscope::Watch", "the masters of a cluster do not form a Redlock");
+    const auto decide = [self = QPointer(this), facts = *facts, part](bool isOnlyPart) {
+        if (!self || self->m_link != LinkState::Ready || !self->m_connection.isReady())
+            return;
+        if (isOnlyPart)
+            self->giveUp(part);
+        else
+            self->watchHere(facts);
+    };
+    if (m_options.isQuorumMember) {
+        m_connection.send({ "CLUSTER", "INFO" },
+            [decide](const Result<ReplyView>& reply) { decide(!reply || !isWholeCluster(reply->bytes())); });
+        return;
+    }
+    const bool isDirect = m_connection.spec().endpoint().via.isEmpty(); // a tunnel takes longer to open
+    new NeighbourCheck(m_connection,
+        isDirect ? std::min<Milliseconds>(m_options.commandTimeout, neighbourPatience) : m_options.commandTimeout,
+        decide);
 }
 
 void NodeWatcher::watchHere(const ServerFacts& facts)
@@ -237,6 +249,7 @@ void NodeWatcher::watchHere(const ServerFacts& facts)
     m_keyCount = facts.keysInDatabase;
     m_probed = true;
     m_roleCheck.begin(facts);
+    m_passes.allowSplit(m_options.maySplitScan && suitsSplitScan(facts));
     m_isNoTouchOn = false;
     requestNoTouch(m_connection, facts, [this](bool isOn) {
         m_isNoTouchOn = isOn;

@@ -313,6 +313,7 @@ void WatchedDatabases::startWatcher(WatchedDatabase& place, qint64 gapSinceMs)
 {
     const WatchNode& node = *m_nodes[place.node];
     place.failure.reset();
+    m_options.isQuorumMember = isQuorumGroup();
     place.watcher
         = std::make_unique<NodeWatcher>(specOf(node, place.database), m_gate, m_options, m_clock, place.tracker);
     NodeWatcher* watcher = place.watcher.get();

@@ -24,10 +24,13 @@ struct WatchOptions {
     bool deep = false; ///< reads every candidate key instead of sampling large groups
     DatabaseChoice databases; ///< none: the one of the URI
     Pace pace = Pace::Auto;
+    bool maySplitScan = true; ///< false: every scan follows one cursor from 0, as the SCAN manual prescribes
     bool follow = true; ///< false: one pass and nothing else (lockscope-cli list)
     /// A node of a cluster whose other masters can be reached ends the watch with Trouble::ClusterNode, for whoever
     /// goes on with the whole. A Sentinel always does.
     bool leadsOn = false;
+    bool isQuorumMember
+        = false; ///< set by the engine: such a node ends its watch, because it has only some of the keys
     ListenChoice listen = ListenChoice::Auto; ///< how changes are to be heard
     bool enableNotifications = false; ///< consent to CONFIG SET notify-keyspace-events, given beforehand
     bool keepEvents = true; ///< collect LockEvents for the consumer

@@ -17,6 +17,10 @@ constexpr quint32 touchedLookalikes = 16;
 /// Longer values are rarely tokens, and a name that does not suggest a lock needs a short TTL to make up for it.
 constexpr qint64 usualTokenBytes = 128;
 constexpr qint64 usualLeaseMs = 300'000;
+/// From this many matches in one scan, asking for the type with each SCAN call is cheaper than reading the keys.
+constexpr quint32 crowdedMatches = 500;
+/// The type filter is dropped for a scan if most of this many matches have the library's type.
+constexpr quint64 typeFilterTrial = 30'000;
 
 /// Keys that one piece of code has written have the same profile, or one of a few.
 size_t screenProfileOf(QByteArrayView key, const KeyKind& kind, qint64 ttlMs)
@@ -58,28 +62,63 @@ void KeySelector::indexFamilies()
 {
     m_indexed = &m_tracker.registry();
     m_patterns = {};
+    m_typed.clear();
+    m_crowded.reset();
+    m_hasCatchAll = m_indexed->isDeclaredName({});
     const QList<QByteArray> names = m_indexed->names();
     for (const QByteArray& name : names) {
         const auto* family = dynamic_cast<const DeclaredFamily*>(&m_indexed->family(m_indexed->byName(name)));
         if (!family)
             continue;
         for (const NamePattern& pattern : family->declaration().keys) {
-            if (!pattern.matchesAll())
+            const size_t owner = size_t(Hint::Crowded) + m_typed.size();
+            if (pattern.literalBytes() > 0 && owner < NameIndex::Owners().size()) {
+                m_patterns.add(quint8(owner), pattern);
+                m_typed.push_back({ { pattern.glob(), family->declaration().type } });
+            } else if (!pattern.matchesAll()) {
                 m_patterns.add(quint8(pattern.literalBytes() > 0 ? Hint::Strong : Hint::Form), pattern);
+            }
         }
     }
 }
 
 KeySelector::Hint KeySelector::nameHintOf(QByteArrayView key)
 {
-    if (hasLockLikeName(key) || m_tracker.registry().isDeclaredName(key) || m_tracker.isMarked(key))
-        return Hint::Strong;
     if (m_indexed != &m_tracker.registry())
         indexFamilies();
-    const NameIndex::Owners owners = m_patterns.ownersOf(key);
-    if (owners.test(size_t(Hint::Strong)) || key.endsWith(":owner") || key.endsWith(":holder") || nameSuggestsWork(key))
+    if (hasLockLikeName(key) || m_tracker.isMarked(key) || key.endsWith(":owner") || key.endsWith(":holder")
+        || nameSuggestsWork(key))
         return Hint::Strong;
-    return owners.test(size_t(Hint::Form)) ? Hint::Form : Hint::None;
+    NameIndex::Owners owners = m_patterns.ownersOf(key);
+    if (m_crowded && !m_hasCatchAll && owners.test(size_t(Hint::Crowded) + *m_crowded) && owners.count() == 1)
+        return Hint::Crowded;
+    const bool hasForm = owners.test(size_t(Hint::Form));
+    if (owners.reset(size_t(Hint::Form)).any() || m_tracker.registry().isDeclaredName(key))
+        return Hint::Strong;
+    return hasForm ? Hint::Form : Hint::None;
+}
+
+void KeySelector::countPatterns(QByteArrayView key)
+{
+    const NameIndex::Owners owners = m_patterns.ownersOf(key);
+    if (owners.count() != 1 || hasLockLikeName(key))
+        return;
+    for (size_t i = 0; i < m_typed.size(); ++i) {
+        if (owners.test(size_t(Hint::Crowded) + i) && ++m_typed[i].matches >= crowdedMatches)
+            m_crowded = i;
+    }
+}
+
+const TypeFilter* KeySelector::typeFilter() const
+{
+    const bool isUseful = m_crowdedKeys < typeFilterTrial || m_crowdedOfOtherType > m_crowdedKeys / 4;
+    return m_crowded && m_isSampling && !m_isRescan && isUseful ? &m_typed[*m_crowded].filter : nullptr;
+}
+
+bool KeySelector::isAlwaysRead(QByteArrayView key)
+{
+    const Hint hint = hintOf(key);
+    return hint == Hint::Form || hint == Hint::Strong;
 }
 
 KeySelector::Hint KeySelector::hintOf(QByteArrayView key)
@@ -95,9 +134,14 @@ void KeySelector::beginScan(quint64 keysExpected, bool isDeep, bool isFresh)
     m_isSampling = !m_isExplicit && !isDeep && (keysExpected == 0 || keysExpected > smallDatabase);
     m_unsampled = keysExpected == 0 ? smallDatabase : 0;
     m_sampler.beginScan(isFresh);
+    if (std::exchange(m_crowdedKeys, 0) < crowdedMatches)
+        m_crowded.reset();
+    m_crowdedOfOtherType = 0;
+    for (TypedPattern& pattern : m_typed)
+        pattern.matches = 0;
 }
 
-bool KeySelector::selects(QByteArrayView key)
+bool KeySelector::selects(QByteArrayView key, std::optional<KeyType> excluded)
 {
     if (m_isRescan)
         return hintOf(key) != Hint::Strong && m_sampler.admit(key);
@@ -105,7 +149,17 @@ bool KeySelector::selects(QByteArrayView key)
         --m_unsampled;
         return true;
     }
-    return !m_isSampling || isAlwaysRead(key) || m_sampler.admit(key);
+    if (!m_isSampling)
+        return true;
+    const Hint hint = hintOf(key);
+    if (hint == Hint::Strong && !m_crowded)
+        countPatterns(key);
+    if (hint != Hint::Crowded || !m_crowded)
+        return hint != Hint::None || m_sampler.admit(key);
+    const bool isOtherType = excluded == m_typed[*m_crowded].filter.type;
+    ++m_crowdedKeys;
+    m_crowdedOfOtherType += isOtherType ? 1 : 0;
+    return !isOtherType || m_sampler.admit(key);
 }
 
 std::vector<QByteArray> KeySelector::takeSmallGroups()
@@ -125,7 +179,7 @@ bool KeySelector::screens(QByteArrayView key, const ChangeHints& hints)
         return false;
     // A key that was just written is recent anyway, so reading it matters only where reads are counted.
     const bool matters = hints.byEvent ? m_countsReads : hints.byPass || hints.wasSkipped;
-    return matters && hintOf(key) != Hint::Strong;
+    return matters && hintOf(key) < Hint::Strong;
 }
 
 bool KeySelector::admits(QByteArrayView key, const KeyKind& kind, qint64 ttlMs, const ChangeHints& hints)
@@ -145,7 +199,11 @@ bool KeySelector::admits(QByteArrayView key, const KeyKind& kind, qint64 ttlMs, 
 void KeySelector::noteRead(QByteArrayView key)
 {
     const bool canSkip = !m_isExplicit && (m_isSampling || m_effect != ReadEffect::None);
-    if (!canSkip || nameHintOf(key) == Hint::Strong || !m_tracker.knows(key))
+    const Hint hint = canSkip ? nameHintOf(key) : Hint::Strong;
+    if (hint == Hint::Strong || !m_tracker.knows(key))
+        return;
+    // No key of the crowded pattern's own type was skipped.
+    if (hint == Hint::Crowded && m_crowded && m_tracker.typeOf(key) == m_typed[*m_crowded].filter.type)
         return;
     if (const std::vector<QByteArray> keys = m_sampler.noteLock(key); !keys.empty())
         m_onLateKeys(keys);

@@ -4,6 +4,7 @@
 #include "families/nameindex.h"
 #include "redis/notouch.h"
 #include "watch/scanning/keysampler.h"
+#include "watch/scanning/typeprobe.h"
 #include "watch/state/locktracker.h"
 #include "watch/state/readscreen.h"
 
@@ -27,10 +28,13 @@ public:
 
     /// `keysExpected`: DBSIZE, or 0 if unknown. `isDeep`: nothing is sampled. `isFresh`: see KeySampler::beginScan().
     void beginScan(quint64 keysExpected, bool isDeep, bool isFresh);
-    /// Whether to read a key that the scan returned.
-    [[nodiscard]] bool selects(QByteArrayView key);
+    /// Whether to read a key that the scan returned. `excluded`: a type that the key is known not to have.
+    [[nodiscard]] bool selects(QByteArrayView key, std::optional<KeyType> excluded = {});
+    /// A declared key pattern that matches many keys, with the type of its library's locks; null if there is none.
+    /// Matching keys of other types are sampled like any other key.
+    [[nodiscard]] const TypeFilter* typeFilter() const;
     /// Whether every scan reads this key: it is a known lock, is marked, or has a name that suggests a lock.
-    [[nodiscard]] bool isAlwaysRead(QByteArrayView key) { return hintOf(key) != Hint::None; }
+    [[nodiscard]] bool isAlwaysRead(QByteArrayView key);
     /// The skipped keys of small groups; see KeySampler::takeSmallGroups().
     [[nodiscard]] std::vector<QByteArray> takeSmallGroups();
     /// See KeySampler::beginRescan().
@@ -46,7 +50,13 @@ private:
         None,
         Form, ///< a library uses such names, but so do caches: a bare hash, for example
         Strong,
+        Crowded, ///< only the crowded pattern suggests a lock, which is strong for keys of that pattern's type
     };
+    struct TypedPattern {
+        TypeFilter filter;
+        quint32 matches = 0; ///< in this scan, while no pattern is crowded
+    };
+    void countPatterns(QByteArrayView key);
     [[nodiscard]] Hint nameHintOf(QByteArrayView key);
     [[nodiscard]] Hint hintOf(QByteArrayView key);
     void indexFamilies();
@@ -56,7 +66,12 @@ private:
     LateKeys m_onLateKeys;
     KeySampler m_sampler;
     const FamilyRegistry* m_indexed = nullptr; ///< whose key patterns `m_patterns` has
-    NameIndex m_patterns; ///< its owners are values of Hint
+    NameIndex m_patterns; ///< its owners are Form, Strong, and from Crowded on, the entries of `m_typed`
+    std::vector<TypedPattern> m_typed;
+    std::optional<size_t> m_crowded; ///< in `m_typed`
+    quint64 m_crowdedKeys = 0; ///< in this scan
+    quint64 m_crowdedOfOtherType = 0;
+    bool m_hasCatchAll = false; ///< a family of the user's matches every name
     ReadEffect m_effect = ReadEffect::None;
     quint64 m_unsampled = 0; ///< how many more keys of this scan are read without sampling
     bool m_countsReads = false;

@@ -53,6 +53,8 @@ PassRunner::PassRunner(Connection& connection, const Clock& clock, LockTracker& 
     });
     m_scanner.setHandlers(
         [this](QByteArrayView key) { receiveKey(key); }, [this](const Status& status) { endScan(status); });
+    m_scanner.types().setSource([this] { return m_selector.typeFilter(); });
+    connect(&m_scanner, &Scanner::splitRejected, this, [this] { start(m_pace, m_thorough, m_deep); });
     connect(&m_queue, &VerifyQueue::passBacklogShrunk, this, &PassRunner::advance);
 }
 
@@ -91,7 +93,7 @@ size_t PassRunner::backlog() const { return m_queue.passBacklog() + (m_link ? m_
 void PassRunner::receiveKey(QByteArrayView key)
 {
     // The selector sees settled keys too, so that every pass draws much the same sample.
-    if (!m_selector.selects(key))
+    if (!m_selector.selects(key, m_scanner.types().excludedType(key)))
         m_tracker.confirmCounted(key);
     else if (m_isRescan || !isSettled(key))
         requestKey(key);
@@ -211,6 +213,7 @@ void PassRunner::count()
 {
     Connection& connection = m_link ? m_link->connection() : m_connection;
     m_scanner.setConnection(connection);
+    m_scanner.allowSplit(m_isSplitAllowed && !m_link); // the replica may run another version
     if (m_link) {
         VerifyQueue& queue = m_link->queue();
         queue.setExplicitMatch(!m_isEveryKeyWanted);

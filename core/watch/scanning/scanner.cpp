@@ -2,6 +2,7 @@
 #include "watch/scanning/scanner.h"
 
 #include "base/globpattern.h"
+#include "base/logging.h"
 
 #include <algorithm>
 
@@ -39,7 +40,8 @@ void Scanner::start(Pace pace, quint64 keysExpected, bool isAwaited)
         m_measured.emplace();
     m_answeredAt = m_clock.now();
     m_cursor = "0";
-    m_keysScanned = 0;
+    m_keysScanned = m_keysReturned = 0;
+    m_isSplitDecided = !m_isSplitAllowed || m_isSplitRejected || isMatchedByServer();
     m_keysExpected = keysExpected;
     m_running = true;
     m_heldBack = false;
@@ -53,6 +55,7 @@ void Scanner::stop()
     m_waiting = false;
     m_pause.stop();
     m_pageEnds.clear();
+    m_split.reset();
     ++m_run;
 }
 
@@ -63,18 +66,26 @@ void Scanner::setHeldBack(bool heldBack)
         sendNext();
 }
 
+bool Scanner::isMatchedByServer() const { return m_globs.size() == 1 && !globMatchesAll(m_globs.first()); }
+
 void Scanner::sendNext()
 {
-    m_waiting = false;
-    m_sentAt = m_clock.now();
-    const QByteArray count = QByteArray::number(m_times.lastCount);
-    const bool byServer = m_globs.size() == 1 && !globMatchesAll(m_globs.first());
-    const Command command = byServer ? Command { "SCAN", m_cursor, "MATCH", m_globs.first(), "COUNT", count }
-                                     : Command { "SCAN", m_cursor, "COUNT", count };
+    const std::optional<size_t> range = m_split ? m_split->takeDue() : std::optional<size_t>(0);
+    m_waiting = !range; // for the next reply
+    if (!range)
+        return;
+    const Call call { m_run, *range, m_times.lastCount, m_clock.now() };
+    const QByteArray cursor = m_split ? m_split->cursorOf(*range) : m_cursor;
+    const QByteArray count = QByteArray::number(call.count);
+    const Command command = isMatchedByServer() ? Command { "SCAN", cursor, "MATCH", m_globs.first(), "COUNT", count }
+                                                : Command { "SCAN", cursor, "COUNT", count };
     const bool isMeasured = m_measured && !m_isTimeRefused && m_measured->wantsMeasurement();
+    if (m_split)
+        m_pause.start(m_stagger);
     if (isMeasured)
         sendTime(false);
-    m_connection->send(command, [this, run = m_run](const Result<ReplyView>& reply) { receive(run, reply); });
+    m_types.sendBefore(*m_connection, cursor, count);
+    m_connection->send(command, [this, call](const Result<ReplyView>& reply) { receive(call, reply); });
     if (isMeasured)
         sendTime(true);
 }
@@ -105,34 +116,29 @@ bool Scanner::isWanted(QByteArrayView key) const
         m_globs.cbegin(), m_globs.cend(), [&](const QByteArray& glob) { return globMatches(glob, key); });
 }
 
-void Scanner::receive(quint64 run, const Result<ReplyView>& reply)
+void Scanner::receive(const Call& call, const Result<ReplyView>& reply)
 {
+    const quint64 run = call.run;
     if (run == m_run)
         deliver();
+    const bool isPage = reply && reply->size() == 2 && reply->at(1).isArray();
+    m_types.beginPage(isPage && run == m_run ? reply->at(0).bytes() : QByteArrayView());
     if (run != m_run || !m_running)
         return;
-    if (!reply) {
-        end(fail(reply.error()));
+    // A proxy may refuse a cursor that it has not issued.
+    const bool isRefused = !reply && m_split && isRefusal(reply.error());
+    if (!isPage && !isRefused)
+        return end(reply ? fail(ErrorKind::Protocol, QStringLiteral("SCAN: unexpected answer")) : fail(reply.error()));
+    if (isRefused || !takePage(call, *reply)) {
+        qCInfo(logWatch).noquote() << m_connection->spec().endpoint().text()
+                                   << "failed the checks of a split scan; scanning sequentially";
+        m_isSplitRejected = true;
+        stop();
+        Q_EMIT splitRejected();
         return;
     }
-    if (reply->size() != 2 || !reply->at(1).isArray()) {
-        end(fail(ErrorKind::Protocol, QStringLiteral("SCAN: unexpected answer")));
-        return;
-    }
-    m_times.last = m_clock.now() - m_sentAt;
-    m_times.calmest = m_times.calmest.count() == 0 ? m_times.last : std::min(m_times.calmest, m_times.last);
-    m_cursor = reply->at(0).toByteArray();
-    // Without DBSIZE it is only known how many came.
-    m_keysScanned = m_keysExpected == 0 ? m_keysScanned + quint64(reply->at(1).size())
-                                        : std::min(m_keysScanned + quint64(m_times.lastCount), m_keysExpected);
-    m_page.resize(0);
-    for (ReplyView key : reply->at(1)) {
-        // No library gives a lock a name that is too long to be read.
-        if (!key.isTooLong() && isWanted(key.bytes()))
-            m_pageEnds.push_back(m_page.append(key.bytes()).size());
-    }
-    if (m_cursor != "0") {
-        scheduleNext();
+    if (m_split ? !m_split->isFinished() : m_cursor != "0") {
+        scheduleNext(call);
         // Queued behind the write of the next call, so that the server works on it while these names are examined.
         QMetaObject::invokeMethod(this, &Scanner::deliver, Qt::QueuedConnection);
         return;
@@ -142,6 +148,33 @@ void Scanner::receive(quint64 run, const Result<ReplyView>& reply)
         return;
     m_keysScanned = std::max(m_keysScanned, m_keysExpected);
     end({});
+}
+
+/// False if the reply disproves the assumptions of a split scan.
+bool Scanner::takePage(const Call& call, const ReplyView& reply)
+{
+    m_times.last = m_clock.now() - call.sentAt;
+    m_times.calmest = m_times.calmest.count() == 0 ? m_times.last : std::min(m_times.calmest, m_times.last);
+    m_cursor = reply.at(0).toByteArray();
+    m_keysReturned += quint64(reply.at(1).size());
+    // Without DBSIZE it is only known how many came.
+    m_keysScanned
+        = m_keysExpected == 0 ? m_keysReturned : std::min(m_keysScanned + quint64(call.count), m_keysExpected);
+    std::vector<QByteArrayView> keys;
+    keys.reserve(size_t(reply.at(1).size()));
+    for (ReplyView key : reply.at(1)) {
+        // No library gives a lock a name that is too long to be read.
+        if (!key.isTooLong())
+            keys.push_back(key.bytes());
+    }
+    if (m_split && !m_split->takeReply(call.range, m_cursor, keys))
+        return false;
+    m_page.resize(0);
+    for (const QByteArrayView key : keys) {
+        if (isWanted(key))
+            m_pageEnds.push_back(m_page.append(key).size());
+    }
+    return true;
 }
 
 void Scanner::deliver()
@@ -159,14 +192,22 @@ void Scanner::deliver()
     }
 }
 
-void Scanner::scheduleNext()
+void Scanner::scheduleNext(const Call& call)
 {
     const SteadyTime now = m_clock.now();
     const auto cycle = now - std::exchange(m_answeredAt, now);
-    const ScanStep next = m_measured
-        ? m_measured->next(m_times.lastCount, m_times.last, now - std::max(m_sentAt, m_deliveredAt), cycle)
+    ScanStep next = m_measured
+        ? m_measured->next(call.count, m_times.last, now - std::max(call.sentAt, m_deliveredAt), cycle)
         : nextScan(m_pace, m_keysExpected, m_times);
+    if (m_measured && m_measured->isLinkSlow() && !std::exchange(m_isSplitDecided, true))
+        m_split = ScanSplit::from(m_cursor, m_keysReturned, m_keysExpected);
+    if (m_measured && m_split) {
+        next = m_measured->staggered(next);
+        m_stagger = std::exchange(next.pause, {});
+    }
     m_times.lastCount = next.count;
+    if (m_pause.isActive())
+        return; // the next call of a split scan is already scheduled
     if (next.pause.count() > 0)
         m_pause.start(next.pause);
     else if (m_heldBack)

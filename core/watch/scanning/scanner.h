@@ -3,6 +3,8 @@
 
 #include "redis/link/connection.h"
 #include "watch/scanning/scanpace.h"
+#include "watch/scanning/scansplit.h"
+#include "watch/scanning/typeprobe.h"
 #include "watch/watchengine.h"
 
 #include <QObject>
@@ -25,6 +27,11 @@ public:
     void setConnection(Connection& connection) { m_connection = &connection; }
     /// Likewise.
     void setGlobs(QList<QByteArray> globs) { m_globs = std::move(globs); }
+    /// Lets an awaited scan at Pace::Auto keep several calls in flight over a slow link (ScanSplit). Has no effect with
+    /// a glob that is left to the server, because filtered replies cannot be verified, or after `splitRejected`.
+    void allowSplit(bool isAllowed) { m_isSplitAllowed = isAllowed; }
+    /// Tells, during the call of the key handler, what type the key does not have.
+    [[nodiscard]] TypeProbe& types() { return m_types; }
 
     /// `keysExpected`: DBSIZE. `isAwaited`: a user waits for the result (MeasuredPace). Must not be running.
     void start(Pace pace, quint64 keysExpected, bool isAwaited = false);
@@ -36,12 +43,25 @@ public:
     /// While held back, no further call is sent: the reader cannot follow.
     void setHeldBack(bool heldBack);
 
+Q_SIGNALS:
+    /// The server's cursors failed verification, and the scan has stopped without calling the end handler.
+    void splitRejected();
+
 private:
-    void scheduleNext();
+    struct Call {
+        quint64 run = 0;
+        size_t range = 0; ///< of a split scan
+        int count = 0;
+        SteadyTime sentAt {};
+    };
+
+    [[nodiscard]] bool isMatchedByServer() const;
+    [[nodiscard]] bool takePage(const Call& call, const ReplyView& reply);
+    void scheduleNext(const Call& call);
     void sendTime(bool isEnd);
     void deliver();
     void sendNext();
-    void receive(quint64 run, const Result<ReplyView>& reply);
+    void receive(const Call& call, const Result<ReplyView>& reply);
     [[nodiscard]] bool isWanted(QByteArrayView key) const;
     void end(const Status& status);
 
@@ -63,7 +83,13 @@ private:
     quint64 m_run = 0;
     quint64 m_keysScanned = 0;
     quint64 m_keysExpected = 0;
-    SteadyTime m_sentAt {};
+    quint64 m_keysReturned = 0;
+    std::optional<ScanSplit> m_split;
+    Milliseconds m_stagger { 0 }; ///< between the calls of a split scan
+    TypeProbe m_types;
+    bool m_isSplitAllowed = false;
+    bool m_isSplitRejected = false;
+    bool m_isSplitDecided = false; ///< for this scan
     bool m_running = false;
     bool m_heldBack = false;
     bool m_isTimeRefused = false;

@@ -63,14 +63,13 @@ MeasuredPace::Duration MeasuredPace::timePerKey() const
 
 ScanStep MeasuredPace::next(int count, Duration roundTrip, Duration waited, Duration cycle)
 {
-    constexpr auto farLink = 5ms;
     constexpr int mostCount = 2000;
     const Duration perKey = timePerKey();
     const Duration work = std::min(perKey * count, roundTrip);
     m_network = std::min(m_network, roundTrip - work);
     m_delays[m_calls++ % m_delays.size()] = waited - work - m_network;
     // Over a slow link the server is idle between calls anyway, and their number decides how long the scan takes.
-    const bool isFar = m_network >= farLink;
+    const bool isFar = m_network >= slowLinkRoundTrip;
     const auto fitting = qint64((isFar ? 1200us : 700us) / perKey);
     const int nextCount = int(std::clamp<qint64>(fitting, isFar ? autoCountMost : autoCountLeast, mostCount));
     // One late reply is jitter. Several in a row mean that other clients keep the server busy.
@@ -79,6 +78,14 @@ ScanStep MeasuredPace::next(int count, Duration roundTrip, Duration waited, Dura
         return { nextCount, std::min(std::chrono::ceil<Milliseconds>(2 * delay), longestPause) };
     m_owed = std::clamp<Duration>(m_owed + work * 4 / 3 - cycle, -2ms, longestPause);
     return { nextCount, std::max(std::chrono::floor<Milliseconds>(m_owed), 0ms) };
+}
+
+ScanStep MeasuredPace::staggered(ScanStep step) const
+{
+    const int count = int(std::clamp<qint64>(800us / timePerKey(), autoCountLeast, 2 * autoCountMost));
+    // Half of the server's time stays free. The pause of a sequential scan is shared among the calls in flight.
+    const auto gap = std::chrono::ceil<Milliseconds>(2 * count * timePerKey());
+    return { count, std::clamp(std::max(gap, step.pause / 4), 2ms, longestPause) };
 }
 
 } // namespace lockscope

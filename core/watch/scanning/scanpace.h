@@ -10,6 +10,8 @@ namespace lockscope {
 
 /// Up to this size a walk takes the server some milliseconds in all: no pauses are needed.
 inline constexpr quint64 smallKeySpace = 10000;
+/// From this round-trip time on, the number of calls decides how long a scan takes.
+inline constexpr Milliseconds slowLinkRoundTrip { 5 };
 
 /// The next call of SCAN: for how many keys it asks, and how long after the last answer it leaves.
 struct ScanStep {
@@ -43,6 +45,11 @@ public:
     /// A call with this COUNT was answered after `roundTrip`. `waited` leaves out the time in which this process was
     /// busy, and `cycle` is the time since the previous reply.
     [[nodiscard]] ScanStep next(int count, Duration roundTrip, Duration waited, Duration cycle);
+    /// The step of a split scan that replaces `step`. Its pause is the time between two calls, which are staggered so
+    /// that other clients wait for at most one of them.
+    [[nodiscard]] ScanStep staggered(ScanStep step) const;
+    /// Whether the replies so far show a slow link. One slow reply does not.
+    [[nodiscard]] bool isLinkSlow() const { return m_calls > 1 && m_network >= slowLinkRoundTrip; }
 
 private:
     [[nodiscard]] Duration timePerKey() const;
