@@ -236,6 +236,11 @@ QString errorHint(const Error& error)
         && !error.detail.contains(QLatin1StringView("script"), Qt::CaseInsensitive))
         return translated(QT_TRANSLATE_NOOP(
             "lockscope::ErrorText", "a long-running command is blocking the server; wait until it finishes"));
+    // Also the result of an address list without a scheme, which is read as a cluster.
+    if (error.detail.contains(QLatin1StringView("cluster support disabled")))
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
+            "this server is not part of a cluster. Connect to one master with redis://HOST:PORT, to Sentinels with "
+            "redis-sentinel://HOST,HOST?master=NAME, or to a Redlock with one URI per master"));
     const Diagnosis diagnosis = diagnose(error);
     const bool isKubeFailure = error.kind == ErrorKind::Connect && error.endpoint.contains(u" via kube:");
     if (diagnosis.next.isEmpty())

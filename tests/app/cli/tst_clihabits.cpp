@@ -179,6 +179,8 @@ void CliHabitsTest::dashHWithHostReachesTheServer()
     QCOMPARE(run(u"wait lock:migration --for 100ms" + address).status, 1);
     QCOMPARE(run(u"wait lock:migration --for 100ms" + address + u" -n 0").status, 0);
     QCOMPARE(m_cli->ask({ "EXISTS", "lock:migration" }), QByteArray("0"));
+    const CliResult several = run(QStringLiteral("list -u 127.0.0.1:%1,localhost:%1").arg(m_tcp->port()));
+    QVERIFY2(several.status == 3 && several.err.contains("not part of a cluster"), several.err.constData());
 }
 
 void CliHabitsTest::ownOptionsKeepTheirMeaning()
