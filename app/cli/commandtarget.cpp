@@ -15,7 +15,9 @@ CommandTarget commandTarget(const Invocation& invocation)
     if (target.hasServer())
         target.savedName = typed.connection.value_or(QString());
     target.environment = invocation.deployment.environment;
-    target.readOnly = invocation.deployment.readOnly;
+    // A recorder's --read-only restricts the recorder, not the operator who runs an alert's command. The settings of a
+    // saved connection and the environment still apply.
+    target.readOnly = invocation.deployment.readOnly && !(invocation.command == u"record" && typed.readOnly);
     // Standard input and pipes cannot be read a second time.
     for (const QString& file : typed.credentials.passwordFiles) {
         if (const QFileInfo info(file); info.isFile() && !file.startsWith(QLatin1StringView("/dev/")))

@@ -1,4 +1,6 @@
 # Prometheus alerting rules for the metrics of `lockscope-cli record --metrics`.
+# Suggested commands name the server from the deployment label, or from a uri label that you add to the scrape target.
+# Silences in Lockscope do not affect these rules; use Alertmanager silences.
 groups:
   - name: lockscope
     rules:
@@ -15,58 +17,58 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ or $labels.deployment $labels.instance }}: the Redis servers are not responding"
-          description: "Lock state is unknown. Run: lockscope-cli doctor{{ with $labels.deployment }} --connection {{ printf \"%q\" . }}{{ end }}"
+          description: "Lock state is unknown. Run: lockscope-cli doctor{{ with $labels.deployment }} --connection {{ printf \"%q\" . }}{{ else }} --uri {{ or $labels.uri \"URI\" | printf \"%q\" }}{{ end }}"
       - alert: LocksIncomplete
         expr: lockscope_complete == 0 and lockscope_up == 1
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: "{{ or $labels.deployment $labels.instance }}: the lock metrics may be incomplete"
-          description: "The first scan is still running, changes were missed, or some keys are not readable. Run: lockscope-cli list{{ with $labels.deployment }} --connection {{ printf \"%q\" . }}{{ end }}"
+          description: "The first scan is still running, changes were missed, or some keys are not readable. Run: lockscope-cli list{{ with $labels.deployment }} --connection {{ printf \"%q\" . }}{{ else }} --uri {{ or $labels.uri \"URI\" | printf \"%q\" }}{{ end }}"
       - alert: LockWithoutTtl
-        expr: sum by (instance, deployment, family) (lockscope_locks{state="no_ttl"}) > 0
+        expr: sum by (instance, deployment, uri, family) (lockscope_locks{state="no_ttl"}) > 0
         for: 15m
         labels: {severity: warning}
         annotations:
           summary: "{{ or $labels.deployment $labels.instance }}: {{ $value }} {{ $labels.family }} locks have no TTL"
-          description: "If a holder crashes, other clients wait forever. Run: lockscope-cli list{{ with $labels.deployment }} --connection {{ printf \"%q\" . }}{{ end }} --filter state:no_ttl"
+          description: "If a holder crashes, other clients wait forever. Run: lockscope-cli list{{ with $labels.deployment }} --connection {{ printf \"%q\" . }}{{ else }} --uri {{ or $labels.uri \"URI\" | printf \"%q\" }}{{ end }} --filter state:no_ttl"
       - alert: LockHeldLong
         expr: lockscope_oldest_hold_seconds > 3600
         labels: {severity: warning}
         annotations:
           summary: "{{ or $labels.deployment $labels.instance }}: a {{ $labels.family }} lock has been held for {{ $value | humanizeDuration }}"
-          description: "Run: lockscope-cli list{{ with $labels.deployment }} --connection {{ printf \"%q\" . }}{{ end }} --sort -held"
+          description: "Run: lockscope-cli list{{ with $labels.deployment }} --connection {{ printf \"%q\" . }}{{ else }} --uri {{ or $labels.uri \"URI\" | printf \"%q\" }}{{ end }} --sort -held"
       - alert: LocksExpireUnderTheirHolders
         expr: increase(lockscope_expiries_total[10m]) > 10
         labels: {severity: warning}
         annotations:
           summary: "{{ or $labels.deployment $labels.instance }}: {{ $labels.family }} locks are expiring while held"
-          description: "Work may continue without its lock. The TTL is too short, or renewals are late. Run: lockscope-cli history{{ with $labels.deployment }} --connection {{ printf \"%q\" . }}{{ end }} --since 10m"
+          description: "Work may continue without its lock. The TTL is too short, or renewals are late. Run: lockscope-cli history{{ with $labels.deployment }} --connection {{ printf \"%q\" . }}{{ else }} --uri {{ or $labels.uri \"URI\" | printf \"%q\" }}{{ end }} --since 10m"
       - alert: LockWaitersPileUp
         expr: lockscope_waiters > 20
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "{{ or $labels.deployment $labels.instance }}: {{ $value }} clients are waiting for {{ $labels.family }} locks"
-          description: "Run: lockscope-cli list{{ with $labels.deployment }} --connection {{ printf \"%q\" . }}{{ end }} --sort -waiters"
+          description: "Run: lockscope-cli list{{ with $labels.deployment }} --connection {{ printf \"%q\" . }}{{ else }} --uri {{ or $labels.uri \"URI\" | printf \"%q\" }}{{ end }} --sort -waiters"
       - alert: LocksLost
         expr: increase(lockscope_losses_total[10m]) > 0
         labels: {severity: critical}
         annotations:
           summary: "{{ or $labels.deployment $labels.instance }}: Redis lost held {{ $labels.family }} locks"
-          description: "The locks were lost to eviction, a restart, a failover or a flush. Two clients may hold the same lock. Run: lockscope-cli doctor{{ with $labels.deployment }} --connection {{ printf \"%q\" . }}{{ end }}"
+          description: "The locks were lost to eviction, a restart, a failover or a flush. Two clients may hold the same lock. Run: lockscope-cli doctor{{ with $labels.deployment }} --connection {{ printf \"%q\" . }}{{ else }} --uri {{ or $labels.uri \"URI\" | printf \"%q\" }}{{ end }}"
       - alert: LockscopeRule
-        expr: sum by (instance, deployment, rule, severity) (lockscope_alert_locks) > 0
+        expr: sum by (instance, deployment, uri, rule, severity) (lockscope_alert_locks) > 0
         for: 1m
         annotations:
           summary: "{{ or $labels.deployment $labels.instance }}: {{ $value }} locks match the rule {{ $labels.rule }}"
-          description: "For details, run: lockscope-cli alerts{{ with $labels.deployment }} --connection {{ printf \"%q\" . }}{{ end }}"
+          description: "For details, run: lockscope-cli alerts{{ with $labels.deployment }} --connection {{ printf \"%q\" . }}{{ else }} --uri {{ or $labels.uri \"URI\" | printf \"%q\" }}{{ end }}"
       - alert: LockscopeHookFailing
         expr: increase(lockscope_hook_failures_total[10m]) > 2 or increase(lockscope_hook_dropped_total[10m]) > 0
         labels: {severity: warning}
         annotations:
           summary: "{{ or $labels.deployment $labels.instance }}: the hook {{ $labels.hook }} is not delivering alerts"
-          description: "See the hook's output with: lockscope-cli alerts{{ with $labels.deployment }} --connection {{ printf \"%q\" . }}{{ end }}. Test it with: lockscope-cli alerts --test-hook {{ $labels.hook }}"
+          description: "See the hook's output with: lockscope-cli alerts{{ with $labels.deployment }} --connection {{ printf \"%q\" . }}{{ else }} --uri {{ or $labels.uri \"URI\" | printf \"%q\" }}{{ end }}. Test it with: lockscope-cli alerts --test-hook {{ $labels.hook }}"
       - alert: RecordingStopped
         expr: lockscope_recording == 0
         for: 5m

@@ -52,3 +52,19 @@ tests:
             exp_annotations:
               summary: "orders: 2 plain locks have no TTL"
               description: 'If a holder crashes, other clients wait forever. Run: lockscope-cli list --connection "orders" --filter state:no_ttl'
+  - interval: 1m
+    input_series:
+      - {series: 'lockscope_locks{instance="f",uri="redis://db-1",family="plain",state="no_ttl"}', values: '2x30'}
+      - {series: 'lockscope_locks{instance="g",family="plain",state="no_ttl"}', values: '2x30'}
+    alert_rule_test:
+      - eval_time: 29m
+        alertname: LockWithoutTtl
+        exp_alerts:
+          - exp_labels: {instance: f, uri: "redis://db-1", family: plain, severity: warning}
+            exp_annotations:
+              summary: "f: 2 plain locks have no TTL"
+              description: 'If a holder crashes, other clients wait forever. Run: lockscope-cli list --uri "redis://db-1" --filter state:no_ttl'
+          - exp_labels: {instance: g, family: plain, severity: warning}
+            exp_annotations:
+              summary: "g: 2 plain locks have no TTL"
+              description: 'If a holder crashes, other clients wait forever. Run: lockscope-cli list --uri "URI" --filter state:no_ttl'

@@ -67,7 +67,8 @@ QList<QJsonObject> CliAlertsTest::told()
 
 std::unique_ptr<QProcess> CliAlertsTest::record()
 {
-    return m_cli->start({ QStringLiteral("record"), QStringLiteral("--alerts"), QStringLiteral("--json") });
+    return m_cli->start({ QStringLiteral("record"), QStringLiteral("--alerts"), QStringLiteral("--json"),
+        QStringLiteral("--read-only") });
 }
 
 void CliAlertsTest::killedWorkerIsOneNoticeThatOutlivesARestart()
@@ -84,6 +85,9 @@ void CliAlertsTest::killedWorkerIsOneNoticeThatOutlivesARestart()
     const QJsonObject notice = told().first();
     QCOMPARE(text(notice, "state"), QStringLiteral("firing"));
     QCOMPARE(notice.value(QLatin1StringView("key_count")).toInt(), 300);
+    // The shipped service is read-only, but its fix must be usable.
+    const QString fix = text(notice, "mend");
+    QVERIFY2(fix.contains(u"force-release") && !fix.contains(u"--read-only"), qPrintable(fix));
     QVERIFY2(text(notice, "cause").startsWith(QStringLiteral("worker-7 is gone: 300 locks")),
         qPrintable(text(notice, "cause")));
     QTRY_COMPARE(text(alerts().value(0), "state"), QStringLiteral("firing"));
