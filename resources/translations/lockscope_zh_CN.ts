@@ -91,43 +91,43 @@
     </message>
     <message>
         <source>The SSH settings (%1) cannot be imported. Enter them manually.</source>
-        <translation>它经由 SSH（%1）连接，无法导入：请自行填写 SSH 目标。</translation>
+        <translation>无法导入 SSH 设置（%1），请手动输入。</translation>
     </message>
     <message>
         <source>a field has unexpected content, such as a username in the host field</source>
-        <translation>其某个字段包含不属于该字段的内容，例如主机中带有用户</translation>
+        <translation>某个字段包含意外内容，例如主机字段中含有用户名</translation>
     </message>
     <message>
         <source>the server address is ambiguous (%1); fix it in the export</source>
-        <translation>无法确定如何访问其服务器（%1）；请在导出文件中更正</translation>
+        <translation>服务器地址不明确（%1），请在导出文件中修正</translation>
     </message>
     <message>
         <source>The connection cannot be used: %1.</source>
-        <translation>无法使用：%1。</translation>
+        <translation>无法使用此连接：%1。</translation>
     </message>
     <message>
         <source>The password command was not imported: %1</source>
-        <translation>它的密码来自命令，该命令不会被导入：%1</translation>
+        <translation>未导入密码命令：%1</translation>
     </message>
     <message>
         <source>the file contains more than %1 connections</source>
-        <translation>它包含超过 %1 个连接</translation>
+        <translation>文件包含的连接超过 %1 个</translation>
     </message>
     <message>
         <source>Resolve the address</source>
-        <translation>查找地址</translation>
+        <translation>解析地址</translation>
     </message>
     <message>
         <source>Authenticate</source>
-        <translation>登录</translation>
+        <translation>身份验证</translation>
     </message>
     <message>
         <source>Find the master</source>
-        <translation>查询主节点</translation>
+        <translation>查找主节点</translation>
     </message>
     <message>
         <source>Find the nodes</source>
-        <translation>查询节点</translation>
+        <translation>查找节点</translation>
     </message>
     <message>
         <source>Change detection</source>
@@ -143,15 +143,15 @@
     </message>
     <message>
         <source>connected over SSH through %1</source>
-        <translation>已由 ssh 经由 %1 连接</translation>
+        <translation>已通过 %1 建立 SSH 连接</translation>
     </message>
     <message>
         <source>encrypted, but the server&apos;s identity is not verified</source>
-        <translation>已加密，但对端可能是任何人</translation>
+        <translation>已加密，但未验证服务器身份</translation>
     </message>
     <message>
         <source>Select the CA certificate and turn on certificate verification.</source>
-        <translation>请填写 CA 证书，并启用证书校验。</translation>
+        <translation>请选择 CA 证书并启用证书验证。</translation>
     </message>
     <message>
         <source>the user is not permitted to run INFO</source>
@@ -167,15 +167,15 @@
     </message>
     <message>
         <source>Locks are acquired on the master. Connect to the master instead.</source>
-        <translation>锁在主节点上获取：请连接主节点。</translation>
+        <translation>锁是在主节点上获取的，请改为连接主节点。</translation>
     </message>
     <message>
         <source>the server does not support %1</source>
-        <translation>服务器没有 %1</translation>
+        <translation>服务器不支持 %1</translation>
     </message>
     <message>
         <source>The command was renamed or disabled. Locks cannot be listed without it.</source>
-        <translation>其运维人员已将其改名或禁用；没有它就无法列出任何锁。</translation>
+        <translation>该命令已被重命名或禁用。缺少该命令时无法列出锁。</translation>
     </message>
     <message>
         <source>the user is not permitted to run %1</source>
@@ -183,61 +183,61 @@
     </message>
     <message>
         <source>This server is a cluster node. Select Cluster as the connection type to see all locks.</source>
-        <translation>此服务器是集群的一个节点：请将类型选为“集群”，以查看全部内容。</translation>
+        <translation>此服务器是集群节点。请将连接类型设为“集群”以查看所有锁。</translation>
     </message>
     <message>
         <source>the server&apos;s configuration is not readable</source>
-        <translation>服务器不显示其配置</translation>
+        <translation>无法读取服务器配置</translation>
     </message>
     <message>
         <source>Changes are detected by client tracking or polling instead.</source>
-        <translation>变更将通过客户端跟踪或轮询获知。</translation>
+        <translation>将改用客户端跟踪或轮询来检测变更。</translation>
     </message>
     <message>
         <source>the server is not a Sentinel</source>
-        <translation>它不是 Sentinel</translation>
+        <translation>该服务器不是 Sentinel</translation>
     </message>
     <message>
         <source>Enter the Sentinel addresses (usually port 26379), or select Standalone as the connection type.</source>
-        <translation>请填写各 Sentinel，端口通常为 26379；或将类型选为“单台服务器”。</translation>
+        <translation>请输入 Sentinel 地址（端口通常为 26379），或将连接类型设为“单机”。</translation>
     </message>
     <message>
         <source>the Sentinel has no master named %1</source>
-        <translation>它不认识主节点 %1</translation>
+        <translation>该 Sentinel 上没有名为 %1 的主节点</translation>
     </message>
     <message>
         <source>Run SENTINEL MASTERS in redis-cli to list the names.</source>
-        <translation>在 redis-cli 中用 SENTINEL MASTERS 可列出名称。</translation>
+        <translation>在 redis-cli 中运行 SENTINEL MASTERS 可列出主节点名称。</translation>
     </message>
     <message>
         <source>This Sentinel monitors no masters. Check that the address is correct.</source>
-        <translation>它没有监视任何主节点：这是正确的 Sentinel 吗？</translation>
+        <translation>此 Sentinel 未监控任何主节点。请检查地址是否正确。</translation>
     </message>
     <message>
         <source>Known masters: %1. Enter one of these as the master name.</source>
-        <translation>它认识的主节点：%1。请将其中之一填为主节点名称。</translation>
+        <translation>已知的主节点：%1。请输入其中一个作为主节点名称。</translation>
     </message>
     <message>
         <source>the server is not a cluster node</source>
-        <translation>它不是集群的节点</translation>
+        <translation>该服务器不是集群节点</translation>
     </message>
     <message>
         <source>Select Standalone as the connection type, or enter the address of a cluster node.</source>
-        <translation>请将类型选为“单台服务器”，或填写集群的某个节点。</translation>
+        <translation>请将连接类型设为“单机”，或输入集群节点的地址。</translation>
     </message>
     <message>
         <source>no node has any slots assigned</source>
-        <translation>其中没有任何节点拥有槽位</translation>
+        <translation>所有节点均未分配槽位</translation>
     </message>
     <message numerus="yes">
         <source>%1; %2 slots are not served</source>
         <translation>
-            <numerusform>%1；有 %2 个槽位无人服务</numerusform>
+            <numerusform>%1；%2 个槽位没有节点负责</numerusform>
         </translation>
     </message>
     <message>
         <source>Locks in those slots cannot be read or acquired. Run CLUSTER NODES in redis-cli to find the affected nodes.</source>
-        <translation>这些槽位中的锁既看不到也无法获取：在 redis-cli 中用 CLUSTER NODES 可查看它们原属于谁。</translation>
+        <translation>无法读取或获取这些槽位中的锁。请在 redis-cli 中运行 CLUSTER NODES 查找受影响的节点。</translation>
     </message>
     <message>
         <source>--password-command and --password-file cannot be combined</source>
@@ -249,7 +249,7 @@
     </message>
     <message>
         <source>exited with status %1</source>
-        <translation>以状态 %1 结束</translation>
+        <translation>已退出，退出码为 %1</translation>
     </message>
     <message>
         <source>Install ssh on this machine and try again.</source>
@@ -257,71 +257,71 @@
     </message>
     <message>
         <source>Check the SSH host name, or its entry in ~/.ssh/config.</source>
-        <translation>请检查 ssh 目标主机的名称，或其在 ~/.ssh/config 中的条目。</translation>
+        <translation>请检查 SSH 主机名或其在 ~/.ssh/config 中的配置。</translation>
     </message>
     <message>
         <source>Check that the file exists, is readable, and is in PEM format.</source>
-        <translation>请检查文件是否存在、您是否可以读取，以及其中是否为 PEM 文本。</translation>
+        <translation>请检查文件是否存在、可读且为 PEM 格式。</translation>
     </message>
     <message>
         <source>Select the CA certificate provided by the server&apos;s administrator.</source>
-        <translation>请填写服务器运维人员提供的 CA 证书。</translation>
+        <translation>请选择服务器管理员提供的 CA 证书。</translation>
     </message>
     <message>
         <source>Renew the certificate, and check this machine&apos;s clock.</source>
-        <translation>请让人更新证书，并检查本机的时钟。</translation>
+        <translation>请更新证书，并检查本机时钟。</translation>
     </message>
     <message>
         <source>Replace the certificate, or select a different CA certificate.</source>
-        <translation>请让人修正证书，或填写另一个 CA 证书。</translation>
+        <translation>请更换证书，或选择其他 CA 证书。</translation>
     </message>
     <message>
         <source>The server accepts only local connections (protected mode). Set a password on the server, or connect through SSH.</source>
-        <translation>服务器只接受来自其本机的连接（保护模式）：请在服务器上设置密码，或经由 SSH 连接。</translation>
+        <translation>服务器仅接受本地连接（保护模式）。请为服务器设置密码，或通过 SSH 连接。</translation>
     </message>
     <message>
         <source>No password was sent. Select a password source, or enter the password.</source>
-        <translation>尝试时没有密码：请选择密码的来源，或输入密码。</translation>
+        <translation>未发送密码。请选择密码来源或输入密码。</translation>
     </message>
     <message>
         <source>Wrong password for user &apos;default&apos;. If the password belongs to another user, enter that username too.</source>
-        <translation>用户“default”的密码错误。如果您的密码属于另一个用户，请同时写明该用户。</translation>
+        <translation>用户“default”的密码错误。如果该密码属于其他用户，请同时输入用户名。</translation>
     </message>
     <message>
         <source>The user %1 does not exist, is disabled, or has a different password. An administrator can check with ACL GETUSER %1.</source>
-        <translation>没有用户 %1，或它已被停用，或其密码不是这个；服务器不说明是哪一种。管理员可用 ACL GETUSER %1 查看。</translation>
+        <translation>用户 %1 不存在、已被禁用或密码不符。管理员可以用 ACL GETUSER %1 检查。</translation>
     </message>
     <message>
         <source>This cluster supports only database 0. Valkey 9 clusters can have more databases.</source>
-        <translation>此集群只有 0 号数据库；Valkey 9 的集群可以有更多。</translation>
+        <translation>此集群仅支持数据库 0。Valkey 9 集群可以有多个数据库。</translation>
     </message>
     <message>
         <source>This server is a cluster node. Select Cluster as the connection type.</source>
-        <translation>此服务器是集群的一个节点：请将类型选为“集群”。</translation>
+        <translation>此服务器是集群节点。请将连接类型设为“集群”。</translation>
     </message>
     <message>
         <source>Check that the server is running, listens on this address and port, and is not blocked by a firewall.</source>
-        <translation>请检查服务器是否在运行、是否监听此地址和端口，以及中间是否有防火墙。</translation>
+        <translation>请检查服务器是否正在运行、是否监听此地址和端口，以及是否被防火墙拦截。</translation>
     </message>
     <message>
         <source>A majority of the masters must be reachable to acquire a lock.</source>
-        <translation>必须有超过半数的主节点响应，才能获取锁。</translation>
+        <translation>必须有过半数的主节点可以访问，才能获取锁。</translation>
     </message>
     <message>
         <source>Another Sentinel can be used instead.</source>
-        <translation>其他 Sentinel 可以代替它。</translation>
+        <translation>可以改用其他 Sentinel。</translation>
     </message>
     <message>
         <source>Check the host name. If the name resolves only on another machine, connect through SSH.</source>
-        <translation>请检查主机名称。只有另一台机器才认识的主机，可经由 SSH 到达。</translation>
+        <translation>请检查主机名。如果该名称只能在另一台机器上解析，请通过 SSH 连接。</translation>
     </message>
     <message>
         <source>Check that this is a Redis port. If the port requires TLS, turn TLS on.</source>
-        <translation>这是 Redis 端口吗？要求 TLS 的端口会断开明文连接：请启用 TLS。</translation>
+        <translation>请确认这是 Redis 端口。如果该端口要求 TLS，请启用 TLS。</translation>
     </message>
     <message>
         <source>the connection has no URI</source>
-        <translation>它没有 URI</translation>
+        <translation>该连接没有 URI</translation>
     </message>
     <message>
         <source>&apos;match&apos; must be a list of key patterns</source>
@@ -329,7 +329,7 @@
     </message>
     <message>
         <source>unknown environment: use development, staging, production or unspecified</source>
-        <translation>其环境未知：请写 development、staging、production 或 unspecified</translation>
+        <translation>未知的环境：请使用 development、staging、production 或 unspecified</translation>
     </message>
     <message>
         <source>Standalone</source>
@@ -337,63 +337,63 @@
     </message>
     <message>
         <source>several saved connections are named %1; use GROUP/NAME</source>
-        <translation>有多个已保存的连接名为 %1；请写成 分组/名称</translation>
+        <translation>有多个已保存的连接名为 %1，请使用 GROUP/NAME 形式</translation>
     </message>
     <message>
         <source>there are no saved connections</source>
-        <translation>还没有保存的连接</translation>
+        <translation>没有已保存的连接</translation>
     </message>
     <message>
         <source>no saved connection is named %1; available: %2</source>
-        <translation>没有名为 %1 的已保存连接；现有：%2</translation>
+        <translation>没有名为 %1 的已保存连接；可用的连接：%2</translation>
     </message>
     <message>
         <source>the file was written by a newer version of Lockscope</source>
-        <translation>它由更新版本的 Lockscope 写入</translation>
+        <translation>该文件由更高版本的 Lockscope 写入</translation>
     </message>
     <message>
         <source>the file is not a list of connections</source>
-        <translation>它不是连接列表</translation>
+        <translation>该文件不是连接列表</translation>
     </message>
     <message>
         <source>duplicate connection ID</source>
-        <translation>它的标识出现了两次</translation>
+        <translation>连接 ID 重复</translation>
     </message>
     <message>
         <source>Some settings were not recognized: %1. The connection is read-only until you review it.</source>
-        <translation>有内容未被理解，因此在您查看之前保持只读：%1。</translation>
+        <translation>部分设置无法识别：%1。在您检查之前，该连接为只读。</translation>
     </message>
     <message>
         <source>only this node&apos;s part of the cluster is visible</source>
-        <translation>只是集群中它自己的那一部分</translation>
+        <translation>只能看到集群中属于此节点的部分</translation>
     </message>
     <message>
         <source>Client tracking is used instead, but it cannot distinguish a released lock from an expired one.</source>
-        <translation>改用客户端跟踪；它不说明锁是如何结束的。</translation>
+        <translation>将改用客户端跟踪，但这种方式无法区分锁是被释放还是已过期。</translation>
     </message>
     <message>
         <source>This connection&apos;s username and password are for the master, not the Sentinels. Check that the master accepts these credentials.</source>
-        <translation>此连接的用户和密码是主节点的，而不是 Sentinel 的：请在主节点上核对。</translation>
+        <translation>此连接的用户名和密码用于主节点，而非 Sentinel。请确认主节点接受这些凭据。</translation>
     </message>
     <message>
         <source>The database number is out of range (servers have 16 databases by default). Select a lower number. If the server is a cluster node, select Cluster as the connection type instead.</source>
-        <translation>服务器的数据库没有这么多（除非另有设置，共 16 个）：请选择较小的编号。如果它是集群的节点，请将类型选为“集群”。</translation>
+        <translation>数据库编号超出范围（服务器默认有 16 个数据库）。请选择较小的编号。如果服务器是集群节点，请将连接类型改为“集群”。</translation>
     </message>
     <message>
         <source>Check that the path is correct, that the server is running, and that you have read and write access to the socket.</source>
-        <translation>请检查路径、服务器是否在运行，以及您是否可以读写其套接字。</translation>
+        <translation>请检查路径是否正确、服务器是否正在运行，以及您是否有该套接字的读写权限。</translation>
     </message>
     <message>
         <source>There is no reply. Check that the address is correct and that no firewall is dropping the connection.</source>
-        <translation>那里毫无响应：地址是否正确，还是被防火墙丢弃了？</translation>
+        <translation>没有响应。请检查地址是否正确，以及连接是否被防火墙丢弃。</translation>
     </message>
     <message>
         <source>To grant the permission, run ACL SETUSER %1 +%2. For the permissions that observers and operators need, see docs/access-rights.md.</source>
-        <translation>请让其授予：ACL SETUSER %1 +%2。docs/access-rights.md 列出了观察者和操作员所需的权限。</translation>
+        <translation>要授予该权限，请运行 ACL SETUSER %1 +%2。观察者和操作员所需的权限见 docs/access-rights.md。</translation>
     </message>
     <message>
         <source>Locks in this node&apos;s slots are not visible until the node is reachable.</source>
-        <translation>在此之前，其槽位中的锁无法看到。</translation>
+        <translation>在此节点恢复可达之前，无法看到其槽位中的锁。</translation>
     </message>
     <message>
         <source>The original connection accepted any certificate. Lockscope will verify the certificate unless you turn verification off.</source>
@@ -433,7 +433,7 @@
     </message>
     <message>
         <source>the password refresh interval must be between 1s and 24h, or off</source>
-        <translation>密码刷新间隔必须为 1s 到 24h，或 off</translation>
+        <translation>密码刷新间隔必须在 1s 到 24h 之间，或设为 off</translation>
     </message>
     <message>
         <source>line %1 is invalid or uses unsupported YAML syntax</source>
@@ -457,7 +457,7 @@
     </message>
     <message>
         <source>The Sentinel requires its own credentials. Check the Sentinel username and password for this connection.</source>
-        <translation>Sentinel 需要单独的凭据。请检查此连接的 Sentinel 用户和 Sentinel 密码。</translation>
+        <translation>Sentinel 需要单独的凭据。请检查此连接的 Sentinel 用户名和密码。</translation>
     </message>
     <message>
         <source>The servers direct clients to this address, so it must be reachable from this machine. If the address is internal, connect through SSH or configure the servers to announce a different address.</source>
@@ -465,7 +465,7 @@
     </message>
     <message>
         <source>Lockscope can get the cluster layout from other nodes. If this node was removed permanently, delete its address from the list.</source>
-        <translation>其他节点也能提供集群的信息；如果此节点已永久移除，请将其从列表中删除。</translation>
+        <translation>Lockscope 可以从其他节点获取集群拓扑。如果此节点已永久移除，请从列表中删除其地址。</translation>
     </message>
     <message>
         <source>The connection is open, but there is no reply. The server may be suspended or blocked by a slow script, or the port may belong to another service.</source>
@@ -497,7 +497,7 @@
     </message>
     <message>
         <source>the file is not a valid export from RedisInsight, RESP.app, Another Redis Desktop Manager, Tiny RDM or Lockscope</source>
-        <translation>这不是可读取的 RedisInsight、RESP.app、Another Redis Desktop Manager 或 Tiny RDM 的导出文件，也不是 Lockscope 的列表</translation>
+        <translation>该文件不是 RedisInsight、RESP.app、Another Redis Desktop Manager、Tiny RDM 或 Lockscope 的有效导出文件</translation>
     </message>
     <message>
         <source>The host key is unknown or has changed. Run %1 in a terminal, and accept the key only if its fingerprint matches the one provided by your administrator.</source>
@@ -505,7 +505,7 @@
     </message>
     <message>
         <source>&apos;databases&apos; must be &apos;all&apos; or a list such as 0,3-5</source>
-        <translation>&apos;databases&apos; 必须是 0,3-5 这样的列表，或 all</translation>
+        <translation>&apos;databases&apos; 必须是 &apos;all&apos; 或 0,3-5 这样的列表</translation>
     </message>
 </context>
 <context>
@@ -520,11 +520,11 @@
     </message>
     <message>
         <source>&amp;Acquire</source>
-        <translation>获取（&amp;A）</translation>
+        <translation>获取(&amp;A)</translation>
     </message>
     <message>
         <source>&amp;Close</source>
-        <translation>关闭（&amp;C）</translation>
+        <translation>关闭(&amp;C)</translation>
     </message>
     <message>
         <source>Acquire a lock</source>
@@ -536,11 +536,11 @@
     </message>
     <message>
         <source>&amp;Key:</source>
-        <translation>键（&amp;K）：</translation>
+        <translation>键(&amp;K)：</translation>
     </message>
     <message>
         <source>&amp;TTL:</source>
-        <translation>TTL（&amp;T）：</translation>
+        <translation>TTL(&amp;T)：</translation>
     </message>
     <message>
         <source>With a &amp;fencing token</source>
@@ -556,47 +556,47 @@
     </message>
     <message>
         <source>Rene&amp;w automatically until released</source>
-        <translation>自动续期，直到我释放(&amp;W)</translation>
+        <translation>自动续期直至释放(&amp;W)</translation>
     </message>
     <message>
         <source>Acquired lock</source>
-        <translation>您取得的锁</translation>
+        <translation>已获取的锁</translation>
     </message>
     <message>
         <source>Acquires a Redlock on %1 independent masters. A majority must grant the lock in time. The lock expires after the TTL.</source>
-        <translation>%1 台独立主节点上的 Redlock：超过半数及时授予才算获得。TTL 到期后自动过期。</translation>
+        <translation>在 %1 个独立的主节点上获取 Redlock。必须有过半数的主节点及时授予该锁。锁会在 TTL 结束后过期。</translation>
     </message>
     <message>
         <source>Runs SET key token NX PX ttl with a new random token. The lock is acquired only if it is free, and expires after the TTL.</source>
-        <translation>SET key token NX PX ttl：仅当无人持有时才能取得，使用新的随机令牌。TTL 到期后自动过期。</translation>
+        <translation>使用新的随机令牌运行 SET key token NX PX ttl。只有锁空闲时才能获取，锁会在 TTL 结束后过期。</translation>
     </message>
     <message>
         <source>A fencing token is a number that increases with every holder. The protected resource can use it to reject writes from an earlier holder.</source>
-        <translation>来自锁旁计数器的编号，大于此前每个持有者的编号：资源的守护方可据此拒绝迟到者。</translation>
+        <translation>防护令牌是一个随每任持有者递增的数字。受保护的资源可以据此拒绝先前持有者的写入。</translation>
     </message>
     <message>
         <source>&amp;Maximum wait:</source>
-        <translation>最多等待(&amp;M)：</translation>
+        <translation>最长等待时间(&amp;M)：</translation>
     </message>
     <message>
         <source>Waiting was canceled. The lock was not acquired.</source>
-        <translation>已停止等待，未获取任何锁。</translation>
+        <translation>已取消等待，未获取锁。</translation>
     </message>
     <message>
         <source>Set a wait time, or contact the holder.</source>
-        <translation>请设定等待时间，或询问持有者。</translation>
+        <translation>请设置等待时间，或联系持有者。</translation>
     </message>
     <message>
         <source>Waiting for the server…</source>
-        <translation>正在询问服务器…</translation>
+        <translation>正在等待服务器…</translation>
     </message>
     <message>
         <source>Another client holds the lock. Waited %1 of at most %2.</source>
-        <translation>已被他人持有；已等待 %1，最多 %2</translation>
+        <translation>该锁由其他客户端持有。已等待 %1，最长等待 %2。</translation>
     </message>
     <message>
         <source>Renews the lock each time one third of the TTL elapses, as long as this window is open. Without renewal, the lock expires after its TTL.</source>
-        <translation>窗口打开期间，每过 TTL 的三分之一续期一次。不勾选则锁随 TTL 过期。</translation>
+        <translation>只要此窗口保持打开，每经过 TTL 的三分之一就续期一次。如果不续期，锁将在 TTL 结束后过期。</translation>
     </message>
 </context>
 <context>
@@ -619,7 +619,7 @@
     </message>
     <message>
         <source>Skip related keys in other cluster slots</source>
-        <translation>不触碰集群中其他槽里的内容</translation>
+        <translation>跳过其他集群槽位中的相关键</translation>
     </message>
     <message>
         <source>Action</source>
@@ -627,7 +627,7 @@
     </message>
     <message>
         <source>Effect</source>
-        <translation>它的作用</translation>
+        <translation>效果</translation>
     </message>
     <message>
         <source>New TT&amp;L:</source>
@@ -635,11 +635,11 @@
     </message>
     <message>
         <source>not available</source>
-        <translation>此处不可行</translation>
+        <translation>不可用</translation>
     </message>
     <message>
         <source>Not available: %1</source>
-        <translation>不可行：%1</translation>
+        <translation>不可用：%1</translation>
     </message>
     <message>
         <source>C&amp;hoose an action:</source>
@@ -647,26 +647,26 @@
     </message>
     <message>
         <source>Releases the lock in the same way as its library, regardless of the current token.</source>
-        <translation>按其库的方式释放该锁，无论届时由哪个令牌持有。</translation>
+        <translation>按锁库自身的方式释放锁，不检查当前令牌。</translation>
     </message>
 </context>
 <context>
     <name>lockscope::ActionRegistry</name>
     <message>
         <source>&amp;Connect…</source>
-        <translation>连接（&amp;C）…</translation>
+        <translation>连接(&amp;C)…</translation>
     </message>
     <message>
         <source>&amp;Refresh</source>
-        <translation>刷新（&amp;R）</translation>
+        <translation>刷新(&amp;R)</translation>
     </message>
     <message>
         <source>&amp;Enable notifications…</source>
-        <translation>启用通知（&amp;E）…</translation>
+        <translation>启用通知(&amp;E)…</translation>
     </message>
     <message>
         <source>&amp;Quit</source>
-        <translation>退出（&amp;Q）</translation>
+        <translation>退出(&amp;Q)</translation>
     </message>
     <message>
         <source>Close Lockscope</source>
@@ -674,15 +674,15 @@
     </message>
     <message>
         <source>&amp;Acquire…</source>
-        <translation>获取（&amp;A）…</translation>
+        <translation>获取(&amp;A)…</translation>
     </message>
     <message>
         <source>&amp;Force-release…</source>
-        <translation>强制释放（&amp;F）…</translation>
+        <translation>强制释放(&amp;F)…</translation>
     </message>
     <message>
         <source>Copy &amp;key</source>
-        <translation>复制键（&amp;K）</translation>
+        <translation>复制键(&amp;K)</translation>
     </message>
     <message>
         <source>Copy the key</source>
@@ -690,7 +690,7 @@
     </message>
     <message>
         <source>Copy &amp;token</source>
-        <translation>复制令牌（&amp;T）</translation>
+        <translation>复制令牌(&amp;T)</translation>
     </message>
     <message>
         <source>Copy the holder&apos;s token</source>
@@ -698,19 +698,19 @@
     </message>
     <message>
         <source>Copy as &amp;JSON</source>
-        <translation>复制为 JSON（&amp;J）</translation>
+        <translation>复制为 JSON(&amp;J)</translation>
     </message>
     <message>
         <source>Copy as redis-cli co&amp;mmands</source>
-        <translation>复制为 redis-cli 命令（&amp;M）</translation>
+        <translation>复制为 redis-cli 命令(&amp;M)</translation>
     </message>
     <message>
         <source>&amp;Pause</source>
-        <translation>暂停（&amp;P）</translation>
+        <translation>暂停(&amp;P)</translation>
     </message>
     <message>
         <source>C&amp;olumns</source>
-        <translation>列（&amp;O）</translation>
+        <translation>列(&amp;O)</translation>
     </message>
     <message>
         <source>Choose which columns are shown</source>
@@ -718,7 +718,7 @@
     </message>
     <message>
         <source>&amp;Details</source>
-        <translation>详细信息（&amp;D）</translation>
+        <translation>详细信息(&amp;D)</translation>
     </message>
     <message>
         <source>Show or hide the details of the selected lock</source>
@@ -726,7 +726,7 @@
     </message>
     <message>
         <source>&amp;Activity</source>
-        <translation>活动（&amp;A）</translation>
+        <translation>活动(&amp;A)</translation>
     </message>
     <message>
         <source>Show or hide the stream of recent events</source>
@@ -734,19 +734,19 @@
     </message>
     <message>
         <source>Pa&amp;use activity</source>
-        <translation>暂停活动（&amp;U）</translation>
+        <translation>暂停活动(&amp;U)</translation>
     </message>
     <message>
         <source>&amp;Only the selected lock</source>
-        <translation>仅所选的锁（&amp;O）</translation>
+        <translation>仅所选的锁(&amp;O)</translation>
     </message>
     <message>
         <source>Theme: &amp;system</source>
-        <translation>主题：跟随系统（&amp;S）</translation>
+        <translation>主题：跟随系统(&amp;S)</translation>
     </message>
     <message>
         <source>Theme: &amp;light</source>
-        <translation>主题：浅色（&amp;L）</translation>
+        <translation>主题：浅色(&amp;L)</translation>
     </message>
     <message>
         <source>Always light</source>
@@ -754,7 +754,7 @@
     </message>
     <message>
         <source>Theme: dar&amp;k</source>
-        <translation>主题：深色（&amp;K）</translation>
+        <translation>主题：深色(&amp;K)</translation>
     </message>
     <message>
         <source>Always dark</source>
@@ -762,15 +762,15 @@
     </message>
     <message>
         <source>&amp;Full screen</source>
-        <translation>全屏（&amp;F）</translation>
+        <translation>全屏(&amp;F)</translation>
     </message>
     <message>
         <source>&amp;Keyboard shortcuts</source>
-        <translation>键盘快捷键（&amp;K）</translation>
+        <translation>键盘快捷键(&amp;K)</translation>
     </message>
     <message>
         <source>&amp;About Lockscope</source>
-        <translation>关于 Lockscope（&amp;A）</translation>
+        <translation>关于 Lockscope(&amp;A)</translation>
     </message>
     <message>
         <source>&amp;Why this state?</source>
@@ -802,7 +802,7 @@
     </message>
     <message>
         <source>&amp;Find my locks…</source>
-        <translation>查找我的锁（&amp;F）…</translation>
+        <translation>查找我的锁(&amp;F)…</translation>
     </message>
     <message>
         <source>&amp;Audit log…</source>
@@ -814,11 +814,11 @@
     </message>
     <message>
         <source>Ser&amp;ver</source>
-        <translation>服务器（&amp;V）</translation>
+        <translation>服务器(&amp;V)</translation>
     </message>
     <message>
         <source>M&amp;y locks</source>
-        <translation>我的锁（&amp;Y）</translation>
+        <translation>我的锁(&amp;Y)</translation>
     </message>
     <message>
         <source>Stress la&amp;b</source>
@@ -830,7 +830,7 @@
     </message>
     <message>
         <source>Copy an incident &amp;note</source>
-        <translation>复制事件记录(&amp;N)</translation>
+        <translation>复制故障记录(&amp;N)</translation>
     </message>
     <message>
         <source>Wall board</source>
@@ -858,23 +858,23 @@
     </message>
     <message>
         <source>Add, edit, test and open saved connections</source>
-        <translation>已保存的连接：添加、修改、测试和打开</translation>
+        <translation>添加、编辑、测试和打开已保存的连接</translation>
     </message>
     <message>
         <source>Sample the keyspace to find lock patterns</source>
-        <translation>抽样键，找出像锁的键名模式</translation>
+        <translation>对键空间抽样以查找锁的键模式</translation>
     </message>
     <message>
         <source>&amp;Lock libraries…</source>
-        <translation>锁库（&amp;L）…</translation>
+        <translation>锁库(&amp;L)…</translation>
     </message>
     <message>
         <source>Show supported lock libraries and your own declarations</source>
-        <translation>已知的锁库，以及您自己的声明</translation>
+        <translation>显示支持的锁库和您自己的声明</translation>
     </message>
     <message>
         <source>Rescan the keyspace now</source>
-        <translation>立即重新读取整个键空间</translation>
+        <translation>立即重新扫描键空间</translation>
     </message>
     <message>
         <source>&amp;Deep scan</source>
@@ -886,111 +886,111 @@
     </message>
     <message>
         <source>Enable keyspace notifications on the server, after confirmation</source>
-        <translation>先询问，再在服务器上打开键空间通知</translation>
+        <translation>确认后在服务器上启用键空间通知</translation>
     </message>
     <message>
         <source>Show operator actions with their reasons and outcomes</source>
-        <translation>操作者做了什么、为什么、结果如何</translation>
+        <translation>显示操作员的操作及其原因和结果</translation>
     </message>
     <message>
         <source>Acquire a lock manually</source>
-        <translation>自己取得一个锁</translation>
+        <translation>手动获取锁</translation>
     </message>
     <message>
         <source>Review and force-release the selected locks</source>
-        <translation>先查看由谁持有，再释放所选的锁</translation>
+        <translation>检查并强制释放所选的锁</translation>
     </message>
     <message>
         <source>Read the selected lock from the server again</source>
-        <translation>再次向服务器查询所选的锁</translation>
+        <translation>从服务器重新读取所选的锁</translation>
     </message>
     <message>
         <source>Explain the lock&apos;s state and show the evidence</source>
-        <translation>说明锁为何处于此状态及其依据</translation>
+        <translation>解释锁的状态并显示依据</translation>
     </message>
     <message>
         <source>Show the key&apos;s value as text, bytes or elements</source>
-        <translation>键中的内容：文本、字节或元素</translation>
+        <translation>以文本、字节或元素形式显示键的值</translation>
     </message>
     <message>
         <source>Filter the table to this holder&apos;s locks</source>
-        <translation>筛选出此持有者的所有锁</translation>
+        <translation>在表格中筛选此持有者的锁</translation>
     </message>
     <message>
         <source>Copy the lock in the JSON format of lockscope-cli</source>
-        <translation>按 lockscope-cli 列出的形式复制此锁</translation>
+        <translation>以 lockscope-cli 的 JSON 格式复制此锁</translation>
     </message>
     <message>
         <source>Copy l&amp;ink</source>
-        <translation>复制它的链接(&amp;I)</translation>
+        <translation>复制链接(&amp;I)</translation>
     </message>
     <message>
         <source>Copy a link that opens this lock on this server</source>
-        <translation>复制一个链接，在别处打开此服务器和此锁</translation>
+        <translation>复制用于在此服务器上打开此锁的链接</translation>
     </message>
     <message>
         <source>Copy a Markdown summary of the lock, holder, evidence and actions</source>
-        <translation>复制用于工单的 Markdown：锁、持有者、依据以及所做的操作</translation>
+        <translation>复制包含锁、持有者、依据和操作的 Markdown 摘要</translation>
     </message>
     <message>
         <source>Move the focus to the filter</source>
-        <translation>在筛选框中输入</translation>
+        <translation>将焦点移到筛选框</translation>
     </message>
     <message>
         <source>Gr&amp;oup short-lived locks</source>
-        <translation>折叠短暂的锁（&amp;O）</translation>
+        <translation>合并短时锁(&amp;O)</translation>
     </message>
     <message>
         <source>Save the current filter, sort order and columns</source>
-        <translation>以名称保存当前的筛选、排序和列选择</translation>
+        <translation>保存当前的筛选条件、排序和列</translation>
     </message>
     <message>
         <source>Search for a key, holder, host, command, saved connection or view</source>
-        <translation>输入键、持有者、主机、命令、已保存的连接或视图，即可转到</translation>
+        <translation>搜索键、持有者、主机、命令、已保存的连接或视图</translation>
     </message>
     <message>
         <source>Show server details, scan coverage and the load that Lockscope generates</source>
-        <translation>服务器的情况、画面是否完整，以及我们造成的负载</translation>
+        <translation>显示服务器详情、扫描覆盖范围和 Lockscope 产生的负载</translation>
     </message>
     <message>
         <source>Check whether this deployment is safe for locks, and review permissions</source>
-        <translation>此部署对锁是否安全，以及它允许什么</translation>
+        <translation>检查此部署能否安全地用于锁，并查看权限</translation>
     </message>
     <message>
         <source>Test the safety and speed of a locking strategy</source>
-        <translation>试验一种加锁策略能否守住、有多快</translation>
+        <translation>测试加锁策略的安全性和速度</translation>
     </message>
     <message>
         <source>Show or hide the locks that you hold</source>
-        <translation>显示或隐藏您自己持有的锁</translation>
+        <translation>显示或隐藏您持有的锁</translation>
     </message>
     <message>
         <source>Pause the event stream; new events are buffered</source>
-        <translation>让事件流保持不动；事件仍会保留</translation>
+        <translation>暂停事件流；新事件会被缓存</translation>
     </message>
     <message>
         <source>Keep a released or expired lock visible for one second</source>
-        <translation>已结束的锁，其行在一秒内淡出</translation>
+        <translation>已释放或已过期的锁继续显示一秒</translation>
     </message>
     <message>
         <source>Highlight changes without animation</source>
-        <translation>变化标记保持静止，不再渐隐</translation>
+        <translation>高亮显示变更，但不使用动画</translation>
     </message>
     <message>
         <source>Follow the desktop&apos;s light or dark setting</source>
-        <translation>按桌面设置使用浅色或深色</translation>
+        <translation>跟随桌面的浅色或深色设置</translation>
     </message>
     <message>
         <source>Show a full-screen dashboard; Esc closes it</source>
-        <translation>用团队在远处查看的内容填满屏幕；按 Esc 关闭</translation>
+        <translation>显示全屏仪表盘；按 Esc 关闭</translation>
     </message>
     <message>
         <source>Presentation mode: hide tokens and hosts, and disable force-release</source>
-        <translation>演示模式：旁观者看不到令牌和主机，也不能释放任何锁</translation>
+        <translation>演示模式：隐藏令牌和主机，并禁用强制释放</translation>
     </message>
     <message>
         <source>Switch to full screen</source>
-        <translation>占满整个屏幕</translation>
+        <translation>切换到全屏</translation>
     </message>
     <message>
         <source>&amp;Timeline</source>
@@ -998,11 +998,11 @@
     </message>
     <message>
         <source>Go to the previous acquisition or release of the selected lock</source>
-        <translation>回到所选锁被获取或释放的时刻</translation>
+        <translation>跳转到所选锁的上一次获取或释放</translation>
     </message>
     <message>
         <source>Go to the next acquisition or release of the selected lock</source>
-        <translation>前进到所选锁被获取或释放的时刻</translation>
+        <translation>跳转到所选锁的下一次获取或释放</translation>
     </message>
     <message>
         <source>Ba&amp;ck to live</source>
@@ -1010,15 +1010,15 @@
     </message>
     <message>
         <source>Return to the live view</source>
-        <translation>显示当前状态</translation>
+        <translation>返回实时视图</translation>
     </message>
     <message>
         <source>Show who held each lock, for how long, and how each hold ended</source>
-        <translation>谁持有过哪个锁、何时、多久以及如何结束</translation>
+        <translation>显示每个锁的持有者、持有时长以及每次持有的结束方式</translation>
     </message>
     <message>
         <source>List all actions and their shortcuts</source>
-        <translation>所有操作及其按键</translation>
+        <translation>列出所有操作及其快捷键</translation>
     </message>
     <message>
         <source>Version and license</source>
@@ -1054,7 +1054,7 @@
     </message>
     <message>
         <source>Show or hide the panel that groups locks by holder or key prefix</source>
-        <translation>显示或隐藏按持有者或键前缀分组的锁</translation>
+        <translation>显示或隐藏按持有者或键前缀对锁分组的面板</translation>
     </message>
     <message>
         <source>Saved c&amp;onnections…</source>
@@ -1202,11 +1202,11 @@
     </message>
     <message>
         <source>Show this &amp;holder&apos;s locks</source>
-        <translation>显示此持有者的全部锁(&amp;H)</translation>
+        <translation>显示此持有者的锁(&amp;H)</translation>
     </message>
     <message>
         <source>Freeze the table while Lockscope keeps watching (or press Space in the table)</source>
-        <translation>冻结表格但不停止监视（也可在表格中按空格）</translation>
+        <translation>冻结表格，Lockscope 仍继续监视（也可在表格中按空格键）</translation>
     </message>
     <message>
         <source>Show only events for the selected lock</source>
@@ -1237,7 +1237,7 @@
     </message>
     <message>
         <source>Reported by a keyspace notification</source>
-        <translation>由服务器的通知得知</translation>
+        <translation>由键空间通知报告</translation>
     </message>
     <message>
         <source>Detected by reading the key</source>
@@ -1245,7 +1245,7 @@
     </message>
     <message>
         <source>Reported by client tracking, then confirmed by reading the key</source>
-        <translation>客户端跟踪报出了该键，随后读取了它</translation>
+        <translation>由客户端跟踪报告，随后通过读取该键确认</translation>
     </message>
     <message>
         <source>Inferred from the server&apos;s state: the lock disappeared before its TTL expired</source>
@@ -1253,11 +1253,11 @@
     </message>
     <message>
         <source>Inferred: the lock disappeared before its expiry time, so it was released or evicted</source>
-        <translation>没有人说明它是怎样结束的：它在到期之前就不在了，被释放或被驱逐</translation>
+        <translation>推断：锁在过期时间之前消失，因此是被释放或被淘汰</translation>
     </message>
     <message>
         <source>events since %1 may be missing; all locks were rescanned</source>
-        <translation>%1 以来的事件可能有遗漏；状态已重新读取</translation>
+        <translation>%1 之后的事件可能有遗漏；已重新扫描所有锁</translation>
     </message>
     <message>
         <source>unknown</source>
@@ -1277,7 +1277,7 @@
     </message>
     <message>
         <source>Detected by a scan; the change occurred before the time shown</source>
-        <translation>由一轮键空间扫描发现；实际发生在此之前</translation>
+        <translation>由扫描发现；变更发生在所示时间之前</translation>
     </message>
     <message>
         <source>The lock was released or expired before its holder could be identified</source>
@@ -1304,7 +1304,7 @@
     </message>
     <message>
         <source>Select a lock to see only its events</source>
-        <translation>选择一个锁以只看它的事件</translation>
+        <translation>选择一个锁以仅查看其事件</translation>
     </message>
     <message>
         <source>Newest first: %1</source>
@@ -1312,7 +1312,7 @@
     </message>
     <message>
         <source>Paused; new events are buffered</source>
-        <translation>已暂停；较新的事件暂不显示</translation>
+        <translation>已暂停；新事件会被缓存</translation>
     </message>
     <message>
         <source>See the timeline for earlier events</source>
@@ -1323,19 +1323,19 @@
     <name>lockscope::Afterwards</name>
     <message>
         <source>the holder&apos;s `HandleLostToken` fires at the next renewal</source>
-        <translation>下次续期时触发其 `HandleLostToken`</translation>
+        <translation>持有者的 `HandleLostToken` 会在下次续期时触发</translation>
     </message>
     <message>
         <source>the holder is notified through HandleLostToken</source>
-        <translation>由 HandleLostToken 得知</translation>
+        <translation>持有者会通过 HandleLostToken 收到通知</translation>
     </message>
     <message>
         <source>the holder keeps running, and can recreate the key if it acquires the lock again</source>
-        <translation>它继续运行；再次获取时可能重新取得该键</translation>
+        <translation>持有者继续运行，再次获取锁时可能重新创建该键</translation>
     </message>
     <message>
         <source>the holder keeps running, and cannot extend or release the lock</source>
-        <translation>它继续运行；延长和释放都会失败</translation>
+        <translation>持有者继续运行，但无法延长或释放锁</translation>
     </message>
     <message>
         <source>the holder is not notified and keeps running</source>
@@ -1343,15 +1343,15 @@
     </message>
     <message>
         <source>the holder keeps running; its `release` then raises `NotAcquired`</source>
-        <translation>它继续运行；之后 `release` 抛出 `NotAcquired`</translation>
+        <translation>持有者继续运行；之后调用 `release` 会抛出 `NotAcquired`</translation>
     </message>
     <message>
         <source>the holder keeps running; `Refresh` and `Release` then fail</source>
-        <translation>它继续运行；之后 `Refresh` 和 `Release` 失败</translation>
+        <translation>持有者继续运行；之后 `Refresh` 和 `Release` 会失败</translation>
     </message>
     <message>
         <source>the holder keeps running; its `release()` fails and `tryRelease()` returns false</source>
-        <translation>继续运行；其 `release()` 失败，`tryRelease()` 返回 false</translation>
+        <translation>持有者继续运行；`release()` 会失败，`tryRelease()` 返回 false</translation>
     </message>
     <message>
         <source>the holder keeps running; its next `refresh()` throws `LockConflictedException`</source>
@@ -1359,59 +1359,59 @@
     </message>
     <message>
         <source>the holder keeps computing the value; another process may compute it too</source>
-        <translation>它继续计算该值；其他进程也可能同时计算</translation>
+        <translation>持有者继续计算该值；其他进程也可能同时计算</translation>
     </message>
     <message>
         <source>a slow holder may delete the next holder&apos;s lock when it finishes</source>
-        <translation>缓慢的持有者结束时可能删除下一个持有者的锁</translation>
+        <translation>较慢的持有者在完成时可能删除下一个持有者的锁</translation>
     </message>
     <message>
         <source>the holder keeps running; its renewal does not recreate the key</source>
-        <translation>它继续运行；续期不会重新取得该键</translation>
+        <translation>持有者继续运行；续期不会重新创建该键</translation>
     </message>
     <message>
         <source>the task is not affected; the lock only prevents duplicates from being queued</source>
-        <translation>无影响：它只是防止同一任务再次入队</translation>
+        <translation>任务不受影响；该锁仅用于防止重复入队</translation>
     </message>
     <message>
         <source>the holder keeps running; its `release` then raises `LockNotOwnedError`</source>
-        <translation>它继续运行；之后 `release` 抛出 `LockNotOwnedError`</translation>
+        <translation>持有者继续运行；之后调用 `release` 会抛出 `LockNotOwnedError`</translation>
     </message>
     <message>
         <source>the holder keeps running; its `release` then raises `ReleaseUnlockedLock`</source>
-        <translation>它继续运行；之后 `release` 抛出 `ReleaseUnlockedLock`</translation>
+        <translation>持有者继续运行；之后调用 `release` 会抛出 `ReleaseUnlockedLock`</translation>
     </message>
     <message>
         <source>the holder keeps running; `extend` and `release` then fail to reach a quorum</source>
-        <translation>它继续运行；之后 `extend` 和 `release` 得不到多数</translation>
+        <translation>持有者继续运行；之后 `extend` 和 `release` 无法达到法定多数</translation>
     </message>
     <message>
         <source>the holder keeps running; by default, extending the lock recreates a missing key</source>
-        <translation>它继续运行；除非另有设置，延长会重新创建缺失的键</translation>
+        <translation>持有者继续运行；默认情况下，延长锁会重新创建缺失的键</translation>
     </message>
     <message>
         <source>the holder keeps running; another request may write to the same session</source>
-        <translation>它会继续运行；另一个请求可能写入同一会话</translation>
+        <translation>持有者继续运行；另一个请求可能写入同一会话</translation>
     </message>
     <message>
         <source>the holder keeps running; its `release` then fails</source>
-        <translation>它会继续运行；之后它的 `release` 会失败</translation>
+        <translation>持有者继续运行；之后调用 `release` 会失败</translation>
     </message>
     <message>
         <source>the holder keeps running; its `unlock` then fails</source>
-        <translation>它会继续运行；之后它的 `unlock` 会失败</translation>
+        <translation>持有者继续运行；之后调用 `unlock` 会失败</translation>
     </message>
     <message>
         <source>the job keeps running, and a duplicate may be queued</source>
-        <translation>任务继续运行，同一任务可能再次入队</translation>
+        <translation>作业继续运行，重复的作业可能入队</translation>
     </message>
     <message>
         <source>the job keeps running, and another worker may also start it</source>
-        <translation>任务继续运行，另一个工作进程也可能启动它</translation>
+        <translation>作业继续运行，另一个工作进程也可能启动该作业</translation>
     </message>
     <message>
         <source>the holder keeps running; its next `refresh()` fails</source>
-        <translation>它会继续运行；下一次 `refresh()` 会失败</translation>
+        <translation>持有者继续运行；下一次 `refresh()` 会失败</translation>
     </message>
     <message>
         <source>the request keeps running, and another request can rebuild the same cache entry</source>
@@ -1455,11 +1455,11 @@
     </message>
     <message>
         <source>the holder keeps running; waiters detect the release within 3 s</source>
-        <translation>它继续运行；等待者在 3 秒内察觉</translation>
+        <translation>持有者继续运行；等待者会在 3 秒内发现锁已释放</translation>
     </message>
     <message>
         <source>the job keeps running, and another job from the same queue can start</source>
-        <translation>作业继续运行，队列中的另一个作业可以启动</translation>
+        <translation>作业继续运行，同一队列中的另一个作业可以启动</translation>
     </message>
     <message>
         <source>the worker keeps running and reports an error when the job finishes; the stalled-job check requeues the job</source>
@@ -1475,7 +1475,7 @@
     </message>
     <message>
         <source>the holder is notified through HandleLostToken. A crashed reader&apos;s ID stays in the set as long as other readers renew the lock</source>
-        <translation>持有者会通过 HandleLostToken 收到通知。只要其他读取者仍在续期，已崩溃读取者的 ID 就会留在集合中</translation>
+        <translation>持有者会通过 HandleLostToken 收到通知。只要其他读者仍在续期，已崩溃读者的 ID 就会留在集合中</translation>
     </message>
     <message>
         <source>the holder keeps running, and its `refresh` call fails. Before Laravel 13.24, a unique job deletes the key when it finishes, even if another client holds the lock</source>
@@ -1495,7 +1495,7 @@
     </message>
     <message>
         <source>the holder does not detect the release; waiters rejoin the queue automatically</source>
-        <translation>原持有者不会察觉；等待者会自行重新排队</translation>
+        <translation>持有者不会发现锁已释放；等待者会自动重新排队</translation>
     </message>
     <message>
         <source>the holder detects the loss at its next renewal; the library&apos;s Redlock variants may reacquire the lock on nodes that lost it</source>
@@ -1515,7 +1515,7 @@
     </message>
     <message>
         <source>the holder keeps running; its `unlock()` call throws an exception. A crashed reader&apos;s field remains as long as other readers renew the lock</source>
-        <translation>持有者继续运行；其 `unlock()` 调用会抛出异常。只要其他读取者仍在续期，已崩溃读取者的字段就会保留</translation>
+        <translation>持有者继续运行；其 `unlock()` 调用会抛出异常。只要其他读者仍在续期，已崩溃读者的字段就会保留</translation>
     </message>
     <message>
         <source>if the holder later returns its permit, the semaphore ends up with an extra permit</source>
@@ -1523,7 +1523,7 @@
     </message>
     <message>
         <source>the holder keeps running; its attempts to extend or release the lock then fail to reach a quorum</source>
-        <translation>持有者继续运行；之后续期或释放锁时将无法达到法定人数</translation>
+        <translation>持有者继续运行；之后续期或释放锁时将无法达到法定多数</translation>
     </message>
     <message>
         <source>the holder keeps running. If another client acquires the same token, the original holder&apos;s `unlock` call still returns that token to the pool, which admits an extra holder</source>
@@ -1603,15 +1603,15 @@
     </message>
     <message>
         <source>the request keeps running, but cannot save the session after another request has locked it</source>
-        <translation>请求继续运行；另一个请求锁定会话后，它将无法写入会话</translation>
+        <translation>请求继续运行，但在另一个请求锁定会话后将无法保存会话</translation>
     </message>
     <message>
         <source>the task keeps running; once no holders remain, a task that needs exclusive access can start</source>
-        <translation>任务继续运行；没有持有者后，独占任务即可启动</translation>
+        <translation>任务继续运行；所有持有者都退出后，需要独占访问的任务即可启动</translation>
     </message>
     <message>
         <source>the request keeps running; its attempt to release the lock then fails</source>
-        <translation>请求继续运行；其释放操作随后报告失败</translation>
+        <translation>请求继续运行；之后释放锁时会失败</translation>
     </message>
     <message>
         <source>the job keeps running, and an additional job can start</source>
@@ -1671,7 +1671,7 @@
     <message numerus="yes">
         <source>%Ln alerts. Click for details and suggested actions.</source>
         <translation>
-            <numerusform>%Ln 个告警：锁出了什么问题，以及怎样处理</numerusform>
+            <numerusform>%Ln 个告警。点击查看详情和建议操作。</numerusform>
         </translation>
     </message>
 </context>
@@ -1679,15 +1679,15 @@
     <name>lockscope::AlertRulesDialog</name>
     <message>
         <source>&amp;Save</source>
-        <translation>保存（&amp;S）</translation>
+        <translation>保存(&amp;S)</translation>
     </message>
     <message>
         <source>&amp;Revert</source>
-        <translation>还原（&amp;R）</translation>
+        <translation>还原(&amp;R)</translation>
     </message>
     <message>
         <source>&amp;Close</source>
-        <translation>关闭（&amp;C）</translation>
+        <translation>关闭(&amp;C)</translation>
     </message>
     <message>
         <source>Alert rules</source>
@@ -1723,15 +1723,15 @@
     </message>
     <message>
         <source>This file is not valid UTF-8 and cannot be edited here.</source>
-        <translation>此文件不是 UTF-8 文本：无法在此编辑。</translation>
+        <translation>此文件不是有效的 UTF-8 文本，无法在此编辑。</translation>
     </message>
     <message>
         <source>Fix the errors to see the preview.</source>
-        <translation>请先改正错误，才能看到现在会触发什么。</translation>
+        <translation>修复错误后即可查看预览。</translation>
     </message>
     <message>
         <source>The preview is unavailable because the locks cannot be read.</source>
-        <translation>目前看不到锁：无法得知会触发什么。</translation>
+        <translation>无法读取锁，因此预览不可用。</translation>
     </message>
     <message>
         <source>No alerts would fire now.</source>
@@ -1740,16 +1740,16 @@
     <message numerus="yes">
         <source>%Ln alerts would fire if these conditions persist:</source>
         <translation>
-            <numerusform>如果情况不变，现在会触发 %Ln 个告警：</numerusform>
+            <numerusform>如果这些条件持续，将触发 %Ln 个告警：</numerusform>
         </translation>
     </message>
     <message>
         <source>Saved. The rules are now active.</source>
-        <translation>已保存；规则正在使用。</translation>
+        <translation>已保存，规则现已生效。</translation>
     </message>
     <message>
         <source>You have unsaved changes.</source>
-        <translation>您的更改尚未保存。</translation>
+        <translation>有未保存的更改。</translation>
     </message>
     <message>
         <source>Rules</source>
@@ -1843,19 +1843,19 @@
     </message>
     <message>
         <source>%1 is gone</source>
-        <translation>%1 已不在</translation>
+        <translation>%1 已消失</translation>
     </message>
     <message>
         <source>[%1] is already defined on line %2</source>
-        <translation>[%1] 已在第 %2 行</translation>
+        <translation>[%1] 已在第 %2 行定义</translation>
     </message>
     <message>
         <source>expected KEY = VALUE, [SECTION] or a # comment</source>
-        <translation>一行应为 KEY = VALUE、[SECTION] 或 # 注释</translation>
+        <translation>应为 KEY = VALUE、[SECTION] 或 # 注释</translation>
     </message>
     <message>
         <source>&apos;%1&apos; is already set on line %2</source>
-        <translation>“%1”已在第 %2 行出现</translation>
+        <translation>“%1”已在第 %2 行设置</translation>
     </message>
     <message>
         <source>&apos;enabled&apos; must be yes or no</source>
@@ -1863,7 +1863,7 @@
     </message>
     <message>
         <source>&apos;limit&apos; must be a duration from 1s to 1h</source>
-        <translation>“limit”应为 1s 到 1h 的时间</translation>
+        <translation>“limit”必须是 1s 到 1h 之间的时长</translation>
     </message>
     <message>
         <source>&apos;repeat&apos; must be 0 or at least 1s</source>
@@ -1871,7 +1871,7 @@
     </message>
     <message>
         <source>&apos;%1&apos; is unknown; valid values: %2</source>
-        <translation>未知的“%1”；可用的有 %2</translation>
+        <translation>未知的“%1”；有效值：%2</translation>
     </message>
     <message>
         <source>&apos;%1&apos; is unknown (did you mean &apos;%2&apos;?)</source>
@@ -1879,7 +1879,7 @@
     </message>
     <message>
         <source>&apos;%1&apos;: expected a duration such as 500ms, 30s, 5m, 2h or 1d</source>
-        <translation>“%1”：时间写作 500ms、30s、5m、2h 或 1d</translation>
+        <translation>“%1”：应为 500ms、30s、5m、2h 或 1d 这样的时长</translation>
     </message>
     <message>
         <source>&apos;severity&apos; must be info, warning or critical</source>
@@ -1887,15 +1887,15 @@
     </message>
     <message>
         <source>Locks are visible again</source>
-        <translation>又能看到锁了</translation>
+        <translation>锁已恢复可见</translation>
     </message>
     <message>
         <source>Some locks are not visible: %1</source>
-        <translation>并非所有锁都能看到：%1</translation>
+        <translation>部分锁不可见：%1</translation>
     </message>
     <message>
         <source>Lock state is unknown: %1</source>
-        <translation>锁的情况未知：%1</translation>
+        <translation>锁状态未知：%1</translation>
     </message>
     <message>
         <source>Alerting is paused for unreachable locks.</source>
@@ -1903,11 +1903,11 @@
     </message>
     <message>
         <source>another program is already evaluating alerts for %1</source>
-        <translation>另一个程序已在判断 %1 的锁</translation>
+        <translation>另一个程序已在评估 %1 的告警</translation>
     </message>
     <message>
         <source>the scan is not complete yet</source>
-        <translation>尚未读完所有锁</translation>
+        <translation>扫描尚未完成</translation>
     </message>
     <message>
         <source>has no TTL, and its holder&apos;s connection is gone</source>
@@ -1919,7 +1919,7 @@
     </message>
     <message>
         <source>is no longer being renewed</source>
-        <translation>不再被持有者续期</translation>
+        <translation>已停止续期</translation>
     </message>
     <message>
         <source>has no TTL and has been held for five minutes</source>
@@ -1927,7 +1927,7 @@
     </message>
     <message>
         <source>The lock was %1. Its holder may still be working while another client acquires the lock.</source>
-        <translation>此锁%1。另一客户端获取锁时，其持有者可能仍在工作。</translation>
+        <translation>此锁%1。其他客户端获取该锁时，原持有者可能仍在工作。</translation>
     </message>
     <message>
         <source>%1 is evicting keys</source>
@@ -1939,7 +1939,7 @@
     </message>
     <message>
         <source>%1 was restarted or replaced</source>
-        <translation>%1 被重新启动或替换</translation>
+        <translation>%1 已重启或被替换</translation>
     </message>
     <message>
         <source>The holder then acquired the lock again with the same token.</source>
@@ -1947,11 +1947,11 @@
     </message>
     <message>
         <source>no connection to %1: %2</source>
-        <translation>与 %1 没有连接：%2</translation>
+        <translation>无法连接到 %1：%2</translation>
     </message>
     <message>
         <source>no connection to %1</source>
-        <translation>与 %1 没有连接</translation>
+        <translation>无法连接到 %1</translation>
     </message>
     <message>
         <source>no reply from %1</source>
@@ -1959,15 +1959,15 @@
     </message>
     <message>
         <source>%1 was written by a newer version</source>
-        <translation>%1 由更新的版本写入</translation>
+        <translation>%1 由更高版本写入</translation>
     </message>
     <message>
         <source>Lock state is unknown: alert evaluation has stopped</source>
-        <translation>锁的情况未知：不再有人判断它们</translation>
+        <translation>锁状态未知：告警评估已停止</translation>
     </message>
     <message>
         <source>Lock state is unknown: alerts have not been evaluated yet</source>
-        <translation>锁的情况未知：尚未有人判断它们</translation>
+        <translation>锁状态未知：尚未评估告警</translation>
     </message>
     <message>
         <source>The alert state is out of date</source>
@@ -1975,7 +1975,7 @@
     </message>
     <message>
         <source>The recorder cannot save the alert state. Check the free disk space and the recorder&apos;s log.</source>
-        <translation>记录器无法保存告警状态。请检查磁盘剩余空间和记录器日志。</translation>
+        <translation>录制器无法保存告警状态。请检查磁盘剩余空间和录制器日志。</translation>
     </message>
     <message>
         <source>hook %1: the program %2 is not executable</source>
@@ -1991,11 +1991,11 @@
     </message>
     <message>
         <source>did not finish within %1 and was killed</source>
-        <translation>未在 %1 内结束，已被终止</translation>
+        <translation>未在 %1 内完成，已被终止</translation>
     </message>
     <message>
         <source>exited with status %1</source>
-        <translation>以状态 %1 结束</translation>
+        <translation>已退出，退出码为 %1</translation>
     </message>
     <message>
         <source>%1; retrying in %2</source>
@@ -2003,11 +2003,11 @@
     </message>
     <message>
         <source>%1 matches the rule %2</source>
-        <translation>%1 符合规则 %2</translation>
+        <translation>%1 匹配规则 %2</translation>
     </message>
     <message>
         <source>%1 locks match the rule %2</source>
-        <translation>%1 个锁符合规则 %2</translation>
+        <translation>%1 个锁匹配规则 %2</translation>
     </message>
     <message>
         <source>%1 has been held much longer than usual</source>
@@ -2019,51 +2019,51 @@
     </message>
     <message>
         <source>%1 has no TTL, and its holder is gone</source>
-        <translation>%1 没有 TTL，也没有人会释放它</translation>
+        <translation>%1 没有 TTL，且持有者已消失</translation>
     </message>
     <message>
         <source>%1 locks have no TTL, and their holders are gone</source>
-        <translation>%1 个锁没有 TTL，也没有人会释放它们</translation>
+        <translation>%1 个锁没有 TTL，且持有者已消失</translation>
     </message>
     <message>
         <source>%1 is no longer being renewed</source>
-        <translation>%1 不再被续期</translation>
+        <translation>%1 已停止续期</translation>
     </message>
     <message>
         <source>%1 locks are no longer being renewed</source>
-        <translation>%1 个锁不再被续期</translation>
+        <translation>%1 个锁已停止续期</translation>
     </message>
     <message>
         <source>waiters are piling up on %1</source>
-        <translation>%1 处的等待者在堆积</translation>
+        <translation>%1 的等待者正在堆积</translation>
     </message>
     <message>
         <source>waiters are piling up on %1 locks</source>
-        <translation>%1 个锁处的等待者在堆积</translation>
+        <translation>%1 个锁的等待者正在堆积</translation>
     </message>
     <message>
         <source>the fencing token of %1 decreased</source>
-        <translation>%1 的防护令牌倒退了</translation>
+        <translation>%1 的防护令牌变小了</translation>
     </message>
     <message>
         <source>the fencing tokens of %1 locks decreased</source>
-        <translation>%1 个锁的防护令牌倒退了</translation>
+        <translation>%1 个锁的防护令牌变小了</translation>
     </message>
     <message>
         <source>%1 disappeared without being released</source>
-        <translation>%1 消失了，且没有看到有人释放它</translation>
+        <translation>%1 未经释放就消失了</translation>
     </message>
     <message>
         <source>%1 locks disappeared without being released</source>
-        <translation>%1 个锁消失了，且没有看到有人释放它们</translation>
+        <translation>%1 个锁未经释放就消失了</translation>
     </message>
     <message>
         <source>too many locks: %1</source>
-        <translation>%1 个锁太多了</translation>
+        <translation>锁过多：%1</translation>
     </message>
     <message>
         <source>too few locks: %1</source>
-        <translation>%1 个锁太少了</translation>
+        <translation>锁过少：%1</translation>
     </message>
     <message>
         <source>%1 has no TTL and has been held for a long time</source>
@@ -2075,7 +2075,7 @@
     </message>
     <message>
         <source>Waiters: %1.</source>
-        <translation>%1 个在等待它。</translation>
+        <translation>等待者：%1。</translation>
     </message>
     <message>
         <source>Locks that currently match the silence (%1): %2</source>
@@ -2091,7 +2091,7 @@
     </message>
     <message>
         <source>The recorder has stopped updating the alert state. Check whether the recorder process is suspended.</source>
-        <translation>记录器已停止更新告警状态。请检查其进程是否被挂起。</translation>
+        <translation>录制器已停止更新告警状态。请检查其进程是否被挂起。</translation>
     </message>
     <message>
         <source>%1 repeatedly expires without being released</source>
@@ -2119,7 +2119,7 @@
     </message>
     <message>
         <source>Possibly stuck locks that do not match any alert rule yet: %1. To list them, run: %2</source>
-        <translation>尚未匹配任何告警规则的可能卡住的锁：%1。列出命令：%2</translation>
+        <translation>可能卡住但尚未匹配任何告警规则的锁：%1。要列出这些锁，请运行：%2</translation>
     </message>
     <message>
         <source>Locks held for more than a minute: %1. Without a trace, Lockscope cannot tell a stuck holder from a busy one. To trace the oldest lock, run: %2</source>
@@ -2139,7 +2139,7 @@
     </message>
     <message>
         <source>The lock expired before it was released (TTL: %1; occurrences: %2). %3 If the holder was still working, increase the TTL or renew the lock earlier. If the key is a rate limiter that is meant to expire, add a filter to this rule to exclude the key.</source>
-        <translation>锁未释放就已过期（TTL：%1；次数：%2）。%3如果持有者当时仍在工作，请增大 TTL 或提前续期。如果该键是本就应当过期的限流键，请为此规则添加过滤器将其排除。</translation>
+        <translation>锁未释放就已过期（TTL：%1；次数：%2）。%3如果持有者当时仍在工作，请增大 TTL 或提前续期。如果该键是本就应当过期的限流键，请为此规则添加筛选条件将其排除。</translation>
     </message>
     <message>
         <source>some changes were missed; rescanning all locks</source>
@@ -2167,7 +2167,7 @@
     </message>
     <message>
         <source>The silence applies to all alerts from rule %1.</source>
-        <translation>此静默涵盖规则 %1 的所有告警。</translation>
+        <translation>此静默适用于规则 %1 的所有告警。</translation>
     </message>
     <message>
         <source>the Redis user is not allowed to read keys that may be locks</source>
@@ -2237,7 +2237,7 @@
     <message numerus="yes">
         <source>%Ln waiting</source>
         <translation>
-            <numerusform>%Ln 个在等待</numerusform>
+            <numerusform>%Ln 个等待者</numerusform>
         </translation>
     </message>
     <message>
@@ -2284,7 +2284,7 @@
     </message>
     <message>
         <source>Alerts are pending</source>
-        <translation>有待定的告警</translation>
+        <translation>有待触发的告警</translation>
     </message>
     <message>
         <source>All firing alerts are silenced</source>
@@ -2304,7 +2304,7 @@
     </message>
     <message>
         <source>Copy the command that shows details</source>
-        <translation>复制可显示更多内容的命令</translation>
+        <translation>复制用于显示详情的命令</translation>
     </message>
     <message>
         <source>Trace:</source>
@@ -2320,15 +2320,15 @@
     </message>
     <message>
         <source>Copy the suggested command</source>
-        <translation>复制可结束它的命令</translation>
+        <translation>复制建议的命令</translation>
     </message>
     <message>
         <source>No alerts are firing</source>
-        <translation>没有触发的告警</translation>
+        <translation>没有正在触发的告警</translation>
     </message>
     <message>
         <source>The alert rules or silences have errors. The last valid rules and silences remain in effect.</source>
-        <translation>告警规则或静默有错误。继续使用最后一次有效的配置。</translation>
+        <translation>告警规则或静默有错误。上一次有效的规则和静默仍然生效。</translation>
     </message>
     <message>
         <source>Alert &amp;on this filter…</source>
@@ -2392,7 +2392,7 @@
     </message>
     <message>
         <source>Return to read-only mode now</source>
-        <translation>立即重新拒绝写入</translation>
+        <translation>立即恢复只读模式</translation>
     </message>
     <message>
         <source>Writes enabled: %1 left</source>
@@ -2415,23 +2415,23 @@
     </message>
     <message>
         <source>Sending the request…</source>
-        <translation>正在询问…</translation>
+        <translation>正在发送请求…</translation>
     </message>
     <message>
         <source>The number of subscribers is unknown: %1</source>
-        <translation>无法得知谁在监听：%1</translation>
+        <translation>订阅者数量未知：%1</translation>
     </message>
     <message>
         <source>The server&apos;s reply was lost. The request may or may not have been delivered.</source>
-        <translation>无法得知是否已询问：服务器的回答丢失了。</translation>
+        <translation>服务器的响应已丢失，无法确定请求是否送达。</translation>
     </message>
     <message>
         <source>The request was not sent: %1</source>
-        <translation>未请求：%1</translation>
+        <translation>请求未发送：%1</translation>
     </message>
     <message>
         <source>Request sent at %1. %2</source>
-        <translation>于 %1 已请求。%2</translation>
+        <translation>已于 %1 发送请求。%2</translation>
     </message>
     <message>
         <source>Publishes a request to release the lock. If the holder subscribes to these requests, it can release the lock itself.</source>
@@ -2530,7 +2530,7 @@
     </message>
     <message>
         <source>Release request</source>
-        <translation>已请求持有者</translation>
+        <translation>释放请求</translation>
     </message>
     <message>
         <source>Trace</source>
@@ -2538,7 +2538,7 @@
     </message>
     <message>
         <source>enabled</source>
-        <translation>已解锁</translation>
+        <translation>已启用</translation>
     </message>
     <message>
         <source>key already existed</source>
@@ -2546,11 +2546,11 @@
     </message>
     <message>
         <source>already expired</source>
-        <translation>其间已到期</translation>
+        <translation>已过期</translation>
     </message>
     <message>
         <source>held by another client</source>
-        <translation>已被他人占用</translation>
+        <translation>由其他客户端持有</translation>
     </message>
     <message>
         <source>no longer held</source>
@@ -2558,7 +2558,7 @@
     </message>
     <message>
         <source>no outcome recorded</source>
-        <translation>没有结果记录</translation>
+        <translation>未记录结果</translation>
     </message>
     <message>
         <source>Restored without a TTL, as before.</source>
@@ -2566,39 +2566,39 @@
     </message>
     <message>
         <source>Restored. The lock expires in %1.</source>
-        <translation>已恢复；将在 %1 后自动过期。</translation>
+        <translation>已恢复。锁将在 %1 后过期。</translation>
     </message>
     <message>
         <source>The key is free. The lock will be restored without a TTL.</source>
-        <translation>键空闲。恢复后没有 TTL。</translation>
+        <translation>该键空闲。恢复后的锁没有 TTL。</translation>
     </message>
     <message>
         <source>The lock would already have expired, so there is nothing to restore.</source>
-        <translation>其租约在此期间本来也会自动过期：没有可恢复的内容。</translation>
+        <translation>该锁此时本应已过期，因此无需恢复。</translation>
     </message>
     <message>
         <source>Outcome unknown: the reply was lost, and the command is not retried. Check the lock.</source>
-        <translation>结果未知：响应丢失，命令不会重发。请查看该锁。</translation>
+        <translation>结果未知：响应已丢失，命令不会重试。请检查该锁。</translation>
     </message>
     <message>
         <source>This action deleted nothing</source>
-        <translation>此处没有删除任何内容</translation>
+        <translation>此操作未删除任何内容</translation>
     </message>
     <message>
         <source>Already restored by entry %1</source>
-        <translation>条目 %1 已将其恢复</translation>
+        <translation>已由条目 %1 恢复</translation>
     </message>
     <message>
         <source>The entry has no saved value</source>
-        <translation>该条目没有旧值</translation>
+        <translation>该条目没有保存的值</translation>
     </message>
     <message>
         <source>The previous value was too large to save</source>
-        <translation>旧值太大，没有保留</translation>
+        <translation>原值过大，未能保存</translation>
     </message>
     <message>
         <source>The previous value could not be read before the action</source>
-        <translation>操作前未能读取旧值</translation>
+        <translation>操作前无法读取原值</translation>
     </message>
     <message>
         <source>The action changed nothing</source>
@@ -2618,7 +2618,7 @@
     </message>
     <message>
         <source>This holder&apos;s lock cannot be restored, because it has been acquired again since it was released.</source>
-        <translation>无法恢复此持有者，因为锁在释放后已被再次获取。</translation>
+        <translation>无法恢复此持有者的锁，因为该锁在释放后已被再次获取。</translation>
     </message>
 </context>
 <context>
@@ -2685,7 +2685,7 @@
     </message>
     <message>
         <source>Who:</source>
-        <translation>操作者：</translation>
+        <translation>操作员：</translation>
     </message>
     <message>
         <source>Redis user:</source>
@@ -2709,7 +2709,7 @@
     </message>
     <message>
         <source>saved for restore</source>
-        <translation>已保留，可恢复</translation>
+        <translation>已保存，可用于恢复</translation>
     </message>
     <message>
         <source>none within %1</source>
@@ -2721,7 +2721,7 @@
     </message>
     <message>
         <source>Select an entry to see its details.</source>
-        <translation>选择一个条目以查看全部内容。</translation>
+        <translation>选择一个条目以查看详情。</translation>
     </message>
     <message>
         <source>Action:</source>
@@ -2733,7 +2733,7 @@
     </message>
     <message>
         <source>%1 remaining at the time of the action</source>
-        <translation>当时剩余 %1</translation>
+        <translation>操作时剩余 %1</translation>
     </message>
     <message>
         <source>Fingerprint:</source>
@@ -2744,7 +2744,7 @@
     <name>lockscope::AuditModel</name>
     <message>
         <source>Who</source>
-        <translation>操作者</translation>
+        <translation>操作员</translation>
     </message>
     <message>
         <source>Key</source>
@@ -2795,7 +2795,7 @@
     </message>
     <message>
         <source>Filter</source>
-        <translation>过滤</translation>
+        <translation>筛选</translation>
     </message>
     <message>
         <source>All outcomes</source>
@@ -2853,11 +2853,11 @@
     </message>
     <message>
         <source>The chain is broken at row %1.</source>
-        <translation>链在第 %1 行断裂。</translation>
+        <translation>哈希链在第 %1 行断裂。</translation>
     </message>
     <message>
         <source>The chain is broken.</source>
-        <translation>链已断裂。</translation>
+        <translation>哈希链已断裂。</translation>
     </message>
     <message>
         <source>Export the audit log</source>
@@ -2883,13 +2883,13 @@
     </message>
     <message>
         <source>No entries match the filters.</source>
-        <translation>没有条目符合过滤条件。</translation>
+        <translation>没有符合筛选条件的条目。</translation>
     </message>
     <message>
         <source>The audit log is empty. Force-releases, restores and requests to enable writes
 are recorded here before anything is sent to a server.</source>
-        <translation>尚无操作。每次强制释放、恢复和启用写入，
-都会在向服务器发送任何内容之前在此留下条目。</translation>
+        <translation>审计日志为空。强制释放、恢复和启用写入的请求
+都会在向服务器发送任何命令之前记录在这里。</translation>
     </message>
     <message>
         <source>Restore the lock if its key is free</source>
@@ -2898,13 +2898,13 @@ are recorded here before anything is sent to a server.</source>
     <message numerus="yes">
         <source>The chain is intact: %Ln entries.</source>
         <translation>
-            <numerusform>链完整：%Ln 个条目。</numerusform>
+            <numerusform>哈希链完整：%Ln 个条目。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Problem: %1. The preceding %2 rows are intact. Preserve the file and find out who had access to it.</source>
         <translation>
-            <numerusform>发现：%1。其前的 %2 行与写入时一致。请原样保留该文件，并查明谁能访问它。</numerusform>
+            <numerusform>问题：%1。之前的 %2 行完好。请保留该文件，并查明哪些人曾有权访问。</numerusform>
         </translation>
     </message>
     <message>
@@ -2913,7 +2913,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Verif&amp;y the chain</source>
-        <translation>校验链(&amp;Y)</translation>
+        <translation>校验哈希链(&amp;Y)</translation>
     </message>
     <message>
         <source>Rel&amp;oad</source>
@@ -2947,7 +2947,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Entries may name a former master, so all servers of this environment are included.</source>
-        <translation>记录中可能是以前的主节点，因此包含当前环境的所有服务器。</translation>
+        <translation>条目中记录的可能是以前的主节点，因此包含此环境的所有服务器。</translation>
     </message>
     <message>
         <source>There are no entries for this deployment. Select “All servers” to see the whole log.</source>
@@ -2976,7 +2976,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>checking…</source>
-        <translation>查看中…</translation>
+        <translation>正在检查…</translation>
     </message>
     <message>
         <source>Reason</source>
@@ -2984,7 +2984,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>for example: the worker was still running</source>
-        <translation>例如 worker 仍在运行</translation>
+        <translation>例如：工作进程仍在运行</translation>
     </message>
     <message>
         <source>&amp;Reason (required):</source>
@@ -3006,7 +3006,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Production is read-only. Enable writes first.</source>
-        <translation>生产环境：请先启用写入</translation>
+        <translation>生产环境为只读。请先启用写入。</translation>
     </message>
     <message>
         <source>This connection is read-only</source>
@@ -3028,7 +3028,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>&amp;Close</source>
-        <translation>关闭（&amp;C）</translation>
+        <translation>关闭(&amp;C)</translation>
     </message>
     <message>
         <source>&amp;Cancel</source>
@@ -3036,7 +3036,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Restores each lock with its previous value and remaining TTL, unless another client has acquired the lock. The original holders are not notified and may no longer be running.</source>
-        <translation>只要键未被占用，就按原值和剩余 TTL 恢复每个锁。持有者不会收到通知，且可能已经停止运行。</translation>
+        <translation>以原值和剩余 TTL 恢复每个锁，除非该锁已被其他客户端获取。原持有者不会收到通知，且可能已不在运行。</translation>
     </message>
 </context>
 <context>
@@ -3099,7 +3099,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>not held</source>
-        <translation>没有人持有它</translation>
+        <translation>未被持有</translation>
     </message>
     <message>
         <source>state unknown</source>
@@ -3143,7 +3143,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Some rows are omitted. Save the report as JSON to see all rows.</source>
-        <translation>其余行已省略。将报告保存为 JSON 可查看全部。</translation>
+        <translation>部分行已省略。将报告保存为 JSON 可查看所有行。</translation>
     </message>
     <message>
         <source>The trace found no locks.</source>
@@ -3166,18 +3166,18 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Permissions on %1</source>
-        <translation>%1 允许什么</translation>
+        <translation>%1 上的权限</translation>
     </message>
 </context>
 <context>
     <name>lockscope::CautionBox</name>
     <message>
         <source>This key is a lock: release it any&amp;way</source>
-        <translation>它确实是锁：释放它（&amp;D）</translation>
+        <translation>此键是锁：仍然释放(&amp;D)</translation>
     </message>
     <message>
         <source>Release even thou&amp;gh it cannot be restored</source>
-        <translation>释放它，并永久丢失（&amp;G）</translation>
+        <translation>即使无法恢复也释放(&amp;G)</translation>
     </message>
 </context>
 <context>
@@ -3444,7 +3444,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>WHO</source>
-        <translation>操作者</translation>
+        <translation>操作员</translation>
     </message>
     <message>
         <source>SERVER/DB</source>
@@ -3478,7 +3478,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>nothing was done</source>
-        <translation>什么也没做</translation>
+        <translation>未执行任何操作</translation>
     </message>
     <message>
         <source>RHYTHM</source>
@@ -3508,7 +3508,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>left alone: %1</source>
-        <translation>未动：%1</translation>
+        <translation>未更改：%1</translation>
     </message>
     <message>
         <source>PRODUCTION: </source>
@@ -3573,7 +3573,7 @@ are recorded here before anything is sent to a server.</source>
     <message numerus="yes">
         <source>VIOLATED in %1 of %2 runs</source>
         <translation>
-            <numerusform>%2 次运行中有 %1 次被破坏</numerusform>
+            <numerusform>%2 次运行中有 %1 次出现违规</numerusform>
         </translation>
     </message>
     <message>
@@ -3678,15 +3678,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>unknown option %1; did you mean --%2?</source>
-        <translation>未知选项 %1；是否想写 --%2？</translation>
+        <translation>未知选项 %1；您是否想输入 --%2？</translation>
     </message>
     <message>
         <source>unknown command &apos;%1&apos;; did you mean %2?</source>
-        <translation>未知命令“%1”；是否想写 %2？</translation>
+        <translation>未知命令“%1”；您是否想输入 %2？</translation>
     </message>
     <message>
         <source>%1 has no option --%2; did you mean --%3?</source>
-        <translation>%1 没有选项 --%2；是否想写 --%3？</translation>
+        <translation>%1 没有选项 --%2；您是否想输入 --%3？</translation>
     </message>
     <message>
         <source>Servers and lock libraries</source>
@@ -3710,7 +3710,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>&apos;%1&apos; is unknown; did you mean %2?</source>
-        <translation>“%1”未知；是否想写 %2？</translation>
+        <translation>未知的“%1”；您是否想输入 %2？</translation>
     </message>
     <message>
         <source>state, key, family, token, owner, remaining, held, renewals, database, node, rhythm, waiters, suspicion</source>
@@ -3738,7 +3738,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>evicted</source>
-        <translation>已逐出</translation>
+        <translation>已淘汰</translation>
     </message>
     <message>
         <source>forced</source>
@@ -3754,7 +3754,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1, for %2</source>
-        <translation>%1，已 %2</translation>
+        <translation>%1，持续 %2</translation>
     </message>
     <message>
         <source>Alive?</source>
@@ -3762,7 +3762,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>in %1, unless it is renewed</source>
-        <translation>%1 后，除非被续期</translation>
+        <translation>%1 后（除非续期）</translation>
     </message>
     <message>
         <source>Held since</source>
@@ -3814,7 +3814,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>/ filter</source>
-        <translation>/ 过滤</translation>
+        <translation>/ 筛选</translation>
     </message>
     <message>
         <source>? help</source>
@@ -3886,7 +3886,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>nothing was recorded at that time</source>
-        <translation>那段时间没有录制</translation>
+        <translation>该时间没有录制内容</translation>
     </message>
     <message numerus="yes">
         <source>%1 locks at %2</source>
@@ -3972,55 +3972,55 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>acquire a lock, or hold one while a command runs</source>
-        <translation>获取锁；带命令时，在命令运行期间持有</translation>
+        <translation>获取锁，或在命令运行期间持有锁</translation>
     </message>
     <message>
         <source>TTL of the lock (default: 30s; Redlock: 8s)</source>
-        <translation>租约（30s；Redlock：8s）</translation>
+        <translation>锁的 TTL（默认：30s；Redlock：8s）</translation>
     </message>
     <message>
         <source>how long to wait if the lock is held (default: 0)</source>
-        <translation>别人持有时尝试多久（0）</translation>
+        <translation>锁被持有时的等待时长（默认：0）</translation>
     </message>
     <message>
         <source>exit code if the lock is held (default: 1)</source>
-        <translation>他人持有锁时的退出状态 (1)</translation>
+        <translation>锁被持有时的退出码（默认：1）</translation>
     </message>
     <message>
         <source>the command after -- is not valid UTF-8</source>
-        <translation>-- 之后的命令不是 UTF-8</translation>
+        <translation>-- 之后的命令不是有效的 UTF-8</translation>
     </message>
     <message>
         <source>show current alerts, check rules, and manage silences</source>
-        <translation>锁出了什么问题，从何时起，为什么</translation>
+        <translation>显示当前告警、检查规则和管理静默</translation>
     </message>
     <message>
         <source>show firing, pending and recently resolved alerts</source>
-        <translation>正在告警的、可能告警的，以及最近恢复的</translation>
+        <translation>显示正在触发、待触发和最近恢复的告警</translation>
     </message>
     <message>
         <source>check alerts.conf for errors</source>
-        <translation>alerts.conf 有什么错误</translation>
+        <translation>检查 alerts.conf 中的错误</translation>
     </message>
     <message>
         <source>silence alerts for these locks for two hours</source>
-        <translation>两小时内不告警这些锁的任何情况</translation>
+        <translation>将这些锁的告警静默两小时</translation>
     </message>
     <message>
         <source>check the rules for errors</source>
-        <translation>说明规则中的错误</translation>
+        <translation>检查规则中的错误</translation>
     </message>
     <message>
         <source>evaluate the rules against a recording instead of the server</source>
-        <translation>用录制代替服务器来判断</translation>
+        <translation>基于录制而非服务器评估规则</translation>
     </message>
     <message>
         <source>with --rehearse: start time</source>
-        <translation>--rehearse：从那时起</translation>
+        <translation>与 --rehearse 配合使用：开始时间</translation>
     </message>
     <message>
         <source>with --rehearse: end time</source>
-        <translation>--rehearse：到那时为止</translation>
+        <translation>与 --rehearse 配合使用：结束时间</translation>
     </message>
     <message>
         <source>--test-hook cannot be combined with --check, --rehearse or silence</source>
@@ -4028,19 +4028,19 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>usage: alerts silence MATCH, where MATCH is a rule name or a filter such as &apos;orders:*&apos;</source>
-        <translation>请写 alerts silence MATCH：规则名，或 &apos;orders:*&apos; 这样的过滤条件</translation>
+        <translation>用法：alerts silence MATCH，其中 MATCH 是规则名称或 &apos;orders:*&apos; 这样的筛选条件</translation>
     </message>
     <message>
         <source>a silence requires a duration: --for 2h</source>
-        <translation>静默必须有期限：--for 2h</translation>
+        <translation>静默需要指定时长：--for 2h</translation>
     </message>
     <message>
         <source>a silence requires a reason: --reason TEXT</source>
-        <translation>静默必须有理由：--reason TEXT</translation>
+        <translation>静默需要指定原因：--reason TEXT</translation>
     </message>
     <message>
         <source>%1: no such file</source>
-        <translation>%1：没有此文件</translation>
+        <translation>%1：文件不存在</translation>
     </message>
     <message>
         <source>No alerts for %1 as of %2.</source>
@@ -4048,7 +4048,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>alert rules file (default: alerts.conf in the configuration folder)</source>
-        <translation>使用这个告警规则文件，而不是设置目录中的 alerts.conf</translation>
+        <translation>告警规则文件（默认：配置目录中的 alerts.conf）</translation>
     </message>
     <message>
         <source>joined: </source>
@@ -4064,31 +4064,31 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>delivered</source>
-        <translation>已通知</translation>
+        <translation>已送达</translation>
     </message>
     <message>
         <source>ask the holder of a lock to release it</source>
-        <translation>请求锁的持有者释放它（如果它在监听）</translation>
+        <translation>请求锁的持有者释放锁</translation>
     </message>
     <message>
         <source>send the request and show the number of subscribers</source>
-        <translation>说明有多少个在监听</translation>
+        <translation>发送请求并显示订阅者数量</translation>
     </message>
     <message>
         <source>how long to wait for the holder to release the lock</source>
-        <translation>等待它释放的最长时间</translation>
+        <translation>等待持有者释放锁的时长</translation>
     </message>
     <message>
         <source>The holder has released the lock.</source>
-        <translation>其持有者已释放它。</translation>
+        <translation>持有者已释放锁。</translation>
     </message>
     <message>
         <source>The same holder still has the lock after %1.</source>
-        <translation>%1 之后同一持有者仍然持有它。</translation>
+        <translation>%1 后该锁仍由同一持有者持有。</translation>
     </message>
     <message>
         <source>(for entry %1)</source>
-        <translation>（条目 %1 的）</translation>
+        <translation>（对应条目 %1）</translation>
     </message>
     <message>
         <source>(restored by entry %1)</source>
@@ -4097,52 +4097,52 @@ are recorded here before anything is sent to a server.</source>
     <message numerus="yes">
         <source>BROKEN: %1 (%2); the preceding %3 rows are intact</source>
         <translation>
-            <numerusform>断裂：%1（%2）；其前的 %3 行相符</numerusform>
+            <numerusform>已损坏：%1（%2）；之前的 %3 行完好</numerusform>
         </translation>
     </message>
     <message>
         <source>list, verify or export the audit log</source>
-        <translation>操作者做了什么：列出、校验、导出</translation>
+        <translation>列出、校验或导出审计日志</translation>
     </message>
     <message>
         <source>show who released which lock, and why</source>
-        <translation>谁释放了哪个锁，为什么</translation>
+        <translation>显示谁释放了哪个锁以及原因</translation>
     </message>
     <message>
         <source>check whether the log has been altered</source>
-        <translation>日志是否被人改过</translation>
+        <translation>检查日志是否被篡改</translation>
     </message>
     <message>
         <source>start time, such as 2h, 7d, 2026-03-01 or 2026-03-01T12:00:00Z</source>
-        <translation>从该时间起：2h、7d、2026-03-01、2026-03-01T12:00:00Z</translation>
+        <translation>开始时间，例如 2h、7d、2026-03-01 或 2026-03-01T12:00:00Z</translation>
     </message>
     <message>
         <source>end time</source>
-        <translation>该时间之前</translation>
+        <translation>结束时间</translation>
     </message>
     <message>
         <source>only keys that match this pattern</source>
-        <translation>只列出键符合此模式的锁</translation>
+        <translation>仅显示匹配此模式的键</translation>
     </message>
     <message>
         <source>only actions by this account or Redis user</source>
-        <translation>只列出该账户或 Redis 用户的操作</translation>
+        <translation>仅显示此账户或 Redis 用户的操作</translation>
     </message>
     <message>
         <source>only the newest N entries</source>
-        <translation>最新的 N 个</translation>
+        <translation>仅显示最新的 N 个条目</translation>
     </message>
     <message>
         <source>export the entries to FILE.csv or FILE.json</source>
-        <translation>将其写入 FILE.csv 或 FILE.json</translation>
+        <translation>将条目导出到 FILE.csv 或 FILE.json</translation>
     </message>
     <message>
         <source>expected FILE.csv or FILE.json</source>
-        <translation>需要 FILE.csv 或 FILE.json</translation>
+        <translation>应为 FILE.csv 或 FILE.json</translation>
     </message>
     <message>
         <source>--verify and --export cannot be used together</source>
-        <translation>--verify 和 --export 互相排斥</translation>
+        <translation>--verify 和 --export 不能同时使用</translation>
     </message>
     <message>
         <source>lost</source>
@@ -4150,35 +4150,35 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>NO REPLY: the data is %1 old</source>
-        <translation>无响应：画面已是 %1 前的</translation>
+        <translation>无响应：数据来自 %1 前</translation>
     </message>
     <message>
         <source>show only possibly stuck locks</source>
-        <translation>只显示可能卡住的</translation>
+        <translation>仅显示可能卡住的锁</translation>
     </message>
     <message>
         <source>change the sort column or direction</source>
-        <translation>按另一列或反向排序</translation>
+        <translation>更改排序列或排序方向</translation>
     </message>
     <message>
         <source>group by holder or name; Enter opens a group</source>
-        <translation>按持有者或名称分组；Enter 显示其中一组</translation>
+        <translation>按持有者或名称分组；按 Enter 打开分组</translation>
     </message>
     <message>
         <source>freeze or unfreeze the rows</source>
-        <translation>各行静止，再按继续</translation>
+        <translation>冻结或解冻各行</translation>
     </message>
     <message>
         <source>pause or resume</source>
-        <translation>暂停，再按继续</translation>
+        <translation>暂停或继续</translation>
     </message>
     <message>
         <source>skip to the next change</source>
-        <translation>到下一次变化</translation>
+        <translation>跳到下一次变更</translation>
     </message>
     <message>
         <source>double or halve the speed</source>
-        <translation>两倍或一半速度</translation>
+        <translation>速度加倍或减半</translation>
     </message>
     <message>
         <source>redraw the screen</source>
@@ -4186,7 +4186,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>quit</source>
-        <translation>结束</translation>
+        <translation>退出</translation>
     </message>
     <message>
         <source>Release</source>
@@ -4194,19 +4194,19 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the lock is no longer held</source>
-        <translation>不再有人持有它</translation>
+        <translation>该锁已不再被持有</translation>
     </message>
     <message>
         <source>the lock is not held at this time</source>
-        <translation>此刻无人持有</translation>
+        <translation>该锁当前未被持有</translation>
     </message>
     <message>
         <source>only %1 of %2 masters agree: there is no quorum, so the lock is not held</source>
-        <translation>只有 %2 个主节点中的 %1 个这样说：太少，因此没有人持有它</translation>
+        <translation>%2 个主节点中只有 %1 个一致：未达到法定多数，因此该锁未被持有</translation>
     </message>
     <message>
         <source>unknown: neither the key nor the token identifies the holder</source>
-        <translation>未知：键和令牌都没有说明</translation>
+        <translation>未知：键和令牌都无法标识持有者</translation>
     </message>
     <message>
         <source>at most %1, based on the timestamp in the token</source>
@@ -4214,11 +4214,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>unknown: no renewal was observed</source>
-        <translation>未知：没有看到它续期</translation>
+        <translation>未知：未观察到续期</translation>
     </message>
     <message>
         <source>never: the lock has no TTL</source>
-        <translation>不会自行结束：它没有 TTL</translation>
+        <translation>永不过期：该锁没有 TTL</translation>
     </message>
     <message>
         <source>Release it anyway? Type yes: </source>
@@ -4230,7 +4230,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>pass the address with --uri, before or after the command</source>
-        <translation>地址写在 --uri 之后，放在命令之前或之后均可</translation>
+        <translation>请用 --uri 指定地址，放在命令之前或之后均可</translation>
     </message>
     <message>
         <source>%1 requires a KEY</source>
@@ -4238,39 +4238,39 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>no command was given</source>
-        <translation>缺少命令</translation>
+        <translation>未指定命令</translation>
     </message>
     <message>
         <source>list or import saved connections</source>
-        <translation>已保存的连接；也可加入其他工具的连接</translation>
+        <translation>列出或导入已保存的连接</translation>
     </message>
     <message>
         <source>list the names that --connection accepts</source>
-        <translation>它们的名称，可直接用于 --connection</translation>
+        <translation>列出 --connection 可用的名称</translation>
     </message>
     <message>
         <source>This database has no keys. Try another database: redis://HOST/1</source>
-        <translation>该数据库中没有键。锁可能在另一个数据库中：redis://HOST/1</translation>
+        <translation>此数据库中没有键。请尝试其他数据库：redis://HOST/1</translation>
     </message>
     <message>
         <source>explore an unfamiliar server</source>
-        <translation>用于还不熟悉的服务器</translation>
+        <translation>探查不熟悉的服务器</translation>
     </message>
     <message>
         <source>check whether the deployment is safe for locks</source>
-        <translation>这套部署对锁是否安全，能否监视</translation>
+        <translation>检查部署能否安全地用于锁</translation>
     </message>
     <message>
         <source>show every finding and its fix</source>
-        <translation>每一项发现，以及如何修复</translation>
+        <translation>显示所有检查结果及其修复方法</translation>
     </message>
     <message>
         <source>completed %1 of %2 checks</source>
-        <translation>已检查 %1/%2 部分</translation>
+        <translation>已完成 %1 项检查，共 %2 项</translation>
     </message>
     <message>
         <source>extend a lock using its token</source>
-        <translation>延长您持有其令牌的锁</translation>
+        <translation>使用令牌延长锁</translation>
     </message>
     <message>
         <source>read the token from standard input</source>
@@ -4278,7 +4278,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>new TTL, counted from now</source>
-        <translation>新的租约，从现在算起</translation>
+        <translation>新的 TTL，从现在开始计算</translation>
     </message>
     <message>
         <source>%1 requires --token T or --token-file FILE</source>
@@ -4290,23 +4290,23 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>no: %1 is a better match</source>
-        <translation>否：%1 更为确定</translation>
+        <translation>否：%1 匹配度更高</translation>
     </message>
     <message>
         <source>No key matches a declared family.</source>
-        <translation>没有键的名称属于所声明的锁库。</translation>
+        <translation>没有键匹配已声明的锁库。</translation>
     </message>
     <message>
         <source>no key on this server matches %1</source>
-        <translation>此服务器上没有名称像 %1 的键</translation>
+        <translation>此服务器上没有匹配 %1 的键</translation>
     </message>
     <message>
         <source>always treat this key as a lock</source>
-        <translation>服务器上的这个键是锁，不论它看起来像什么</translation>
+        <translation>始终将此键视为锁</translation>
     </message>
     <message>
         <source>check this families file for errors</source>
-        <translation>说明此锁库文件有什么错误</translation>
+        <translation>检查此锁库文件中的错误</translation>
     </message>
     <message>
         <source>show which keys on the server match the declared families</source>
@@ -4314,15 +4314,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>usage: --mark KEY lock|none|forget</source>
-        <translation>请写 --mark KEY lock、none 或 forget</translation>
+        <translation>用法：--mark KEY lock|none|forget</translation>
     </message>
     <message>
         <source>%1 in db %2 of %3 is now listed as a lock</source>
-        <translation>%3 的数据库 %2 中的 %1 从现在起列为锁</translation>
+        <translation>%3 的数据库 %2 中的 %1 现在会被列为锁</translation>
     </message>
     <message>
         <source>%1 in db %2 of %3 is no longer treated as a lock</source>
-        <translation>%3 的数据库 %2 中的 %1 从现在起不再视为锁</translation>
+        <translation>%3 的数据库 %2 中的 %1 不再被视为锁</translation>
     </message>
     <message numerus="yes">
         <source>%1: %2 families declared, no errors</source>
@@ -4332,15 +4332,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>force-release another client&apos;s locks</source>
-        <translation>释放他人的锁，并记入审计日志</translation>
+        <translation>强制释放其他客户端的锁</translation>
     </message>
     <message>
         <source>release regardless of the holder</source>
-        <translation>不论由谁持有</translation>
+        <translation>无论持有者是谁都释放</translation>
     </message>
     <message>
         <source>incident ticket, recorded in the audit log</source>
-        <translation>事件单号；写入审计日志</translation>
+        <translation>故障工单，将记入审计日志</translation>
     </message>
     <message>
         <source>rate limit: at most N locks per second; Ctrl+C stops after the current lock</source>
@@ -4348,19 +4348,19 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>how long to watch for the next holder (default: 500ms)</source>
-        <translation>观察多久，看谁接着得到锁（500ms）</translation>
+        <translation>观察下一个持有者的时长（默认：500ms）</translation>
     </message>
     <message>
         <source>with hand-back: the token to restore</source>
-        <translation>hand-back：要恢复的令牌</translation>
+        <translation>与 hand-back 配合使用：要恢复的令牌</translation>
     </message>
     <message>
         <source>with kill-connection: the ID of the client to disconnect</source>
-        <translation>kill-connection：可能属于持有者的客户端中的哪一个</translation>
+        <translation>与 kill-connection 配合使用：要断开的客户端 ID</translation>
     </message>
     <message>
         <source>in a cluster: skip related keys in other slots</source>
-        <translation>在集群中：不动其他槽中的键</translation>
+        <translation>在集群中：跳过其他槽位中的相关键</translation>
     </message>
     <message>
         <source>--act %1 requires --ttl TIME</source>
@@ -4372,23 +4372,23 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>--act hand-back requires --expect-token (the operator&apos;s token) and --new-token (the token to restore)</source>
-        <translation>--act hand-back 需要 --expect-token（操作者的令牌）和 --new-token（要恢复的令牌）</translation>
+        <translation>--act hand-back 需要 --expect-token（操作员的令牌）和 --new-token（要恢复的令牌）</translation>
     </message>
     <message>
         <source>--new-token requires --act hand-back</source>
-        <translation>--new-token 只用于 --act hand-back</translation>
+        <translation>--new-token 需要 --act hand-back</translation>
     </message>
     <message>
         <source>--client requires --act kill-connection</source>
-        <translation>--client 只用于 --act kill-connection</translation>
+        <translation>--client 需要 --act kill-connection</translation>
     </message>
     <message>
         <source>--act %1 requires a single KEY</source>
-        <translation>--act %1 只针对一个 KEY</translation>
+        <translation>--act %1 需要指定单个 KEY</translation>
     </message>
     <message>
         <source>force-release requires either a KEY, --match GLOB or --filter TEXT</source>
-        <translation>force-release 需要一个 KEY，或者 --match GLOB 或 --filter TEXT</translation>
+        <translation>force-release 需要 KEY、--match GLOB 或 --filter TEXT 之一</translation>
     </message>
     <message>
         <source>--expect-token and --any-token cannot be used together</source>
@@ -4400,7 +4400,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>--possible requires --match</source>
-        <translation>--possible 用于 --match</translation>
+        <translation>--possible 需要 --match</translation>
     </message>
     <message>
         <source>force-release requires --reason TEXT</source>
@@ -4408,7 +4408,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the actions above were completed, but %1</source>
-        <translation>已如上所述对锁进行了操作，但 %1</translation>
+        <translation>上述操作已完成，但 %1</translation>
     </message>
     <message>
         <source>without --dry-run, this command would be refused: %1</source>
@@ -4416,11 +4416,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Inspect locks</source>
-        <translation>谁持有什么</translation>
+        <translation>查看锁</translation>
     </message>
     <message>
         <source>History and alerts</source>
-        <translation>发生了什么</translation>
+        <translation>历史和告警</translation>
     </message>
     <message>
         <source>Your own locks</source>
@@ -4428,47 +4428,47 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Other clients&apos; locks</source>
-        <translation>别人的锁</translation>
+        <translation>其他客户端的锁</translation>
     </message>
     <message>
         <source>lockscope-cli shows who holds each distributed lock in Redis, and safely releases stuck locks.</source>
-        <translation>lockscope-cli 显示 Redis 中的分布式锁由谁持有，并能释放卡住的锁。</translation>
+        <translation>lockscope-cli 显示 Redis 中每个分布式锁的持有者，并安全地释放卡住的锁。</translation>
     </message>
     <message>
         <source>Quick start</source>
-        <translation>试试</translation>
+        <translation>快速入门</translation>
     </message>
     <message>
         <source>list the locks on the local server</source>
-        <translation>本机服务器上的锁</translation>
+        <translation>列出本地服务器上的锁</translation>
     </message>
     <message>
         <source>list the locks on another server</source>
-        <translation>另一台服务器上的锁</translation>
+        <translation>列出其他服务器上的锁</translation>
     </message>
     <message>
         <source>show all commands</source>
-        <translation>所有命令</translation>
+        <translation>显示所有命令</translation>
     </message>
     <message>
         <source>Global options</source>
-        <translation>所有命令共有的选项</translation>
+        <translation>全局选项</translation>
     </message>
     <message>
         <source>Run lockscope-cli help COMMAND for a command&apos;s options and examples.</source>
-        <translation>lockscope-cli help COMMAND：该命令自己的选项和示例。</translation>
+        <translation>运行 lockscope-cli help COMMAND 可查看命令的选项和示例。</translation>
     </message>
     <message>
         <source>TIME is a duration such as 250ms, 90s, 5m or 2h.</source>
-        <translation>TIME 写作 250ms、90s、5m 或 2h。</translation>
+        <translation>TIME 表示时长，例如 250ms、90s、5m 或 2h。</translation>
     </message>
     <message>
         <source>Exit status: 0 success; 1 lock not acquired, not held or lost; 2 usage error; 3 connection failed or request refused; 4 stress test found a violation; 5 serious finding; 130 interrupted.</source>
-        <translation>退出状态：0 完成；1 未取得、未持有或已失去锁；2 用法错误；3 无法连接或被拒绝；4 压力运行发现锁被破坏；5 doctor 发现严重问题；130 被中断。</translation>
+        <translation>退出码：0 成功；1 未获取到锁、未持有锁或锁已丢失；2 用法错误；3 连接失败或请求被拒绝；4 压力测试发现违规；5 发现严重问题；130 被中断。</translation>
     </message>
     <message>
         <source>Run lockscope-cli help for global options and exit codes.</source>
-        <translation>lockscope-cli help：所有命令共有的选项和退出状态。</translation>
+        <translation>运行 lockscope-cli help 可查看全局选项和退出码。</translation>
     </message>
     <message>
         <source>unknown</source>
@@ -4477,12 +4477,12 @@ are recorded here before anything is sent to a server.</source>
     <message numerus="yes">
         <source>%1 more overlapping holds</source>
         <translation>
-            <numerusform>另有 %1 次被多个持有者同时持有</numerusform>
+            <numerusform>另有 %1 次重叠的持有</numerusform>
         </translation>
     </message>
     <message>
         <source>no holds were recorded from %1 to %2</source>
-        <translation>从 %1 到 %2 没有看到有人持有它</translation>
+        <translation>从 %1 到 %2 没有持有记录</translation>
     </message>
     <message>
         <source>no matching holds in the recorded period</source>
@@ -4490,27 +4490,27 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>start time, such as 03:12, 2h, 7d or 2026-03-01T12:00:00Z</source>
-        <translation>从那时起：03:12、2h、7d、2026-03-01T12:00:00Z</translation>
+        <translation>开始时间，例如 03:12、2h、7d 或 2026-03-01T12:00:00Z</translation>
     </message>
     <message>
         <source>show totals instead of individual holds, longest first</source>
-        <translation>以合计代替逐次持有，持有最久的在前</translation>
+        <translation>显示汇总而非单次持有，按时长从长到短排列</translation>
     </message>
     <message>
         <source>how --stats groups the holds (default: lock)</source>
-        <translation>--stats 按什么合计 (lock)</translation>
+        <translation>--stats 对持有分组的方式（默认：lock）</translation>
     </message>
     <message>
         <source>export the selected part of the recording to a file</source>
-        <translation>把录制的这一部分写入单独的文件</translation>
+        <translation>将录制中选定的部分导出到文件</translation>
     </message>
     <message>
         <source>with --out: anonymize keys, holders and servers</source>
-        <translation>与 --out 一起：用其他名称代替键、持有者和服务器</translation>
+        <translation>与 --out 配合使用：对键、持有者和服务器进行匿名化</translation>
     </message>
     <message>
         <source>--hide-names requires --out</source>
-        <translation>--hide-names 用于 --out</translation>
+        <translation>--hide-names 需要 --out</translation>
     </message>
     <message>
         <source>LOST</source>
@@ -4538,15 +4538,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Possible locks:</source>
-        <translation>这些可能是锁：</translation>
+        <translation>疑似锁：</translation>
     </message>
     <message>
         <source>use --possible to show possible locks and why they may not be locks</source>
-        <translation>--possible 显示可能是锁的键，以及它可能不是锁的原因</translation>
+        <translation>使用 --possible 可显示疑似锁及其可能不是锁的原因</translation>
     </message>
     <message>
         <source>there were no keys to scan</source>
-        <translation>没有可查看的键</translation>
+        <translation>没有可扫描的键</translation>
     </message>
     <message>
         <source>%1 of %2 possibly stuck</source>
@@ -4554,27 +4554,27 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>list the current locks</source>
-        <translation>列出一次当前的锁</translation>
+        <translation>列出当前的锁</translation>
     </message>
     <message>
         <source>list locks that expire within five minutes, oldest first</source>
-        <translation>五分钟内到期的锁，持有最久的在前</translation>
+        <translation>列出五分钟内过期的锁，持有最久的在前</translation>
     </message>
     <message>
         <source>list possibly stuck locks after watching for 30 seconds</source>
-        <translation>可能卡住的锁，附半分钟内看到的证据</translation>
+        <translation>监视 30 秒后列出可能卡住的锁</translation>
     </message>
     <message>
         <source>--at and --duration cannot be used together</source>
-        <translation>--at 与 --duration 互斥</translation>
+        <translation>--at 和 --duration 不能同时使用</translation>
     </message>
     <message>
         <source>--columns applies only to the table; --json always includes all fields</source>
-        <translation>--columns 只用于表格；--json 总是包含锁的全部内容</translation>
+        <translation>--columns 仅适用于表格；--json 始终包含所有字段</translation>
     </message>
     <message>
         <source>locks may be missing: the recorder had not read all keys at that time</source>
-        <translation>可能缺少锁：当时记录器尚未读取所有键</translation>
+        <translation>可能缺少锁：当时录制器尚未读取所有键</translation>
     </message>
     <message>
         <source>the last renewal failed: %1</source>
@@ -4587,66 +4587,66 @@ are recorded here before anything is sent to a server.</source>
     <message numerus="yes">
         <source>PARTIAL: %1 so far, %2 of about %3 keys scanned</source>
         <translation>
-            <numerusform>不完整：目前 %1，约 %3 个键中已查看 %2 个</numerusform>
+            <numerusform>不完整：目前 %1，已扫描约 %3 个键中的 %2 个</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%1, complete: %2 keys scanned in %3</source>
         <translation>
-            <numerusform>%1，完整：在 %3 内查看了 %2 个键</numerusform>
+            <numerusform>%1，完整：已扫描 %2 个键，用时 %3</numerusform>
         </translation>
     </message>
     <message>
         <source>expected a port, such as 9717 or 0.0.0.0:9717</source>
-        <translation>需要一个端口，如 9717 或 0.0.0.0:9717</translation>
+        <translation>应为端口，例如 9717 或 0.0.0.0:9717</translation>
     </message>
     <message>
         <source>expected a duration such as 250ms, 90s, 5m or 2h, up to %1</source>
-        <translation>需要一段时间，如 250ms、90s、5m 或 2h，最长 %1</translation>
+        <translation>应为 250ms、90s、5m 或 2h 这样的时长，最长 %1</translation>
     </message>
     <message>
         <source>expected a whole number from %1 to %2</source>
-        <translation>需要一个整数，%1 到 %2</translation>
+        <translation>应为 %1 到 %2 之间的整数</translation>
     </message>
     <message>
         <source>&apos;%1&apos; is unknown. Valid values: %2</source>
-        <translation>“%1”未知。已知：%2</translation>
+        <translation>未知的“%1”。有效值：%2</translation>
     </message>
     <message>
         <source>&apos;%1&apos; is unknown; did you mean %2? Valid values: %3</source>
-        <translation>“%1”未知；是否想写 %2？已知：%3</translation>
+        <translation>未知的“%1”；您是否想输入 %2？有效值：%3</translation>
     </message>
     <message>
         <source>recording to read (default: the connection&apos;s recording)</source>
-        <translation>使用此录制，而不是连接自己的录制</translation>
+        <translation>要读取的录制（默认：该连接的录制）</translation>
     </message>
     <message>
         <source>record lock events for later analysis</source>
-        <translation>记录锁上发生的事情，供以后查询</translation>
+        <translation>录制锁事件以供日后分析</translation>
     </message>
     <message>
         <source>also evaluate alert rules and run the hooks in alerts.conf</source>
-        <translation>并说明锁出了什么问题，显示在这里并告警 alerts.conf 中的钩子</translation>
+        <translation>同时评估告警规则并运行 alerts.conf 中的钩子</translation>
     </message>
     <message>
         <source>also serve Prometheus metrics at http://127.0.0.1:9717/metrics</source>
-        <translation>并在 http://127.0.0.1:9717/metrics 为 Prometheus 提供指标</translation>
+        <translation>同时在 http://127.0.0.1:9717/metrics 提供 Prometheus 指标</translation>
     </message>
     <message>
         <source>file to write (default: the connection&apos;s recording)</source>
-        <translation>写入此文件，而不是连接自己的录制</translation>
+        <translation>要写入的文件（默认：该连接的录制）</translation>
     </message>
     <message>
         <source>serve Prometheus metrics at /metrics on this port (default host: 127.0.0.1)</source>
-        <translation>在该处的 /metrics 为 Prometheus 提供指标；不写 HOST 则为 127.0.0.1</translation>
+        <translation>在此端口的 /metrics 路径提供 Prometheus 指标（默认主机：127.0.0.1）</translation>
     </message>
     <message>
         <source>evaluate alert rules while recording</source>
-        <translation>录制的同时判断告警规则</translation>
+        <translation>录制时评估告警规则</translation>
     </message>
     <message>
         <source>--rules requires --alerts</source>
-        <translation>--rules 用于 --alerts</translation>
+        <translation>--rules 需要 --alerts</translation>
     </message>
     <message>
         <source>--wait-for-port requires --metrics</source>
@@ -4654,41 +4654,41 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the rules were reloaded</source>
-        <translation>已重新读取规则</translation>
+        <translation>已重新加载规则</translation>
     </message>
     <message>
         <source>recording resumed</source>
-        <translation>录制继续进行</translation>
+        <translation>录制已恢复</translation>
     </message>
     <message numerus="yes">
         <source>%1 events in %2, saved in %3</source>
         <translation>
-            <numerusform>%2 内 %1 个事件，保存在 %3</numerusform>
+            <numerusform>%2 内共 %1 个事件，已保存到 %3</numerusform>
         </translation>
     </message>
     <message>
         <source>release a lock using its token</source>
-        <translation>释放您持有其令牌的锁</translation>
+        <translation>使用令牌释放锁</translation>
     </message>
     <message>
         <source>also record the release in the audit log</source>
-        <translation>并记入审计日志</translation>
+        <translation>同时将此次释放记入审计日志</translation>
     </message>
     <message>
         <source>outcome unknown, not retried</source>
-        <translation>结果未知，没有重发</translation>
+        <translation>结果未知，未重试</translation>
     </message>
     <message>
         <source>the lock is now gone</source>
-        <translation>现在已不存在</translation>
+        <translation>该锁现已不存在</translation>
     </message>
     <message>
         <source>the lock is now held</source>
-        <translation>现在由它持有</translation>
+        <translation>该锁现已被持有</translation>
     </message>
     <message>
         <source>the lock is now held with token %1</source>
-        <translation>现在由 %1 持有</translation>
+        <translation>该锁现由令牌 %1 持有</translation>
     </message>
     <message>
         <source>restored; remaining %1</source>
@@ -4700,15 +4700,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>left alone: the key exists and has a holder</source>
-        <translation>未动：键已存在，有人持有</translation>
+        <translation>未更改：键已存在且有持有者</translation>
     </message>
     <message>
         <source>%1: 1 lock. The holder is not notified and keeps running.</source>
-        <translation>%1：1 个锁。其持有者不会得到通知，并会继续工作。</translation>
+        <translation>%1：1 个锁。持有者不会收到通知，并会继续运行。</translation>
     </message>
     <message>
         <source>%1: %2 locks. The holders are not notified and keep running.</source>
-        <translation>%1：%2 个锁。它们的持有者不会得到通知，并会继续工作。</translation>
+        <translation>%1：%2 个锁。持有者不会收到通知，并会继续运行。</translation>
     </message>
     <message>
         <source>Selected holders: %1.</source>
@@ -4720,11 +4720,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the lock cannot be restored: %1</source>
-        <translation>无法恢复：%1</translation>
+        <translation>无法恢复该锁：%1</translation>
     </message>
     <message>
         <source>the key now exists</source>
-        <translation>键现在存在</translation>
+        <translation>该键现已存在</translation>
     </message>
     <message>
         <source>the key does not exist</source>
@@ -4733,28 +4733,28 @@ are recorded here before anything is sent to a server.</source>
     <message numerus="yes">
         <source>left out: %n matching keys that may not be locks (use --possible to include them)</source>
         <translation>
-            <numerusform>略过了：%n 个匹配但可能不是锁的键（--possible 会包括它们）</numerusform>
+            <numerusform>已排除：%n 个匹配但可能不是锁的键（使用 --possible 可包含这些键）</numerusform>
         </translation>
     </message>
     <message>
         <source>restore a force-released lock from the audit log</source>
-        <translation>恢复审计日志中某条记录所释放的锁</translation>
+        <translation>根据审计日志恢复被强制释放的锁</translation>
     </message>
     <message>
         <source>preview the restore</source>
-        <translation>会恢复什么</translation>
+        <translation>预览恢复操作</translation>
     </message>
     <message>
         <source>restore the previous value and remaining TTL</source>
-        <translation>带着原来的值和剩余的租约</translation>
+        <translation>恢复原值和剩余 TTL</translation>
     </message>
     <message>
         <source>allow restoring on a different server or database</source>
-        <translation>服务器或数据库与条目不同时也执行</translation>
+        <translation>允许恢复到其他服务器或数据库</translation>
     </message>
     <message>
         <source>restore requires a numeric AUDIT_ID</source>
-        <translation>restore 需要条目的 AUDIT_ID：一个数</translation>
+        <translation>restore 需要数字形式的 AUDIT_ID</translation>
     </message>
     <message>
         <source>nothing was restored</source>
@@ -4762,11 +4762,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>insecure=true: the server&apos;s certificate is not verified, so traffic can be intercepted and modified</source>
-        <translation>insecure=true：没有检查服务器的证书，中间的任何人都能读取和更改一切</translation>
+        <translation>insecure=true：未验证服务器证书，流量可能被截获和篡改</translation>
     </message>
     <message>
         <source>--family redlock requires several independent masters: repeat --uri</source>
-        <translation>--family redlock 需要多台独立主节点：请多次给出 --uri</translation>
+        <translation>--family redlock 需要多个独立的主节点：请多次指定 --uri</translation>
     </message>
     <message>
         <source>--connection and --uri cannot be used together</source>
@@ -4774,15 +4774,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>--enable-notifications and --listen %1 cannot be used together</source>
-        <translation>--enable-notifications 与 --listen %1 互相排斥</translation>
+        <translation>--enable-notifications 和 --listen %1 不能同时使用</translation>
     </message>
     <message>
         <source>--enable-notifications changes the server&apos;s configuration, which --read-only does not allow: remove one of the two options</source>
-        <translation>--enable-notifications 会更改服务器配置，而 --read-only 拒绝更改：请去掉其中一个</translation>
+        <translation>--enable-notifications 会更改服务器配置，而 --read-only 不允许更改：请去掉其中一个选项</translation>
     </message>
     <message>
         <source>use a saved connection instead of --uri: NAME or GROUP/NAME</source>
-        <translation>用已保存的连接代替 --uri：名称，或 分组/名称</translation>
+        <translation>使用已保存的连接代替 --uri：NAME 或 GROUP/NAME</translation>
     </message>
     <message>
         <source>read the password from the first line of a file</source>
@@ -4794,39 +4794,39 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>how long to wait for the server (default: 5s)</source>
-        <translation>等待服务器多久（5s）</translation>
+        <translation>等待服务器的时长（默认：5s）</translation>
     </message>
     <message>
         <source>how much load a scan may put on the server (default: auto)</source>
-        <translation>列出时可给服务器多大负担 (auto)</translation>
+        <translation>扫描可对服务器造成的负载（默认：auto）</translation>
     </message>
     <message>
         <source>enable the keyspace notifications needed for watching</source>
-        <translation>打开观察所需的键空间事件</translation>
+        <translation>启用监视所需的键空间通知</translation>
     </message>
     <message>
         <source>print only results and errors</source>
-        <translation>没有附注，只有结果和错误</translation>
+        <translation>仅输出结果和错误</translation>
     </message>
     <message>
         <source>write a diagnostic log to standard error</source>
-        <translation>把经过记录到标准错误</translation>
+        <translation>将诊断日志写入标准错误</translation>
     </message>
     <message>
         <source>show this help, or help for a command</source>
-        <translation>此说明；带命令时为该命令的说明</translation>
+        <translation>显示此帮助或某个命令的帮助</translation>
     </message>
     <message>
         <source>show the version</source>
-        <translation>版本</translation>
+        <translation>显示版本</translation>
     </message>
     <message>
         <source>databases, such as 0,3-5 or all (default: from the URI)</source>
-        <translation>数据库，如 0,3-5 或 all；否则用 URI 中的</translation>
+        <translation>数据库，例如 0,3-5 或 all（默认：取自 URI）</translation>
     </message>
     <message>
         <source>database (default: from the URI)</source>
-        <translation>数据库；否则用 URI 中的</translation>
+        <translation>数据库（默认：取自 URI）</translation>
     </message>
     <message>
         <source>read every candidate key instead of sampling large groups of similar keys</source>
@@ -4834,11 +4834,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>allow this command to write to production; recorded in the audit log</source>
-        <translation>在生产环境中：允许这一条命令写入；会记入审计日志</translation>
+        <translation>允许此命令写入生产环境；将记入审计日志</translation>
     </message>
     <message>
         <source>reason, recorded in the audit log</source>
-        <translation>原因；记入审计日志</translation>
+        <translation>原因，将记入审计日志</translation>
     </message>
     <message>
         <source>--token and --token-file cannot be used together</source>
@@ -4846,15 +4846,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the token in %1 begins or ends with a space, which is treated as part of the token</source>
-        <translation>%1 中的令牌以空格开头或结尾，该空格属于令牌</translation>
+        <translation>%1 中的令牌以空格开头或结尾，该空格会被视为令牌的一部分</translation>
     </message>
     <message>
         <source>show what would be done without doing it</source>
-        <translation>显示将会做什么</translation>
+        <translation>显示将要执行的操作，但不实际执行</translation>
     </message>
     <message>
         <source>do not ask for confirmation</source>
-        <translation>不询问</translation>
+        <translation>不要求确认</translation>
     </message>
     <message>
         <source>unknown: %1</source>
@@ -4862,43 +4862,43 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a lock: marked manually</source>
-        <translation>锁：有人已这样标记</translation>
+        <translation>是锁：手动标记</translation>
     </message>
     <message>
         <source>not a lock: marked manually</source>
-        <translation>不是锁：有人已这样标记</translation>
+        <translation>不是锁：手动标记</translation>
     </message>
     <message>
         <source>not a lock: no evidence found</source>
-        <translation>不是锁：没有任何支持的理由</translation>
+        <translation>不是锁：未发现依据</translation>
     </message>
     <message>
         <source>possible lock: listed only with --possible</source>
-        <translation>可能不是锁：不加 --possible 不会列出</translation>
+        <translation>疑似锁：仅在使用 --possible 时列出</translation>
     </message>
     <message>
         <source>no TTL: the lock will never expire</source>
-        <translation>无 TTL：永远不会自行过期</translation>
+        <translation>无 TTL：该锁永不过期</translation>
     </message>
     <message>
         <source>show the details of one lock</source>
-        <translation>一个锁的全部已知信息</translation>
+        <translation>显示单个锁的详情</translation>
     </message>
     <message>
         <source>show the holder and expiry time</source>
-        <translation>谁持有它，到什么时候</translation>
+        <translation>显示持有者和过期时间</translation>
     </message>
     <message>
         <source>write an incident note with the holder, evidence and actions</source>
-        <translation>工单应写明的内容：持有者、依据、所做的操作</translation>
+        <translation>生成包含持有者、依据和操作的故障记录</translation>
     </message>
     <message>
         <source>print a Markdown incident note, including the lock&apos;s audit log entries</source>
-        <translation>用于工单的 Markdown，包含审计日志中关于此锁的内容</translation>
+        <translation>输出 Markdown 格式的故障记录，包括该锁的审计日志条目</translation>
     </message>
     <message>
         <source>--note and --json cannot be used together</source>
-        <translation>--note 与 --json 互斥</translation>
+        <translation>--note 和 --json 不能同时使用</translation>
     </message>
     <message>
         <source>Dry run: nothing was saved.</source>
@@ -4906,75 +4906,75 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1 is no longer silenced</source>
-        <translation>%1 不再静默</translation>
+        <translation>%1 已取消静默</translation>
     </message>
     <message>
         <source>%1 attempts, %2 refused, %3 timeouts, %4 lost, %5 errors, %6 with unknown outcome
 </source>
-        <translation>%1 次尝试，%2 次被拒，%3 次超时，%4 次失去，%5 个错误，%6 个结果未知
+        <translation>%1 次尝试，%2 次被拒绝，%3 次超时，%4 次丢失，%5 个错误，%6 次结果未知
 </translation>
     </message>
     <message numerus="yes">
         <source>fencing blocked %1 stale writes that would otherwise have succeeded
 </source>
         <translation>
-            <numerusform>防护令牌拦下了 %1 次本会落地的过期写入
+            <numerusform>防护令牌阻止了 %1 次原本会成功的过期写入
 </numerusform>
         </translation>
     </message>
     <message>
         <source>VIOLATED: %1 overlaps, %2 lost updates, %3 deletions of another client&apos;s lock, %4 orphans, %5 in total
 </source>
-        <translation>已被破坏：%1 次重叠，%2 次丢失更新，%3 次删除他人的锁，%4 个孤儿锁，共 %5 次
+        <translation>违规：%1 次重叠，%2 次更新丢失，%3 次删除其他客户端的锁，%4 个孤儿锁，共 %5 次
 </translation>
     </message>
     <message>
         <source>expected a duration or a range such as 5ms..20ms, up to %1</source>
-        <translation>需要一段时间，或 5ms..20ms 这样的范围，至多 %1</translation>
+        <translation>应为时长或 5ms..20ms 这样的范围，最长 %1</translation>
     </message>
     <message>
         <source>test a locking strategy under load and faults</source>
-        <translation>一种加锁方式在负载和故障下是否可靠</translation>
+        <translation>在负载和故障下测试加锁策略</translation>
     </message>
     <message>
         <source>run on a temporary private server</source>
-        <translation>在随运行结束的私有服务器上</translation>
+        <translation>在临时的私有服务器上运行</translation>
     </message>
     <message>
         <source>compare two strategies under the same load</source>
-        <translation>同一负载下的两种策略</translation>
+        <translation>在相同负载下比较两种策略</translation>
     </message>
     <message>
         <source>number of virtual clients (default: 16)</source>
-        <translation>虚拟客户端数（16）</translation>
+        <translation>虚拟客户端数量（默认：16）</translation>
     </message>
     <message>
         <source>number of shared locks (default: 4)</source>
-        <translation>它们共用的锁数（4）</translation>
+        <translation>共用的锁数量（默认：4）</translation>
     </message>
     <message>
         <source>stop after this many critical sections</source>
-        <translation>完成这么多临界区后结束</translation>
+        <translation>完成指定数量的临界区后停止</translation>
     </message>
     <message>
         <source>number of client threads</source>
-        <translation>承载客户端的线程数</translation>
+        <translation>客户端线程数</translation>
     </message>
     <message>
         <source>stop at the first violation</source>
-        <translation>出现第一次违规即结束</translation>
+        <translation>首次出现违规时停止</translation>
     </message>
     <message>
         <source>random seed; the same seed produces the same schedule</source>
-        <translation>相同的种子得到相同的计划</translation>
+        <translation>随机种子；相同的种子产生相同的调度</translation>
     </message>
     <message>
         <source>expected a whole number of at least 1</source>
-        <translation>需要一个整数，1 或更大</translation>
+        <translation>应为不小于 1 的整数</translation>
     </message>
     <message>
         <source>locking strategy (default: set-nx)</source>
-        <translation>客户端如何加锁（set-nx）</translation>
+        <translation>加锁策略（默认：set-nx）</translation>
     </message>
     <message>
         <source>run several strategies in turn under the same load and compare them</source>
@@ -4982,43 +4982,43 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>expected at least two strategies: A,B</source>
-        <translation>需要两种或更多策略：A,B</translation>
+        <translation>应至少指定两种策略：A,B</translation>
     </message>
     <message>
         <source>with --compare: runs per strategy (default: 5)</source>
-        <translation>compare：每种策略的运行次数（5）</translation>
+        <translation>与 --compare 配合使用：每种策略的运行次数（默认：5）</translation>
     </message>
     <message>
         <source>TTL of each lock (default: 10s)</source>
-        <translation>租约（10s）</translation>
+        <translation>每个锁的 TTL（默认：10s）</translation>
     </message>
     <message>
         <source>how long a client waits for a lock (default: 10s)</source>
-        <translation>客户端为一个锁尝试多久（10s）</translation>
+        <translation>客户端等待锁的时长（默认：10s）</translation>
     </message>
     <message>
         <source>write the report to FILE.json or FILE.html</source>
-        <translation>写出报告：FILE.json 供程序使用，FILE.html 供人阅读</translation>
+        <translation>将报告写入 FILE.json 或 FILE.html</translation>
     </message>
     <message>
         <source>expected FILE.json or FILE.html</source>
-        <translation>需要 FILE.json 或 FILE.html</translation>
+        <translation>应为 FILE.json 或 FILE.html</translation>
     </message>
     <message>
         <source>--repeats requires --compare</source>
-        <translation>--repeats 只用于 --compare</translation>
+        <translation>--repeats 需要 --compare</translation>
     </message>
     <message>
         <source>--compare and --%1 cannot be used together</source>
-        <translation>--compare 与 --%1 互相排斥</translation>
+        <translation>--compare 和 --%1 不能同时使用</translation>
     </message>
     <message>
         <source>a comparison can be saved only as JSON: --out FILE.json</source>
-        <translation>比较结果以 JSON 写出：--out FILE.json</translation>
+        <translation>比较结果只能保存为 JSON：--out FILE.json</translation>
     </message>
     <message>
         <source>expected a filter such as &apos;holder:web-3 ttl&lt;5m&apos;</source>
-        <translation>需要一个过滤器，如 &apos;holder:web-3 ttl&lt;5m&apos;</translation>
+        <translation>应为筛选条件，例如 &apos;holder:web-3 ttl&lt;5m&apos;</translation>
     </message>
     <message>
         <source>only locks that match a filter, such as &apos;holder:web-3 held&gt;10m&apos;</source>
@@ -5026,7 +5026,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>sort by this column; prefix it with - for descending order</source>
-        <translation>按这一列排序；带 - 时最大的在前</translation>
+        <translation>按此列排序；加前缀 - 表示降序</translation>
     </message>
     <message>
         <source>trace refused: %1 (%2)</source>
@@ -5074,11 +5074,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>wait until a lock is free, without acquiring it</source>
-        <translation>无人持有该锁时立即结束，自己不取锁</translation>
+        <translation>等待锁空闲，但不获取锁</translation>
     </message>
     <message>
         <source>%1: free after %2</source>
-        <translation>%1：%2 后无人持有</translation>
+        <translation>%1：%2 后已空闲</translation>
     </message>
     <message>
         <source>polling; short holds can be missed</source>
@@ -5098,25 +5098,25 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the server sends no keyspace events, and this user is not permitted to enable them: %1</source>
-        <translation>服务器不发送键空间事件，此用户也不能打开它们：%1</translation>
+        <translation>服务器不发送键空间事件，且此用户无权启用：%1</translation>
     </message>
     <message>
         <source>the server sends no keyspace events, and --read-only prevents enabling them: %1</source>
-        <translation>服务器不发送键空间事件，而 --read-only 不改动其设置：%1</translation>
+        <translation>服务器不发送键空间事件，且 --read-only 不允许启用：%1</translation>
     </message>
     <message>
         <source>the server sends no keyspace events: %1 (use --enable-notifications to enable them)</source>
-        <translation>服务器不发送键空间事件：%1（--enable-notifications 可打开它们）</translation>
+        <translation>服务器不发送键空间事件：%1（使用 --enable-notifications 可启用）</translation>
     </message>
     <message numerus="yes">
         <source>%1 was reloaded: %2 families declared</source>
         <translation>
-            <numerusform>已重新读取 %1：声明了 %2 个锁库</numerusform>
+            <numerusform>已重新加载 %1：声明了 %2 个锁库</numerusform>
         </translation>
     </message>
     <message>
         <source>%1 has errors: the previously loaded families remain in use</source>
-        <translation>%1 有错误：之前读取的锁库继续使用</translation>
+        <translation>%1 有错误：将继续使用之前加载的锁库</translation>
     </message>
     <message>
         <source>the server is responding again</source>
@@ -5125,24 +5125,24 @@ are recorded here before anything is sent to a server.</source>
     <message numerus="yes">
         <source>%1 events were dropped because the buffer was full</source>
         <translation>
-            <numerusform>略过了 %1 个事件：到来的数量超出了可保存的数量</numerusform>
+            <numerusform>缓冲区已满，丢弃了 %1 个事件</numerusform>
         </translation>
     </message>
     <message>
         <source>replay a recording instead of watching a server</source>
-        <translation>重放一个录制，而不是服务器的现状</translation>
+        <translation>回放录制，而不是监视服务器</translation>
     </message>
     <message>
         <source>with --in: replay speed (default: 1)</source>
-        <translation>与 --in 一起：以发生时的多少倍速度 (1)</translation>
+        <translation>与 --in 配合使用：回放速度（默认：1）</translation>
     </message>
     <message>
         <source>with --in: start time</source>
-        <translation>与 --in 一起：从那时起</translation>
+        <translation>与 --in 配合使用：开始时间</translation>
     </message>
     <message>
         <source>change detection method (default: auto)</source>
-        <translation>如何得知变化（auto）</translation>
+        <translation>变更检测方式（默认：auto）</translation>
     </message>
     <message>
         <source>t trace</source>
@@ -5202,7 +5202,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>also issue a fencing token from a counter stored alongside the lock</source>
-        <translation>附带防护令牌，取自锁旁的计数器</translation>
+        <translation>同时从随锁存储的计数器发放防护令牌</translation>
     </message>
     <message>
         <source>%1 of %2 holders (press Esc to change the selection)</source>
@@ -5210,7 +5210,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Sort by (select the same column again to reverse)</source>
-        <translation>排序方式（再选一次则反向）</translation>
+        <translation>排序依据（再次选择同一列可反向排序）</translation>
     </message>
     <message>
         <source>press any key to go back</source>
@@ -5222,7 +5222,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>real time</source>
-        <translation>与发生时同速</translation>
+        <translation>实时</translation>
     </message>
     <message>
         <source>%1× speed</source>
@@ -5230,7 +5230,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1 matching (total: %2)</source>
-        <translation>%1 个符合筛选条件，共 %2 个</translation>
+        <translation>%1 个匹配（总计：%2）</translation>
     </message>
     <message>
         <source>%1 possibly stuck (!)</source>
@@ -5242,39 +5242,39 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>No locks appear to be stuck.</source>
-        <translation>没有看起来卡住的锁。</translation>
+        <translation>未发现卡住的锁。</translation>
     </message>
     <message>
         <source>No locks are held. New locks appear here.</source>
-        <translation>现在没有锁被持有。新的锁会显示在这里。</translation>
+        <translation>当前没有被持有的锁。新的锁会显示在这里。</translation>
     </message>
     <message>
         <source>No locks match. Press Enter to look up the key &apos;%1&apos; on the server</source>
-        <translation>这里没有符合的锁。按 Enter 向服务器询问键“%1”</translation>
+        <translation>没有匹配的锁。按 Enter 在服务器上查找键“%1”</translation>
     </message>
     <message>
         <source>Enter details</source>
-        <translation>Enter 查看</translation>
+        <translation>Enter 详情</translation>
     </message>
     <message>
         <source>The holder has changed, so nothing was released. The new holder is shown.</source>
-        <translation>现在由他人持有：没有释放任何锁。这是新的持有者。</translation>
+        <translation>持有者已变更，因此未释放任何锁。现在显示的是新的持有者。</translation>
     </message>
     <message>
         <source>The lock is already gone. There is nothing to release.</source>
-        <translation>它已自行释放：无需再做什么。</translation>
+        <translation>该锁已不存在，无需释放。</translation>
     </message>
     <message>
         <source>Nothing was sent: the lock changed after you confirmed the action.</source>
-        <translation>没有发送任何命令：情况与您确认时不同了。</translation>
+        <translation>未发送任何命令：锁在您确认操作后发生了变化。</translation>
     </message>
     <message>
         <source>History is read-only: locks cannot be released here.</source>
-        <translation>这是过去：不能释放任何锁。</translation>
+        <translation>历史为只读：无法在此释放锁。</translation>
     </message>
     <message>
         <source>This connection is read-only. To release locks, run watch without --read-only.</source>
-        <translation>此连接是只读的：不带 --read-only 运行 watch 才能释放锁。</translation>
+        <translation>此连接为只读。要释放锁，请在运行 watch 时不使用 --read-only。</translation>
     </message>
     <message>
         <source>Done. Press Esc to go back.</source>
@@ -5282,43 +5282,43 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Still reading the lock…</source>
-        <translation>仍在读取：请稍候。</translation>
+        <translation>仍在读取锁…</translation>
     </message>
     <message>
         <source>Reason for the release (recorded in the audit log): </source>
-        <translation>为什么释放它？原因会写入审计日志： </translation>
+        <translation>释放原因（将记入审计日志）： </translation>
     </message>
     <message>
         <source>PRODUCTION is read-only. Enable writes for one minute? Type yes: </source>
-        <translation>生产环境是只读的。开放写入一分钟？输入 yes： </translation>
+        <translation>生产环境为只读。是否启用写入一分钟？请输入 yes： </translation>
     </message>
     <message>
         <source>Restore the lock with its previous value and remaining TTL? Type yes: </source>
-        <translation>恢复它，包括旧值和剩余的租约？输入 yes： </translation>
+        <translation>是否以原值和剩余 TTL 恢复该锁？请输入 yes： </translation>
     </message>
     <message>
         <source>Enabling writes…</source>
-        <translation>正在开放写入…</translation>
+        <translation>正在启用写入…</translation>
     </message>
     <message>
         <source>Canceled. Nothing was changed.</source>
-        <translation>没有执行任何操作。</translation>
+        <translation>已取消，未做任何更改。</translation>
     </message>
     <message>
         <source>the lock was not held at this time</source>
-        <translation>在过去的这一刻没有人持有它</translation>
+        <translation>该锁在此时间未被持有</translation>
     </message>
     <message>
         <source>Checking the lock again before sending…</source>
-        <translation>发送之前再看一次…</translation>
+        <translation>发送前正在再次检查锁…</translation>
     </message>
     <message>
         <source>Sent. Waiting for the server…</source>
-        <translation>已发送：正在等待服务器…</translation>
+        <translation>已发送，正在等待服务器…</translation>
     </message>
     <message>
         <source>u restore</source>
-        <translation>u 恢复它</translation>
+        <translation>u 恢复</translation>
     </message>
     <message>
         <source>No lock patterns were found. Try again while locks are held, try another database (redis://HOST/1), or specify the keys: %1</source>
@@ -5326,31 +5326,31 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>find the key patterns used for locks</source>
-        <translation>这里哪些名称是锁，该用怎样的 --match</translation>
+        <translation>查找锁使用的键模式</translation>
     </message>
     <message>
         <source>write the result for each lock as CSV, or as JSON if the file name ends in .json</source>
-        <translation>写出每个锁的结果：CSV；FILE.json 则为 JSON</translation>
+        <translation>以 CSV 格式写入每个锁的结果；如果文件名以 .json 结尾，则使用 JSON</translation>
     </message>
     <message>
         <source>%1 (use --deep to read these keys)</source>
-        <translation>%1（--deep 可读取它们）</translation>
+        <translation>%1（使用 --deep 可读取这些键）</translation>
     </message>
     <message numerus="yes">
         <source>PARTIAL: %1 on this server, and possibly more on other servers; %2 keys scanned in %3</source>
         <translation>
-            <numerusform>不完整：此处 %1，其他地方可能还有；%3 内查看了 %2 个键</numerusform>
+            <numerusform>不完整：此服务器上有 %1，其他服务器上可能还有；已扫描 %2 个键，用时 %3</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>PARTIAL: %1; %2 keys scanned in %3; some keys could not be read</source>
         <translation>
-            <numerusform>不完整：%1，%3 内查看了 %2 个键，且并非全部可读</numerusform>
+            <numerusform>不完整：%1；已扫描 %2 个键，用时 %3；部分键无法读取</numerusform>
         </translation>
     </message>
     <message>
         <source>record overnight to a separate file</source>
-        <translation>一个夜晚，写入单独的文件</translation>
+        <translation>整夜录制到单独的文件</translation>
     </message>
     <message>
         <source>record the first N bytes (typically 8) of each token so that you can search for the token in application logs</source>
@@ -5358,15 +5358,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1. Recording continues, and metrics will be served when the port becomes available.</source>
-        <translation>%1。记录继续进行；端口空闲后开始提供指标。</translation>
+        <translation>%1。录制将继续，端口可用后即开始提供指标。</translation>
     </message>
     <message>
         <source>not sent: the batch was stopped before it reached this lock</source>
-        <translation>未发送：轮到之前已停止</translation>
+        <translation>未发送：批处理在处理到此锁之前已停止</translation>
     </message>
     <message>
         <source>left alone: the lock would already have expired</source>
-        <translation>未动：其租约在此期间本来也会自动过期</translation>
+        <translation>未更改：该锁此时本应已过期</translation>
     </message>
     <message>
         <source>to undo: %1</source>
@@ -5374,11 +5374,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>multiple masters are treated as a Redlock, so --family plain requires a single --uri</source>
-        <translation>多台主节点构成 Redlock：--family plain 只能用一个 --uri</translation>
+        <translation>多个主节点会被视为 Redlock，因此 --family plain 只能指定一个 --uri</translation>
     </message>
     <message>
         <source>read the token from a file (use - for standard input)</source>
-        <translation>从文件读取令牌，用 - 则从标准输入读取</translation>
+        <translation>从文件读取令牌（- 表示标准输入）</translation>
     </message>
     <message>
         <source>the scan is taking too long</source>
@@ -5386,7 +5386,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>requires --uri sandbox:</source>
-        <translation>仅用于 --uri sandbox:</translation>
+        <translation>需要 --uri sandbox:</translation>
     </message>
     <message>
         <source>Tracing: %1 of %2 elapsed; locks: %3. Press Ctrl+C to stop.</source>
@@ -5402,7 +5402,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>print events for one minute, then save the locks that are still held</source>
-        <translation>一分钟的事件，最后是当时的锁</translation>
+        <translation>输出一分钟的事件，然后保存仍被持有的锁</translation>
     </message>
     <message>
         <source>the lock was not acquired, because renewing and releasing it would require Lua scripts, which are not allowed</source>
@@ -5418,7 +5418,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a command is required after --</source>
-        <translation>-- 之后缺少命令</translation>
+        <translation>-- 之后需要指定命令</translation>
     </message>
     <message>
         <source>passed</source>
@@ -5442,7 +5442,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>no recorder is running. An open Lockscope window is evaluating the rules, but it does not run hooks</source>
-        <translation>没有记录器在运行。已打开的 Lockscope 窗口正在评估规则，但不会运行钩子</translation>
+        <translation>没有录制器在运行。已打开的 Lockscope 窗口正在评估规则，但不会运行钩子</translation>
     </message>
     <message>
         <source>No alerts are firing, but only some of the locks on %1 could be evaluated.</source>
@@ -5546,7 +5546,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>filter as you type, for example orders, holder:web-3, held&gt;10m or state:no_ttl</source>
-        <translation>输入即过滤，例如 orders、holder:web-3、held&gt;10m 或 state:no_ttl</translation>
+        <translation>输入即筛选，例如 orders、holder:web-3、held&gt;10m 或 state:no_ttl</translation>
     </message>
     <message>
         <source>move back or forward ten seconds (use &lt; and &gt; to move one minute)</source>
@@ -5624,7 +5624,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>This connection is read-only. To release locks, turn off read_only for the saved connection, and run watch without --read-only.</source>
-        <translation>此连接为只读。如需释放锁，请关闭已保存连接的 read_only 设置，并且不要指定 --read-only。</translation>
+        <translation>此连接为只读。要释放锁，请关闭已保存连接的 read_only 设置，并在运行 watch 时不使用 --read-only。</translation>
     </message>
     <message>
         <source>None of these locks can be released.</source>
@@ -5792,7 +5792,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>--holder can match part of a token only if the recording was made with the --token-prefix option</source>
-        <translation>只有在使用 record --token-prefix 生成的记录中，--holder 才能匹配部分令牌</translation>
+        <translation>只有在录制时使用了 --token-prefix 选项，--holder 才能匹配部分令牌</translation>
     </message>
     <message>
         <source>show who held each lock, when, and how each hold ended</source>
@@ -5808,11 +5808,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>show only this holder, identified by a token, a recorded token prefix, a #fingerprint or a host</source>
-        <translation>仅此持有者：令牌、已记录的令牌前缀、#指纹或主机</translation>
+        <translation>仅显示此持有者，可用令牌、已记录的令牌前缀、#指纹或主机指定</translation>
     </message>
     <message>
         <source>cannot determine who force-released the locks: %1</source>
-        <translation>无法得知谁强制释放了锁：%1</translation>
+        <translation>无法确定是谁强制释放了锁：%1</translation>
     </message>
     <message>
         <source>short-lived locks are easier to see with the watch command. If you know a lock&apos;s name, inspect the key with &apos;show NAME&apos;. To always list the key as a lock, run &apos;families --mark NAME lock&apos;</source>
@@ -5828,7 +5828,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>--in requires --at to select a time within the recording</source>
-        <translation>--in 需要用 --at 指定记录中的时间点</translation>
+        <translation>--in 需要用 --at 指定录制中的时间点</translation>
     </message>
     <message>
         <source>values that contain … are truncated; use show KEY or list --json to see the full values. You can also pass a truncated value to other commands</source>
@@ -5836,7 +5836,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the lock was lost while the command was running; sending SIGTERM now and SIGKILL in five seconds</source>
-        <translation>命令运行期间锁已丢失；向命令发送 SIGTERM，五秒后发送 SIGKILL</translation>
+        <translation>命令运行期间锁已丢失；现在发送 SIGTERM，五秒后发送 SIGKILL</translation>
     </message>
     <message>
         <source>the lock was not released and will expire in %1</source>
@@ -5848,11 +5848,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>there is no recording for this server yet (%2). To create one, run %1, or open the server in the Lockscope window</source>
-        <translation>此服务器还没有记录文件（%2）。如需创建，请运行 %1，或在 Lockscope 窗口中打开该服务器</translation>
+        <translation>此服务器还没有录制文件（%2）。如需创建，请运行 %1，或在 Lockscope 窗口中打开该服务器</translation>
     </message>
     <message>
         <source>record until stopped; the history command and the Lockscope window can read the file while recording continues</source>
-        <translation>持续记录直到停止；记录期间 history 命令和 Lockscope 窗口可以读取该文件</translation>
+        <translation>持续录制直到停止；录制期间 history 命令和 Lockscope 窗口可以读取该文件</translation>
     </message>
     <message>
         <source>record two saved connections in one process</source>
@@ -5860,11 +5860,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>record this saved connection, and keep retrying if it is unreachable; can be specified more than once</source>
-        <translation>记录此已保存的连接，无法访问时持续重试；可多次指定</translation>
+        <translation>录制此已保存的连接，无法访问时持续重试；可多次指定</translation>
     </message>
     <message>
         <source>maximum size of the recording in MiB; the oldest data is deleted first (default: 256)</source>
-        <translation>记录文件的大小上限（MiB）；先删除最旧的数据（默认：256）</translation>
+        <translation>录制文件的大小上限（MiB）；最旧的数据最先删除（默认：256）</translation>
     </message>
     <message>
         <source>retention time (in seconds if no unit is given; default: 7d)</source>
@@ -6000,7 +6000,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Cannot list the locks that match the silence: %1</source>
-        <translation>无法显示静默匹配的锁：%1</translation>
+        <translation>无法列出匹配该静默的锁：%1</translation>
     </message>
     <message>
         <source>A violation was expected, but none occurred.</source>
@@ -6072,7 +6072,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>save the critical sections as a recording that you can open with lockscope FILE</source>
-        <translation>将临界区保存为记录文件，可用 lockscope FILE 打开</translation>
+        <translation>将临界区保存为录制文件，可用 lockscope FILE 打开</translation>
     </message>
     <message>
         <source>run the trace when the load is lower, or use --force to accept the risk</source>
@@ -6084,7 +6084,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>analyze saved output of redis-cli MONITOR instead of tracing a server (use - for standard input)</source>
-        <translation>分析已保存的 redis-cli MONITOR 输出，而不是服务器（- 表示标准输入）</translation>
+        <translation>分析已保存的 redis-cli MONITOR 输出，而不是追踪服务器（- 表示标准输入）</translation>
     </message>
     <message>
         <source>look up host or pod names in this file, which uses the /etc/hosts format</source>
@@ -6112,7 +6112,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>cannot check whether keyspace events are enabled, because CONFIG GET is not available. Lockscope will switch to events if it receives any. Until then: %1</source>
-        <translation>CONFIG GET 不可用，因此不知道是否已启用键空间事件；收到事件后即会使用。在此之前：%1</translation>
+        <translation>CONFIG GET 不可用，无法检查是否已启用键空间事件。Lockscope 收到事件后会改用事件。在此之前：%1</translation>
     </message>
     <message>
         <source>--sort and --columns apply only to the table in the terminal UI; events are always printed in the order in which they occur</source>
@@ -6120,7 +6120,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Lockscope has been disconnected since %1, so any later changes to locks are unknown</source>
-        <translation>Lockscope 自 %1 起已断开连接：此后的锁变化未知</translation>
+        <translation>Lockscope 自 %1 起已断开连接，因此之后的锁变更未知</translation>
     </message>
     <message>
         <source>the server has not replied since %1, so any later changes to locks are unknown</source>
@@ -6144,7 +6144,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>show which alerts would have fired last night under the current rules</source>
-        <translation>按现在的规则，昨夜会告警什么</translation>
+        <translation>显示按当前规则昨晚会触发哪些告警</translation>
     </message>
     <message>
         <source>send a test alert through this hook, followed by a resolved notification</source>
@@ -6152,11 +6152,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the holder information could not be read</source>
-        <translation>无法读取持有者</translation>
+        <translation>无法读取持有者信息</translation>
     </message>
     <message>
         <source>Enter open   Tab group by holder or name   Esc back</source>
-        <translation>Enter 显示   Tab 按持有者或名称   Esc 返回</translation>
+        <translation>Enter 打开   Tab 按持有者或名称分组   Esc 返回</translation>
     </message>
     <message>
         <source>import connections (without passwords) from a file exported by RedisInsight, RESP.app, Another Redis Desktop Manager, Tiny RDM or connections --json</source>
@@ -6170,11 +6170,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1: only %2 of %3 holders were read. To release the lock of an unlisted holder, pass the KEY and --expect-token TOKEN</source>
-        <translation>%1：只读取了 %3 个持有者中的 %2 个。其他持有者请用 KEY --expect-token TOKEN 选择</translation>
+        <translation>%1：仅读取了 %3 个持有者中的 %2 个。要释放未列出的持有者的锁，请指定 KEY 和 --expect-token TOKEN</translation>
     </message>
     <message>
         <source>include possible locks, and show why each one might not be a lock</source>
-        <translation>也显示可能是锁的键，并各附反对的理由</translation>
+        <translation>包含疑似锁，并显示各自可能不是锁的原因</translation>
     </message>
     <message>
         <source>force-release requires --yes when no terminal is available for confirmation</source>
@@ -6190,7 +6190,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>list the locks from the recording as of a past time, such as 03:12, 2h or 2026-03-01T12:00:00Z</source>
-        <translation>录制中那一刻的锁：03:12、2h、2026-03-01T12:00:00Z</translation>
+        <translation>从录制中列出过去某一时间的锁，例如 03:12、2h 或 2026-03-01T12:00:00Z</translation>
     </message>
     <message>
         <source>restore requires --yes when no terminal is available for confirmation</source>
@@ -6212,7 +6212,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>with --metrics: if the port is in use, keep recording and retry the port instead of exiting</source>
-        <translation>与 --metrics 一起使用：端口被占用时继续记录并重试，而不是退出</translation>
+        <translation>与 --metrics 配合使用：端口被占用时继续录制并重试该端口，而不是退出</translation>
     </message>
     <message>
         <source>to acquire a lock yourself, set --family to plain or redlock, not &apos;%1&apos;</source>
@@ -6224,7 +6224,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>run the COMMAND given after -- in a sandbox and check it for protocol errors</source>
-        <translation>在沙箱中检查 -- 之后的 COMMAND 是否有协议错误</translation>
+        <translation>在沙箱中运行 -- 之后的 COMMAND，并检查是否存在协议错误</translation>
     </message>
     <message>
         <source>--adapter is required when a command is given after --</source>
@@ -6236,11 +6236,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>write every operation to a file, one JSON object per line; a file named FILE.edn is written in Jepsen&apos;s format</source>
-        <translation>写出每个操作，每行一个 JSON 对象；FILE.edn 使用 Jepsen 格式</translation>
+        <translation>将每个操作写入文件，每行一个 JSON 对象；名为 FILE.edn 的文件使用 Jepsen 格式</translation>
     </message>
     <message>
         <source>using client tracking: Lockscope infers from each lock&apos;s expiry time whether the lock was released, expired or was evicted</source>
-        <translation>正在使用客户端跟踪：根据锁的过期时间推断它是被释放、过期还是被驱逐</translation>
+        <translation>正在使用客户端跟踪：根据锁的过期时间推断它是被释放、过期还是被淘汰</translation>
     </message>
     <message>
         <source>Left/Right move 10 s</source>
@@ -6345,24 +6345,24 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1 sections/s scheduled</source>
-        <translation>计划 %1 个临界区/秒</translation>
+        <translation>计划每秒 %1 个临界区</translation>
     </message>
     <message numerus="yes">
         <source>%Ln interleaved runs</source>
         <translation>
-            <numerusform>轮流 %Ln 次运行</numerusform>
+            <numerusform>%Ln 次交替运行</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%1 violations</source>
         <translation>
-            <numerusform>被破坏 %1 次</numerusform>
+            <numerusform>%1 次违规</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>violations in %1 of %2 runs</source>
         <translation>
-            <numerusform>被破坏，%1/%2</numerusform>
+            <numerusform>%2 次运行中有 %1 次出现违规</numerusform>
         </translation>
     </message>
     <message>
@@ -6371,7 +6371,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>hold time %1 to %2</source>
-        <translation>持有 %1 至 %2</translation>
+        <translation>持有时长 %1 至 %2</translation>
     </message>
     <message>
         <source>not tested</source>
@@ -6432,35 +6432,35 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Runs per strategy</source>
-        <translation>每种的运行次数</translation>
+        <translation>每种策略的运行次数</translation>
     </message>
     <message>
         <source>Runs per strategy:</source>
-        <translation>每种次数：</translation>
+        <translation>每种策略的运行次数：</translation>
     </message>
     <message>
         <source>Metric to plot</source>
-        <translation>图中的指标</translation>
+        <translation>要绘制的指标</translation>
     </message>
     <message>
         <source>Select at least two strategies</source>
-        <translation>请选择两种或更多策略</translation>
+        <translation>请至少选择两种策略</translation>
     </message>
     <message>
         <source>Stopped. Completed runs are included.</source>
-        <translation>已停止；此前的运行仍然计入。</translation>
+        <translation>已停止。结果包含已完成的运行。</translation>
     </message>
     <message>
         <source>Comparison finished. Strategies with violations: %1.</source>
-        <translation>比较完成；被破坏：%1。</translation>
+        <translation>比较完成。出现违规的策略：%1。</translation>
     </message>
     <message>
         <source>Comparison finished. No strategy had violations.</source>
-        <translation>比较完成；每种策略都守住了。</translation>
+        <translation>比较完成。所有策略均未出现违规。</translation>
     </message>
     <message>
         <source>The comparison was exported.</source>
-        <translation>比较结果已写出。</translation>
+        <translation>比较结果已导出。</translation>
     </message>
     <message>
         <source>Comparison and runs in this session</source>
@@ -6472,7 +6472,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Mean values with 95% confidence intervals (Student&apos;s t-distribution). Select rows to plot only those rows.</source>
-        <translation>均值及 95 % 置信区间（Student t）；选中若干行则只画这些行。</translation>
+        <translation>均值及 95% 置信区间（学生 t 分布）。选择若干行可仅绘制这些行。</translation>
     </message>
     <message>
         <source>Not available during a run or while the settings are invalid</source>
@@ -6546,7 +6546,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>no keys scanned yet</source>
-        <translation>尚未读取任何内容</translation>
+        <translation>尚未扫描任何键</translation>
     </message>
     <message>
         <source>scan %1</source>
@@ -6554,7 +6554,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>last completed %1 ago</source>
-        <translation>上次完整是在 %1前</translation>
+        <translation>上次完成于 %1前</translation>
     </message>
     <message>
         <source>%1 of them not readable by this user</source>
@@ -6563,7 +6563,7 @@ are recorded here before anything is sent to a server.</source>
     <message numerus="yes">
         <source>%1 databases skipped</source>
         <translation>
-            <numerusform>略过了 %1 个数据库</numerusform>
+            <numerusform>已跳过 %1 个数据库</numerusform>
         </translation>
     </message>
     <message>
@@ -6573,7 +6573,7 @@ are recorded here before anything is sent to a server.</source>
     <message numerus="yes">
         <source>Paused · %Ln changes pending</source>
         <translation>
-            <numerusform>已暂停 · %Ln 项变化待显示</numerusform>
+            <numerusform>已暂停 · %Ln 项变更待显示</numerusform>
         </translation>
     </message>
     <message>
@@ -6582,11 +6582,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Partial, scanning</source>
-        <translation>不完整，正在读取</translation>
+        <translation>不完整，正在扫描</translation>
     </message>
     <message>
         <source>The server is not responding. The data shown is %1 old.</source>
-        <translation>服务器没有响应：所示内容是 %1 前的情况。</translation>
+        <translation>服务器没有响应。显示的数据来自 %1 前。</translation>
     </message>
     <message>
         <source>updated live since the last scan; released locks cannot be distinguished from expired ones</source>
@@ -6664,7 +6664,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>&amp;Save</source>
-        <translation>保存（&amp;S）</translation>
+        <translation>保存(&amp;S)</translation>
     </message>
     <message>
         <source>&amp;Test the connection</source>
@@ -6676,7 +6676,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>&amp;Read-only: refuse all writes</source>
-        <translation>只读：拒绝一切写入命令（&amp;R）</translation>
+        <translation>只读：拒绝所有写入(&amp;R)</translation>
     </message>
     <message>
         <source>Stored in the system keychain</source>
@@ -6684,15 +6684,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Ask when needed</source>
-        <translation>服务器需要时询问</translation>
+        <translation>需要时询问</translation>
     </message>
     <message>
         <source>From a command</source>
-        <translation>由命令输出</translation>
+        <translation>通过命令获取</translation>
     </message>
     <message>
         <source>No password</source>
-        <translation>没有密码</translation>
+        <translation>无密码</translation>
     </message>
     <message>
         <source>for example orders-production</source>
@@ -6724,11 +6724,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>enter a name for the connection</source>
-        <translation>请给连接起一个名称</translation>
+        <translation>请输入连接名称</translation>
     </message>
     <message>
         <source>enter the command that prints the password</source>
-        <translation>请填写输出密码的命令</translation>
+        <translation>请输入用于输出密码的命令</translation>
     </message>
     <message>
         <source>stored; type to replace it</source>
@@ -6736,11 +6736,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The password is not stored. Lockscope asks for it when the server requires one.</source>
-        <translation>不保存任何内容。服务器需要密码时窗口会询问。</translation>
+        <translation>不保存密码。服务器要求密码时，Lockscope 会提示输入。</translation>
     </message>
     <message>
         <source>The server accepts connections without a password.</source>
-        <translation>任何能连到该服务器的人都可以进入。</translation>
+        <translation>服务器接受无密码的连接。</translation>
     </message>
     <message>
         <source>The Sentinel password could not be saved: %1</source>
@@ -6752,15 +6752,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Select another password source and save again.</source>
-        <translation>请选择询问或命令，然后再次保存。</translation>
+        <translation>请选择其他密码来源，然后重新保存。</translation>
     </message>
     <message>
         <source>optional; use a slash to nest groups, as in Europe/Shops</source>
-        <translation>无；Europe/Shops 表示文件夹中的文件夹</translation>
+        <translation>可选；使用斜杠可嵌套分组，例如 Europe/Shops</translation>
     </message>
     <message>
         <source>How often the password command is rerun. Open connections reauthenticate with the new password.</source>
-        <translation>重新运行命令的间隔。已打开的连接会使用新密码认证。</translation>
+        <translation>重新运行密码命令的间隔。已打开的连接会使用新密码重新认证。</translation>
     </message>
     <message>
         <source>Password</source>
@@ -6776,7 +6776,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Uses keyspace notifications if they are enabled. Otherwise, falls back to client tracking and then to polling.</source>
-        <translation>服务器发布得足够时用键空间通知，否则用客户端跟踪，再否则轮询。</translation>
+        <translation>如果已启用键空间通知，则使用通知；否则依次回退到客户端跟踪和轮询。</translation>
     </message>
     <message>
         <source>Keyspace notifications</source>
@@ -6796,11 +6796,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Scans the keyspace repeatedly without subscribing. Short holds can be missed.</source>
-        <translation>不订阅任何内容：反复读取键空间，可能错过短暂的持有。</translation>
+        <translation>不订阅，而是反复扫描键空间。可能错过短暂的持有。</translation>
     </message>
     <message>
         <source>Change detection:</source>
-        <translation>变更来源：</translation>
+        <translation>变更检测：</translation>
     </message>
     <message>
         <source>used for this session only; not stored</source>
@@ -6840,11 +6840,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Interpreted as %1</source>
-        <translation>理解为 %1</translation>
+        <translation>解析为 %1</translation>
     </message>
     <message>
         <source>Reports whether each lock expired or was released. Falls back to polling if notifications are off.</source>
-        <translation>会说明每个锁是怎样结束的。没有通知时轮询。</translation>
+        <translation>报告每个锁是过期还是被释放。如果通知已关闭，则回退到轮询。</translation>
     </message>
     <message>
         <source>only needed if you save the connection; for example, orders-production</source>
@@ -6891,7 +6891,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>&amp;URI:</source>
-        <translation>URI（&amp;U）：</translation>
+        <translation>URI(&amp;U)：</translation>
     </message>
     <message>
         <source>&amp;Kind:</source>
@@ -6967,11 +6967,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Scan on a repl&amp;ica to reduce load on the master</source>
-        <translation>在副本上扫描键，以减轻主节点负担(&amp;I)</translation>
+        <translation>在副本上扫描以降低主节点负载(&amp;I)</translation>
     </message>
     <message>
         <source>Accept an&amp;y certificate (insecure)</source>
-        <translation>接受任何证书(&amp;Y)（不安全；窗口中有标记提示）</translation>
+        <translation>接受任何证书（不安全）(&amp;Y)</translation>
     </message>
     <message>
         <source>Standalone</source>
@@ -6987,11 +6987,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>user@host or an alias from your SSH configuration; default: no SSH</source>
-        <translation>user@host，或 ssh 配置中的别名；留空：直接连接</translation>
+        <translation>user@host 或 SSH 配置中的别名；默认：不使用 SSH</translation>
     </message>
     <message>
         <source>default: the host name</source>
-        <translation>留空：使用主机名</translation>
+        <translation>默认：主机名</translation>
     </message>
     <message>
         <source>SSH tunnel:</source>
@@ -6999,7 +6999,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>default: system certificates</source>
-        <translation>留空：使用系统的证书</translation>
+        <translation>默认：系统证书</translation>
     </message>
     <message>
         <source>saved in the desktop keychain</source>
@@ -7019,7 +7019,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>enter at least one node as host:port</source>
-        <translation>请至少以 host:port 的形式填写一个节点</translation>
+        <translation>请以 host:port 形式输入至少一个节点</translation>
     </message>
     <message>
         <source>a quorum requires several masters: host:port, host:port, host:port</source>
@@ -7027,11 +7027,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a Unix socket path must begin with /</source>
-        <translation>Unix 套接字的路径以 / 开头</translation>
+        <translation>Unix 套接字路径必须以 / 开头</translation>
     </message>
     <message>
         <source>the master name configured in Sentinel, for example mymaster</source>
-        <translation>Sentinel 使用的名称，例如 mymaster</translation>
+        <translation>Sentinel 中配置的主节点名称，例如 mymaster</translation>
     </message>
     <message>
         <source>All traffic goes through SSH, which must be able to connect without prompting. Host names and addresses are resolved on the SSH host.</source>
@@ -7043,7 +7043,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Uses this machine&apos;s ssh client, your SSH agent and ~/.ssh/config.</source>
-        <translation>使用本机的 ssh、您的代理和 ~/.ssh/config。</translation>
+        <translation>使用本机的 ssh 客户端、您的 SSH 代理和 ~/.ssh/config。</translation>
     </message>
     <message>
         <source>Locks found on a replica are confirmed on the master before they are shown. If the replica is unreachable or lagging, Lockscope notifies you and scans the master instead.</source>
@@ -7104,7 +7104,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Unreachable</source>
-        <translation>未连上</translation>
+        <translation>无法连接</translation>
     </message>
     <message>
         <source>clock offset %1 ms</source>
@@ -7120,7 +7120,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The certificate is not verified, so traffic can be intercepted and modified.</source>
-        <translation>接受任何证书：您与服务器之间的任何人都可能读取并更改一切内容。</translation>
+        <translation>未验证证书，流量可能被截获和篡改。</translation>
     </message>
     <message>
         <source>All write commands are blocked before they are sent to the server.</source>
@@ -7175,11 +7175,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The connection works, but some servers failed the test.</source>
-        <translation>此连接可用，但并非每台服务器都可用。</translation>
+        <translation>连接可用，但部分服务器未通过测试。</translation>
     </message>
     <message>
         <source>The connection test failed.</source>
-        <translation>此连接目前还不可用。</translation>
+        <translation>连接测试失败。</translation>
     </message>
     <message>
         <source>Time</source>
@@ -7222,7 +7222,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The search covers names, groups, servers and notes.</source>
-        <translation>在名称、分组、服务器和备注中搜索。</translation>
+        <translation>搜索范围包括名称、分组、服务器和备注。</translation>
     </message>
 </context>
 <context>
@@ -7309,23 +7309,23 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Add a connection, or import connections from RedisInsight, RESP.app, Tiny RDM or Another Redis Desktop Manager. Passwords are stored only in the system keychain.</source>
-        <translation>请添加一个，或导入 RedisInsight、RESP.app、Tiny RDM 或 Another Redis Desktop Manager 的连接。密码存入桌面的密钥服务，绝不写入列表。</translation>
+        <translation>请添加连接，或从 RedisInsight、RESP.app、Tiny RDM 或 Another Redis Desktop Manager 导入连接。密码仅保存在系统密钥环中。</translation>
     </message>
     <message>
         <source>B&amp;ack up the file and start over</source>
-        <translation>将文件移到一旁并重新开始(&amp;A)</translation>
+        <translation>备份文件并重新开始(&amp;A)</translation>
     </message>
     <message>
         <source>Some saved connection settings were not recognized.</source>
-        <translation>保存的连接并未全部被理解。</translation>
+        <translation>已保存连接的部分设置无法识别。</translation>
     </message>
     <message>
         <source>Another program is updating the connections. Waiting to save your change…</source>
-        <translation>另一个程序正在修改列表，随后写入您的更改。</translation>
+        <translation>另一个程序正在更新连接。正在等待保存您的更改…</translation>
     </message>
     <message>
         <source>The connections file is locked by another program.</source>
-        <translation>另一个程序一直锁定着列表。</translation>
+        <translation>连接文件已被另一个程序锁定。</translation>
     </message>
     <message>
         <source>%1 was deleted.</source>
@@ -7345,19 +7345,19 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The file could not be backed up.</source>
-        <translation>无法将文件移到一旁。</translation>
+        <translation>无法备份文件。</translation>
     </message>
     <message>
         <source>The damaged file was backed up.</source>
-        <translation>已保留损坏的文件。</translation>
+        <translation>已备份损坏的文件。</translation>
     </message>
     <message>
         <source>The copied connection has no password.</source>
-        <translation>副本没有密码。</translation>
+        <translation>复制的连接没有密码。</translation>
     </message>
     <message>
         <source>The connection&apos;s password will be removed when this window closes.</source>
-        <translation>关闭此窗口时会忘记它的密码。</translation>
+        <translation>关闭此窗口时将移除该连接的密码。</translation>
     </message>
     <message>
         <source>Open in a ne&amp;w tab</source>
@@ -7374,15 +7374,15 @@ are recorded here before anything is sent to a server.</source>
     <name>lockscope::Connector</name>
     <message>
         <source>The %1 setting could not be saved for this server and will be lost on restart.</source>
-        <translation>无法保存此服务器是 %1：下次启动时将不记得。</translation>
+        <translation>无法为此服务器保存 %1 设置，重启后该设置将丢失。</translation>
     </message>
     <message>
         <source>The password for this connection could not be retrieved.</source>
-        <translation>无法取得此连接的密码。</translation>
+        <translation>无法获取此连接的密码。</translation>
     </message>
     <message>
         <source>The list of marked keys could not be read, so your marks are not applied.</source>
-        <translation>无法读取已标记的键，对它们的标记不生效。</translation>
+        <translation>无法读取已标记键的列表，因此您的标记未生效。</translation>
     </message>
     <message>
         <source>Another program is updating the connections. Try again.</source>
@@ -7394,18 +7394,18 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The locks that you held in this tab are no longer renewed and will expire.</source>
-        <translation>你在本标签页中持有的锁不再续期，将会过期。</translation>
+        <translation>您在本标签页中持有的锁不再续期，将会过期。</translation>
     </message>
 </context>
 <context>
     <name>lockscope::Counts</name>
     <message>
         <source>not a lock: this number is a limit, size or setting that applications read</source>
-        <translation>不是锁，而是程序读取的数字：上限、大小或设置</translation>
+        <translation>不是锁：该数字是应用程序读取的上限、大小或设置</translation>
     </message>
     <message>
         <source>not a lock: this number is a counter</source>
-        <translation>不是锁，而是数字：它在计数</translation>
+        <translation>不是锁：该数字是计数器</translation>
     </message>
     <message>
         <source>not a lock: this key counts the free permits of a semaphore. If it is deleted, no client can acquire a permit</source>
@@ -7436,15 +7436,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>&amp;User:</source>
-        <translation>用户（&amp;U）：</translation>
+        <translation>用户(&amp;U)：</translation>
     </message>
     <message>
         <source>Pass&amp;word:</source>
-        <translation>密码（&amp;W）：</translation>
+        <translation>密码(&amp;W)：</translation>
     </message>
     <message>
         <source>Co&amp;nnect</source>
-        <translation>连接（&amp;N）</translation>
+        <translation>连接(&amp;N)</translation>
     </message>
     <message>
         <source>Username</source>
@@ -7472,7 +7472,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>expected &apos;all&apos;, or database numbers and ranges such as 0,3-5</source>
-        <translation>数据库写作编号和范围，如 0,3-5，或写 all</translation>
+        <translation>应为 &apos;all&apos;，或 0,3-5 这样的数据库编号和范围</translation>
     </message>
 </context>
 <context>
@@ -7517,7 +7517,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1: %2; continuing with %3 (add follow=no to the URI to stay on the original server)</source>
-        <translation>%1：%2；改用 %3（在 URI 中写 follow=no 则只使用这一台服务器）</translation>
+        <translation>%1：%2；将改用 %3 继续（在 URI 中添加 follow=no 可保持使用原服务器）</translation>
     </message>
     <message>
         <source>the sandbox requires redis-server (Debian: apt install redis-server)</source>
@@ -7564,11 +7564,11 @@ are recorded here before anything is sent to a server.</source>
     <name>lockscope::DetailsControl</name>
     <message>
         <source>&amp;Copy as</source>
-        <translation>复制为（&amp;C）</translation>
+        <translation>复制为(&amp;C)</translation>
     </message>
     <message>
         <source>Tokens and hosts are hidden: presentation mode is on.</source>
-        <translation>令牌和主机已隐藏：演示模式已开启。</translation>
+        <translation>演示模式已开启，令牌和主机已隐藏。</translation>
     </message>
 </context>
 <context>
@@ -7587,7 +7587,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the server refuses writes because it cannot write its append-only file</source>
-        <translation>服务器拒绝写入，因为无法写入其仅追加文件</translation>
+        <translation>服务器无法写入 AOF 文件，因此拒绝写入</translation>
     </message>
     <message>
         <source>the server is loading its data</source>
@@ -7595,99 +7595,99 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>this server is a Sentinel and stores no locks</source>
-        <translation>这是 Sentinel：它没有锁，但知道锁在哪里</translation>
+        <translation>此服务器是 Sentinel，不存储锁</translation>
     </message>
     <message>
         <source>connect through the Sentinel: %2</source>
-        <translation>请通过它连接：%2</translation>
+        <translation>请通过 Sentinel 连接：%2</translation>
     </message>
     <message>
         <source>this server is one node of a cluster and stores only some of the locks</source>
-        <translation>这是集群的一个节点，只有部分锁</translation>
+        <translation>此服务器是集群的一个节点，只存储部分锁</translation>
     </message>
     <message>
         <source>only this node&apos;s locks are shown</source>
-        <translation>显示此节点的锁</translation>
+        <translation>仅显示此节点的锁</translation>
     </message>
     <message>
         <source>this server is one node of a cluster, and the key is on another node</source>
-        <translation>这是集群的一个节点，而该键位于另一个节点</translation>
+        <translation>此服务器是集群的一个节点，该键位于其他节点</translation>
     </message>
     <message>
         <source>this replica has not synchronized yet, so held locks may be missing</source>
-        <translation>这是尚未取得数据的副本：它没有显示的锁仍可能被持有</translation>
+        <translation>此副本尚未同步，可能缺少被持有的锁</translation>
     </message>
     <message>
         <source>connections to this address reach different servers, each with its own locks</source>
-        <translation>到此地址的连接会到达不同的服务器：每台只显示自己的锁</translation>
+        <translation>指向此地址的连接会到达不同的服务器，每台服务器都有各自的锁</translation>
     </message>
     <message>
         <source>bypass the load balancer and connect to each server directly</source>
-        <translation>请绕过负载均衡器，用各自的地址连接每台服务器</translation>
+        <translation>请绕过负载均衡器，直接连接每台服务器</translation>
     </message>
     <message>
         <source>this server is a replica: locks are acquired and released on its master</source>
-        <translation>这是副本：锁在其主节点上取得和释放</translation>
+        <translation>此服务器是副本：锁在其主节点上获取和释放</translation>
     </message>
     <message>
         <source>locks can still be read</source>
-        <translation>可以查看锁</translation>
+        <translation>仍可读取锁</translation>
     </message>
     <message>
         <source>the server refuses writes because it cannot save its snapshot</source>
-        <translation>服务器拒绝写入，因为保存数据失败</translation>
+        <translation>服务器无法保存快照，因此拒绝写入</translation>
     </message>
     <message>
         <source>locks can still be read, and they still expire after their TTL</source>
-        <translation>可以查看锁，它们随 TTL 过期</translation>
+        <translation>仍可读取锁，锁也仍会在 TTL 结束后过期</translation>
     </message>
     <message>
         <source>the server refuses writes because it has too few healthy replicas</source>
-        <translation>服务器拒绝写入，因为状态良好的副本太少</translation>
+        <translation>服务器的健康副本太少，因此拒绝写入</translation>
     </message>
     <message>
         <source>the server&apos;s memory is full, so no lock can be acquired</source>
-        <translation>服务器内存已满：无法取得任何锁</translation>
+        <translation>服务器内存已满，无法获取任何锁</translation>
     </message>
     <message>
         <source>locks can still be released, and they still expire after their TTL</source>
-        <translation>仍可释放锁，它们也会随 TTL 结束</translation>
+        <translation>仍可释放锁，锁也仍会在 TTL 结束后过期</translation>
     </message>
     <message>
         <source>wait, or cancel the pause</source>
-        <translation>请等待，或结束暂停</translation>
+        <translation>请等待，或取消暂停</translation>
     </message>
     <message>
         <source>wait until loading finishes; acquire --wait does this automatically</source>
-        <translation>请等待其完成；acquire --wait 会自动等待</translation>
+        <translation>请等待加载完成；acquire --wait 会自动等待</translation>
     </message>
     <message>
         <source>this replica is disconnected from its master and does not serve stale data</source>
-        <translation>此副本失去了主节点，且不显示旧数据</translation>
+        <translation>此副本已与主节点断开，且不提供过时数据</translation>
     </message>
     <message>
         <source>the cluster does not serve this key&apos;s slot</source>
-        <translation>集群不提供其键的这一部分</translation>
+        <translation>集群中没有节点负责此键的槽位</translation>
     </message>
     <message>
         <source>the server has reached its client limit</source>
-        <translation>服务器不再接受客户端</translation>
+        <translation>服务器的客户端数量已达上限</translation>
     </message>
     <message>
         <source>the server accepts only local connections (protected mode)</source>
-        <translation>服务器只接受来自本机的连接（保护模式）</translation>
+        <translation>服务器仅接受本地连接（保护模式）</translation>
     </message>
     <message>
         <source>set a password on the server, or connect through SSH with ssh=HOST in the URI</source>
-        <translation>请在那里设置密码，或通过 ssh 连接：URI 中的 ssh=HOST</translation>
+        <translation>请为服务器设置密码，或在 URI 中添加 ssh=HOST 以通过 SSH 连接</translation>
     </message>
     <message>
         <source>this port requires TLS</source>
-        <translation>此端口使用 TLS</translation>
+        <translation>此端口要求使用 TLS</translation>
     </message>
     <message>
         <source>use rediss:// instead of redis://</source>
-        <translation>请写 rediss:// 而不是 redis://</translation>
+        <translation>请使用 rediss:// 代替 redis://</translation>
     </message>
     <message>
         <source>the connection was closed before the first reply</source>
@@ -7695,7 +7695,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the servers announced an address that is unreachable from this machine</source>
-        <translation>服务器给出的地址从此处无法到达</translation>
+        <translation>服务器通告的地址无法从本机访问</translation>
     </message>
     <message>
         <source>authentication with the Sentinel failed</source>
@@ -7707,31 +7707,31 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1 is not available on this server</source>
-        <translation>此处无法使用 %1</translation>
+        <translation>%1 在此服务器上不可用</translation>
     </message>
     <message>
         <source>you can still inspect a lock by name with show KEY</source>
-        <translation>已知名称的锁仍然可以查看：show KEY</translation>
+        <translation>仍可使用 show KEY 按名称查看锁</translation>
     </message>
     <message>
         <source>Lockscope polls the keys instead</source>
-        <translation>改为反复读取这些键</translation>
+        <translation>Lockscope 将改为轮询键</translation>
     </message>
     <message>
         <source>for immediate updates, bypass the proxy and connect to the server directly</source>
-        <translation>要立即得知更改，请绕过中间环节直接连接服务器</translation>
+        <translation>要获得即时更新，请绕过代理直接连接服务器</translation>
     </message>
     <message>
         <source>check that the master, %2, is running, and connect to that master</source>
-        <translation>请查看其主节点 %2 是否在运行，并询问那一台</translation>
+        <translation>请确认主节点 %2 正在运行，并连接该主节点</translation>
     </message>
     <message>
         <source>free up disk space on the server; writes will resume automatically</source>
-        <translation>请在其磁盘上腾出空间：能够写入后它会自行继续</translation>
+        <translation>请释放服务器的磁盘空间；写入会自动恢复</translation>
     </message>
     <message>
         <source>the port may require TLS (try rediss://), or it may belong to a load balancer that has no backend server</source>
-        <translation>要求 TLS 的端口会如此：请尝试 rediss://；或者那里是负载均衡器，后面没有服务器</translation>
+        <translation>该端口可能要求 TLS（请尝试 rediss://），也可能属于没有后端服务器的负载均衡器</translation>
     </message>
     <message>
         <source>check that the username is correct and that the command prints a valid password</source>
@@ -7771,7 +7771,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the server rejected the password that the password command returned</source>
-        <translation>服务器拒绝了密码命令给出的密码</translation>
+        <translation>服务器拒绝了密码命令返回的密码</translation>
     </message>
     <message>
         <source>%1 is not available: sending this command causes the connection to be closed</source>
@@ -7795,7 +7795,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>this replica is disconnected from its master, so it shows stale locks and does not show new ones</source>
-        <translation>这是失去主节点的副本：它显示旧的锁，缺少新的锁</translation>
+        <translation>此副本已与主节点断开，因此显示的是过时的锁，且不显示新的锁</translation>
     </message>
     <message>
         <source>the server restarted and lost its locks. Other clients can now acquire them, even though the original holders may still be running</source>
@@ -7842,15 +7842,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>cluster_state %1, %2 of %3 slots assigned, %4 on failing nodes</source>
-        <translation>cluster_state %1，已分配 %2/%3 个槽，%4 个在故障节点上</translation>
+        <translation>cluster_state %1，已分配 %2/%3 个槽位，%4 个在故障节点上</translation>
     </message>
     <message>
         <source>The cluster serves all slots</source>
-        <translation>集群服务于所有槽</translation>
+        <translation>集群的所有槽位均可用</translation>
     </message>
     <message>
         <source>The cluster does not serve all slots</source>
-        <translation>集群没有服务于所有槽</translation>
+        <translation>集群的部分槽位不可用</translation>
     </message>
     <message>
         <source>The cluster has too few masters to fail over</source>
@@ -7870,15 +7870,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Locks can be evicted</source>
-        <translation>锁可能被驱逐</translation>
+        <translation>锁可能被淘汰</translation>
     </message>
     <message>
         <source>Memory is almost full</source>
-        <translation>内存快满了</translation>
+        <translation>内存即将用尽</translation>
     </message>
     <message>
         <source>Locks are not evicted</source>
-        <translation>锁不会被驱逐</translation>
+        <translation>锁不会被淘汰</translation>
     </message>
     <message>
         <source>ACL GETUSER default</source>
@@ -7932,11 +7932,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>There is no quorum</source>
-        <translation>没有达到法定人数</translation>
+        <translation>没有达到法定多数</translation>
     </message>
     <message>
         <source>The quorum has an even number of masters</source>
-        <translation>法定人数组的主节点数为偶数</translation>
+        <translation>法定多数组的主节点数为偶数</translation>
     </message>
     <message>
         <source>Use an odd number of masters: three or five.</source>
@@ -7944,7 +7944,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The masters form a quorum</source>
-        <translation>主节点构成法定人数</translation>
+        <translation>主节点构成法定多数</translation>
     </message>
     <message>
         <source>Most masters are on one machine</source>
@@ -8007,7 +8007,7 @@ are recorded here before anything is sent to a server.</source>
     <message numerus="yes">
         <source>%1 locks in %2</source>
         <translation>
-            <numerusform>%1 个锁；%2</numerusform>
+            <numerusform>%2 中有 %1 个锁</numerusform>
         </translation>
     </message>
     <message>
@@ -8020,59 +8020,59 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Some Sentinels cannot reach the others</source>
-        <translation>部分 Sentinel 联系不上其他 Sentinel</translation>
+        <translation>部分 Sentinel 无法访问其他 Sentinel</translation>
     </message>
     <message>
         <source>the server does not support this command</source>
-        <translation>服务器没有这个名称的命令</translation>
+        <translation>服务器不支持此命令</translation>
     </message>
     <message>
         <source>cannot be checked in advance: ACL DRYRUN is not available (%1)</source>
-        <translation>只有尝试才能知道：ACL DRYRUN 不可用（%1）</translation>
+        <translation>无法预先检查：ACL DRYRUN 不可用（%1）</translation>
     </message>
     <message>
         <source>the server does not support this setting</source>
-        <translation>服务器没有此设置</translation>
+        <translation>服务器不支持此设置</translation>
     </message>
     <message>
         <source>if CLIENT TRACKING is also refused, Lockscope polls and may miss short-lived locks</source>
-        <translation>若 CLIENT TRACKING 也被拒绝，则一遍接一遍地扫描：可能看不到短暂的锁</translation>
+        <translation>如果 CLIENT TRACKING 也被拒绝，Lockscope 将使用轮询，可能错过短时锁</translation>
     </message>
     <message>
         <source>Lockscope cannot enable notifications</source>
-        <translation>无法从这里打开通知</translation>
+        <translation>Lockscope 无法启用通知</translation>
     </message>
     <message>
         <source>without notifications, Lockscope polls and may miss short-lived locks</source>
-        <translation>若无法获得通知，则一遍接一遍地扫描：可能看不到短暂的锁</translation>
+        <translation>没有通知时，Lockscope 将使用轮询，可能错过短时锁</translation>
     </message>
     <message>
         <source>version, role, memory and replicas are unknown</source>
-        <translation>不知道版本、角色、内存和副本</translation>
+        <translation>版本、角色、内存和副本信息未知</translation>
     </message>
     <message>
         <source>locks cannot be listed; only individual keys can be inspected</source>
-        <translation>无法查找锁：只能查看单个键</translation>
+        <translation>无法列出锁，只能查看单个键</translation>
     </message>
     <message>
         <source>the server&apos;s clock is assumed to match this machine&apos;s, so absolute deadlines may be wrong</source>
-        <translation>只能把我们的时钟当作服务器的时钟：以时刻表示的期限可能显示有误</translation>
+        <translation>假定服务器时钟与本机一致，因此绝对过期时间可能有误</translation>
     </message>
     <message>
         <source>Lockscope cannot check whether a holder is still connected</source>
-        <translation>不知道持有者的连接是否还在</translation>
+        <translation>Lockscope 无法检查持有者是否仍保持连接</translation>
     </message>
     <message>
         <source>lock libraries are recognized by their keys only</source>
-        <translation>只能凭键识别锁库</translation>
+        <translation>只能根据键识别锁库</translation>
     </message>
     <message>
         <source>slow scripts cannot be detected</source>
-        <translation>无法找出慢脚本</translation>
+        <translation>无法检测慢脚本</translation>
     </message>
     <message>
         <source>the cluster state is unknown</source>
-        <translation>不知道集群的状态</translation>
+        <translation>集群状态未知</translation>
     </message>
     <message>
         <source>locks cannot be acquired</source>
@@ -8080,35 +8080,35 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the audit log cannot save the deleted value, so a force-release cannot be undone</source>
-        <translation>审计日志无法保留强制释放所删除的内容，因此无法恢复</translation>
+        <translation>审计日志无法保存被删除的值，因此无法撤销强制释放</translation>
     </message>
     <message>
         <source>force-released locks cannot be restored</source>
-        <translation>强制释放的内容无法恢复</translation>
+        <translation>无法恢复被强制释放的锁</translation>
     </message>
     <message>
         <source>the audit log omits the Redis user, and missing permissions are detected only when a command fails</source>
-        <translation>审计日志中没有用户名，且只有尝试时才知道不允许什么</translation>
+        <translation>审计日志不包含 Redis 用户，且只有命令失败时才能发现权限缺失</translation>
     </message>
     <message>
         <source>the user is unknown</source>
-        <translation>不知道用户是谁</translation>
+        <translation>用户未知</translation>
     </message>
     <message>
         <source>This setting could not be verified and may be unsafe.</source>
-        <translation>读不到的内容不能当作正常。</translation>
+        <translation>无法验证此设置，可能存在风险。</translation>
     </message>
     <message>
         <source>Grant this user permission to run the command, or check manually as an administrator.</source>
-        <translation>允许此用户使用该命令，或以管理员身份自行查看。</translation>
+        <translation>请授予此用户运行该命令的权限，或以管理员身份手动检查。</translation>
     </message>
     <message>
         <source>Check manually on the server, or in your provider&apos;s console.</source>
-        <translation>请在服务器上，或在其所属服务的控制台中自行查看。</translation>
+        <translation>请在服务器上或服务商的控制台中手动检查。</translation>
     </message>
     <message>
         <source>Subscriber buffer limits</source>
-        <translation>订阅者的限制</translation>
+        <translation>订阅者缓冲区限制</translation>
     </message>
     <message numerus="yes">
         <source>, %1 clients disconnected since startup</source>
@@ -8118,11 +8118,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Subscriber buffers can absorb short bursts</source>
-        <translation>订阅者可以暂时落后</translation>
+        <translation>订阅者缓冲区可以承受短时突发流量</translation>
     </message>
     <message>
         <source>Stalled subscribers are never disconnected</source>
-        <translation>停止读取的订阅者永远不会被断开</translation>
+        <translation>停滞的订阅者永远不会被断开</translation>
     </message>
     <message>
         <source>Clients were disconnected for reading too slowly</source>
@@ -8130,7 +8130,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Server clock</source>
-        <translation>服务器的时钟</translation>
+        <translation>服务器时钟</translation>
     </message>
     <message>
         <source>The server&apos;s clock matches this machine&apos;s</source>
@@ -8138,7 +8138,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1 ms ± %2 ms, measured with TIME</source>
-        <translation>%1 毫秒 ± %2 毫秒（TIME）</translation>
+        <translation>%1 毫秒 ± %2 毫秒，使用 TIME 测量</translation>
     </message>
     <message>
         <source>The server clocks match</source>
@@ -8154,11 +8154,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Locks on other nodes are not visible, and actions on them are refused (MOVED).</source>
-        <translation>看不到其他节点的锁，对它们的操作会被拒绝（MOVED）。</translation>
+        <translation>其他节点上的锁不可见，对这些锁的操作会被拒绝（MOVED）。</translation>
     </message>
     <message>
         <source>Restore the failed nodes, or assign the slots.</source>
-        <translation>恢复故障节点，或分配这些槽。</translation>
+        <translation>请恢复故障节点，或分配这些槽位。</translation>
     </message>
     <message>
         <source>A failover requires votes from a majority of the masters.</source>
@@ -8170,49 +8170,49 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>One unavailable slot blocks all locks</source>
-        <translation>丢失一个槽会使所有锁停止</translation>
+        <translation>一个槽位不可用就会阻塞所有锁</translation>
     </message>
     <message>
         <source>If one master and its replicas are down, the other masters also refuse lock operations.</source>
-        <translation>若一个主节点及其副本都不在，其他节点也会拒绝它们的锁。</translation>
+        <translation>如果某个主节点及其副本宕机，其他主节点也会拒绝锁操作。</translation>
     </message>
     <message>
         <source>If partial availability is acceptable, configure the cluster to keep serving healthy slots.</source>
-        <translation>若部分可用的锁好过完全不可用，请让正常的槽继续服务。</translation>
+        <translation>如果可以接受部分可用，请将集群配置为继续为正常的槽位提供服务。</translation>
     </message>
     <message>
         <source>not reported</source>
-        <translation>未告知</translation>
+        <translation>未报告</translation>
     </message>
     <message numerus="yes">
         <source>, %1 keys evicted since startup</source>
         <translation>
-            <numerusform>，启动以来驱逐了 %1 个键</numerusform>
+            <numerusform>，启动以来淘汰了 %1 个键</numerusform>
         </translation>
     </message>
     <message>
         <source>Lock eviction</source>
-        <translation>锁的驱逐</translation>
+        <translation>锁的淘汰</translation>
     </message>
     <message>
         <source>When memory is full, this policy evicts keys that have a TTL, which includes locks. The holder is not notified, and another client can acquire the lock.</source>
-        <translation>内存满时，此策略会丢弃带 TTL 的键：锁正是如此。持有者仍以为自己持有，而别人会取得锁。</translation>
+        <translation>内存已满时，此策略会淘汰带有 TTL 的键，其中包括锁。持有者不会收到通知，其他客户端可以获取该锁。</translation>
     </message>
     <message>
         <source>When memory is full, this policy can evict any key, including locks. The holder is not notified, and another client can acquire the lock.</source>
-        <translation>内存满时，此策略会丢弃任意键，包括锁。持有者仍以为自己持有，而别人会取得锁。</translation>
+        <translation>内存已满时，此策略可能淘汰任何键，包括锁。持有者不会收到通知，其他客户端可以获取该锁。</translation>
     </message>
     <message>
         <source>No lock can be acquired (OOM), so all jobs are blocked. Locks can still be released.</source>
-        <translation>无法取得任何锁（OOM），因此所有任务都停滞。释放仍然有效。</translation>
+        <translation>无法获取任何锁（OOM），因此所有作业都被阻塞。仍可释放锁。</translation>
     </message>
     <message>
         <source>When memory is full, new locks are refused (OOM). Locks can still be released.</source>
-        <translation>内存满时会拒绝新的锁（OOM）。释放仍可进行。</translation>
+        <translation>内存已满时会拒绝新的锁（OOM）。仍可释放锁。</translation>
     </message>
     <message>
         <source>The default user cannot connect without a password</source>
-        <translation>默认用户没有密码不能进入</translation>
+        <translation>默认用户必须使用密码才能连接</translation>
     </message>
     <message>
         <source>this connection required no password</source>
@@ -8220,27 +8220,27 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>This connection does not verify the server&apos;s certificate</source>
-        <translation>此连接不检查服务器的证书</translation>
+        <translation>此连接不验证服务器证书</translation>
     </message>
     <message>
         <source>An attacker on the network can read the password and all tokens, and impersonate the server.</source>
-        <translation>中间的任何人都能读取密码和所有令牌，并代替服务器响应。</translation>
+        <translation>网络上的攻击者可以读取密码和所有令牌，并冒充服务器。</translation>
     </message>
     <message>
         <source>Specify the CA certificate (cacert=FILE) instead of insecure=true.</source>
-        <translation>请指定证书的颁发机构（cacert=FILE），而不是使用 insecure=true。</translation>
+        <translation>请指定 CA 证书（cacert=FILE），而不是使用 insecure=true。</translation>
     </message>
     <message>
         <source>Local clients can connect without a password</source>
-        <translation>服务器本机上的任何人都可无密码进入</translation>
+        <translation>本地客户端无需密码即可连接</translation>
     </message>
     <message>
         <source>Any client that can reach the server can connect without a password</source>
-        <translation>能连到服务器的任何人都可无密码进入</translation>
+        <translation>任何能访问服务器的客户端无需密码即可连接</translation>
     </message>
     <message>
         <source>These clients can acquire or delete any lock and change the configuration.</source>
-        <translation>进入者可以获取和删除任何锁，并更改配置。</translation>
+        <translation>这些客户端可以获取或删除任何锁，并更改配置。</translation>
     </message>
     <message>
         <source>%1 (count %2, max %3 ms)</source>
@@ -8256,31 +8256,31 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Server stalls</source>
-        <translation>服务器的停顿</translation>
+        <translation>服务器停顿</translation>
     </message>
     <message>
         <source>Server latency is high</source>
-        <translation>服务器响应缓慢</translation>
+        <translation>服务器延迟较高</translation>
     </message>
     <message>
         <source>Server latency is low</source>
-        <translation>服务器响应迅速</translation>
+        <translation>服务器延迟较低</translation>
     </message>
     <message>
         <source>%1 PINGs: minimum %2 ms, median %3 ms, maximum %4 ms</source>
-        <translation>%1 次 PING：最快 %2 毫秒，中位 %3 毫秒，最慢 %4 毫秒</translation>
+        <translation>%1 次 PING：最小 %2 毫秒，中位数 %3 毫秒，最大 %4 毫秒</translation>
     </message>
     <message>
         <source>Check server and network load, and keep TTLs well above the latency.</source>
-        <translation>查看服务器和网络的负载，并使 TTL 远大于此时间。</translation>
+        <translation>请检查服务器和网络负载，并确保 TTL 远大于延迟。</translation>
     </message>
     <message>
         <source>Slow scripts are not logged</source>
-        <translation>没有记录慢脚本</translation>
+        <translation>慢脚本不会记入日志</translation>
     </message>
     <message>
         <source>A running script blocks all other commands, including lock operations.</source>
-        <translation>脚本运行时不服务其他人：所有锁操作都在等待它。</translation>
+        <translation>正在运行的脚本会阻塞所有其他命令，包括锁操作。</translation>
     </message>
     <message>
         <source>Log commands that take longer than 10 ms.</source>
@@ -8296,7 +8296,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Find the script and split it into smaller steps.</source>
-        <translation>找出该脚本并拆分其工作。</translation>
+        <translation>请找到该脚本并将其拆分为更小的步骤。</translation>
     </message>
     <message>
         <source>No stalls were recorded</source>
@@ -8304,75 +8304,75 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Stall monitoring is disabled</source>
-        <translation>没有记录停顿</translation>
+        <translation>停顿监控已禁用</translation>
     </message>
     <message>
         <source>recreates a missing lock on renewal, so a force-released lock can reappear</source>
-        <translation>续期时若锁已不在就重新获取：强制释放的锁会回来</translation>
+        <translation>续期时会重新创建缺失的锁，因此被强制释放的锁可能重新出现</translation>
     </message>
     <message>
         <source>uses its local clock to decide whether it still holds the lock, then deletes the key without checking the token</source>
-        <translation>凭自己的时钟判断锁是否仍属于自己，然后不经比较就删除</translation>
+        <translation>根据本地时钟判断是否仍持有锁，然后不检查令牌就删除键</translation>
     </message>
     <message>
         <source>recreates a missing lock when the holder acquires it again, so a force-released lock can reappear</source>
-        <translation>持有者再次获取时，会重新取得已不存在的锁：被强制释放的锁会重新出现</translation>
+        <translation>持有者再次获取时会重新创建缺失的锁，因此被强制释放的锁可能重新出现</translation>
     </message>
     <message>
         <source>Lock libraries identified by their scripts</source>
-        <translation>凭脚本识别锁库</translation>
+        <translation>通过脚本识别的锁库</translation>
     </message>
     <message>
         <source>No lock library with a known defect was detected</source>
-        <translation>没有看到有已知缺陷的锁库</translation>
+        <translation>未检测到存在已知缺陷的锁库</translation>
     </message>
     <message>
         <source>Set notify-keyspace-events in the configuration file, or in your provider&apos;s console.</source>
-        <translation>请在配置文件中，或在服务器所属服务的控制台中设置 notify-keyspace-events。</translation>
+        <translation>请在配置文件或服务商的控制台中设置 notify-keyspace-events。</translation>
     </message>
     <message>
         <source>The server reports all lock changes</source>
-        <translation>服务器会告知锁的每个变化</translation>
+        <translation>服务器会报告所有锁变更</translation>
     </message>
     <message>
         <source>The server does not report lock changes</source>
-        <translation>服务器不告知锁的变化</translation>
+        <translation>服务器不报告锁变更</translation>
     </message>
     <message>
         <source>Enable the event classes needed for locks. This adds a small cost to each write. The setting is lost on restart unless it is saved in the configuration file.</source>
-        <translation>打开锁所需的类别。每次写入的开销会略有增加；若不写入配置文件，重启后设置会消失。</translation>
+        <translation>请启用锁所需的事件类别。这会略微增加每次写入的开销。除非保存到配置文件，否则该设置会在重启后丢失。</translation>
     </message>
     <message>
         <source>appendonly yes, appendfsync not reported</source>
-        <translation>appendonly yes，appendfsync 未告知</translation>
+        <translation>appendonly yes，未报告 appendfsync</translation>
     </message>
     <message>
         <source>Persistence of locks</source>
-        <translation>重启会忘记什么</translation>
+        <translation>锁的持久化</translation>
     </message>
     <message>
         <source>Sync to disk every second.</source>
-        <translation>请每秒写入一次。</translation>
+        <translation>请每秒同步一次到磁盘。</translation>
     </message>
     <message>
         <source>appendonly no, save %1: only the last snapshot is restored</source>
-        <translation>appendonly no，save %1：只有最后一个快照中的内容会恢复</translation>
+        <translation>appendonly no，save %1：只能恢复最近一次快照</translation>
     </message>
     <message>
         <source>appendonly no, no snapshots: the server restarts empty</source>
-        <translation>appendonly no，没有快照：服务器恢复后是空的</translation>
+        <translation>appendonly no，无快照：服务器重启后数据为空</translation>
     </message>
     <message>
         <source>appendonly no, snapshot setting not reported</source>
-        <translation>appendonly no，快照未告知</translation>
+        <translation>appendonly no，未报告快照设置</translation>
     </message>
     <message>
         <source>%1 of %2 masters are reachable; the quorum is %3</source>
-        <translation>%2 个主节点中 %1 个响应，法定人数为 %3</translation>
+        <translation>%2 个主节点中有 %1 个可以访问；法定多数为 %3</translation>
     </message>
     <message>
         <source>No lock can be acquired, and existing locks cannot be confirmed.</source>
-        <translation>无法获取任何锁，也无法将其与少数派区分。</translation>
+        <translation>无法获取任何锁，也无法确认现有的锁。</translation>
     </message>
     <message>
         <source>same run_id at %1</source>
@@ -8380,19 +8380,19 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>One server is counted twice, so a lock can be acquired without a true majority.</source>
-        <translation>一台服务器投了两次票，多数就不成立。</translation>
+        <translation>同一台服务器被计算了两次，因此未达到真正的多数也可能获取到锁。</translation>
     </message>
     <message>
         <source>Specify each independent server once.</source>
-        <translation>每台独立的服务器只写一次。</translation>
+        <translation>每台独立的服务器只能指定一次。</translation>
     </message>
     <message>
         <source>Run the masters on machines that fail independently.</source>
-        <translation>请将主节点放在互不影响的机器上。</translation>
+        <translation>请在故障互不影响的机器上运行各主节点。</translation>
     </message>
     <message>
         <source>The server does not report its status</source>
-        <translation>服务器不告知自身的情况</translation>
+        <translation>服务器不报告其状态</translation>
     </message>
     <message>
         <source>A server is unreachable</source>
@@ -8400,7 +8400,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The quorum requires a majority of the masters. Each unreachable master increases the risk that no lock can be acquired.</source>
-        <translation>法定人数需要过半数主节点；每少一个，就更接近于拒绝所有锁。</translation>
+        <translation>法定多数要求过半数的主节点可用。每多一个无法访问的主节点，无法获取任何锁的风险就更高。</translation>
     </message>
     <message>
         <source>Locks on this server cannot be acquired or released.</source>
@@ -8408,15 +8408,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Wait until loading finishes, then run the checks again.</source>
-        <translation>等待加载完成，然后再次检查。</translation>
+        <translation>请等待加载完成，然后重新运行检查。</translation>
     </message>
     <message>
         <source>A Sentinel stores no keys, so no locks are found here.</source>
-        <translation>它本身没有键：此处找不到任何内容。</translation>
+        <translation>Sentinel 不存储键，因此在这里找不到锁。</translation>
     </message>
     <message>
         <source>All lock operations are blocked until the pause ends (CLIENT PAUSE or a manual failover).</source>
-        <translation>在暂停结束之前，每个锁操作都会停住（CLIENT PAUSE，或手动故障转移）。</translation>
+        <translation>暂停结束之前，所有锁操作都会被阻塞（CLIENT PAUSE 或手动故障转移）。</translation>
     </message>
     <message>
         <source>INFO reports loading:1</source>
@@ -8424,15 +8424,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>No lock can be acquired, extended or released until loading finishes.</source>
-        <translation>完成之前无法获取、延长或释放任何锁。</translation>
+        <translation>加载完成之前，无法获取、延长或释放任何锁。</translation>
     </message>
     <message>
         <source>role %1, master_link_status %2, last contact with the master %3 s ago</source>
-        <translation>角色 %1，master_link_status %2，主节点上次的消息在 %3 秒前</translation>
+        <translation>角色 %1，master_link_status %2，上次与主节点通信是在 %3 秒前</translation>
     </message>
     <message>
         <source>If this server fails, no lock can be acquired or released, and there is no failover.</source>
-        <translation>此服务器不在时，无法获取或释放任何锁，也没有接管者。</translation>
+        <translation>如果此服务器发生故障，将无法获取或释放任何锁，也不会进行故障转移。</translation>
     </message>
     <message>
         <source>Add a replica to this master.</source>
@@ -8440,19 +8440,19 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>A master in the quorum has replicas</source>
-        <translation>法定人数组的主节点有副本</translation>
+        <translation>法定多数组中的某个主节点有副本</translation>
     </message>
     <message>
         <source>min-replicas-to-write %1, healthy replicas %2</source>
-        <translation>min-replicas-to-write %1，正常的副本 %2</translation>
+        <translation>min-replicas-to-write %1，健康副本 %2 个</translation>
     </message>
     <message>
         <source>Locks cannot be acquired or released (NOREPLICAS); they can only expire.</source>
-        <translation>锁既不能获取也不能释放（NOREPLICAS），只能等待到期。</translation>
+        <translation>无法获取或释放锁（NOREPLICAS），锁只能等待过期。</translation>
     </message>
     <message>
         <source>Writes on an isolated master</source>
-        <translation>被隔离的主节点是否继续授予锁</translation>
+        <translation>被隔离主节点上的写入</translation>
     </message>
     <message>
         <source>An isolated master keeps granting locks</source>
@@ -8460,19 +8460,19 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>An isolated master and its replacement can both grant the same lock until the old master learns that it was replaced.</source>
-        <translation>被切断的主节点在得知自己被取代之前仍会授予锁，而其后继者也在授予同样的锁。</translation>
+        <translation>在旧主节点得知自己已被取代之前，被隔离的旧主节点和新主节点可能同时授予同一个锁。</translation>
     </message>
     <message>
         <source>Replicas are lagging</source>
-        <translation>副本落后</translation>
+        <translation>副本存在延迟</translation>
     </message>
     <message>
         <source>Check the network and the load on the replicas.</source>
-        <translation>查看副本的网络和负载。</translation>
+        <translation>请检查网络和副本的负载。</translation>
     </message>
     <message>
         <source>Permissions of this user</source>
-        <translation>此用户可以做什么</translation>
+        <translation>此用户的权限</translation>
     </message>
     <message>
         <source>This user can watch locks</source>
@@ -8480,15 +8480,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>user %1, checked with ACL DRYRUN</source>
-        <translation>用户 %1（ACL DRYRUN）</translation>
+        <translation>用户 %1，已通过 ACL DRYRUN 检查</translation>
     </message>
     <message>
         <source>user %1 lacks %2</source>
-        <translation>用户 %1 没有 %2</translation>
+        <translation>用户 %1 缺少 %2</translation>
     </message>
     <message>
         <source>Without these permissions, locks, holders or releases may be missing from the list.</source>
-        <translation>不允许的就看不到：画面中可能缺少锁、持有者或其释放。</translation>
+        <translation>缺少这些权限时，列表中可能缺少锁、持有者或释放事件。</translation>
     </message>
     <message>
         <source>Grant the missing permissions.</source>
@@ -8508,7 +8508,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the server does not support %1</source>
-        <translation>服务器没有 %1</translation>
+        <translation>服务器不支持 %1</translation>
     </message>
     <message>
         <source>This user cannot acquire or release locks</source>
@@ -8516,27 +8516,27 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Restore the original command names (rename-command in the configuration file), and restrict access with ACLs instead.</source>
-        <translation>请恢复这些命令的名称（配置文件中的 rename-command），并用 ACL 禁止不需要它们的用户使用。</translation>
+        <translation>请恢复原来的命令名称（配置文件中的 rename-command），改用 ACL 限制访问。</translation>
     </message>
     <message>
         <source>Grant the missing permissions to operators only.</source>
-        <translation>授予所缺的权限，仅限操作者。</translation>
+        <translation>请仅向操作员授予缺少的权限。</translation>
     </message>
     <message>
         <source>user %1 can run FLUSHALL</source>
-        <translation>用户 %1 可以 FLUSHALL</translation>
+        <translation>用户 %1 可以运行 FLUSHALL</translation>
     </message>
     <message>
         <source>A mistake or a stolen password can delete every lock.</source>
-        <translation>一次失误或密码被盗就可能结束所有锁。</translation>
+        <translation>一次误操作或密码泄露就可能删除所有锁。</translation>
     </message>
     <message>
         <source>Use a dedicated user with observer or operator permissions. See docs/access-rights.md.</source>
-        <translation>请使用单独的用户，并只授予观察者或操作员的权限：两者都在 docs/access-rights.md 中。</translation>
+        <translation>请使用具有观察者或操作员权限的专用用户。参见 docs/access-rights.md。</translation>
     </message>
     <message>
         <source>Script time limit</source>
-        <translation>慢脚本的限制</translation>
+        <translation>脚本时间限制</translation>
     </message>
     <message>
         <source>A hung script can be killed</source>
@@ -8552,33 +8552,33 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Sentinel quorum</source>
-        <translation>各 Sentinel 能否就故障转移达成一致</translation>
+        <translation>Sentinel 法定多数</translation>
     </message>
     <message>
         <source>If the master fails now, no replica is promoted. No lock can be acquired or released until an operator intervenes.</source>
-        <translation>如果主节点此刻宕机，没有副本会接管：在有人介入之前，任何锁都无法获取或释放。</translation>
+        <translation>如果主节点现在发生故障，不会有副本被提升。在操作员介入之前，无法获取或释放任何锁。</translation>
     </message>
     <message>
         <source>A Sentinel is in TILT mode</source>
-        <translation>有一个 Sentinel 处于静止状态（TILT 模式）</translation>
+        <translation>某个 Sentinel 处于 TILT 模式</translation>
     </message>
     <message>
         <source>A Sentinel in the URI is unreachable</source>
-        <translation>URI 中有一个 Sentinel 无法到达</translation>
+        <translation>URI 中的某个 Sentinel 无法访问</translation>
     </message>
     <message numerus="yes">
         <source>%1 keys, all scanned</source>
         <translation>
-            <numerusform>%1 个键，全部看过</numerusform>
+            <numerusform>%1 个键，已全部扫描</numerusform>
         </translation>
     </message>
     <message>
         <source>No locks were found</source>
-        <translation>没有看到锁</translation>
+        <translation>未发现锁</translation>
     </message>
     <message>
         <source>Configure the library to set a TTL when it acquires the lock. To add a TTL to a stuck lock, use force-release with the add-ttl action.</source>
-        <translation>让库在获取锁时设置 TTL。现在卡住的锁可以在 Lockscope 中补上：强制释放，操作 add-ttl。</translation>
+        <translation>请将锁库配置为获取锁时设置 TTL。要为卡住的锁添加 TTL，请使用 force-release 的 add-ttl 操作。</translation>
     </message>
     <message>
         <source>Known vulnerabilities</source>
@@ -8586,11 +8586,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1: Lockscope has no vulnerability list for this server</source>
-        <translation>%1：Lockscope 没有它的漏洞列表</translation>
+        <translation>%1：Lockscope 没有适用于此服务器的漏洞列表</translation>
     </message>
     <message>
         <source>Check the vendor&apos;s security advisories.</source>
-        <translation>请查看其制造者的公告。</translation>
+        <translation>请查看厂商的安全公告。</translation>
     </message>
     <message>
         <source>%1 (list dated %2)</source>
@@ -8598,7 +8598,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>No known vulnerability affects this version</source>
-        <translation>没有涉及此版本的已知安全漏洞</translation>
+        <translation>没有影响此版本的已知漏洞</translation>
     </message>
     <message>
         <source>This version has known vulnerabilities</source>
@@ -8606,11 +8606,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1. Lock libraries release locks with scripts, so disabling EVAL is not a workaround.</source>
-        <translation>%1。锁靠脚本释放，因此不能简单地禁止 EVAL。</translation>
+        <translation>%1。锁库通过脚本释放锁，因此无法通过禁用 EVAL 来规避。</translation>
     </message>
     <message>
         <source>Upgrade to %1 or a later release of this branch. Your distribution or provider may have backported the fixes, so check the package changelog.</source>
-        <translation>请更新到该分支的 %1 或更高版本。发行版或服务商可能已修补而未改变版本号：请查看其软件包的变更日志。</translation>
+        <translation>请升级到 %1 或此分支的更高版本。您的发行版或服务商可能已向后移植了修复，请查看软件包的变更日志。</translation>
     </message>
     <message>
         <source>a reply larger than %1 kB</source>
@@ -8618,39 +8618,39 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a Lua script could execute arbitrary code on the server</source>
-        <translation>Lua 脚本可能在服务器上运行代码</translation>
+        <translation>Lua 脚本可能在服务器上执行任意代码</translation>
     </message>
     <message>
         <source>an unauthenticated client could exhaust the server&apos;s memory</source>
-        <translation>能连到服务器的任何人无需密码就可能耗尽其内存</translation>
+        <translation>未经认证的客户端可能耗尽服务器内存</translation>
     </message>
     <message>
         <source>a user could execute arbitrary code on the server</source>
-        <translation>用户可能在服务器上运行代码</translation>
+        <translation>用户可能在服务器上执行任意代码</translation>
     </message>
     <message>
         <source>any client that can reach the server could prevent others from connecting</source>
-        <translation>能连到服务器的任何人可能使他人无法连接</translation>
+        <translation>任何能访问服务器的客户端都可能阻止其他客户端连接</translation>
     </message>
     <message>
         <source>a Lua script could run as another user</source>
-        <translation>Lua 脚本可能以其他用户的身份操作</translation>
+        <translation>Lua 脚本可能以其他用户的身份运行</translation>
     </message>
     <message>
         <source>a Lua script could read out-of-bounds memory or crash the server</source>
-        <translation>Lua 脚本可能读取他处内存或使服务器崩溃</translation>
+        <translation>Lua 脚本可能越界读取内存或导致服务器崩溃</translation>
     </message>
     <message>
         <source>an unauthenticated client could crash the server</source>
-        <translation>任何能连到服务器的人无需密码就可能使其崩溃</translation>
+        <translation>未经认证的客户端可能导致服务器崩溃</translation>
     </message>
     <message>
         <source>a user could read and modify other users&apos; data</source>
-        <translation>用户可能读取和更改不属于自己的内容</translation>
+        <translation>用户可能读取和修改其他用户的数据</translation>
     </message>
     <message>
         <source>a crafted database file could execute arbitrary code on the server</source>
-        <translation>精心构造的数据库文件可能在服务器上执行代码</translation>
+        <translation>精心构造的数据库文件可能在服务器上执行任意代码</translation>
     </message>
     <message>
         <source>a user could crash the server</source>
@@ -8658,19 +8658,19 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>TTLs keep counting down while the server is stalled. Renewals arrive late, and locks expire while still in use.</source>
-        <translation>服务器停顿时租约仍在流逝：续期来迟，锁在持有者手中过期。</translation>
+        <translation>服务器停顿期间 TTL 仍在倒计时。续期会延迟到达，锁会在使用过程中过期。</translation>
     </message>
     <message>
         <source>has locks on this server, but none of its safeUpdate scripts are cached. The library probably releases locks with a plain DEL, so a holder whose lock has expired can delete the next holder&apos;s lock</source>
-        <translation>这里有它的锁，但没有 safeUpdate 的脚本：它很可能用单纯的 DEL 释放，迟到的持有者会删除后继者的锁</translation>
+        <translation>在此服务器上有锁，但其 safeUpdate 脚本均未被缓存。该锁库很可能直接用 DEL 释放锁，因此锁已过期的持有者可能删除下一个持有者的锁</translation>
     </message>
     <message>
         <source>The operating system decides when to write to disk, usually within 30 seconds. If a lock is lost, another client can acquire it while the original holder is still running.</source>
-        <translation>系统自行决定何时写入磁盘，通常在半分钟之内：丢失的锁会空闲，而其持有者仍在工作。</translation>
+        <translation>写入磁盘的时机由操作系统决定，通常在 30 秒内。如果锁丢失，其他客户端可能在原持有者仍在运行时获取该锁。</translation>
     </message>
     <message>
         <source>After a server crash, the lock becomes available immediately while its holder is still running, so two clients can hold it at once.</source>
-        <translation>崩溃后锁立即空闲，而持有者仍在工作：出现两个持有者。</translation>
+        <translation>服务器崩溃后，锁会立即变为可用，而其持有者仍在运行，因此两个客户端可能同时持有该锁。</translation>
     </message>
     <message>
         <source>%1: %2, behind by %3 s and %4</source>
@@ -8678,24 +8678,24 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>This user lacks the permissions needed to watch locks</source>
-        <translation>此用户无法看到锁的全部</translation>
+        <translation>此用户缺少监视锁所需的权限</translation>
     </message>
     <message>
         <source>This user has more permissions than lock operations require</source>
-        <translation>此用户的权限超出锁的需要</translation>
+        <translation>此用户的权限超出了锁操作所需</translation>
     </message>
     <message>
         <source>Set the limit to five seconds (the default) or less.</source>
-        <translation>设置通常的五秒或更短。</translation>
+        <translation>请将限制设为五秒（默认值）或更短。</translation>
     </message>
     <message>
         <source>Clients configured with the same addresses must rely on the other Sentinels, and one fewer Sentinel can vote on a failover.</source>
-        <translation>配置了相同地址的客户端只能通过其他 Sentinel 找到主节点，故障转移也少了一票。</translation>
+        <translation>配置了相同地址的客户端只能依赖其他 Sentinel，且参与故障转移投票的 Sentinel 会少一个。</translation>
     </message>
     <message numerus="yes">
         <source>%1 of %2 locks (%3), found in %4</source>
         <translation>
-            <numerusform>%2 个锁中的 %1 个：%3；%4</numerusform>
+            <numerusform>%2 个锁中的 %1 个（%3），发现于 %4</numerusform>
         </translation>
     </message>
     <message>
@@ -8708,7 +8708,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>locks cannot be extended, and only locks stored as strings can be released (using WATCH and MULTI)</source>
-        <translation>无法为锁续期，且只能释放字符串锁（使用 WATCH 和 MULTI）</translation>
+        <translation>无法延长锁，且只能释放以字符串存储的锁（使用 WATCH 和 MULTI）</translation>
     </message>
     <message>
         <source>missing permissions are detected only when a command fails, so Lockscope cannot disable unavailable actions in advance</source>
@@ -8716,7 +8716,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>A stalled subscriber can fill the server&apos;s memory. The server then rejects new locks or evicts existing ones.</source>
-        <translation>停滞的订阅者可能占满服务器内存，导致服务器拒绝新锁或驱逐现有的锁。</translation>
+        <translation>停滞的订阅者可能占满服务器内存，导致服务器拒绝新锁或淘汰现有的锁。</translation>
     </message>
     <message>
         <source>A disconnected subscriber misses messages, so waiters and monitoring tools are not notified when a lock is released.</source>
@@ -8748,15 +8748,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Locks in those slots cannot be acquired or released. If cluster-require-full-coverage is enabled, all locks are affected.</source>
-        <translation>这些槽中的锁无法获取或释放。如果启用了 cluster-require-full-coverage，所有锁都会受影响。</translation>
+        <translation>这些槽位中的锁无法获取或释放。如果启用了 cluster-require-full-coverage，所有锁都会受影响。</translation>
     </message>
     <message>
         <source>Locks could be evicted if a memory limit is set</source>
-        <translation>设置内存上限后，锁可能被驱逐</translation>
+        <translation>设置内存上限后，锁可能被淘汰</translation>
     </message>
     <message>
         <source>Keep locks on a separate server from caches, and configure that server to reject writes when its memory is full.</source>
-        <translation>请将锁与缓存分开，放在内存满时拒绝写入的服务器上。</translation>
+        <translation>请将锁与缓存放在不同的服务器上，并将存放锁的服务器配置为内存已满时拒绝写入。</translation>
     </message>
     <message>
         <source>Free up memory, or raise the limit if the machine has memory to spare.</source>
@@ -8764,7 +8764,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Set a password for the default user, or disable that user. Give each application its own user.</source>
-        <translation>为默认用户设置密码或停用它，并为每个程序设置各自的用户。</translation>
+        <translation>请为默认用户设置密码，或禁用该用户。为每个应用程序分配独立的用户。</translation>
     </message>
     <message>
         <source>High latency reduces the usable time of each lock. A lock with a short TTL can expire before the client learns that it was acquired.</source>
@@ -8800,7 +8800,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Make sure that the work finishes well within the TTL, and switch to a library or mode that checks the token atomically in a script.</source>
-        <translation>让工作时间远小于 TTL，并改用在脚本中比较令牌的库或模式。</translation>
+        <translation>请确保工作耗时远小于 TTL，并改用在脚本中以原子方式检查令牌的锁库或模式。</translation>
     </message>
     <message>
         <source>Without notifications, Lockscope uses client tracking or polling and must infer whether a lock expired or was released.</source>
@@ -8812,7 +8812,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>If a master loses a lock when it restarts, a second client can reach a quorum while the first client still holds the lock.</source>
-        <translation>主节点恢复后若丢失了已授予的锁，会让第二个客户端在第一个仍持有时达到法定人数。</translation>
+        <translation>如果主节点在重启时丢失了锁，第二个客户端可能在第一个客户端仍持有锁时达到法定多数。</translation>
     </message>
     <message>
         <source>Locks are lost on restart</source>
@@ -8820,11 +8820,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>No lock can be acquired, extended or released until the server can save its data again (MISCONF). Check the server log for the cause, which is usually a full or read-only disk.</source>
-        <translation>在恢复保存之前，无法取得、延长或释放任何锁（MISCONF）。原因见服务器日志：通常是磁盘已满或不可写。</translation>
+        <translation>在服务器恢复保存数据之前，无法获取、延长或释放任何锁（MISCONF）。请在服务器日志中查找原因，通常是磁盘已满或只读。</translation>
     </message>
     <message>
         <source>Bring masters back online until a majority is reachable.</source>
-        <translation>恢复主节点，直到过半数响应。</translation>
+        <translation>请恢复主节点，直到过半数的主节点可以访问。</translation>
     </message>
     <message>
         <source>%1 masters tolerate no more failures than %2 masters do, and an even number allows tied votes.</source>
@@ -8864,7 +8864,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>After acquiring a critical lock, wait for a replica to acknowledge the write, and release the lock if no acknowledgment arrives. Alternatively, use fencing tokens or a quorum of independent masters.</source>
-        <translation>获取关键的锁后，请等待副本确认写入；未收到确认则释放锁。也可以使用防护令牌，或由独立主节点组成的法定人数。</translation>
+        <translation>获取关键的锁后，请等待副本确认写入；未收到确认则释放锁。也可以使用防护令牌，或由独立主节点组成的法定多数组。</translation>
     </message>
     <message>
         <source>If a lagging replica is promoted, any acquisitions and releases that it has not yet received are lost.</source>
@@ -8876,7 +8876,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Bring the missing Sentinels back online. The reachable Sentinels must form a majority of all known Sentinels and meet the configured quorum. To remove decommissioned Sentinels, reset the remaining ones one at a time.</source>
-        <translation>请恢复缺失的 Sentinel。可访问的 Sentinel 必须超过所有已知 Sentinel 的半数，并达到配置的法定人数。要移除已下线的 Sentinel，请逐个重置其余的 Sentinel。</translation>
+        <translation>请恢复缺失的 Sentinel。可访问的 Sentinel 必须超过所有已知 Sentinel 的半数，并达到配置的法定多数。要移除已下线的 Sentinel，请逐个重置其余的 Sentinel。</translation>
     </message>
     <message>
         <source>In TILT mode, a Sentinel does not start failovers or confirm that the master is down. If the master fails now, the failover may be delayed by 30 seconds, and no lock can be acquired during that time.</source>
@@ -8920,11 +8920,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>locks whose library uses Pub/Sub cannot be force-released, because waiters cannot be notified</source>
-        <translation>无法唤醒靠消息唤醒的等待者：那些库的锁无法强制释放</translation>
+        <translation>无法通知等待者，因此不能强制释放使用 Pub/Sub 的锁库的锁</translation>
     </message>
     <message>
         <source>Subscribers are disconnected too easily</source>
-        <translation>订阅者过早被断开</translation>
+        <translation>订阅者过于容易被断开</translation>
     </message>
     <message>
         <source>Replicas store expiry times as absolute timestamps. If a promoted replica&apos;s clock differs from the master&apos;s, locks expire early or late by that amount.</source>
@@ -8932,7 +8932,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Authentication for the default user</source>
-        <translation>默认用户是否需要密码</translation>
+        <translation>默认用户的身份验证</translation>
     </message>
     <message>
         <source>ACL GETUSER default shows the nopass flag</source>
@@ -8946,15 +8946,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Enable monitoring of stalls longer than 100 ms.</source>
-        <translation>请记录耗时超过 100 毫秒的事件。</translation>
+        <translation>请启用对超过 100 毫秒的停顿的监控。</translation>
     </message>
     <message>
         <source>The server has experienced stalls</source>
-        <translation>服务器曾经停顿</translation>
+        <translation>服务器曾发生停顿</translation>
     </message>
     <message>
         <source>locks in this library&apos;s format were found</source>
-        <translation>这里有看起来属于它的锁</translation>
+        <translation>发现了此锁库格式的锁</translation>
     </message>
     <message>
         <source>Recently acquired Redlock locks may be lost in a power failure</source>
@@ -8966,15 +8966,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Sync every lock to disk before granting it, or wait longer than the longest TTL before restarting a crashed master.</source>
-        <translation>在授予每个锁之前先写入磁盘，或让崩溃的主节点停止的时间超过最长的 TTL 后再启动。</translation>
+        <translation>请在授予每个锁之前将其同步到磁盘，或在重启崩溃的主节点之前等待超过最长 TTL 的时间。</translation>
     </message>
     <message>
         <source>Enable the append-only file, or wait longer than the longest TTL before restarting a crashed server.</source>
-        <translation>打开追加日志文件，或让崩溃的服务器停止的时间超过最长的 TTL 后再启动。</translation>
+        <translation>请启用 AOF 持久化，或在重启崩溃的服务器之前等待超过最长 TTL 的时间。</translation>
     </message>
     <message>
         <source>No action is needed if you can tolerate locks being unavailable while the server is down.</source>
-        <translation>若可接受服务器故障时所有锁暂停，则无需处理。</translation>
+        <translation>如果可以接受服务器宕机期间锁不可用，则无需处理。</translation>
     </message>
     <message>
         <source>Recently acquired locks may be lost in a failover</source>
@@ -8990,19 +8990,19 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Bring the Sentinel back online, or correct the address.</source>
-        <translation>将其恢复，或更正地址。</translation>
+        <translation>请恢复该 Sentinel，或更正地址。</translation>
     </message>
     <message>
         <source>All detected locks have a TTL</source>
-        <translation>看到的锁都有 TTL</translation>
+        <translation>检测到的所有锁都有 TTL</translation>
     </message>
     <message>
         <source>If its holder crashes, a lock without a TTL is never released and blocks all waiters.</source>
-        <translation>若持有者死亡，这样的锁会永远留下，所有人都在等待。</translation>
+        <translation>如果持有者崩溃，没有 TTL 的锁将永远不会释放，并阻塞所有等待者。</translation>
     </message>
     <message>
         <source>No version in this release branch includes the fixes. Upgrade to a newer branch. Your distribution or provider may have backported the fixes, so check the package changelog.</source>
-        <translation>该分支没有包含修补的版本：请换用更新的分支。发行版或服务商可能已修补而未改变版本号：请查看其软件包的变更日志。</translation>
+        <translation>此发布分支中没有包含修复的版本。请升级到更新的分支。您的发行版或服务商可能已向后移植了修复，请查看软件包的变更日志。</translation>
     </message>
     <message>
         <source>Slow commands were found in the slow log</source>
@@ -9057,7 +9057,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Progress of the checks</source>
-        <translation>检查的进度</translation>
+        <translation>检查进度</translation>
     </message>
     <message>
         <source>Check &amp;again</source>
@@ -9065,23 +9065,23 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Run the checks again (F5)</source>
-        <translation>立即再次检查部署（F5）</translation>
+        <translation>重新运行检查（F5）</translation>
     </message>
     <message>
         <source>Run chec&amp;ks</source>
-        <translation>检查(&amp;A)</translation>
+        <translation>运行检查(&amp;A)</translation>
     </message>
     <message>
         <source>Checking the server and sampling its keys…</source>
-        <translation>正在询问服务器并查看其键的样本…</translation>
+        <translation>正在检查服务器并对键进行抽样…</translation>
     </message>
     <message>
         <source>The checks have not run yet. They are read-only and take a few seconds.</source>
-        <translation>尚未检查。检查只读取，需要几秒钟。</translation>
+        <translation>尚未运行检查。检查是只读的，需要几秒钟。</translation>
     </message>
     <message>
         <source>Connect to a server to run the checks.</source>
-        <translation>没有可检查的连接。</translation>
+        <translation>请连接到服务器以运行检查。</translation>
     </message>
     <message>
         <source>%1. Checked at %2.</source>
@@ -9089,7 +9089,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The server is not responding. The checks will run as soon as it responds.</source>
-        <translation>服务器目前没有响应。一旦响应，就会进行检查。</translation>
+        <translation>服务器没有响应。服务器恢复响应后将立即运行检查。</translation>
     </message>
     <message>
         <source>Your permissions, and the features they affect</source>
@@ -9184,11 +9184,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>server type not reported</source>
-        <translation>不告知自己是什么</translation>
+        <translation>未报告服务器类型</translation>
     </message>
     <message>
         <source>Missing permissions and their effects</source>
-        <translation>这里不允许什么，以及代价</translation>
+        <translation>缺少的权限及其影响</translation>
     </message>
 </context>
 <context>
@@ -9341,11 +9341,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Connection lost. Reconnecting…</source>
-        <translation>连接已断开；正在自动重试</translation>
+        <translation>连接已断开，正在重新连接…</translation>
     </message>
     <message>
         <source>Press Ctrl+K to look up a key immediately.</source>
-        <translation>按 Ctrl+K 可立即向服务器询问一个键。</translation>
+        <translation>按 Ctrl+K 可立即查找键。</translation>
     </message>
     <message>
         <source>No locks match the filter</source>
@@ -9353,11 +9353,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Press Esc in the filter box to clear it, or Ctrl+K to look up a key on the server.</source>
-        <translation>在过滤框中按 Esc 可清除过滤。按 Ctrl+K 可向服务器询问不在列表中的键。</translation>
+        <translation>在筛选框中按 Esc 可清除筛选条件，或按 Ctrl+K 在服务器上查找键。</translation>
     </message>
     <message>
         <source>Scanning the keyspace…</source>
-        <translation>正在读取键空间…</translation>
+        <translation>正在扫描键空间…</translation>
     </message>
     <message>
         <source>No locks found so far.</source>
@@ -9373,19 +9373,19 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The scan is complete. Use Find my locks to search for locks with unusual names.</source>
-        <translation>已读取整个键空间。“查找我的锁”可找出名称特殊的锁。</translation>
+        <translation>扫描已完成。使用“查找我的锁”可搜索名称特殊的锁。</translation>
     </message>
     <message>
         <source>Some keys may be locks. Use the button next to the filter to show them.</source>
-        <translation>有些键可能是锁：筛选栏旁的开关可显示它们。</translation>
+        <translation>部分键可能是锁。使用筛选框旁的按钮可显示这些键。</translation>
     </message>
     <message>
         <source>This database has no locks, but %1.</source>
-        <translation>此处什么也没有，只有 %1。</translation>
+        <translation>此数据库中没有锁，但%1。</translation>
     </message>
     <message>
         <source>To try Lockscope with demo locks, open the sandbox from Connect (Ctrl+O).</source>
-        <translation>想看看效果，可打开沙箱：“连接”（Ctrl+O）中有相应按钮。</translation>
+        <translation>要使用演示锁试用 Lockscope，请从“连接”（Ctrl+O）中打开沙箱。</translation>
     </message>
     <message>
         <source>Unknown</source>
@@ -9393,15 +9393,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>No locks were held at that time</source>
-        <translation>那一刻没有锁</translation>
+        <translation>当时没有被持有的锁</translation>
     </message>
     <message>
         <source>This sandbox is available only in this window. Use Acquire (Ctrl+N) to create a lock.</source>
-        <translation>沙箱只属于此窗口：可用“获取”（Ctrl+N）自己取得一个锁。</translation>
+        <translation>此沙箱仅在此窗口中可用。使用“获取”（Ctrl+N）可创建锁。</translation>
     </message>
     <message>
         <source>Lockscope is polling, so it can miss locks that are held briefly between scans.</source>
-        <translation>听不到变化，因此两次扫描之间可能错过短暂的持有。</translation>
+        <translation>Lockscope 正在轮询，可能错过两次扫描之间短暂持有的锁。</translation>
     </message>
     <message>
         <source>No matches yet; %1% of the keys have not been scanned</source>
@@ -9527,11 +9527,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the server refused the command</source>
-        <translation>服务器拒绝执行</translation>
+        <translation>服务器拒绝了该命令</translation>
     </message>
     <message>
         <source>writes to production are not enabled</source>
-        <translation>生产环境的写入未解锁</translation>
+        <translation>未启用对生产环境的写入</translation>
     </message>
     <message>
         <source>the server does not accept writes</source>
@@ -9539,11 +9539,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>no such key</source>
-        <translation>没有这个键</translation>
+        <translation>键不存在</translation>
     </message>
     <message>
         <source>the lock is already held</source>
-        <translation>锁已被占用</translation>
+        <translation>该锁已被持有</translation>
     </message>
     <message>
         <source>the lease has expired</source>
@@ -9555,23 +9555,23 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>check the input</source>
-        <translation>检查输入的内容</translation>
+        <translation>请检查输入</translation>
     </message>
     <message>
         <source>enter a username and password</source>
-        <translation>提供用户和密码</translation>
+        <translation>请输入用户名和密码</translation>
     </message>
     <message>
         <source>nothing was sent; enable writes first (Ctrl+Shift+W)</source>
-        <translation>没有发送任何命令；请先开放写入 (Ctrl+Shift+W)</translation>
+        <translation>未发送任何命令；请先启用写入（Ctrl+Shift+W）</translation>
     </message>
     <message>
         <source>wait for the lock, or contact the holder</source>
-        <translation>等待它，或请求持有者</translation>
+        <translation>请等待锁释放，或联系持有者</translation>
     </message>
     <message>
         <source>check that the server is running, listens on this address, and is not blocked by a firewall</source>
-        <translation>请检查服务器是否在运行、是否监听此地址，以及中间是否有防火墙</translation>
+        <translation>请检查服务器是否正在运行、是否监听此地址，以及是否被防火墙拦截</translation>
     </message>
     <message>
         <source>provide the username and password in the URI, in $REDISCLI_AUTH or with --password-file</source>
@@ -9579,7 +9579,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>ask an administrator for the missing ACL permission; docs/access-rights.md lists the permissions for observers and operators</source>
-        <translation>请申请缺少的 ACL 规则；docs/access-rights.md 列出了观察者和操作员所需的权限</translation>
+        <translation>请向管理员申请缺少的 ACL 权限；docs/access-rights.md 列出了观察者和操作员所需的权限</translation>
     </message>
     <message>
         <source>nothing was changed; try again when the connection is restored</source>
@@ -9595,27 +9595,27 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>wait until the server has loaded its data or reconnected to its master</source>
-        <translation>请等待服务器载入数据或找到其主节点</translation>
+        <translation>请等待服务器加载完数据或重新连接到主节点</translation>
     </message>
     <message>
         <source>check the current holder before you continue</source>
-        <translation>操作之前请先查看它现在由谁持有</translation>
+        <translation>请先检查当前持有者再继续</translation>
     </message>
     <message>
         <source>use --wait, or contact the holder</source>
-        <translation>请用 --wait 等待，或询问持有者</translation>
+        <translation>请使用 --wait，或联系持有者</translation>
     </message>
     <message>
         <source>another client may now hold the lock; use a longer TTL, or renew earlier</source>
-        <translation>锁可能已被他人持有；请选择更长的 TTL 或更早续期</translation>
+        <translation>该锁现在可能由其他客户端持有；请使用更长的 TTL，或提前续期</translation>
     </message>
     <message>
         <source>run the command again if needed</source>
-        <translation>如果仍然需要，请重新开始</translation>
+        <translation>如有需要，请重新运行该命令</translation>
     </message>
     <message>
         <source>check the file&apos;s name, permissions and contents</source>
-        <translation>请检查其名称、权限和内容</translation>
+        <translation>请检查文件的名称、权限和内容</translation>
     </message>
     <message>
         <source>please report this error and include the log</source>
@@ -9627,23 +9627,23 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>this version does not support the operation</source>
-        <translation>此版本无法做到</translation>
+        <translation>此版本不支持该操作</translation>
     </message>
     <message>
         <source>check the host name in the URI and your DNS settings</source>
-        <translation>请检查 URI 中的主机名和域名解析</translation>
+        <translation>请检查 URI 中的主机名和您的 DNS 设置</translation>
     </message>
     <message>
         <source>locks can still be released, but acquiring a lock requires free memory</source>
-        <translation>仍可释放锁；获取锁需要空闲内存</translation>
+        <translation>仍可释放锁，但获取锁需要空闲内存</translation>
     </message>
     <message>
         <source>this operation requires a different server, file, program or setting</source>
-        <translation>需要另换服务器、文件、程序或设置</translation>
+        <translation>此操作需要其他服务器、文件、程序或设置</translation>
     </message>
     <message>
         <source>nothing was sent because writes are disabled; use --arm, or click Enable writes in the window</source>
-        <translation>没有发送任何内容；请先启用写入：--arm，或窗口中的“启用写入”</translation>
+        <translation>写入已禁用，因此未发送任何命令；请使用 --arm，或在窗口中点击“启用写入”</translation>
     </message>
     <message>
         <source>canceled</source>
@@ -9655,11 +9655,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>nothing was sent; to allow writes, turn off Read-only and reconnect</source>
-        <translation>没有发送任何命令；取消勾选“只读”后重新连接即可写入</translation>
+        <translation>未发送任何命令；要允许写入，请关闭“只读”并重新连接</translation>
     </message>
     <message>
         <source>check the certificate, the cacert option and the host name. If the port does not use TLS, use redis:// instead of rediss://</source>
-        <translation>请检查证书、cacert= 和主机名；未加密的端口应使用 redis:// 而不是 rediss://</translation>
+        <translation>请检查证书、cacert 选项和主机名。如果该端口不使用 TLS，请使用 redis:// 代替 rediss://</translation>
     </message>
     <message>
         <source>check that you can connect to the host with ssh without being prompted (check the SSH agent, your key and known_hosts)</source>
@@ -9695,30 +9695,30 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a function is blocking the server; if the function has not written any data, you can stop it with FUNCTION KILL</source>
-        <translation>有函数正在阻塞服务器；若其尚未写入数据，可用 FUNCTION KILL 停止</translation>
+        <translation>某个函数正在阻塞服务器；如果该函数尚未写入数据，可以使用 FUNCTION KILL 将其停止</translation>
     </message>
     <message>
         <source>the command was not retried, but it may have run; check the lock before you continue</source>
-        <translation>命令可能已经执行；决定之前请先查看该锁，命令没有重发</translation>
+        <translation>命令未重试，但可能已经执行；请先检查锁再继续</translation>
     </message>
 </context>
 <context>
     <name>lockscope::FamiliesDialog</name>
     <message>
         <source>&amp;Save</source>
-        <translation>保存（&amp;S）</translation>
+        <translation>保存(&amp;S)</translation>
     </message>
     <message>
         <source>&amp;Revert</source>
-        <translation>还原（&amp;R）</translation>
+        <translation>还原(&amp;R)</translation>
     </message>
     <message>
         <source>&amp;Close</source>
-        <translation>关闭（&amp;C）</translation>
+        <translation>关闭(&amp;C)</translation>
     </message>
     <message>
         <source>&amp;Your declarations</source>
-        <translation>您的声明（&amp;Y）</translation>
+        <translation>您的声明(&amp;Y)</translation>
     </message>
     <message>
         <source>Libraries</source>
@@ -9758,11 +9758,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>&amp;All libraries</source>
-        <translation>所有锁库（&amp;A）</translation>
+        <translation>所有锁库(&amp;A)</translation>
     </message>
     <message>
         <source>Search by library, family name or key</source>
-        <translation>查找库、锁库或键</translation>
+        <translation>按库、锁库名称或键搜索</translation>
     </message>
     <message>
         <source>All libraries</source>
@@ -9778,33 +9778,33 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Effect on the holder</source>
-        <translation>之后的持有者</translation>
+        <translation>对持有者的影响</translation>
     </message>
     <message>
         <source>This file is not valid UTF-8 and cannot be edited here.</source>
-        <translation>此文件不是 UTF-8 文本：无法在此编辑。</translation>
+        <translation>此文件不是有效的 UTF-8 文本，无法在此编辑。</translation>
     </message>
     <message numerus="yes">
         <source>Saved. %Ln of your families are active.</source>
         <translation>
-            <numerusform>已保存；您的 %Ln 个锁库已投入使用。</numerusform>
+            <numerusform>已保存。您的 %Ln 个锁库已生效。</numerusform>
         </translation>
     </message>
     <message>
         <source>The file was changed by another program.</source>
-        <translation>文件已被他人更改。</translation>
+        <translation>文件已被其他程序更改。</translation>
     </message>
     <message>
         <source>Fix the errors first: a file with errors cannot be loaded</source>
-        <translation>请先改正错误：有错误的文件不会被使用</translation>
+        <translation>请先修复错误：有错误的文件无法加载</translation>
     </message>
     <message>
         <source>Save and apply the file (%1)</source>
-        <translation>写入文件并投入使用（%1）</translation>
+        <translation>保存并应用文件（%1）</translation>
     </message>
     <message>
         <source>You have unsaved changes.</source>
-        <translation>您的更改尚未保存。</translation>
+        <translation>有未保存的更改。</translation>
     </message>
     <message>
         <source>Family</source>
@@ -9812,7 +9812,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Click Save to overwrite those changes, or Revert to load them.</source>
-        <translation>“保存”会以此处内容替换文件；“还原”会显示文件内容。</translation>
+        <translation>点击“保存”可覆盖这些更改，点击“还原”可加载这些更改。</translation>
     </message>
     <message>
         <source>Saving creates the file. The example rules have no effect until you uncomment them.</source>
@@ -9833,15 +9833,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Your families file is active, but has warnings.</source>
-        <translation>您的锁库文件已生效；它表达的是您的意思吗？</translation>
+        <translation>您的锁库文件已生效，但存在警告。</translation>
     </message>
     <message>
         <source>Your families file has errors. The previous declarations remain active.</source>
-        <translation>您的锁库文件有错误；之前声明的内容继续使用。</translation>
+        <translation>您的锁库文件有错误。之前的声明仍然有效。</translation>
     </message>
     <message>
         <source>Your families file has errors and was not loaded.</source>
-        <translation>您的锁库文件有错误，未被使用。</translation>
+        <translation>您的锁库文件有错误，未能加载。</translation>
     </message>
 </context>
 <context>
@@ -9908,15 +9908,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the key has a different type</source>
-        <translation>键是另一种类型</translation>
+        <translation>键的类型不符</translation>
     </message>
     <message>
         <source>the token does not match the declared format</source>
-        <translation>令牌与所声明的形式不符</translation>
+        <translation>令牌与声明的格式不符</translation>
     </message>
     <message>
         <source>unknown family &apos;%1&apos;</source>
-        <translation>没有锁库“%1”</translation>
+        <translation>未知的锁库“%1”</translation>
     </message>
     <message>
         <source>the family &apos;%1&apos; is already declared on line %2</source>
@@ -9924,31 +9924,31 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>expected KEY = VALUE, [SECTION] or a # comment</source>
-        <translation>一行应为 KEY = VALUE、[SECTION] 或 # 注释</translation>
+        <translation>应为 KEY = VALUE、[SECTION] 或 # 注释</translation>
     </message>
     <message>
         <source>the line contains %1: save the file as UTF-8, or write the byte as \xHH if it is part of the name</source>
-        <translation>存在 %1：请将文件保存为 UTF-8；若它属于名称，请写作 \xHH</translation>
+        <translation>该行包含%1：请将文件保存为 UTF-8；如果该字节是名称的一部分，请写作 \xHH</translation>
     </message>
     <message>
         <source>&apos;%1&apos; is already set on line %2</source>
-        <translation>“%1”已在第 %2 行出现</translation>
+        <translation>“%1”已在第 %2 行设置</translation>
     </message>
     <message>
         <source>&apos;%1&apos; must be one of: %2</source>
-        <translation>“%1”只能是：%2</translation>
+        <translation>“%1”必须是以下值之一：%2</translation>
     </message>
     <message>
         <source>the value must be valid UTF-8 of at most 500 bytes</source>
-        <translation>这必须是最多 500 字节的 UTF-8</translation>
+        <translation>值必须是不超过 500 字节的有效 UTF-8 文本</translation>
     </message>
     <message>
         <source>invalid regular expression: %1, at character %2</source>
-        <translation>正则表达式：%1，位于第 %2 个字符</translation>
+        <translation>无效的正则表达式：%1，位于第 %2 个字符</translation>
     </message>
     <message>
         <source>&apos;confidence&apos; must be a number from 0.5 to 1</source>
-        <translation>“confidence”是 0.5 到 1 之间的数</translation>
+        <translation>“confidence”必须是 0.5 到 1 之间的数字</translation>
     </message>
     <message>
         <source>&apos;%1&apos; can be used only with %2</source>
@@ -9956,15 +9956,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the pattern ends with a \</source>
-        <translation>末尾有一个 \</translation>
+        <translation>模式以 \ 结尾</translation>
     </message>
     <message>
         <source>\x must be followed by two hexadecimal digits</source>
-        <translation>\x 需要两位十六进制数字</translation>
+        <translation>\x 之后必须是两位十六进制数字</translation>
     </message>
     <message>
         <source>&lt;key&gt; is reserved for the whole key: choose another name</source>
-        <translation>&lt;key&gt; 是整个键：请另选名称</translation>
+        <translation>&lt;key&gt; 是表示整个键的保留名称：请选择其他名称</translation>
     </message>
     <message>
         <source>the placeholder &lt;%1&gt; appears twice</source>
@@ -9972,11 +9972,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>&apos;[&apos; has no closing &apos;]&apos;; write \[ for a literal bracket</source>
-        <translation>“[”没有对应的“]”；要写此符号本身请用 \[</translation>
+        <translation>“[”缺少对应的“]”；要表示方括号本身，请写作 \[</translation>
     </message>
     <message>
         <source>the line contains an invisible character: %1. Remove the character or, if it is part of the name, write its bytes as \xHH</source>
-        <translation>存在看不见的内容：%1。请去掉它；若它属于名称，请将其字节写作 \xHH</translation>
+        <translation>该行包含不可见字符：%1。请删除该字符；如果它是名称的一部分，请将其字节写作 \xHH</translation>
     </message>
     <message>
         <source>a section header must be [family NAME] or [owner NAME], where NAME has up to 40 letters, digits, hyphens, underscores or periods</source>
@@ -10004,7 +10004,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the placeholder &lt;%1&gt; is missing from some of this family&apos;s key patterns; use &lt;key&gt;, which is always available</source>
-        <translation>占位符 &lt;%1&gt; 并非出现在此锁库的每个键模式中；&lt;key&gt; 总是可用</translation>
+        <translation>此锁库的部分键模式中缺少占位符 &lt;%1&gt;；请使用始终可用的 &lt;key&gt;</translation>
     </message>
     <message>
         <source>no holder was found at the location in the key that the family specifies</source>
@@ -10012,19 +10012,19 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>&apos;length&apos; must be a byte count from 0 to 1024, or a range such as 16-32</source>
-        <translation>“length”是字节数，0 到 1024，或用 - 连接的两个数</translation>
+        <translation>“length”必须是 0 到 1024 之间的字节数，或 16-32 这样的范围</translation>
     </message>
     <message>
         <source>&apos;wake-ttl&apos; must be between 1 and 86400000 milliseconds</source>
-        <translation>“wake-ttl”是毫秒数，1 到 86400000</translation>
+        <translation>“wake-ttl”必须在 1 到 86400000 毫秒之间</translation>
     </message>
     <message>
         <source>owner pattern in %1, line %2</source>
-        <translation>%1 第 %2 行的所有者模式</translation>
+        <translation>%1 第 %2 行的持有者模式</translation>
     </message>
     <message>
         <source>this name must refer to a key other than the lock&apos;s own key</source>
-        <translation>此名称指向锁自身的键，但必须指向其他键</translation>
+        <translation>此名称必须指向锁自身的键以外的键</translation>
     </message>
     <message>
         <source>&apos;&lt;&apos; starts a placeholder such as &lt;name&gt;. Placeholder names can contain only letters, digits, hyphens and underscores; write \&lt; for a literal &apos;&lt;&apos;</source>
@@ -10032,7 +10032,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a pattern must be 1 to 1024 characters long</source>
-        <translation>模式有 1 到 1024 个字符</translation>
+        <translation>模式的长度必须为 1 到 1024 个字符</translation>
     </message>
 </context>
 <context>
@@ -10095,39 +10095,39 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1 is a better match</source>
-        <translation>%1 更为确定</translation>
+        <translation>%1 匹配度更高</translation>
     </message>
     <message>
         <source>Search a&amp;gain</source>
-        <translation>再次查看（&amp;L）</translation>
+        <translation>重新搜索(&amp;L)</translation>
     </message>
     <message>
         <source>Searching for matches</source>
-        <translation>正在查找匹配的键</translation>
+        <translation>正在搜索匹配项</translation>
     </message>
     <message>
         <source>Fix the errors to see matches.</source>
-        <translation>改正错误后会显示匹配的键。</translation>
+        <translation>修复错误后即可查看匹配项。</translation>
     </message>
     <message>
         <source>No families are declared yet. To try the example, remove the # at the start of its lines.</source>
-        <translation>尚未声明任何锁库。试试示例：去掉各行开头的 #。</translation>
+        <translation>尚未声明任何锁库。要试用示例，请删除示例各行开头的 #。</translation>
     </message>
     <message>
         <source>Sampling keys…</source>
-        <translation>正在查看部分键…</translation>
+        <translation>正在对键抽样…</translation>
     </message>
     <message>
         <source>This search was replaced by a newer one.</source>
-        <translation>另一次查看结束了这一次。</translation>
+        <translation>此搜索已被新的搜索取代。</translation>
     </message>
     <message>
         <source>Sample only: %1, %2</source>
-        <translation>只是抽样：%1，%2</translation>
+        <translation>仅为抽样：%1，%2</translation>
     </message>
     <message>
         <source>No key matches these families: %1</source>
-        <translation>没有键的名称属于这些锁库：%1</translation>
+        <translation>没有键匹配这些锁库：%1</translation>
     </message>
     <message>
         <source>Family</source>
@@ -10154,11 +10154,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Available during a run</source>
-        <translation>仅在运行进行时</translation>
+        <translation>运行期间可用</translation>
     </message>
     <message>
         <source>This fault disrupts the server and is available only in a sandbox</source>
-        <translation>会触及服务器：仅限沙箱</translation>
+        <translation>此故障会干扰服务器，只能在沙箱中使用</translation>
     </message>
     <message>
         <source>Select “Allow manual network faults” before you start the run</source>
@@ -10201,15 +10201,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Start time</source>
-        <translation>开始于</translation>
+        <translation>开始时间</translation>
     </message>
     <message>
         <source>Fault duration</source>
-        <translation>持续</translation>
+        <translation>故障持续时间</translation>
     </message>
     <message>
         <source>default</source>
-        <translation>按惯例</translation>
+        <translation>默认</translation>
     </message>
     <message>
         <source>Repeat interval</source>
@@ -10217,11 +10217,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>No faults are scheduled.</source>
-        <translation>无：运行不受干扰。</translation>
+        <translation>未计划任何故障。</translation>
     </message>
     <message>
         <source>Scheduled faults</source>
-        <translation>本次运行的故障</translation>
+        <translation>计划的故障</translation>
     </message>
     <message>
         <source>Additional parameters</source>
@@ -10229,11 +10229,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Add this fault to the list (Enter)</source>
-        <translation>把此故障加入列表（Enter）</translation>
+        <translation>将此故障添加到列表（Enter）</translation>
     </message>
     <message>
         <source>Remove the selected fault (Del)</source>
-        <translation>把选中的故障移出列表（Del）</translation>
+        <translation>移除所选故障（Del）</translation>
     </message>
     <message>
         <source>no additional parameters</source>
@@ -10241,7 +10241,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>This fault disrupts the server and is available only in a sandbox</source>
-        <translation>会触及服务器：仅限沙箱</translation>
+        <translation>此故障会干扰服务器，只能在沙箱中使用</translation>
     </message>
 </context>
 <context>
@@ -10301,11 +10301,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Locks that may be stuck: no TTL, a disconnected holder, or missed renewals. Click to show only these.</source>
-        <translation>有疑点的锁：无 TTL、持有者已不在、续期缺失。按下则只显示它们。</translation>
+        <translation>可能卡住的锁：没有 TTL、持有者已断开或错过续期。点击可仅显示这些锁。</translation>
     </message>
     <message>
         <source>How the filter was interpreted</source>
-        <translation>过滤条件的理解方式</translation>
+        <translation>筛选条件的解析方式</translation>
     </message>
     <message numerus="yes">
         <source>%Ln possibly stuck</source>
@@ -10323,7 +10323,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Saved views: named combinations of filter, sort order and columns (Ctrl+Shift+V)</source>
-        <translation>已保存的视图：以名称保存的筛选、排序和列 (Ctrl+Shift+V)</translation>
+        <translation>已保存的视图：筛选条件、排序和列的命名组合（Ctrl+Shift+V）</translation>
     </message>
     <message>
         <source>Invalid filter: %1</source>
@@ -10331,30 +10331,30 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Keys that might be locks. Click to show them in the table, and hover over a key to see the evidence.</source>
-        <translation>可能是锁的键：有支持的理由，也有反对的理由。按下可在表中查看；将指针停在某个键上可阅读原因。</translation>
+        <translation>可能是锁的键。点击可在表格中显示，将鼠标悬停在键上可查看依据。</translation>
     </message>
     <message>
         <source>&lt;p&gt;All terms must match. Plain words are matched against the key, token and holder; patterns with &lt;b&gt;*&lt;/b&gt; or &lt;b&gt;?&lt;/b&gt; must match the whole key.&lt;/p&gt;&lt;p&gt;state:held, no_ttl, due, stale, quorum, minority · family:plain · mode:read · type:hash · key:orders · holder:worker-7 · holder:=worker-7 (exact match) · ttl&amp;lt;5s · ttl&amp;gt;1m · held&amp;gt;1m · renewals&amp;gt;10 · waiters&amp;gt;0 · missed&amp;gt;0 · stuck: (all possibly stuck locks) · stuck:no_ttl&lt;/p&gt;</source>
-        <translation>&lt;p&gt;所有词都必须满足。普通词在键、令牌和所有者中查找；&lt;b&gt;*&lt;/b&gt; 和 &lt;b&gt;?&lt;/b&gt; 匹配整个键。&lt;/p&gt;&lt;p&gt;state:held, no_ttl, due, stale, quorum, minority · family:plain · mode:read · type:hash · key:orders · holder:worker-7 · holder:=worker-7（完整匹配） · ttl&amp;lt;5s · ttl&amp;gt;1m · held&amp;gt;1m · renewals&amp;gt;10 · waiters&amp;gt;0 · missed&amp;gt;0 · stuck:（可能卡住的） · stuck:no_ttl&lt;/p&gt;</translation>
+        <translation>&lt;p&gt;必须匹配所有条件。普通文字与键、令牌和持有者匹配；含 &lt;b&gt;*&lt;/b&gt; 或 &lt;b&gt;?&lt;/b&gt; 的模式必须匹配整个键。&lt;/p&gt;&lt;p&gt;state:held, no_ttl, due, stale, quorum, minority · family:plain · mode:read · type:hash · key:orders · holder:worker-7 · holder:=worker-7（精确匹配） · ttl&amp;lt;5s · ttl&amp;gt;1m · held&amp;gt;1m · renewals&amp;gt;10 · waiters&amp;gt;0 · missed&amp;gt;0 · stuck:（所有可能卡住的锁） · stuck:no_ttl&lt;/p&gt;</translation>
     </message>
 </context>
 <context>
     <name>lockscope::FilterRemarks</name>
     <message>
         <source>%1 means seconds. For minutes, use %1m.</source>
-        <translation>%1 以秒计；分钟写作 %1m。</translation>
+        <translation>%1 表示秒。要表示分钟，请使用 %1m。</translation>
     </message>
     <message>
         <source>&apos;%1:&apos; is not a filter field. Did you mean &apos;%2:&apos;? To search for this text, enclose it in double quotes.</source>
-        <translation>%1: 不是字段。是否要输入 %2:？如需搜索该文本，请用双引号将其括起来。</translation>
+        <translation>“%1:”不是筛选字段。您是否想输入“%2:”？要搜索该文本，请用双引号将其括起来。</translation>
     </message>
     <message>
         <source>&apos;%1&apos; is treated as text to search for in keys and holders. To filter by state, use state:%1</source>
-        <translation>“%1”被视为要在键和持有者中搜索的文本。要按状态过滤，请使用 state:%1</translation>
+        <translation>“%1”被视为要在键和持有者中搜索的文本。要按状态筛选，请使用 state:%1</translation>
     </message>
     <message>
         <source>&apos;%1&apos; is treated as text to search for in keys and holders. To show possibly stuck locks, add a colon, as in stuck:</source>
-        <translation>“%1”被视为要在键和持有者中搜索的文本。要显示可能卡住的锁，请使用过滤器 stuck:</translation>
+        <translation>“%1”会被当作要在键和持有者中搜索的文本。要显示可能卡住的锁，请加上冒号，即 stuck:</translation>
     </message>
 </context>
 <context>
@@ -10389,11 +10389,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>unknown family; run &apos;lockscope-cli families&apos; to list the valid names</source>
-        <translation>未知的锁库；lockscope-cli families 可列出名称</translation>
+        <translation>未知的锁库；运行 &apos;lockscope-cli families&apos; 可列出有效名称</translation>
     </message>
     <message>
         <source>expected %1:NAME</source>
-        <translation>请写成 %1:NAME</translation>
+        <translation>应为 %1:NAME</translation>
     </message>
     <message>
         <source>unknown field; you can compare ttl, held, renewals, waiters, missed or db. To search for text, enclose it in double quotes</source>
@@ -10416,11 +10416,11 @@ are recorded here before anything is sent to a server.</source>
     <name>lockscope::FindLocksDialog</name>
     <message>
         <source>&amp;Watch these</source>
-        <translation>监视这些（&amp;W）</translation>
+        <translation>监视这些(&amp;W)</translation>
     </message>
     <message>
         <source>&amp;Close</source>
-        <translation>关闭（&amp;C）</translation>
+        <translation>关闭(&amp;C)</translation>
     </message>
     <message>
         <source>Find my locks</source>
@@ -10474,11 +10474,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Search a&amp;gain</source>
-        <translation>再次查看（&amp;L）</translation>
+        <translation>重新搜索(&amp;L)</translation>
     </message>
     <message>
         <source>Samples the keyspace and suggests key patterns that look like locks. Nothing is changed on the server.</source>
-        <translation>读取一部分键作为样本，提出其键看起来像锁的模式。不会更改服务器上的任何内容。</translation>
+        <translation>对键空间抽样，并推荐看起来像锁的键模式。不会更改服务器上的任何内容。</translation>
     </message>
     <message>
         <source>Searching for locks</source>
@@ -10490,11 +10490,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Sampling keys…</source>
-        <translation>正在查看部分键…</translation>
+        <translation>正在对键抽样…</translation>
     </message>
     <message>
         <source>No lock patterns were found.</source>
-        <translation>没有发现像锁的键名。</translation>
+        <translation>未找到锁的键模式。</translation>
     </message>
     <message>
         <source>Search again while locks are held, or connect to another database on this server.</source>
@@ -10502,7 +10502,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Sample only: %1</source>
-        <translation>仅为样本：%1</translation>
+        <translation>仅为抽样：%1</translation>
     </message>
 </context>
 <context>
@@ -10521,19 +10521,19 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>How to fix it</source>
-        <translation>如何修正</translation>
+        <translation>修复方法</translation>
     </message>
     <message>
         <source>Learn more</source>
-        <translation>进一步阅读</translation>
+        <translation>了解更多</translation>
     </message>
     <message>
         <source>Commands to fix it</source>
-        <translation>修正所用的命令</translation>
+        <translation>修复命令</translation>
     </message>
     <message>
         <source>Copy the commands for use in redis-cli</source>
-        <translation>复制命令，以便粘贴到 redis-cli</translation>
+        <translation>复制命令以在 redis-cli 中使用</translation>
     </message>
     <message>
         <source>Details</source>
@@ -10548,19 +10548,19 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>History is read-only. Press Esc to return to the live view.</source>
-        <translation>显示的是过去，无法更改：按 Esc 回到现在</translation>
+        <translation>历史为只读。按 Esc 返回实时视图。</translation>
     </message>
     <message>
         <source>Production is read-only. Enable writes first.</source>
-        <translation>生产环境：请先启用写入</translation>
+        <translation>生产环境为只读。请先启用写入。</translation>
     </message>
     <message>
         <source>This connection is read-only</source>
-        <translation>此连接为只读：不发送任何写入命令</translation>
+        <translation>此连接为只读</translation>
     </message>
     <message>
         <source>Not connected to the server</source>
-        <translation>目前没有与服务器的连接</translation>
+        <translation>未连接到服务器</translation>
     </message>
     <message>
         <source>Force-release is disabled in presentation mode because the holder is hidden. Press F8 to leave presentation mode.</source>
@@ -10571,11 +10571,11 @@ are recorded here before anything is sent to a server.</source>
     <name>lockscope::ForceReleaseDialog</name>
     <message>
         <source>&amp;Force-release</source>
-        <translation>强制释放（&amp;F）</translation>
+        <translation>强制释放(&amp;F)</translation>
     </message>
     <message>
         <source>&amp;Cancel</source>
-        <translation>取消（&amp;C）</translation>
+        <translation>取消(&amp;C)</translation>
     </message>
     <message>
         <source>Force-release a lock</source>
@@ -10595,11 +10595,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>&amp;Reason (required):</source>
-        <translation>原因（必填）（&amp;R）：</translation>
+        <translation>原因（必填）(&amp;R)：</translation>
     </message>
     <message>
         <source>Show the e&amp;xact command</source>
-        <translation>显示确切的命令（&amp;X）</translation>
+        <translation>显示确切的命令(&amp;X)</translation>
     </message>
     <message>
         <source>Exact command</source>
@@ -10619,7 +10619,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>&amp;Close</source>
-        <translation>关闭（&amp;C）</translation>
+        <translation>关闭(&amp;C)</translation>
     </message>
     <message>
         <source>Releasing…</source>
@@ -10639,7 +10639,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Handing back: %1</source>
-        <translation>归还：%1</translation>
+        <translation>正在交还：%1</translation>
     </message>
     <message>
         <source>the last four characters of the fingerprint %1</source>
@@ -10684,7 +10684,7 @@ are recorded here before anything is sent to a server.</source>
     <message numerus="yes">
         <source>&amp;Force-release %1 locks</source>
         <translation>
-            <numerusform>强制释放 %1 个锁（&amp;F）</numerusform>
+            <numerusform>强制释放 %1 个锁(&amp;F)</numerusform>
         </translation>
     </message>
     <message>
@@ -10697,15 +10697,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Release &amp;even if the holder changes</source>
-        <translation>即使届时由别人持有也释放（&amp;E）</translation>
+        <translation>即使持有者变更也释放(&amp;E)</translation>
     </message>
     <message>
         <source>The lock has changed since you selected it. Nothing was sent.</source>
-        <translation>自您查看以来它已改变。未发送任何内容。</translation>
+        <translation>锁在您选择之后发生了变化。未发送任何命令。</translation>
     </message>
     <message>
         <source>Review the change and confirm again.</source>
-        <translation>请查看差异，然后再次确认。</translation>
+        <translation>请查看变化，然后再次确认。</translation>
     </message>
     <message>
         <source>Waiting for the server&apos;s reply</source>
@@ -10717,15 +10717,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The lock could not be read</source>
-        <translation>无法读取</translation>
+        <translation>无法读取锁</translation>
     </message>
     <message>
         <source>Confirm the warning above first</source>
-        <translation>它需要单独确认，见上方</translation>
+        <translation>请先确认上方的警告</translation>
     </message>
     <message>
         <source>Type the four confirmation characters</source>
-        <translation>缺少那四个字符</translation>
+        <translation>请输入四个确认字符</translation>
     </message>
     <message>
         <source>&amp;Force-release %1 holders</source>
@@ -10733,7 +10733,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Checking for the next holder…</source>
-        <translation>正在观察谁接着取得…</translation>
+        <translation>正在检查下一个持有者…</translation>
     </message>
     <message>
         <source>Another client may still be using this lock.</source>
@@ -10745,15 +10745,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The holder is not notified and keeps running as if it still held the lock.</source>
-        <translation>其持有者不会得到通知，会像仍持有此锁一样继续工作。</translation>
+        <translation>持有者不会收到通知，并会像仍持有该锁一样继续运行。</translation>
     </message>
     <message>
         <source>The holders are not notified and keep running as if they still held the locks.</source>
-        <translation>它们的持有者不会得知，并会像仍然持有一样继续。</translation>
+        <translation>持有者不会收到通知，并会像仍持有这些锁一样继续运行。</translation>
     </message>
     <message>
         <source>Copy the command for use in a shell</source>
-        <translation>原样复制，可直接在 shell 中运行</translation>
+        <translation>复制命令以在 shell 中使用</translation>
     </message>
     <message>
         <source>optional, for example INC-118</source>
@@ -10761,7 +10761,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Rate limit in locks per second</source>
-        <translation>每秒锁数</translation>
+        <translation>速率限制（每秒处理的锁数）</translation>
     </message>
     <message>
         <source>Rate li&amp;mit:</source>
@@ -10769,15 +10769,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Reads the lock again and asks for confirmation before sending anything</source>
-        <translation>重新查看该锁，并在发送任何命令前询问</translation>
+        <translation>重新读取锁，并在发送任何命令之前请求确认</translation>
     </message>
     <message>
         <source>for example: worker-3 crashed</source>
-        <translation>例如 worker-3 已崩溃</translation>
+        <translation>例如：worker-3 已崩溃</translation>
     </message>
     <message>
         <source>the last four characters of %1 (the combined fingerprint of these locks and their tokens)</source>
-        <translation>%1 的最后四个字符，即所有这些锁和令牌的指纹</translation>
+        <translation>%1（这些锁及其令牌的组合指纹）的最后四个字符</translation>
     </message>
     <message>
         <source>Server: %1</source>
@@ -10805,15 +10805,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The token is not checked. If another client acquires the lock just before the release, that client&apos;s lock is released instead.</source>
-        <translation>不校验令牌。如果其他客户端恰好在释放前获取了该锁，被释放的将是它的锁。</translation>
+        <translation>不检查令牌。如果其他客户端恰好在释放前获取了该锁，被释放的将是该客户端的锁。</translation>
     </message>
     <message>
         <source>The holder has changed. Release the new holder&apos;s lock instead, or cancel.</source>
-        <translation>现在由他人持有：请改为释放新的持有者，或取消</translation>
+        <translation>持有者已变更。请改为释放新持有者的锁，或取消操作。</translation>
     </message>
     <message>
         <source>Restores the previous token if you still hold the lock with your token</source>
-        <translation>若您的令牌仍在，则恢复旧令牌</translation>
+        <translation>如果您仍以自己的令牌持有该锁，则恢复先前的令牌</translation>
     </message>
     <message>
         <source>Batch %1 of %2: %3 of the %4 selected locks (%5 remaining).</source>
@@ -10851,11 +10851,11 @@ are recorded here before anything is sent to a server.</source>
     <name>lockscope::GrantPanel</name>
     <message>
         <source>Co&amp;py token</source>
-        <translation>复制令牌（&amp;P）</translation>
+        <translation>复制令牌(&amp;P)</translation>
     </message>
     <message>
         <source>&amp;Extend</source>
-        <translation>续期（&amp;E）</translation>
+        <translation>续期(&amp;E)</translation>
     </message>
     <message>
         <source>Token</source>
@@ -10879,7 +10879,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>&amp;Extend by %1</source>
-        <translation>续期 %1（&amp;E）</translation>
+        <translation>延长 %1(&amp;E)</translation>
     </message>
     <message>
         <source>Released</source>
@@ -10919,11 +10919,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>held by another client</source>
-        <translation>已被他人占用</translation>
+        <translation>由其他客户端持有</translation>
     </message>
     <message>
         <source>lost the lock</source>
-        <translation>已丢失</translation>
+        <translation>已丢失锁</translation>
     </message>
     <message>
         <source>no reply</source>
@@ -10939,11 +10939,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Renew automaticall&amp;y every %1</source>
-        <translation>自动续期，每 %1 一次(&amp;Y)</translation>
+        <translation>每 %1 自动续期(&amp;Y)</translation>
     </message>
     <message>
         <source>Released. Other clients can now acquire the lock.</source>
-        <translation>已释放；现在他人可以取得。</translation>
+        <translation>已释放。其他客户端现在可以获取该锁。</translation>
     </message>
     <message>
         <source>expired or released</source>
@@ -11014,7 +11014,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Group locks by holder, or by colon-separated key prefix</source>
-        <translation>同一持有者的全部锁，或键中每个冒号之前的部分</translation>
+        <translation>按持有者或以冒号分隔的键前缀对锁分组</translation>
     </message>
     <message>
         <source>Locks that expire within five seconds</source>
@@ -11026,7 +11026,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Click or press Enter to filter the table: %1</source>
-        <translation>单击或按回车筛选表格：%1</translation>
+        <translation>点击或按 Enter 筛选表格：%1</translation>
     </message>
 </context>
 <context>
@@ -11037,19 +11037,19 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Use a saved connection instead of --uri: NAME or GROUP/NAME.</source>
-        <translation>用已保存的连接代替 --uri：名称，或 分组/名称。</translation>
+        <translation>使用已保存的连接代替 --uri：NAME 或 GROUP/NAME。</translation>
     </message>
     <message>
         <source>Databases, such as 0,3-5 or all (default: from the URI).</source>
-        <translation>数据库，如 0,3-5，或 all；否则为 URI 中的数据库。</translation>
+        <translation>数据库，例如 0,3-5 或 all（默认：取自 URI）。</translation>
     </message>
     <message>
         <source>How much load a scan may put on the server: auto, gentle or full.</source>
-        <translation>列出时可给服务器多大负担：auto、gentle 或 full。</translation>
+        <translation>扫描可对服务器造成的负载：auto、gentle 或 full。</translation>
     </message>
     <message>
         <source>Command timeout in milliseconds.</source>
-        <translation>单条命令的截止时间，以毫秒为单位。</translation>
+        <translation>命令超时时间，单位为毫秒。</translation>
     </message>
     <message>
         <source>Read the Sentinels&apos; password from the first line of this file.</source>
@@ -11057,19 +11057,19 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Save the window as a PNG after the first complete scan, then exit.</source>
-        <translation>在第一轮完整扫描之后把窗口写成 PNG，然后退出。</translation>
+        <translation>在首次完整扫描后将窗口保存为 PNG，然后退出。</translation>
     </message>
     <message>
         <source>A server, in the same format as --uri.</source>
-        <translation>一个服务器，写法同 --uri。</translation>
+        <translation>服务器，格式与 --uri 相同。</translation>
     </message>
     <message>
         <source>A recording to open instead of a server.</source>
-        <translation>要打开的录制，而不是服务器。</translation>
+        <translation>要打开的录制（代替服务器）。</translation>
     </message>
     <message>
         <source>A link to a lock, as copied from the window.</source>
-        <translation>或指向某个锁的链接，由窗口复制得到。</translation>
+        <translation>从窗口中复制的锁链接。</translation>
     </message>
     <message>
         <source>--connection cannot be used with --uri or --sandbox</source>
@@ -11077,7 +11077,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>--%1 cannot be used with a link, which already specifies a server</source>
-        <translation>链接不能与 --%1 同用：它已指明服务器</translation>
+        <translation>--%1 不能与链接同时使用，因为链接已指定了服务器</translation>
     </message>
     <message>
         <source>--sandbox and --uri cannot be used together</source>
@@ -11089,19 +11089,19 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>--enable-notifications requires --listen auto or notifications</source>
-        <translation>--enable-notifications 只能与 --listen auto 或 notifications 一起使用</translation>
+        <translation>--enable-notifications 需要 --listen auto 或 notifications</translation>
     </message>
     <message>
         <source>--budget must be from 1 to %1 keys per second</source>
-        <translation>--budget 是每秒的键数，1 到 %1</translation>
+        <translation>--budget 必须在每秒 1 到 %1 个键之间</translation>
     </message>
     <message>
         <source>--environment (or $LOCKSCOPE_ENVIRONMENT) must be production, staging or development</source>
-        <translation>--environment（或 $LOCKSCOPE_ENVIRONMENT）为 production、staging 或 development</translation>
+        <translation>--environment（或 $LOCKSCOPE_ENVIRONMENT）必须是 production、staging 或 development</translation>
     </message>
     <message>
         <source>--enable-notifications changes the server&apos;s configuration, which --read-only does not allow: remove one of the two options</source>
-        <translation>--enable-notifications 会更改服务器配置，而 --read-only 拒绝更改：请去掉其中一个</translation>
+        <translation>--enable-notifications 会更改服务器配置，而 --read-only 不允许更改：请去掉其中一个选项</translation>
     </message>
     <message>
         <source>--theme must be light, dark or system</source>
@@ -11109,7 +11109,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>--timeout must be at least 1 millisecond</source>
-        <translation>--timeout 是毫秒数，不小于 1</translation>
+        <translation>--timeout 不能小于 1 毫秒</translation>
     </message>
     <message>
         <source>--pace must be auto, gentle or full</source>
@@ -11121,7 +11121,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>File that declares your own lock families (default: $LOCKSCOPE_FAMILIES_FILE, or lockscope/families.conf if the variable is not set).</source>
-        <translation>您自己的锁库；未给出时用 $LOCKSCOPE_FAMILIES_FILE，再否则用 lockscope/families.conf。</translation>
+        <translation>声明自定义锁库的文件（默认：$LOCKSCOPE_FAMILIES_FILE；如果未设置该变量，则为 lockscope/families.conf）。</translation>
     </message>
     <message>
         <source>Server to watch (default: $LOCKSCOPE_URI, or redis://127.0.0.1:6379/0 if it is not set). For Redlock, specify once per master.</source>
@@ -11173,7 +11173,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>specify either a single recording or a server, but not both</source>
-        <translation>请指定一个记录文件或一台服务器，不能同时指定</translation>
+        <translation>请指定单个录制文件或一台服务器，不能同时指定两者</translation>
     </message>
     <message>
         <source>Inspect and safely release distributed locks in Redis.</source>
@@ -11196,27 +11196,27 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>C&amp;onnect</source>
-        <translation>连接到它(&amp;O)</translation>
+        <translation>连接(&amp;O)</translation>
     </message>
     <message>
         <source>%1 will be looked up when the server responds.</source>
-        <translation>服务器一响应，就会查找 %1。</translation>
+        <translation>服务器响应后将查找 %1。</translation>
     </message>
     <message>
         <source>%1 is not held.</source>
-        <translation>没有人持有 %1。</translation>
+        <translation>%1 未被持有。</translation>
     </message>
     <message>
         <source>The key does not exist on the server.</source>
-        <translation>服务器上没有这个键。</translation>
+        <translation>服务器上不存在该键。</translation>
     </message>
     <message>
         <source>This link connects to %1.</source>
-        <translation>一个链接想要连接到 %1。</translation>
+        <translation>此链接将连接到 %1。</translation>
     </message>
     <message>
         <source>The server is not one of your saved connections. Connect only if you trust the source of the link.</source>
-        <translation>它不是您保存的连接。只有知道链接来自谁时才应连接。</translation>
+        <translation>该服务器不在您已保存的连接中。请仅在信任链接来源时连接。</translation>
     </message>
 </context>
 <context>
@@ -11247,15 +11247,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Some locks could not be released.</source>
-        <translation>未能全部释放。</translation>
+        <translation>部分锁未能释放。</translation>
     </message>
     <message>
         <source>If you release the locks, other clients can acquire them immediately. If you keep the locks, renewal stops and they expire within %1.</source>
-        <translation>释放后，他人可立即获取。保留则不再续期：它们将在 %1 内结束。</translation>
+        <translation>如果释放这些锁，其他客户端可以立即获取。如果保留这些锁，续期将停止，锁会在 %1 内过期。</translation>
     </message>
     <message>
         <source>&amp;Keep until they expire</source>
-        <translation>保留到 TTL 过期(&amp;K)</translation>
+        <translation>保留至过期(&amp;K)</translation>
     </message>
     <message>
         <source>Try again, or keep the locks until they expire.</source>
@@ -11294,19 +11294,19 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Pause or resume the table</source>
-        <translation>暂停和继续（在表格中）</translation>
+        <translation>暂停或继续更新表格</translation>
     </message>
     <message>
         <source>Show details of the selected lock</source>
-        <translation>锁的详细信息（在表格中）</translation>
+        <translation>显示所选锁的详情</translation>
     </message>
     <message>
         <source>Open the lock&apos;s menu</source>
-        <translation>锁的菜单</translation>
+        <translation>打开锁的菜单</translation>
     </message>
     <message>
         <source>Clear the filter</source>
-        <translation>清除筛选（在筛选框中）</translation>
+        <translation>清除筛选条件</translation>
     </message>
     <message>
         <source>Free software under the GNU General Public License, version 3 or later, without any warranty.</source>
@@ -11325,7 +11325,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>written by a newer version of Lockscope</source>
-        <translation>由更新版本的 Lockscope 写入</translation>
+        <translation>由更高版本的 Lockscope 写入</translation>
     </message>
     <message>
         <source>entry %1 is missing</source>
@@ -11341,16 +11341,16 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>locked by %1</source>
-        <translation>%1 将其锁定</translation>
+        <translation>已被 %1 锁定</translation>
     </message>
     <message>
         <source>entry %1 and all later entries were removed</source>
-        <translation>条目 %1 及其后的内容被截断</translation>
+        <translation>条目 %1 及其后的所有条目已被删除</translation>
     </message>
     <message numerus="yes">
         <source>the rows after row %1 were removed; the log previously had %2 rows</source>
         <translation>
-            <numerusform>第 %1 行之后被截断；原有 %2 行</numerusform>
+            <numerusform>第 %1 行之后的行已被删除；日志原有 %2 行</numerusform>
         </translation>
     </message>
     <message>
@@ -11471,7 +11471,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Only the selected lock</source>
-        <translation>只看所选的锁</translation>
+        <translation>仅所选的锁</translation>
     </message>
     <message>
         <source>Reading…</source>
@@ -11493,7 +11493,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Key: text, or a pattern such as orders:*</source>
-        <translation>键：其中一部分，或 orders:*</translation>
+        <translation>键：文本或 orders:* 这样的模式</translation>
     </message>
     <message>
         <source>Entire recording</source>
@@ -11501,43 +11501,43 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Layout</source>
-        <translation>形式</translation>
+        <translation>布局</translation>
     </message>
     <message>
         <source>Individual holds</source>
-        <translation>逐次持有</translation>
+        <translation>单次持有</translation>
     </message>
     <message>
         <source>Totals by lock</source>
-        <translation>按锁合计</translation>
+        <translation>按锁汇总</translation>
     </message>
     <message>
         <source>Totals by prefix</source>
-        <translation>按前缀合计</translation>
+        <translation>按前缀汇总</translation>
     </message>
     <message>
         <source>Totals by holder</source>
-        <translation>按持有者合计</translation>
+        <translation>按持有者汇总</translation>
     </message>
     <message>
         <source>Replaces keys, holders and servers with consistent pseudonyms</source>
-        <translation>用其他名称代替键、持有者和服务器，相同者保持相同</translation>
+        <translation>将键、持有者和服务器替换为前后一致的化名</translation>
     </message>
     <message>
         <source>Connect to a server or open a recording to see its history.</source>
-        <translation>连接到服务器或打开录制：其历史会显示在这里。</translation>
+        <translation>连接到服务器或打开录制即可查看历史。</translation>
     </message>
     <message>
         <source>No matching holds were recorded. Try a longer period or a different filter.</source>
-        <translation>没有看到有人持有这样的锁。请选择更长的时间或其他过滤条件。</translation>
+        <translation>没有匹配的持有记录。请尝试更长的时间段或其他筛选条件。</translation>
     </message>
     <message>
         <source>No holds were recorded at that time.</source>
-        <translation>那段时间没有看到有人持有锁。</translation>
+        <translation>该时间没有持有记录。</translation>
     </message>
     <message>
         <source>Export part of the recording</source>
-        <translation>保存录制的这一部分</translation>
+        <translation>导出部分录制</translation>
     </message>
     <message>
         <source>Lockscope recordings (*.lockrec)</source>
@@ -11545,7 +11545,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Exported. You can open the file in Lockscope on any machine.</source>
-        <translation>这一部分已保存。Lockscope 可在任何地方打开它。</translation>
+        <translation>已导出。您可以在任何机器上用 Lockscope 打开该文件。</translation>
     </message>
     <message>
         <source>Time</source>
@@ -11569,11 +11569,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Nothing was recorded at that time. Lockscope records only while this window is open. For continuous recording, use lockscope-cli record.</source>
-        <translation>该时段没有记录。Lockscope 只在此窗口打开时记录。如需持续记录，请使用 lockscope-cli record。</translation>
+        <translation>该时间没有录制内容。Lockscope 只在此窗口打开时录制。如需持续录制，请使用 lockscope-cli record。</translation>
     </message>
     <message>
         <source>No matching holds were recorded, but the recording is incomplete (see below).</source>
-        <translation>没有记录到匹配的持有，但记录不完整。见下文。</translation>
+        <translation>没有匹配的持有记录，但录制不完整（见下文）。</translation>
     </message>
     <message>
         <source>Tokens are recorded as #fingerprints. To find a holder, paste its whole token above.</source>
@@ -11592,7 +11592,7 @@ are recorded here before anything is sent to a server.</source>
     <name>lockscope::HoldEnd</name>
     <message>
         <source>evicted</source>
-        <translation>已逐出</translation>
+        <translation>已淘汰</translation>
     </message>
     <message>
         <source>lost in a restart</source>
@@ -11689,11 +11689,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>You hold no locks. Use Acquire to take one.</source>
-        <translation>您未持有任何锁。可用“获取”来取得。</translation>
+        <translation>您未持有任何锁。可使用“获取”来获取锁。</translation>
     </message>
     <message>
         <source>Clear inac&amp;tive</source>
-        <translation>清除已结束的(&amp;D)</translation>
+        <translation>清除非活动项(&amp;D)</translation>
     </message>
 </context>
 <context>
@@ -11716,7 +11716,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Add the missing TTL</source>
-        <translation>补上缺失的 TTL</translation>
+        <translation>添加缺失的 TTL</translation>
     </message>
     <message>
         <source>Hand back</source>
@@ -11788,33 +11788,33 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1 %2 (%3), idle for %4</source>
-        <translation>%1 %2（%3），静默 %4</translation>
+        <translation>%1 %2（%3），已空闲 %4</translation>
     </message>
     <message>
         <source>Probably still connected: %1.</source>
-        <translation>现在很可能已连接：%1。</translation>
+        <translation>可能仍保持连接：%1。</translation>
     </message>
     <message numerus="yes">
         <source>None of the %1 open connections appears to belong to this holder. This does not prove that the holder is gone.</source>
         <translation>
-            <numerusform>%1 个打开的连接中没有一个像是此持有者的（仅为提示）。</numerusform>
+            <numerusform>%1 个打开的连接似乎都不属于此持有者。这并不能证明持有者已消失。</numerusform>
         </translation>
     </message>
     <message>
         <source>Unknown: the token does not identify a client.</source>
-        <translation>未知：其令牌没有指明程序。</translation>
+        <translation>未知：令牌无法标识客户端。</translation>
     </message>
     <message>
         <source>Unknown: this user lacks permission to list clients (+client|list).</source>
-        <translation>未知：该用户无权查看谁已连接（+client|list）。</translation>
+        <translation>未知：此用户没有列出客户端的权限（+client|list）。</translation>
     </message>
     <message>
         <source>Unknown: the client list was not read.</source>
-        <translation>未知：没有询问。</translation>
+        <translation>未知：未读取客户端列表。</translation>
     </message>
     <message>
         <source>Unknown: the lock library was not recognized, so waiters cannot be detected.</source>
-        <translation>未知：此处没有识别出锁库，因此无从得知他人如何等待。</translation>
+        <translation>未知：未识别出锁库，因此无法检测等待者。</translation>
     </message>
     <message>
         <source>Unknown: %1</source>
@@ -11822,11 +11822,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>No waiters detected.</source>
-        <translation>没有看到等待者。</translation>
+        <translation>未检测到等待者。</translation>
     </message>
     <message>
         <source>No protection: if the old holder is still running, two clients could write at once.</source>
-        <translation>如果原持有者仍在运行则没有保护：双方都可能写入。</translation>
+        <translation>没有保护：如果原持有者仍在运行，两个客户端可能同时写入。</translation>
     </message>
     <message>
         <source>Shorten the TTL</source>
@@ -11838,7 +11838,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1. Safer alternative: %2</source>
-        <translation>%1。更温和的做法：%2</translation>
+        <translation>%1。更安全的替代方案：%2</translation>
     </message>
     <message>
         <source>a value that is not a token</source>
@@ -11846,35 +11846,35 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1 (to be changed)</source>
-        <translation>%1（将执行）</translation>
+        <translation>%1（将被更改）</translation>
     </message>
     <message>
         <source>%1 (unreachable)</source>
-        <translation>%1（无法询问）</translation>
+        <translation>%1（无法访问）</translation>
     </message>
     <message>
         <source>The old holder reacquired the lock after %1, so it is still running.</source>
-        <translation>旧持有者在 %1 后又取得了它：它仍在运行。</translation>
+        <translation>原持有者在 %1 后重新获取了锁，说明其仍在运行。</translation>
     </message>
     <message>
         <source>No client acquired the lock within %1.</source>
-        <translation>%1 内无人取得。</translation>
+        <translation>%1 内没有客户端获取该锁。</translation>
     </message>
     <message>
         <source>The next holder is unknown because the lock could not be read.</source>
-        <translation>不知道谁接着取得：无法读取该锁。</translation>
+        <translation>无法读取锁，因此下一个持有者未知。</translation>
     </message>
     <message>
         <source>These keys belong to the same lock and hold the same token: %1. Releasing the lock removes all of them.</source>
-        <translation>同一令牌还持有以下键，它们同属一个锁：%1。释放会将它们全部释放。</translation>
+        <translation>以下键属于同一个锁且保存相同的令牌：%1。释放该锁会删除所有这些键。</translation>
     </message>
     <message>
         <source>This user lacks the required access rights: %1 (to grant them: ACL SETUSER %2 %3)</source>
-        <translation>此用户缺少权限：%1（授予方式：ACL SETUSER %2 %3）</translation>
+        <translation>此用户缺少所需的权限：%1（授予方法：ACL SETUSER %2 %3）</translation>
     </message>
     <message>
         <source>Acquired by %2 after %1</source>
-        <translation>%1 后的下一个持有者：%2</translation>
+        <translation>%1 后被 %2 获取</translation>
     </message>
     <message>
         <source>The fencing counter is at %1. Resources that check fencing tokens will reject the old holder.</source>
@@ -11882,7 +11882,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>These related keys are in other cluster slots and cannot be updated atomically with the lock: %1. They will be left unchanged, and their waiters will not be notified.</source>
-        <translation>以下相关键位于集群的其他槽，无法与锁一起原子更新：%1。它们将保持不变，其等待者也不会收到通知。</translation>
+        <translation>以下相关键位于集群的其他槽位，无法与锁一起原子更新：%1。它们将保持不变，其等待者也不会收到通知。</translation>
     </message>
     <message>
         <source>skipped: different holder</source>
@@ -11947,16 +11947,16 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The file contains passwords in plain text. Delete it when you are done.</source>
-        <translation>其中含有明文密码：完成后请删除该文件。</translation>
+        <translation>该文件包含明文密码。完成后请将其删除。</translation>
     </message>
     <message>
         <source>Store imported &amp;passwords in the system keychain (otherwise they are discarded)</source>
-        <translation>将它们的密码保存在桌面的密钥服务中(&amp;P)；否则丢弃</translation>
+        <translation>将导入的密码保存到系统密钥环（否则将丢弃）(&amp;P)</translation>
     </message>
     <message numerus="yes">
         <source>This file was exported from %1 and contains %Ln connections.</source>
         <translation>
-            <numerusform>%1 的导出文件，含 %Ln 个连接。</numerusform>
+            <numerusform>此文件导出自 %1，包含 %Ln 个连接。</numerusform>
         </translation>
     </message>
     <message>
@@ -11969,7 +11969,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Exported connections</source>
-        <translation>导出文件中的连接</translation>
+        <translation>导出的连接</translation>
     </message>
 </context>
 <context>
@@ -11988,7 +11988,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1, for %2</source>
-        <translation>%1，已 %2</translation>
+        <translation>%1，持续 %2</translation>
     </message>
     <message>
         <source>not known</source>
@@ -12032,7 +12032,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Ends by itself:</source>
-        <translation>自行结束：</translation>
+        <translation>自动过期：</translation>
     </message>
     <message>
         <source>Master:</source>
@@ -12048,7 +12048,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>What was done</source>
-        <translation>所做的操作</translation>
+        <translation>已执行的操作</translation>
     </message>
     <message>
         <source>%1, for %2: %3 (%4)</source>
@@ -12056,7 +12056,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Who had it</source>
-        <translation>谁曾持有它</translation>
+        <translation>历任持有者</translation>
     </message>
     <message>
         <source>No answer:</source>
@@ -12064,11 +12064,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>no current holder</source>
-        <translation>此刻没有人</translation>
+        <translation>当前没有持有者</translation>
     </message>
     <message>
         <source>No client acquired the lock within %1.</source>
-        <translation>%1 内无人取得。</translation>
+        <translation>%1 内没有客户端获取该锁。</translation>
     </message>
     <message>
         <source>Holder at the time: token %1.</source>
@@ -12076,7 +12076,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the server did not reply at %1; this note shows the last known state</source>
-        <translation>%1 时询问过服务器，但没有响应；以上内容均为此前所知</translation>
+        <translation>服务器在 %1 未响应；此记录显示的是最后已知的状态</translation>
     </message>
     <message>
         <source>no reply</source>
@@ -12084,7 +12084,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>This machine&apos;s audit log has no entries for this lock.</source>
-        <translation>本机的审计日志中没有记录。</translation>
+        <translation>本机的审计日志中没有此锁的条目。</translation>
     </message>
     <message>
         <source>Trace</source>
@@ -12152,11 +12152,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>in %1, unless it is renewed</source>
-        <translation>%1 后，除非被续期</translation>
+        <translation>%1 后（除非续期）</translation>
     </message>
     <message>
         <source>the holder information could not be read</source>
-        <translation>无法读取持有者</translation>
+        <translation>无法读取持有者信息</translation>
     </message>
     <message>
         <source>MONITOR did not run, so waiters that poll are not visible.</source>
@@ -12164,7 +12164,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>never (the lock has no TTL)</source>
-        <translation>不会，它没有 TTL</translation>
+        <translation>永不过期（该锁没有 TTL）</translation>
     </message>
 </context>
 <context>
@@ -12179,11 +12179,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Search keys, holders, hosts, commands, connections, views and links</source>
-        <translation>键、持有者、主机、命令、已保存的连接、视图、链接</translation>
+        <translation>搜索键、持有者、主机、命令、连接、视图和链接</translation>
     </message>
     <message>
         <source>Results</source>
-        <translation>符合的内容</translation>
+        <translation>结果</translation>
     </message>
     <message>
         <source>the server is not responding</source>
@@ -12191,21 +12191,21 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>not held</source>
-        <translation>没有人持有它</translation>
+        <translation>未被持有</translation>
     </message>
     <message numerus="yes">
         <source>%Ln locks held by this holder</source>
         <translation>
-            <numerusform>此持有者的 %Ln 个锁</numerusform>
+            <numerusform>此持有者持有 %Ln 个锁</numerusform>
         </translation>
     </message>
     <message>
         <source>exact key: %1</source>
-        <translation>就是这个键：%1</translation>
+        <translation>精确匹配的键：%1</translation>
     </message>
     <message>
         <source>look up this exact key on the server</source>
-        <translation>在服务器上查找这个键</translation>
+        <translation>在服务器上精确查找此键</translation>
     </message>
     <message>
         <source>look up this exact key when the server responds</source>
@@ -12213,7 +12213,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>all locks whose holder name contains this text</source>
-        <translation>持有者名称中含有它的所有锁</translation>
+        <translation>持有者名称包含此文本的所有锁</translation>
     </message>
     <message>
         <source>in %1</source>
@@ -12233,25 +12233,25 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>How the key was interpreted</source>
-        <translation>键的理解方式</translation>
+        <translation>键的解析方式</translation>
     </message>
     <message>
         <source>No matching key exists. The text is used exactly as typed.</source>
-        <translation>没有这样的键：按字面采用。</translation>
+        <translation>不存在匹配的键。将按输入的原文使用。</translation>
     </message>
     <message>
         <source>The key could not be looked up. The text is used exactly as typed.</source>
-        <translation>无法查询：按字面采用。</translation>
+        <translation>无法查找该键。将按输入的原文使用。</translation>
     </message>
     <message numerus="yes">
         <source>Interpreted as the existing key with this display name (%Ln bytes).</source>
         <translation>
-            <numerusform>理解为显示成这样的键，共 %Ln 字节。</numerusform>
+            <numerusform>解析为具有此显示名称的现有键（%Ln 字节）。</numerusform>
         </translation>
     </message>
     <message>
         <source>Interpreted as %1</source>
-        <translation>理解为 %1</translation>
+        <translation>解析为 %1</translation>
     </message>
     <message numerus="yes">
         <source>%Ln locks match this truncated name. Type the full key.</source>
@@ -12308,27 +12308,27 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Run metrics</source>
-        <translation>本次运行的数据</translation>
+        <translation>运行指标</translation>
     </message>
     <message>
         <source>Total time spent waiting for a lock</source>
-        <translation>从想要锁到拿到锁</translation>
+        <translation>等待锁的总耗时</translation>
     </message>
     <message>
         <source>Median and p99 latency of successful acquisition attempts</source>
-        <translation>获准的那次尝试用时：一半比这快，以及百分之九十九比这快</translation>
+        <translation>成功获取尝试的延迟中位数和 p99</translation>
     </message>
     <message>
         <source>Acquisition attempts per critical section; the minimum is 1</source>
-        <translation>每个临界区请求的次数：最少为 1</translation>
+        <translation>每个临界区的获取尝试次数；最小值为 1</translation>
     </message>
     <message>
         <source>Jain&apos;s fairness index for critical sections per client; 1 means that all clients had an equal share</source>
-        <translation>各客户端临界区数的 Jain 指数：完全相同时为 1</translation>
+        <translation>各客户端临界区数量的 Jain 公平性指数；1 表示所有客户端的份额相同</translation>
     </message>
     <message>
         <source>Failed commands / writes with an unknown outcome (reply lost)</source>
-        <translation>失败的命令 / 响应丢失的写操作：可能发生了，也可能没有</translation>
+        <translation>失败的命令 / 结果未知的写入（响应丢失）</translation>
     </message>
     <message>
         <source>Locks that were lost before their holder released them</source>
@@ -12336,7 +12336,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Locks left behind by clients that crashed or never received a reply</source>
-        <translation>客户端死亡或丢失响应后遗留的锁</translation>
+        <translation>客户端崩溃或未收到响应而遗留的锁</translation>
     </message>
     <message>
         <source>Shows values for the last second during a run, and for the whole run afterward</source>
@@ -12493,27 +12493,27 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Minimum hold time</source>
-        <translation>持有，至少</translation>
+        <translation>最短持有时长</translation>
     </message>
     <message>
         <source>Maximum hold time</source>
-        <translation>持有，至多</translation>
+        <translation>最长持有时长</translation>
     </message>
     <message>
         <source>Stop after</source>
-        <translation>结束于</translation>
+        <translation>停止条件</translation>
     </message>
     <message>
         <source>Maximum wait for a lock</source>
-        <translation>等待锁</translation>
+        <translation>等待锁的最长时间</translation>
     </message>
     <message>
         <source>Minimum retry delay</source>
-        <translation>重试间隔，至少</translation>
+        <translation>最短重试间隔</translation>
     </message>
     <message>
         <source>Maximum retry delay</source>
-        <translation>重试间隔，至多</translation>
+        <translation>最长重试间隔</translation>
     </message>
     <message>
         <source>Rene&amp;w leases after one third of the TTL</source>
@@ -12525,15 +12525,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Load an example scenario that demonstrates this strategy</source>
-        <translation>填入能显示此策略价值的负载和故障</translation>
+        <translation>加载用于演示此策略的示例场景</translation>
     </message>
     <message>
         <source>Unit of the run length</source>
-        <translation>结束条件的单位</translation>
+        <translation>运行长度的单位</translation>
     </message>
     <message>
         <source>Stop after:</source>
-        <translation>结束于：</translation>
+        <translation>停止条件：</translation>
     </message>
     <message>
         <source>random</source>
@@ -12541,11 +12541,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The same seed produces the same schedule</source>
-        <translation>同样的种子产生同样的日程</translation>
+        <translation>相同的种子产生相同的调度</translation>
     </message>
     <message>
         <source>Leases and rate</source>
-        <translation>租约和节奏</translation>
+        <translation>租约和速率</translation>
     </message>
     <message>
         <source>Retry after:</source>
@@ -12553,7 +12553,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>deliberately unsafe</source>
-        <translation>故意有缺陷</translation>
+        <translation>故意不安全</translation>
     </message>
     <message>
         <source>Faults</source>
@@ -12561,7 +12561,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The number of critical sections scheduled to start per second, regardless of latency. In a closed loop, each client starts a new section when its previous section ends.</source>
-        <translation>每秒计划开始的次数，不管响应多慢；闭环：每个客户端在上一个临界区结束后开始下一个</translation>
+        <translation>每秒计划开始的临界区数量，与延迟无关。在闭环模式下，每个客户端在上一个临界区结束后开始新的临界区。</translation>
     </message>
     <message>
         <source>Stop at the f&amp;irst violation</source>
@@ -12593,11 +12593,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the main window is not connected to a server; connect first, or select a sandbox</source>
-        <translation>主窗口尚未连接：请选择沙箱，或先连接</translation>
+        <translation>主窗口未连接到服务器；请先连接，或选择沙箱</translation>
     </message>
     <message>
         <source>the current connection is a demo sandbox, which the stress lab cannot use; select one of the Sandbox options instead</source>
-        <translation>当前连接是演示沙箱，压测实验室无法使用；请改选一个“沙箱”选项</translation>
+        <translation>当前连接是演示沙箱，压力实验室无法使用；请改选一个“沙箱”选项</translation>
     </message>
 </context>
 <context>
@@ -12670,7 +12670,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The lock service&apos;s replies are not consistent with any valid order of operations. Export the report to see the operations.</source>
-        <translation>锁的响应无法用任何合法的操作顺序解释。请导出报告查看这些操作。</translation>
+        <translation>锁服务的响应与任何有效的操作顺序都不一致。请导出报告以查看这些操作。</translation>
     </message>
     <message>
         <source>No violations occurred, but not every requested fault was injected.</source>
@@ -12741,11 +12741,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>was paused</source>
-        <translation>停顿</translation>
+        <translation>曾暂停</translation>
     </message>
     <message>
         <source>paused</source>
-        <translation>停顿</translation>
+        <translation>已暂停</translation>
     </message>
     <message>
         <source>lease expiry</source>
@@ -12753,45 +12753,45 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1 for %2, starting at %3</source>
-        <translation>%1 %2，从 %3 起</translation>
+        <translation>%1，持续 %2，开始于 %3</translation>
     </message>
     <message>
         <source>During a run, each client has a lane that shows when the client is waiting for a lock or holding one.</source>
-        <translation>运行开始后，每个客户端在此有一条泳道：何时等待，何时持有锁。</translation>
+        <translation>运行期间，每个客户端都有一条泳道，显示该客户端何时在等待锁或持有锁。</translation>
     </message>
 </context>
 <context>
     <name>lockscope::LeaseBar</name>
     <message>
         <source>Remaining TTL</source>
-        <translation>租约剩余</translation>
+        <translation>剩余 TTL</translation>
     </message>
 </context>
 <context>
     <name>lockscope::LinkMessage</name>
     <message>
         <source>The server is unreachable. Retrying…</source>
-        <translation>无法连上服务器。正在自动重试。</translation>
+        <translation>无法访问服务器。正在重试…</translation>
     </message>
     <message>
         <source>Connection lost. Reconnecting…</source>
-        <translation>连接已断开；正在自动重试</translation>
+        <translation>连接已断开，正在重新连接…</translation>
     </message>
     <message>
         <source>Connection lost at %1. The table shows the last known state. Reconnecting…</source>
-        <translation>连接自 %1 起断开。各行显示的是当时所知的情况。正在自动重试。</translation>
+        <translation>连接于 %1 断开。表格显示的是最后已知的状态。正在重新连接…</translation>
     </message>
     <message>
         <source>%1 of %2 masters up; unreachable: %3. Reconnecting…</source>
-        <translation>%2 个主节点中 %1 个在线；无法连接：%3。正在自动重试。</translation>
+        <translation>%2 个主节点中有 %1 个在线；无法访问：%3。正在重新连接…</translation>
     </message>
     <message>
         <source>Only %1 of %2 masters up, but the quorum is %3; unreachable: %4. Reconnecting…</source>
-        <translation>%2 个主节点中仅 %1 个在线，法定人数为 %3；无法连接：%4。正在自动重试。</translation>
+        <translation>%2 个主节点中只有 %1 个在线，而法定多数为 %3；无法访问：%4。正在重新连接…</translation>
     </message>
     <message>
         <source>Changes since %1 may be missing. Rescanning…</source>
-        <translation>%1 以来的变化可能有遗漏；正在重新读取全部内容。</translation>
+        <translation>%1 之后的变更可能有遗漏。正在重新扫描…</translation>
     </message>
 </context>
 <context>
@@ -12818,23 +12818,23 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Locks held for less than %1 may be missed.</source>
-        <translation>持有不到 %1 的锁可能永远不会出现。</translation>
+        <translation>可能错过持有时间不足 %1 的锁。</translation>
     </message>
     <message>
         <source>Locks held for less than the scan interval may be missed.</source>
-        <translation>持有时间短于两次扫描间隔的锁可能永远不会出现。</translation>
+        <translation>可能错过持有时间短于扫描间隔的锁。</translation>
     </message>
     <message>
         <source>Keyspace notifications are off, or do not include the required event classes.</source>
-        <translation>键空间通知已关闭，或缺少锁所需的类别。</translation>
+        <translation>键空间通知已关闭，或未包含所需的事件类别。</translation>
     </message>
     <message>
         <source>Selected manually.</source>
-        <translation>这是所选的方式。</translation>
+        <translation>手动选择。</translation>
     </message>
     <message>
         <source>Client tracking is not supported by the server, or not permitted for this user.</source>
-        <translation>客户端跟踪被服务器拒绝，或此用户未获许可。</translation>
+        <translation>服务器不支持客户端跟踪，或此用户无权使用。</translation>
     </message>
     <message>
         <source>FLUSHDB and FLUSHALL send no notifications, so a flush is detected only by the next scan.</source>
@@ -12858,7 +12858,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The server does not report why a lock disappeared. Lockscope uses the lock&apos;s expiry time to infer whether it expired, was released or was evicted.</source>
-        <translation>服务器不报告锁消失的原因。Lockscope 根据锁的过期时间推断它是被释放、过期还是被驱逐。</translation>
+        <translation>服务器不报告锁消失的原因。Lockscope 根据锁的过期时间推断它是被释放、过期还是被淘汰。</translation>
     </message>
     <message>
         <source>Keys are changing faster than Lockscope can read them within its rate limit. Short-lived locks may be missed unless they have a lock-like name. Select them with --match, or declare their family.</source>
@@ -12929,7 +12929,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>evicted</source>
-        <translation>已逐出</translation>
+        <translation>已淘汰</translation>
     </message>
     <message>
         <source>forced</source>
@@ -12953,7 +12953,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1, %2 missed</source>
-        <translation>%1，缺 %2 次</translation>
+        <translation>%1，错过 %2 次</translation>
     </message>
     <message>
         <source>split</source>
@@ -12989,11 +12989,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The lock&apos;s state. Sorts by severity, then by age.</source>
-        <translation>持有中，或问题所在。先按严重程度、再按持有时长排序。</translation>
+        <translation>锁的状态。先按严重程度排序，再按持有时长排序。</translation>
     </message>
     <message>
         <source>The lock&apos;s key in Redis. Sorts in byte order.</source>
-        <translation>锁在 Redis 中的键。按其字节排序。</translation>
+        <translation>锁在 Redis 中的键。按字节顺序排序。</translation>
     </message>
     <message>
         <source>Library</source>
@@ -13001,15 +13001,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The recognized lock library.</source>
-        <translation>识别出的锁的库。</translation>
+        <translation>识别出的锁库。</translation>
     </message>
     <message>
         <source>The value that identifies the lock&apos;s holder.</source>
-        <translation>持有者用来证明此锁归其所有的值。</translation>
+        <translation>用于标识锁持有者的值。</translation>
     </message>
     <message>
         <source>Renewals observed for the current holder.</source>
-        <translation>看到的同一持有者的续期次数。</translation>
+        <translation>观察到的当前持有者的续期次数。</translation>
     </message>
     <message>
         <source>The Redis database number.</source>
@@ -13017,19 +13017,19 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The server that stores the lock.</source>
-        <translation>锁所在的服务器。</translation>
+        <translation>存储该锁的服务器。</translation>
     </message>
     <message>
         <source>The renewal interval and the number of missed renewals. Sorts overdue locks first.</source>
-        <translation>持有者多久续期一次，以及有多少次续期没有到来。按逾期次数排序。</translation>
+        <translation>续期间隔和错过的续期次数。排序时逾期的锁在前。</translation>
     </message>
     <message>
         <source>The strength of the evidence that the lock is stuck, from 0 to 100. Sorts by score.</source>
-        <translation>是否可能卡住及原因：仅为需要权衡的线索，100 为最强。按强度排序。</translation>
+        <translation>锁已卡住的依据强度，范围为 0 到 100。按分数排序。</translation>
     </message>
     <message>
         <source>will never expire</source>
-        <translation>永远不会自行过期</translation>
+        <translation>永不过期</translation>
     </message>
     <message>
         <source>may have expired</source>
@@ -13041,7 +13041,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1 held, %2 per second</source>
-        <translation>持有 %1，每秒 %2</translation>
+        <translation>%1 个被持有，每秒 %2 个</translation>
     </message>
     <message>
         <source>ended</source>
@@ -13049,27 +13049,27 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The host, process or name found in the token. If none is found, the token itself is shown.</source>
-        <translation>令牌中可读出的主机、进程或名称；否则为令牌本身。</translation>
+        <translation>从令牌中识别出的主机、进程或名称。如果未识别出，则显示令牌本身。</translation>
     </message>
     <message>
         <source>Time since the lock was acquired. ≥ means that the lock was already held when watching started.</source>
-        <translation>自取得以来的时间；开始观察时已被持有的，以 ≥ 标示。</translation>
+        <translation>锁被获取以来的时间。≥ 表示开始监视时该锁已被持有。</translation>
     </message>
     <message>
         <source>The number of waiters, if the library makes this information available.</source>
-        <translation>有多少在等待（若其锁库能说明）；只统计屏幕上的锁。</translation>
+        <translation>等待者数量（如果锁库提供此信息）。</translation>
     </message>
     <message>
         <source>lock %1, %2 %3 ago, last holder %4</source>
-        <translation>锁 %1，%3 前%2，最后的%4</translation>
+        <translation>锁 %1，%3 前%2，最后的持有者 %4</translation>
     </message>
     <message>
         <source>Locks that match %1 are held for only a few seconds (%2). Press Enter or double-click to show the individual locks.</source>
-        <translation>类似 %1 的锁几秒内来去：%2。按 Enter 或双击可逐个查看。</translation>
+        <translation>匹配 %1 的锁仅被持有几秒钟（%2）。按 Enter 或双击可显示各个锁。</translation>
     </message>
     <message>
         <source>The remaining TTL. Sorts by expiry time; locks without a TTL come last.</source>
-        <translation>租约的剩余时间。按截止时间排序；无 TTL 的锁排在最后。</translation>
+        <translation>剩余 TTL。按过期时间排序；没有 TTL 的锁排在最后。</translation>
     </message>
 </context>
 <context>
@@ -13120,23 +13120,23 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>State explanation</source>
-        <translation>为何处于此状态</translation>
+        <translation>状态说明</translation>
     </message>
     <message>
         <source>Select a lock to see its holder, age and recent events.</source>
-        <translation>选择一个锁，查看由谁持有、从何时起，以及发生过什么。</translation>
+        <translation>选择一个锁以查看其持有者、持有时长和最近的事件。</translation>
     </message>
     <message>
         <source>More details</source>
-        <translation>全部已知信息</translation>
+        <translation>更多详情</translation>
     </message>
     <message>
         <source>Renewal interval</source>
-        <translation>续期节奏</translation>
+        <translation>续期间隔</translation>
     </message>
     <message>
         <source>Renewal summary</source>
-        <translation>续期节奏（文字）</translation>
+        <translation>续期摘要</translation>
     </message>
     <message>
         <source>Evidence that it may be stuck</source>
@@ -13144,19 +13144,19 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Possibly stuck</source>
-        <translation>可能卡住？</translation>
+        <translation>可能卡住</translation>
     </message>
     <message>
         <source>This is a fingerprint. Recordings do not store full tokens.</source>
-        <translation>指纹：录制中不含令牌。</translation>
+        <translation>这是指纹。录制不保存完整的令牌。</translation>
     </message>
     <message>
         <source>The token does not identify its holder.</source>
-        <translation>从令牌看不出所有者。</translation>
+        <translation>令牌无法标识其持有者。</translation>
     </message>
     <message>
         <source>Change detection: %1.</source>
-        <translation>如何得知变化：%1。</translation>
+        <translation>变更检测：%1。</translation>
     </message>
     <message>
         <source>The lock was force-released by %1 at %2.</source>
@@ -13164,11 +13164,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>No events since watching started.</source>
-        <translation>观察以来没有事件。</translation>
+        <translation>开始监视以来没有事件。</translation>
     </message>
     <message>
         <source>This semaphore stores the number of holders, but not their identities.</source>
-        <translation>这个信号量只统计持有者数量，不记录其名称。</translation>
+        <translation>此信号量只保存持有者的数量，不保存其身份。</translation>
     </message>
     <message>
         <source>This holder no longer has the lock, which has since been acquired again (%1). Select the new row to see the current holder.</source>
@@ -13227,7 +13227,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>db %1 on %2</source>
-        <translation>%2 上的库 %1</translation>
+        <translation>%2 上的数据库 %1</translation>
     </message>
     <message>
         <source>the key does not exist</source>
@@ -13269,7 +13269,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>no such key</source>
-        <translation>没有此键</translation>
+        <translation>键不存在</translation>
     </message>
     <message>
         <source>holder not readable</source>
@@ -13297,7 +13297,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1 is no longer connected; last seen %2 ago</source>
-        <translation>%1 已不再连接，最后见于 %2前</translation>
+        <translation>%1 已断开连接；最后一次出现于 %2前</translation>
     </message>
     <message>
         <source>unknown: the server does not permit CLIENT LIST</source>
@@ -13305,11 +13305,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>unknown: there are too many clients to list without blocking the server</source>
-        <translation>未知：客户端太多，列出会拖慢它们</translation>
+        <translation>未知：客户端太多，列出它们会阻塞服务器</translation>
     </message>
     <message>
         <source>unknown: the token does not identify a connection</source>
-        <translation>未知：令牌没有指明服务器的任何连接</translation>
+        <translation>未知：令牌无法标识连接</translation>
     </message>
     <message>
         <source>unreachable</source>
@@ -13317,7 +13317,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>last known: %1</source>
-        <translation>最后一次连接时：%1</translation>
+        <translation>最后已知状态：%1</translation>
     </message>
     <message>
         <source>Library:</source>
@@ -13329,15 +13329,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Related keys:</source>
-        <translation>旁边的键：</translation>
+        <translation>相关键：</translation>
     </message>
     <message>
         <source>Read directly from the key</source>
-        <translation>来自对该键本身的查看</translation>
+        <translation>直接从键读取</translation>
     </message>
     <message>
         <source>before watching started</source>
-        <translation>在 Lockscope 查看之前</translation>
+        <translation>开始监视之前</translation>
     </message>
     <message>
         <source>%1 or later</source>
@@ -13345,7 +13345,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>none observed</source>
-        <translation>尚未看到</translation>
+        <translation>未观察到</translation>
     </message>
     <message>
         <source>not recognized</source>
@@ -13353,7 +13353,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1% confidence</source>
-        <translation>把握 %1 %</translation>
+        <translation>置信度 %1%</translation>
     </message>
 </context>
 <context>
@@ -13364,11 +13364,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the link contains no usable server address</source>
-        <translation>链接没有指明可到达的服务器</translation>
+        <translation>链接中没有可用的服务器地址</translation>
     </message>
     <message>
         <source>this is not a Lockscope link (expected lockscope://open?uri=…&amp;key=…)</source>
-        <translation>这不是 Lockscope 的链接：lockscope://open?uri=…&amp;key=…</translation>
+        <translation>这不是 Lockscope 链接（应为 lockscope://open?uri=…&amp;key=…）</translation>
     </message>
     <message>
         <source>the link is incomplete or corrupt; copy it again</source>
@@ -13383,19 +13383,19 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Preparing the incident note for %1…</source>
-        <translation>正在读取 %1 的说明所需内容…</translation>
+        <translation>正在准备 %1 的故障记录…</translation>
     </message>
     <message>
         <source>The incident note for %1 was copied to the clipboard.</source>
-        <translation>关于 %1 的记录已复制：可粘贴到工单中。</translation>
+        <translation>%1 的故障记录已复制到剪贴板。</translation>
     </message>
     <message>
         <source>The server did not reply, so the note shows the last known state.</source>
-        <translation>服务器没有响应：其中是最后已知的情况。</translation>
+        <translation>服务器未响应，因此记录显示的是最后已知的状态。</translation>
     </message>
     <message>
         <source>The audit log could not be read, so the note does not include operator actions.</source>
-        <translation>无法读取审计日志：缺少所做的操作。</translation>
+        <translation>无法读取审计日志，因此故障记录不包含操作员的操作。</translation>
     </message>
     <message>
         <source>You cannot link to a sandbox, because it stops when its tab closes.</source>
@@ -13410,27 +13410,27 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The holder may be dead: it renewed the lock every %1, but stopped %2 ago.</source>
-        <translation>可能已死：原本每 %1 续期一次，%2 前停止。</translation>
+        <translation>持有者可能已终止：原本每 %1 续期一次，但已在 %2 前停止续期。</translation>
     </message>
     <message>
         <source>The holder may be dead: its connection was last seen %1 ago.</source>
-        <translation>可能已死：其连接已不在，上次见到是 %1 前。</translation>
+        <translation>持有者可能已终止：其连接最后一次出现是在 %1 前。</translation>
     </message>
     <message>
         <source>The holder is alive: it renewed the lock %1 ago.</source>
-        <translation>存活：%1 前续期过。</translation>
+        <translation>持有者存活：%1 前为锁续期过。</translation>
     </message>
     <message>
         <source>The holder is probably alive: %1 is connected.</source>
-        <translation>可能存活：%1 已连接。</translation>
+        <translation>持有者很可能存活：%1 仍保持连接。</translation>
     </message>
     <message>
         <source>This key may not be a lock.</source>
-        <translation>这可能根本不是锁。</translation>
+        <translation>此键可能不是锁。</translation>
     </message>
     <message>
         <source>This is the last known state. Wait until the connection is restored.</source>
-        <translation>请等待连接恢复：这是最后所知的情况。</translation>
+        <translation>这是最后已知的状态。请等待连接恢复。</translation>
     </message>
     <message>
         <source>Action</source>
@@ -13490,7 +13490,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Cannot identify the holder</source>
-        <translation>无法读出持有者</translation>
+        <translation>无法识别持有者</translation>
     </message>
 </context>
 <context>
@@ -13554,7 +13554,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Evicted</source>
-        <translation>被逐出</translation>
+        <translation>被淘汰</translation>
     </message>
     <message>
         <source>Lost its TTL</source>
@@ -13594,51 +13594,51 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Renewals by this holder: %1. Renewals have since stopped.</source>
-        <translation>看到同一持有者续期 %1 次，随后停止。</translation>
+        <translation>此持有者的续期次数：%1。此后续期已停止。</translation>
     </message>
     <message>
         <source>No renewal was observed. If the holder is dead, the lock will expire.</source>
-        <translation>没有看到续期：如果持有者已死，锁会自动过期。</translation>
+        <translation>未观察到续期。如果持有者已终止，该锁将会过期。</translation>
     </message>
     <message>
         <source>%1 of %2 masters report this holder; %3 are required.</source>
-        <translation>%2 个主节点中有 %1 个认定此持有者；需要 %3 个。</translation>
+        <translation>%2 个主节点中有 %1 个报告此持有者；需要 %3 个。</translation>
     </message>
     <message>
         <source>Only %1 of %2 masters report this holder, but %3 are required. The lock is not held, even if a client assumes that it is.</source>
-        <translation>%2 个主节点中只有 %1 个认定此持有者，而需要 %3 个：无论客户端如何认为，没有人持有此锁。</translation>
+        <translation>%2 个主节点中只有 %1 个报告此持有者，但需要 %3 个。即使客户端认为自己持有该锁，该锁实际上也未被持有。</translation>
     </message>
     <message>
         <source>Other masters report a different holder. The vote is split, and no client can acquire the lock until some of the keys expire or are released.</source>
-        <translation>其他主节点认定了另一个持有者：票数分裂，在其中一部分过期或释放之前，没有人能获得此锁。</translation>
+        <translation>其他主节点报告了不同的持有者。投票出现分裂，在部分键过期或被释放之前，任何客户端都无法获取该锁。</translation>
     </message>
     <message>
         <source>The key has no TTL and never expires. If the holder is dead, the lock remains until it is deleted.</source>
-        <translation>此键没有 TTL：永远不会自行过期。如果持有者已死，它会一直存在，直到有人删除。</translation>
+        <translation>该键没有 TTL，永不过期。如果持有者已终止，锁将一直保留，直到被删除。</translation>
     </message>
     <message>
         <source>The server last confirmed this lock %1 ago, before the connection was interrupted or the server became unavailable. Checking again.</source>
-        <translation>其间连接曾断开，或服务器目前无法回答；服务器最近一次确认是在 %1前，正在重新询问。</translation>
+        <translation>服务器上次确认此锁是在 %1前，之后连接中断或服务器不可用。正在重新检查。</translation>
     </message>
     <message>
         <source>The connection is lost. The server last confirmed this lock %1 ago, so it may be gone or have a new holder.</source>
-        <translation>连接已断开；服务器最近一次确认是在 %1前。它可能已消失，或已换了持有者。</translation>
+        <translation>连接已断开。服务器上次确认此锁是在 %1前，因此该锁可能已消失或已有新的持有者。</translation>
     </message>
     <message>
         <source>No lock library was recognized. The key is listed because it matches your pattern.</source>
-        <translation>未识别出任何锁库：列出它是因为其名称符合要求。</translation>
+        <translation>未识别出锁库。列出该键是因为它匹配您的模式。</translation>
     </message>
     <message>
         <source>Probably a %1 lock (%2% confidence).</source>
-        <translation>可能是 %1 的锁 (%2 %)。</translation>
+        <translation>很可能是 %1 锁（置信度 %2%）。</translation>
     </message>
     <message>
         <source>Why this may not be a lock: %1.</source>
-        <translation>不像锁的理由：%1。</translation>
+        <translation>可能不是锁的原因：%1。</translation>
     </message>
     <message>
         <source>There is no evidence that this lock is stuck.</source>
-        <translation>没有迹象表明它卡住了。</translation>
+        <translation>没有迹象表明此锁已卡住。</translation>
     </message>
     <message>
         <source>The server confirmed the token and TTL %1 ago.</source>
@@ -13646,11 +13646,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Held for %1; renewals by this holder: %2.</source>
-        <translation>已持有 %1；看到同一持有者续期 %2 次。</translation>
+        <translation>已持有 %1；此持有者的续期次数：%2。</translation>
     </message>
     <message>
         <source>Held for %1; no renewal observed.</source>
-        <translation>已持有 %1；未看到续期。</translation>
+        <translation>已持有 %1；未观察到续期。</translation>
     </message>
     <message>
         <source>at most %1</source>
@@ -13666,7 +13666,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Lost by the server</source>
-        <translation>已被服务器遗忘</translation>
+        <translation>被服务器丢失</translation>
     </message>
     <message>
         <source>Renewals by this holder: %1. The holder or its watchdog is alive.</source>
@@ -13674,11 +13674,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>This is inferred from the key&apos;s name and value. To confirm that the key is a lock, choose Mark as › A lock in the row&apos;s menu.</source>
-        <translation>这是根据名称和值的猜测。其菜单中的“标记为 › 锁”可以确定。</translation>
+        <translation>这是根据键的名称和值推断的。要确认该键是锁，请在该行的菜单中选择“标记为 › 锁”。</translation>
     </message>
     <message>
         <source>This evidence is not conclusive. Before you release the lock, contact the team responsible for the holder.</source>
-        <translation>这不是证明：释放它之前请先询问持有者的负责人。</translation>
+        <translation>这些依据并非定论。释放锁之前，请联系负责该持有者的团队。</translation>
     </message>
     <message>
         <source>According to this machine&apos;s clock, the lock expired %1 ago. Waiting for the server to confirm.</source>
@@ -13690,7 +13690,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>At the last check, %1 of %2 masters reported this holder; %3 are required. Some masters are unreachable, so it is unknown whether the lock is held.</source>
-        <translation>%2 个主节点中有 %1 个在最近一次联系时认定此持有者，而需要 %3 个。并非所有主节点都能联系到：无法得知此锁是否被持有。</translation>
+        <translation>上次检查时，%2 个主节点中有 %1 个报告此持有者；需要 %3 个。部分主节点无法访问，因此无法确定该锁是否被持有。</translation>
     </message>
 </context>
 <context>
@@ -13715,7 +13715,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>&amp;Columns shown</source>
-        <translation>显示的列（&amp;C）</translation>
+        <translation>显示的列(&amp;C)</translation>
     </message>
     <message>
         <source>&amp;View</source>
@@ -13773,11 +13773,11 @@ are recorded here before anything is sent to a server.</source>
     <name>lockscope::Marks</name>
     <message>
         <source>the file is not a list of marked keys</source>
-        <translation>它不是已标记键的列表</translation>
+        <translation>该文件不是已标记键的列表</translation>
     </message>
     <message>
         <source>the file was written by a newer version</source>
-        <translation>它由更新的版本写入</translation>
+        <translation>该文件由更高版本写入</translation>
     </message>
     <message>
         <source>entry %1 is invalid: the fields server, db, key and mark are required, and mark must be &apos;lock&apos; or &apos;none&apos;</source>
@@ -13792,7 +13792,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>To use a different username for a master, put it in that master&apos;s URI.</source>
-        <translation>各自的用户写在该主节点的 URI 中。</translation>
+        <translation>要为某个主节点使用不同的用户名，请将用户名写入该主节点的 URI。</translation>
     </message>
     <message>
         <source>Password for %1</source>
@@ -13837,19 +13837,19 @@ are recorded here before anything is sent to a server.</source>
     <name>lockscope::NotificationQuestion</name>
     <message>
         <source>&amp;Not now</source>
-        <translation>暂不（&amp;N）</translation>
+        <translation>暂不(&amp;N)</translation>
     </message>
     <message>
         <source>&amp;Enable for the whole server</source>
-        <translation>为整个服务器打开（&amp;S）</translation>
+        <translation>为整个服务器启用(&amp;S)</translation>
     </message>
     <message>
         <source>Enable keyspace notifications?</source>
-        <translation>要打开键空间通知吗？</translation>
+        <translation>是否启用键空间通知？</translation>
     </message>
     <message>
         <source>notify-keyspace-events will change from “%1” to “%2”. This setting affects the whole server: changes to all keys are published to subscribers, which adds a small cost to each write. The setting stays in effect after Lockscope exits, until you change it or the server restarts.</source>
-        <translation>notify-keyspace-events 将从“%1”改为“%2”。这是整个服务器的设置：此后服务器会把每个键的这些变化发布给订阅者，每次写入因此要多花一点时间。Lockscope 退出后它仍然有效，直到有人改回或服务器重启。</translation>
+        <translation>notify-keyspace-events 将从“%1”改为“%2”。此设置影响整个服务器：所有键的变更都会发布给订阅者，这会略微增加每次写入的开销。Lockscope 退出后该设置仍然有效，直到您再次更改或服务器重启。</translation>
     </message>
 </context>
 <context>
@@ -13873,7 +13873,7 @@ are recorded here before anything is sent to a server.</source>
     <message numerus="yes">
         <source>%n databases with keys were not scanned: %1. Select them with --db</source>
         <translation>
-            <numerusform>有 %n 个含键的数据库未查看：%1。用 --db 指定它们</numerusform>
+            <numerusform>有 %n 个包含键的数据库未被扫描：%1。请使用 --db 选择</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -13909,15 +13909,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Review and force-release the selected locks (%1)</source>
-        <translation>先查看由谁持有，再释放所选的锁（%1）</translation>
+        <translation>检查并强制释放所选的锁（%1）</translation>
     </message>
     <message>
         <source>Acquire a lock manually (%1)</source>
-        <translation>自己取得一个锁（%1）</translation>
+        <translation>手动获取锁（%1）</translation>
     </message>
     <message>
         <source>Another client may now hold the lock. Stop any work that depends on it.</source>
-        <translation>现在可能已被他人持有。请停止您在该锁保护下所做的操作。</translation>
+        <translation>该锁现在可能由其他客户端持有。请停止所有依赖该锁的工作。</translation>
     </message>
 </context>
 <context>
@@ -13928,11 +13928,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>no master serves the slot of this key</source>
-        <translation>没有主节点负责此键的槽</translation>
+        <translation>没有主节点负责此键的槽位</translation>
     </message>
     <message>
         <source>unexpected reply to SET</source>
-        <translation>SET 得到了无法识别的响应</translation>
+        <translation>SET 返回了意外的响应</translation>
     </message>
     <message>
         <source>the fencing counter is not a number</source>
@@ -13940,63 +13940,63 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the request was canceled before the server replied</source>
-        <translation>在服务器响应之前就已放弃等待</translation>
+        <translation>请求在服务器响应之前被取消</translation>
     </message>
     <message>
         <source>; the lock is not held with this request&apos;s token</source>
-        <translation>；此请求的令牌并未持有它</translation>
+        <translation>；该锁并非以此请求的令牌持有</translation>
     </message>
     <message>
         <source>; if the lock was acquired anyway, its token is %1</source>
-        <translation>；如果锁仍已取得，其令牌为 %1</translation>
+        <translation>；如果实际上已获取到锁，其令牌为 %1</translation>
     </message>
     <message>
         <source>the key that stores the lock&apos;s expiry time is in another cluster slot</source>
-        <translation>记录锁何时过期的键位于集群的另一个槽</translation>
+        <translation>保存锁过期时间的键位于其他集群槽位</translation>
     </message>
     <message>
         <source>unexpected reply from the script</source>
-        <translation>脚本得到了无法识别的响应</translation>
+        <translation>脚本返回了意外的响应</translation>
     </message>
     <message>
         <source>this action requires the holder&apos;s token</source>
-        <translation>此操作需要持有该锁的令牌</translation>
+        <translation>此操作需要持有者的令牌</translation>
     </message>
     <message>
         <source>closing a connection requires its ID and address</source>
-        <translation>关闭连接需要其编号和地址</translation>
+        <translation>关闭连接需要其 ID 和地址</translation>
     </message>
     <message>
         <source>the connection with this ID and address no longer exists</source>
-        <translation>已没有具有此编号和地址的连接</translation>
+        <translation>具有此 ID 和地址的连接已不存在</translation>
     </message>
     <message>
         <source>No client is subscribed to %1, so the holder is unlikely to receive the request.</source>
-        <translation>没有人订阅 %1：其持有者很可能听不到您。</translation>
+        <translation>没有客户端订阅 %1，因此持有者很可能收不到请求。</translation>
     </message>
     <message>
         <source>Subscribers could be counted on only %1 of %2 masters.</source>
-        <translation>%2 个主节点中只统计了 %1 个。</translation>
+        <translation>只能统计 %2 个主节点中 %1 个上的订阅者。</translation>
     </message>
     <message>
         <source>Subscribers on replicas also receive the request, but are not counted.</source>
-        <translation>在副本上监听的也会听到，但未计入。</translation>
+        <translation>副本上的订阅者也会收到请求，但未计入。</translation>
     </message>
     <message>
         <source>the client name contains the holder&apos;s token or ID</source>
-        <translation>其名称包含持有者的令牌或标识</translation>
+        <translation>客户端名称包含持有者的令牌或 ID</translation>
     </message>
     <message>
         <source>the client name contains the holder&apos;s host and process ID</source>
-        <translation>其名称包含持有者的主机和进程</translation>
+        <translation>客户端名称包含持有者的主机和进程 ID</translation>
     </message>
     <message>
         <source>there is no connection to this server</source>
-        <translation>没有通往此服务器的连接</translation>
+        <translation>未连接到此服务器</translation>
     </message>
     <message>
         <source>this master accepted the new token, but the change was rolled back because too few other masters accepted it</source>
-        <translation>它接受过新令牌，现已恢复旧令牌：接受新令牌的其他主节点太少</translation>
+        <translation>此主节点接受了新令牌，但由于接受新令牌的其他主节点太少，更改已回滚</translation>
     </message>
     <message>
         <source>a force-release requires at least one lock and a reason</source>
@@ -14008,15 +14008,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1 of %2 masters agreed, but %3 are required; these failed: %4</source>
-        <translation>%2 台主节点中有 %1 台同意，需要 %3 台；以下失败：%4</translation>
+        <translation>%2 个主节点中有 %1 个同意，但需要 %3 个；以下节点失败：%4</translation>
     </message>
     <message>
         <source>the lock is held with another token</source>
-        <translation>它由另一个令牌持有</translation>
+        <translation>该锁由其他令牌持有</translation>
     </message>
     <message>
         <source>the key no longer exists</source>
-        <translation>无人持有：该键已不存在</translation>
+        <translation>该键已不存在</translation>
     </message>
     <message>
         <source>the lease expired before the reply arrived</source>
@@ -14024,15 +14024,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>another client holds the lock on %1 of %2 masters</source>
-        <translation>在 %2 台主节点中的 %1 台上由他人持有</translation>
+        <translation>其他客户端在 %2 个主节点中的 %1 个上持有该锁</translation>
     </message>
     <message>
         <source>the lock is missing on %1 of %2 masters</source>
-        <translation>在 %2 台主节点中的 %1 台上已不存在</translation>
+        <translation>%2 个主节点中有 %1 个缺少该锁</translation>
     </message>
     <message>
         <source>the lock is held with another token on %1 of %2 masters</source>
-        <translation>在 %2 台主节点中的 %1 台上由另一令牌持有</translation>
+        <translation>在 %2 个主节点中的 %1 个上，该锁由其他令牌持有</translation>
     </message>
     <message>
         <source>%1 of %2 masters did not reply</source>
@@ -14040,7 +14040,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>only %1 of %2 masters accepted the new token, so the lock is not held with that token</source>
-        <translation>%2 个主节点中只有 %1 个接受了新令牌，因此没有人以它持有该锁</translation>
+        <translation>%2 个主节点中只有 %1 个接受了新令牌，因此该锁并未以该令牌持有</translation>
     </message>
     <message>
         <source>%1 (continue only if the value is %2)</source>
@@ -14048,7 +14048,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>; the lock was acquired and then released</source>
-        <translation>；锁曾被取得，随后已释放</translation>
+        <translation>；锁已获取，随后被释放</translation>
     </message>
     <message>
         <source>the TTL of this key is shared by %1 holders, so changing it would affect all of them</source>
@@ -14056,7 +14056,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>this holder is a reader, so taking over its lock would block writers but not other readers</source>
-        <translation>此持有者是读取者，接管其锁只能阻止写入者，无法阻止其他读取者</translation>
+        <translation>此持有者是读者，接管其锁只能阻止写者，无法阻止其他读者</translation>
     </message>
     <message>
         <source>this key only stores auxiliary data for a lock. Release the lock itself, and Lockscope will update the auxiliary keys as the library does</source>
@@ -14068,7 +14068,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>to take over a lock, you need a token that differs from the holder&apos;s token</source>
-        <translation>接管需要与持有者不同的令牌</translation>
+        <translation>要接管锁，需要使用与持有者不同的令牌</translation>
     </message>
     <message>
         <source>Clients subscribed to %2: %1. Lockscope cannot tell whether the holder is one of them.</source>
@@ -14108,11 +14108,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>these related keys are in other cluster slots, so they cannot be updated atomically with the lock: %1. You can apply the action to just the lock&apos;s own key, but the related keys will be left unchanged and waiters will not be notified</source>
-        <translation>以下相关键位于集群的其他槽，无法与锁一起原子更新：%1。可以只对锁自身的键执行操作，但相关键将保持不变，等待者也不会收到通知</translation>
+        <translation>以下相关键位于集群的其他槽位，无法与锁一起原子更新：%1。可以只对锁自身的键执行操作，但相关键将保持不变，等待者也不会收到通知</translation>
     </message>
     <message>
         <source>the server allows neither scripts (EVAL) nor transactions (WATCH, MULTI and EXEC), so the token cannot be checked atomically. Enable scripts or transactions, or release the lock from the application that holds it</source>
-        <translation>服务器既不允许 EVAL，也不允许 WATCH、MULTI 和 EXEC，因此无法原子地检查令牌。请启用其中之一，或从应用中释放锁</translation>
+        <translation>服务器既不允许脚本（EVAL），也不允许事务（WATCH、MULTI 和 EXEC），因此无法以原子方式检查令牌。请启用脚本或事务，或从持有锁的应用程序中释放锁</translation>
     </message>
 </context>
 <context>
@@ -14131,15 +14131,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1 is in use by an active recording. Choose another file</source>
-        <translation>%1 正在被记录。请选择其他文件</translation>
+        <translation>%1 正被进行中的录制使用。请选择其他文件</translation>
     </message>
     <message>
         <source>%1 is also an input file for this operation. Choose another file</source>
-        <translation>%1 同时是此操作的输入。请选择其他文件</translation>
+        <translation>%1 同时也是此操作的输入文件。请选择其他文件</translation>
     </message>
     <message>
         <source>%1 is a connection&apos;s recording file. Choose another file</source>
-        <translation>%1 是某个连接的记录文件。请选择其他文件</translation>
+        <translation>%1 是某个连接的录制文件。请选择其他文件</translation>
     </message>
 </context>
 <context>
@@ -14190,7 +14190,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Lockscope also accepts host:port, a redis-cli command, and URIs for TLS, Sentinel, Cluster and Unix sockets. Press F1 for the manual.</source>
-        <translation>也可以输入 host:port、redis-cli 命令，或 TLS、哨兵、集群和 Unix 套接字的 URI。按 F1 查看手册。</translation>
+        <translation>也可以输入 host:port、redis-cli 命令，或 TLS、Sentinel、集群和 Unix 套接字的 URI。按 F1 查看手册。</translation>
     </message>
     <message>
         <source>Name</source>
@@ -14283,11 +14283,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The password command is running.</source>
-        <translation>它的命令正在运行。</translation>
+        <translation>密码命令正在运行。</translation>
     </message>
     <message>
         <source>The system keychain may be waiting to be unlocked.</source>
-        <translation>桌面的密钥服务可能正在请求解锁。</translation>
+        <translation>系统密钥环可能正在等待解锁。</translation>
     </message>
 </context>
 <context>
@@ -14314,15 +14314,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>This recording contains no holds.</source>
-        <translation>此录制中没有看到有人持有锁。</translation>
+        <translation>此录制中没有持有记录。</translation>
     </message>
     <message>
         <source>This connection is not being recorded. Click the recording indicator in the status bar to start.</source>
-        <translation>此连接未被录制。可用状态栏中的标志更改。</translation>
+        <translation>此连接未在录制。点击状态栏中的录制指示器即可开始。</translation>
     </message>
     <message>
         <source>This is a recording, so locks cannot be changed.</source>
-        <translation>这是录制：不能对这些锁做任何操作。</translation>
+        <translation>这是录制内容，因此无法更改锁。</translation>
     </message>
     <message>
         <source>History: %1, %2 ago.</source>
@@ -14330,7 +14330,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Show periods when an exclusive lock had several holders at once</source>
-        <translation>显示只允许一个持有者的锁在何处同时有多个持有者</translation>
+        <translation>显示独占锁同时有多个持有者的时段</translation>
     </message>
     <message>
         <source>Ne&amp;xt violation</source>
@@ -14512,7 +14512,7 @@ are recorded here before anything is sent to a server.</source>
     <name>lockscope::PresentedAlert</name>
     <message>
         <source>Locks are visible again</source>
-        <translation>又能看到锁了</translation>
+        <translation>锁已恢复可见</translation>
     </message>
     <message>
         <source>Lock state is unknown</source>
@@ -14520,7 +14520,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1 matches the rule %2</source>
-        <translation>%1 符合规则 %2</translation>
+        <translation>%1 匹配规则 %2</translation>
     </message>
     <message>
         <source>Rule %1</source>
@@ -14550,23 +14550,23 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Removes this holder if it is still present, and wakes waiters as declared in the families file. When no holder remains, the lock and its auxiliary keys are deleted. The holder is not notified.</source>
-        <translation>如果此持有者仍在，则移除这一个，并按锁库文件的声明唤醒等待者。无人持有时，锁及其辅助键即消失。持有者不会得到通知。</translation>
+        <translation>如果此持有者仍存在，则将其移除，并按锁库文件中的声明唤醒等待者。不再有持有者时，删除锁及其辅助键。持有者不会收到通知。</translation>
     </message>
     <message>
         <source>Deletes the key if it still holds this token. The holder detects the loss at its next renewal.</source>
-        <translation>如果键仍持有此令牌，则删除它。持有者会在下一次续期时得知。</translation>
+        <translation>如果键仍保存此令牌，则删除该键。持有者会在下次续期时发现锁已丢失。</translation>
     </message>
     <message>
         <source>Closes one client connection by ID and address. The lock remains until it expires. The client may reconnect immediately and continue as the holder.</source>
-        <translation>按编号和地址关闭一个客户端的连接。锁不会被动：它一直保留到租约过期。程序可能立即重新连接，并仍以为自己持有锁。</translation>
+        <translation>按 ID 和地址关闭一个客户端连接。锁会保留到过期为止。客户端可能立即重新连接，并继续作为持有者运行。</translation>
     </message>
     <message>
         <source>Deletes the key if it still holds this token. The holder is not notified and may continue as if it held the lock.</source>
-        <translation>如果键中仍是此令牌，则删除该键。持有者不会得到通知：它可能仍以为自己持有此锁。</translation>
+        <translation>如果键仍保存此令牌，则删除该键。持有者不会收到通知，可能会像仍持有锁一样继续运行。</translation>
     </message>
     <message>
         <source>The value is a reader count or an exclusive marker, so it cannot be replaced with a token.</source>
-        <translation>该值表示有多少人在读取文件，或有人在写入：换成令牌就不再有此含义。</translation>
+        <translation>该值是读者计数或独占标记，因此不能替换为令牌。</translation>
     </message>
     <message>
         <source>Removes this holder if it is still there. All other elements are kept. The holder is not notified.</source>
@@ -14574,7 +14574,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Deletes the key if it still holds this token, and pushes to the signal list to wake a waiter. In a cluster, the waiter is woken only if both keys are in the same slot. The holder is not notified.</source>
-        <translation>如果键仍持有此令牌，则删除它，并向信号列表放入一个元素，使一个等待者醒来；在集群中，仅当两个键位于同一槽时才会唤醒等待者。持有者不会得到通知。</translation>
+        <translation>如果键仍保存此令牌，则删除该键，并向信号列表推入元素以唤醒一个等待者。在集群中，只有两个键位于同一槽位时才会唤醒等待者。持有者不会收到通知。</translation>
     </message>
     <message>
         <source>Deletes the lock if it still has this holder, regardless of the reentrancy count. Removes dead waiters from a fair lock&apos;s queue and wakes the next waiter, as Redisson does. The fencing counter is kept. The holder keeps running, and its unlock() will fail.</source>
@@ -14582,27 +14582,27 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>A latch is a counter that clients wait on. It has no holder, TTL or token.</source>
-        <translation>闩锁是他人等待的计数：没有持有者，也没有租约和令牌。</translation>
+        <translation>闭锁是供客户端等待的计数器，没有持有者、TTL 或令牌。</translation>
     </message>
     <message>
         <source>Every holder already has its own expiry time in the key.</source>
-        <translation>每个持有者在该键中都有自己的过期时间，因此没有缺失的。</translation>
+        <translation>每个持有者在该键中已有各自的过期时间。</translation>
     </message>
     <message>
         <source>Returns this permit to the free pool and notifies waiters of the new count, as Redisson does. Other permits are kept.</source>
-        <translation>只收回这一个许可，将其加入空闲许可，并像 Redisson 那样把新的数目告知等待者。其他许可保留。</translation>
+        <translation>将此许可归还到空闲池，并像 Redisson 那样将新的数量通知等待者。其他许可保持不变。</translation>
     </message>
     <message>
         <source>The key stores only the number of free permits. It has no holders, TTL or token.</source>
-        <translation>该键只保存空闲许可数，不记录其余许可归谁：既无租约也无令牌。</translation>
+        <translation>该键只保存空闲许可的数量，没有持有者、TTL 或令牌。</translation>
     </message>
     <message>
         <source>Deletes the key if it still holds this token, so that the same task can be queued again. The task itself is not affected.</source>
-        <translation>如果键仍持有此令牌，则删除它：之后相同的任务可以再次入队。任务本身不受影响。</translation>
+        <translation>如果键仍保存此令牌，则删除该键，使同一任务可以再次入队。任务本身不受影响。</translation>
     </message>
     <message>
         <source>Deletes the key if it is still empty. The library writes no token, so a change of holder cannot be detected. The holder is not notified.</source>
-        <translation>如果键仍为空，则删除它：该库不写入令牌，因此无法区分其他持有者。持有者不会得到通知。</translation>
+        <translation>如果键仍为空，则删除该键。该锁库不写入令牌，因此无法检测持有者是否变更。持有者不会收到通知。</translation>
     </message>
     <message>
         <source>Deletes the fields `lock` and `pid` if this process still holds the session. The session data is kept, and the next request acquires the lock.</source>
@@ -14618,15 +14618,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Deletes the lock and its auxiliary keys if the lock still has this token, and wakes waiters as declared in the families file. The holder is not notified.</source>
-        <translation>如果锁仍是此令牌，则删除它及其辅助键，并按锁库文件的声明唤醒等待者。持有者不会得到通知。</translation>
+        <translation>如果锁仍保存此令牌，则删除锁及其辅助键，并按锁库文件中的声明唤醒等待者。持有者不会收到通知。</translation>
     </message>
     <message>
         <source>Removes this reader and keeps the others. A waiting writer detects the change on its next attempt. The removed reader detects the loss at its next renewal.</source>
-        <translation>只移除这一个读取者，其他读取者保留。等待中的写入者在下次询问时得知。该读取者在下次续期时得知。</translation>
+        <translation>移除此读者并保留其他读者。等待中的写者会在下次尝试时发现变更。被移除的读者会在下次续期时发现锁已丢失。</translation>
     </message>
     <message>
         <source>Removes this holder and keeps the others. Waiters detect the change on their next attempt. The removed holder detects the loss at its next renewal.</source>
-        <translation>只移除这一个持有者，其他持有者保留。等待者在下次询问时得知。该持有者在下次续期时得知。</translation>
+        <translation>移除此持有者并保留其他持有者。等待者会在下次尝试时发现变更。被移除的持有者会在下次续期时发现锁已丢失。</translation>
     </message>
     <message>
         <source>The library is unknown, so Lockscope can only release this lock and cannot change its TTL or holder.</source>
@@ -14634,35 +14634,35 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Removes this lock&apos;s field and keeps the task results. Tasks that could not acquire the lock have already failed and are not woken.</source>
-        <translation>移除这一个锁的字段；任务的结果保留。发现它被锁定的任务已经失败，不会被唤醒。</translation>
+        <translation>移除此锁的字段并保留任务结果。未能获取该锁的任务已经失败，不会被唤醒。</translation>
     </message>
     <message>
         <source>Sets a TTL if the lock is still held with this token and has no TTL. The lock then expires automatically.</source>
-        <translation>若该令牌仍持有锁且锁没有 TTL，则加上 TTL。此后它会自动过期。</translation>
+        <translation>如果锁仍由此令牌持有且没有 TTL，则设置 TTL。之后锁会自动过期。</translation>
     </message>
     <message>
         <source>This lock has no TTL by design: a second key stores its expiry time. Use the &apos;Shorten the TTL&apos; action instead.</source>
-        <translation>该锁按设计没有 TTL：由另一个键说明何时过期。请改为缩短租约。</translation>
+        <translation>此锁在设计上就没有 TTL，其过期时间保存在另一个键中。请改用“缩短 TTL”操作。</translation>
     </message>
     <message>
         <source>The key stores the time at which each holder acquired or renewed its permit. Only the application knows the lease length, so an expiry time cannot be set.</source>
-        <translation>该键保存持有者到来或续期的时间；租约多长只有程序知道。因此无法设置过期时间。</translation>
+        <translation>该键保存每个持有者获取或续期许可的时间。只有应用程序知道租约时长，因此无法设置过期时间。</translation>
     </message>
     <message>
         <source>Removes this holder and all its permits, and keeps the other holders. Waiters detect the change on their next attempt. The removed holder detects the loss at its next renewal.</source>
-        <translation>移除此持有者及其拥有的全部许可；其他持有者保留。等待者在下次询问时得知。持有者在下一次续期时得知。</translation>
+        <translation>移除此持有者及其所有许可，并保留其他持有者。等待者会在下次尝试时发现变更。被移除的持有者会在下次续期时发现许可已丢失。</translation>
     </message>
     <message>
         <source>Deletes the key and its sibling keys if they still hold this token. Once a majority of the keys are deleted, the holder&apos;s context is canceled immediately. In a cluster, the sibling keys are in other slots and must be released individually.</source>
-        <translation>如果键仍持有此令牌，则删除它以及同样持有该令牌的兄弟键：多数键消失后，持有者的上下文会立即取消。在集群中，兄弟键位于其他槽，需要逐个释放。</translation>
+        <translation>如果该键及其同组键仍保存此令牌，则将其删除。过半数的键被删除后，持有者的上下文会立即取消。在集群中，同组键位于其他槽位，必须逐个释放。</translation>
     </message>
     <message>
         <source>Removes this job from the lock. If no other job holds the lock, the lock&apos;s digest, description and index entries are also deleted. In version 8 of the gem, a waiting job is woken. The removed job keeps running.</source>
-        <translation>将此任务从锁中移除。如果没有其他任务持有该锁，其摘要、描述以及索引中的条目也一并删除。等待中的版本 8 任务将获准进入。任务本身继续运行。</translation>
+        <translation>从锁中移除此作业。如果没有其他作业持有该锁，还会删除锁的摘要、描述和索引条目。在该 gem 的第 8 版中，会唤醒一个等待中的作业。被移除的作业继续运行。</translation>
     </message>
     <message>
         <source>Deletes the key if it still holds this token. Also deletes the lock&apos;s other keys that hold the same token. The holder is not notified and may continue as if it held the lock.</source>
-        <translation>如果键仍持有此令牌则将其删除，并一同删除同一个锁的其他键，它们持有相同的令牌。持有者不会得知：它可能仍以为自己持有该锁。</translation>
+        <translation>如果键仍保存此令牌，则删除该键，同时删除该锁中保存相同令牌的其他键。持有者不会收到通知，可能会像仍持有锁一样继续运行。</translation>
     </message>
     <message>
         <source>Deletes the job&apos;s lock if it still has this token. Bull&apos;s stalled-job check, which runs every 30 s, then requeues the job within two checks. If the worker is still running, the job runs twice.</source>
@@ -14674,7 +14674,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Taking over a read lock would block only writers, and other readers could still acquire the lock. Take over the write lock instead.</source>
-        <translation>接管读锁只能阻止写入者，其他读取者仍可获取该锁。请改为接管写锁。</translation>
+        <translation>接管读锁只能阻止写者，其他读者仍可获取该锁。请改为接管写锁。</translation>
     </message>
     <message>
         <source>The lock is a single field in a hash that also stores task results. The field has no TTL, and Huey never checks its value.</source>
@@ -14690,11 +14690,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Deletes the lock and its expiry key if the lock still has this token. In a cluster, the expiry key is deleted only if both keys are in the same slot. The holder is not notified.</source>
-        <translation>如果键仍持有此令牌，则删除它以及存有到期时间的键；在集群中，后者仅在两个键位于同一槽时才删除。持有者不会得到通知。</translation>
+        <translation>如果锁仍保存此令牌，则删除锁及其过期时间键。在集群中，只有两个键位于同一槽位时才会删除过期时间键。持有者不会收到通知。</translation>
     </message>
     <message>
         <source>Removes one reader or the writer if the value has not changed. Other readers keep the lock. Lockscope cannot tell which client was removed.</source>
-        <translation>如果值未改变，则移除一个读取者或写入者。其他读取者继续持有锁。Lockscope 无法确定移除的是哪个客户端。</translation>
+        <translation>如果值未改变，则移除一个读者或写者。其他读者继续持有锁。Lockscope 无法确定移除的是哪个客户端。</translation>
     </message>
     <message>
         <source>Deletes the key if it still holds this token. Also wakes any Spring Integration or python-redis-lock waiters, because this lock could belong to either library. The holder is not notified and may continue as if it held the lock.</source>
@@ -14714,7 +14714,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Unlocks one value in the group if it still has this holder, and wakes the waiters as Redisson does. The other values in the group remain locked.</source>
-        <translation>如果该值的锁仍由此持有者持有，则将其从组中移除，并像 Redisson 那样唤醒等待者。组中其他值仍被锁定。</translation>
+        <translation>如果组中的某个值仍由此持有者持有，则解锁该值，并像 Redisson 那样唤醒等待者。组中的其他值保持锁定。</translation>
     </message>
     <message>
         <source>Removes the first waiter from the queue and notifies it. If you skip the token check, all waiters are removed and notified. Waiters that are still running rejoin the queue. Nothing is changed if a client has acquired the lock in the meantime.</source>
@@ -14722,11 +14722,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Removes this reader and all its reentrant holds, or removes the writer and any read locks held by the same thread. If no holders remain, the lock is deleted and waiters are woken, as Redisson does. The holder keeps running, and its unlock() will fail.</source>
-        <translation>移除这一个读取者及其持有记录，或移除写入者及其线程的全部读锁。当不再有任何持有者时，删除锁并像 Redisson 那样唤醒等待者。持有者继续运行，其 unlock() 将失败。</translation>
+        <translation>移除此读者及其所有重入持有，或移除写者及同一线程持有的所有读锁。如果不再有持有者，则像 Redisson 那样删除锁并唤醒等待者。持有者继续运行，其 unlock() 将会失败。</translation>
     </message>
     <message>
         <source>Adds one permit if the number of free permits has not changed, and notifies waiters of the new count, as Redisson does. Lockscope cannot tell which client holds the permit. If that client returns it later, the semaphore will have an extra permit.</source>
-        <translation>如果空闲许可数仍与所显示的相同，则增加一个许可，并像 Redisson 那样把新的数目告知等待者。无从得知是谁的许可：如果其持有者之后再归还，就会多出一个。</translation>
+        <translation>如果空闲许可数未变，则增加一个许可，并像 Redisson 那样将新的数量通知等待者。Lockscope 无法确定许可由哪个客户端持有。如果该客户端之后归还许可，信号量将多出一个许可。</translation>
     </message>
     <message>
         <source>Returns this token to the list of free tokens, as the gem does, so that a waiter can acquire it. The other holders are not affected.</source>
@@ -14734,11 +14734,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Deletes the key if it still holds this token, and publishes the key name on the registry&apos;s channel to wake waiters. If the key name contains several colons, the registry is ambiguous, so every possible channel is notified. The holder detects the loss at its next renewal.</source>
-        <translation>如果键仍持有此令牌则将其删除，并在注册表的通道上发布其名称以唤醒等待者：名称中有多个冒号时，在注册表可能使用的每个通道上发布。持有者在下一次续期之前不会得知。</translation>
+        <translation>如果键仍保存此令牌，则删除该键，并在注册表的频道上发布键名以唤醒等待者。如果键名包含多个冒号，则无法确定注册表，因此会通知所有可能的频道。持有者会在下次续期时发现锁已丢失。</translation>
     </message>
     <message>
         <source>Removes this token and the exclusive marker. Other readers keep the lock, and the key&apos;s TTL is set to the longest of their remaining TTLs. Waiters detect the change on their next attempt.</source>
-        <translation>移除此令牌和独占标记。其他读取者继续持有锁，键的 TTL 设为它们剩余 TTL 中的最大值。等待者会在下次尝试时发现变化。</translation>
+        <translation>移除此令牌和独占标记。其他读者继续持有锁，键的 TTL 设为它们剩余 TTL 中的最大值。等待者会在下次尝试时发现变化。</translation>
     </message>
     <message>
         <source>Deletes the key if it still holds this token. The holder is not notified. The lock may reappear, because the holder recreates a missing key when it renews the lock after half of the TTL.</source>
@@ -14782,7 +14782,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Deletes the key if it still holds this token. The job may already have finished, because lockAtLeastFor can keep the lock held after the job ends. If the job is still running, it is not notified, and a second instance may start.</source>
-        <translation>如果键仍持有此令牌，则删除它。作业可能已经结束：此时锁只是为 lockAtLeastFor 而保留。仍在运行的作业不会得到通知，同一作业可能再次启动。</translation>
+        <translation>如果键仍保存此令牌，则删除该键。作业可能已经完成，因为 lockAtLeastFor 会在作业结束后继续保持锁。如果作业仍在运行，它不会收到通知，且可能启动第二个实例。</translation>
     </message>
     <message>
         <source>Deletes the fields `lock` and `hostname` if this host still holds the lock. The network is kept.</source>
@@ -14797,7 +14797,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>nothing was recorded at that time</source>
-        <translation>那段时间没有录制</translation>
+        <translation>该时间没有录制内容</translation>
     </message>
     <message>
         <source>the recording %1: %2</source>
@@ -14837,7 +14837,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>evicted</source>
-        <translation>已逐出</translation>
+        <translation>已淘汰</translation>
     </message>
     <message>
         <source>still held</source>
@@ -14865,7 +14865,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>passed to another holder</source>
-        <translation>转给了另一个持有者</translation>
+        <translation>已转交给其他持有者</translation>
     </message>
     <message>
         <source>force-released by %1, &quot;%2&quot;</source>
@@ -14877,7 +14877,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>overlapping holders %1: %2, then %3</source>
-        <translation>%1被多个持有者同时持有：先是 %2，然后是 %3</translation>
+        <translation>%1持有者重叠：先是 %2，然后是 %3</translation>
     </message>
     <message>
         <source>the key %1</source>
@@ -14901,11 +14901,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>short holds may be missing: the server sent no change notifications, so the recorder used polling</source>
-        <translation>可能缺少短暂的持有：服务器未发送变更通知，因此记录器使用了轮询</translation>
+        <translation>可能缺少短暂的持有：服务器未发送变更通知，因此录制器使用了轮询</translation>
     </message>
     <message>
         <source>locks may be missing: the recorder lacked permission to read some keys: %1</source>
-        <translation>可能缺少锁：记录器无权读取部分键：%1</translation>
+        <translation>可能缺少锁：录制器无权读取部分键：%1</translation>
     </message>
     <message>
         <source>the results cover the period %1</source>
@@ -14913,11 +14913,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>unknown: no recorder was running %1</source>
-        <translation>未知：%1 期间没有记录器在运行</translation>
+        <translation>未知：%1 期间没有录制器在运行</translation>
     </message>
     <message>
         <source>unknown: changes could not be received from the server %1</source>
-        <translation>未知：%1无法听到服务器的变化</translation>
+        <translation>未知：%1无法从服务器接收变更</translation>
     </message>
     <message>
         <source>unknown: the recording could not be written %1</source>
@@ -14925,15 +14925,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>short holds may be missing: the event buffer overflowed %1</source>
-        <translation>可能缺少短暂的持有：%1的变化多于可保存的数量</translation>
+        <translation>可能缺少短暂的持有：%1事件缓冲区溢出</translation>
     </message>
     <message>
         <source>%1 is not a recording</source>
-        <translation>%1 不是录制</translation>
+        <translation>%1 不是录制文件</translation>
     </message>
     <message>
         <source>%1 was written by a newer version of Lockscope</source>
-        <translation>%1 由更新版本的 Lockscope 写入</translation>
+        <translation>%1 由更高版本的 Lockscope 写入</translation>
     </message>
     <message>
         <source>%1 is already writing this recording: %2</source>
@@ -14941,15 +14941,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the file was deleted</source>
-        <translation>有人删除了它</translation>
+        <translation>文件已被删除</translation>
     </message>
     <message>
         <source>recorded databases: %1; locks in other databases are unknown</source>
-        <translation>已记录的数据库：%1；其他数据库中的锁未知</translation>
+        <translation>已录制的数据库：%1；其他数据库中的锁未知</translation>
     </message>
     <message>
         <source>recording stopped because the size limit is too small for this many locks; increase the limit</source>
-        <translation>大小上限不足以容纳这么多锁，记录已停止；请提高上限</translation>
+        <translation>大小上限不足以容纳这么多锁，录制已停止；请提高上限</translation>
     </message>
     <message>
         <source>other locks are not shown because this export contains only %1</source>
@@ -14957,7 +14957,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>other locks are not shown because the recorder watched only %1</source>
-        <translation>未显示其他锁，因为记录器只监视了%1</translation>
+        <translation>未显示其他锁，因为录制器只监视了%1</translation>
     </message>
     <message>
         <source>holds that ended before their holder could be identified: at least %1</source>
@@ -14965,7 +14965,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>unknown: the recording is corrupt %1</source>
-        <translation>未知：%1的文件内容已损坏</translation>
+        <translation>未知：%1的录制内容已损坏</translation>
     </message>
 </context>
 <context>
@@ -14988,7 +14988,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Lock events are being recorded for history. This window has been recording since %1.</source>
-        <translation>锁上发生的事情会保留，供查询过去；自 %1 起由此窗口录制。</translation>
+        <translation>正在录制锁事件以供查询历史。此窗口自 %1 起开始录制。</translation>
     </message>
     <message>
         <source>Recording failed</source>
@@ -14996,15 +14996,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Lock events are not being saved. Retrying automatically.</source>
-        <translation>现在发生的事情没有保留；会自动重试。</translation>
+        <translation>锁事件未被保存。正在自动重试。</translation>
     </message>
     <message>
         <source>&amp;Copy file path</source>
-        <translation>复制文件名(&amp;C)</translation>
+        <translation>复制文件路径(&amp;C)</translation>
     </message>
     <message>
         <source>Lock events are not being recorded. Click for recording options.</source>
-        <translation>未在记录锁事件。点击查看记录选项。</translation>
+        <translation>未在录制锁事件。点击查看录制选项。</translation>
     </message>
     <message>
         <source>Retention and other &amp;preferences…</source>
@@ -15012,7 +15012,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Another window or program is recording this connection. The history shown here comes from that recording.</source>
-        <translation>另一个窗口或程序在录制此连接。此窗口读取它写入的内容。</translation>
+        <translation>另一个窗口或程序正在录制此连接。这里显示的历史来自该录制。</translation>
     </message>
 </context>
 <context>
@@ -15031,23 +15031,23 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the redis-cli command has an unknown option</source>
-        <translation>这行 redis-cli 命令含有 redis-cli 不认识的选项</translation>
+        <translation>redis-cli 命令中含有未知选项</translation>
     </message>
     <message>
         <source>the last option of the redis-cli command has no value</source>
-        <translation>redis-cli 命令行的最后一个选项没有值</translation>
+        <translation>redis-cli 命令的最后一个选项缺少值</translation>
     </message>
     <message>
         <source>the URI has no scheme; use redis://HOST:PORT</source>
-        <translation>URI 没有方案；请写成 redis://HOST:PORT</translation>
+        <translation>URI 缺少协议；请使用 redis://HOST:PORT</translation>
     </message>
     <message>
         <source>the URI scheme must be followed by ://</source>
-        <translation>URI 的方案之后应为 ://</translation>
+        <translation>URI 的协议之后必须是 ://</translation>
     </message>
     <message>
         <source>the URI scheme must be redis, rediss, unix, redis-sentinel, redis-cluster or sandbox</source>
-        <translation>URI 的方案不是 redis、rediss、unix、redis-sentinel、redis-cluster、sandbox 之一</translation>
+        <translation>URI 的协议必须是 redis、rediss、unix、redis-sentinel、redis-cluster 或 sandbox</translation>
     </message>
     <message>
         <source>a Unix socket path must be absolute: unix:///run/redis.sock</source>
@@ -15055,7 +15055,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the URI has several hosts: use redis-cluster://HOST,HOST for a cluster, or redis-sentinel://HOST,HOST?master=NAME for Sentinel</source>
-        <translation>多个主机：集群请写 redis-cluster://HOST,HOST，Sentinel 请写 redis-sentinel://HOST,HOST?master=NAME</translation>
+        <translation>URI 包含多个主机：集群请使用 redis-cluster://HOST,HOST，Sentinel 请使用 redis-sentinel://HOST,HOST?master=NAME</translation>
     </message>
     <message>
         <source>the text in brackets must be an IPv6 address</source>
@@ -15067,7 +15067,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the host name contains an invalid character</source>
-        <translation>主机名中含有不允许的字符</translation>
+        <translation>主机名包含无效字符</translation>
     </message>
     <message>
         <source>the URI has no Unix socket path</source>
@@ -15075,7 +15075,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>URI options must have the form NAME=VALUE</source>
-        <translation>URI 的选项写作 NAME=VALUE</translation>
+        <translation>URI 选项的格式必须为 NAME=VALUE</translation>
     </message>
     <message>
         <source>the option %1 appears twice in the URI</source>
@@ -15083,7 +15083,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>%1 must be true or false</source>
-        <translation>%1 为 true 或 false</translation>
+        <translation>%1 必须为 true 或 false</translation>
     </message>
     <message>
         <source>Sentinel credentials require a Sentinel URI: redis-sentinel://HOST?master=NAME</source>
@@ -15091,15 +15091,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a Sentinel URI requires the master name: ?master=NAME</source>
-        <translation>Sentinel URI 需要指明主节点：?master=NAME</translation>
+        <translation>Sentinel URI 需要指定主节点名称：?master=NAME</translation>
     </message>
     <message>
         <source>the certificate is not signed by a trusted authority</source>
-        <translation>证书并非由此处信任的机构签发</translation>
+        <translation>证书不是由受信任的机构签发的</translation>
     </message>
     <message>
         <source>the certificate was issued for a different host</source>
-        <translation>证书属于另一台主机</translation>
+        <translation>证书是为其他主机签发的</translation>
     </message>
     <message>
         <source>the certificate has expired or is not yet valid</source>
@@ -15107,15 +15107,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the certificate was rejected</source>
-        <translation>证书未被接受</translation>
+        <translation>证书被拒绝</translation>
     </message>
     <message>
         <source>valid for %1</source>
-        <translation>它属于 %1</translation>
+        <translation>适用于 %1</translation>
     </message>
     <message>
         <source>ssh is not installed (Debian package: openssh-client)</source>
-        <translation>本机没有 ssh（Debian 软件包：openssh-client）</translation>
+        <translation>未安装 ssh（Debian 软件包：openssh-client）</translation>
     </message>
     <message>
         <source>ssh was terminated by a signal</source>
@@ -15123,39 +15123,39 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>ssh exited</source>
-        <translation>ssh 已结束</translation>
+        <translation>ssh 已退出</translation>
     </message>
     <message>
         <source>the SSH host cannot reach the server or does not allow forwarding (AllowTcpForwarding, PermitOpen)</source>
-        <translation>远端无法连到服务器，或不允许转发（AllowTcpForwarding、PermitOpen）</translation>
+        <translation>SSH 主机无法访问服务器，或不允许转发（AllowTcpForwarding、PermitOpen）</translation>
     </message>
     <message>
         <source>the text contains no server address; use redis://HOST:PORT</source>
-        <translation>其中没有服务器；请写 redis://HOST:PORT</translation>
+        <translation>文本中没有服务器地址；请使用 redis://HOST:PORT</translation>
     </message>
     <message>
         <source>the address is a variable: replace it with its value, such as redis://HOST:PORT</source>
-        <translation>地址的位置上是一个变量：请写出它的值，例如 redis://HOST:PORT</translation>
+        <translation>地址是一个变量：请将其替换为实际的值，例如 redis://HOST:PORT</translation>
     </message>
     <message>
         <source>it monitors %1</source>
-        <translation>它监视着 %1</translation>
+        <translation>它监控 %1</translation>
     </message>
     <message>
         <source>details are unavailable because INFO is not permitted</source>
-        <translation>INFO 被拒绝，无法得知更多信息</translation>
+        <translation>没有 INFO 权限，无法获取详情</translation>
     </message>
     <message>
         <source>the cluster has no slots assigned yet</source>
-        <translation>集群尚未提供任何槽</translation>
+        <translation>集群尚未分配任何槽位</translation>
     </message>
     <message>
         <source>Sentinel has no master named %1</source>
-        <translation>Sentinel 不知道名为 %1 的主节点</translation>
+        <translation>Sentinel 上没有名为 %1 的主节点</translation>
     </message>
     <message>
         <source>no server was specified</source>
-        <translation>缺少服务器</translation>
+        <translation>未指定服务器</translation>
     </message>
     <message>
         <source>this redis-cli command runs in a container or on another machine, so its address may not work here. Use redis://HOST:PORT with an address that is reachable from this machine. If you need SSH, add ?ssh=USER@MACHINE</source>
@@ -15167,15 +15167,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the username or password appears to contain / or ?. Encode these characters as %2F and %3F, or use --password-file</source>
-        <translation>用户名或密码似乎包含 / 或 ?；请写成 %2F 和 %3F，或使用 --password-file</translation>
+        <translation>用户名或密码似乎包含 / 或 ?。请将其编码为 %2F 和 %3F，或使用 --password-file</translation>
     </message>
     <message>
         <source>only options in the form ?NAME=VALUE can follow &apos;sandbox:&apos;</source>
-        <translation>sandbox: 之后只能是 ?NAME=VALUE</translation>
+        <translation>“sandbox:”之后只能是 ?NAME=VALUE 形式的选项</translation>
     </message>
     <message>
         <source>the database must be a non-negative integer</source>
-        <translation>数据库必须是不小于 0 的数字</translation>
+        <translation>数据库必须是非负整数</translation>
     </message>
     <message>
         <source>the URI contains an option that is not supported for its scheme</source>
@@ -15207,7 +15207,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Redis Cluster does not use Sentinels. To connect through Sentinel, use redis-sentinel://HOST?master=NAME</source>
-        <translation>集群没有 Sentinel：若使用 Sentinel，请写 redis-sentinel://HOST?master=NAME</translation>
+        <translation>Redis 集群不使用 Sentinel。要通过 Sentinel 连接，请使用 redis-sentinel://HOST?master=NAME</translation>
     </message>
     <message>
         <source>TLS options require the rediss:// scheme</source>
@@ -15215,19 +15215,19 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the &apos;cert&apos; and &apos;key&apos; options must be used together</source>
-        <translation>cert 和 key 必须同时给出</translation>
+        <translation>“cert”和“key”选项必须同时使用</translation>
     </message>
     <message>
         <source>the &apos;ssh&apos; option must be [USER@]HOST[:PORT], where HOST is a name, an address, or an alias from your SSH configuration</source>
-        <translation>ssh 的写法是 [USER@]HOST[:PORT]，HOST 是名称、地址或您的 ssh 配置中的别名</translation>
+        <translation>“ssh”选项的格式必须为 [USER@]HOST[:PORT]，其中 HOST 是名称、地址或 SSH 配置中的别名</translation>
     </message>
     <message>
         <source>multiple URIs form a Redlock quorum, so each must refer to a standalone server rather than Sentinel, a cluster or the sandbox</source>
-        <translation>多个 URI 是独立主节点：每个都必须是单台服务器，不能是 Sentinel、集群或沙箱</translation>
+        <translation>多个 URI 构成 Redlock 法定多数组，因此每个 URI 都必须指向单机服务器，而不能是 Sentinel、集群或沙箱</translation>
     </message>
     <message>
         <source>%1 is specified twice; the masters in a quorum must all be different</source>
-        <translation>%1 指定了两次；法定人数中的主节点必须各不相同</translation>
+        <translation>%1 指定了两次；法定多数组中的主节点必须各不相同</translation>
     </message>
     <message>
         <source>only production connections require writes to be enabled</source>
@@ -15235,11 +15235,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the port must be a number from 1 to 65535. If the password contains / or ?, encode these characters as %2F and %3F</source>
-        <translation>端口必须是 1 到 65535 的数字；密码中的 / 和 ? 请写成 %2F 和 %3F</translation>
+        <translation>端口必须是 1 到 65535 之间的数字。如果密码包含 / 或 ?，请将其编码为 %2F 和 %3F</translation>
     </message>
     <message>
         <source>%1 must be &apos;required&apos; or &apos;none&apos; (&apos;none&apos; is equivalent to insecure=true)</source>
-        <translation>%1 必须为“required”或“none”（等同于 insecure=true）</translation>
+        <translation>%1 必须为“required”或“none”（“none”等同于 insecure=true）</translation>
     </message>
     <message>
         <source>the text contains several server addresses. For a cluster, use redis-cluster://HOST:PORT,HOST:PORT. For a master with replicas, enter only the master&apos;s address</source>
@@ -15247,7 +15247,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>these settings describe several servers: paste the lines for one server only</source>
-        <translation>这些设置中有多个服务器：请只粘贴其中一个的行</translation>
+        <translation>这些设置描述了多台服务器：请只粘贴其中一台服务器的配置行</translation>
     </message>
 </context>
 <context>
@@ -15302,7 +15302,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>checking…</source>
-        <translation>查看中…</translation>
+        <translation>正在检查…</translation>
     </message>
     <message>
         <source>new holder selected</source>
@@ -15314,15 +15314,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>skipped</source>
-        <translation>已排除</translation>
+        <translation>已跳过</translation>
     </message>
     <message>
         <source>has a new holder</source>
-        <translation>现由他人持有</translation>
+        <translation>已有新的持有者</translation>
     </message>
     <message>
         <source>, next holder after %1</source>
-        <translation>，%1 后有下一个</translation>
+        <translation>，%1 后出现下一个持有者</translation>
     </message>
     <message>
         <source>%1 of %2 holders</source>
@@ -15330,7 +15330,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Locks to release. Clear a check box to skip a lock.</source>
-        <translation>锁，每个带有可排除的复选框</translation>
+        <translation>要释放的锁。取消勾选可跳过对应的锁。</translation>
     </message>
     <message>
         <source>unconfirmed</source>
@@ -15389,15 +15389,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The holder&apos;s connection cannot be identified.</source>
-        <translation>无法判断哪个连接属于持有者。</translation>
+        <translation>无法识别持有者的连接。</translation>
     </message>
     <message>
         <source>Select a single lock.</source>
-        <translation>一次一个锁。</translation>
+        <translation>请选择单个锁。</translation>
     </message>
     <message>
         <source>The lock already has a TTL.</source>
-        <translation>它已有 TTL。</translation>
+        <translation>该锁已有 TTL。</translation>
     </message>
     <message>
         <source>No holder is selected.</source>
@@ -15405,15 +15405,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the lock has no token, so it can only be released without a token check</source>
-        <translation>没有令牌说明由谁持有：只能不论持有者是谁都释放</translation>
+        <translation>该锁没有令牌，因此只能在不检查令牌的情况下释放</translation>
     </message>
     <message>
         <source>This release cannot be undone: %1.</source>
-        <translation>之后无法恢复：%1。</translation>
+        <translation>此次释放无法撤销：%1。</translation>
     </message>
     <message>
         <source>The TTL was shortened to %1.</source>
-        <translation>租约已缩短为 %1。</translation>
+        <translation>TTL 已缩短为 %1。</translation>
     </message>
     <message>
         <source>The lock now has a TTL of %1.</source>
@@ -15421,11 +15421,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>You hold the lock for %1 with the token %2. You can hand it back before it expires.</source>
-        <translation>您持有它 %1，令牌为 %2。它会自动过期，也可提前归还。</translation>
+        <translation>您以令牌 %2 持有该锁，时长为 %1。您可以在过期前将其交还。</translation>
     </message>
     <message>
         <source>The connection %1 was closed. The lock is unchanged, and the client may reconnect.</source>
-        <translation>连接 %1 已关闭。锁保持原样；程序可能重新连接。</translation>
+        <translation>连接 %1 已关闭。锁未更改，客户端可能会重新连接。</translation>
     </message>
     <message>
         <source>Not sent: the server is unreachable.</source>
@@ -15433,27 +15433,27 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Outcome unknown: the command was sent, but the reply was lost. The command is not retried.</source>
-        <translation>结果未知：命令发出后响应丢失。没有重发。</translation>
+        <translation>结果未知：命令已发送，但响应丢失。命令不会重试。</translation>
     </message>
     <message>
         <source>The key could not be read afterwards. Check it before you continue.</source>
-        <translation>之后无法再次查看：决定之前请先查看该键。</translation>
+        <translation>之后无法读取该键。请先检查再继续。</translation>
     </message>
     <message>
         <source>A later check found that the key is gone.</source>
-        <translation>之后查看发现键已消失。</translation>
+        <translation>随后的检查发现该键已不存在。</translation>
     </message>
     <message>
         <source>A later check found another holder: %1.</source>
-        <translation>之后查看发现另一持有者：%1。</translation>
+        <translation>随后的检查发现了其他持有者：%1。</translation>
     </message>
     <message>
         <source>Released. The row disappears when the server confirms the change.</source>
-        <translation>已释放。服务器报告后该行就会消失。</translation>
+        <translation>已释放。服务器确认变更后，该行将消失。</translation>
     </message>
     <message>
         <source>Not released: the lock is now held with another token, %1.</source>
-        <translation>未释放：现由另一令牌 %1 持有。</translation>
+        <translation>未释放：该锁现由其他令牌 %1 持有。</translation>
     </message>
     <message>
         <source>Lockscope does not recognize this %1 as a lock and cannot identify its holder. If it is a lock, declare its layout in families.conf</source>
@@ -15461,11 +15461,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The lock was returned to its previous holder.</source>
-        <translation>已归还给旧令牌。</translation>
+        <translation>锁已交还给先前的持有者。</translation>
     </message>
     <message>
         <source>Not sent: the batch was stopped before it reached this lock.</source>
-        <translation>未发送：轮到之前已停止。</translation>
+        <translation>未发送：批处理在处理到此锁之前已停止。</translation>
     </message>
     <message>
         <source>Released. The row remains as long as the lock has other holders.</source>
@@ -15493,11 +15493,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>This lock was not taken over from this window.</source>
-        <translation>您没有在此窗口中接管它。</translation>
+        <translation>此锁不是从此窗口接管的。</translation>
     </message>
     <message>
         <source>A later check found that the lock was still held with the same token.</source>
-        <translation>之后查看发现它仍由同一令牌持有。</translation>
+        <translation>随后的检查发现该锁仍由同一令牌持有。</translation>
     </message>
 </context>
 <context>
@@ -15539,14 +15539,14 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Copies the report as CSV, with fingerprints instead of tokens</source>
-        <translation>CSV 格式，以指纹代替令牌</translation>
+        <translation>以 CSV 格式复制报告，并用指纹代替令牌</translation>
     </message>
 </context>
 <context>
     <name>lockscope::Restore</name>
     <message>
         <source>the lock&apos;s expiry time is in a second key, which was not saved</source>
-        <translation>此锁何时过期由第二个键说明，而该键未被保存</translation>
+        <translation>锁的过期时间保存在另一个键中，而该键未被保存</translation>
     </message>
     <message>
         <source>the hash also contains other data, which a restore would overwrite</source>
@@ -15554,7 +15554,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>entry %1 changed nothing (%2), so there is nothing to restore</source>
-        <translation>条目 %1 没有更改任何内容（%2）：没有可恢复的</translation>
+        <translation>条目 %1 未做任何更改（%2），因此无需恢复</translation>
     </message>
     <message>
         <source>entry %1 cannot be restored: %2</source>
@@ -15562,19 +15562,19 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the permit was returned to the free pool, so restoring it would create an extra permit</source>
-        <translation>它的许可已重新计入空闲许可：若恢复旧的，就会多出一个</translation>
+        <translation>许可已归还到空闲池，恢复它会产生一个多余的许可</translation>
     </message>
     <message>
         <source>the lock&apos;s digest and index entry were not saved, so the gem would never clean up the restored lock</source>
-        <translation>锁的摘要及其在索引中的条目未被保存：该 gem 永远不会清理它</translation>
+        <translation>未保存锁的摘要和索引条目，因此该 gem 永远不会清理恢复后的锁</translation>
     </message>
     <message>
         <source>the waiters have already rejoined the queue</source>
-        <translation>等待者已在此期间重新排队</translation>
+        <translation>等待者已重新排队</translation>
     </message>
     <message>
         <source>each reader&apos;s holds are stored in separate keys, which were not saved</source>
-        <translation>其读者的持有记录是单独的键，未被保存</translation>
+        <translation>每个读者的持有记录保存在单独的键中，而这些键未被保存</translation>
     </message>
     <message>
         <source>the token was returned to the list of free tokens, so restoring it would create a duplicate</source>
@@ -15586,7 +15586,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the value could not be read before the action (for example, because DUMP was not permitted)</source>
-        <translation>操作前未能读取其值（例如没有 DUMP 权限）</translation>
+        <translation>操作前无法读取该值（例如因为没有 DUMP 权限）</translation>
     </message>
     <message>
         <source>there is no value to restore</source>
@@ -15610,7 +15610,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the lock consists of several keys, but only one key&apos;s value can be saved. The release also deletes %1</source>
-        <translation>此锁跨多个键，因此释放时还会删除 %1，且只能保存一个键的值</translation>
+        <translation>该锁由多个键组成，但只能保存一个键的值。此次释放还会删除 %1</translation>
     </message>
     <message>
         <source>this action did not remove the lock, and its holder may have released it since then. Restoring it could leave a lock with no holder</source>
@@ -15629,7 +15629,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Restore a lock</source>
-        <translation>恢复一个锁</translation>
+        <translation>恢复锁</translation>
     </message>
     <message>
         <source>Reason</source>
@@ -15669,7 +15669,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>The server is not responding. Retrying…</source>
-        <translation>服务器没有响应。会一直询问，直到它响应。</translation>
+        <translation>服务器没有响应。正在重试…</translation>
     </message>
     <message>
         <source>Restore on &amp;this server anyway: %1, db %2</source>
@@ -15681,11 +15681,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Production is read-only. Enable writes first.</source>
-        <translation>生产环境：请先启用写入</translation>
+        <translation>生产环境为只读。请先启用写入。</translation>
     </message>
     <message>
         <source>for example: the worker was still running</source>
-        <translation>例如 worker 仍在运行</translation>
+        <translation>例如：工作进程仍在运行</translation>
     </message>
     <message>
         <source>Fingerprint:</source>
@@ -15714,35 +15714,35 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Renewal interval</source>
-        <translation>续期节奏</translation>
+        <translation>续期间隔</translation>
     </message>
     <message>
         <source>no data yet</source>
-        <translation>尚未看到任何情况</translation>
+        <translation>暂无数据</translation>
     </message>
     <message>
         <source>no TTL, so there is nothing to renew</source>
-        <translation>无 TTL：没有可续期的</translation>
+        <translation>没有 TTL，无需续期</translation>
     </message>
     <message>
         <source>The renewal expected at %1 was missed.</source>
-        <translation>应在 %1 续期，但没有到来。</translation>
+        <translation>错过了预计在 %1 进行的续期。</translation>
     </message>
     <message>
         <source>%1 after the previous renewal.</source>
-        <translation>距上一次 %1。</translation>
+        <translation>距上次续期 %1。</translation>
     </message>
     <message>
         <source>The lock expires at %1 unless it is renewed.</source>
-        <translation>若不续期，租约将于 %1 过期。</translation>
+        <translation>如果不续期，该锁将于 %1 过期。</translation>
     </message>
     <message>
         <source>The TTL decreased from %1 to %2.</source>
-        <translation>租约从 %1 减少到 %2。</translation>
+        <translation>TTL 从 %1 减少到 %2。</translation>
     </message>
     <message>
         <source>The lock was not watched from %1 to %2, so its state during that period is unknown.</source>
-        <translation>从 %1 到 %2 无人观察：期间发生了什么未知。</translation>
+        <translation>从 %1 到 %2 未监视该锁，因此其在此期间的状态未知。</translation>
     </message>
 </context>
 <context>
@@ -15776,7 +15776,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>digest of the job</source>
-        <translation>任务的摘要</translation>
+        <translation>作业的摘要</translation>
     </message>
     <message>
         <source>description of the lock</source>
@@ -15816,27 +15816,27 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>list used to wake a waiter</source>
-        <translation>唤醒等待者的列表</translation>
+        <translation>用于唤醒等待者的列表</translation>
     </message>
     <message>
         <source>the writer, or the marker of a waiting writer</source>
-        <translation>写入者，或等待中的写入者留下的标记</translation>
+        <translation>写者，或等待中的写者的标记</translation>
     </message>
     <message>
         <source>expiry time</source>
-        <translation>到期时间</translation>
+        <translation>过期时间</translation>
     </message>
     <message>
         <source>jobs queued for the lock</source>
-        <translation>接下来可以获取锁的任务</translation>
+        <translation>排队等待该锁的作业</translation>
     </message>
     <message>
         <source>jobs that are acquiring the lock</source>
-        <translation>正在获取锁的任务</translation>
+        <translation>正在获取该锁的作业</translation>
     </message>
     <message>
         <source>timeouts of the clients waiting for a fair lock</source>
-        <translation>公平锁等待者的截止时间</translation>
+        <translation>等待公平锁的客户端的超时时间</translation>
     </message>
     <message>
         <source>timeouts of the queued waiters</source>
@@ -15871,7 +15871,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Missed renewals reach</source>
-        <translation>缺失的续期次数达到</translation>
+        <translation>错过的续期次数达到</translation>
     </message>
     <message>
         <source>Blocked waiters reach</source>
@@ -15919,7 +15919,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Filter</source>
-        <translation>过滤</translation>
+        <translation>筛选</translation>
     </message>
     <message>
         <source>Condition</source>
@@ -16022,7 +16022,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a random UUID in a Bull job key</source>
-        <translation>Bull 作业名称下的随机 UUID</translation>
+        <translation>Bull 作业键中的随机 UUID</translation>
     </message>
     <message>
         <source>the worker ID in the token</source>
@@ -16034,39 +16034,39 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the name, type and value match this library</source>
-        <translation>名称、类型和值与此库留下的一致</translation>
+        <translation>名称、类型和值与此锁库匹配</translation>
     </message>
     <message>
         <source>the Huey lock name in the field</source>
-        <translation>字段中 Huey 锁的名称</translation>
+        <translation>字段中的 Huey 锁名称</translation>
     </message>
     <message>
         <source>specified by the operator</source>
-        <translation>由操作者指定</translation>
+        <translation>由操作员指定</translation>
     </message>
     <message>
         <source>a lock-like name</source>
-        <translation>名称表明是锁</translation>
+        <translation>名称像锁</translation>
     </message>
     <message>
         <source>a lock-like name and a TTL</source>
-        <translation>名称表明是锁，并且有 TTL</translation>
+        <translation>名称像锁，且有 TTL</translation>
     </message>
     <message>
         <source>a lock-like name, a TTL and a token-like value</source>
-        <translation>名称表明是锁，有 TTL，且值的形式像令牌</translation>
+        <translation>名称像锁，有 TTL，且值像令牌</translation>
     </message>
     <message>
         <source>a token-like value and a TTL</source>
-        <translation>值的形式像令牌，并且有 TTL</translation>
+        <translation>值像令牌，且有 TTL</translation>
     </message>
     <message>
         <source>metadata appended to the token</source>
-        <translation>程序写在令牌之后的内容</translation>
+        <translation>附加在令牌之后的元数据</translation>
     </message>
     <message>
         <source>Sidekiq job ID</source>
-        <translation>Sidekiq 的任务号</translation>
+        <translation>Sidekiq 作业 ID</translation>
     </message>
     <message>
         <source>the fields `lockOwner` and `lockUntil` in a cache entry</source>
@@ -16074,7 +16074,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a machine name, process ID and GUID in DistributedLock&apos;s format</source>
-        <translation>DistributedLock 写入的机器、进程和 GUID</translation>
+        <translation>DistributedLock 格式的机器名、进程 ID 和 GUID</translation>
     </message>
     <message>
         <source>a set, NAME.readers, that contains MACHINE_PID_GUID members and has a TTL</source>
@@ -16086,47 +16086,47 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a machine name and process ID in DistributedLock&apos;s format</source>
-        <translation>DistributedLock 写入的机器名和进程号</translation>
+        <translation>DistributedLock 格式的机器名和进程 ID</translation>
     </message>
     <message>
         <source>a key prefixed with &apos;lock.&apos; that has a 13-digit value and a TTL</source>
-        <translation>lock. 之下的 13 位数字，有 TTL</translation>
+        <translation>前缀为“lock.”、值为 13 位数字且有 TTL 的键</translation>
     </message>
     <message>
         <source>the key was specified by the operator and has a TTL</source>
-        <translation>由操作者指定，并且有 TTL</translation>
+        <translation>该键由操作员指定，且有 TTL</translation>
     </message>
     <message>
         <source>a key prefixed with &apos;lock:&apos; that stores 18 random bytes in base64</source>
-        <translation>lock: 之下 base64 编码的 18 个随机字节</translation>
+        <translation>前缀为“lock:”、保存 base64 编码的 18 个随机字节的键</translation>
     </message>
     <message>
         <source>a string key prefixed with &apos;lock:&apos; on a server that has cached the python-redis-lock scripts</source>
-        <translation>lock: 下的文本，且服务器认识 python-redis-lock 的脚本</translation>
+        <translation>前缀为“lock:”的字符串键，且服务器已缓存 python-redis-lock 脚本</translation>
     </message>
     <message>
         <source>a hash that has a TTL and stores a holder, expire_time and lock_count for each locked value</source>
-        <translation>哈希，每个被锁的值都有持有者、expire_time 和 lock_count，并且有 TTL</translation>
+        <translation>有 TTL 的哈希，为每个被锁定的值保存持有者、expire_time 和 lock_count</translation>
     </message>
     <message>
         <source>a hash that stores a holder, expire_time and lock_count for each locked value, but lacks the TTL that Redisson sets</source>
-        <translation>哈希，每个被锁的值都有持有者、expire_time 和 lock_count；Redisson 本应设置 TTL</translation>
+        <translation>为每个被锁定的值保存持有者、expire_time 和 lock_count 的哈希，但缺少 Redisson 会设置的 TTL</translation>
     </message>
     <message>
         <source>a hash that has a TTL, a &apos;mode&apos; field (read or write) and CLIENT_UUID:THREAD fields</source>
-        <translation>哈希，含字段 mode（read 或 write）和字段 CLIENT_UUID:THREAD，并且有 TTL</translation>
+        <translation>有 TTL、“mode”字段（read 或 write）和 CLIENT_UUID:THREAD 字段的哈希</translation>
     </message>
     <message>
         <source>a hash that has a &apos;mode&apos; field (read or write) and CLIENT_UUID:THREAD fields, but lacks the TTL that Redisson sets</source>
-        <translation>哈希，含字段 mode（read 或 write）和字段 CLIENT_UUID:THREAD；Redisson 本应设置 TTL</translation>
+        <translation>有“mode”字段（read 或 write）和 CLIENT_UUID:THREAD 字段的哈希，但缺少 Redisson 会设置的 TTL</translation>
     </message>
     <message>
         <source>a number in a key with a semaphore-like name</source>
-        <translation>一个数字，且名称表明是信号量</translation>
+        <translation>名称像信号量的键中的数字</translation>
     </message>
     <message>
         <source>a key prefixed with &apos;rueidislock:&apos; that has a 24-byte value and a TTL</source>
-        <translation>rueidislock: 之下的 24 个字节，有 TTL</translation>
+        <translation>前缀为“rueidislock:”、值为 24 字节且有 TTL 的键</translation>
     </message>
     <message>
         <source>a Kombu key that contains a UUID</source>
@@ -16134,35 +16134,35 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a RedBeat key that contains a version 1 UUID</source>
-        <translation>RedBeat 的键，值为 UUID 版本 1</translation>
+        <translation>包含版本 1 UUID 的 RedBeat 键</translation>
     </message>
     <message>
         <source>a celery-once key that contains a version 1 UUID</source>
-        <translation>celery-once 的键，值为 UUID 版本 1</translation>
+        <translation>包含版本 1 UUID 的 celery-once 键</translation>
     </message>
     <message>
         <source>a dogpile.cache key that contains a version 1 UUID</source>
-        <translation>dogpile.cache 的键，值为 UUID 版本 1</translation>
+        <translation>包含版本 1 UUID 的 dogpile.cache 键</translation>
     </message>
     <message>
         <source>a key prefixed with &quot;rq:scheduler-lock:&quot; that contains a process ID</source>
-        <translation>rq:scheduler-lock: 之下的进程号</translation>
+        <translation>前缀为“rq:scheduler-lock:”且包含进程 ID 的键</translation>
     </message>
     <message>
         <source>a key prefixed with &quot;l:&quot; that has a TTL and contains a version 4 UUID written as 32 hexadecimal digits</source>
-        <translation>l: 之下 32 位十六进制的 UUID 版本 4，有 TTL</translation>
+        <translation>前缀为“l:”、有 TTL 且包含版本 4 UUID（32 位十六进制数字）的键</translation>
     </message>
     <message>
         <source>a key prefixed with &quot;gitlab:exclusive_lease:&quot; that has a TTL and contains a random UUID</source>
-        <translation>gitlab:exclusive_lease: 之下的随机 UUID，有 TTL</translation>
+        <translation>前缀为“gitlab:exclusive_lease:”、有 TTL 且包含随机 UUID 的键</translation>
     </message>
     <message>
         <source>a key prefixed with &quot;php-malkusch-lock:&quot; that contains 64 hexadecimal digits</source>
-        <translation>php-malkusch-lock: 之下的 64 位十六进制数</translation>
+        <translation>前缀为“php-malkusch-lock:”且包含 64 位十六进制数字的键</translation>
     </message>
     <message>
         <source>a key prefixed with &quot;mutex:&quot; that has a TTL and contains a random UUID</source>
-        <translation>mutex: 之下的随机 UUID，有 TTL</translation>
+        <translation>前缀为“mutex:”、有 TTL 且包含随机 UUID 的键</translation>
     </message>
     <message>
         <source>a random UUID in a key whose name contains &quot;quartz&quot; and ends in &quot;lock&quot;</source>
@@ -16170,7 +16170,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a key with the Hangfire prefix that has a TTL and contains a UUID</source>
-        <translation>Hangfire 前缀下的 UUID，并有 TTL</translation>
+        <translation>带 Hangfire 前缀、有 TTL 且包含 UUID 的键</translation>
     </message>
     <message>
         <source>an asynq unique-task key with a TTL</source>
@@ -16182,27 +16182,27 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a key that has a TTL and contains 16 random bytes encoded as padded base64</source>
-        <translation>带填充的 base64 编码的 16 个随机字节，有 TTL</translation>
+        <translation>有 TTL 且包含 16 个随机字节（带填充的 base64 编码）的键</translation>
     </message>
     <message>
         <source>a version 1 UUID written as 32 hexadecimal digits</source>
-        <translation>32 位十六进制的 UUID 版本 1</translation>
+        <translation>以 32 位十六进制数字表示的版本 1 UUID</translation>
     </message>
     <message>
         <source>a process ID and a timestamp in the php-redis-lock format</source>
-        <translation>php-redis-lock 写入的进程和时间</translation>
+        <translation>php-redis-lock 格式的进程 ID 和时间戳</translation>
     </message>
     <message>
         <source>a key prefixed with &quot;redlock:&quot; that contains a random UUID (RedLock.net or pottery)</source>
-        <translation>redlock: 之下的随机 UUID；RedLock.net 或 pottery</translation>
+        <translation>前缀为“redlock:”且包含随机 UUID 的键（RedLock.net 或 pottery）</translation>
     </message>
     <message>
         <source>a key prefixed with &quot;redlock:&quot; that contains a random UUID (pottery or RedLock.net)</source>
-        <translation>redlock: 之下的随机 UUID；pottery 或 RedLock.net</translation>
+        <translation>前缀为“redlock:”且包含随机 UUID 的键（pottery 或 RedLock.net）</translation>
     </message>
     <message>
         <source>a key that has a TTL and contains 20 alphanumeric characters</source>
-        <translation>20 个字母和数字，有 TTL</translation>
+        <translation>有 TTL 且包含 20 个字母或数字的键</translation>
     </message>
     <message>
         <source>a session hash with a positive `lock` field and a `pid` field that identifies the host and process</source>
@@ -16210,35 +16210,35 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a task or resource key that has no TTL and contains the name of a Pulp worker</source>
-        <translation>任务键或资源键下的 Pulp worker 名称，没有 TTL</translation>
+        <translation>没有 TTL 且包含 Pulp 工作进程名称的任务键或资源键</translation>
     </message>
     <message>
         <source>a set of workers in a key prefixed with `pulp:resource_lock:`</source>
-        <translation>`pulp:resource_lock:` 下的 worker 集合</translation>
+        <translation>前缀为 `pulp:resource_lock:` 的键中的工作进程集合</translation>
     </message>
     <message>
         <source>a key prefixed with `query_hash_job:` that contains a job ID</source>
-        <translation>`query_hash_job:` 下的作业 ID</translation>
+        <translation>前缀为 `query_hash_job:` 且包含作业 ID 的键</translation>
     </message>
     <message>
         <source>a key prefixed with `pr/` that records a project, pull request and user</source>
-        <translation>`pr/` 下包含项目、拉取请求和用户的记录</translation>
+        <translation>前缀为 `pr/` 且记录了项目、拉取请求和用户的键</translation>
     </message>
     <message>
         <source>a hash prefixed with `SEATA_ROW_LOCK_` whose `xid` field contains a global transaction ID</source>
-        <translation>`SEATA_ROW_LOCK_` 下字段 `xid` 中的全局事务 ID</translation>
+        <translation>前缀为 `SEATA_ROW_LOCK_` 的哈希，其 `xid` 字段包含全局事务 ID</translation>
     </message>
     <message>
         <source>a key that is named after a coordinator task and contains the address of a Seata server</source>
-        <translation>协调器任务名称下的 Seata 服务器地址</translation>
+        <translation>以协调器任务命名且包含 Seata 服务器地址的键</translation>
     </message>
     <message>
         <source>a hash that has a TTL and fields of the form `EX:SESSION` or `SH:SESSION`</source>
-        <translation>字段 `EX:SESSION` 或 `SH:SESSION`，且有 TTL</translation>
+        <translation>有 TTL 且字段形如 `EX:SESSION` 或 `SH:SESSION` 的哈希</translation>
     </message>
     <message>
         <source>a hash that has a TTL and contains only fields of the form `SH:SESSION`</source>
-        <translation>只有字段 `SH:SESSION`，且有 TTL</translation>
+        <translation>有 TTL 且仅包含形如 `SH:SESSION` 的字段的哈希</translation>
     </message>
     <message>
         <source>a key that has a TTL and a name ending in `_#RL#`</source>
@@ -16246,11 +16246,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a list prefixed with `limit_fetch:probed:` that contains one process ID per permit</source>
-        <translation>`limit_fetch:probed:` 下列表中的进程 ID，每个许可一个</translation>
+        <translation>前缀为 `limit_fetch:probed:` 的列表，每个许可对应一个进程 ID</translation>
     </message>
     <message>
         <source>a key in the `lonely_job:` namespace that contains an expiry time</source>
-        <translation>`lonely_job:` 下的过期时间</translation>
+        <translation>`lonely_job:` 命名空间中包含过期时间的键</translation>
     </message>
     <message>
         <source>a random UUID in a key whose name ends like that of a Bull job lock</source>
@@ -16266,15 +16266,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a sorted set that has a TTL and contains MACHINE_PID_GUID members with expiry times</source>
-        <translation>有序集合，成员为 MACHINE_PID_GUID，分数为截止时间，并且有 TTL</translation>
+        <translation>有 TTL 的有序集合，包含 MACHINE_PID_GUID 成员及其过期时间</translation>
     </message>
     <message>
         <source>a sorted set that contains MACHINE_PID_GUID members with expiry times, but has no TTL</source>
-        <translation>有序集合，成员为 MACHINE_PID_GUID，分数为截止时间，但没有 TTL</translation>
+        <translation>包含 MACHINE_PID_GUID 成员及其过期时间的有序集合，但没有 TTL</translation>
     </message>
     <message>
         <source>a key with a 16-letter value, a TTL and a lock-like name</source>
-        <translation>16 个字母，有 TTL，且名称表明是锁</translation>
+        <translation>值为 16 个字母、有 TTL 且名称像锁的键</translation>
     </message>
     <message>
         <source>a key with a 16-letter value, a lock-like name, and a TTL that includes go-zero&apos;s extra 500 ms</source>
@@ -16282,7 +16282,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a key with a 16-letter value and a TTL</source>
-        <translation>16 个字母，有 TTL</translation>
+        <translation>值为 16 个字母且有 TTL 的键</translation>
     </message>
     <message>
         <source>fields named NAME.lock.LOCK in Huey&apos;s results hash</source>
@@ -16302,11 +16302,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a key that has a TTL and a lock-like name, and contains 16 alphanumeric characters</source>
-        <translation>16 个字母和数字，有 TTL，且名称表明是锁</translation>
+        <translation>有 TTL、名称像锁且包含 16 个字母或数字的键</translation>
     </message>
     <message>
         <source>a key that has a TTL and contains 16 alphanumeric characters</source>
-        <translation>16 个字母和数字，有 TTL</translation>
+        <translation>有 TTL 且包含 16 个字母或数字的键</translation>
     </message>
     <message>
         <source>a key prefixed with &apos;lock:owner:&apos; that contains a host name and process ID and has no TTL</source>
@@ -16326,7 +16326,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the host and process ID in the token</source>
-        <translation>令牌中的主机和进程</translation>
+        <translation>令牌中的主机和进程 ID</translation>
     </message>
     <message>
         <source>a Unix timestamp (in milliseconds) in the token</source>
@@ -16338,7 +16338,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the key was specified by the operator and has a TTL and a token-like value</source>
-        <translation>由操作者指定，有 TTL，且值的形式像令牌</translation>
+        <translation>该键由操作员指定，有 TTL，且值像令牌</translation>
     </message>
     <message>
         <source>the key name suggests work in progress, and the value identifies a holder</source>
@@ -16374,11 +16374,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the key name indicates a collection of locks, and each field contains a token</source>
-        <translation>名称表明这是锁，且每个字段都包含令牌</translation>
+        <translation>键名表明这是一组锁，且每个字段都包含令牌</translation>
     </message>
     <message>
         <source>a key that has a short TTL and contains a single token with a hold count</source>
-        <translation>单个带持有计数的令牌，且 TTL 较短</translation>
+        <translation>TTL 较短且包含单个令牌及其持有计数的键</translation>
     </message>
     <message>
         <source>the key name indicates a lock, and one of the hash fields identifies the holder</source>
@@ -16386,15 +16386,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a key that has a TTL and a lock-like name, and contains 16 random bytes encoded as base64url</source>
-        <translation>base64url 编码的 16 个随机字节，有 TTL，且名称表明是锁</translation>
+        <translation>有 TTL、名称像锁且包含 16 个随机字节（base64url 编码）的键</translation>
     </message>
     <message>
         <source>a key that has a TTL and a lock-like name, and contains 16 random bytes encoded as base64url, followed by text</source>
-        <translation>base64url 编码的 16 个随机字节，后面有文本，有 TTL，且名称表明是锁</translation>
+        <translation>有 TTL、名称像锁且包含 16 个随机字节（base64url 编码）及后续文本的键</translation>
     </message>
     <message>
         <source>a key that has a TTL and contains 16 random bytes encoded as base64url</source>
-        <translation>base64url 编码的 16 个随机字节，有 TTL</translation>
+        <translation>有 TTL 且包含 16 个随机字节（base64url 编码）的键</translation>
     </message>
     <message>
         <source>a hash named rql:lock:NAME with the fields acq_id, hst_id, ts and ini_ttl</source>
@@ -16406,23 +16406,23 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the process, thread and fiber IDs in the acquirer ID</source>
-        <translation>获取者标识中的进程、线程和纤程</translation>
+        <translation>获取者 ID 中的进程、线程和纤程 ID</translation>
     </message>
     <message>
         <source>a sorted set named semaphore:NAME that has a TTL and contains UUIDs with their acquisition times</source>
-        <translation>名为 semaphore:NAME 的有序集合，成员为 UUID，分数为到达时间，并且有 TTL</translation>
+        <translation>名为 semaphore:NAME 且有 TTL 的有序集合，包含 UUID 及其获取时间</translation>
     </message>
     <message>
         <source>a sorted set that has a TTL and &apos;semaphore:&apos; in its name, and contains UUIDs with their acquisition times</source>
-        <translation>名称中含 semaphore: 的有序集合，成员为 UUID，分数为到达时间，并且有 TTL</translation>
+        <translation>名称含“semaphore:”且有 TTL 的有序集合，包含 UUID 及其获取时间</translation>
     </message>
     <message>
         <source>a hash that has a TTL and a single CLIENT_UUID:THREAD field with a hold count</source>
-        <translation>哈希，只有一个字段 CLIENT_UUID:THREAD 及其计数，并且有 TTL</translation>
+        <translation>有 TTL 的哈希，仅有一个带持有计数的 CLIENT_UUID:THREAD 字段</translation>
     </message>
     <message>
         <source>a hash that has a single CLIENT_UUID:THREAD field with a hold count, but lacks the TTL that Redisson sets</source>
-        <translation>哈希，只有一个字段 CLIENT_UUID:THREAD 及其计数；Redisson 本应设置 TTL</translation>
+        <translation>仅有一个带持有计数的 CLIENT_UUID:THREAD 字段的哈希，但缺少 Redisson 会设置的 TTL</translation>
     </message>
     <message>
         <source>a key that is named like a Redisson latch, stores a number and has no TTL</source>
@@ -16430,11 +16430,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the Redisson client ID, which is the same for all locks held by one process</source>
-        <translation>Redisson 的客户端标识：同一进程的所有锁都相同</translation>
+        <translation>Redisson 客户端 ID，同一进程持有的所有锁的该 ID 都相同</translation>
     </message>
     <message>
         <source>the Java thread ID that follows the Redisson client ID</source>
-        <translation>Redisson 客户端标识之后的 Java 线程号</translation>
+        <translation>Redisson 客户端 ID 之后的 Java 线程 ID</translation>
     </message>
     <message>
         <source>the Redisson transaction ID that follows the thread ID</source>
@@ -16442,39 +16442,39 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a sorted set named {NAME}:timeout that contains 16-byte permit IDs with their expiry times</source>
-        <translation>名为 {NAME}:timeout 的有序集合，成员为 16 字节的许可，分数为截止时间</translation>
+        <translation>名为 {NAME}:timeout 的有序集合，包含 16 字节的许可 ID 及其过期时间</translation>
     </message>
     <message>
         <source>the waiter queue of a fair lock that has no holder; the first waiter is blocking all the others</source>
-        <translation>无人持有的公平锁的等待队列：第一个等待者阻挡了所有其他等待者</translation>
+        <translation>没有持有者的公平锁的等待队列；第一个等待者阻塞了其他所有等待者</translation>
     </message>
     <message>
         <source>a number in a key named HASH:semaphore, which is how Redisson stores the semaphores of a map</source>
-        <translation>名为 HASH:semaphore 的键中的数字，Redisson 为映射如此命名</translation>
+        <translation>名为 HASH:semaphore 的键中的数字，Redisson 以这种方式存储映射的信号量</translation>
     </message>
     <message>
         <source>the key was specified by the operator and looks like a semaphore: it stores a number and has no TTL</source>
-        <translation>由操作者指定，并且是没有 TTL 的数字，与信号量留下的相同</translation>
+        <translation>该键由操作员指定，且看起来像信号量：保存一个数字，没有 TTL</translation>
     </message>
     <message>
         <source>a key that has a TTL and a lock-like name, and contains 20 random bytes</source>
-        <translation>20 个随机字节，有 TTL，且名称表明是锁</translation>
+        <translation>有 TTL、名称像锁且包含 20 个随机字节的键</translation>
     </message>
     <message>
         <source>a key that has a TTL and contains 20 random bytes</source>
-        <translation>20 个随机字节，有 TTL</translation>
+        <translation>有 TTL 且包含 20 个随机字节的键</translation>
     </message>
     <message>
         <source>a hash named NAME:GRABBED that stores tokens and their acquisition times</source>
-        <translation>名为 NAME:GRABBED 的哈希，保存令牌及其取出时间</translation>
+        <translation>名为 NAME:GRABBED 的哈希，保存令牌及其获取时间</translation>
     </message>
     <message>
         <source>a hash named uniquejobs:DIGEST:LOCKED that stores job IDs</source>
-        <translation>名为 uniquejobs:DIGEST:LOCKED 的哈希，字段为任务号</translation>
+        <translation>名为 uniquejobs:DIGEST:LOCKED 的哈希，保存作业 ID</translation>
     </message>
     <message>
         <source>a hash named PREFIX:DIGEST:LOCKED that stores Sidekiq job IDs, each with a timestamp or description</source>
-        <translation>名为 PREFIX:DIGEST:LOCKED 的哈希，保存 Sidekiq 的任务标识，各带时间或说明</translation>
+        <translation>名为 PREFIX:DIGEST:LOCKED 的哈希，保存 Sidekiq 作业 ID，每个 ID 附带时间戳或描述</translation>
     </message>
     <message>
         <source>a key named REGISTRY:PATH that looks like a lock, contains a random UUID, and has a TTL of at most 60 s</source>
@@ -16490,15 +16490,15 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a sorted set that has a TTL and contains 32-byte tokens in base64 (or the __write__ marker) with expiry times</source>
-        <translation>有序集合，成员为 32 字节的 base64 令牌（以及 __write__），分数为截止时间，并且有 TTL</translation>
+        <translation>有 TTL 的有序集合，包含 base64 编码的 32 字节令牌（或 __write__ 标记）及其过期时间</translation>
     </message>
     <message>
         <source>a sorted set that contains 32-byte tokens in base64 (or the __write__ marker) with expiry times, but has no TTL</source>
-        <translation>有序集合，成员为 32 字节的 base64 令牌（以及 __write__），分数为截止时间，但没有 TTL</translation>
+        <translation>包含 base64 编码的 32 字节令牌（或 __write__ 标记）及其过期时间的有序集合，但没有 TTL</translation>
     </message>
     <message>
         <source>a key that has a TTL and contains 32 hexadecimal digits</source>
-        <translation>32 位十六进制数，有 TTL</translation>
+        <translation>有 TTL 且包含 32 位十六进制数字的键</translation>
     </message>
     <message>
         <source>a key prefixed with &quot;lock:&quot; that contains 16 alphanumeric characters and has Foundatio&apos;s default TTL of 20 minutes</source>
@@ -16506,7 +16506,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>a key that has a TTL and contains a random UUID</source>
-        <translation>随机 UUID，有 TTL</translation>
+        <translation>有 TTL 且包含随机 UUID 的键</translation>
     </message>
     <message>
         <source>a cache record whose name contains `LOCKED_RECORD_INFO_`</source>
@@ -16530,11 +16530,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the contents of a serialized value</source>
-        <translation>由程序的序列化器包装的内容</translation>
+        <translation>序列化值的内容</translation>
     </message>
     <message>
         <source>a key in Nextcloud&apos;s format, PREFIX/lockfiles/HASH, that stores a reader count or the word &apos;exclusive&apos;</source>
-        <translation>名为 PREFIX/lockfiles/HASH 的键，保存读取者数量或“exclusive”，与 Nextcloud 相同</translation>
+        <translation>Nextcloud 格式（PREFIX/lockfiles/HASH）的键，保存读者计数或“exclusive”</translation>
     </message>
     <message>
         <source>a hash whose name is `lockf` or `lockp` followed by an inode number, and whose fields identify the session and lock owner</source>
@@ -16645,11 +16645,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Previous violation (P)</source>
-        <translation>上一个破坏（P）</translation>
+        <translation>上一个违规（P）</translation>
     </message>
     <message>
         <source>Next violation (N)</source>
-        <translation>下一个破坏（N）</translation>
+        <translation>下一个违规（N）</translation>
     </message>
     <message>
         <source>Clients</source>
@@ -16680,7 +16680,7 @@ are recorded here before anything is sent to a server.</source>
     <message numerus="yes">
         <source>Fencing blocked %1 stale writes.</source>
         <translation>
-            <numerusform>防护令牌挡住了 %1 次过期写入。</numerusform>
+            <numerusform>防护令牌阻止了 %1 次过期写入。</numerusform>
         </translation>
     </message>
     <message>
@@ -16693,7 +16693,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Critical sections entered per second</source>
-        <translation>每秒进入的临界区</translation>
+        <translation>每秒进入的临界区数</translation>
     </message>
     <message>
         <source>Zoom in (+)</source>
@@ -16705,11 +16705,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Preparing servers, connections and clients…</source>
-        <translation>正在准备：服务器、连接、客户端…</translation>
+        <translation>正在准备服务器、连接和客户端…</translation>
     </message>
     <message>
         <source>None detected.</source>
-        <translation>没有发现。</translation>
+        <translation>未检测到。</translation>
     </message>
     <message>
         <source>Stopped before the load started.</source>
@@ -16717,19 +16717,19 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Checking linearizability…</source>
-        <translation>正在检查操作的顺序…</translation>
+        <translation>正在检查线性一致性…</translation>
     </message>
     <message>
         <source>The run was stopped early.</source>
-        <translation>运行被提前停止。</translation>
+        <translation>运行已提前停止。</translation>
     </message>
     <message>
         <source>This is not proof of safety. The result applies only to this load, these faults and this seed.</source>
-        <translation>这不是证明：只是这个负载、这些故障和这个种子没有破坏它。</translation>
+        <translation>这并不能证明安全性。该结果仅适用于此负载、这些故障和此种子。</translation>
     </message>
     <message>
         <source>Median and p99 latency of successful acquisition attempts</source>
-        <translation>获准的那次尝试用时：一半比这快，以及百分之九十九比这快</translation>
+        <translation>成功获取尝试的延迟中位数和 p99</translation>
     </message>
     <message>
         <source>The number of waiting clients, and the number of attempts refused per second because the lock was held</source>
@@ -16737,11 +16737,11 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>No violations so far in %1.</source>
-        <translation>目前守住：%1中没有破坏。</translation>
+        <translation>到目前为止，%1中未出现违规。</translation>
     </message>
     <message>
         <source>Safety was violated: %1 in %2.</source>
-        <translation>被破坏：%1，共 %2。</translation>
+        <translation>安全性遭到违反：%2中出现 %1。</translation>
     </message>
     <message>
         <source>Follow the latest data (End)</source>
@@ -16753,7 +16753,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>These operations cannot be put in any order that is consistent with the lock service&apos;s replies: %1.</source>
-        <translation>没有任何操作顺序能解释锁服务的响应：%1。</translation>
+        <translation>以下操作无法排成任何与锁服务的响应一致的顺序：%1。</translation>
     </message>
     <message>
         <source>Bad habit: %1 %2</source>
@@ -16763,9 +16763,9 @@ are recorded here before anything is sent to a server.</source>
         <source>Select a strategy and a load, then click Start.
 
 The lab runs virtual clients against the lock, injects the faults that you select, and checks the safety and speed of every critical section.</source>
-        <translation>选择策略和负载，然后开始。
+        <translation>请选择策略和负载，然后点击“开始”。
 
-实验室让虚拟客户端争用锁，制造你要的故障，并监视每个临界区：锁守住了吗？有多快？</translation>
+实验室会运行虚拟客户端来争用锁，注入您选择的故障，并检查每个临界区的安全性和速度。</translation>
     </message>
     <message>
         <source>Waiting: %1 of %2. Holding a lock: %3.</source>
@@ -16776,11 +16776,11 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <name>lockscope::SafetySettings</name>
     <message>
         <source>%1:%2: maximum-locks-per-act must be a number of at least 1</source>
-        <translation>%1:%2：maximum-locks-per-act 需要一个不小于 1 的数字</translation>
+        <translation>%1:%2：maximum-locks-per-act 必须是不小于 1 的数字</translation>
     </message>
     <message>
         <source>%1:%2: unknown limit &apos;%3&apos; (expected maximum-locks-per-act)</source>
-        <translation>%1:%2：未知的限制“%3”（可用的是 maximum-locks-per-act）</translation>
+        <translation>%1:%2：未知的限制“%3”（应为 maximum-locks-per-act）</translation>
     </message>
 </context>
 <context>
@@ -16805,55 +16805,55 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>the file belongs to %1, and you do not have permission to change it</source>
-        <translation>它属于 %1，您不能更改</translation>
+        <translation>该文件属于 %1，您没有更改权限</translation>
     </message>
     <message>
         <source>the file is write-protected</source>
-        <translation>它有写保护</translation>
+        <translation>该文件已被写保护</translation>
     </message>
     <message>
         <source>the folder belongs to %1, and you do not have permission to write there</source>
-        <translation>其文件夹属于 %1，您不能在其中写入</translation>
+        <translation>该文件夹属于 %1，您没有写入权限</translation>
     </message>
     <message>
         <source>the folder is read-only</source>
-        <translation>其文件夹为只读</translation>
+        <translation>该文件夹为只读</translation>
     </message>
     <message>
         <source>no space is left on the disk</source>
-        <translation>其磁盘上没有剩余空间</translation>
+        <translation>磁盘空间不足</translation>
     </message>
     <message>
         <source>the file system is read-only</source>
-        <translation>其磁盘为只读</translation>
+        <translation>文件系统为只读</translation>
     </message>
     <message>
         <source>the folder %1 does not exist</source>
-        <translation>没有文件夹 %1</translation>
+        <translation>文件夹 %1 不存在</translation>
     </message>
     <message>
         <source>the path is a folder</source>
-        <translation>它是文件夹</translation>
+        <translation>该路径是文件夹</translation>
     </message>
     <message>
         <source>the file is a mount point and cannot be replaced; mount its folder instead</source>
-        <translation>它是单独挂载的，无法替换；请改为挂载其所在文件夹</translation>
+        <translation>该文件是挂载点，无法替换；请改为挂载其所在的文件夹</translation>
     </message>
     <message>
         <source>the path is a symbolic link that points to itself</source>
-        <translation>它是指向自身的链接</translation>
+        <translation>该路径是指向自身的符号链接</translation>
     </message>
     <message>
         <source>the file is locked by another program</source>
-        <translation>另一个程序将其锁定</translation>
+        <translation>该文件已被其他程序锁定</translation>
     </message>
     <message>
         <source>the file is locked by %1 (process %2 on %3)</source>
-        <translation>%1（进程 %2，位于 %3）将其锁定</translation>
+        <translation>该文件已被 %1 锁定（%3 上的进程 %2）</translation>
     </message>
     <message>
         <source>the file cannot be locked</source>
-        <translation>无法针对其他程序将其锁定</translation>
+        <translation>无法锁定该文件</translation>
     </message>
     <message>
         <source>the operating system does not allow the file to be replaced</source>
@@ -16861,11 +16861,11 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>your disk quota has been exceeded</source>
-        <translation>您的磁盘空间配额已用完</translation>
+        <translation>已超出您的磁盘配额</translation>
     </message>
     <message>
         <source>the file size limit (ulimit -f) was reached, so no more data can be written</source>
-        <translation>已达到文件大小上限（ulimit -f），没有可用空间</translation>
+        <translation>已达到文件大小限制（ulimit -f），无法再写入数据</translation>
     </message>
 </context>
 <context>
@@ -16880,7 +16880,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Possibly stuck</source>
-        <translation>可能卡住？</translation>
+        <translation>可能卡住</translation>
     </message>
     <message>
         <source>Held for over 10 minutes</source>
@@ -16911,12 +16911,12 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>%1 behind, last contact %2 s ago</source>
-        <translation>落后 %1，%2 秒前最后一次有响应</translation>
+        <translation>落后 %1，上次通信是在 %2 秒前</translation>
     </message>
     <message numerus="yes">
         <source>scanned on %1 replicas (worst lag: %2)</source>
         <translation>
-            <numerusform>在 %1 个副本上扫描（最差：%2）</numerusform>
+            <numerusform>已在 %1 个副本上扫描（最大延迟：%2）</numerusform>
         </translation>
     </message>
     <message>
@@ -16928,15 +16928,15 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <name>lockscope::ScanReplica</name>
     <message>
         <source>the server does not report the status of its replicas</source>
-        <translation>服务器不提供其副本的状况</translation>
+        <translation>服务器不报告其副本的状态</translation>
     </message>
     <message>
         <source>the master has no online replica</source>
-        <translation>主节点没有列出任何在线的副本</translation>
+        <translation>主节点没有在线的副本</translation>
     </message>
     <message>
         <source>%1 has not responded to its master for %2 s</source>
-        <translation>%1 已有 %2 秒没有回应其主节点</translation>
+        <translation>%1 已有 %2 秒未响应其主节点</translation>
     </message>
     <message>
         <source>%1 is not a replica of this master</source>
@@ -16944,18 +16944,18 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>%1 is disconnected from its master or resynchronizing</source>
-        <translation>%1 收不到其主节点的数据，或正在重新同步</translation>
+        <translation>%1 已与主节点断开，或正在重新同步</translation>
     </message>
     <message>
         <source>%1 is lagging: it did not catch up with the master within %2</source>
-        <translation>%1 落后：在 %2 内没有得到主节点当时已有的内容</translation>
+        <translation>%1 存在延迟：未能在 %2 内追上主节点</translation>
     </message>
 </context>
 <context>
     <name>lockscope::Screenshot</name>
     <message>
         <source>the scan did not complete</source>
-        <translation>没有完整的扫描</translation>
+        <translation>扫描未完成</translation>
     </message>
 </context>
 <context>
@@ -16970,7 +16970,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>%1 is empty</source>
-        <translation>%1 是空的</translation>
+        <translation>%1 为空</translation>
     </message>
     <message>
         <source>%1 begins or ends with a space</source>
@@ -16978,11 +16978,11 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>%1 contains an invisible character</source>
-        <translation>%1 含有看不见的字符</translation>
+        <translation>%1 包含不可见字符</translation>
     </message>
     <message>
         <source>%1 is enclosed in quotes, and the quotes were sent as part of the value</source>
-        <translation>%1 带有引号，引号也一同发送了</translation>
+        <translation>%1 被引号括起，引号已作为值的一部分发送</translation>
     </message>
     <message>
         <source>the first line is empty; the value must be on the first line</source>
@@ -16997,48 +16997,48 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <name>lockscope::SecretStore</name>
     <message>
         <source>the keychain is locked; unlock it and try again</source>
-        <translation>密钥服务已锁定；请将其解锁后重试</translation>
+        <translation>密钥环已锁定；请解锁后重试</translation>
     </message>
     <message>
         <source>no keychain (Secret Service) is running</source>
-        <translation>此处没有运行密钥服务</translation>
+        <translation>没有正在运行的密钥环（Secret Service）</translation>
     </message>
     <message>
         <source>the keychain has no password for this connection</source>
-        <translation>密钥服务中没有此连接的密码</translation>
+        <translation>密钥环中没有此连接的密码</translation>
     </message>
     <message>
         <source>the keychain timed out; it may be waiting to be unlocked</source>
-        <translation>密钥服务未及时响应；它是否正在请求解锁？</translation>
+        <translation>密钥环响应超时，可能正在等待解锁</translation>
     </message>
     <message>
         <source>the keychain is unavailable because libsecret is not installed</source>
-        <translation>无法连接密钥服务：未安装 libsecret 库</translation>
+        <translation>未安装 libsecret，因此密钥环不可用</translation>
     </message>
     <message>
         <source>keychain error: %1</source>
-        <translation>密钥服务：%1</translation>
+        <translation>密钥环错误：%1</translation>
     </message>
     <message>
         <source>the keychain is not responding</source>
-        <translation>密钥服务没有响应</translation>
+        <translation>密钥环没有响应</translation>
     </message>
 </context>
 <context>
     <name>lockscope::SentActsQuestion</name>
     <message>
         <source>Waiting for replies</source>
-        <translation>尚未收到答复</translation>
+        <translation>正在等待响应</translation>
     </message>
     <message numerus="yes">
         <source>Actions on %Ln locks are still in progress:</source>
         <translation>
-            <numerusform>您对 %Ln 个锁发出的操作尚无结果：</numerusform>
+            <numerusform>对 %Ln 个锁的操作仍在进行：</numerusform>
         </translation>
     </message>
     <message>
         <source>If you continue now, you will not see the results.</source>
-        <translation>如果现在继续，您将看不到其结果。</translation>
+        <translation>如果现在继续，您将看不到结果。</translation>
     </message>
     <message>
         <source>C&amp;ontinue anyway</source>
@@ -17046,7 +17046,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>&amp;Wait for the reply</source>
-        <translation>等待答复(&amp;W)</translation>
+        <translation>等待响应(&amp;W)</translation>
     </message>
 </context>
 <context>
@@ -17175,7 +17175,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Lock libraries seen</source>
-        <translation>见过的锁库</translation>
+        <translation>检测到的锁库</translation>
     </message>
     <message>
         <source>Lock events</source>
@@ -17183,7 +17183,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Keys to verify</source>
-        <translation>待核实的键</translation>
+        <translation>待验证的键</translation>
     </message>
     <message>
         <source>Round trip</source>
@@ -17235,7 +17235,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>locks can be evicted when memory is full</source>
-        <translation>内存不足时锁可能提前被淘汰</translation>
+        <translation>内存已满时锁可能被淘汰</translation>
     </message>
     <message>
         <source>%1 commands/s in total</source>
@@ -17243,11 +17243,11 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>polling only: holds shorter than %1 can be missed</source>
-        <translation>仅靠扫描：短于 %1 的持有可能被漏掉</translation>
+        <translation>仅轮询：可能错过短于 %1 的持有</translation>
     </message>
     <message>
         <source>not checked yet</source>
-        <translation>尚未查看</translation>
+        <translation>尚未检查</translation>
     </message>
     <message numerus="yes">
         <source>complete: %1 locks, last scan finished %2 ago</source>
@@ -17265,19 +17265,19 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>%1 keys/s and %2/s for verification</source>
-        <translation>重新读取每秒 %1 个键、%2/秒</translation>
+        <translation>验证速率：每秒 %1 个键、%2/秒</translation>
     </message>
     <message>
         <source>Server details</source>
-        <translation>服务器信息</translation>
+        <translation>服务器详情</translation>
     </message>
     <message>
         <source>Time range of the plots</source>
-        <translation>图表显示的时间</translation>
+        <translation>图表的时间范围</translation>
     </message>
     <message>
         <source>Pause the plots while data collection continues (Space)</source>
-        <translation>让图表静止；速率继续收集（空格）</translation>
+        <translation>暂停图表，数据收集仍会继续（空格键）</translation>
     </message>
     <message>
         <source>Scan progress</source>
@@ -17297,7 +17297,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Change detection:</source>
-        <translation>变更来源：</translation>
+        <translation>变更检测：</translation>
     </message>
     <message>
         <source>Current:</source>
@@ -17309,7 +17309,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Lock libraries that have used this server</source>
-        <translation>此服务器服务过的锁库</translation>
+        <translation>使用过此服务器的锁库</translation>
     </message>
     <message>
         <source>Commands sent</source>
@@ -17321,11 +17321,11 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Notifications for watched keys, per second</source>
-        <translation>每秒涉及所观察键的通知</translation>
+        <translation>每秒收到的被监视键的通知数</translation>
     </message>
     <message>
         <source>Changed keys that have not been read yet</source>
-        <translation>已变更但尚未重新读取的键</translation>
+        <translation>已变更但尚未读取的键</translation>
     </message>
     <message>
         <source>Resume</source>
@@ -17337,11 +17337,11 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>too many clients to list without blocking the server</source>
-        <translation>太多，列出会拖慢它们</translation>
+        <translation>客户端太多，列出它们会阻塞服务器</translation>
     </message>
     <message>
         <source>listed every few seconds to identify holders</source>
-        <translation>每隔几秒列出一次以寻找持有者</translation>
+        <translation>每隔几秒列出一次，用于识别持有者</translation>
     </message>
     <message>
         <source>scan %1 in progress: %2</source>
@@ -17349,11 +17349,11 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>No metrics yet. Metrics appear one second after Lockscope connects.</source>
-        <translation>尚无数据：连接建立后一秒出现。</translation>
+        <translation>暂无指标。Lockscope 连接一秒后会显示指标。</translation>
     </message>
     <message>
         <source>no memory limit is set, so nothing is evicted</source>
-        <translation>没有上限，不会淘汰</translation>
+        <translation>未设置内存上限，因此不会淘汰任何键</translation>
     </message>
     <message>
         <source>Based on the scripts that the server has cached since it started (SCRIPT EXISTS). A script does not identify the version of its library.</source>
@@ -17410,7 +17410,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>&amp;Close</source>
-        <translation>关闭（&amp;C）</translation>
+        <translation>关闭(&amp;C)</translation>
     </message>
     <message>
         <source>Silences</source>
@@ -17454,7 +17454,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>a rule name or a lock filter</source>
-        <translation>规则名，或与表格上方相同的过滤条件</translation>
+        <translation>规则名称或锁筛选条件</translation>
     </message>
     <message>
         <source>for example INC-118, planned maintenance</source>
@@ -17462,19 +17462,19 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Matches</source>
-        <translation>已静默的内容</translation>
+        <translation>匹配项</translation>
     </message>
     <message>
         <source>&amp;Match:</source>
-        <translation>内容(&amp;W)：</translation>
+        <translation>匹配(&amp;W)：</translation>
     </message>
     <message>
         <source>There are no active silences.</source>
-        <translation>目前没有静默任何内容。</translation>
+        <translation>没有生效中的静默。</translation>
     </message>
     <message>
         <source>Active silences:</source>
-        <translation>现在已静默：</translation>
+        <translation>生效中的静默：</translation>
     </message>
     <message>
         <source>Match</source>
@@ -17505,15 +17505,15 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Deferred to the next scan because of high traffic: %1</source>
-        <translation>留给下一次扫描（变化的键太多）：%1</translation>
+        <translation>因流量过大而推迟到下次扫描：%1</translation>
     </message>
     <message>
         <source>Time since the displayed data was last updated</source>
-        <translation>显示的状态最近一次更新距今多久</translation>
+        <translation>所显示的数据距上次更新的时间</translation>
     </message>
     <message>
         <source>Merged with an already pending read: %1</source>
-        <translation>已合并（该键已在等待读取）：%1</translation>
+        <translation>已与待处理的读取合并：%1</translation>
     </message>
 </context>
 <context>
@@ -17600,7 +17600,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Lock stress report: %1</source>
-        <translation>锁压力报告：%1</translation>
+        <translation>锁压力测试报告：%1</translation>
     </message>
     <message>
         <source>Over time</source>
@@ -17632,7 +17632,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>The history was not written: %1</source>
-        <translation>历史未能写出：%1</translation>
+        <translation>未能写入历史：%1</translation>
     </message>
     <message>
         <source>%1 keys with the prefix %2 could not be removed.</source>
@@ -17656,7 +17656,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>a comparison requires at least two strategies</source>
-        <translation>比较需要两种或更多策略</translation>
+        <translation>比较至少需要两种策略</translation>
     </message>
     <message>
         <source>each strategy can appear only once in a comparison</source>
@@ -17664,7 +17664,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>closes a connection while commands are in flight</source>
-        <translation>断开一条还有命令在途的连接</translation>
+        <translation>在命令传输过程中关闭连接</translation>
     </message>
     <message>
         <source>restarts a server immediately, without its data</source>
@@ -17676,35 +17676,35 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>this fault requires a direct connection and does not work over SSH</source>
-        <translation>此故障作用于它自己的连接，而这样的连接不经过 ssh</translation>
+        <translation>此故障需要直接连接，不支持 SSH</translation>
     </message>
     <message>
         <source>Linearizability was checked for the first %1 operations only.</source>
-        <translation>只检查了前 %1 个操作的次序。</translation>
+        <translation>仅检查了前 %1 个操作的线性一致性。</translation>
     </message>
     <message>
         <source>The linearizability check was inconclusive: too many operations were concurrent.</source>
-        <translation>次序检查没有得出结论：同时未决的操作太多。</translation>
+        <translation>线性一致性检查没有得出结论：并发的操作太多。</translation>
     </message>
     <message>
         <source>one holder at a time even if a minority of masters fails, as long as clock drift and pauses stay within bounds</source>
-        <translation>少数主节点失效时仍只有一个持有者，前提是时钟和停顿不越界</translation>
+        <translation>只要时钟漂移和暂停不超出限度，即使少数主节点故障，同一时间也只有一个持有者</translation>
     </message>
     <message>
         <source>one holder at a time as long as no renewal is late</source>
-        <translation>没有迟到的续期时，只有一个持有者</translation>
+        <translation>只要续期都不延误，同一时间就只有一个持有者</translation>
     </message>
     <message>
         <source>detect that the lock has a new holder: the old holder extends the new holder&apos;s lease and keeps working</source>
-        <translation>发觉锁已另有持有者：它会延长对方的租约并继续工作</translation>
+        <translation>发现锁已有新的持有者：原持有者会延长新持有者的租约并继续工作</translation>
     </message>
     <message>
         <source>one holder at a time as long as no client is slow</source>
-        <translation>没有人变慢时，只有一个持有者</translation>
+        <translation>只要没有客户端变慢，同一时间就只有一个持有者</translation>
     </message>
     <message>
         <source>one holder at a time as long as the server keeps its data</source>
-        <translation>服务器保有数据时，只有一个持有者</translation>
+        <translation>只要服务器不丢失数据，同一时间就只有一个持有者</translation>
     </message>
     <message>
         <source>%1: &apos;%2&apos; must not be 0</source>
@@ -17712,7 +17712,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>%1 has no parameter &apos;%2&apos;; valid parameters: %3</source>
-        <translation>%1 没有参数“%2”；可用的有 %3</translation>
+        <translation>%1 没有参数“%2”；有效参数：%3</translation>
     </message>
     <message>
         <source>%1: &apos;%2&apos; is not a valid value for &apos;%3&apos;</source>
@@ -17720,28 +17720,28 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>no server was specified</source>
-        <translation>缺少服务器</translation>
+        <translation>未指定服务器</translation>
     </message>
     <message>
         <source>%1 disrupts the server and is allowed only in a sandbox (--uri sandbox:)</source>
-        <translation>%1 会触及服务器：只允许用于沙箱（--uri sandbox:）</translation>
+        <translation>%1 会干扰服务器，只能在沙箱中使用（--uri sandbox:）</translation>
     </message>
     <message>
         <source>this connection is marked as production, so stress tests are not allowed</source>
-        <translation>此连接被标记为生产环境：实验室不对它施加负载</translation>
+        <translation>此连接已标记为生产环境，不允许进行压力测试</translation>
     </message>
     <message>
         <source>Could not check for leftover keys: %1</source>
-        <translation>无法检查是否留下了键：%1</translation>
+        <translation>无法检查是否有遗留的键：%1</translation>
     </message>
     <message>
         <source>Faults were injected manually, so the seed alone does not reproduce this run.</source>
-        <translation>有手动触发的故障：仅凭种子不能重现这次运行。</translation>
+        <translation>存在手动注入的故障，因此仅凭种子无法重现此次运行。</translation>
     </message>
     <message numerus="yes">
         <source>%1 violations in %2 critical sections.</source>
         <translation>
-            <numerusform>已被破坏：%2 个临界区中有 %1 次。</numerusform>
+            <numerusform>%2 个临界区中出现 %1 次违规。</numerusform>
         </translation>
     </message>
     <message>
@@ -17750,7 +17750,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>%1, %2 refused, %3 timed out</source>
-        <translation>%1，被拒 %2，放弃 %3</translation>
+        <translation>%1，%2 次被拒绝，%3 次超时</translation>
     </message>
     <message>
         <source>%1 errors, %2 writes with unknown outcome</source>
@@ -17759,22 +17759,22 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message numerus="yes">
         <source>%1 succeeded, %2 blocked by fencing, %3 updates lost</source>
         <translation>
-            <numerusform>%1 次落地，%2 次被防护令牌拦下，%3 次更新丢失</numerusform>
+            <numerusform>%1 次成功，%2 次被防护令牌阻止，%3 次更新丢失</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Jain&apos;s index %1, longest wait %2 ms, %3 clients never acquired a lock</source>
         <translation>
-            <numerusform>Jain 指数 %1，最长等待 %2 毫秒，%3 个客户端从未取得锁</numerusform>
+            <numerusform>Jain 指数 %1，最长等待 %2 毫秒，%3 个客户端从未获取到锁</numerusform>
         </translation>
     </message>
     <message>
         <source>total wait for a lock</source>
-        <translation>从想要锁到取得锁</translation>
+        <translation>等待锁的总时间</translation>
     </message>
     <message>
         <source>successful attempt</source>
-        <translation>取得锁的那次尝试</translation>
+        <translation>成功的尝试</translation>
     </message>
     <message>
         <source>handover to a waiter</source>
@@ -17782,7 +17782,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>violation</source>
-        <translation>类型</translation>
+        <translation>违规</translation>
     </message>
     <message>
         <source>cause</source>
@@ -17794,7 +17794,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>All %1 operations are linearizable.</source>
-        <translation>%1 个操作可线性化：锁服务信守了承诺。</translation>
+        <translation>全部 %1 个操作均满足线性一致性。</translation>
     </message>
     <message>
         <source>The check was inconclusive.</source>
@@ -17814,27 +17814,27 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Throughput over time, with faults shown as bands</source>
-        <translation>吞吐量随时间变化；色带为故障</translation>
+        <translation>吞吐量随时间的变化，故障以色带表示</translation>
     </message>
     <message>
         <source>Total wait for a lock: median (solid) and p99 (dashed)</source>
-        <translation>从想要锁到取得锁的时间：中位数，以及 p99（虚线）</translation>
+        <translation>等待锁的总时间：中位数（实线）和 p99（虚线）</translation>
     </message>
     <message>
         <source>Latency by percentile: total wait (solid), successful attempt (dashed), release (dotted)</source>
-        <translation>各百分位的延迟：等待（实线）、取得锁的那次尝试（虚线）、释放（点线）</translation>
+        <translation>各百分位的延迟：总等待时间（实线）、成功的尝试（虚线）、释放（点线）</translation>
     </message>
     <message>
         <source>%1 requires the proxy to be enabled before the run starts</source>
-        <translation>%1 需要从一开始就有代理</translation>
+        <translation>%1 要求在运行开始前启用代理</translation>
     </message>
     <message>
         <source>acquires the lock with a script that returns the current holder&apos;s TTL</source>
-        <translation>由脚本加锁，脚本会告知持有者的 TTL</translation>
+        <translation>使用会返回当前持有者 TTL 的脚本获取锁</translation>
     </message>
     <message>
         <source>pauses a server (default: for=1s); how=stop sends SIGSTOP, how=sleep runs DEBUG SLEEP, how=client runs CLIENT PAUSE WRITE</source>
-        <translation>停住一台服务器：how=stop（SIGSTOP）、sleep（DEBUG SLEEP）或 client（针对写入的 CLIENT PAUSE）（for：1s）</translation>
+        <translation>暂停一台服务器（默认：for=1s）；how=stop 发送 SIGSTOP，how=sleep 运行 DEBUG SLEEP，how=client 运行 CLIENT PAUSE WRITE</translation>
     </message>
     <message>
         <source>The adapter starts and replies to init.</source>
@@ -17842,7 +17842,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>The adapter failed to acquire a free lock.</source>
-        <translation>获取空闲的锁被拒绝。</translation>
+        <translation>适配器未能获取空闲的锁。</translation>
     </message>
     <message>
         <source>The adapter acquires a free lock.</source>
@@ -17882,7 +17882,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>The adapter failed to release a lock that it held.</source>
-        <translation>释放持有的锁被拒绝。</translation>
+        <translation>适配器未能释放其持有的锁。</translation>
     </message>
     <message>
         <source>A released lock is available to another process.</source>
@@ -17902,7 +17902,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>the adapter failed its check in a sandbox, so it was not run on your server. %1</source>
-        <translation>沙箱检查未通过，因此没有在你的服务器上运行适配器。%1</translation>
+        <translation>沙箱检查未通过，因此没有在您的服务器上运行适配器。%1</translation>
     </message>
     <message>
         <source>Acquire the lock with one command: SET key token NX PX milliseconds.</source>
@@ -17946,7 +17946,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>the process exited with status %1</source>
-        <translation>进程以状态 %1 退出</translation>
+        <translation>进程已退出，退出码为 %1</translation>
     </message>
     <message>
         <source>%1 before it replied to %2</source>
@@ -17978,11 +17978,11 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>your own lock code, with one process for each client</source>
-        <translation>你自己的加锁代码，每个客户端一个进程</translation>
+        <translation>您自己的加锁代码，每个客户端一个进程</translation>
     </message>
     <message>
         <source>whatever your library guarantees</source>
-        <translation>你的锁库所保证的内容</translation>
+        <translation>您的锁库所保证的内容</translation>
     </message>
     <message>
         <source>support Cluster, TLS, SSH or the clock-jump fault</source>
@@ -18058,15 +18058,15 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>allows many readers or one writer; each reader has its own TTL</source>
-        <translation>允许多个读取者或一个写入者；每个读取者有各自的 TTL</translation>
+        <translation>允许多个读者或一个写者；每个读者有各自的 TTL</translation>
     </message>
     <message>
         <source>that a writer never runs alongside a reader or another writer, as long as all holders finish before their locks expire</source>
-        <translation>只要所有持有者都在锁过期前完成，写入者就不会与读取者或其他写入者同时运行</translation>
+        <translation>只要所有持有者都在锁过期前完成，写者就不会与读者或其他写者同时运行</translation>
     </message>
     <message>
         <source>prevent writer starvation, because new readers can always join existing ones</source>
-        <translation>防止写入者饥饿，因为新的读取者总能加入</translation>
+        <translation>防止写者饥饿，因为新的读者总能加入</translation>
     </message>
     <message>
         <source>stores the lock as a hash in Redisson&apos;s format; each release publishes a message that wakes one waiter</source>
@@ -18162,7 +18162,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>a Sentinel or cluster URI cannot be combined with other URIs, because multiple URIs are treated as independent masters</source>
-        <translation>Sentinel 或集群的 URI 只能单独使用：多个 URI 表示多台独立主节点</translation>
+        <translation>Sentinel 或集群 URI 不能与其他 URI 同时使用，因为多个 URI 会被视为独立的主节点</translation>
     </message>
     <message>
         <source>%1 uses a single server; to use multiple servers, choose the redlock strategy</source>
@@ -18210,7 +18210,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>unknown fault &apos;%1&apos;; valid faults: %2</source>
-        <translation>未知的故障“%1”；已知的有：%2</translation>
+        <translation>未知的故障“%1”；有效的故障：%2</translation>
     </message>
     <message>
         <source>%1: &apos;%2&apos; must have the form NAME=VALUE</source>
@@ -18228,7 +18228,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>unknown strategy &apos;%1&apos;; valid strategies: %2</source>
-        <translation>未知的策略“%1”；已知的有：%2</translation>
+        <translation>未知的策略“%1”；有效的策略：%2</translation>
     </message>
     <message>
         <source>Not tested: no critical section was checked.</source>
@@ -18268,7 +18268,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Clients around the time of the first violation: waiting (light), holding (dark), paused (yellow), overlapping (outlined)</source>
-        <translation>第一次违规前后的客户端：等待（浅色）、持有（深色）、暂停（黄色）、重叠（红框）</translation>
+        <translation>首次违规前后的客户端：等待（浅色）、持有（深色）、暂停（黄色）、重叠（带边框）</translation>
     </message>
     <message>
         <source>shifts the simulated clocks of all clients (by default, back by twice the TTL until the run ends; override with by= and for=)</source>
@@ -18280,11 +18280,11 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Every attempt succeeded, so the lock was never contended. Use more clients, fewer keys or a longer hold time.</source>
-        <translation>没有任何尝试被拒绝，说明锁从未发生竞争。请增加客户端、减少键或延长持有时间。</translation>
+        <translation>每次尝试都成功了，说明锁从未发生争用。请增加客户端、减少键或延长持有时间。</translation>
     </message>
     <message>
         <source>%1 of %2 scheduled critical sections never acquired their lock. The rate was too high, or there were too few clients.</source>
-        <translation>计划的 %2 个临界区中有 %1 个到结束时仍未取得锁：速率太高，或客户端太少。</translation>
+        <translation>计划的 %2 个临界区中有 %1 个始终未获取到锁。原因是速率太高或客户端太少。</translation>
     </message>
     <message>
         <source>the same safety as set-nx; waiters also acquire the lock in order of arrival</source>
@@ -18300,15 +18300,15 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>provides a fixed number of permits, each with its own TTL</source>
-        <translation>允许固定数量的许可，每个许可有各自的 TTL</translation>
+        <translation>提供固定数量的许可，每个许可有各自的 TTL</translation>
     </message>
     <message>
         <source>works like set-nx, but the lock is never renewed and expires before the work finishes</source>
-        <translation>与 set-nx 类似，但 TTL 短于工作时长且从不续期</translation>
+        <translation>与 set-nx 类似，但锁从不续期，且会在工作完成之前过期</translation>
     </message>
     <message>
         <source>protect work that continues after the lock expires, because the next holder can then enter the critical section</source>
-        <translation>在锁过期后保护工作，此时下一个持有者可以进入临界区</translation>
+        <translation>保护锁过期后仍在继续的工作，因为此时下一个持有者可以进入临界区</translation>
     </message>
     <message>
         <source>The lock was still unavailable after it was released.</source>
@@ -18320,7 +18320,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>The check for bad habits stopped when a server went down.</source>
-        <translation>一台服务器停止后，不良用法的检测随之结束。</translation>
+        <translation>不良用法检查因服务器宕机而停止。</translation>
     </message>
     <message>
         <source>to renew locks, the adapter must support the extend request. %1</source>
@@ -18332,7 +18332,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>expected a reply with id %2 to the %1 request</source>
-        <translation>应收到 %1 的响应，id 为 %2</translation>
+        <translation>应收到 %1 请求的响应，且 id 为 %2</translation>
     </message>
     <message>
         <source>the adapter wrote more than %1 MiB to standard error without replying</source>
@@ -18344,7 +18344,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>at most %1 clients can be used with an adapter, because each client is a separate process</source>
-        <translation>客户端：使用适配器时最多 %1 个，因为每个客户端都是一个进程</translation>
+        <translation>使用适配器时最多支持 %1 个客户端，因为每个客户端都是独立的进程</translation>
     </message>
     <message>
         <source>the number of connections and threads cannot be set when using an adapter</source>
@@ -18352,7 +18352,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>the percentage of readers must be from 0 to 100, and the number of permits must be from 1 to 1000</source>
-        <translation>读取者百分比必须在 0 到 100 之间，许可数必须在 1 到 1000 之间</translation>
+        <translation>读者百分比必须在 0 到 100 之间，许可数必须在 1 到 1000 之间</translation>
     </message>
     <message>
         <source>%1, of which %2 outlived their TTL; longest time until a lock became available: %3 ms</source>
@@ -18495,19 +18495,19 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Foreign release</source>
-        <translation>删除了他人的锁</translation>
+        <translation>释放了其他客户端的锁</translation>
     </message>
     <message>
         <source>Foreign renewal</source>
-        <translation>续了他人的锁</translation>
+        <translation>续期了其他客户端的锁</translation>
     </message>
     <message>
         <source>Fencing token decreased</source>
-        <translation>防护令牌倒退</translation>
+        <translation>防护令牌变小</translation>
     </message>
     <message>
         <source>The second client overwrote an update that it had not read.</source>
-        <translation>第二个客户端的写入覆盖了它没有读到的写入。</translation>
+        <translation>第二个客户端覆盖了它未曾读取的更新。</translation>
     </message>
     <message>
         <source>The second client deleted a lock held by the first client.</source>
@@ -18515,35 +18515,35 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>The second client extended a lock that it no longer held.</source>
-        <translation>第二个客户端延长了已不属于它的锁。</translation>
+        <translation>第二个客户端延长了自己已不再持有的锁。</translation>
     </message>
     <message>
         <source>Deleted by another client</source>
-        <translation>被他人删除</translation>
+        <translation>被其他客户端删除</translation>
     </message>
     <message>
         <source>Renewed by another client</source>
-        <translation>为他人续期</translation>
+        <translation>被其他客户端续期</translation>
     </message>
     <message>
         <source>The cause could not be determined.</source>
-        <translation>本次运行不知道原因。</translation>
+        <translation>无法确定原因。</translation>
     </message>
     <message>
         <source>The server refused the lock, but the client continued.</source>
-        <translation>服务器拒绝了，客户端仍然继续。</translation>
+        <translation>服务器拒绝授予锁，但客户端仍继续执行。</translation>
     </message>
     <message>
         <source>The client was paused until after its lease expired.</source>
-        <translation>客户端停顿，超过了租约的过期。</translation>
+        <translation>客户端一直暂停到其租约过期之后。</translation>
     </message>
     <message>
         <source>The client relied on a clock that had jumped.</source>
-        <translation>客户端相信了跳变的时钟。</translation>
+        <translation>客户端依赖的时钟发生了跳变。</translation>
     </message>
     <message>
         <source>The lock was acquired without a TTL, so it never expires.</source>
-        <translation>加锁时没有 TTL：没有什么能过期它。</translation>
+        <translation>获取锁时未设置 TTL，因此该锁永不过期。</translation>
     </message>
     <message>
         <source>The lock service granted the lock to both clients.</source>
@@ -18552,28 +18552,28 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message numerus="yes">
         <source>%Ln deletions of another client&apos;s lock</source>
         <translation>
-            <numerusform>%Ln 次删除他人的锁</numerusform>
+            <numerusform>%Ln 次删除其他客户端的锁</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%Ln renewals of another client&apos;s lock</source>
         <translation>
-            <numerusform>%Ln 次续他人的锁</numerusform>
+            <numerusform>%Ln 次续期其他客户端的锁</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%Ln fencing token regressions</source>
         <translation>
-            <numerusform>%Ln 个倒退的防护令牌</numerusform>
+            <numerusform>%Ln 次防护令牌回退</numerusform>
         </translation>
     </message>
     <message>
         <source>A new fencing token was not greater than a previously issued token.</source>
-        <translation>出现了不大于此前的防护令牌。</translation>
+        <translation>新的防护令牌不大于先前发放的令牌。</translation>
     </message>
     <message>
         <source>The server restarted without its data, or a replica that did not have the lock was promoted.</source>
-        <translation>服务器重启后为空，或由没有该锁的副本接替。</translation>
+        <translation>服务器重启后丢失了数据，或没有该锁的副本被提升为主节点。</translation>
     </message>
     <message>
         <source>Both clients were inside the critical section at the same time.</source>
@@ -18581,7 +18581,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>A lock that had no holder did not expire at the end of its lease.</source>
-        <translation>没有持有者的锁没有随租约过期。</translation>
+        <translation>没有持有者的锁未在租约结束时过期。</translation>
     </message>
     <message>
         <source>Another client had deleted the lock without checking the token.</source>
@@ -18616,7 +18616,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Progress of the run</source>
-        <translation>运行的进度</translation>
+        <translation>运行进度</translation>
     </message>
     <message>
         <source>Start the run (Ctrl+Enter)</source>
@@ -18636,23 +18636,23 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Run settings</source>
-        <translation>运行的设置</translation>
+        <translation>运行设置</translation>
     </message>
     <message>
         <source>Stop the load, undo all faults, and remove the keys (Ctrl+.)</source>
-        <translation>立即结束负载，撤销所有故障，删除键（Ctrl+.）</translation>
+        <translation>停止负载、撤销所有故障并删除键（Ctrl+.）</translation>
     </message>
     <message>
         <source>Readable report (&amp;HTML)…</source>
-        <translation>给人看的报告（&amp;HTML）…</translation>
+        <translation>可读报告（&amp;HTML）…</translation>
     </message>
     <message>
         <source>Full data (&amp;JSON)…</source>
-        <translation>给程序的全部数据（&amp;JSON）…</translation>
+        <translation>完整数据（&amp;JSON）…</translation>
     </message>
     <message>
         <source>The report was exported.</source>
-        <translation>报告已写出。</translation>
+        <translation>报告已导出。</translation>
     </message>
     <message>
         <source>Stop</source>
@@ -18675,7 +18675,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <name>lockscope::Suspicions</name>
     <message>
         <source>, %1 missed</source>
-        <translation>，缺 %1 次</translation>
+        <translation>，错过 %1 次</translation>
     </message>
     <message>
         <source>Held for %1 without a renewal. The lock expires in %2.</source>
@@ -18683,19 +18683,19 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>The token refers to the connection %1 (%2), which was last seen %3 ago and is now gone.</source>
-        <translation>其令牌指明连接 %1（%2），服务器最后在 %3前列出过它，现已不再列出。</translation>
+        <translation>令牌指向连接 %1（%2），该连接最后一次出现是在 %3前，现已消失。</translation>
     </message>
     <message>
         <source>However, the lock was renewed %1 ago, possibly from another connection.</source>
-        <translation>但它在 %1前被续期：有什么在续期它，也许在另一个连接上。</translation>
+        <translation>但该锁在 %1前被续期过，可能是通过其他连接。</translation>
     </message>
     <message>
         <source>no renewal observed</source>
-        <translation>未见续期</translation>
+        <translation>未观察到续期</translation>
     </message>
     <message>
         <source>renewed %1 ago; too few renewals to determine an interval</source>
-        <translation>%1 前续期；次数太少，看不出节奏</translation>
+        <translation>%1 前续期；续期次数太少，无法确定间隔</translation>
     </message>
     <message>
         <source>renewed every %1, most recently %2 ago</source>
@@ -18703,15 +18703,15 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>The lock has no TTL and never expires, even if its holder crashes. It has been held for at least %1.</source>
-        <translation>此锁没有 TTL，持有者崩溃后永不过期。已持有至少 %1。</translation>
+        <translation>此锁没有 TTL，即使持有者崩溃也永不过期。已持有至少 %1。</translation>
     </message>
     <message>
         <source>The lock has no TTL and never expires, even if its holder crashes. It has been held for at most %1.</source>
-        <translation>此锁没有 TTL，持有者崩溃后永不过期。已持有最多 %1。</translation>
+        <translation>此锁没有 TTL，即使持有者崩溃也永不过期。已持有最多 %1。</translation>
     </message>
     <message>
         <source>The lock has no TTL and never expires, even if its holder crashes. It has been held for %1.</source>
-        <translation>此锁没有 TTL，持有者崩溃后永不过期。已持有 %1。</translation>
+        <translation>此锁没有 TTL，即使持有者崩溃也永不过期。已持有 %1。</translation>
     </message>
     <message>
         <source>This can also happen if the client has reconnected under a different name.</source>
@@ -18719,7 +18719,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>The lock was being renewed every %1, but renewals have stopped. Last renewal: %2 ago. Missed renewals: %3. The lock will expire unless it is renewed again.</source>
-        <translation>它原本每 %1 续期一次，现已停止：上次续期在 %2前，缺少 %3 次。若不再续期，它会自行结束。</translation>
+        <translation>该锁原本每 %1 续期一次，但续期已停止。上次续期：%2前。错过的续期：%3 次。如果不再续期，该锁将会过期。</translation>
     </message>
     <message>
         <source>Held for %1. The p99 hold time for %3 is %4 (holds observed: %2).</source>
@@ -18746,7 +18746,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Scanning</source>
-        <translation>正在读取</translation>
+        <translation>正在扫描</translation>
     </message>
     <message>
         <source>Live</source>
@@ -18762,7 +18762,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Unreachable</source>
-        <translation>未连上</translation>
+        <translation>无法连接</translation>
     </message>
     <message>
         <source>Connection failed</source>
@@ -18781,7 +18781,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>&amp;Mark as</source>
-        <translation>标记为（&amp;M）</translation>
+        <translation>标记为(&amp;M)</translation>
     </message>
     <message>
         <source>The change to your views was not saved.</source>
@@ -18803,24 +18803,24 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>A &amp;lock</source>
-        <translation>锁（&amp;L）</translation>
+        <translation>锁(&amp;L)</translation>
     </message>
     <message>
         <source>The lock was released, has expired, or is hidden by the filter.</source>
-        <translation>它已结束，或被筛选隐藏。</translation>
+        <translation>该锁已释放、已过期或被筛选条件隐藏。</translation>
     </message>
     <message>
         <source>&amp;Not a lock</source>
-        <translation>不是锁（&amp;N）</translation>
+        <translation>不是锁(&amp;N)</translation>
     </message>
     <message>
         <source>&amp;Remove mark</source>
-        <translation>忘记所作标记（&amp;F）</translation>
+        <translation>移除标记(&amp;F)</translation>
     </message>
     <message numerus="yes">
         <source>%Ln keys are no longer treated as locks. To undo this, choose Mark as › Remove mark.</source>
         <translation>
-            <numerusform>从现在起 %Ln 个键不再视为锁。“标记为 › 忘记所说的”可撤销。</numerusform>
+            <numerusform>%Ln 个键不再被视为锁。要撤销，请选择“标记为 › 移除标记”。</numerusform>
         </translation>
     </message>
 </context>
@@ -18872,7 +18872,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>%1; renewals seen: %2</source>
-        <translation>%1；看到的续期次数：%2</translation>
+        <translation>%1；观察到的续期次数：%2</translation>
     </message>
     <message>
         <source>Still held with this token.</source>
@@ -18920,11 +18920,11 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>The holder is alive: it renewed the lock after you selected it.</source>
-        <translation>存活：自您查看以来它续期过。</translation>
+        <translation>持有者存活：在您选择该锁之后续期过。</translation>
     </message>
     <message>
         <source>Check now</source>
-        <translation>立即查看</translation>
+        <translation>立即检查</translation>
     </message>
     <message>
         <source>Holders:</source>
@@ -18936,7 +18936,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>The value is not a token. The lock can only be released without a token check.</source>
-        <translation>该值不是令牌；只能不论由谁持有都释放。</translation>
+        <translation>该值不是令牌。只能在不检查令牌的情况下释放该锁。</translation>
     </message>
     <message>
         <source>The lock was renewed after you selected it. The holder or its watchdog is alive.</source>
@@ -18948,15 +18948,15 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Checking</source>
-        <translation>正在查看</translation>
+        <translation>正在检查</translation>
     </message>
     <message>
         <source>Reading the current holder…</source>
-        <translation>正在询问服务器现在由谁持有…</translation>
+        <translation>正在读取当前持有者…</translation>
     </message>
     <message>
         <source>The server has not replied for %1. The current holder is unknown.</source>
-        <translation>服务器已有 %1 没有响应。无法得知现在由谁持有。</translation>
+        <translation>服务器已有 %1 没有响应。当前持有者未知。</translation>
     </message>
     <message>
         <source>Unchanged</source>
@@ -18968,19 +18968,19 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>The key no longer exists. There is nothing to release.</source>
-        <translation>您查看之后键已消失；没有可释放的锁。</translation>
+        <translation>该键已不存在，无需释放。</translation>
     </message>
     <message>
         <source>The lock could not be read and will not be released: %1</source>
-        <translation>无法读取，因此不释放：%1</translation>
+        <translation>无法读取该锁，因此不会释放：%1</translation>
     </message>
     <message>
         <source>The lock is now held by %1. It will be released regardless of the holder.</source>
-        <translation>现由 %1 持有；不论由谁持有都将释放。</translation>
+        <translation>该锁现由 %1 持有。无论持有者是谁，都会被释放。</translation>
     </message>
     <message>
         <source>The command was sent, but the reply was lost. The command is not retried. Lockscope checks the lock as soon as the server responds.</source>
-        <translation>命令发出后，回答丢失了。不会再次发送。服务器一响应，就会查看该锁。</translation>
+        <translation>命令已发送，但响应丢失。命令不会重试。服务器恢复响应后，Lockscope 会立即检查该锁。</translation>
     </message>
     <message>
         <source>Holder:</source>
@@ -19004,11 +19004,11 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Release the new holder&apos;s lock</source>
-        <translation>改为释放新的持有者</translation>
+        <translation>释放新持有者的锁</translation>
     </message>
     <message>
         <source>This holder acquired the lock after you made your selection. The release will apply to the new holder&apos;s lock.</source>
-        <translation>此持有者在您选择之后才获取该锁。释放将作用于这个新持有者。</translation>
+        <translation>此持有者是在您选择之后获取该锁的。此次释放将作用于新持有者的锁。</translation>
     </message>
     <message>
         <source>Unknown: the server has not confirmed this lock.</source>
@@ -19027,11 +19027,11 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>the file is empty</source>
-        <translation>里面没有内容</translation>
+        <translation>文件为空</translation>
     </message>
     <message>
         <source>a string must end on the line where it begins</source>
-        <translation>文本必须在开始的那一行内结束</translation>
+        <translation>字符串必须在其开始的那一行结束</translation>
     </message>
     <message>
         <source>JSON does not allow comments</source>
@@ -19039,27 +19039,27 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>there is an extra comma</source>
-        <translation>多了一个逗号</translation>
+        <translation>有多余的逗号</translation>
     </message>
     <message>
         <source>remove the backtick (`), which may have been copied from a chat or web page</source>
-        <translation>来自聊天或网页的 ` 不属于这里</translation>
+        <translation>请删除反引号（`），它可能是从聊天或网页中复制来的</translation>
     </message>
     <message>
         <source>strings must be enclosed in straight double quotes</source>
-        <translation>文本应放在直双引号中</translation>
+        <translation>字符串必须用英文直双引号括起</translation>
     </message>
     <message>
         <source>the path is a folder</source>
-        <translation>它是文件夹</translation>
+        <translation>该路径是文件夹</translation>
     </message>
     <message>
         <source>the file is larger than %1 KiB</source>
-        <translation>它大于 %1 KiB</translation>
+        <translation>文件大于 %1 KiB</translation>
     </message>
     <message>
         <source>the byte 0x%1, which is not valid UTF-8</source>
-        <translation>字节 0x%1，它不是 UTF-8</translation>
+        <translation>无效的 UTF-8 字节 0x%1</translation>
     </message>
     <message>
         <source>the trailing space is treated as part of the name</source>
@@ -19067,7 +19067,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>the text contains an invisible character: %1</source>
-        <translation>存在看不见的内容：%1</translation>
+        <translation>文本包含不可见字符：%1</translation>
     </message>
     <message>
         <source>%1 contains a separate combining accent (%2), so it does not match the precomposed character (%3)</source>
@@ -19079,7 +19079,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>the trailing %1 is treated as part of the name. Remove it, or write \%1 if the name really ends with it</source>
-        <translation>末尾的字符 %1 会被当作名称的一部分：请去掉它，若它属于名称则写作 \%1</translation>
+        <translation>末尾的 %1 会被当作名称的一部分。请将其删除；如果名称确实以它结尾，请写作 \%1</translation>
     </message>
 </context>
 <context>
@@ -19106,11 +19106,11 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Show the holders of each lock over time</source>
-        <translation>显示谁持有过什么，逐个锁</translation>
+        <translation>显示每个锁在不同时间的持有者</translation>
     </message>
     <message>
         <source>Collapse the lanes</source>
-        <translation>收起各条泳道</translation>
+        <translation>折叠泳道</translation>
     </message>
     <message>
         <source>Switch to one lane per holder</source>
@@ -19122,19 +19122,19 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>unknown holder</source>
-        <translation>未指名</translation>
+        <translation>未知持有者</translation>
     </message>
     <message>
         <source>Showing history: %1</source>
-        <translation>显示的是过去：%1</translation>
+        <translation>正在显示历史：%1</translation>
     </message>
     <message>
         <source>Showing the live view</source>
-        <translation>显示的是现在</translation>
+        <translation>正在显示实时视图</translation>
     </message>
     <message>
         <source>Possibly held: part of this period was not recorded.</source>
-        <translation>可能被持有：那段时间有一部分未知。</translation>
+        <translation>可能被持有：此时段有一部分未被录制。</translation>
     </message>
     <message numerus="yes">
         <source>up to %Ln waiting</source>
@@ -19515,7 +19515,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Check whether the holder is still running before you force-release the lock. A longer trace can detect a holder that renews the lock infrequently.</source>
-        <translation>强制释放锁之前，请检查持有者是否仍在运行。更长的追踪可以发现很少续期的持有者。</translation>
+        <translation>强制释放锁之前，请检查持有者是否仍在运行。延长追踪时间可以发现续期不频繁的持有者。</translation>
     </message>
     <message>
         <source>%1 deleted %2, which %3 had acquired. The application may be transferring this lock intentionally, as job queues do.</source>
@@ -19523,11 +19523,11 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>%1 tried to renew or release %2 after its TTL had expired (up to %3 late).</source>
-        <translation>%1 在 %2 的 TTL 过期后最长 %3 才尝试续期或释放。</translation>
+        <translation>%1 在 %2 的 TTL 过期后才尝试续期或释放（最多晚了 %3）。</translation>
     </message>
     <message>
         <source>%1 receives %2 commands per second (incoming traffic: %3 per second). MONITOR could saturate the server&apos;s CPU.</source>
-        <translation>%1 每秒收到 %2 条命令（每秒 %3）。MONITOR 可能使其 CPU 饱和。</translation>
+        <translation>%1 每秒收到 %2 条命令（入站流量：每秒 %3）。MONITOR 可能使服务器的 CPU 饱和。</translation>
     </message>
     <message>
         <source>%1 has %2 of free memory, but a stalled trace could force the server to buffer %3. The server would then reject writes or evict keys, including locks.</source>
@@ -19543,7 +19543,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Locks that were not accessed during the trace may be missing from the report.</source>
-        <translation>追踪期间没有客户端使用的锁可能不在报告中。</translation>
+        <translation>追踪期间未被访问的锁可能不会出现在报告中。</translation>
     </message>
     <message>
         <source>a trace must be confirmed before it starts</source>
@@ -19551,7 +19551,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>line %1 must contain an IP address followed by a name, such as: 10.0.3.7 billing-1</source>
-        <translation>第 %1 行不是“IP 地址 名称”的格式，例如：10.0.3.7 billing-1</translation>
+        <translation>第 %1 行必须包含 IP 地址和名称，例如：10.0.3.7 billing-1</translation>
     </message>
     <message>
         <source>The trace ended %1 ago, so later activity is not shown.</source>
@@ -19575,11 +19575,11 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Keys omitted because they may be one-time tokens rather than locks: %1. These keys were created and deleted without any contention, renewal or token check. To include one of them, trace it by name.</source>
-        <translation>因可能是一次性令牌而非锁而省略的键：%1 个。客户端创建并删除了这些键，期间没有争用、续期或令牌校验。如需包含此类键，请指定键名进行跟踪。</translation>
+        <translation>因可能是一次性令牌而非锁而省略的键：%1。这些键在创建和删除之间没有任何争用、续期或令牌检查。要包含其中某个键，请按名称追踪。</translation>
     </message>
     <message>
         <source>Locks omitted to limit memory use: %1. Priority was given to contended locks and locks with findings.</source>
-        <translation>为限制内存使用而省略的锁：%1。优先保留有竞争和有发现的锁。</translation>
+        <translation>为限制内存使用而省略的锁：%1。已优先保留存在争用或发现问题的锁。</translation>
     </message>
     <message>
         <source>Restart one of these clients or force-release one of the locks. To prevent deadlocks, always acquire locks in the same order, and set a timeout on each wait.</source>
@@ -19591,11 +19591,11 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Set a TTL that is longer than the work ever takes, or renew the lock while the work runs. Use a fencing token if overlapping work can corrupt data.</source>
-        <translation>请将 TTL 设得比最慢的一次运行更长，或在工作期间续期（看门狗）。若重叠的工作会破坏数据，请使用防护令牌。</translation>
+        <translation>请设置比最长工作时间更长的 TTL，或在工作期间为锁续期。如果工作重叠可能损坏数据，请使用防护令牌。</translation>
     </message>
     <message>
         <source>%1 released %2 with separate GET and DEL commands, up to %3 apart. If the lock expires between the two commands, the DEL removes the next holder&apos;s lock.</source>
-        <translation>%1 对 %2 先发送 GET 再发送 DEL，间隔最长 %3。如果锁在其间过期，DEL 会删除下一个持有者的锁。</translation>
+        <translation>%1 使用单独的 GET 和 DEL 命令释放 %2，两者间隔最长 %3。如果锁在两条命令之间过期，DEL 会删除下一个持有者的锁。</translation>
     </message>
     <message>
         <source>%1 tried to acquire %2 about %3 times per second.</source>
@@ -19607,7 +19607,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Clients are waiting for %1, but its holder has not accessed the lock for at least %2. The holder may have crashed, may be suspended, or may be working without renewing the lock.</source>
-        <translation>有客户端在等待 %1，而其持有者至少 %2 没有使用该锁。持有者可能已崩溃、已暂停，或在不续期的情况下工作。</translation>
+        <translation>有客户端正在等待 %1，但其持有者已至少 %2 未访问该锁。持有者可能已崩溃、被挂起，或正在工作但未续期。</translation>
     </message>
     <message>
         <source>Assuming that the holder uses the same TTL as the waiters, the lock was last acquired or renewed %1 ago.</source>
@@ -19635,7 +19635,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>%1 deleted %2 while %3 held it, without checking the token atomically.</source>
-        <translation>在 %3 持有期间，%1 未经原子的令牌检查就删除了 %2。</translation>
+        <translation>%1 在 %3 持有 %2 期间删除了该锁，且未以原子方式检查令牌。</translation>
     </message>
     <message>
         <source>%1 holds %2 and is waiting for %3.</source>
@@ -19643,7 +19643,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>The holder of %1 is also inactive, so this may be a deadlock in which each holder is waiting for the other&apos;s lock. A trace can confirm this only if the holders renew their locks. Take thread dumps of the waiters to check.</source>
-        <translation>%1 的持有者同样处于静默状态，且两个锁的等待者可能各自持有另一个锁。除非持有者续期，否则跟踪无法确认此类死锁。请获取等待者的线程转储进行核实。</translation>
+        <translation>%1 的持有者同样不活跃，因此这可能是双方互相等待对方的锁而形成的死锁。只有持有者为锁续期时，追踪才能确认这一点。请获取等待者的线程转储进行核实。</translation>
     </message>
 </context>
 <context>
@@ -19678,7 +19678,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Trace despite the risk</source>
-        <translation>不顾风险进行追踪</translation>
+        <translation>忽略风险并追踪</translation>
     </message>
     <message>
         <source>Run MONITOR without the load check</source>
@@ -19690,7 +19690,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Running a trace now is risky.</source>
-        <translation>现在追踪有风险。</translation>
+        <translation>现在运行追踪存在风险。</translation>
     </message>
 </context>
 <context>
@@ -19728,7 +19728,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>&amp;Save</source>
-        <translation>保存（&amp;S）</translation>
+        <translation>保存(&amp;S)</translation>
     </message>
     <message>
         <source>Trace</source>
@@ -19804,7 +19804,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Show host or pod names from a file in /etc/hosts format</source>
-        <translation>从 hosts 格式的文件读取并显示主机名或 Pod 名</translation>
+        <translation>显示 /etc/hosts 格式文件中的主机名或 Pod 名称</translation>
     </message>
     <message>
         <source>A trace shows the holder and waiters of each lock, and detects locking bugs such as deadlocks.</source>
@@ -19824,7 +19824,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>The lock table will now list %1 whenever the key exists.</source>
-        <translation>现在只要键 %1 存在，表格就会列出它。</translation>
+        <translation>今后只要键 %1 存在，锁列表就会将其列出。</translation>
     </message>
     <message>
         <source>Results for %1 and its wait chain, traced at %2.</source>
@@ -19863,11 +19863,11 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>This report is limited because the following ACL permissions are missing: %1</source>
-        <translation>使此报告受限的缺失 ACL 权限：%1</translation>
+        <translation>由于缺少以下 ACL 权限，此报告不完整：%1</translation>
     </message>
     <message>
         <source>The server rejected MONITOR (%1). Managed services and proxies may disable this command.</source>
-        <translation>服务器不接受 MONITOR（%1）。托管服务和代理可能会禁用它。</translation>
+        <translation>服务器拒绝了 MONITOR（%1）。托管服务和代理可能会禁用此命令。</translation>
     </message>
     <message>
         <source>The trace was stopped because Lockscope was being suspended. Otherwise, the server would have kept buffering MONITOR output.</source>
@@ -19886,7 +19886,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <name>lockscope::TypedMoment</name>
     <message>
         <source>expected a time such as 03:12, &apos;yesterday 03:12&apos;, 2h, 7d, 2026-03-01 or 2026-03-01T12:00:00Z</source>
-        <translation>需要一个时间：03:12、&apos;yesterday 03:12&apos;、2h、7d、2026-03-01 或 2026-03-01T12:00:00Z</translation>
+        <translation>应为 03:12、&apos;yesterday 03:12&apos;、2h、7d、2026-03-01 或 2026-03-01T12:00:00Z 这样的时间</translation>
     </message>
     <message>
         <source>unknown time zone %1</source>
@@ -19898,7 +19898,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>the time zone %1 is ambiguous or unknown. Use a UTC offset instead, such as +0800</source>
-        <translation>时区 %1 有歧义或未知。请写出其偏移量，例如 +0800</translation>
+        <translation>时区 %1 有歧义或未知。请改用 UTC 偏移量，例如 +0800</translation>
     </message>
     <message>
         <source>this local time does not exist because of a daylight saving time change</source>
@@ -20051,11 +20051,11 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Value in hexadecimal</source>
-        <translation>十六进制的值</translation>
+        <translation>十六进制值</translation>
     </message>
     <message>
         <source>Displayed range</source>
-        <translation>显示的部分</translation>
+        <translation>显示范围</translation>
     </message>
     <message>
         <source>Previous part</source>
@@ -20067,23 +20067,23 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Checking the size…</source>
-        <translation>正在询问大小…</translation>
+        <translation>正在检查大小…</translation>
     </message>
     <message>
         <source>The key does not exist.</source>
-        <translation>没有这个键。</translation>
+        <translation>该键不存在。</translation>
     </message>
     <message>
         <source>The server did not report the size, so the value was not fetched.</source>
-        <translation>服务器没有说明它有多大。未获取任何内容。</translation>
+        <translation>服务器未报告大小，因此未获取该值。</translation>
     </message>
     <message>
         <source>The value is large (%1) and was not fetched.</source>
-        <translation>此值很大：%1。未获取任何内容。</translation>
+        <translation>该值较大（%1），未获取。</translation>
     </message>
     <message>
         <source>Elements longer than %1 are truncated.</source>
-        <translation>元素中超过 %1 的部分已省略。</translation>
+        <translation>长度超过 %1 的元素已被截断。</translation>
     </message>
     <message>
         <source>%1 of server memory</source>
@@ -20142,7 +20142,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Rename the selected view (F2)</source>
-        <translation>为所选视图改名 (F2)</translation>
+        <translation>重命名所选视图（F2）</translation>
     </message>
     <message>
         <source>Delete the selected view</source>
@@ -20150,7 +20150,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>&amp;Name of this view (filter, sort order and columns):</source>
-        <translation>视图名称（过滤器、排序和列）(&amp;N)：</translation>
+        <translation>视图名称（筛选条件、排序和列）(&amp;N)：</translation>
     </message>
 </context>
 <context>
@@ -20189,11 +20189,11 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Selected violation</source>
-        <translation>选中的破坏</translation>
+        <translation>所选违规</translation>
     </message>
     <message>
         <source>Requested</source>
-        <translation>请求</translation>
+        <translation>请求时间</translation>
     </message>
     <message>
         <source>Lease expired</source>
@@ -20201,15 +20201,15 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Select a violation to show it on the lanes.</source>
-        <translation>选择一个破坏，在泳道上查看。</translation>
+        <translation>选择一项违规以在泳道上显示。</translation>
     </message>
     <message>
         <source>Client %1 had deleted the lock.</source>
-        <translation>客户端 %1 删除了它。</translation>
+        <translation>客户端 %1 此前删除了该锁。</translation>
     </message>
     <message>
         <source>The violation lasted %1.</source>
-        <translation>持续了 %1。</translation>
+        <translation>违规持续了 %1。</translation>
     </message>
 </context>
 <context>
@@ -20243,27 +20243,27 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>this type of lock has no waiter queue</source>
-        <translation>这种锁不保存队列</translation>
+        <translation>此类型的锁没有等待队列</translation>
     </message>
     <message>
         <source>Waiters block on the signal list, and Redis does not report which list a client is blocked on.</source>
-        <translation>等待者阻塞在信号列表上：服务器不会说明客户端阻塞在哪个列表上。</translation>
+        <translation>等待者阻塞在信号列表上，而 Redis 不报告客户端阻塞在哪个列表上。</translation>
     </message>
     <message>
         <source>Waiters block on the list of free tokens, and Redis does not report which list a client is blocked on.</source>
-        <translation>等待者阻塞在空闲令牌列表上：服务器不会说明客户端阻塞在哪个列表上。</translation>
+        <translation>等待者阻塞在空闲令牌列表上，而 Redis 不报告客户端阻塞在哪个列表上。</translation>
     </message>
     <message>
         <source>Waiters are notified through client-side caching, and Redis does not report which key they track.</source>
-        <translation>等待者通过客户端缓存得到通知：服务器不会说明是哪个键。</translation>
+        <translation>等待者通过客户端缓存接收通知，而 Redis 不报告它们跟踪的是哪个键。</translation>
     </message>
     <message>
         <source>There are no waiters: duplicate tasks are rejected while the key exists.</source>
-        <translation>无人等待：键存在期间，相同的任务会被拒绝。</translation>
+        <translation>没有等待者：键存在期间，重复的任务会被拒绝。</translation>
     </message>
     <message>
         <source>There are no waiters: a job is skipped if its lock is held.</source>
-        <translation>无人等待：锁被占用的作业本次不运行。</translation>
+        <translation>没有等待者：如果锁已被持有，作业会被跳过。</translation>
     </message>
     <message>
         <source>There are no waiters: Atlantis refuses to plan the project for another pull request.</source>
@@ -20275,15 +20275,15 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Waiters cannot be counted per lock because they either poll or subscribe to the entire registry.</source>
-        <translation>等待的程序用一个模式订阅注册表的所有频道，或者反复询问：无法按单个锁计数。</translation>
+        <translation>等待者采用轮询或订阅整个注册表的方式，因此无法按锁统计。</translation>
     </message>
     <message>
         <source>Waiting requests poll the `lock` field and increment the `wait` field.</source>
-        <translation>等待的请求轮询字段 `lock`，并在字段 `wait` 中计数。</translation>
+        <translation>等待中的请求会轮询 `lock` 字段并递增 `wait` 字段。</translation>
     </message>
     <message>
         <source>There are no waiters: a request for the same query returns the job that is already running.</source>
-        <translation>没有等待者：对同一查询的请求会得到锁所指的作业。</translation>
+        <translation>没有等待者：相同查询的请求会返回已在运行的作业。</translation>
     </message>
     <message>
         <source>No waiter queue or channel is declared for this family.</source>
@@ -20291,7 +20291,7 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Waiters poll the lock. Only one waiting writer is recorded, in the key NAME.writer.</source>
-        <translation>等待者轮询该锁。只有一个等待中的写入者会记录在键 NAME.writer 中。</translation>
+        <translation>等待者轮询该锁。只有一个等待中的写者会记录在键 NAME.writer 中。</translation>
     </message>
     <message>
         <source>In version 8 of the gem, jobs block in BLMOVE, and CLIENT LIST does not show which key they are waiting for. Version 9 does not store waiters.</source>
@@ -20366,11 +20366,11 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>Possibly stuck</source>
-        <translation>可能卡住？</translation>
+        <translation>可能卡住</translation>
     </message>
     <message>
         <source>not available for these locks</source>
-        <translation>这些锁不会说明</translation>
+        <translation>不适用于这些锁</translation>
     </message>
     <message>
         <source>No reply</source>
@@ -20378,27 +20378,27 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     </message>
     <message>
         <source>the data is %1 old</source>
-        <translation>这些数字是 %1 前的</translation>
+        <translation>数据来自 %1 前</translation>
     </message>
     <message>
         <source>Rescanning</source>
-        <translation>正在重新读取</translation>
+        <translation>正在重新扫描</translation>
     </message>
     <message>
         <source>Scanning</source>
-        <translation>正在读取</translation>
+        <translation>正在扫描</translation>
     </message>
     <message>
         <source>the first scan is not complete</source>
-        <translation>尚未看完所有键</translation>
+        <translation>首次扫描尚未完成</translation>
     </message>
     <message>
         <source>some keys cannot be read</source>
-        <translation>并非一切都可读取</translation>
+        <translation>部分键无法读取</translation>
     </message>
     <message>
         <source>the list is complete</source>
-        <translation>列表是完整的</translation>
+        <translation>列表完整</translation>
     </message>
     <message>
         <source>includes only locks whose waiters can be counted</source>
