@@ -5,13 +5,10 @@
 #include "base/durationtext.h"
 #include "base/plural.h"
 #include "cli/clitext.h"
-#include "families/familyregistry.h"
-#include "families/lockholders.h"
 #include "locks/databasechoice.h"
 #include "locks/lockage.h"
 #include "locks/omissiontext.h"
 #include "locks/scantext.h"
-#include "locks/suspicion.h"
 
 #include <QCoreApplication>
 
@@ -30,28 +27,6 @@ int cellsOf(char32_t c)
 {
     const int width = ::wcwidth(wchar_t(c));
     return width < 0 ? 1 : width;
-}
-
-QString remainingText(const LockRecord& record, SteadyTime now)
-{
-    if (!record.hasDeadline())
-        return Cli::tr("no TTL");
-    if (record.hasUnknownEnd(now))
-        return QStringLiteral("-");
-    return durationText(record.remaining(now));
-}
-
-/// The first holder; how often it entered, and how many others there are.
-QString tokenText(const LockRecord& record)
-{
-    QString text = record.hasToken ? displayText(record.token, longestTokenText) : QStringLiteral("-");
-    if (!record.extras->holders || record.extras->holders->empty())
-        return text;
-    if (record.extras->holders->front().count != 1)
-        text += QStringLiteral(" \u00d7%1").arg(record.extras->holders->front().count);
-    if (const quint64 count = holderCountOf(record); count > 1)
-        text += QStringLiteral(" +%1").arg(count - 1);
-    return text;
 }
 
 } // namespace
@@ -89,50 +64,18 @@ QString columnTitle(LockColumn column)
     return Cli::tr("NODE");
 }
 
-/// In a quorum group with the votes, as JSON has the word alone.
-QString stateText(const LockRecord& record)
+LockCellStyle textCellStyle()
 {
-    QString text = lockStateName(record.state);
-    if (record.extras->votes) {
-        text += QStringLiteral(" %1/%2").arg(record.extras->votes->winning).arg(record.extras->votes->byNode.size());
-        if (record.extras->votes->isSplit)
-            text += QLatin1Char(' ') + Cli::tr("split");
-    }
-    return text;
+    return { longestKeyText, longestTokenText, [](Milliseconds time) { return durationText(time); },
+        QStringLiteral("-"), Cli::tr("no TTL"), heldSign(HeldBound::AtLeast), heldSign(HeldBound::AtMost) };
 }
+
+QString stateText(const LockRecord& record) { return lockCell(record, LockColumn::State, {}, {}, {}); }
 
 QString columnText(const LockRecord& record, LockColumn column, const WatchStatus& status, SteadyTime now)
 {
-    switch (column) {
-    case LockColumn::State:
-        return stateText(record);
-    case LockColumn::Key:
-        return displayText(record.key, longestKeyText);
-    case LockColumn::Family:
-        return FamilyRegistry::instance().name(record.family);
-    case LockColumn::Token:
-        return tokenText(record);
-    case LockColumn::Owner:
-        return displayText(record.extras->owner.toUtf8(), longestTokenText);
-    case LockColumn::Remaining:
-        return remainingText(record, now);
-    case LockColumn::Held:
-        // Only what was seen to be acquired is known: the rest is held for longer than we watch.
-        return heldSign(record.heldBound(now)) + durationText(record.heldFor(now)) + heldMark(record);
-    case LockColumn::Renewals:
-        return QString::number(record.renewals);
-    case LockColumn::Database:
-        return QString::number(record.database);
-    case LockColumn::Rhythm:
-        return rhythmText(record, now);
-    case LockColumn::Waiters:
-        return record.extras->waiters < 0 ? QStringLiteral("-") : QString::number(record.extras->waiters);
-    case LockColumn::Suspicion:
-        return QString::number(suspicionScore(record));
-    case LockColumn::Node:
-        break;
-    }
-    return status.nodeName(record.node);
+    static const LockCellStyle style = textCellStyle();
+    return lockCell(record, column, style, now, status.nodeName(record.node));
 }
 
 int cellWidth(const QString& text)

@@ -11,6 +11,7 @@ namespace lockscope::cli {
 // Locks as text for people: the columns of LockColumn, everything foreign escaped.
 
 [[nodiscard]] QString columnTitle(LockColumn column);
+[[nodiscard]] LockCellStyle textCellStyle();
 [[nodiscard]] QString columnText(
     const LockRecord& record, LockColumn column, const WatchStatus& status, SteadyTime now);
 /// The number of terminal cells of a text.

@@ -4,36 +4,16 @@
 #include "table/lockorder.h"
 
 #include <algorithm>
-#include <array>
 
 namespace lockscope::cli {
 
 namespace {
 
-struct ColumnWord {
-    const char* word;
-    LockColumn column;
-};
-
-/// The window's names, and those that JSON and the filter have for the same.
-constexpr std::array columnWords { ColumnWord { "state", LockColumn::State }, ColumnWord { "key", LockColumn::Key },
-    ColumnWord { "family", LockColumn::Family }, ColumnWord { "token", LockColumn::Token },
-    ColumnWord { "owner", LockColumn::Owner }, ColumnWord { "remaining", LockColumn::Remaining },
-    ColumnWord { "held", LockColumn::Held }, ColumnWord { "renewals", LockColumn::Renewals },
-    ColumnWord { "database", LockColumn::Database }, ColumnWord { "node", LockColumn::Node },
-    ColumnWord { "rhythm", LockColumn::Rhythm }, ColumnWord { "waiters", LockColumn::Waiters },
-    ColumnWord { "suspicion", LockColumn::Suspicion }, ColumnWord { "db", LockColumn::Database },
-    ColumnWord { "ttl", LockColumn::Remaining }, ColumnWord { "holder", LockColumn::Owner } };
-
 Result<LockColumn> columnOf(const QString& typed)
 {
-    QStringList known;
-    for (const ColumnWord& one : columnWords) {
-        if (typed.trimmed().compare(QLatin1StringView(one.word), Qt::CaseInsensitive) == 0)
-            return one.column;
-        known += QString::fromLatin1(one.word);
-    }
-    return unknownWord(typed.trimmed(), known);
+    if (const std::optional<LockColumn> column = lockColumnByName(typed.trimmed()))
+        return *column;
+    return unknownWord(typed.trimmed(), lockColumnNames());
 }
 
 Status readSort(const QString& typed, std::optional<LockSort>& sort)

@@ -5,12 +5,7 @@
 #include "alerts/alertspanel.h"
 #include "alerts/presentablenotice.h"
 #include "alerts/silencesdialog.h"
-#include "common/icons.h"
 #include "common/presentation.h"
-#include "common/theme.h"
-
-#include <QEvent>
-#include <QToolButton>
 
 #include <algorithm>
 
@@ -20,17 +15,11 @@ AlertControl::AlertControl(QWidget* window)
     : QObject(window)
     , m_window(window)
     , m_panel(new AlertsPanel(m_alerts, window))
-    , m_badge(new QToolButton(window))
 {
-    m_badge->setObjectName(QStringLiteral("alertBadge"));
-    m_badge->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    m_badge->hide();
-    m_badge->installEventFilter(this);
-    connect(&Presentation::instance(), &Presentation::changed, this, &AlertControl::showBadge);
-    connect(m_badge, &QToolButton::clicked, this, &AlertControl::panelWanted);
-    connect(&m_alerts, &AlertWatch::changed, this, &AlertControl::showBadge);
+    connect(&Presentation::instance(), &Presentation::changed, this, &AlertControl::noticesChanged);
+    connect(&m_alerts, &AlertWatch::changed, this, &AlertControl::noticesChanged);
     connect(&m_alerts, &AlertWatch::told, this, [this](const Notice& notice) {
-        // Whoever looks at the window sees its badge.
+        // Whoever looks at the window sees the count on the Alerts button.
         if (notice.state == NoticeState::Resolved || !m_window->isActiveWindow() || !m_window->isVisible())
             m_desktop.tell(presentableNotice(notice));
     });
@@ -41,34 +30,10 @@ AlertControl::AlertControl(QWidget* window)
     connect(m_panel, &AlertsPanel::filterRuleWanted, this, &AlertControl::alertOnFilter);
 }
 
-bool AlertControl::eventFilter(QObject* watched, QEvent* event)
-{
-    if (event->type() == QEvent::PaletteChange) // the bell is tinted for one theme
-        QMetaObject::invokeMethod(this, &AlertControl::showBadge, Qt::QueuedConnection);
-    return QObject::eventFilter(watched, event);
-}
-
 void AlertControl::setFilter(const QString& text)
 {
     m_filter = text.trimmed();
     m_panel->setHasFilter(!m_filter.isEmpty());
-}
-
-void AlertControl::showBadge()
-{
-    const qsizetype firing = m_alerts.firingCount();
-    const bool isCritical = std::ranges::any_of(m_alerts.notices(), [](const Notice& notice) {
-        return notice.state == NoticeState::Firing && !notice.silenced && notice.severity == AlertSeverity::Critical;
-    });
-    m_badge->setIcon(
-        tintedPixmap(QStringLiteral("notifications"), currentColors().tone(isCritical ? Tone::Danger : Tone::Warning),
-            m_badge->iconSize().width(), m_badge->devicePixelRatioF()));
-    // The bar is full: the word is in the tip.
-    m_badge->setText(QLocale().toString(firing));
-    m_badge->setToolTip(tr("%Ln alerts. Click for details and suggested actions.", nullptr, int(firing)));
-    m_badge->setAccessibleName(m_badge->toolTip());
-    m_badge->setVisible(firing > 0);
-    Q_EMIT noticesChanged();
 }
 
 QHash<LockId, QString> AlertControl::noticedLocks() const

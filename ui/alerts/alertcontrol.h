@@ -4,14 +4,13 @@
 #include "alerts/desktopnotifier.h"
 #include "deployment/alertwatch.h"
 
-class QToolButton;
 class QWidget;
 
 namespace lockscope {
 
 class AlertsPanel;
 
-/// The alerts of a window: judges what it watches, and leads from badge, panel and the desktop's messages to the lock
+/// The alerts of a window: judges what it watches, and leads from the panel and the desktop's messages to the lock
 /// that is meant. GUI thread.
 class AlertControl final : public QObject {
     Q_OBJECT
@@ -21,7 +20,6 @@ public:
 
     // Widgets for the window to place.
     [[nodiscard]] AlertsPanel* panel() const { return m_panel; }
-    [[nodiscard]] QToolButton* badge() const { return m_badge; } ///< hidden while all is quiet
     [[nodiscard]] const AlertWatch& watch() const { return m_alerts; }
     [[nodiscard]] AlertWatch& watch() { return m_alerts; } ///< for the WatchSession to feed
 
@@ -37,11 +35,7 @@ Q_SIGNALS:
     void panelWanted();
     void lockWanted(const lockscope::NoticedLock& lock); ///< to be shown and selected
 
-protected:
-    bool eventFilter(QObject* watched, QEvent* event) override;
-
 private:
-    void showBadge();
     void openSilences(const QString& noticeId);
     void openRules(const QString& newFilter);
     void openNotice(const QString& noticeId);
@@ -50,7 +44,6 @@ private:
     AlertWatch m_alerts;
     DesktopNotifier m_desktop;
     AlertsPanel* m_panel;
-    QToolButton* m_badge;
     QString m_filter;
 };
 

@@ -120,6 +120,7 @@ QWidget* AlertRulesDialog::buildEditors()
     m_tabs->addTab(m_form, tr("Rules"));
     m_tabs->addTab(file, tr("File and hooks"));
     connect(m_form, &RuleForm::edited, this, &AlertRulesDialog::takeFormText);
+    connect(m_form, &RuleForm::nameEdited, this, &AlertRulesDialog::updateButtons);
     connect(m_form, &RuleForm::currentRuleChanged, this, &AlertRulesDialog::check);
     connect(m_tabs, &QTabWidget::currentChanged, this, &AlertRulesDialog::check);
     return m_tabs;
@@ -307,7 +308,8 @@ void AlertRulesDialog::save()
 void AlertRulesDialog::updateButtons()
 {
     const bool isModified = m_editor->document()->isModified();
-    m_save->setEnabled((isModified || m_isTemplate) && !m_hasNewErrors && !m_editor->isReadOnly());
+    m_save->setEnabled(
+        (isModified || m_isTemplate) && !m_hasNewErrors && !m_form->hasInvalidName() && !m_editor->isReadOnly());
     m_revert->setEnabled(isModified);
 }
 

@@ -34,7 +34,6 @@ namespace {
 enum AlertColumn { AlertStateColumn, CauseColumn, LocksColumn, SinceColumn, alertColumnCount };
 constexpr int noticeRole = Qt::UserRole + 1;
 constexpr int longestNoticedKey = 80;
-constexpr int iconSide = 16;
 constexpr int narrowestAlertsSideBySide = 1100;
 
 struct NoticeLook {
@@ -295,11 +294,7 @@ void AlertsPanel::fill()
         QTreeWidgetItem* item = m_list->topLevelItem(row);
         const NoticeLook look = lookOf(notice);
         item->setData(0, noticeRole, notice.id);
-        QIcon icon(tintedPixmap(look.icon, currentColors().tone(look.tone), iconSide, devicePixelRatioF()));
-        icon.addPixmap(
-            tintedPixmap(look.icon, palette().color(QPalette::HighlightedText), iconSide, devicePixelRatioF()),
-            QIcon::Selected);
-        item->setIcon(AlertStateColumn, icon);
+        item->setIcon(AlertStateColumn, tintedListIcon(look.icon, currentColors().tone(look.tone)));
         item->setText(AlertStateColumn, look.word);
         item->setText(CauseColumn, notice.cause);
         item->setText(LocksColumn, notice.keyCount > 0 ? locale().toString(notice.keyCount) : QString());

@@ -279,6 +279,7 @@ void RuleForm::rename(const QString& name)
     static const QRegularExpression form(QStringLiteral("\\A[A-Za-z0-9][A-Za-z0-9._-]{0,39}\\z"));
     const bool isValid = name == m_current || (form.match(name).hasMatch() && m_rules->findData(name) < 0);
     m_nameError->setHidden(isValid);
+    Q_EMIT nameEdited();
     if (!isValid)
         return;
     m_text.rename(m_current, name);
@@ -286,6 +287,8 @@ void RuleForm::rename(const QString& name)
     listRules();
     publish();
 }
+
+bool RuleForm::hasInvalidName() const { return !m_nameError->isHidden(); }
 
 void RuleForm::publish()
 {

@@ -28,8 +28,11 @@ public:
     /// Appends a rule and shows it. An empty filter matches all locks.
     void addRule(const QString& filter);
     [[nodiscard]] const QString& currentRule() const { return m_current; }
+    /// The name field shows a name that the rule cannot have. The text still has the last valid name.
+    [[nodiscard]] bool hasInvalidName() const;
 
 Q_SIGNALS:
+    void nameEdited();
     void edited(const QString& text);
     void currentRuleChanged();
 

@@ -8,6 +8,7 @@
 #include "base/plural.h"
 #include "common/characterwidth.h"
 #include "common/icons.h"
+#include "common/labels.h"
 #include "common/messagestrip.h"
 #include "common/savedialog.h"
 #include "common/sentacts.h"
@@ -109,7 +110,7 @@ void AuditWindow::keyPressEvent(QKeyEvent* event)
 QWidget* AuditWindow::buildFilters()
 {
     m_text->setPlaceholderText(tr("Key, reason, ticket, user, host or server"));
-    m_text->setClearButtonEnabled(true);
+    addClearButton(m_text);
     m_text->setAccessibleName(tr("Filter"));
     m_scope->setObjectName(QStringLiteral("auditScope"));
     m_scope->setAccessibleName(tr("Servers"));

@@ -23,9 +23,9 @@ QString iconOf(Environment environment)
 {
     switch (environment) {
     case Environment::Production:
-        return QStringLiteral("danger");
+        return QStringLiteral("server");
     case Environment::Staging:
-        return QStringLiteral("warning");
+        return QStringLiteral("lab");
     default:
         return QStringLiteral("sandbox");
     }

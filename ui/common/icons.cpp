@@ -90,4 +90,14 @@ QPixmap tintedPixmap(const QString& name, const QColor& color, int size, qreal d
     return pixmap;
 }
 
+QIcon tintedListIcon(const QString& name, const QColor& color)
+{
+    constexpr int side = 16;
+    const qreal ratio = qApp->devicePixelRatio();
+    QIcon icon(tintedPixmap(name, color, side, ratio));
+    icon.addPixmap(
+        tintedPixmap(name, QGuiApplication::palette().color(QPalette::HighlightedText), side, ratio), QIcon::Selected);
+    return icon;
+}
+
 } // namespace lockscope

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/labels.h"
 
+#include <QCoreApplication>
 #include <QLabel>
+#include <QLineEdit>
+#include <QToolButton>
 
 namespace lockscope {
 
@@ -23,6 +26,13 @@ QLabel* headingLabel(const QString& text, QWidget* parent)
     label->setFont(font);
     label->setContentsMargins(0, 8, 0, 2);
     return label;
+}
+
+void addClearButton(QLineEdit* edit)
+{
+    edit->setClearButtonEnabled(true);
+    if (auto* button = edit->findChildren<QToolButton*>().value(0))
+        button->setAccessibleName(QCoreApplication::translate("lockscope::Labels", "Clear the text"));
 }
 
 } // namespace lockscope

@@ -2,6 +2,7 @@
 #pragma once
 
 class QLabel;
+class QLineEdit;
 class QString;
 class QWidget;
 
@@ -12,5 +13,7 @@ namespace lockscope {
 [[nodiscard]] QLabel* textLabel(const QString& text, QWidget* parent = nullptr);
 /// Above the section that it names.
 [[nodiscard]] QLabel* headingLabel(const QString& text, QWidget* parent = nullptr);
+/// Enables the clear button of a text field, and names it for screen readers.
+void addClearButton(QLineEdit* edit);
 
 } // namespace lockscope

@@ -109,6 +109,7 @@ void MessageStrip::showMessage(Tone tone, const QString& text, const QString& de
     update();
     show();
     growWindow(*this);
+    Q_EMIT messageShown();
 }
 
 void MessageStrip::showError(const Error& error)

@@ -36,6 +36,7 @@ public:
     [[nodiscard]] QSize sizeHint() const override;
 
 Q_SIGNALS:
+    void messageShown(); ///< after each showMessage()
     void closed(); ///< by the operator
 
 protected:

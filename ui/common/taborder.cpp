@@ -4,35 +4,46 @@
 #include <QDialogButtonBox>
 #include <QLayout>
 #include <QScrollArea>
+#include <QSplitter>
 
 namespace lockscope {
 
 namespace {
 
-void collect(const QLayout* layout, QList<QWidget*>& found)
+void collectTabStops(QWidget* widget, QList<QWidget*>& found)
 {
-    for (int i = 0; layout && i < layout->count(); ++i) {
-        QLayoutItem* item = layout->itemAt(i);
-        QWidget* widget = item->widget();
-        if (!widget) {
-            collect(item->layout(), found);
-            continue;
-        }
-        if (qobject_cast<QDialogButtonBox*>(widget))
-            continue; // it orders its buttons itself, and stands before them in the chain
-        if (widget->focusPolicy() & Qt::TabFocus)
-            found.append(widget);
-        const auto* area = qobject_cast<QScrollArea*>(widget);
-        collect(area && area->widget() ? area->widget()->layout() : widget->layout(), found);
+    if (qobject_cast<QDialogButtonBox*>(widget))
+        return; // it orders its buttons itself, and stands before them in the chain
+    if (widget->focusPolicy() & Qt::TabFocus)
+        found.append(widget);
+    if (const auto* splitter = qobject_cast<QSplitter*>(widget)) {
+        for (int i = 0; i < splitter->count(); ++i)
+            collectTabStops(splitter->widget(i), found);
+    } else if (const auto* area = qobject_cast<QScrollArea*>(widget); area && area->widget()) {
+        collectTabStops(area->widget(), found);
+    } else if (widget->layout()) {
+        found += tabStops(widget->layout());
     }
 }
 
 } // namespace
 
+QList<QWidget*> tabStops(const QLayout* layout)
+{
+    QList<QWidget*> found;
+    for (int i = 0; layout && i < layout->count(); ++i) {
+        QLayoutItem* item = layout->itemAt(i);
+        if (item->widget())
+            collectTabStops(item->widget(), found);
+        else
+            found += tabStops(item->layout());
+    }
+    return found;
+}
+
 void orderTabs(const QLayout* layout)
 {
-    QList<QWidget*> widgets;
-    collect(layout, widgets);
+    const QList<QWidget*> widgets = tabStops(layout);
     for (qsizetype i = 1; i < widgets.size(); ++i)
         QWidget::setTabOrder(widgets.at(i - 1), widgets.at(i));
 }

@@ -34,8 +34,8 @@ ThemeColors lightColors()
     c.positive = QColor(0x116329);
     c.warning = QColor(0x7a4b00);
     c.danger = QColor(0xa8121b);
-    c.production = QColor(0xa8121b);
-    c.staging = QColor(0x7a4b00);
+    c.production = QColor(0x6227a8);
+    c.staging = QColor(0x0b6570);
     c.development = QColor(0x116329);
     c.environmentText = QColor(0xffffff);
     c.infoGround = QColor(0xe1edfb);
@@ -61,8 +61,8 @@ ThemeColors darkColors()
     c.positive = QColor(0x6fd08c);
     c.warning = QColor(0xf0c050);
     c.danger = QColor(0xff8f8a);
-    c.production = QColor(0xc22a30);
-    c.staging = QColor(0x8a5a00);
+    c.production = QColor(0x7f48cf);
+    c.staging = QColor(0x12737f);
     c.development = QColor(0x1f7a3a);
     c.environmentText = QColor(0xffffff);
     c.infoGround = QColor(0x182c47);

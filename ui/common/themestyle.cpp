@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/themestyle.h"
 
+#include "common/theme.h"
+
 #include <QStyleOption>
 
 namespace lockscope {
@@ -22,6 +24,17 @@ const QStyleOptionToolButton* menuButton(const QStyleOption* option)
         : nullptr;
 }
 
+/// Fusion derives the edge of a field from the window color, which leaves it invisible in a dark palette.
+template <typename Option> std::optional<Option> withVisibleEdge(const QStyleOption* option)
+{
+    const auto* field = qstyleoption_cast<const Option*>(option);
+    if (!field || !isDarkPalette(field->palette))
+        return std::nullopt;
+    Option outlined(*field);
+    outlined.palette.setColor(QPalette::Window, QColor(boxOutlineSource));
+    return outlined;
+}
+
 } // namespace
 
 ThemeStyle::ThemeStyle()
@@ -32,6 +45,8 @@ ThemeStyle::ThemeStyle()
 void ThemeStyle::drawPrimitive(
     PrimitiveElement element, const QStyleOption* option, QPainter* painter, const QWidget* widget) const
 {
+    if (const auto field = element == PE_FrameLineEdit ? withVisibleEdge<QStyleOptionFrame>(option) : std::nullopt)
+        return QProxyStyle::drawPrimitive(element, &*field, painter, widget);
     const auto* box = qstyleoption_cast<const QStyleOptionButton*>(option);
     if (!box || (element != PE_IndicatorCheckBox && element != PE_IndicatorRadioButton)) {
         QProxyStyle::drawPrimitive(element, option, painter, widget);
@@ -45,6 +60,8 @@ void ThemeStyle::drawPrimitive(
 void ThemeStyle::drawComplexControl(
     ComplexControl control, const QStyleOptionComplex* option, QPainter* painter, const QWidget* widget) const
 {
+    if (const auto field = withVisibleEdge<QStyleOptionSpinBox>(option))
+        return QProxyStyle::drawComplexControl(control, &*field, painter, widget);
     const QStyleOptionToolButton* button = control == CC_ToolButton ? menuButton(option) : nullptr;
     if (!button) {
         QProxyStyle::drawComplexControl(control, option, painter, widget);

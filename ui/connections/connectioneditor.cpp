@@ -25,13 +25,14 @@
 #include <QLineEdit>
 #include <QProcess>
 #include <QPushButton>
+#include <QToolButton>
 #include <QVBoxLayout>
 
 namespace lockscope {
 
 namespace {
 
-constexpr QSize editorSize { 720, 640 };
+constexpr QSize editorSize { 720, 340 };
 
 QString quotedCommand(const QStringList& command)
 {
@@ -42,6 +43,14 @@ QString quotedCommand(const QStringList& command)
         words.append(needsQuotes ? QString(QLatin1Char('"') + word + QLatin1Char('"')) : word);
     }
     return words.join(QLatin1Char(' '));
+}
+
+/// The box's text field must directly follow it in the focus chain, or setTabOrder() breaks the chain (Qt 6.4).
+QComboBox* editableComboBox(QWidget* parent)
+{
+    auto* box = new QComboBox(parent);
+    box->setEditable(true);
+    return box;
 }
 
 /// One column of labels for all parts; a row without a label begins where the others' fields do.
@@ -72,7 +81,7 @@ ConnectionEditor::ConnectionEditor(
     , m_secrets(secrets)
     , m_strip(new EnvironmentStrip(this))
     , m_name(new QLineEdit(connection.name, this))
-    , m_group(new QComboBox(this))
+    , m_group(editableComboBox(this))
     , m_environment(new QComboBox(this))
     , m_readOnly(new QCheckBox(tr("&Read-only: refuse all writes"), this))
     , m_fields(new ConnectionFields(this))
@@ -112,7 +121,6 @@ ConnectionEditor::~ConnectionEditor() = default;
 void ConnectionEditor::build(const QStringList& groups)
 {
     m_environment->setObjectName(QStringLiteral("environment"));
-    m_group->setEditable(true);
     m_group->addItem(QString());
     m_group->addItems(groups);
     m_group->lineEdit()->setPlaceholderText(tr("optional; use a slash to nest groups, as in Europe/Shops"));
@@ -171,38 +179,86 @@ void ConnectionEditor::buildScope()
 
 void ConnectionEditor::layOutFields()
 {
+    m_passwordLabel = new QLabel(tr("Pass&word:"), this);
+    m_passwordLabel->setBuddy(m_password);
+    auto* password = new QHBoxLayout;
+    password->addWidget(m_passwordLabel);
+    password->addWidget(m_password, 1);
+    m_fields->placePasswords(password, m_masterPasswords);
+    auto* protection = new QHBoxLayout;
+    protection->addWidget(m_environment, 1);
+    protection->addWidget(m_readOnly, 1);
+    auto* environment = new QLabel(tr("En&vironment:"), this);
+    environment->setBuddy(m_environment);
     auto* head = new QFormLayout;
     head->setSpacing(roomBetween);
     head->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
+    head->addRow(environment, protection);
     head->addRow(tr("N&ame:"), m_name);
-    head->addRow(tr("&Group:"), m_group);
-    head->addRow(tr("En&vironment:"), m_environment);
-    head->addRow(QString(), m_readOnly);
-    auto* foot = m_foot = new QFormLayout;
-    foot->setSpacing(roomBetween);
-    foot->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
-    foot->addRow(tr("Pass&word:"), m_source);
-    // In one row: hidden ones of their own would keep the room between them.
-    auto* secret = new QVBoxLayout;
-    secret->setSpacing(roomBetween);
-    for (QWidget* widget : std::initializer_list<QWidget*> { m_password, m_masterPasswords, m_command, m_sourceNote })
-        secret->addWidget(widget);
-    foot->addRow(QString(), secret);
-    foot->addRow(tr("Refresh interval:"), m_refresh);
-    foot->addRow(tr("Databases to watch:"), m_databases);
-    foot->addRow(tr("Key patterns:"), m_matches);
-    addBareRow(foot, m_matchesNote);
-    foot->addRow(tr("Change detection:"), m_listen);
-    foot->addRow(tr("N&ote:"), m_note);
+    QWidget* advanced = layOutAdvanced();
     auto* body = new QVBoxLayout(m_area->widget());
     body->setSpacing(roomBetween);
     body->setContentsMargins(12, 12, 12, 0);
-    body->addLayout(head);
     body->addWidget(m_fields);
-    body->addLayout(foot);
+    body->addLayout(head);
+    body->addWidget(m_more, 0, Qt::AlignLeading);
+    body->addWidget(advanced);
     body->addStretch(0);
     body->addWidget(m_test, 1);
-    alignLabels({ head, qobject_cast<QFormLayout*>(m_fields->layout()), foot }, m_area->widget());
+    alignLabels({ head, qobject_cast<QFormLayout*>(m_fields->layout()),
+                    qobject_cast<QFormLayout*>(m_fields->advanced()->layout()), m_foot },
+        m_area->widget());
+}
+
+QWidget* ConnectionEditor::layOutAdvanced()
+{
+    m_foot = new QFormLayout;
+    m_foot->setSpacing(roomBetween);
+    m_foot->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
+    m_foot->addRow(tr("Password source:"), m_source);
+    // In one row: hidden ones of their own would keep the room between them.
+    auto* secret = new QVBoxLayout;
+    secret->setSpacing(roomBetween);
+    secret->addWidget(m_command);
+    secret->addWidget(m_sourceNote);
+    m_foot->addRow(QString(), secret);
+    m_foot->addRow(tr("Refresh interval:"), m_refresh);
+    m_foot->addRow(tr("Databases to watch:"), m_databases);
+    m_foot->addRow(tr("Key patterns:"), m_matches);
+    addBareRow(m_foot, m_matchesNote);
+    m_foot->addRow(tr("Change detection:"), m_listen);
+    m_foot->addRow(tr("&Group:"), m_group);
+    m_foot->addRow(tr("N&ote:"), m_note);
+    auto* advanced = new QWidget(this);
+    auto* column = new QVBoxLayout(advanced);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(roomBetween);
+    column->addWidget(m_fields->advanced());
+    column->addLayout(m_foot);
+    advanced->hide();
+    m_more = new QToolButton(this);
+    m_more->setObjectName(QStringLiteral("moreOptions"));
+    m_more->setText(tr("More options"));
+    m_more->setCheckable(true);
+    m_more->setAutoRaise(true);
+    m_more->setArrowType(Qt::RightArrow);
+    m_more->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    connect(m_more, &QToolButton::toggled, this, [this, advanced](bool isOpen) {
+        m_more->setArrowType(isOpen ? Qt::DownArrow : Qt::RightArrow);
+        advanced->setVisible(isOpen);
+        m_area->makeRoom();
+    });
+    return advanced;
+}
+
+// An option that changes the connection must not be out of sight.
+void ConnectionEditor::unfoldIfUsed()
+{
+    const bool isUsed = m_fields->hasAdvancedValues() || source() == PasswordSource::Command
+        || !m_databases->text().isEmpty() || !m_matches->text().isEmpty()
+        || ListenChoice(m_listen->currentData().toInt()) != ListenChoice::Auto;
+    if (!std::exchange(m_hadAdvancedValues, isUsed) && isUsed)
+        m_more->setChecked(true);
 }
 
 void ConnectionEditor::layOut()
@@ -341,8 +397,13 @@ void ConnectionEditor::check()
     const Result<SavedConnection> connection = m_connectButton ? described() : edited();
     const Result<QList<ConnectionSpec>> specs = m_fields->specs();
     m_saveButton->setEnabled(connection && !connection->name.isEmpty() && !m_wait->isOn());
-    if (m_connectButton)
+    if (m_connectButton) {
         m_connectButton->setEnabled(connection && !m_wait->isOn());
+        // Enter must not discard a name.
+        const bool saves = !m_saveButton->isHidden() && !m_name->text().trimmed().isEmpty();
+        (saves ? m_saveButton : m_connectButton)->setDefault(true);
+    }
+    unfoldIfUsed();
     m_matchesNote->setText(matchesNote(m_matches->text()));
     showFormRow(m_foot, m_matchesNote, !m_matchesNote->text().isEmpty());
     m_testButton->setEnabled(specs && !m_wait->isOn() && specs->first().topology != Topology::Sandbox);
@@ -361,11 +422,14 @@ void ConnectionEditor::showPasswordRows()
     if (const Result<QList<ConnectionSpec>> specs = m_fields->specs())
         m_masterPasswords->setMasters(*specs);
     m_masterPasswords->setVisible(takesOne && m_masterPasswords->areSeveral());
-    m_password->setVisible(takesOne && !m_masterPasswords->areOwn());
+    m_password->setEnabled(takesOne);
+    m_password->setHidden(takesOne && m_masterPasswords->areOwn());
+    m_passwordLabel->setHidden(m_password->isHidden());
     m_command->setVisible(chosen == PasswordSource::Command);
     showFormRow(m_foot, m_refresh, chosen == PasswordSource::Command);
     const bool isKept = m_connection.passwordSource == PasswordSource::Keychain && !m_connection.id.isEmpty();
     m_password->setPlaceholderText(chosen == PasswordSource::Ask ? tr("used for this session only; not stored")
+            : !takesOne                                          ? m_source->currentText()
             : isKept                                             ? tr("stored; type to replace it")
                                                                  : QString());
     switch (chosen) {

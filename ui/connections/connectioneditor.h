@@ -14,6 +14,7 @@ class QFormLayout;
 class QLabel;
 class QLineEdit;
 class QPushButton;
+class QToolButton;
 
 namespace lockscope {
 
@@ -44,7 +45,7 @@ public:
         /// The remembered environment of these servers; may be empty.
         std::function<Environment(const QList<ConnectionSpec>&)> environmentOf {};
     };
-    /// Makes Connect the default button. A name is then needed only to save the connection.
+    /// Adds a Connect button. Enter connects, and also saves the connection if it has a name.
     void offerConnect(const ConnectOptions& options);
     /// After saveRequested() has succeeded: connects to what was saved.
     void connectToSaved(const SavedConnection& connection);
@@ -62,6 +63,8 @@ Q_SIGNALS:
 private:
     void build(const QStringList& groups);
     void layOutFields();
+    [[nodiscard]] QWidget* layOutAdvanced();
+    void unfoldIfUsed();
     void layOut();
     void wire();
     void showConnection();
@@ -118,6 +121,9 @@ private:
     QLabel* m_matchesNote;
     QComboBox* m_listen;
     QFormLayout* m_foot = nullptr;
+    QLabel* m_passwordLabel = nullptr;
+    QToolButton* m_more = nullptr; ///< unfolds the advanced options
+    bool m_hadAdvancedValues = false;
     QLineEdit* m_note;
     FormArea* m_area; ///< of everything above the message and the buttons
     MessageStrip* m_message;

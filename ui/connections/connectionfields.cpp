@@ -3,6 +3,7 @@
 
 #include "common/formrow.h"
 #include "common/icons.h"
+#include "common/labels.h"
 #include "common/plaintip.h"
 #include "common/settings.h"
 #include "connections/masterpasswords.h"
@@ -67,6 +68,8 @@ QWidget* row(std::initializer_list<QWidget*> widgets)
 ConnectionFields::ConnectionFields(QWidget* parent)
     : QWidget(parent)
     , m_form(new QFormLayout(this))
+    , m_advanced(new QWidget(this))
+    , m_advancedForm(new QFormLayout(m_advanced))
     , m_uri(new QLineEdit(this))
     , m_way(new QComboBox(this))
     , m_host(new QLineEdit(this))
@@ -101,7 +104,7 @@ ConnectionFields::ConnectionFields(QWidget* parent)
         readFields();
     });
     connect(m_ssh, &QLineEdit::textChanged, this, [this](const QString& text) {
-        showFormRow(m_form, m_sshNote, m_ssh->isVisibleTo(this) && !text.isEmpty());
+        showFormRow(m_advancedForm, m_sshNote, !m_ssh->isHidden() && !text.isEmpty());
         m_sshGiven = m_sshGiven || !m_updating;
     });
     connect(m_user, &QLineEdit::textChanged, this, [this] { m_userGiven = m_userGiven || !m_updating; });
@@ -127,7 +130,7 @@ void ConnectionFields::build()
         m_way->addItem(title);
     m_uri->setPlaceholderText(
         tr("paste an address: redis://user:password@host:port/db, host:port or a redis-cli command"));
-    m_uri->setClearButtonEnabled(true);
+    addClearButton(m_uri);
     m_uri->setObjectName(QStringLiteral("uri"));
     m_host->setObjectName(QStringLiteral("host"));
     m_port->setRange(1, highestPort);
@@ -138,13 +141,6 @@ void ConnectionFields::build()
     m_master->setPlaceholderText(tr("the master name configured in Sentinel, for example mymaster"));
     m_user->setPlaceholderText(tr("default"));
     m_user->setObjectName(QStringLiteral("user"));
-    m_ssh->setPlaceholderText(tr("user@host or an alias from your SSH configuration; default: no SSH"));
-    m_ssh->setObjectName(QStringLiteral("ssh"));
-    m_sshNote->setText(tr("Uses this machine's ssh client, your SSH agent and ~/.ssh/config."));
-    m_ssh->setToolTip(plainTip(tr("All traffic goes through SSH, which must be able to connect without prompting. Host "
-                                  "names and addresses are resolved on the SSH host.")));
-    m_sshNote->setWordWrap(true);
-    m_sshNote->setForegroundRole(QPalette::PlaceholderText);
     m_serverName->setPlaceholderText(tr("default: the host name"));
     m_host->setAccessibleName(tr("Host"));
     auto* portLabel = new QLabel(tr("&Port:"), this);
@@ -157,14 +153,12 @@ void ConnectionFields::build()
     m_form->addRow(tr("&Nodes:"), m_nodes);
     m_form->addRow(tr("&Master name:"), m_master);
     addSentinelRows();
-    m_form->addRow(tr("&Database:"), m_database);
-    m_form->addRow(tr("Us&er:"), m_user);
-    m_form->addRow(tr("SSH tunnel:"), m_ssh);
-    addBareRow(m_form, m_sshNote);
-    m_scan->setObjectName(QStringLiteral("scan"));
-    m_scan->setToolTip(tr("Locks found on a replica are confirmed on the master before they are shown. If the replica "
-                          "is unreachable or lagging, Lockscope notifies you and scans the master instead."));
-    addBareRow(m_form, m_scan);
+    m_userRow = new QWidget(this);
+    (new QVBoxLayout(m_userRow))->setContentsMargins(0, 0, 0, 0);
+    m_form->addRow(tr("Us&er:"), m_userRow);
+    qobject_cast<QLabel*>(m_form->labelForField(m_userRow))->setBuddy(m_user);
+    m_user->setAccessibleName(tr("Username"));
+    addAdvancedRows();
     addBareRow(m_form, m_tls);
     addFile(m_form, tr("CA certi&ficate:"), m_caFile, tr("CA certificate"));
     addFile(m_form, tr("Client certificate:"), m_certFile, tr("Client certificate"));
@@ -175,6 +169,41 @@ void ConnectionFields::build()
     m_tlsRows
         = { m_caFile->parentWidget(), m_certFile->parentWidget(), m_keyFile->parentWidget(), m_serverName, m_insecure };
     m_pathRow = m_path->parentWidget();
+}
+
+void ConnectionFields::addAdvancedRows()
+{
+    m_advancedForm->setContentsMargins(0, 0, 0, 0);
+    m_advancedForm->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
+    m_ssh->setPlaceholderText(tr("user@host or an alias from your SSH configuration; default: no SSH"));
+    m_ssh->setObjectName(QStringLiteral("ssh"));
+    m_sshNote->setText(tr("Uses this machine's ssh client, your SSH agent and ~/.ssh/config."));
+    m_ssh->setToolTip(plainTip(tr("All traffic goes through SSH, which must be able to connect without prompting. Host "
+                                  "names and addresses are resolved on the SSH host.")));
+    m_sshNote->setWordWrap(true);
+    m_sshNote->setForegroundRole(QPalette::PlaceholderText);
+    m_scan->setObjectName(QStringLiteral("scan"));
+    m_scan->setToolTip(tr("Locks found on a replica are confirmed on the master before they are shown. If the replica "
+                          "is unreachable or lagging, Lockscope notifies you and scans the master instead."));
+    m_advancedForm->addRow(tr("&Database:"), m_database);
+    m_advancedForm->addRow(tr("SSH tunnel:"), m_ssh);
+    addBareRow(m_advancedForm, m_sshNote);
+    addBareRow(m_advancedForm, m_scan);
+}
+
+bool ConnectionFields::hasAdvancedValues() const
+{
+    return m_database->value() != 0 || !m_ssh->text().isEmpty() || m_scan->isChecked();
+}
+
+void ConnectionFields::placePasswords(QLayout* beside, QWidget* below)
+{
+    auto* line = new QHBoxLayout;
+    line->addWidget(m_user, 2);
+    line->addLayout(beside, 3);
+    auto* column = static_cast<QVBoxLayout*>(m_userRow->layout());
+    column->addLayout(line);
+    column->addWidget(below);
 }
 
 void ConnectionFields::addSentinelRows()
@@ -372,11 +401,11 @@ void ConnectionFields::showRows()
     showFormRow(m_form, m_sentinelLogin, shown == Way::Sentinel);
     showFormRow(m_form, m_sentinelUser, hasSentinelCredentials());
     showFormRow(m_form, m_sentinelPassword, hasSentinelCredentials());
-    showFormRow(m_form, m_database, shown != Way::Sandbox);
-    showFormRow(m_form, m_user, shown != Way::Sandbox);
-    showFormRow(m_form, m_scan, isNetwork);
-    showFormRow(m_form, m_ssh, isNetwork);
-    showFormRow(m_form, m_sshNote, isNetwork && !m_ssh->text().isEmpty());
+    showFormRow(m_advancedForm, m_database, shown != Way::Sandbox);
+    showFormRow(m_form, m_userRow, shown != Way::Sandbox);
+    showFormRow(m_advancedForm, m_scan, isNetwork);
+    showFormRow(m_advancedForm, m_ssh, isNetwork);
+    showFormRow(m_advancedForm, m_sshNote, isNetwork && !m_ssh->text().isEmpty());
     showFormRow(m_form, m_tls, isNetwork);
     for (QWidget* field : std::as_const(m_tlsRows))
         showFormRow(m_form, field, isNetwork && m_tls->isChecked());

@@ -22,6 +22,12 @@ class ConnectionFields final : public QWidget {
 public:
     explicit ConnectionFields(QWidget* parent = nullptr);
 
+    /// The fields that few people need. The owner places this widget and folds it away.
+    [[nodiscard]] QWidget* advanced() const { return m_advanced; }
+    [[nodiscard]] bool hasAdvancedValues() const; ///< one of these fields is not at its default
+    /// Places the owner's password fields beside and below the User field.
+    void placePasswords(QLayout* beside, QWidget* below);
+
     void setSpecs(const QList<ConnectionSpec>& specs);
     /// What line and fields say, without passwords. Errors: Usage, as the URI parser words it.
     [[nodiscard]] Result<QList<ConnectionSpec>> specs() const;
@@ -43,6 +49,7 @@ private:
 
     void build();
     void addSentinelRows();
+    void addAdvancedRows();
     void addFile(QFormLayout* form, const QString& label, QLineEdit*& edit, const QString& title);
     void readUri(const QString& text);
     void spreadPasted(const QString& text);
@@ -65,6 +72,8 @@ private:
     bool m_userGiven = false; // the same
 
     QFormLayout* m_form;
+    QWidget* m_advanced;
+    QFormLayout* m_advancedForm;
     QLineEdit* m_uri;
     QComboBox* m_way;
     QLineEdit* m_host;
@@ -79,6 +88,7 @@ private:
     QLineEdit* m_sentinelPassword;
     QSpinBox* m_database;
     QLineEdit* m_user;
+    QWidget* m_userRow = nullptr;
     QCheckBox* m_scan;
     QLineEdit* m_ssh;
     QLabel* m_sshNote;

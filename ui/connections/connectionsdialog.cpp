@@ -3,6 +3,7 @@
 
 #include "common/environmentstrip.h"
 #include "common/icons.h"
+#include "common/labels.h"
 #include "common/messagestrip.h"
 #include "common/screenroom.h"
 #include "common/windowframe.h"
@@ -77,7 +78,7 @@ ConnectionsDialog::~ConnectionsDialog()
 void ConnectionsDialog::build()
 {
     m_search->setPlaceholderText(tr("Search names, groups, servers and notes"));
-    m_search->setClearButtonEnabled(true);
+    addClearButton(m_search);
     m_search->setAccessibleName(tr("Search the connections"));
     m_search->addAction(themedIcon(QStringLiteral("search")), QLineEdit::LeadingPosition);
     m_search->installEventFilter(this);

@@ -115,7 +115,7 @@ QWidget* FamiliesDialog::buildList()
 {
     auto* page = new QWidget(this);
     m_search->setPlaceholderText(tr("Search by library, family name or key"));
-    m_search->setClearButtonEnabled(true);
+    addClearButton(m_search);
     m_search->setAccessibleName(m_search->placeholderText());
     m_list->setAccessibleName(tr("All libraries"));
     m_list->setHeaderLabels({ tr("Family"), tr("Source"), tr("Libraries") });
@@ -355,4 +355,5 @@ void FamiliesDialog::reject()
 
 } // namespace lockscope
 
+#include "common/labels.h"
 #include "moc_familiesdialog.cpp"

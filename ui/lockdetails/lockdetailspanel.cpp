@@ -134,7 +134,7 @@ QWidget* LockDetailsPanel::buildPage(const Actions& actions)
     column->addLayout(top);
     column->addWidget(m_key);
     column->addWidget(m_summary);
-    column->addWidget(new LockTraceBox(m_session.trace(), actions.trace, this));
+    column->addWidget(new LockTraceBox(m_session.trace(), this));
     column->addWidget(m_more);
     column->addWidget(buildRest(actions));
     column->addStretch();
@@ -144,24 +144,12 @@ QWidget* LockDetailsPanel::buildPage(const Actions& actions)
     area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     area->setAccessibleName(tr("Details of the selected lock"));
     area->setWidget(content);
-
-    auto* buttons = new QHBoxLayout;
-    buttons->setContentsMargins(10, 6, 10, 8);
-    buttons->addWidget(makeButton(actions.acquire, Qt::ToolButtonTextBesideIcon, this));
-    buttons->addStretch();
-    buttons->addWidget(makeButton(actions.forceRelease, Qt::ToolButtonTextBesideIcon, this));
-    auto* page = new QWidget;
-    auto* layout = new QVBoxLayout(page);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(area, 1);
-    layout->addLayout(buttons);
-    return page;
+    return area;
 }
 
 QWidget* LockDetailsPanel::buildRest(const Actions& actions)
 {
-    auto* rest = new QWidget;
+    QWidget* rest = m_rest = new QWidget;
     m_more->setObjectName(QStringLiteral("moreDetails"));
     m_more->setText(tr("More details"));
     m_more->setCheckable(true);
@@ -288,6 +276,7 @@ void LockDetailsPanel::showLock(const LockRecord& record)
     if (!m_record || m_record->id != record.id)
         forgetSelections();
     m_record = record;
+    m_isRecorded = m_session.past().has_value();
     m_gone = false;
     m_history->setFilter(ActivityFilter { record.key, record.database, record.node });
     m_facts->showLook(std::nullopt);
@@ -307,8 +296,10 @@ void LockDetailsPanel::updateLock(const LockRecord* record)
     if (newHolder || m_gone != !record || (record && record->state != m_record->state))
         forgetSelections();
     m_gone = !record;
-    if (record)
+    if (record) {
         m_record = *record;
+        m_isRecorded = m_session.past().has_value();
+    }
     if (newHolder) {
         showOwner({});
         m_lookDelay->start(lookDelay);
@@ -369,6 +360,12 @@ void LockDetailsPanel::refresh()
         m_summary->show(traces.annotated(lock).value_or(lock), now, traces.find(*m_record).has_value());
     setLiveText(m_reason, reasonText(now));
     m_key->setBytes(lock.key);
+    // A recorded lock has no meaningful times or token in the live view, nor has a live one in the past.
+    const bool isOfShownTime = m_isRecorded == m_session.past().has_value();
+    m_more->setVisible(isOfShownTime);
+    m_rest->setVisible(isOfShownTime && m_more->isChecked());
+    if (!isOfShownTime)
+        return;
     m_token->setVisible(lock.hasToken);
     m_token->setBytes(lock.token);
     setLiveText(m_fingerprint, tokenNote());

@@ -31,14 +31,11 @@ class LockDetailsPanel final : public QWidget {
 public:
     /// Owned by the window; shown here as buttons.
     struct Actions {
-        QAction* acquire = nullptr;
-        QAction* forceRelease = nullptr;
         QAction* look = nullptr;
         QAction* copyToken = nullptr;
         QAction* showValue = nullptr;
         QAction* showHolder = nullptr;
         QMenu* copyMenu = nullptr;
-        QAction* trace = nullptr;
     };
     /// The session outlives it.
     LockDetailsPanel(const Session& session, const Actions& actions, QWidget* parent = nullptr);
@@ -81,6 +78,8 @@ private:
     const Session& m_session;
     std::optional<LockRecord> m_record;
     bool m_gone = false;
+    bool m_isRecorded = false; // m_record comes from a recording, and its times are on the recording's clock
+    QWidget* m_rest = nullptr;
     ActivityModel* m_history;
     QStackedWidget* m_pages;
     Badge* m_state;

@@ -13,7 +13,7 @@
 
 namespace lockscope {
 
-LockTraceBox::LockTraceBox(const SessionTrace& trace, QAction* action, LockDetailsPanel* panel)
+LockTraceBox::LockTraceBox(const SessionTrace& trace, LockDetailsPanel* panel)
     : QWidget(panel)
     , m_trace(trace)
     , m_panel(panel)
@@ -23,12 +23,6 @@ LockTraceBox::LockTraceBox(const SessionTrace& trace, QAction* action, LockDetai
     m_text->hide();
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
-    if (action) {
-        auto* button = new QToolButton(this);
-        button->setDefaultAction(action);
-        button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-        layout->addWidget(button);
-    }
     layout->addWidget(m_text);
     connect(&trace, &SessionTrace::locksChanged, this, &LockTraceBox::refresh);
     connect(panel, &LockDetailsPanel::lockChanged, this, &LockTraceBox::refresh);

@@ -16,7 +16,7 @@ class LockTraceBox final : public QWidget {
     Q_OBJECT
 public:
     /// `trace` outlives it. `action` may be null.
-    LockTraceBox(const SessionTrace& trace, QAction* action, LockDetailsPanel* panel);
+    LockTraceBox(const SessionTrace& trace, LockDetailsPanel* panel);
 
 private:
     void refresh();

@@ -4,6 +4,7 @@
 #include "common/characterwidth.h"
 #include "common/figure.h"
 #include "common/icons.h"
+#include "common/labels.h"
 #include "common/theme.h"
 #include "families/familyregistry.h"
 #include "locks/suspicion.h"
@@ -82,7 +83,7 @@ FilterBar::FilterBar(QWidget* returnFocusTo, QWidget* parent)
         tr("Keys that might be locks. Click to show them in the table, and hover over a key to see the evidence."));
     m_possible->hide();
     connect(m_possible, &QToolButton::toggled, this, &FilterBar::possibleToggled);
-    m_edit->setClearButtonEnabled(true);
+    addClearButton(m_edit);
     m_edit->setMinimumWidth(characterWidth(m_edit->fontMetrics()) * leastCharacters);
     m_edit->setPlaceholderText(tr("Filter: a word, orders:*, holder:worker-7, held>1m"));
     m_edit->setAccessibleName(tr("Filter locks"));
@@ -172,7 +173,14 @@ QString FilterBar::text() const { return m_edit->text(); }
 
 void FilterBar::setText(const QString& text)
 {
-    m_edit->setText(text);
+    if (text != m_edit->text()) {
+        // Unlike QLineEdit::setText(), this lets Ctrl+Z bring back what the user had typed.
+        QSignalBlocker blocker(m_edit); // textEdited() would open the completer
+        m_edit->selectAll();
+        m_edit->insert(text);
+        blocker.unblock();
+        Q_EMIT m_edit->textChanged(text);
+    }
     publish();
 }
 

@@ -99,7 +99,7 @@ void LockCellDelegate::paintBrief(QPainter& painter, const QStyleOptionViewItem&
         drawCellText(painter, option, { QStringLiteral("▸"), text, Qt::AlignLeading | Qt::AlignVCenter });
         text.setLeft(text.left() + glyphSpace);
     }
-    drawCellText(painter, option, { briefCellText(*group, column), text, lockColumnInfo(column).alignment });
+    drawCellText(painter, option, { briefCellText(*group, column), text, lockColumnAlignment(column) });
 }
 
 void LockCellDelegate::paintCell(
@@ -110,9 +110,12 @@ void LockCellDelegate::paintCell(
     const bool isToken = column == LockColumn::Token || (isHolder && !cell.isOwn && cell.lock.extras->owner.isEmpty());
     if (isToken && !cell.isSelected)
         painter.setPen(currentColors().muted);
+    const QString node = column == LockColumn::Node
+        ? static_cast<const LockTableModel*>(index.model())->nodeName(cell.lock)
+        : QString();
     drawCellText(painter, option,
-        { isHolder && cell.isOwn ? ownHolderText() : lockCellText(cell.lock, column, cell.now), cell.rect,
-            lockColumnInfo(column).alignment, column == LockColumn::Key ? Qt::ElideMiddle : Qt::ElideRight, isToken });
+        { isHolder && cell.isOwn ? ownHolderText() : lockCellText(cell.lock, column, cell.now, node), cell.rect,
+            lockColumnAlignment(column), column == LockColumn::Key ? Qt::ElideMiddle : Qt::ElideRight, isToken });
 }
 
 void LockCellDelegate::drawCellText(

@@ -8,8 +8,6 @@
 #include "common/plaintip.h"
 #include "common/presentation.h"
 #include "families/familyregistry.h"
-#include "families/lockholders.h"
-#include "locks/lockage.h"
 #include "locks/suspicion.h"
 
 #include <QCoreApplication>
@@ -20,53 +18,49 @@ namespace lockscope {
 
 namespace {
 
-constexpr auto leading = Qt::AlignLeading | Qt::AlignVCenter;
-constexpr auto trailing = Qt::AlignTrailing | Qt::AlignVCenter;
-
 constexpr std::array<LockColumnInfo, lockColumnCount> columns { {
-    { LockColumn::State, "state", QT_TRANSLATE_NOOP("lockscope::LockColumns", "State"),
-        QT_TRANSLATE_NOOP("lockscope::LockColumns", "The lock's state. Sorts by severity, then by age."), leading, 24,
-        21, 0, false },
-    { LockColumn::Key, "key", QT_TRANSLATE_NOOP("lockscope::LockColumns", "Key"),
-        QT_TRANSLATE_NOOP("lockscope::LockColumns", "The lock's key in Redis. Sorts in byte order."), leading, 34, 24,
-        1, false },
-    { LockColumn::Family, "family", QT_TRANSLATE_NOOP("lockscope::LockColumns", "Library"),
-        QT_TRANSLATE_NOOP("lockscope::LockColumns", "The recognized lock library."), leading, 14, 10, 5, false },
-    { LockColumn::Token, "token", QT_TRANSLATE_NOOP("lockscope::LockColumns", "Holder token"),
-        QT_TRANSLATE_NOOP("lockscope::LockColumns", "The value that identifies the lock's holder."), leading, 22, 12, 6,
-        true },
-    { LockColumn::Owner, "owner", QT_TRANSLATE_NOOP("lockscope::LockColumns", "Holder"),
+    { LockColumn::State, QT_TRANSLATE_NOOP("lockscope::LockColumns", "State"),
+        QT_TRANSLATE_NOOP("lockscope::LockColumns", "The lock's state. Sorts by severity, then by age."), 24, 21, 0,
+        false },
+    { LockColumn::Key, QT_TRANSLATE_NOOP("lockscope::LockColumns", "Key"),
+        QT_TRANSLATE_NOOP("lockscope::LockColumns", "The lock's key in Redis. Sorts in byte order."), 34, 24, 1,
+        false },
+    { LockColumn::Family, QT_TRANSLATE_NOOP("lockscope::LockColumns", "Library"),
+        QT_TRANSLATE_NOOP("lockscope::LockColumns", "The recognized lock library."), 14, 10, 5, false },
+    { LockColumn::Token, QT_TRANSLATE_NOOP("lockscope::LockColumns", "Holder token"),
+        QT_TRANSLATE_NOOP("lockscope::LockColumns", "The value that identifies the lock's holder."), 22, 12, 6, true },
+    { LockColumn::Owner, QT_TRANSLATE_NOOP("lockscope::LockColumns", "Holder"),
         QT_TRANSLATE_NOOP("lockscope::LockColumns",
             "The host, process or name found in the token. If none is found, the token itself is shown."),
-        leading, 32, 16, 2, false },
-    { LockColumn::Remaining, "remaining", QT_TRANSLATE_NOOP("lockscope::LockColumns", "Remaining"),
+        32, 16, 2, false },
+    { LockColumn::Remaining, QT_TRANSLATE_NOOP("lockscope::LockColumns", "Remaining"),
         QT_TRANSLATE_NOOP(
             "lockscope::LockColumns", "The remaining TTL. Sorts by expiry time; locks without a TTL come last."),
-        leading, 20, 13, 4, false },
-    { LockColumn::Held, "held", QT_TRANSLATE_NOOP("lockscope::LockColumns", "Held for"),
+        20, 13, 4, false },
+    { LockColumn::Held, QT_TRANSLATE_NOOP("lockscope::LockColumns", "Held for"),
         QT_TRANSLATE_NOOP("lockscope::LockColumns",
             "Time since the lock was acquired. ≥ means that the lock was already held when watching started."),
-        trailing, 15, 14, 3, false },
-    { LockColumn::Renewals, "renewals", QT_TRANSLATE_NOOP("lockscope::LockColumns", "Renewals"),
-        QT_TRANSLATE_NOOP("lockscope::LockColumns", "Renewals observed for the current holder."), trailing, 10, 9, 7,
-        true },
-    { LockColumn::Database, "database", QT_TRANSLATE_NOOP("lockscope::LockColumns", "DB"),
-        QT_TRANSLATE_NOOP("lockscope::LockColumns", "The Redis database number."), trailing, 5, 5, 8, true },
-    { LockColumn::Node, "node", QT_TRANSLATE_NOOP("lockscope::LockColumns", "Node"),
-        QT_TRANSLATE_NOOP("lockscope::LockColumns", "The server that stores the lock."), trailing, 6, 6, 9, true },
-    { LockColumn::Rhythm, "rhythm", QT_TRANSLATE_NOOP("lockscope::LockColumns", "Rhythm"),
+        15, 14, 3, false },
+    { LockColumn::Renewals, QT_TRANSLATE_NOOP("lockscope::LockColumns", "Renewals"),
+        QT_TRANSLATE_NOOP("lockscope::LockColumns", "Renewals observed for the current holder."), 10, 9, 7, true },
+    { LockColumn::Database, QT_TRANSLATE_NOOP("lockscope::LockColumns", "DB"),
+        QT_TRANSLATE_NOOP("lockscope::LockColumns", "The Redis database number."), 5, 5, 8, true },
+    { LockColumn::Node, QT_TRANSLATE_NOOP("lockscope::LockColumns", "Node"),
+        QT_TRANSLATE_NOOP("lockscope::LockColumns", "The server that stores the lock."), 22, 12, 9, true },
+    { LockColumn::Rhythm, QT_TRANSLATE_NOOP("lockscope::LockColumns", "Rhythm"),
         QT_TRANSLATE_NOOP("lockscope::LockColumns",
             "The renewal interval and the number of missed renewals. Sorts overdue locks first."),
-        leading, 20, 14, 10, true },
-    { LockColumn::Waiters, "waiters", QT_TRANSLATE_NOOP("lockscope::LockColumns", "Waiters"),
+        20, 14, 10, true },
+    { LockColumn::Waiters, QT_TRANSLATE_NOOP("lockscope::LockColumns", "Waiters"),
         QT_TRANSLATE_NOOP(
             "lockscope::LockColumns", "The number of waiters, if the library makes this information available."),
-        trailing, 8, 8, 11, true },
-    { LockColumn::Suspicion, "suspicion", QT_TRANSLATE_NOOP("lockscope::LockColumns", "Suspicion"),
+        8, 8, 11, true },
+    { LockColumn::Suspicion, QT_TRANSLATE_NOOP("lockscope::LockColumns", "Suspicion"),
         QT_TRANSLATE_NOOP("lockscope::LockColumns",
             "The strength of the evidence that the lock is stuck, from 0 to 100. Sorts by score."),
-        leading, 24, 16, 12, true },
+        24, 16, 12, true },
 } };
+static_assert(coversLockColumns(columns));
 
 QString rhythmCell(const LockRecord& lock)
 {
@@ -99,34 +93,6 @@ QString whyTip(const LockRecord& lock, LinkState link, SteadyTime now)
 }
 
 QString translated(const char* text) { return QCoreApplication::translate("lockscope::LockColumns", text); }
-
-QString remainingCell(const LockRecord& lock, SteadyTime now)
-{
-    if (lock.hasUnknownEnd(now))
-        return unknownFigure();
-    return lock.hasDeadline() ? calmDurationText(lock.remaining(now)) : QStringLiteral("∞");
-}
-
-QString heldCell(const LockRecord& lock, SteadyTime now)
-{
-    const QString text = calmDurationText(lock.heldFor(now)) + heldMark(lock);
-    if (lock.heldBound(now) == HeldBound::AtMost)
-        return QStringLiteral("≤ ") + text;
-    return lock.mayBeHeldLonger(now) ? QStringLiteral("≥ ") + text : text;
-}
-
-QString tokenCell(const LockRecord& lock)
-{
-    return lock.hasToken ? displayText(lock.token, paintedTextLimit) : QStringLiteral("–");
-}
-
-/// Of several holders the first, and how many there are besides.
-QString holderCell(const LockRecord& lock)
-{
-    const QString first = lock.extras->owner.isEmpty() ? tokenCell(lock) : lock.extras->owner.left(paintedTextLimit);
-    const quint64 count = lock.extras->holders ? holderCountOf(lock) : 1;
-    return count > 1 ? QStringLiteral("%1 +%2").arg(first).arg(count - 1) : first;
-}
 
 QString holderText(const LockRecord& lock)
 {
@@ -161,6 +127,14 @@ QString timeSentence(const LockRecord& lock, SteadyTime now)
 } // namespace
 
 const LockColumnInfo& lockColumnInfo(LockColumn column) { return columns[size_t(column)]; }
+
+Qt::Alignment lockColumnAlignment(LockColumn column)
+{
+    // These two cells have a bar or words after their number.
+    const bool isNumber
+        = lockColumnSpec(column).isNumber && column != LockColumn::Remaining && column != LockColumn::Suspicion;
+    return (isNumber ? Qt::AlignTrailing : Qt::AlignLeading) | Qt::AlignVCenter;
+}
 
 QString lockColumnTitle(LockColumn column) { return translated(lockColumnInfo(column).title); }
 
@@ -209,45 +183,31 @@ QString lockFamilyText(FamilyId family)
     return name.isEmpty() ? QStringLiteral("–") : QString(name);
 }
 
-QString lockCellText(const LockRecord& record, LockColumn column, SteadyTime now)
+QString lockCellText(const LockRecord& record, LockColumn column, SteadyTime now, const QString& node)
 {
+    static const LockCellStyle style { paintedTextLimit, paintedTextLimit, calmDurationText, unknownFigure(),
+        QStringLiteral("∞"), QStringLiteral("≥ "), QStringLiteral("≤ "), true };
     const LockRecord lock = presentable(record);
     switch (column) {
     case LockColumn::State:
         return lockStanding(lock).word;
-    case LockColumn::Key:
-        return displayText(lock.key, paintedTextLimit);
     case LockColumn::Family:
         return lockFamilyText(lock.family);
-    case LockColumn::Token:
-        return tokenCell(lock);
-    case LockColumn::Owner:
-        return holderCell(lock);
-    case LockColumn::Remaining:
-        return remainingCell(lock, now);
-    case LockColumn::Held:
-        return heldCell(lock, now);
-    case LockColumn::Renewals:
-        return QString::number(lock.renewals);
-    case LockColumn::Database:
-        return QString::number(lock.database);
     case LockColumn::Rhythm:
         return rhythmCell(lock);
-    case LockColumn::Waiters:
-        return lock.extras->waiters < 0 ? QStringLiteral("–") : QString::number(lock.extras->waiters);
     case LockColumn::Suspicion:
         return suspicionCell(lock);
-    case LockColumn::Node:
-        break;
+    default:
+        return lockCell(lock, column, style, now, column == LockColumn::Node ? presentable(node) : node);
     }
-    return QString::number(lock.node);
 }
 
 QString lockSentence(const LockRecord& record, SteadyTime now)
 {
     const LockRecord lock = presentable(record);
-    return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "lock %1, %2, %3, %4"))
-        .arg(displayText(lock.key, 128), lockStanding(lock).word, holderText(lock), timeSentence(lock, now));
+    return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "lock %1, %2, %3, %4, held for %5"))
+        .arg(displayText(lock.key, 128), lockStanding(lock).word, holderText(lock), timeSentence(lock, now),
+            heldText(lock, now));
 }
 
 QString briefCellText(const BriefLocks::Group& group, LockColumn column)

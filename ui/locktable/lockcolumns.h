@@ -14,10 +14,8 @@ namespace lockscope {
 /// What the table needs to know of a column; model, header, chooser and menus read it here.
 struct LockColumnInfo {
     LockColumn column;
-    const char* id; ///< stable, for saved layouts
     const char* title; ///< untranslated, context lockscope::LockColumns
     const char* tip; ///< what it shows and how it sorts
-    Qt::Alignment alignment;
     int width; ///< default, in average characters
     int least; ///< how far it gives way, by itself, where the window is narrow
     int place; ///< by default, from the left
@@ -30,10 +28,12 @@ inline constexpr LockSort usualLockSort { LockColumn::State, Qt::DescendingOrder
 inline constexpr int paintedTextLimit = 512;
 
 [[nodiscard]] const LockColumnInfo& lockColumnInfo(LockColumn column);
+[[nodiscard]] Qt::Alignment lockColumnAlignment(LockColumn column);
 [[nodiscard]] QString lockColumnTitle(LockColumn column);
 [[nodiscard]] QString lockColumnTip(LockColumn column);
-/// A cell's text at `now`; keys and tokens escaped and cut in the middle at paintedTextLimit.
-[[nodiscard]] QString lockCellText(const LockRecord& lock, LockColumn column, SteadyTime now);
+/// A cell's text at `now`; keys and tokens escaped and cut in the middle at paintedTextLimit. `node` is the name of
+/// the lock's server, for the Node column.
+[[nodiscard]] QString lockCellText(const LockRecord& lock, LockColumn column, SteadyTime now, const QString& node = {});
 [[nodiscard]] QString ownHolderText(); ///< instead of the holder, where this window holds the lock
 /// `released`, `expired`, `evicted`, `forced`, or `ended` where nobody said how.
 [[nodiscard]] QString lockEndText(LockEnd how);
@@ -42,7 +42,7 @@ inline constexpr int paintedTextLimit = 512;
 /// "lock orders:1, expired 1.2 s ago, last holder abc".
 [[nodiscard]] QString lockEndSentence(const LockEnding& ending, SteadyTime now);
 [[nodiscard]] QString lockFamilyText(FamilyId family);
-/// A whole sentence for screen readers: "lock orders:1, held, holder abc, 12.0 s left".
+/// A whole sentence for screen readers: "lock orders:1, held, holder abc, 12.0 s left, held for 3 s".
 [[nodiscard]] QString lockSentence(const LockRecord& lock, SteadyTime now);
 /// The row of a pattern of brief locks: `short-lived`, the pattern, how many are held and begin a second.
 [[nodiscard]] QString briefCellText(const BriefLocks::Group& group, LockColumn column);

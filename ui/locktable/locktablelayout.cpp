@@ -46,7 +46,7 @@ struct SavedLayout {
 int columnById(const QByteArray& id)
 {
     for (int i = 0; i < lockColumnCount; ++i) {
-        if (id == lockColumnInfo(LockColumn(i)).id)
+        if (id == lockColumnSpec(LockColumn(i)).id)
             return i;
     }
     return -1;
@@ -84,7 +84,7 @@ bool isFormerDefault(const SavedLayout& layout)
 
 void takePresentDefault(SavedLayout& layout)
 {
-    layout.sortColumn = lockColumnInfo(usualLockSort.column).id;
+    layout.sortColumn = lockColumnSpec(usualLockSort.column).id;
     layout.isDescending = usualLockSort.order == Qt::DescendingOrder;
     layout.columns.clear();
 }
@@ -175,6 +175,12 @@ void LockTableLayout::setWanted(LockColumn column, bool wanted)
     fit();
 }
 
+void LockTableLayout::setFamilyRedundant(bool isRedundant)
+{
+    if (std::exchange(m_isFamilyRedundant, isRedundant) != isRedundant)
+        fit();
+}
+
 void LockTableLayout::showByItself(int section)
 {
     if (!m_header->isSectionHidden(section))
@@ -191,7 +197,7 @@ QByteArray LockTableLayout::save() const
     QDataStream stream(&saved, QIODevice::WriteOnly);
     stream.setVersion(QDataStream::Qt_6_0);
     const int sorted = std::clamp(m_header->sortIndicatorSection(), 0, lockColumnCount - 1);
-    stream << layoutVersion << QByteArray(lockColumnInfo(LockColumn(sorted)).id)
+    stream << layoutVersion << QByteArray(lockColumnSpec(LockColumn(sorted)).id)
            << (m_header->sortIndicatorOrder() == Qt::DescendingOrder) << m_isKeyFitted << quint8(lockColumnCount);
     for (int i = 0; i < lockColumnCount; ++i) {
         const bool isHidden = (m_header->isSectionHidden(i) && !m_dropped.contains(i)) || m_shownByItself.contains(i);
@@ -200,7 +206,7 @@ QByteArray LockTableLayout::save() const
             : i == int(LockColumn::Key) || m_sizedByHand.contains(i)
             ? m_header->sectionSize(i)
             : charactersWide(lockColumnInfo(LockColumn(i)).width);
-        stream << QByteArray(lockColumnInfo(LockColumn(i)).id) << qint32(width) << qint32(m_header->visualIndex(i))
+        stream << QByteArray(lockColumnSpec(LockColumn(i)).id) << qint32(width) << qint32(m_header->visualIndex(i))
                << isHidden;
     }
     return saved;
@@ -293,7 +299,8 @@ void LockTableLayout::dropColumns()
     showDropped();
     for (const LockColumn column : dispensableColumns) {
         const int section = int(column);
-        if (shortage() <= 0 || !isShown(section) || m_sizedByHand.contains(section) || m_shownByHand.contains(section))
+        const bool isKept = shortage() <= 0 && !(column == LockColumn::Family && m_isFamilyRedundant);
+        if (isKept || !isShown(section) || m_sizedByHand.contains(section) || m_shownByHand.contains(section))
             continue;
         m_dropped.insert(section);
         m_header->setSectionHidden(section, true);

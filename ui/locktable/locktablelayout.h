@@ -29,6 +29,8 @@ public:
     void reset();
     /// Shows a column by itself while it tells something (`wanted`), unless the operator hides it meanwhile.
     void setWanted(LockColumn column, bool wanted);
+    /// Hides the Library column while all rows have the same value, unless the user has chosen or resized it.
+    void setFamilyRedundant(bool isRedundant);
     [[nodiscard]] QMenu* menu() const { return m_menu; }
     [[nodiscard]] QMenu* sortMenu() const { return m_sortMenu; }
     /// Shows this column and puts the largest first.
@@ -64,6 +66,7 @@ private:
     QSet<int> m_sizedByHand;
     QSet<int> m_dropped; ///< hidden for lack of room; saved as shown
     QSet<int> m_shownByHand; ///< never dropped
+    bool m_isFamilyRedundant = false;
     bool m_isKeyFitted = true;
     bool m_isChanging = false; // by us, not by hand
 };

@@ -52,6 +52,7 @@ public:
     void reviewNext();
     void expireGhosts();
     void reviewBrief();
+    void noteFamilies(const LockDelta& delta);
     void showBrief(std::vector<BriefLocks::Group> groups);
 
     LockTableModel* q;
@@ -70,7 +71,10 @@ public:
     QSet<std::pair<QByteArray, QByteArray>> ownTokens;
     QHash<LockId, QString> noticed; // by alerts, and why
     LockTraces traces;
+    QList<NodeStatus> nodes;
     LinkState link = LinkState::Connecting;
+    std::optional<FamilyId> firstFamily;
+    bool hasSeveralFamilies = false;
     bool isStill = false;
     bool isFrozen = false;
     bool isArranging = false;
@@ -276,6 +280,20 @@ void LockTableModel::Private::showBrief(std::vector<BriefLocks::Group> groups)
     announceValues(first, first + after - 1);
 }
 
+// Once set, the flag stays, so that a short-lived lock does not make a column come and go.
+void LockTableModel::Private::noteFamilies(const LockDelta& delta)
+{
+    if (delta.reset) {
+        firstFamily.reset();
+        hasSeveralFamilies = false;
+    }
+    if (hasSeveralFamilies || delta.changed.empty())
+        return;
+    firstFamily = firstFamily.value_or(delta.changed.front()->family);
+    hasSeveralFamilies
+        = std::ranges::any_of(delta.changed, [this](const SharedLock& lock) { return lock->family != firstFamily; });
+}
+
 LockTableModel::LockTableModel(const Clock& clock, QObject* parent)
     : QAbstractTableModel(parent)
     , d(std::make_unique<Private>(this, clock))
@@ -287,6 +305,8 @@ LockTableModel::~LockTableModel() { d->view.clear(); }
 void LockTableModel::apply(LockDelta&& delta)
 {
     d->link = delta.status.link;
+    d->nodes = delta.status.nodes;
+    d->noteFamilies(delta);
     const qsizetype total = totalCount();
     const bool isReset = delta.reset;
     const bool mustArrange = isReset && d->isArranging;
@@ -461,6 +481,13 @@ void LockTableModel::setNoticed(const QHash<LockId, QString>& locks)
 }
 
 QString LockTableModel::notice(const LockRecord& lock) const { return d->noticed.value(lock.id); }
+
+QString LockTableModel::nodeName(const LockRecord& lock) const
+{
+    return lock.node < d->nodes.size() ? d->nodes.at(lock.node).name : QString();
+}
+
+bool LockTableModel::hasSeveralFamilies() const { return d->hasSeveralFamilies; }
 
 LinkState LockTableModel::link() const { return d->link; }
 

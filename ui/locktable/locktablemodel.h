@@ -79,6 +79,9 @@ public:
     /// Locks that an alert is about, each with what is wrong.
     void setNoticed(const QHash<LockId, QString>& locks);
     [[nodiscard]] QString notice(const LockRecord& lock) const; ///< empty: there is none
+    [[nodiscard]] QString nodeName(const LockRecord& lock) const; ///< by the last delta
+    /// Whether locks of more than one library have been listed since the last reset.
+    [[nodiscard]] bool hasSeveralFamilies() const;
     [[nodiscard]] LinkState link() const; ///< by the last delta
     /// A count of all locks, filtered ones too, to be given to groupLocks() in any thread.
     [[nodiscard]] LockGroupJob groupJob(LockGrouping grouping) const;
@@ -90,7 +93,6 @@ public:
     [[nodiscard]] int rowCount(const QModelIndex& parent = {}) const override;
     [[nodiscard]] int columnCount(const QModelIndex& parent = {}) const override;
     [[nodiscard]] QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
-    void multiData(const QModelIndex& index, QModelRoleDataSpan roleDataSpan) const override;
     [[nodiscard]] Qt::ItemFlags flags(const QModelIndex& index) const override;
     [[nodiscard]] QVariant headerData(
         int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;

@@ -10,17 +10,20 @@ namespace lockscope {
 
 namespace {
 
-QVariant cellData(const LockRecord& lock, LockColumn column, int role, LinkState link, SteadyTime now)
+QVariant cellData(const LockTableModel& model, const LockRecord& lock, LockColumn column, int role, SteadyTime now)
 {
     switch (role) {
     case Qt::DisplayRole:
-        return lockCellText(lock, column, now);
+        return lockCellText(lock, column, now, model.nodeName(lock));
     case Qt::ToolTipRole:
-        return lockCellTip(lock, column, link, now);
+        return lockCellTip(lock, column, model.link(), now);
     case Qt::AccessibleTextRole:
-        return lockSentence(lock, now);
+        if (column == LockColumn::State) // the first cell stands for its row
+            return lockSentence(lock, now);
+        return LockTableModel::tr("%1: %2", "column title and value")
+            .arg(lockColumnTitle(column), lockCellText(lock, column, now, model.nodeName(lock)));
     case Qt::TextAlignmentRole:
-        return QVariant::fromValue(lockColumnInfo(column).alignment);
+        return QVariant::fromValue(lockColumnAlignment(column));
     case LockTableModel::LockIdRole:
         return QVariant::fromValue(lock.id);
     default:
@@ -29,7 +32,8 @@ QVariant cellData(const LockRecord& lock, LockColumn column, int role, LinkState
 }
 
 // The same for a row whose lock has ended.
-QVariant endedCellData(const LockEnding& ending, LockColumn column, int role, SteadyTime now)
+QVariant endedCellData(
+    const LockTableModel& model, const LockEnding& ending, LockColumn column, int role, SteadyTime now)
 {
     switch (role) {
     case Qt::DisplayRole:
@@ -45,7 +49,7 @@ QVariant endedCellData(const LockEnding& ending, LockColumn column, int role, St
     default:
         break;
     }
-    return cellData(ending.last, column, role, LinkState::Ready, ending.at);
+    return cellData(model, ending.last, column, role, ending.at);
 }
 
 } // namespace
@@ -60,7 +64,7 @@ static QVariant briefCellData(const BriefLocks::Group& group, LockColumn column,
     case Qt::AccessibleTextRole:
         return briefSentence(group);
     case Qt::TextAlignmentRole:
-        return QVariant::fromValue(lockColumnInfo(column).alignment);
+        return QVariant::fromValue(lockColumnAlignment(column));
     default:
         return {};
     }
@@ -72,7 +76,7 @@ QVariant LockTableModel::data(const QModelIndex& index, int role) const
         return briefCellData(*group, LockColumn(index.column()), role);
     const LockRecord* lock = index.isValid() ? recordAt(index.row()) : nullptr;
     if (const LockEnding* end = lock ? ending(index.row()) : nullptr)
-        return endedCellData(*end, LockColumn(index.column()), role, now());
+        return endedCellData(*this, *end, LockColumn(index.column()), role, now());
     if (lock && role == Qt::DisplayRole && index.column() == int(LockColumn::Owner) && isOwn(*lock))
         return ownHolderText();
     const std::optional<LockRecord> annotated = lock ? traced(*lock) : std::nullopt;
@@ -83,30 +87,7 @@ QVariant LockTableModel::data(const QModelIndex& index, int role) const
         const QString text = tr("Alert: %1").arg(why) + QLatin1Char('\n') + lockSentence(*lock, now());
         return role == Qt::ToolTipRole ? plainTip(text) : text;
     }
-    return lock ? cellData(*lock, LockColumn(index.column()), role, link(), now()) : QVariant();
-}
-
-void LockTableModel::multiData(const QModelIndex& index, QModelRoleDataSpan roleDataSpan) const
-{
-    const LockRecord* lock = index.isValid() ? recordAt(index.row()) : nullptr;
-    if (!lock) {
-        for (QModelRoleData& item : roleDataSpan)
-            item.setData(data(index, item.role()));
-        return;
-    }
-    const LockEnding* end = ending(index.row());
-    const SteadyTime now = this->now();
-    const auto column = LockColumn(index.column());
-    const std::optional<LockRecord> annotated = traced(*lock);
-    lock = annotated ? &*annotated : lock;
-    for (QModelRoleData& item : roleDataSpan) {
-        if (!end && item.role() == Qt::DisplayRole && column == LockColumn::Owner && isOwn(*lock)) {
-            item.setData(ownHolderText());
-            continue;
-        }
-        item.setData(
-            end ? endedCellData(*end, column, item.role(), now) : cellData(*lock, column, item.role(), link(), now));
-    }
+    return lock ? cellData(*this, *lock, LockColumn(index.column()), role, now()) : QVariant();
 }
 
 Qt::ItemFlags LockTableModel::flags(const QModelIndex& index) const
@@ -128,7 +109,7 @@ QVariant LockTableModel::headerData(int section, Qt::Orientation orientation, in
     case Qt::ToolTipRole:
         return lockColumnTip(column);
     case Qt::TextAlignmentRole:
-        return QVariant::fromValue(lockColumnInfo(column).alignment);
+        return QVariant::fromValue(lockColumnAlignment(column));
     default:
         return {};
     }

@@ -386,6 +386,8 @@ void LockTableView::setEmptyText(const QString& title, const QString& detail)
 
 QByteArray LockTableView::saveLayout() const { return d->layout->save(); }
 
+void LockTableView::setFamilyRedundant(bool isRedundant) { d->layout->setFamilyRedundant(isRedundant); }
+
 void LockTableView::setColumnWanted(LockColumn column, bool wanted) { d->layout->setWanted(column, wanted); }
 
 void LockTableView::restoreLayout(const QByteArray& layout) { d->layout->restore(layout); }

@@ -36,6 +36,7 @@ public:
     [[nodiscard]] QByteArray saveLayout() const; ///< columns: order, width, visibility, sort
     /// Shows a column by itself while it tells something, unless the operator has decided about it.
     void setColumnWanted(LockColumn column, bool wanted);
+    void setFamilyRedundant(bool isRedundant); ///< see LockTableLayout
     void restoreLayout(const QByteArray& layout); ///< what is no layout of ours is ignored
     /// Shows this column and puts the largest first.
     void rankBy(LockColumn column);

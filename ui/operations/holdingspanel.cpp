@@ -48,14 +48,14 @@ QIcon stateIcon(const HeldLock& lock)
     const ThemeColors& colors = currentColors();
     switch (lock.state) {
     case HoldState::Released:
-        return tintedPixmap(QStringLiteral("state-gone"), colors.muted, 16);
+        return tintedListIcon(QStringLiteral("state-gone"), colors.muted);
     case HoldState::Lost:
-        return tintedPixmap(QStringLiteral("danger"), colors.danger, 16);
+        return tintedListIcon(QStringLiteral("danger"), colors.danger);
     case HoldState::Held:
         break;
     }
-    return lock.error ? tintedPixmap(QStringLiteral("warning"), colors.warning, 16)
-                      : tintedPixmap(QStringLiteral("state-held"), colors.positive, 16);
+    return lock.error ? tintedListIcon(QStringLiteral("warning"), colors.warning)
+                      : tintedListIcon(QStringLiteral("state-held"), colors.positive);
 }
 
 } // namespace

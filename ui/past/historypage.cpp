@@ -5,6 +5,7 @@
 #include "base/durationtext.h"
 #include "common/clipboard.h"
 #include "common/icons.h"
+#include "common/labels.h"
 #include "common/listkeys.h"
 #include "common/messagestrip.h"
 #include "common/savedialog.h"
@@ -123,7 +124,7 @@ QWidget* HistoryPage::buildFilters()
     m_form->setAccessibleName(tr("Layout"));
     m_form->addItems({ tr("Individual holds"), tr("Totals by lock"), tr("Totals by prefix"), tr("Totals by holder") });
     for (QLineEdit* edit : { m_key, m_holder }) {
-        edit->setClearButtonEnabled(true);
+        addClearButton(edit);
         connect(edit, &QLineEdit::textChanged, m_typing, qOverload<>(&QTimer::start));
     }
     connect(m_since, &QComboBox::currentIndexChanged, this, &HistoryPage::reload);

@@ -27,7 +27,7 @@ void RateHistory::note(const WatchStatus& status, qint64 nowMs)
     sample.atMs = nowMs;
     sample.isLinked = status.link == LinkState::Ready;
     sample.values = { status.eventsPerSecond, status.commandsPerSecond, status.bytesPerSecond,
-        double(status.verifyBacklog), m_roundTrip.value_or(std::numeric_limits<double>::quiet_NaN()) };
+        m_roundTrip.value_or(std::numeric_limits<double>::quiet_NaN()) };
     m_roundTrip.reset();
     if (m_samples.size() == capacity)
         m_samples.pop_front();

@@ -9,7 +9,7 @@
 namespace lockscope {
 
 /// What the server page plots.
-enum class Rate : quint8 { Events, Commands, Bytes, Backlog, RoundTrip };
+enum class Rate : quint8 { Events, Commands, Bytes, RoundTrip };
 inline constexpr int rateCount = int(Rate::RoundTrip) + 1;
 
 /// The rates of the last quarter of an hour, once a second. Cheap enough to be kept while nobody looks: one comparison
@@ -19,7 +19,7 @@ public:
     static constexpr size_t capacity = 900;
     struct Sample {
         qint64 atMs = 0; ///< wall clock
-        std::array<double, rateCount> values {}; ///< per second; Backlog in keys; RoundTrip in ms, NaN: not measured
+        std::array<double, rateCount> values {}; ///< per second; RoundTrip in ms, NaN: not measured
         bool isLinked = false; ///< false: the connection was down, nothing is known
     };
 

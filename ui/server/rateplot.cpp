@@ -117,8 +117,6 @@ QString RatePlot::valueText(double value) const
     switch (m_rate) {
     case Rate::Bytes:
         return tr("%1/s").arg(locale.formattedDataSize(qint64(value), 1, QLocale::DataSizeSIFormat));
-    case Rate::Backlog:
-        return locale.toString(qint64(value));
     case Rate::RoundTrip:
         return tr("%1 ms").arg(locale.toString(value, 'f', 2));
     case Rate::Events:

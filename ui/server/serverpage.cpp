@@ -169,21 +169,17 @@ QWidget* ServerPage::buildLibraries()
 QWidget* ServerPage::buildPlots()
 {
     const std::array<QString, rateCount> titles { tr("Lock events"), tr("Commands sent"), tr("Bytes sent and received"),
-        tr("Keys to verify"), tr("Round trip") };
+        tr("Round trip") };
     const std::array<QString, rateCount> tips { tr("Notifications for watched keys, per second"),
         tr("Commands that Lockscope sends, per second"), tr("Bytes that Lockscope sends and receives, per second"),
-        tr("Changed keys that have not been read yet"), tr("Time from sending a command to receiving its reply") };
+        tr("Time from sending a command to receiving its reply") };
     auto* grid = new QWidget;
     auto* layout = new QGridLayout(grid);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(10);
     for (int i = 0; i < rateCount; ++i) {
         m_plots[size_t(i)] = new RatePlot(Rate(i), titles[size_t(i)], tips[size_t(i)]);
-        // The events have the whole width: they are what one comes for.
-        if (i == 0)
-            layout->addWidget(m_plots[0], 0, 0, 1, 2);
-        else
-            layout->addWidget(m_plots[size_t(i)], 1 + (i - 1) / 2, (i - 1) % 2);
+        layout->addWidget(m_plots[size_t(i)], i / 2, i % 2);
     }
     auto* empty = new QLabel(tr("No metrics yet. Metrics appear one second after Lockscope connects."));
     empty->setAlignment(Qt::AlignCenter);

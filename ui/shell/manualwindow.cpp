@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "shell/manualwindow.h"
 
+#include "common/labels.h"
 #include "common/screenroom.h"
 #include "common/theme.h"
 
@@ -119,7 +120,7 @@ ManualWindow::ManualWindow(QWidget* parent)
     setWindowTitle(tr("Manual"));
     m_search->setPlaceholderText(tr("Search the manual"));
     m_search->setAccessibleName(m_search->placeholderText());
-    m_search->setClearButtonEnabled(true);
+    addClearButton(m_search);
     m_search->setFixedWidth(manualListWidth);
     m_pages->setAccessibleName(tr("Contents"));
     m_pages->setFixedWidth(manualListWidth);
@@ -150,6 +151,8 @@ void ManualWindow::listPages()
 {
     const QStringList pages = QDir(manualFolder()).entryList({ QStringLiteral("*.md") });
     for (const QString& page : pages) {
+        if (page == u"architecture.md" || page == u"testing.md")
+            continue; // pages for developers open only through links
         const QString heading = manualPageText(page).section(u'\n', 0, 0);
         auto* item = new QListWidgetItem(heading.startsWith(u"# ") ? heading.sliced(2) : page, m_pages);
         item->setData(Qt::UserRole, page);

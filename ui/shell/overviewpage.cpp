@@ -11,6 +11,7 @@
 #include "connections/locklink.h"
 #include "tab/mainmenu.h"
 
+#include <QGuiApplication>
 #include <QHeaderView>
 #include <QLabel>
 #include <QLineEdit>
@@ -70,11 +71,9 @@ void fitOverviewSection(QTreeWidget* list)
 
 void showOverviewEnvironment(QTreeWidgetItem* row, Environment environment)
 {
-    const Tone tone = environment == Environment::Production ? Tone::Danger
-        : environment == Environment::Staging                ? Tone::Warning
-                                                             : Tone::Positive;
     row->setText(OpenEnvironment, environmentWord(environment));
-    row->setForeground(OpenEnvironment, currentColors().tone(tone));
+    const bool isDark = isDarkPalette(QGuiApplication::palette());
+    row->setForeground(OpenEnvironment, environmentColor(environment).lighter(isDark ? 170 : 100));
 }
 
 void showOverviewCount(QTreeWidgetItem* row, int column, std::optional<qsizetype> count, bool isExact, Tone toneIfAny)

@@ -79,6 +79,7 @@ ShellWindow::ShellWindow(DeploymentTab::Services services, QWidget* parent)
     resize(fitToScreen(*this, defaultShellSize));
     restoreGeometry(m_settings.bytes(Setting::WindowGeometry));
     showCurrent();
+    m_overview->setFocus(Qt::OtherFocusReason);
 }
 
 // The tabs and dialogs must go while this object is still a ShellWindow.

@@ -237,6 +237,7 @@ void RunView::begin(const StressConfig& config)
     m_buttons->show();
     for (LabPlot* plot : { m_throughput, m_latency, m_contention })
         plot->clear();
+    m_verdict->setToolTip({});
     m_verdict->showMessage(Tone::Info, tr("Preparing servers, connections and clients…"));
 }
 
@@ -363,7 +364,6 @@ void RunView::showVerdict(const StressReport& report)
     for (const LockHabit& habit : report.habits)
         details.append(tr("Bad habit: %1 %2").arg(habit.evidence, habit.fix));
     details.append(report.notes);
-    details.append(tr("Seed %1.").arg(report.config.seed));
     const StressVerdict verdict = report.verdict();
     if (verdict == StressVerdict::Held)
         details.prepend(
@@ -374,6 +374,7 @@ void RunView::showVerdict(const StressReport& report)
         : verdict == StressVerdict::Violated                                               ? Tone::Danger
                                                                                            : Tone::Warning;
     m_verdict->showMessage(tone, verdictSentence(report), details.join(QLatin1Char(' ')));
+    m_verdict->setToolTip(tr("Seed %1.").arg(report.config.seed));
 }
 
 void RunView::showCurrent(int row)

@@ -13,10 +13,10 @@
 #include "connections/credentialsstrip.h"
 #include "connections/linkmessage.h"
 #include "connections/notificationquestion.h"
-#include "connections/samplingstrip.h"
 #include "connections/savedconnections.h"
 #include "doctor/rightsprobe.h"
 #include "operations/armdialog.h"
+#include "tab/bannerarea.h"
 #include "tab/framedwindows.h"
 #include "tab/pagelist.h"
 
@@ -41,7 +41,6 @@ ConnectionControl::ConnectionControl(
     , m_framedWindows(new FramedWindows(context.window))
     , m_trouble(new MessageStrip(context.window))
     , m_rights(new MessageStrip(context.window))
-    , m_sampling(makeSamplingStrip(context.session, context.registry.action(ActionId::DeepScan), context.window))
     , m_question(new NotificationQuestion(context.session, context.window))
     , m_credentials(new CredentialsStrip(context.window))
 {
@@ -57,9 +56,12 @@ ConnectionControl::ConnectionControl(
 
 ConnectionControl::~ConnectionControl() { delete m_connector; }
 
-QList<QWidget*> ConnectionControl::strips() const
+void ConnectionControl::addBanners(BannerArea& area) const
 {
-    return { m_trouble, m_credentials, m_question, m_rights, m_sampling };
+    area.add(m_credentials, BannerArea::Kind::Question);
+    area.add(m_question, BannerArea::Kind::Question);
+    area.add(m_trouble, BannerArea::Kind::State);
+    area.add(m_rights, BannerArea::Kind::Hint);
 }
 
 void ConnectionControl::setRecording(const QString& file)
@@ -130,7 +132,7 @@ void ConnectionControl::refresh()
 {
     const WatchStatus& status = m_context.session.status();
     // The question for the password says it already.
-    if (status.error && status.error->kind == ErrorKind::Authentication && m_credentials->isVisible())
+    if (status.error && status.error->kind == ErrorKind::Authentication && !m_credentials->isHidden())
         m_trouble->clear();
     else
         showLinkMessage(*m_trouble, status);

@@ -7,6 +7,7 @@
 namespace lockscope {
 
 class ArmStrip;
+class BannerArea;
 class CompletenessStrip;
 class ConnectionStrip;
 class CredentialsStrip;
@@ -28,7 +29,7 @@ public:
     [[nodiscard]] ConnectionStrip* server() const { return m_server; }
     [[nodiscard]] CompletenessStrip* completeness() const { return m_completeness; }
     [[nodiscard]] ArmStrip* armStrip() const { return m_armStrip; }
-    [[nodiscard]] QList<QWidget*> strips() const; ///< each hidden while it has nothing to say or to ask
+    void addBanners(BannerArea& area) const;
 
     [[nodiscard]] Connector& connector() const { return *m_connector; }
     /// The file that is shown while no server is watched; empty: none.
@@ -57,7 +58,6 @@ private:
     FramedWindows* m_framedWindows;
     MessageStrip* m_trouble; // goes when it is over
     MessageStrip* m_rights; // what the server does not allow
-    QWidget* m_sampling;
     NotificationQuestion* m_question;
     CredentialsStrip* m_credentials;
 };

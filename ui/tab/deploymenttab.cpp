@@ -10,6 +10,7 @@
 #include "common/separatorline.h"
 #include "common/sessiontrace.h"
 #include "common/settings.h"
+#include "common/taborder.h"
 #include "connections/armstrip.h"
 #include "connections/choicetarget.h"
 #include "connections/completenessstrip.h"
@@ -28,6 +29,7 @@
 #include "operations/holdingspanel.h"
 #include "past/recordingkeeper.h"
 #include "past/recordingsign.h"
+#include "tab/bannerarea.h"
 #include "tab/connectioncontrol.h"
 #include "tab/detailscontrol.h"
 #include "tab/guide.h"
@@ -111,7 +113,7 @@ DeploymentTab::DeploymentTab(const Services& services, const ActionRegistry& app
     wirePast();
     restoreSettings();
     m_session->setDeployment(nullptr);
-    setTabOrder(filterBar()->focusProxy(), view());
+    orderFocus();
     view()->setFocus();
 }
 
@@ -198,14 +200,15 @@ void DeploymentTab::buildCentre()
     m_notice->setClosable(true);
     m_linkQuestion->hide();
     // Above the pages, because they concern the whole deployment.
+    auto* banners = new BannerArea(this);
+    banners->add(m_linkQuestion, BannerArea::Kind::Question);
+    banners->add(m_past->strip(), BannerArea::Kind::State);
+    m_connection->addBanners(*banners);
+    banners->add(m_families, BannerArea::Kind::Hint);
+    banners->add(m_notice, BannerArea::Kind::Result);
+    banners->add(m_operations->undoStrip(), BannerArea::Kind::Result);
     auto* content = new QVBoxLayout;
-    content->addWidget(m_linkQuestion);
-    content->addWidget(m_past->strip());
-    for (QWidget* strip : m_connection->strips())
-        content->addWidget(strip);
-    content->addWidget(m_families);
-    content->addWidget(m_notice);
-    content->addWidget(m_operations->undoStrip());
+    content->addWidget(banners);
     content->addWidget(m_pages->stack(), 1);
     m_pageBar = new PageBar(*m_registry, *m_pages, this);
     auto* row = new QHBoxLayout;
@@ -227,10 +230,27 @@ void DeploymentTab::buildStatusBar()
     m_connection->server()->setContentsMargins(4, 0, 0, 0);
     statusBar()->addWidget(m_connection->server());
     statusBar()->addPermanentWidget(m_past->sign());
-    statusBar()->addPermanentWidget(m_alerts->badge());
     statusBar()->setSizeGripEnabled(false);
     connect(m_past->sign(), &RecordingSign::preferencesWanted, m_registry->action(ActionId::Preferences),
         &QAction::trigger);
+}
+
+// Tab follows the layout, except that the filter leads straight to the table.
+void DeploymentTab::orderFocus()
+{
+    QList<QWidget*> stops = tabStops(layout());
+    stops.removeAll(filterBar()->focusProxy());
+    stops.insert(stops.indexOf(view()), filterBar()->focusProxy());
+    for (qsizetype i = 1; i < stops.size(); ++i)
+        setTabOrder(stops.at(i - 1), stops.at(i));
+    // A page that is created later joins the end of the chain, behind the status bar.
+    connect(m_pages, &PageList::pageCreated, this, [this](const QWidget* page) {
+        QWidget* last = window()->previousInFocusChain();
+        while (last != window() && !(page->isAncestorOf(last) && (last->focusPolicy() & Qt::TabFocus)))
+            last = last->previousInFocusChain();
+        if (last != window())
+            setTabOrder(last, m_past->sign());
+    });
 }
 
 void DeploymentTab::buildMenus()
@@ -502,6 +522,13 @@ bool DeploymentTab::event(QEvent* event)
 {
     if (event->type() == QEvent::ShortcutOverride && m_pages->current() != ActionId::FocusTable
         && isKeyOfLockTable(*static_cast<QKeyEvent*>(event))) {
+        event->accept();
+        return true;
+    }
+    // The shortcut of a disabled action does nothing, so the user would not learn why.
+    if (event->type() == QEvent::ShortcutOverride && static_cast<QKeyEvent*>(event)->key() == Qt::Key_Delete
+        && view()->hasFocus() && !m_registry->action(ActionId::ForceRelease)->isEnabled()) {
+        m_operations->release(view()->selectedLocks());
         event->accept();
         return true;
     }

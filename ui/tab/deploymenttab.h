@@ -126,6 +126,7 @@ private:
     void buildCentre();
     void buildLocksPage(const WindowContext& context);
     void buildStatusBar();
+    void orderFocus();
     void buildMenus();
     void wireActions();
     void wireTable();

@@ -40,9 +40,8 @@ LockDetailsPanel* DetailsControl::makePanel()
              ActionId::CopyLink, ActionId::CopyNote })
         m_copyMenu->addAction(action(id));
     return new LockDetailsPanel(m_context.session,
-        { action(ActionId::Acquire), action(ActionId::ForceRelease), action(ActionId::Look),
-            action(ActionId::CopyToken), action(ActionId::ShowValue), action(ActionId::ShowHolder), m_copyMenu,
-            action(ActionId::Trace) },
+        { action(ActionId::Look), action(ActionId::CopyToken), action(ActionId::ShowValue),
+            action(ActionId::ShowHolder), m_copyMenu },
         m_context.window);
 }
 

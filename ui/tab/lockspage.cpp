@@ -12,6 +12,7 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QLabel>
+#include <QScrollArea>
 #include <QSplitter>
 #include <QToolButton>
 
@@ -25,7 +26,9 @@ constexpr int sidePanelWidth = 320;
 constexpr int groupsPanelWidth = 260;
 constexpr int activityPanelHeight = 190;
 constexpr int narrowLocksPage = 930; // leaves the table too little room beside the details
-constexpr QSize smallestLocksPage { 560, 320 };
+constexpr int lowLocksPage = 460; // leaves the table too little room above the details
+constexpr int narrowestSideBySide = 800;
+constexpr QSize smallestLocksPage { 560, 240 };
 
 struct StoredPanel {
     ActionId id;
@@ -131,7 +134,7 @@ void LocksPage::buildSplitters(const Parts& parts)
     m_holdings = buildPanel(ActionId::ShowHoldings, parts.holdings);
     m_groups = buildPanel(ActionId::ShowGroups, parts.groups);
     m_side = splitterOf(Qt::Vertical, { m_details, m_holdings }, 0);
-    parts.table->setMinimumHeight(8 * fontMetrics().height()); // the header and about four rows
+    parts.table->setMinimumHeight(6 * fontMetrics().height()); // the header and about three rows
     m_tableAndSide = splitterOf(Qt::Horizontal, { parts.table, m_side }, 0);
     m_tableAndSide->setSizes({ sidePanelWidth, sidePanelWidth });
     QSplitter* columns = splitterOf(Qt::Horizontal, { m_groups, m_tableAndSide }, 1);
@@ -144,7 +147,14 @@ void LocksPage::buildSplitters(const Parts& parts)
     section->addWidget(parts.activity, 1);
     m_rows = splitterOf(Qt::Vertical, { columns, parts.timeline, activity }, 0);
     m_rows->setObjectName(QStringLiteral("timelineSplitter"));
-    static_cast<QVBoxLayout*>(layout())->addWidget(m_rows, 1);
+    // If the open panels do not fit, the page scrolls. A splitter would let them overlap.
+    auto* area = new QScrollArea(this);
+    area->setObjectName(QStringLiteral("locksArea"));
+    area->setFrameShape(QFrame::NoFrame);
+    area->setFocusPolicy(Qt::NoFocus);
+    area->setWidgetResizable(true);
+    area->setWidget(m_rows);
+    static_cast<QVBoxLayout*>(layout())->addWidget(area, 1);
 }
 
 QWidget* LocksPage::buildPanel(ActionId id, QWidget* content)
@@ -232,7 +242,8 @@ void LocksPage::showPanels()
 void LocksPage::sizeRows()
 {
     // In a small window, the table and the details below it need most of the height.
-    const int most = isVisible() && width() < narrowLocksPage ? m_rows->height() / 4 : QWIDGETSIZE_MAX;
+    const int most = isVisible() && (width() < narrowLocksPage || height() < lowLocksPage) ? m_rows->height() / 4
+                                                                                           : QWIDGETSIZE_MAX;
     const int timeline = std::min(m_timeline->sizeHint().height(), most);
     const int activity = std::min({ activityPanelHeight, m_activity->parentWidget()->maximumHeight(), most });
     m_rows->setSizes({ std::max(1, m_rows->height() - timeline - activity), timeline, activity });
@@ -263,7 +274,7 @@ void LocksPage::adaptToWidth()
 {
     if (!m_rows)
         return;
-    const bool isNarrow = width() < narrowLocksPage;
+    const bool isNarrow = width() < (height() < lowLocksPage ? narrowestSideBySide : narrowLocksPage);
     const bool hasText = !m_alertButton->isHidden() && m_alertButton->toolButtonStyle() != Qt::ToolButtonIconOnly;
     const int filterRow
         = m_toolBar->itemAt(0)->minimumSize().width() - (hasText ? m_alertTextWidth : 0) + 2 * m_toolBar->spacing();

@@ -77,6 +77,22 @@ void OperationControl::wireReleases()
         });
 }
 
+void OperationControl::release(const QList<LockRecord>& locks)
+{
+    if (locks.isEmpty())
+        return;
+    const QString refusal = m_forceRelease->refusal();
+    if (refusal.isEmpty())
+        return m_forceRelease->open(locks);
+    const bool canArm = m_context.registry.action(ActionId::ArmWrites)->isEnabled() && !m_context.session.past();
+    const auto* question = canArm ? qobject_cast<QDialog*>(m_context.pages.open(ActionId::ArmWrites)) : nullptr;
+    if (!question)
+        return m_context.notice.showMessage(Tone::Info, tr("Force-release is not available."), refusal);
+    disconnect(m_afterArming);
+    m_afterArming = connect(
+        question, &QDialog::accepted, this, [this, locks] { m_forceRelease->open(locks); }, Qt::QueuedConnection);
+}
+
 void OperationControl::wireUndo()
 {
     auto* undo = new UndoOffer(*m_undo, m_context.session, m_context.window, this);

@@ -26,6 +26,8 @@ public:
     [[nodiscard]] MessageStrip* undoStrip() const { return m_undo; } ///< offers to put back what was force-released
 
     [[nodiscard]] ForceReleaseController* forceRelease() const { return m_forceRelease; }
+    /// Opens the force-release dialog. On production, asks to enable writes first; any other refusal is explained.
+    void release(const QList<LockRecord>& locks);
 
 private:
     void wireHoldings();
@@ -43,6 +45,7 @@ private:
     ForceReleaseController* m_forceRelease;
     HoldingsPanel* m_holdings;
     MessageStrip* m_undo;
+    QMetaObject::Connection m_afterArming;
 };
 
 } // namespace lockscope

@@ -55,7 +55,7 @@ public:
         setAutoExclusive(true);
         setFocusPolicy(Qt::TabFocus);
         setAttribute(Qt::WA_Hover);
-        setSizePolicy(QSizePolicy::Minimum, QSizePolicy::Fixed);
+        setSizePolicy(QSizePolicy::Minimum, QSizePolicy::Maximum);
     }
     void setCount(qsizetype count, Tone tone)
     {
@@ -68,6 +68,11 @@ public:
     {
         return { std::max(narrowestPageButton, fontMetrics().horizontalAdvance(text()) + 2 * pageButtonPadding),
             pageIconSize + fontMetrics().height() + 2 * pageButtonPadding + 2 };
+    }
+    /// In a low window, the button shows only its icon.
+    [[nodiscard]] QSize minimumSizeHint() const override
+    {
+        return { sizeHint().width(), pageIconSize + 2 * pageButtonPadding };
     }
 
 protected:
@@ -88,7 +93,9 @@ protected:
         const QPoint corner((width() - pageIconSize) / 2, pageButtonPadding);
         painter.drawPixmap(corner, tintedPixmap(m_icon, color, pageIconSize, devicePixelRatioF()));
         painter.setPen(color);
-        painter.drawText(rect().adjusted(0, 0, 0, 1 - pageButtonPadding), Qt::AlignHCenter | Qt::AlignBottom, text());
+        if (height() >= sizeHint().height() - pageButtonPadding)
+            painter.drawText(
+                rect().adjusted(0, 0, 0, 1 - pageButtonPadding), Qt::AlignHCenter | Qt::AlignBottom, text());
         if (m_count > 0)
             paintCount(painter, corner + QPoint(pageIconSize - 5, -4));
     }

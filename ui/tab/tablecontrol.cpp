@@ -15,6 +15,7 @@
 #include "locktable/unknownagecounter.h"
 #include "locktable/viewsmenu.h"
 #include "tab/emptytext.h"
+#include "tab/pagelist.h"
 #include "table/filtersyntax.h"
 #include "table/filterterms.h"
 
@@ -191,6 +192,7 @@ void TableControl::wireLooks()
 
 void TableControl::applyView(const SavedView& view)
 {
+    m_context.pages.open(ActionId::FocusTable); // the filter must not change out of sight
     if (!view.layout.isEmpty())
         m_view->restoreLayout(view.layout);
     if (view.rankBy)
@@ -279,6 +281,7 @@ void TableControl::markSelected(std::optional<KeyMark> mark) const
 void TableControl::refresh()
 {
     m_view->setColumnWanted(LockColumn::Database, m_session.shownStatus().databases.size() > 1);
+    m_view->setFamilyRedundant(!m_model->hasSeveralFamilies());
     showCounts();
     showEmptyText();
 }

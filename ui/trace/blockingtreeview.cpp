@@ -178,6 +178,12 @@ QTreeWidgetItem* BlockingTreeView::addWaiter(QTreeWidgetItem* above, const Trace
 void BlockingTreeView::fitColumns()
 {
     const int character = fontMetrics().averageCharWidth();
+    for (const int column : { Name, Library }) {
+        QTreeWidgetItemIterator row(this);
+        while (*row && (*row)->text(column).isEmpty())
+            ++row;
+        setColumnHidden(column, !*row);
+    }
     for (int column = Role; column < Certainty; ++column) {
         const int needed = std::max(sizeHintForColumn(column), header()->sectionSizeHint(column)) + 2 * character;
         const int wanted = std::min(needed, character * (column == Role ? 50 : 40));

@@ -69,6 +69,8 @@ QLayout* TraceConsent::buildControls()
     return row;
 }
 
+void TraceConsent::focusStartWhenReady() { m_focusFrom = window()->focusWidget(); }
+
 void TraceConsent::refresh()
 {
     using Step = TraceFlow::Step;
@@ -100,11 +102,20 @@ void TraceConsent::refresh()
         m_duration->setValue(seconds);
     for (QWidget* part : std::initializer_list<QWidget*> { m_durationLabel, m_duration, m_start })
         part->setVisible(isPreparing);
+    // A disabled button would pass the focus to Cancel, and the user's Space with it.
+    if (m_start->hasFocus() && !isAsking) {
+        setFocus();
+        m_focusFrom = this;
+    }
     m_start->setEnabled(isAsking && (!m_flow.needsForce() || m_force->isChecked()));
     m_cancel->setVisible(step != Step::Idle);
     m_progress->setVisible(step == Step::Running);
     refreshProgress();
     setVisible(step != Step::Idle || m_flow.error());
+    if (!isPreparing)
+        m_focusFrom = nullptr;
+    else if (isAsking && m_focusFrom && std::exchange(m_focusFrom, nullptr) == window()->focusWidget())
+        (m_start->isEnabled() ? static_cast<QWidget*>(m_start) : m_force)->setFocus(Qt::TabFocusReason);
 }
 
 void TraceConsent::refreshProgress()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <QPointer>
 #include <QWidget>
 
 class QCheckBox;
@@ -20,6 +21,8 @@ class TraceConsent final : public QWidget {
 public:
     /// `flow` outlives it.
     TraceConsent(TraceFlow& flow, QWidget* parent);
+    /// Moves the focus to Start as soon as the question is complete, unless the user has moved the focus by then.
+    void focusStartWhenReady();
 
 private:
     [[nodiscard]] QLayout* buildControls();
@@ -36,6 +39,7 @@ private:
     QProgressBar* m_progress;
     QPushButton* m_start;
     QPushButton* m_cancel;
+    QPointer<QWidget> m_focusFrom; // null: the focus is not to be moved
 };
 
 } // namespace lockscope

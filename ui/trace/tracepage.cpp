@@ -63,6 +63,7 @@ TracePage::TracePage(const Session& session, QWidget* parent)
     , m_names(new QPushButton(tr("H&ost names…"), this))
     , m_save(new QPushButton(tr("&Save"), this))
     , m_message(new MessageStrip(this))
+    , m_consent(new TraceConsent(m_trace.flow(), this))
     , m_origin(textLabel({}, this))
     , m_summary(new MessageStrip(this))
     , m_empty(textLabel({}, this))
@@ -88,7 +89,7 @@ TracePage::TracePage(const Session& session, QWidget* parent)
     auto* layout = new QVBoxLayout(this);
     layout->addLayout(buildHeader());
     layout->addWidget(m_message);
-    layout->addWidget(new TraceConsent(flow, this));
+    layout->addWidget(m_consent);
     layout->addWidget(m_origin);
     layout->addWidget(m_summary);
     layout->addWidget(m_empty, 1);
@@ -120,7 +121,10 @@ QLayout* TracePage::buildHeader()
     formats->addAction(tr("As &JSON…"), this, [this] { askForFile(false); });
     m_save->setMenu(formats);
     connect(m_scope, &QComboBox::activated, this, &TracePage::prepare);
-    connect(m_new, &QPushButton::clicked, this, &TracePage::prepare);
+    connect(m_new, &QPushButton::clicked, this, [this] {
+        prepare();
+        m_consent->focusStartWhenReady();
+    });
     connect(m_names, &QPushButton::clicked, this, &TracePage::askForNames);
     auto* row = new QHBoxLayout;
     row->addWidget(m_scope, 1);
@@ -182,6 +186,7 @@ void TracePage::propose(const std::optional<LockRecord>& lock)
         return;
     setLock(lock);
     prepare();
+    m_consent->focusStartWhenReady();
 }
 
 void TracePage::prepare()

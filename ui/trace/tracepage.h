@@ -20,6 +20,7 @@ class BlockingTreeView;
 class MessageStrip;
 class Session;
 class SessionTrace;
+class TraceConsent;
 class TraceFindingCard;
 struct TraceReport;
 
@@ -73,6 +74,7 @@ private:
     QPushButton* m_names;
     QPushButton* m_save;
     MessageStrip* m_message;
+    TraceConsent* m_consent;
     QLabel* m_origin; // scope and time of the results
     MessageStrip* m_summary;
     QLabel* m_empty;

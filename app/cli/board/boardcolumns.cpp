@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/board/boardcolumns.h"
-#include "locks/lockage.h"
 
 #include "base/durationtext.h"
 #include "cli/clitext.h"
@@ -20,17 +19,17 @@ struct ColumnRule {
     LockColumn column;
     int width; ///< cells; of what is left it gets `share` parts more
     int share;
-    bool isRightAligned;
     int fromWidth; ///< shown on terminals of at least so many columns, if nobody chose it; 0: always, -1: never
 };
 
-constexpr std::array rules { ColumnRule { LockColumn::State, 11, 0, false, 0 },
-    ColumnRule { LockColumn::Remaining, 9, 0, true, 0 }, ColumnRule { LockColumn::Held, 10, 0, true, 60 },
-    ColumnRule { LockColumn::Renewals, 8, 0, true, 130 }, ColumnRule { LockColumn::Waiters, 7, 0, true, 110 },
-    ColumnRule { LockColumn::Key, 0, 3, false, 0 }, ColumnRule { LockColumn::Owner, 0, 2, false, 0 },
-    ColumnRule { LockColumn::Token, 0, 2, false, -1 }, ColumnRule { LockColumn::Family, 14, 0, false, 120 },
-    ColumnRule { LockColumn::Database, 3, 0, true, -1 }, ColumnRule { LockColumn::Node, 21, 0, false, -1 },
-    ColumnRule { LockColumn::Rhythm, 22, 0, false, -1 }, ColumnRule { LockColumn::Suspicion, 9, 0, true, -1 } };
+constexpr std::array rules { ColumnRule { LockColumn::State, 11, 0, 0 }, ColumnRule { LockColumn::Remaining, 9, 0, 0 },
+    ColumnRule { LockColumn::Held, 10, 0, 60 }, ColumnRule { LockColumn::Renewals, 8, 0, 130 },
+    ColumnRule { LockColumn::Waiters, 7, 0, 110 }, ColumnRule { LockColumn::Key, 0, 3, 0 },
+    ColumnRule { LockColumn::Owner, 0, 2, 0 }, ColumnRule { LockColumn::Token, 0, 2, -1 },
+    ColumnRule { LockColumn::Family, 14, 0, 120 }, ColumnRule { LockColumn::Database, 3, 0, -1 },
+    ColumnRule { LockColumn::Node, 21, 0, -1 }, ColumnRule { LockColumn::Rhythm, 22, 0, -1 },
+    ColumnRule { LockColumn::Suspicion, 9, 0, -1 } };
+static_assert(coversLockColumns(rules));
 constexpr int shortestShare = 8;
 
 std::vector<ColumnRule> rulesFor(int cells, const std::vector<LockColumn>& chosen, const WatchStatus& status)
@@ -101,7 +100,7 @@ std::vector<BoardColumn> boardColumns(int cells, const std::vector<LockColumn>& 
     }
     std::vector<BoardColumn> columns;
     for (const ColumnRule& rule : wanted) {
-        BoardColumn column { rule.column, rule.width, rule.isRightAligned };
+        BoardColumn column { rule.column, rule.width, lockColumnSpec(rule.column).isNumber };
         if (rule.share > 0) {
             const int width = left * rule.share / shares;
             left -= width;
@@ -130,20 +129,12 @@ QString wholeSeconds(Milliseconds duration)
 
 QString boardCell(const LockRecord& lock, LockColumn column, const WatchStatus& status, SteadyTime now)
 {
-    switch (column) {
-    case LockColumn::State:
+    if (column == LockColumn::State)
         return boardStateText(lock);
-    case LockColumn::Remaining:
-        if (lock.hasUnknownEnd(now))
-            return columnText(lock, column, status, now);
-        return lock.hasDeadline() ? wholeSeconds(lock.remaining(now)) : Cli::tr("no TTL");
-    case LockColumn::Held:
-        return heldSign(lock.heldBound(now)) + wholeSeconds(lock.heldFor(now)) + heldMark(lock);
-    case LockColumn::Owner:
-        return columnText(lock, lock.extras->owner.isEmpty() ? LockColumn::Token : column, status, now);
-    default:
-        return columnText(lock, column, status, now);
-    }
+    LockCellStyle style = textCellStyle();
+    style.duration = wholeSeconds;
+    style.showsTokenAsOwner = true;
+    return lockCell(lock, column, style, now, status.nodeName(lock.node));
 }
 
 QString boardColumnTitle(LockColumn column)

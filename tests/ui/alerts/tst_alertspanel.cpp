@@ -69,7 +69,8 @@ private Q_SLOTS:
 
 private:
     void write(const QByteArray& rules) const;
-    [[nodiscard]] QToolButton* badge() const { return part<QToolButton>("alertBadge"); }
+    [[nodiscard]] QAbstractButton* badge() const { return part<QAbstractButton>("showAlertsButton"); }
+    [[nodiscard]] bool hasCount() const { return !badge()->accessibleDescription().isEmpty(); }
     [[nodiscard]] QTreeWidget* notices() const { return part<QTreeWidget>("notices"); }
     template <typename T> [[nodiscard]] T* part(const char* name) const
     {
@@ -115,9 +116,9 @@ void AlertsPanelTest::aLockInTroubleIsToldQuietly()
 {
     m_fixture->fake->put("lock:fine", "web-1:1", std::chrono::minutes(1));
     QTRY_VERIFY(m_fixture->window.model()->rowCount() > 0);
-    QVERIFY(!badge()->isVisible());
+    QVERIFY(!hasCount());
     const LockId id = m_fixture->fake->put("lock:payments", "web-2:1", std::chrono::minutes(1));
-    QTRY_VERIFY_WITH_TIMEOUT(badge()->isVisible(), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(hasCount(), patience);
     QVERIFY(!notices()->isVisible()); // nothing opens by itself
     badge()->click();
     QTRY_VERIFY(notices()->isVisible());
@@ -132,7 +133,7 @@ void AlertsPanelTest::aLockInTroubleIsToldQuietly()
     QVERIFY(m_fixture->window.view()->isVisible());
     badge()->click();
     m_fixture->fake->remove("lock:payments");
-    QTRY_VERIFY_WITH_TIMEOUT(!badge()->isVisible(), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(!hasCount(), patience);
     QTRY_COMPARE_WITH_TIMEOUT(notices()->topLevelItem(0)->text(0), QStringLiteral("resolved"), patience);
 }
 
@@ -193,7 +194,7 @@ void AlertsPanelTest::theWindowPublishesItsAlertsWhileItIsOpen()
 void AlertsPanelTest::aSilenceHasAnEndAndAReason()
 {
     m_fixture->fake->put("lock:payments", "web-2:1", std::chrono::minutes(1));
-    QTRY_VERIFY_WITH_TIMEOUT(badge()->isVisible(), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(hasCount(), patience);
     badge()->click();
     QTRY_VERIFY(part<QPushButton>("silenceNotice")->isVisible());
     part<QPushButton>("silenceNotice")->click();
@@ -204,12 +205,12 @@ void AlertsPanelTest::aSilenceHasAnEndAndAReason()
     auto* list = part<QTreeWidget>("silenceList");
     QCOMPARE(list->topLevelItemCount(), 1);
     QCOMPARE(list->topLevelItem(0)->text(2), QStringLiteral("planned work"));
-    QTRY_VERIFY_WITH_TIMEOUT(!badge()->isVisible(), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(!hasCount(), patience);
     QTRY_COMPARE_WITH_TIMEOUT(notices()->topLevelItem(0)->text(0), QStringLiteral("silenced"), patience);
     list->setCurrentItem(list->topLevelItem(0));
     part<QPushButton>("endSilence")->click();
     QCOMPARE(list->topLevelItemCount(), 0);
-    QTRY_VERIFY_WITH_TIMEOUT(badge()->isVisible(), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(hasCount(), patience);
 }
 
 void AlertsPanelTest::aSilenceShowsWhatItMatches()
@@ -329,12 +330,12 @@ void AlertsPanelTest::faultsInTheRulesAreTold()
 void AlertsPanelTest::aSilenceOfAnotherProgramCounts()
 {
     m_fixture->fake->put("lock:payments", "web-2:1", std::chrono::minutes(1));
-    QTRY_VERIFY_WITH_TIMEOUT(badge()->isVisible(), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(hasCount(), patience);
     const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
     const AlertFiles files = AlertFiles::beside(standardRecording(m_fixture->lastChoice.masters()));
     VERIFY_RESULT(
         addSilence(files, { QStringLiteral("paid-twice"), nowMs, nowMs + 60'000, QStringLiteral("work"), {} }));
-    QTRY_VERIFY_WITH_TIMEOUT(!badge()->isVisible(), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(!hasCount(), patience);
 }
 
 void AlertsPanelTest::theDesktopsMessageOpensTheLock()

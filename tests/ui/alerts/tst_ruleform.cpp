@@ -112,6 +112,8 @@ void RuleFormTest::aFilterBecomesAnAlertThatTheCliShows()
     type(live, "ruleFilter", u"lock:order:*"_s);
     QTRY_VERIFY_WITH_TIMEOUT(textsOf(preview).contains(u"lock:order:1"), patienceMs);
     QVERIFY(!textsOf(preview).contains(u"lock:invoice:1"));
+    type(live, "ruleName", u"slow orders"_s); // the text has the valid prefix "slow"
+    QVERIFY(!live.part<QPushButton>("saveRules")->isEnabled());
     type(live, "ruleName", u"orders"_s);
     type(live, "ruleWait", u"0s"_s);
     live.part<QComboBox>("ruleSeverity")->setCurrentIndex(int(AlertSeverity::Critical));

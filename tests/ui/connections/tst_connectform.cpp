@@ -21,6 +21,8 @@ private Q_SLOTS:
     void cleanup();
     void savesEverythingForBothPrograms();
     void connectsWithoutSaving();
+    void enterSavesATypedName();
+    void foldsWhatFewPeopleNeed();
     void recallsTheEnvironment();
     void keepsAChosenProduction();
     void keepsItsValuesIfSavingFails();
@@ -140,7 +142,6 @@ void ConnectFormTest::connectsWithoutSaving()
     m_cli->ask({ "CONFIG", "SET", "requirepass", "open-sesame" });
     ConnectionEditor* form = openForm();
     paste(field("uri"), m_cli->uri());
-    field("name")->setText(QStringLiteral("never saved"));
     field("password")->setText(QStringLiteral("open-sesame"));
     QTest::keyClick(field("password"), Qt::Key_Return);
     QVERIFY(form->isHidden());
@@ -149,6 +150,33 @@ void ConnectFormTest::connectsWithoutSaving()
     QVERIFY(m_connector->choice().savedName.isEmpty());
     QVERIFY(m_saved->book().connections.isEmpty());
     QVERIFY(m_saved->secrets.secrets.isEmpty());
+}
+
+void ConnectFormTest::enterSavesATypedName()
+{
+    openForm();
+    paste(field("uri"), m_cli->uri());
+    QTest::keyClicks(field("name"), QStringLiteral("orders"));
+    QTest::keyClick(field("name"), Qt::Key_Return);
+    QTRY_COMPARE_WITH_TIMEOUT(m_connector->choice().savedName, QStringLiteral("orders"), 30'000);
+    QCOMPARE(m_saved->book().connections.value(0).name, QStringLiteral("orders"));
+}
+
+void ConnectFormTest::foldsWhatFewPeopleNeed()
+{
+    ConnectionEditor* form = openForm();
+    QVERIFY(QTest::qWaitForWindowExposed(form));
+    QStringList shown;
+    for (const QLineEdit* edit : form->findChildren<QLineEdit*>()) {
+        if (edit->isVisible() && !edit->objectName().startsWith(u"qt_"))
+            shown += edit->objectName();
+    }
+    shown.sort();
+    QCOMPARE(shown.join(u' '), QStringLiteral("host name password uri user"));
+    QCOMPARE(field("user")->mapTo(form, QPoint()).y(), field("password")->mapTo(form, QPoint()).y());
+    keepPicture(*form, QStringLiteral("connect-form-folded"));
+    paste(field("uri"), QStringLiteral("redis://127.0.0.1:1/0?ssh=ops@bastion.example.net"));
+    QVERIFY(field("ssh")->isVisible());
 }
 
 void ConnectFormTest::recallsTheEnvironment()

@@ -12,6 +12,7 @@
 #include <QScreen>
 #include <QSignalSpy>
 #include <QSpinBox>
+#include <QToolButton>
 #include <QWheelEvent>
 
 namespace lockscope {
@@ -152,6 +153,7 @@ void ConnectionScreensTest::theWheelChangesNoValue()
 {
     MemorySecretStore secrets;
     ConnectionEditor editor({}, {}, secrets);
+    editor.findChild<QToolButton*>(QStringLiteral("moreOptions"))->setChecked(true);
     editor.show();
     QVERIFY(QTest::qWaitForWindowActive(&editor));
     const auto turnOver = [](QWidget* widget) {
@@ -219,6 +221,7 @@ void ConnectionScreensTest::notesLeaveNoGap()
     const QList<std::pair<QWidget*, QString>> notes { { &editor, QStringLiteral("Uses this machine's ssh") },
         { &connectDialog, QStringLiteral("The password is not stored") } };
     for (const auto& [dialog, beginning] : notes) {
+        dialog->findChild<QToolButton*>(QStringLiteral("moreOptions"))->setChecked(true);
         dialog->show();
         const QList<QLabel*> labels = dialog->findChildren<QLabel*>();
         const auto note = std::find_if(labels.begin(), labels.end(),
@@ -240,7 +243,7 @@ void ConnectionScreensTest::hiddenFieldsLeaveNoGap()
     });
     const QList<QComboBox*> choices = editor.findChildren<QComboBox*>();
     const auto source = std::find_if(choices.begin(), choices.end(),
-        [](const QComboBox* box) { return box->findText(QStringLiteral("From a command")) >= 0; });
+        [](const QComboBox* box) { return box->findText(QStringLiteral("Production")) >= 0; });
     QVERIFY(tls != boxes.end() && source != choices.end());
     const int end = (*tls)->mapTo(&editor, QPoint(0, (*tls)->height())).y();
     const int gap = (*source)->mapTo(&editor, QPoint()).y() - end;

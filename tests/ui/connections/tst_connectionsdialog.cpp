@@ -30,6 +30,7 @@
 #include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QToolButton>
 #include <QTreeWidgetItemIterator>
 
 namespace lockscope {
@@ -155,6 +156,7 @@ void ConnectionsDialogTest::theWayThroughSshIsAField()
     auto* ssh = editor.findChild<QLineEdit*>(QStringLiteral("ssh"));
     auto* host = editor.findChild<QLineEdit*>(QStringLiteral("host"));
     auto* nodes = editor.findChild<QLineEdit*>(QStringLiteral("nodes"));
+    editor.findChild<QToolButton*>(QStringLiteral("moreOptions"))->click();
     QVERIFY(ssh && ssh->isVisible());
     host->setText(QStringLiteral("10.0.0.5"));
     ssh->setText(QStringLiteral("ops@bastion:2222"));

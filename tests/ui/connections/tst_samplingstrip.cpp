@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/messagestrip.h"
+#include "connections/completenessstrip.h"
 #include "locktable/filterbar.h"
 #include "table/unknownage.h"
 #include "ui/windowfixture.h"
@@ -17,20 +18,19 @@ class SamplingStripTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void skippedKeysAreShownUntilADeepScan();
+    void skippedKeysAreInTheToolTipAndNoBanner();
     void ageFilterReportsUnknownAges();
 };
 
-void SamplingStripTest::skippedKeysAreShownUntilADeepScan()
+void SamplingStripTest::skippedKeysAreInTheToolTipAndNoBanner()
 {
     WindowFixture fixture;
-    auto* strip = fixture.window.findChild<MessageStrip*>(QStringLiteral("skippedKeys"));
-    QVERIFY(strip && !strip->isVisible());
+    const auto* strip = fixture.window.findChild<CompletenessStrip*>();
     fixture.fake->changeStatus([](WatchStatus& status) { status.sampledOut = 987; });
-    QTRY_VERIFY_WITH_TIMEOUT(strip->isVisible(), patienceMs);
-    QVERIFY(strip->text().contains(QLatin1StringView("987")));
-    strip->findChild<QPushButton*>()->click();
-    QTRY_VERIFY_WITH_TIMEOUT(!strip->isVisible(), patienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(strip->toolTip().contains(u"987"), patienceMs);
+    QVERIFY(std::ranges::none_of(fixture.window.findChildren<MessageStrip*>(), &QWidget::isVisible));
+    fixture.action(ActionId::DeepScan)->trigger();
+    QTRY_VERIFY_WITH_TIMEOUT(!strip->toolTip().contains(u"987"), patienceMs);
 }
 
 void SamplingStripTest::ageFilterReportsUnknownAges()

@@ -348,8 +348,9 @@ void TestLockTableModel::textsAndRoles()
     QCOMPARE(text(LockColumn::Remaining), QStringLiteral("12 s"));
     QCOMPARE(text(LockColumn::Owner), QStringLiteral("abc"));
     QCOMPARE(text(LockColumn::Held), QStringLiteral("1 m 05 s"));
-    QCOMPARE(
-        text(LockColumn::Key, Qt::AccessibleTextRole), QStringLiteral("lock orders:1, held, holder abc, 12.3 s left"));
+    QCOMPARE(text(LockColumn::State, Qt::AccessibleTextRole),
+        QStringLiteral("lock orders:1, held, holder abc, 12.3 s left, held for 1 m 05 s"));
+    QCOMPARE(text(LockColumn::Held, Qt::AccessibleTextRole), QStringLiteral("Held for: 1 m 05 s"));
     QVERIFY(text(LockColumn::Key, Qt::ToolTipRole).contains(QStringLiteral("orders:1")));
     QCOMPARE(model.data(model.index(0, 0), LockTableModel::LockIdRole).value<LockId>(), (LockId { 0, 1 }));
     QModelRoleData roles[] = { QModelRoleData(Qt::DisplayRole), QModelRoleData(Qt::DecorationRole) };

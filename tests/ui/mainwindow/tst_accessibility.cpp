@@ -89,8 +89,7 @@ bool isInternal(const QWidget* widget)
     return qobject_cast<const QComboBox*>(parent) || qobject_cast<const QAbstractSpinBox*>(parent)
         || qobject_cast<const QAbstractItemView*>(parent) || widget->inherits("QHeaderView")
         || widget->inherits("QTableCornerButton") || widget->inherits("QComboBoxListView")
-        || widget->inherits("QToolBarExtension") || (parent && parent->inherits("QComboBoxPrivateContainer"))
-        || (qobject_cast<const QAbstractButton*>(widget) && qobject_cast<const QLineEdit*>(parent));
+        || widget->inherits("QToolBarExtension") || (parent && parent->inherits("QComboBoxPrivateContainer"));
 }
 
 QStringList unnamedIn(const QWidget* root)

@@ -9,6 +9,7 @@
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QPushButton>
+#include <QToolButton>
 
 #include <map>
 
@@ -21,6 +22,7 @@ class TimeTravelTest final : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void theWindowShowsThePastAndFindsBack();
+    void aRecordedLockHasNoTimesInTheLiveView();
     void nothingCanBeDoneToThePast();
     void whatNobodyRecordedIsNotKnown();
     void stepsFromChangeToChange();
@@ -109,6 +111,26 @@ void TimeTravelTest::theWindowShowsThePastAndFindsBack()
     QCOMPARE(fixture.row("lock:mine")->token, QByteArray("worker-2:78"));
     QCOMPARE(fixture.window.details()->lock()->token, QByteArray("worker-2:78"));
     QVERIFY(fixture.window.past()->strip()->isHidden());
+}
+
+void TimeTravelTest::aRecordedLockHasNoTimesInTheLiveView()
+{
+    RecordedWindow fixture;
+    const qint64 between = handOver(fixture);
+    fixture.fake->remove("lock:mine");
+    fixture.window.past()->go(between);
+    QTRY_VERIFY(!fixture.row("lock:later") && fixture.row("lock:mine"));
+    fixture.window.view()->selectLock(fixture.row("lock:mine")->id);
+    fixture.window.findChild<QToolButton*>(QStringLiteral("moreDetails"))->setChecked(true);
+    const auto showsFacts = [&fixture] {
+        return std::ranges::any_of(fixture.window.details()->findChildren<QLabel*>(),
+            [](const QLabel* label) { return label->isVisible() && label->text() == u"Acquired:"; });
+    };
+    QVERIFY(showsFacts());
+    fixture.action(ActionId::ShowPresent)->trigger();
+    QTRY_VERIFY(fixture.row("lock:later"));
+    QVERIFY(fixture.window.details()->isGone());
+    QVERIFY(!showsFacts());
 }
 
 void TimeTravelTest::nothingCanBeDoneToThePast()

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tab/bannerarea.h"
+
+#include "common/messagestrip.h"
+
+#include <QBoxLayout>
+#include <QEvent>
+#include <QToolButton>
+
+#include <algorithm>
+
+namespace lockscope {
+
+BannerArea::BannerArea(QWidget* parent)
+    : QWidget(parent)
+    , m_column(new QVBoxLayout)
+    , m_next(new QToolButton(this))
+{
+    m_next->setObjectName(QStringLiteral("nextBanner"));
+    m_next->setToolTip(tr("Show the next message"));
+    m_next->setAccessibleName(m_next->toolTip());
+    m_next->setAutoRaise(true);
+    m_next->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
+    m_next->hide();
+    connect(m_next, &QToolButton::clicked, this, [this] {
+        m_queue.move(0, m_queue.size() - 1);
+        showFirst();
+    });
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(0);
+    row->addLayout(m_column, 1);
+    row->addWidget(m_next);
+}
+
+void BannerArea::add(QWidget* banner, Kind kind)
+{
+    // The area hides this holder, so the banner's own visibility keeps telling whether it has a message.
+    auto* holder = new QWidget(this);
+    auto* layout = new QVBoxLayout(holder);
+    layout->setContentsMargins(0, 0, 0, 0);
+    const bool hasMessage = !banner->isHidden();
+    layout->addWidget(banner);
+    banner->setVisible(hasMessage);
+    holder->hide();
+    m_column->addWidget(holder);
+    m_all.append({ banner, kind });
+    banner->installEventFilter(this);
+    if (const auto* strip = qobject_cast<MessageStrip*>(banner); strip && kind == Kind::Result)
+        connect(strip, &MessageStrip::messageShown, this, [this, banner] { enqueue(banner); });
+    if (hasMessage)
+        enqueue(banner);
+}
+
+bool BannerArea::eventFilter(QObject* watched, QEvent* event)
+{
+    if (event->type() == QEvent::ShowToParent) {
+        enqueue(watched);
+    } else if (event->type() == QEvent::HideToParent) {
+        m_queue.removeIf([watched](const Entry& entry) { return entry.banner == watched; });
+        showFirst();
+    }
+    return QWidget::eventFilter(watched, event);
+}
+
+void BannerArea::enqueue(const QObject* banner)
+{
+    const auto isIt = [banner](const Entry& entry) { return entry.banner == banner; };
+    const Entry added = *std::ranges::find_if(m_all, isIt);
+    m_queue.removeIf(isIt);
+    qsizetype place = added.kind == Kind::Hint ? m_queue.size() : 0;
+    while (added.kind != Kind::Question && place < m_queue.size() && m_queue.at(place).kind == Kind::Question)
+        ++place;
+    m_queue.insert(place, added);
+    showFirst();
+}
+
+void BannerArea::showFirst()
+{
+    for (const Entry& entry : std::as_const(m_all))
+        entry.banner->parentWidget()->setVisible(!m_queue.isEmpty() && entry.banner == m_queue.constFirst().banner);
+    m_next->setText(tr("%Ln more", "messages", int(m_queue.size()) - 1));
+    m_next->setVisible(m_queue.size() > 1);
+}
+
+} // namespace lockscope
