@@ -122,8 +122,8 @@ QString Coverage::summary() const
     const QList<BlindSpot> spots = blindSpots();
     if (spots.size() < 2)
         return spots.value(0).message;
-    return QCoreApplication::translate(
-        "lockscope::Coverage", "%1 (and %n more blind spots)", nullptr, pluralCount(spots.size() - 1))
+    const int others = pluralCount(spots.size() - 1); // lupdate 6.4 hangs on arithmetic in the argument
+    return QCoreApplication::translate("lockscope::Coverage", "%1 (and %n more blind spots)", nullptr, others)
         .arg(spots.first().message);
 }
 
