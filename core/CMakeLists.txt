@@ -13,6 +13,7 @@ set(fast
     "watch/state/(behaviourevidence|deadlinequeue|lockbehaviour|lockdeadlines|lockhabits|lockjudgement|lockstore|locktracker|lockverifier|verifyqueue|watchedlocks)"
     "trace/(monitorparser|effectreader|keytrace[a-z]*|tracepeer|nodetrace)"
     "table/(brieflocks|lock[a-z]+)"
+    "assessment/(assessment|evidenceledger|problemfinder)"
     "base/jsonwriter"
     "reports/lockjson"
     "alerts/(alertcondition|alertjudge)"

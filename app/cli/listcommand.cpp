@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/assessment.h"
 #include "base/bytetext.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
@@ -135,13 +136,13 @@ void ListCommand::noteUnknownAges(Session& session, const LockSnapshot& snapshot
 void ListCommand::arrange(LockSnapshot& snapshot, bool isOnTerminal) const
 {
     std::erase_if(snapshot.locks, [&](const LockRecord& lock) {
-        return !m_choice.accepts(lock, snapshot.takenAt) || (m_stuck && problemRank(lock) == 0);
+        return !m_choice.accepts(lock, snapshot.takenAt) || (m_stuck && stuckScore(lock) == 0);
     });
     if (invocation().json && !m_stuck && !m_choice.sort)
         return;
     const bool hasProblemsFirst = !m_choice.sort && (m_stuck || isOnTerminal);
     std::sort(snapshot.locks.begin(), snapshot.locks.end(), [&](const LockRecord& one, const LockRecord& other) {
-        const int difference = hasProblemsFirst ? problemRank(one) - problemRank(other) : 0;
+        const int difference = hasProblemsFirst ? stuckScore(one) - stuckScore(other) : 0;
         if (difference != 0)
             return difference > 0;
         if (!m_stuck || m_choice.sort)
@@ -185,7 +186,7 @@ void ListCommand::tell(Session& session, const LockSnapshot& snapshot, qsizetype
     if (m_stuck && !isWatched())
         session.note(Cli::tr("a single snapshot cannot show renewals. Add --duration 30s to observe them first"));
     const auto problems
-        = std::ranges::count_if(snapshot.locks, [](const LockRecord& lock) { return problemRank(lock) > 0; });
+        = std::ranges::count_if(snapshot.locks, [](const LockRecord& lock) { return stuckScore(lock) > 0; });
     if (problems > 0 && !m_stuck && session.streams().outIsTerminal)
         session.note(Cli::tr("possibly stuck locks: %1. Add --stuck to see the evidence").arg(problems));
     for (const QString& omission : omissionTexts(snapshot.status, invocation().deployment.specs.first().user))

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/locklisting.h"
 
+#include "assessment/assessmenttext.h"
 #include "base/bytetext.h"
 #include "cli/clitext.h"
 #include "cli/locktext.h"
@@ -42,13 +43,11 @@ TextTable::Row titleRow(const std::vector<LockColumn>& columns)
 Tone toneOfLock(const LockRecord& lock)
 {
     constexpr int lowestCriticalRank = 70;
-    const int rank = problemRank(lock);
+    const int rank = stuckScore(lock);
     return rank >= lowestCriticalRank ? Tone::Critical : rank > 0 ? Tone::Warning : Tone::Plain;
 }
 
 } // namespace
-
-int problemRank(const LockRecord& lock) { return suspicionScore(lock); }
 
 LockListing::LockListing(const LockSnapshot& snapshot, const TerminalStyle& style, TextTable::Writer write)
     : m_snapshot(snapshot)
@@ -159,6 +158,11 @@ void LockListing::writeSuspects(bool asTable) const
     QString text;
     for (const LockRecord& lock : m_snapshot.locks) {
         QStringList evidence;
+        if (const Assessment verdict = assess(lock, m_snapshot.takenAt); verdict.problem) {
+            evidence += QStringLiteral("%1: %2").arg(problemKindName(*verdict.problem), problemPhrase(verdict));
+            evidence += QStringLiteral("%1: %2").arg(
+                livenessName(verdict.liveness), livenessText(lock, verdict, m_snapshot.takenAt));
+        }
         for (const Suspicion& suspicion : suspicionsOf(lock))
             evidence += QStringLiteral("%1: %2").arg(
                 suspicionName(suspicion.kind), suspicionEvidence(lock, suspicion.kind, m_snapshot.takenAt));

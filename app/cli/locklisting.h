@@ -9,9 +9,6 @@
 
 namespace lockscope::cli {
 
-/// How urgently a lock needs attention, from 0 (no problem is known) to 100. Decides the order and color of a list.
-[[nodiscard]] int problemRank(const LockRecord& lock);
-
 /// Writes the locks of a snapshot as text, in the snapshot's order. The snapshot outlives this object.
 class LockListing {
 public:

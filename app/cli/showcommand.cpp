@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/assessment.h"
 #include "base/bytetext.h"
 #include "base/durationtext.h"
 #include "base/plural.h"
@@ -13,6 +14,7 @@
 #include "families/familyregistry.h"
 #include "locks/lockage.h"
 #include "operations/acttext.h"
+#include "operations/inspectionrecord.h"
 #include "reports/incidentnote.h"
 #include "reports/lockjson.h"
 
@@ -121,15 +123,20 @@ QString lookText(const ReleaseImpact& impact, std::optional<KeyMark> mark)
     if (seen.held && seen.heldMs >= 0)
         line(QT_TRANSLATE_NOOP("lockscope::Cli", "held for"),
             heldSign(seen.heldBound) + durationText(Milliseconds(seen.heldMs)));
-    if (seen.held && seen.family != FamilyId::None)
-        line(QT_TRANSLATE_NOOP("lockscope::Cli", "alive?"), impactLines(impact).alive.text);
+    const ImpactLines verdict = impactLines(impact);
+    line(QT_TRANSLATE_NOOP("lockscope::Cli", "problem"), verdict.problem.text);
+    line(QT_TRANSLATE_NOOP("lockscope::Cli", "client"), verdict.client.text);
+    if (seen.held && (seen.family != FamilyId::None || !verdict.client.text.isEmpty()))
+        line(QT_TRANSLATE_NOOP("lockscope::Cli", "alive?"), verdict.alive.text);
     line(QT_TRANSLATE_NOOP("lockscope::Cli", "remaining"),
         seen.ttlMs < 0 ? Cli::tr("no TTL: the lock will never expire") : durationText(Milliseconds(seen.ttlMs)));
     if (seen.idleSeconds >= 0)
         line(QT_TRANSLATE_NOOP("lockscope::Cli", "idle"), durationText(std::chrono::seconds(seen.idleSeconds)));
     if (seen.fence)
         line(QT_TRANSLATE_NOOP("lockscope::Cli", "fence"), QString::number(*seen.fence));
-    if (seen.family != FamilyId::None)
+    if (seen.waiters <= 0 && assess(assessedRecordOf(impact)).isContended)
+        line(QT_TRANSLATE_NOOP("lockscope::Cli", "waiters"), verdict.waiting.text);
+    else if (seen.family != FamilyId::None)
         line(QT_TRANSLATE_NOOP("lockscope::Cli", "waiters"), waitersText(seen));
     for (const QByteArray& key : seen.together)
         line(QT_TRANSLATE_NOOP("lockscope::Cli", "together"), displayText(key));
@@ -199,7 +206,7 @@ Result<int> ShowCommand::run(Session& session)
         return again ? fail(ErrorKind::NoSuchKey, displayText(seen->key)) : fail(again.error());
     }
     if (invocation().json) {
-        session.write(inspectionToJson(*seen) + '\n');
+        session.write(inspectionToJson(*seen, impact->known) + '\n');
         return 0;
     }
     const QString server = MarkFile::serverName(invocation().deployment.specs);

@@ -56,17 +56,6 @@ std::optional<SuspicionKind> suspicionOf(AlertCondition condition)
     }
 }
 
-SteadyTime oldWithoutTtlFrom(const LockRecord& record)
-{
-    const LockDoubts* doubts = record.extras->doubts.get();
-    if (record.hasDeadline() || !isSuspectedOf(record, SuspicionKind::NoTtl)
-        || (doubts && doubts->holdLength() == HoldLength::LikePeers))
-        return SteadyTime::max();
-    // A holder that is known to be connected can still release the lock.
-    const bool isConnected = doubts && doubts->link == HolderLink::Connected;
-    return record.heldSince() + std::chrono::minutes(isConnected ? 60 : 1);
-}
-
 bool holdsFor(const AlertRule& rule, const LockRecord& record, SteadyTime now)
 {
     if (const std::optional<SuspicionKind> kind = suspicionOf(rule.condition); kind && !isSuspectedOf(record, *kind))

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "alerts/alertrules.h"
+#include "assessment/assessment.h"
 #include "locks/suspicion.h"
 
 namespace lockscope {
@@ -13,8 +14,6 @@ namespace lockscope {
 
 /// The suspicion that a condition builds on. A rule never fires for a lock that the table does not mark with it.
 [[nodiscard]] std::optional<SuspicionKind> suspicionOf(AlertCondition condition);
-/// When the condition NoTtl begins to hold for this record; SteadyTime::max() if it never does.
-[[nodiscard]] SteadyTime oldWithoutTtlFrom(const LockRecord& record);
 
 /// Whether filter and condition hold for this lock now. Only for what isToldByRecord().
 [[nodiscard]] bool holdsFor(const AlertRule& rule, const LockRecord& record, SteadyTime now);

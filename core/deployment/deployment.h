@@ -105,6 +105,8 @@ public:
     /// Suspended.
     virtual void stopTrace(TraceStop /*reason*/) { }
 
+    /// Names the clients in the evidence that traces have collected, and notes the holders whose pods are gone.
+    virtual void useHostNames(const HostNames& /*names*/) { }
     /// The names of the pods that may be clients, read now; empty without Kubernetes. trace() adds them to its request
     /// by itself. HostNames::isGone() also knows the pods that earlier calls saw. Errors: Kube, Connect.
     [[nodiscard]] virtual QFuture<Result<HostNames>> hostNames() { return readyFuture(Result<HostNames>()); }

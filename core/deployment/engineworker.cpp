@@ -6,6 +6,7 @@
 #include "base/logging.h"
 #include "base/platform/tuning.h"
 #include "demo/demoworkload.h"
+#include "deployment/evidencekeeper.h"
 #include "deployment/forcedendings.h"
 #include "deployment/markfile.h"
 #include "deployment/traceservice.h"
@@ -57,7 +58,8 @@ void EngineWorker::start()
     startOperations();
     if (m_options.watchLocks)
         startWatch();
-    m_traces = std::make_unique<TraceService>(*m_topology, m_watch.get(), m_gate, m_options);
+    startEvidence();
+    m_traces = std::make_unique<TraceService>(*m_topology, m_watch.get(), *m_evidence, m_gate, m_options);
     m_topology->start();
 }
 
@@ -187,6 +189,35 @@ void EngineWorker::startWatch()
         m_watch->start();
 }
 
+void EngineWorker::startEvidence()
+{
+    m_evidence = std::make_unique<EvidenceKeeper>(m_watch.get(), evidenceFileOf(m_options.specs));
+    m_evidence->setMaySave(!m_options.hasWindow || m_recorder);
+    connect(m_evidence.get(), &EvidenceKeeper::newsAvailable, this, &EngineWorker::scheduleDelta);
+    // A key that clients use as a lock is listed as one until the watch ends, unless the operator has marked it.
+    connect(m_evidence.get(), &EvidenceKeeper::lockDiscovered, this, [this](qint32 database, const QByteArray& key) {
+        if (!m_options.watch.marks.entryOf(database, key).mark)
+            say(database, key, KeyMark::Lock);
+    });
+    connect(m_operations.get(), &OperationService::lockReleased, this,
+        [this](const QByteArray& key, const LockLocation& place) {
+            m_evidence->forget({ place.database < 0 ? m_specs.first().database : place.database, key });
+        });
+    m_operations->setEvidenceSource([this](ReleaseImpact& impact) { m_evidence->apply(impact); });
+}
+
+bool EngineWorker::hasDelta() const
+{
+    return m_watch && (m_watch->hasDelta() || (m_evidence && m_evidence->hasNews()));
+}
+
+LockSnapshot EngineWorker::snapshot()
+{
+    LockSnapshot all = m_watch->snapshot();
+    m_evidence->apply(all);
+    return all;
+}
+
 void EngineWorker::scheduleTrim()
 {
     const WatchStatus& status = m_watch->status();
@@ -207,15 +238,16 @@ void EngineWorker::scheduleDelta()
 
 void EngineWorker::onDeltaTaken()
 {
-    if (m_watch && m_watch->hasDelta())
+    if (hasDelta())
         scheduleDelta();
 }
 
 void EngineWorker::publishDelta()
 {
-    if (!m_watch || !m_watch->hasDelta() || !m_mailbox.isEmpty() || m_taken)
+    if (!hasDelta() || !m_mailbox.isEmpty() || m_taken)
         return;
     m_taken = m_watch->takeDelta();
+    m_evidence->apply(*m_taken);
     if (m_forced->prepare(*m_taken))
         publishTaken();
 }
@@ -239,10 +271,11 @@ void EngineWorker::tellAll()
     publishTaken();
     LockDelta all = m_mailbox.take().value_or(LockDelta());
     if (m_watch) {
-        const LockDelta last = m_watch->takeDelta();
+        LockDelta last = m_watch->takeDelta();
+        m_evidence->apply(last);
         if (m_recorder)
             m_recorder->take(last);
-        all.changed = m_watch->snapshot().locks;
+        all.changed = snapshot().locks;
         all.events.insert(all.events.end(), last.events.begin(), last.events.end());
         all.eventsDropped += last.eventsDropped;
         all.status = last.status;
@@ -257,11 +290,13 @@ void EngineWorker::recordTo(std::shared_ptr<LockRecorder> recorder)
 {
     publishTaken();
     m_recorder = std::move(recorder);
+    if (m_evidence)
+        m_evidence->setMaySave(!m_options.hasWindow || m_recorder);
     if (!m_recorder || !m_watch)
         return;
     LockDelta all;
     all.reset = true;
-    all.changed = m_watch->snapshot().locks;
+    all.changed = snapshot().locks;
     all.status = m_watch->status();
     m_recorder->take(all);
 }
@@ -315,7 +350,7 @@ void EngineWorker::settleSnapshots()
     if (!m_watch || !m_watch->isSettled())
         return;
     for (Completion<LockSnapshot>& completion : std::exchange(m_snapshots, {}))
-        completion.finish(m_watch->snapshot());
+        completion.finish(snapshot());
 }
 
 void EngineWorker::failSnapshots(const Error& error)

@@ -21,6 +21,7 @@ class DiscoveryRound;
 class DoctorRound;
 class TraceService;
 class ForcedEndings;
+class EvidenceKeeper;
 
 /// Everything of one deployment that lives in the engine thread: the watch, the operations, the sandbox and its demo.
 /// Made and destroyed there; the facade reaches it by posted calls only.
@@ -46,6 +47,7 @@ public:
     /// From now on this one gets all that the consumer gets, and first what is there; null: nobody.
     void recordTo(std::shared_ptr<LockRecorder> recorder);
     [[nodiscard]] WatchEngine* watch() const { return m_watch.get(); } ///< null where nothing is watched
+    [[nodiscard]] EvidenceKeeper* evidence() const { return m_evidence.get(); } ///< null if the start failed
     void completeSnapshot(Completion<LockSnapshot> completion);
     void discover(const DiscoveryOptions& options, Completion<DiscoveryReport> completion);
     void cancelDiscovery();
@@ -72,6 +74,9 @@ private:
     void rememberTaken(const QByteArray& key, const QByteArray& token, const LockLocation& place);
     void onTopologyKnown();
     void startWatch();
+    void startEvidence();
+    [[nodiscard]] bool hasDelta() const;
+    [[nodiscard]] LockSnapshot snapshot();
     void scheduleTrim();
     void scheduleDelta();
     void publishDelta();
@@ -93,6 +98,7 @@ private:
     std::unique_ptr<DemoWorkload> m_demo;
     std::unique_ptr<ServerTopology> m_topology;
     std::unique_ptr<WatchEngine> m_watch;
+    std::unique_ptr<EvidenceKeeper> m_evidence;
     std::unique_ptr<OperationService> m_operations;
     std::unique_ptr<TraceService> m_traces;
     std::unique_ptr<CommandFlagsReader> m_flags; // while it asks

@@ -7,6 +7,7 @@
 #include "connections/kubeaccess.h"
 #include "connections/podnames.h"
 #include "deployment/enginethread.h"
+#include "deployment/evidencekeeper.h"
 #include "deployment/markfile.h"
 #include "deployment/traceservice.h"
 #include "families/familyregistry.h"
@@ -264,6 +265,14 @@ void LiveDeployment::stopTrace(TraceStop reason)
     d->thread.post([reason](EngineWorker& worker) {
         if (const Result<TraceService*> traces = worker.traces())
             (*traces)->stop(reason);
+    });
+}
+
+void LiveDeployment::useHostNames(const HostNames& names)
+{
+    d->thread.post([names](EngineWorker& worker) {
+        if (worker.evidence())
+            worker.evidence()->applyNames(names);
     });
 }
 

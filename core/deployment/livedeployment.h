@@ -55,6 +55,7 @@ public:
     [[nodiscard]] QFuture<Result<TracePreflight>> preflightTrace(const TraceRequest& request) override;
     [[nodiscard]] QFuture<Result<TraceReport>> trace(const TraceRequest& request) override;
     void stopTrace(TraceStop reason) override;
+    void useHostNames(const HostNames& names) override;
     [[nodiscard]] QFuture<Result<HostNames>> hostNames() override;
     [[nodiscard]] QFuture<Result<ValuePage>> readValue(const ValueRequest& request) override;
     [[nodiscard]] QFuture<Result<ServerFacts>> inspectServer() override;

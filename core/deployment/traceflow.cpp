@@ -83,6 +83,8 @@ void TraceFlow::setNames(const HostNames& names)
     if (m_report)
         applyHostNames(*m_report, names);
     m_locks.applyNames(names);
+    if (m_deployment)
+        m_deployment->useHostNames(names);
     Q_EMIT reportChanged();
     Q_EMIT locksChanged();
 }
@@ -138,6 +140,14 @@ void TraceFlow::showReport(TraceReport report)
 
 void TraceFlow::finish(const Result<TraceReport>& report)
 {
+    // A holder's pod may have been deleted during the trace.
+    if (report && m_deployment) {
+        onFinished(m_deployment->hostNames(), m_deployment,
+            [deployment = m_deployment.data(), given = m_request.scope.names](const Result<HostNames>& pods) mutable {
+                given.complete(pods.value_or(HostNames()));
+                deployment->useHostNames(given);
+            });
+    }
     if (report)
         showReport(*report);
     else if (report.error().kind != ErrorKind::Cancelled)

@@ -31,6 +31,12 @@ public:
     void start(bool force);
     /// Withdraws the question, or stops a running trace and keeps its results.
     void cancel();
+    /// Ends a running trace as if its duration were over.
+    void finishEarly()
+    {
+        if (m_deployment && m_step == Step::Running)
+            m_deployment->stopTrace(TraceStop::None);
+    }
     /// Stops a running trace. `next` runs once MONITOR is disconnected; immediately if no trace is running.
     void suspend(std::function<void()> next);
     /// Drops the results of the holds that the delta ends.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/traceservice.h"
 
+#include "deployment/evidencekeeper.h"
 #include "deployment/tracerun.h"
 #include "redis/topology/servertopology.h"
 
@@ -22,10 +23,11 @@ constexpr size_t mostTraceSeeds = 2000;
 
 } // namespace
 
-TraceService::TraceService(ServerTopology& topology, WatchEngine* watch, std::shared_ptr<const CommandGate> gate,
-    const DeploymentOptions& options)
+TraceService::TraceService(ServerTopology& topology, WatchEngine* watch, EvidenceKeeper& evidence,
+    std::shared_ptr<const CommandGate> gate, const DeploymentOptions& options)
     : m_topology(topology)
     , m_watch(watch)
+    , m_evidence(evidence)
     , m_gate(std::move(gate))
     , m_options(options)
 {
@@ -116,11 +118,16 @@ void TraceService::trace(
         collectSeeds();
         m_trace = std::make_unique<TraceRun>(request, setting());
         m_knownLocks = m_options.watch.follow ? std::nullopt : m_knownLocks;
-        m_trace->start(
-            std::move(progress), [this, completion = std::move(completion)](Result<TraceReport> result) mutable {
-                completion.finish(std::move(result));
-                m_trace.release()->deleteLater();
-            });
+        const auto onProgress = [this, progress](const TraceReport& report) {
+            m_evidence.add(report);
+            progress(report);
+        };
+        m_trace->start(onProgress, [this, completion = std::move(completion)](Result<TraceReport> result) mutable {
+            if (result)
+                m_evidence.add(*result);
+            completion.finish(std::move(result));
+            m_trace.release()->deleteLater();
+        });
     };
     startWaiting();
 }

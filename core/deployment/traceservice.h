@@ -6,6 +6,7 @@
 
 namespace lockscope {
 
+class EvidenceKeeper;
 class TraceRun;
 struct TraceSetting;
 
@@ -14,8 +15,8 @@ struct TraceSetting;
 class TraceService final : public QObject {
 public:
     /// All arguments outlive the service. `watch` may be null.
-    TraceService(ServerTopology& topology, WatchEngine* watch, std::shared_ptr<const CommandGate> gate,
-        const DeploymentOptions& options);
+    TraceService(ServerTopology& topology, WatchEngine* watch, EvidenceKeeper& evidence,
+        std::shared_ptr<const CommandGate> gate, const DeploymentOptions& options);
     ~TraceService() override;
 
     void preflight(const TraceRequest& request, Completion<TracePreflight> completion);
@@ -30,6 +31,7 @@ private:
 
     ServerTopology& m_topology;
     WatchEngine* const m_watch;
+    EvidenceKeeper& m_evidence;
     const std::shared_ptr<const CommandGate> m_gate;
     const DeploymentOptions& m_options;
     std::optional<LockSnapshot> m_knownLocks;

@@ -112,6 +112,8 @@ struct LockVotes {
     friend bool operator==(const LockVotes&, const LockVotes&) = default;
 };
 
+struct HoldEvidence;
+
 /// What only some locks have, so that the others need no room for it.
 struct LockExtras {
     QString owner; ///< what the token tells of its holder, for people; empty where it tells nothing
@@ -123,6 +125,7 @@ struct LockExtras {
     std::shared_ptr<const LockDoubts> doubts; ///< what is known or odd beside; null where that is nothing
     const char* doubt = nullptr; ///< what speaks against a lock; translatable, context lockscope::Doubts
     std::shared_ptr<const LockVotes> votes; ///< in a quorum group: who votes for whom; else null
+    std::shared_ptr<const HoldEvidence> evidence; ///< from traces and earlier watches; null if there is none
     qint32 waiters = -1; ///< -1: not known
 
     friend bool operator==(const LockExtras&, const LockExtras&) = default; ///< by address, but for the owner

@@ -80,13 +80,17 @@ QList<BlockingRow> blockingTree(const TraceReport& report) { return BlockingTree
 
 quint64 traceTokenId(QByteArrayView token)
 {
-    return quint64(std::hash<std::string_view>()(std::string_view(token.data(), size_t(token.size())))) | 1U;
+    // FNV-1a, because the value must not depend on the standard library or the process.
+    quint64 hash = 0xcbf29ce484222325U;
+    for (const char byte : token)
+        hash = (hash ^ quint8(byte)) * 0x100000001b3U;
+    return hash == 0 ? 1 : hash;
 }
 
 QLatin1StringView traceKindName(TraceFinding::Kind kind)
 {
     static constexpr std::array names { "deadlock", "foreign_release", "work_outlasts_ttl", "non_atomic_release",
-        "non_atomic_acquire", "busy_retry", "silent_holder", "contention" };
+        "non_atomic_acquire", "busy_retry", "silent_holder", "blocking", "abandoned", "contention" };
     return QLatin1StringView(names[size_t(kind)]);
 }
 
@@ -116,6 +120,7 @@ QString traceKindTitle(TraceFinding::Kind kind)
         QT_TRANSLATE_NOOP("lockscope::Trace", "Non-atomic release"),
         QT_TRANSLATE_NOOP("lockscope::Trace", "Non-atomic acquire"),
         QT_TRANSLATE_NOOP("lockscope::Trace", "Busy retry"), QT_TRANSLATE_NOOP("lockscope::Trace", "Silent holder"),
+        QT_TRANSLATE_NOOP("lockscope::Trace", "Blocking"), QT_TRANSLATE_NOOP("lockscope::Trace", "Abandoned"),
         QT_TRANSLATE_NOOP("lockscope::Trace", "Contention") };
     return QCoreApplication::translate("lockscope::Trace", titles[size_t(kind)]);
 }

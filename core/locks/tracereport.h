@@ -31,7 +31,7 @@ struct TracedClient {
 struct TracedHolder {
     TracedClient client;
     TraceCertainty certainty = TraceCertainty::Observed;
-    quint64 tokenId = 0; ///< traceTokenId() of the token; 0 if unknown. Valid within this process only.
+    quint64 tokenId = 0; ///< traceTokenId() of the token; 0 if unknown.
     /// The last command that proves that the holder runs: an acquisition, a renewal or a passed ownership check. 0 if
     /// none was observed, which includes every holder that was guessed from CLIENT LIST.
     qint64 lastActiveMs = 0;
@@ -102,7 +102,10 @@ struct TraceFinding {
         NonAtomicRelease,
         NonAtomicAcquire,
         BusyRetry,
+        // The remaining kinds describe the current hold; core/assessment decides about their severity.
         SilentHolder,
+        Blocking, ///< like SilentHolder, but the holder is alive
+        Abandoned, ///< nobody waits, and there is evidence that nobody will release the lock
         Contention,
     };
 
@@ -168,7 +171,7 @@ struct BlockingRow {
 /// Lists each lock with its waiters beneath it, and beneath each waiter the locks that the waiter holds.
 [[nodiscard]] QList<BlockingRow> blockingTree(const TraceReport& report);
 
-/// Identifies a token without retaining it. Never 0.
+/// Identifies a token without retaining it. Never 0. Stored evidence depends on this value.
 [[nodiscard]] quint64 traceTokenId(QByteArrayView token);
 
 // Stable names for JSON.

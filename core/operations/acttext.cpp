@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/acttext.h"
 
+#include "assessment/assessmenttext.h"
 #include "base/bytetext.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
 #include "base/plural.h"
 #include "families/familyregistry.h"
 #include "operations/actanswer.h"
+#include "operations/inspectionrecord.h"
 #include "operations/transactionrelease.h"
 
 #include <QCoreApplication>
@@ -109,6 +111,32 @@ ImpactLine waitersLine(const LockInspection& seen)
     return { subject, first.isEmpty() ? count : count + QStringLiteral(": ") + first.join(QStringLiteral(", ")) };
 }
 
+/// Replaces what one read could tell with the verdict, wherever the verdict knows more.
+void addVerdictLines(ImpactLines& lines, const LockRecord& record, const LockInspection& seen)
+{
+    const SteadyTime now = std::max(seen.at, record.extras->evidence ? record.extras->evidence->reviewedAt : seen.at);
+    const Assessment verdict = assess(record, now);
+    if (verdict.problem) {
+        lines.problem = { ImpactText::tr("Problem"),
+            ImpactText::tr("%1: %2").arg(problemKindTitle(*verdict.problem), problemPhrase(verdict)) };
+    }
+    if (verdict.isContended && (verdict.waiters > seen.waiters || seen.waiters <= 0))
+        lines.waiting.text = waitersText(record, verdict, now);
+    // A renewal of a shared lock does not show that each of its holders is alive.
+    if (record.extras->holders && record.extras->holders->size() > 1)
+        return;
+    if (record.extras->evidence && !record.extras->evidence->holders.isEmpty())
+        lines.client = { ImpactText::tr("Client"), tracedOwnerText(record.extras->evidence->holders.first(), {}) };
+    if (verdict.liveness != Liveness::Unknown || verdict.lastSign != unknownTime) {
+        const bool isConnected = std::exchange(lines.alive.worrying, verdict.liveness == Liveness::Alive);
+        const QString connections = std::exchange(lines.alive.text, livenessText(record, verdict, now));
+        if (isConnected) {
+            lines.alive.text += u' ' + connections;
+            lines.alive.worrying = true;
+        }
+    }
+}
+
 ImpactLine fencingLine(const LockInspection& seen)
 {
     const QString subject = ImpactText::tr("Fencing");
@@ -181,7 +209,8 @@ QString actCommands(const QList<ForceReleaseTarget>& targets)
 
 QList<ImpactLine> ImpactLines::all() const
 {
-    QList<ImpactLine> lines { together, alive, waiting, fencing, afterwards, sharedToken, danger, cluster };
+    QList<ImpactLine> lines { together, problem, client, alive, waiting, fencing, afterwards, sharedToken, danger,
+        cluster };
     lines.removeIf([](const ImpactLine& line) { return line.text.isEmpty(); });
     return lines;
 }
@@ -202,6 +231,8 @@ ImpactLines impactLines(const ReleaseImpact& impact)
     ImpactLines lines;
     lines.alive = evidenceLine(impact.evidence);
     lines.waiting = waitersLine(seen);
+    if (seen.held)
+        addVerdictLines(lines, assessedRecordOf(impact), seen);
     lines.fencing = fencingLine(seen);
     lines.afterwards = { ImpactText::tr("Afterwards"),
         QCoreApplication::translate("lockscope::Afterwards", familyOf(seen.family).facts().afterwards)

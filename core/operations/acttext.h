@@ -31,6 +31,8 @@ struct ImpactLine {
 /// The preview of a release. A line that does not apply has an empty text; what is unknown is stated as such.
 struct ImpactLines {
     ImpactLine together; ///< other keys with the same token
+    ImpactLine problem; ///< the verdict of core/assessment, like `client`, `alive` and `waiting`
+    ImpactLine client; ///< the holder, if a trace has identified it
     ImpactLine alive;
     ImpactLine waiting;
     ImpactLine fencing;

@@ -285,6 +285,8 @@ void ForceReleaseBatch::onOutcome(qsizetype index, ForceReleaseResult result)
     if (result.outcome == ReleaseOutcome::Released)
         result.noWayBack = restoreObstacle(target, m_intents.at(index).oldValueState);
     result.canRestore = result.outcome == ReleaseOutcome::Released && result.noWayBack.isEmpty();
+    if (result.outcome == ReleaseOutcome::Released)
+        Q_EMIT released(target.key, target.place);
     m_results[index] = std::move(result);
     Q_EMIT keyTouched(target.key, target.place);
     sendNext();

@@ -32,6 +32,7 @@ public:
     void refuse(const Error& error);
 
 Q_SIGNALS:
+    void released(const QByteArray& key, const lockscope::LockLocation& place);
     void keyTouched(const QByteArray& key, const lockscope::LockLocation& place); ///< an outcome is known for it
     void finished();
 

@@ -63,6 +63,11 @@ LockRecord recordOf(const LockInspection& seen)
     return record;
 }
 
+LockRecord assessedRecordOf(const ReleaseImpact& impact)
+{
+    return impact.known ? *impact.known : recordOf(impact.seen);
+}
+
 LockInspection inspectionOf(const LockRecord& lock, const WatchStatus& status, SteadyTime now)
 {
     LockInspection seen;

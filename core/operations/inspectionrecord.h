@@ -9,6 +9,8 @@ namespace lockscope {
 
 /// What a look found, as the row of a table would show it.
 [[nodiscard]] LockRecord recordOf(const LockInspection& seen);
+/// The record that the assessment of this lock rests on: ReleaseImpact::known, or else the inspection alone.
+[[nodiscard]] LockRecord assessedRecordOf(const ReleaseImpact& impact);
 /// What a table shows, as a look would have found it.
 [[nodiscard]] LockInspection inspectionOf(const LockRecord& lock, const WatchStatus& status, SteadyTime now);
 

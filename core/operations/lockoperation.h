@@ -302,6 +302,8 @@ struct ReleaseImpact {
     QByteArray clientList {}; ///< the reply to CLIENT LIST if the lock has several holders, for evidence about each
     bool scriptsDisabled = false; ///< EVAL is known to be renamed or denied
     bool transactionsDisabled = false; ///< WATCH, MULTI or EXEC is known to be renamed
+    /// The hold with all the evidence that a watch or a trace has collected; null if there is no more than `seen`.
+    SharedLock known {};
     bool isReadOnlyReplica = false; ///< a standalone server that rejects writes
 };
 

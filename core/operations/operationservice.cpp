@@ -144,8 +144,12 @@ void OperationService::assess(const InspectRequest& request, Completion<ReleaseI
     const Act<ReleaseImpact> weigh = [key = request.key](LockTarget& target, Handler<ReleaseImpact> answered) {
         target.assess(key, std::move(answered));
     };
-    m_router.perform<ReleaseImpact>(
-        m_router.routeTo(request.key, request.place), weigh, finishing(std::move(completion)));
+    m_router.perform<ReleaseImpact>(m_router.routeTo(request.key, request.place), weigh,
+        [this, completion = std::move(completion)](Result<ReleaseImpact> impact) mutable {
+            if (impact && m_addEvidence)
+                m_addEvidence(*impact);
+            completion.finish(std::move(impact));
+        });
 }
 
 void OperationService::follow(const FollowRequest& request, Completion<QList<NextHolder>> completion)
@@ -315,6 +319,7 @@ void OperationService::forceRelease(ForceReleaseRequest request, Completion<QLis
     const LockRoute route = m_router.routeTo(firstKey, request.targets.first().place);
     auto* batch = new ForceReleaseBatch(m_router, m_audit, std::move(request), std::move(completion), this);
     ++m_tasks;
+    connect(batch, &ForceReleaseBatch::released, this, &OperationService::lockReleased);
     connect(batch, &ForceReleaseBatch::keyTouched, this, &OperationService::keyTouched);
     connect(batch, &ForceReleaseBatch::finished, this, &OperationService::endTask);
     // Where the first target's server cannot be reached, nothing is written, not even to the audit log. Who it is, and

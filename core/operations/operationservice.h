@@ -45,6 +45,8 @@ public:
     void setDatabases(const QList<qint32>& databases) { m_databases = databases; }
     /// From now on a link to every master stands before an operation needs it, in these databases; -1: that of the URI.
     void keepReady(const QList<int>& databases) { m_router.keepReady(databases); }
+    /// `complete` is called with each impact before it is returned, to set ReleaseImpact::known.
+    void setEvidenceSource(std::function<void(ReleaseImpact&)> complete) { m_addEvidence = std::move(complete); }
     /// Other families from now on; they outlive this object.
     void useFamilies(const FamilyRegistry& registry) { m_router.useFamilies(registry); }
     /// Acquires that wait, and whatever waits for the link, end with Cancelled.
@@ -56,6 +58,8 @@ public:
 Q_SIGNALS:
     /// An operation of ours may have changed it.
     void keyTouched(const QByteArray& key, const lockscope::LockLocation& place);
+    /// A force-release has removed a hold. Emitted before keyTouched().
+    void lockReleased(const QByteArray& key, const lockscope::LockLocation& place);
     /// A restore has put the lock back. Emitted before keyTouched().
     void lockRestored(const QByteArray& key);
     /// Before its taker is told.
@@ -93,6 +97,7 @@ private:
     LockRouter m_router; // outlives the log, which answers to the last
     AuditWriter m_audit;
     std::optional<ConnectionSpec> m_sentinels;
+    std::function<void(ReleaseImpact&)> m_addEvidence;
     QList<qint32> m_databases;
     int m_tasks = 0; // under way, also between two trips to the masters
 };

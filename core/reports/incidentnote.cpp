@@ -38,16 +38,6 @@ QString instantText(qint64 ms)
         + u" UTC";
 }
 
-/// Sentences of ours that may quote others: as they are where nothing in them could be markup, a link or a mention.
-QString sentence(const QString& text)
-{
-    static const QRegularExpression harmless(QStringLiteral(R"(\A(?:[\p{L}\p{N} .,;'()%?…–“”‘’-]|:(?= |\z))*\z)"),
-        QRegularExpression::UseUnicodePropertiesOption);
-    if (harmless.match(text).hasMatch() && !text.contains(QLatin1StringView("www."), Qt::CaseInsensitive))
-        return text;
-    return markdownCode(text);
-}
-
 QString fingerprintText(const QString& fingerprint) { return markdownCode(QLatin1Char('#') + fingerprint); }
 
 /// What its token tells of a holder, and the token's fingerprint.
@@ -115,9 +105,10 @@ QString nextLine(const AuditAftermath& next)
 
 QString actLine(const AuditEntry& entry)
 {
-    QString line = NoteText::tr("%1, %2: %3 (%4).")
-                       .arg(instantText(entry.atMs), markdownCode(entry.osUser + QLatin1Char('@') + entry.host),
-                           sentence(auditActionTitle(entry.action)), sentence(auditOutcomeTitle(entry.outcome)));
+    QString line
+        = NoteText::tr("%1, %2: %3 (%4).")
+              .arg(instantText(entry.atMs), markdownCode(entry.osUser + QLatin1Char('@') + entry.host),
+                  markdownText(auditActionTitle(entry.action)), markdownText(auditOutcomeTitle(entry.outcome)));
     if (!entry.tokenFingerprint.isEmpty())
         line += QLatin1Char(' ')
             + NoteText::tr("Holder at the time: token %1.").arg(fingerprintText(entry.tokenFingerprint));
@@ -156,17 +147,14 @@ QString traceSection(const LockTrace& trace)
     if (!trace.seesWaiters)
         line(NoteText::tr("Limitation:"), NoteText::tr("MONITOR did not run, so waiters that poll are not visible."));
     for (const TraceFinding& problem : trace.problems) {
-        line(NoteText::tr("Finding:"), traceFindingHeading(problem) + u' ' + sentence(problem.evidence));
-        line(NoteText::tr("Fix:"), sentence(problem.fix));
+        line(NoteText::tr("Finding:"), traceFindingHeading(problem) + u' ' + markdownText(problem.evidence));
+        line(NoteText::tr("Fix:"), markdownText(problem.fix));
     }
     return section;
 }
 
-} // namespace
-
-QString markdownCode(const QString& text)
+QString codeSpan(const QString& shown)
 {
-    const QString shown = displayText(text.toUtf8(), longestNotedText);
     if (shown.trimmed().isEmpty())
         return QStringLiteral("–");
     qsizetype longest = 0;
@@ -181,6 +169,19 @@ QString markdownCode(const QString& text)
         || (shown.startsWith(QLatin1Char(' ')) && shown.endsWith(QLatin1Char(' ')));
     const QString pad = isPadded ? QStringLiteral(" ") : QString();
     return QString(fence + pad + shown + pad + fence);
+}
+
+} // namespace
+
+QString markdownCode(const QString& text) { return codeSpan(displayText(text.toUtf8(), longestNotedText)); }
+
+QString markdownText(const QString& text, bool isCode)
+{
+    static const QRegularExpression harmless(QStringLiteral(R"(\A(?:[\p{L}\p{N} .,;'()%?…–“”‘’-]|:(?= |\z))*\z)"),
+        QRegularExpression::UseUnicodePropertiesOption);
+    if (!isCode && harmless.match(text).hasMatch() && !text.contains(QLatin1StringView("www."), Qt::CaseInsensitive))
+        return text;
+    return codeSpan(displayText(text.toUtf8()));
 }
 
 AuditQuery incidentActs(const QByteArray& key)
@@ -235,7 +236,7 @@ QString incidentNote(const IncidentFacts& facts)
     }
     for (const ImpactLine& impact : impactLines(facts.impact).all())
         line(impact.subject.endsWith(QLatin1Char('?')) ? impact.subject : impact.subject + QLatin1Char(':'),
-            sentence(impact.text));
+            markdownText(impact.text));
     for (const NodeLook& node : seen.nodes)
         line(NoteText::tr("Master:"),
             markdownCode(node.node + QStringLiteral(": ")

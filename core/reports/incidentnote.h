@@ -39,6 +39,9 @@ struct IncidentFacts {
 /// Markdown, in the language of the program. What others wrote stays text in it: no markup, no link, no mention.
 [[nodiscard]] QString incidentNote(const IncidentFacts& facts);
 
+/// Text that may quote others, as Markdown that shows all of it. It becomes code if `isCode` is set, or if anything in
+/// it could be markup, a link or a mention.
+[[nodiscard]] QString markdownText(const QString& text, bool isCode = false);
 /// Text of others as Markdown that shows exactly this text.
 [[nodiscard]] QString markdownCode(const QString& text);
 

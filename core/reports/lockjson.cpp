@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/lockjson.h"
 
+#include "assessment/assessment.h"
 #include "base/bytetext.h"
 #include "base/workahead.h"
 #include "families/familyregistry.h"
@@ -9,6 +10,7 @@
 #include "locks/fencing.h"
 #include "locks/holdend.h"
 #include "locks/suspicion.h"
+#include "operations/inspectionrecord.h"
 #include "reports/recordingjson.h"
 #include "reports/serverjson.h"
 
@@ -21,28 +23,6 @@ namespace lockscope {
 namespace {
 
 constexpr size_t locksAtOnce = 250; // a hundred kilobytes, for which the heap need not ask the system
-
-bool isCount(const QByteArray& name, const QString& value)
-{
-    if (name != "pid" && name != "thread")
-        return false;
-    return !value.isEmpty() && value.size() <= 15
-        && std::all_of(value.begin(), value.end(), [](QChar c) { return c >= u'0' && c <= u'9'; });
-}
-
-void writeOwner(JsonWriter& json, const QList<OwnerHint>& hints)
-{
-    json.name("owner");
-    json.beginObject();
-    for (const OwnerHint& hint : hints) {
-        json.name(hint.name);
-        if (isCount(hint.name, hint.value))
-            json.integer(hint.value.toLongLong());
-        else
-            json.string(hint.value);
-    }
-    json.endObject();
-}
 
 /// Of a record of the past the token is only known by its fingerprint.
 void writeHolderToken(JsonWriter& json, bool isPast, bool hasToken, const QByteArray& token)
@@ -166,6 +146,18 @@ void writeSuspicions(JsonWriter& json, const LockRecord& record, const JsonInsta
     json.endArray();
 }
 
+void writeVerdict(JsonWriter& json, const LockRecord& record, SteadyTime now)
+{
+    const Assessment verdict = assess(record, now);
+    json.name("liveness");
+    json.string(livenessName(verdict.liveness));
+    json.name("problem");
+    if (verdict.problem)
+        json.string(problemKindName(*verdict.problem));
+    else
+        json.null();
+}
+
 void writeQueue(JsonWriter& json, std::optional<qint64> waiters, std::optional<qint64> fence)
 {
     json.name("waiters");
@@ -279,6 +271,7 @@ void writeLockFields(
     json.string(contractState(record));
     writeVotes(json, record.extras->votes.get(), common, isPast);
     writeSuspicions(json, record, now);
+    writeVerdict(json, record, now.steady);
     if (record.extras->doubt) {
         json.name("verdict");
         json.string(isPossible(record) ? QLatin1StringView("possible") : QLatin1StringView("lock"));
@@ -527,11 +520,17 @@ QByteArray leftOutToJson(quint64 events, quint64 sinceStart, const Clock& clock)
     return json.take();
 }
 
-QByteArray inspectionToJson(const LockInspection& inspection)
+QByteArray inspectionToJson(const LockInspection& inspection, const SharedLock& known)
 {
+    LockInspection seen = inspection;
+    LockRecord record = known ? *known : recordOf(seen);
+    if (!seen.held)
+        record.state = LockState::Minority; // nobody holds the lock, so it has no problem
+    seen.waiters = std::max<qint64>(seen.waiters, record.extras->waiters);
     JsonWriter json;
     json.beginObject();
-    writeInspectedFields(json, inspection);
+    writeInspectedFields(json, seen);
+    writeVerdict(json, record, seen.at);
     writeAuxiliaryFacts(json, inspection);
     json.endObject();
     return json.take();

@@ -35,8 +35,9 @@ void writePastJson(const PastLocks& past, const JsonWriter::Sink& sink);
 [[nodiscard]] QByteArray leftOutToJson(quint64 events, quint64 sinceStart, const Clock& clock);
 /// What a look found: the lock's fields as far as one read tells them, and on top `exists`, `held`, `value_bytes`,
 /// `idle_s`, `rule`, `free_permits`, `waiters_reason`, `first_waiters` (`[{token}]`, the head of an exact queue) and
+/// `liveness` and `problem`, which take ReleaseImpact::known into account if it is given, and
 /// `auxiliary`, the keys that the family keeps beside the lock: `[{key, role, type, ttl_ms}]`.
-[[nodiscard]] QByteArray inspectionToJson(const LockInspection& inspection);
+[[nodiscard]] QByteArray inspectionToJson(const LockInspection& inspection, const SharedLock& known = {});
 /// `{"proposals":[{match, family, confidence, count, no_ttl, purity, share, examples}…],"server":{…},"complete":…,
 /// "keys_scanned":…,"keys_expected":…,"keys_read":…,"taken_at":…}`; an example that is no UTF-8 is `{"key_base64":…}`.
 [[nodiscard]] QByteArray discoveryToJson(const DiscoveryReport& report);

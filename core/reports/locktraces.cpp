@@ -55,7 +55,7 @@ QString traceAgeText(qint64 thenMs, qint64 nowMs)
     return seconds == 0 ? LockTraceText::tr("less than 1 s") : LockTraceText::tr("%1 s").arg(seconds);
 }
 
-QString tracedOwnerText(const TracedHolder& holder, const QString& ownerByToken)
+QString earlierOwnerText(const TracedHolder& holder, const QString& ownerByToken)
 {
     QString text = tracedClientText(holder.client);
     if (holder.certainty == TraceCertainty::Probable)
@@ -185,11 +185,11 @@ std::optional<LockTrace> LockTraces::find(const LockInspection& inspection) cons
 std::optional<LockRecord> LockTraces::annotated(const LockRecord& record) const
 {
     const std::optional<LockTrace> trace = find(record);
-    if (!trace)
+    if (!trace || record.extras->evidence)
         return {};
     LockRecord shown = record;
     if (!trace->lock.holders.isEmpty())
-        shown.extras.set(&LockExtras::owner, tracedOwnerText(trace->lock.holders.first(), record.extras->owner));
+        shown.extras.set(&LockExtras::owner, earlierOwnerText(trace->lock.holders.first(), record.extras->owner));
     // The watch's own count is newer, but it misses clients that poll.
     if (const auto waiters = qint32(trace->lock.waiters.size()); waiters > std::max(record.extras->waiters, 0))
         shown.extras.set(&LockExtras::waiters, waiters);

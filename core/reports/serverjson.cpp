@@ -226,7 +226,29 @@ void writeTroubles(JsonWriter& json, const QList<Error>& troubles)
     json.endArray();
 }
 
+bool isCount(const QByteArray& name, const QString& value)
+{
+    if (name != "pid" && name != "thread")
+        return false;
+    return !value.isEmpty() && value.size() <= 15
+        && std::all_of(value.begin(), value.end(), [](QChar c) { return c >= u'0' && c <= u'9'; });
+}
+
 } // namespace
+
+void writeOwner(JsonWriter& json, const QList<OwnerHint>& hints)
+{
+    json.name("owner");
+    json.beginObject();
+    for (const OwnerHint& hint : hints) {
+        json.name(hint.name);
+        if (isCount(hint.name, hint.value))
+            json.integer(hint.value.toLongLong());
+        else
+            json.string(hint.value);
+    }
+    json.endObject();
+}
 
 void writeOmissions(JsonWriter& json, const WatchStatus& status)
 {

@@ -19,6 +19,10 @@ struct JsonInstant {
     }
 };
 
+struct OwnerHint;
+
+/// The field `owner`.
+void writeOwner(JsonWriter& json, const QList<OwnerHint>& hints);
 void writeFamily(JsonWriter& json, FamilyId family);
 /// Null where it is not known.
 void writeToken(JsonWriter& json, const char* name, bool known, const QByteArray& token);

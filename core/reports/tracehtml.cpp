@@ -15,19 +15,14 @@ body{font:14px/1.45 system-ui,sans-serif;max-width:900px;margin:24px auto;paddin
 h1{font-size:22px}h2{font-size:17px;margin-top:28px}h3{font-size:15px;margin:0}
 section{border-left:5px solid #8c959f;padding:4px 14px;margin:14px 0}section p{margin:6px 0}
 .warning{border-color:#d4a72c}.critical{border-color:#cf222e}
-.row{font:13px/1.5 ui-monospace,monospace}.lock{font-weight:600}.root{margin-top:12px})";
-
-QString traceElement(const char* tag, const QString& text, const QString& attributes = {})
-{
-    return QStringLiteral("<%1%2>%3</%1>\n").arg(QLatin1StringView(tag), attributes, text.toHtmlEscaped());
-}
+pre{white-space:pre-wrap}.row{font:13px/1.5 ui-monospace,monospace}.lock{font-weight:600}.root{margin-top:12px})";
 
 QString traceFindingHtml(const TraceFinding& finding)
 {
     QString html = QStringLiteral("<section class=\"%1\">\n").arg(traceSeverityName(finding.severity));
-    html += traceElement("h3", traceFindingHeading(finding));
+    html += htmlElement("h3", traceFindingHeading(finding));
     for (const auto& [label, value] : traceFindingFields(finding)) {
-        html += traceElement(
+        html += htmlElement(
             "p", label.isEmpty() ? value : QCoreApplication::translate("lockscope::Trace", "%1: %2").arg(label, value));
     }
     return html + u"</section>\n";
@@ -42,7 +37,7 @@ QString traceTreeHtml(const TraceReport& report)
         for (qsizetype i = 0; i < lines.size(); ++i) {
             const bool isLock = row.waiter < 0 && i == 0;
             const char* classes = !isLock ? "row" : (row.depth == 0 ? "row lock root" : "row lock");
-            html += traceElement("div", lines[i],
+            html += htmlElement("div", lines[i],
                 QStringLiteral(" class=\"%1\" style=\"margin-left:%2em\"")
                     .arg(QLatin1StringView(classes), QString::number(2 * (row.depth + (i > 0 ? 1 : 0)))));
         }
@@ -52,31 +47,39 @@ QString traceTreeHtml(const TraceReport& report)
 
 } // namespace
 
+QString htmlElement(const char* tag, const QString& text, const QString& attributes)
+{
+    return QStringLiteral("<%1%2>%3</%1>\n").arg(QLatin1StringView(tag), attributes, text.toHtmlEscaped());
+}
+
+QByteArray htmlReportPage(const QString& title, const QString& body)
+{
+    const QString page = u"<!DOCTYPE html>\n<html><head><meta charset=\"utf-8\">\n" + htmlElement("title", title)
+        + u"<style>" + QLatin1StringView(tracePageStyle) + u"</style></head><body>\n" + htmlElement("h1", title) + body
+        + u"</body></html>\n";
+    return page.toUtf8();
+}
+
 QByteArray traceToHtml(const TraceReport& report)
 {
-    const QString title = QCoreApplication::translate("lockscope::Trace", "Lockscope trace");
-    QString html = QStringLiteral("<!DOCTYPE html>\n<html><head><meta charset=\"utf-8\">\n");
-    html += traceElement("title", title) + u"<style>" + QLatin1StringView(tracePageStyle) + u"</style></head><body>\n";
-    html += traceElement("h1", title);
     const QStringList origin = QStringList(rfc3339(QDateTime::fromMSecsSinceEpoch(report.startedMs))) + report.nodes;
-    html += traceElement("p", origin.join(QStringLiteral(", "))) + traceElement("p", traceSummaryText(report));
+    QString html = htmlElement("p", origin.join(QStringLiteral(", "))) + htmlElement("p", traceSummaryText(report));
     if (report.stop != TraceStop::None) {
         html += u"<section class=\"warning\">"
-            + traceElement("p",
+            + htmlElement("p",
                 QCoreApplication::translate("lockscope::Trace", "The report is incomplete. %1").arg(report.stopDetail))
             + u"</section>\n";
     }
     if (!report.findings.isEmpty())
-        html += traceElement("h2", QCoreApplication::translate("lockscope::Trace", "Findings"));
+        html += htmlElement("h2", QCoreApplication::translate("lockscope::Trace", "Findings"));
     for (const TraceFinding& finding : report.findings)
         html += traceFindingHtml(finding);
     if (!report.locks.isEmpty())
-        html += traceElement("h2", QCoreApplication::translate("lockscope::Trace", "Blocking tree"))
+        html += htmlElement("h2", QCoreApplication::translate("lockscope::Trace", "Blocking tree"))
             + traceTreeHtml(report);
     for (const QString& note : report.notes)
-        html += traceElement("p", note);
-    html += u"</body></html>\n";
-    return html.toUtf8();
+        html += htmlElement("p", note);
+    return htmlReportPage(QCoreApplication::translate("lockscope::Trace", "Lockscope trace"), html);
 }
 
 } // namespace lockscope

@@ -8,4 +8,9 @@ namespace lockscope {
 /// A self-contained UTF-8 page without scripts or external resources.
 [[nodiscard]] QByteArray traceToHtml(const TraceReport& report);
 
+/// One element with escaped text. `attributes` is markup that begins with a space.
+[[nodiscard]] QString htmlElement(const char* tag, const QString& text, const QString& attributes = {});
+/// A page in the style of the trace report. `body` is markup.
+[[nodiscard]] QByteArray htmlReportPage(const QString& title, const QString& body);
+
 } // namespace lockscope

@@ -46,16 +46,7 @@ void writeTracedCount(JsonWriter& json, QByteArrayView name, qint64 count)
 void writeTracedHolder(JsonWriter& json, const TracedHolder& holder)
 {
     json.beginObject();
-    writeTracedClient(json, holder.client);
-    json.name("certainty");
-    json.string(traceCertaintyName(holder.certainty));
-    writeTracedTime(json, "last_active_at", holder.lastActiveMs);
-    writeTracedTime(json, "last_renewed_at", holder.lastRenewedMs);
-    json.name("connected");
-    if (holder.isConnected)
-        json.boolean(*holder.isConnected);
-    else
-        json.null();
+    writeTracedHolderFields(json, holder);
     json.endObject();
 }
 
@@ -166,6 +157,20 @@ void writeTracedTexts(JsonWriter& json, QByteArrayView name, const QStringList& 
 }
 
 } // namespace
+
+void writeTracedHolderFields(JsonWriter& json, const TracedHolder& holder)
+{
+    writeTracedClient(json, holder.client);
+    json.name("certainty");
+    json.string(traceCertaintyName(holder.certainty));
+    writeTracedTime(json, "last_active_at", holder.lastActiveMs);
+    writeTracedTime(json, "last_renewed_at", holder.lastRenewedMs);
+    json.name("connected");
+    if (holder.isConnected)
+        json.boolean(*holder.isConnected);
+    else
+        json.null();
+}
 
 QByteArray traceToJson(const TraceReport& report)
 {

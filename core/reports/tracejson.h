@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "base/jsonwriter.h"
 #include "locks/tracereport.h"
 
 namespace lockscope {
 
 /// One JSON document without a line end; docs/trace.md describes its fields.
 [[nodiscard]] QByteArray traceToJson(const TraceReport& report);
+/// The fields of a holder, inside an object that the caller has begun.
+void writeTracedHolderFields(JsonWriter& json, const TracedHolder& holder);
 
 } // namespace lockscope

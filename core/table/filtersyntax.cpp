@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "table/filtersyntax.h"
 
+#include "assessment/assessment.h"
 #include "base/bytetext.h"
 #include "families/familyregistry.h"
 #include "locks/lockrecord.h"
@@ -70,6 +71,7 @@ QStringList filterValueNames(FilterField field)
         addAll(int(KeyType::Other) + 1, &keyTypeName);
     } else if (field == FilterField::Stuck) {
         addAll(suspicionKindCount, &suspicionName);
+        addAll(problemKindCount, &problemKindName);
     } else {
         for (const QByteArray& name : FamilyRegistry::instance().names())
             names += QString::fromLatin1(name);

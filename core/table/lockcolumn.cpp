@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "table/lockcolumn.h"
 
+#include "assessment/assessment.h"
 #include "base/bytetext.h"
 #include "families/familyregistry.h"
 #include "families/lockholders.h"
@@ -130,7 +131,7 @@ QString lockCell(
     case LockColumn::Waiters:
         return lock.extras->waiters < 0 ? style.unknown : QString::number(lock.extras->waiters);
     case LockColumn::Suspicion:
-        return QString::number(suspicionScore(lock));
+        return QString::number(stuckScore(lock));
     case LockColumn::Node:
         break;
     }

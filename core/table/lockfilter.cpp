@@ -63,6 +63,9 @@ bool isSuspect(const LockRecord& record, const QByteArray& beginning)
 {
     if (!isProbablyStuck(record))
         return false;
+    const std::optional<ProblemKind> problem = assess(record).problem;
+    if (problem && problemKindName(*problem).startsWith(QLatin1StringView(beginning)))
+        return true;
     const std::vector<Suspicion> suspicions = suspicionsOf(record);
     return std::any_of(suspicions.begin(), suspicions.end(), [&](const Suspicion& suspicion) {
         return suspicionName(suspicion.kind).startsWith(QLatin1StringView(beginning));

@@ -32,14 +32,20 @@ quint64 rhythmRank(const LockRecord& record)
                                  : 0;
 }
 
-} // namespace
+/// Locks that block clients are ordered by their score, and the others by severity alone, so that age decides among
+/// them.
+int urgencyRank(const LockRecord& record)
+{
+    const int severity = lockSeverity(record);
+    return severity < 4 || !mayHaveProblem(record) ? severity : std::max(stuckScore(record), lowestBlockingScore - 1);
+}
 
-bool isProbablyStuck(const LockRecord& lock) { return suspicionScore(lock) > 0 && !isPossible(lock); }
+} // namespace
 
 int lockSeverity(const LockRecord& lock)
 {
     constexpr int noQuorum = 2;
-    const int stuck = isProbablyStuck(lock) ? (suspicionScore(lock) + 24) / 25 : 0;
+    const int stuck = isPossible(lock) ? 0 : (stuckScore(lock) + 24) / 25;
     return lock.state == LockState::Minority ? std::max(stuck, noQuorum) : stuck;
 }
 
@@ -59,7 +65,7 @@ quint64 LockOrder::rank(const LockRecord& record) const
 {
     switch (m_sort.column) {
     case LockColumn::State:
-        return (quint64(lockSeverity(record)) << 60) | (heldRank(record) >> 4);
+        return (quint64(urgencyRank(record)) << 56) | (heldRank(record) >> 8);
     case LockColumn::Key:
     case LockColumn::Token:
     case LockColumn::Owner:
@@ -79,7 +85,7 @@ quint64 LockOrder::rank(const LockRecord& record) const
     case LockColumn::Waiters:
         return ordered(record.extras->waiters);
     case LockColumn::Suspicion:
-        return quint64(suspicionScore(record));
+        return quint64(stuckScore(record));
     case LockColumn::Node:
         break;
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "assessment/assessment.h"
 #include "locks/lockrecord.h"
 #include "table/lockcolumn.h"
 
@@ -41,8 +42,6 @@ private:
     LockSort m_sort;
 };
 
-/// Whether something that was seen says that it may be stuck; never of what may be no lock at all.
-[[nodiscard]] bool isProbablyStuck(const LockRecord& lock);
 /// 0 where nothing is wrong, up to 4; by the record alone, and in steps so wide that it seldom changes.
 [[nodiscard]] int lockSeverity(const LockRecord& lock);
 /// The first eight bytes, big-endian, so that they compare like the text.

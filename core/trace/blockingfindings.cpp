@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/blockingfindings.h"
 
+#include "assessment/assessmenttext.h"
+#include "assessment/tracedevidence.h"
+#include "families/ownerhints.h"
 #include "trace/findingtext.h"
 
 #include <algorithm>
@@ -9,73 +12,104 @@ namespace lockscope {
 
 namespace {
 
+using namespace std::chrono_literals;
+
+/// A lock of the trace with its verdict, as of the end of the trace.
+struct JudgedTraceLock {
+    LockRecord record;
+    Assessment verdict;
+
+    [[nodiscard]] SteadyTime now() const { return record.verifiedAt; }
+};
+
 /// If the state is unknown, a polling client may have acquired the lock with its last attempt.
-qint64 lastKnownWaitUs(const TracedLockSummary& summary)
+qint64 provenWaitMs(const TracedLockSummary& summary)
 {
     const qint64 nowUs = summary.node->nowUs();
     qint64 lastUs = summary.lock.queued > 0 ? nowUs : 0;
     for (const TracedWait* wait : summary.waits)
         lastUs = std::max(lastUs, wait->parkedUntilUs > nowUs ? nowUs : wait->lastUs);
-    return lastUs;
+    const qint64 firstUs = summary.lock.waiters.isEmpty()
+        ? summary.node->firstUs()
+        : nowUs - summary.lock.waiters.first().waitingMs * traceMillisecond;
+    const qint64 sinceUs = std::max(firstUs, summary.key->trace.lastPossibleAcquisitionUs(summary.waits));
+    return std::max<qint64>(lastUs - sinceUs, 0) / traceMillisecond;
 }
 
-std::optional<TraceFinding> silentHolderFinding(const TracedLockSummary& summary)
+JudgedTraceLock judgeTraceLock(const TracedLockSummary& summary)
 {
-    const TracedLock& lock = summary.lock;
-    const std::vector<TracedHold>& holds = summary.key->trace.holds();
-    if (lock.state != TracedLock::State::Held || (lock.waiters.isEmpty() && lock.queued <= 0) || holds.size() > 1)
-        return {};
-    const TracedHold hold = holds.empty() ? TracedHold() : holds.front();
-    const qint64 nowUs = summary.node->nowUs();
-    const qint64 waitedUs
-        = lock.waiters.isEmpty() ? nowUs - summary.node->firstUs() : lock.waiters.first().waitingMs * traceMillisecond;
-    const qint64 sinceUs = holds.empty()
-        ? std::max(nowUs - waitedUs, summary.key->trace.lastPossibleAcquisitionUs(summary.waits))
-        : std::max(hold.sinceUs, summary.node->firstUs());
-    const qint64 silenceUs = (holds.empty() ? lastKnownWaitUs(summary) : nowUs) - std::max(sinceUs, hold.lastActiveUs);
-    // A holder that renews is only silent between renewals until it misses one.
-    const qint64 leastSilenceUs = hold.lastActiveUs == 0
-        ? traceSecond
-        : std::max(5 * traceSecond, hold.lastRenewedUs > 0 ? hold.leaseUs * 9 / 10 : 0);
-    if (silenceUs < leastSilenceUs || waitedUs < traceSecond
-        || silenceUs < 2 * summary.key->trace.longestReleasedHoldUs())
-        return {};
+    TracedLock lock = summary.lock;
+    if (summary.key->trace.holds().empty())
+        lock.observedMs = provenWaitMs(summary);
+    const qint64 serverMs = summary.node->nowUs() / traceMillisecond;
+    const EvidenceMoment end { SteadyTime() + 24h, serverMs + summary.clockOffsetMs };
+    JudgedTraceLock judged { tracedRecord(lock, tracedEvidence(lock, end)), {} };
+    const qint64 tokenMs = ageEvidenceOf(-1, ownerHintsByShape(summary.key->token), serverMs, -1).tokenMs;
+    if (summary.soleHold() && !lock.isHeldExact && tokenMs >= 0) {
+        judged.record.acquiredAt = end.steady - Milliseconds(tokenMs);
+        judged.record.isAcquiredAtEarliest = true;
+    }
+    judged.verdict = assess(judged.record, end.steady);
+    return judged;
+}
+
+bool hasTracedWaiters(const TracedLock& lock)
+{
+    return lock.state == TracedLock::State::Held && (!lock.waiters.isEmpty() || lock.queued > 0);
+}
+
+/// Clients wait and the holder shows no activity. That is a problem only if the assessment says so.
+bool hasSilentHolder(const TracedLockSummary& summary, const JudgedTraceLock& judged)
+{
+    const HoldEvidence& evidence = *judged.record.extras->evidence;
+    if (!hasTracedWaiters(summary.lock) || judged.verdict.liveness == Liveness::Alive)
+        return false;
+    const Milliseconds observed = std::chrono::duration_cast<Milliseconds>(judged.now() - evidence.quietSince);
+    const Milliseconds shortest = evidence.isStartKnown ? 5s : 1s;
+    return judged.verdict.problem
+        || (summary.lock.tokenIds.size() <= 1 && observed >= std::max(shortest, 2 * evidence.longestHold)
+            && judged.now() - evidence.waitingSince >= 1s);
+}
+
+TraceFinding holderFinding(TraceFinding::Kind kind, const TracedLock& lock, const Assessment& verdict)
+{
     TraceFinding finding;
-    finding.kind = TraceFinding::Kind::SilentHolder;
-    const qint64 alarmingUs = (hold.lastActiveUs == 0 ? 5 : 15) * traceSecond;
-    // Redisson's watchdog renews every 10 s, so a trace of the default length can just miss it.
-    const bool mayRenewRarely = hold.token.owner != 0 && silenceUs < 11 * traceSecond
-        && hold.expiresUs - nowUs > 18 * traceSecond && hold.expiresUs - nowUs < 30 * traceSecond;
-    if (std::min(silenceUs, waitedUs) >= alarmingUs && !mayRenewRarely)
-        finding.severity = TraceSeverity::Warning;
-    if (!lock.holders.isEmpty())
-        finding.clients = { lock.holders.first().client };
-    if (!lock.holders.isEmpty())
-        finding.certainty = lock.holders.first().certainty;
-    if (holds.empty() || !hold.isCertain)
-        finding.certainty = TraceCertainty::Probable;
-    finding.evidence = TraceFindingText::tr(
-        "Clients are waiting for %1, but its holder has not accessed the lock for at least %2. The holder may have "
-        "crashed, may be suspended, or may be working without renewing the lock.")
-                           .arg(tracedKeyText(lock.key), tracedSpanText(silenceUs));
-    if (summary.presumedWriteUs != 0) {
-        finding.evidence += u' '
-            + TraceFindingText::tr("Assuming that the holder uses the same TTL as the waiters, the lock was last "
-                                   "acquired or renewed %1 ago.")
-                  .arg(tracedSpanText(nowUs - summary.presumedWriteUs));
+    finding.kind = kind;
+    finding.severity = verdict.problem ? verdict.severity : TraceSeverity::Info;
+    finding.certainty = verdict.certainty;
+    for (const TracedHolder& holder : lock.holders) {
+        addFindingName(finding.clients, holder.client);
+        finding.certainty = std::max(finding.certainty, holder.certainty);
     }
     return finding;
 }
 
-/// Contended locks whose holder is silent and unidentified, up to the number that a report can show.
-std::vector<const TracedLockSummary*> unexplainedSilentLocks(const std::vector<TracedLockSummary>& locks)
+TraceFinding silentHolderFinding(const TracedLockSummary& summary, const JudgedTraceLock& judged)
 {
-    std::vector<const TracedLockSummary*> silent;
-    for (const TracedLockSummary& summary : locks) {
-        if (std::ssize(silent) < mostFindingsOfKind && summary.lock.holders.isEmpty() && silentHolderFinding(summary))
-            silent.push_back(&summary);
+    TraceFinding finding = holderFinding(TraceFinding::Kind::SilentHolder, summary.lock, judged.verdict);
+    const HoldEvidence& evidence = *judged.record.extras->evidence;
+    const auto silence = std::chrono::duration_cast<std::chrono::microseconds>(
+        judged.now() - std::max(evidence.quietSince, evidence.lastSign));
+    finding.evidence = TraceFindingText::tr(
+        "Clients are waiting for %1, but its holder has not accessed the lock for at least %2. The holder may have "
+        "crashed, may be suspended, or may be working without renewing the lock.")
+                           .arg(tracedKeyText(summary.lock.key), tracedSpanText(silence.count()));
+    if (summary.presumedWriteUs != 0) {
+        finding.evidence += u' '
+            + TraceFindingText::tr("Assuming that the holder uses the same TTL as the waiters, the lock was last "
+                                   "acquired or renewed %1 ago.")
+                  .arg(tracedSpanText(summary.node->nowUs() - summary.presumedWriteUs));
     }
-    return silent;
+    return finding;
+}
+
+TraceFinding problemFinding(TraceFinding::Kind kind, const TracedLock& lock, const JudgedTraceLock& judged)
+{
+    TraceFinding finding = holderFinding(kind, lock, judged.verdict);
+    finding.evidence = TraceFindingText::tr("%1: %2. %3")
+                           .arg(tracedKeyText(lock.key), problemPhrase(judged.verdict),
+                               livenessText(judged.record, judged.verdict, judged.now()));
+    return finding;
 }
 
 /// Without renewals, a deadlock that began before the trace looks like several silent holders.
@@ -110,27 +144,58 @@ std::optional<TraceFinding> contentionFinding(const TracedLock& lock)
     return finding;
 }
 
+std::optional<TraceFinding> findingOfHold(
+    const TracedLockSummary& summary, const std::vector<const TracedLockSummary*>& silent)
+{
+    // A saved capture does not tell a lock without a TTL from one whose TTL is unknown.
+    const bool wasRead = summary.soleHold() && summary.key->readUs != 0 && summary.lock.isRecognised;
+    if (!hasTracedWaiters(summary.lock) && !wasRead)
+        return contentionFinding(summary.lock);
+    const JudgedTraceLock judged = judgeTraceLock(summary);
+    if (hasSilentHolder(summary, judged)) {
+        TraceFinding finding = silentHolderFinding(summary, judged);
+        addDeadlockHint(finding, summary, silent);
+        return finding;
+    }
+    if (judged.verdict.problem == ProblemKind::Blocking)
+        return problemFinding(TraceFinding::Kind::Blocking, summary.lock, judged);
+    if (judged.verdict.problem == ProblemKind::Abandoned)
+        return problemFinding(TraceFinding::Kind::Abandoned, summary.lock, judged);
+    return contentionFinding(summary.lock);
+}
+
 } // namespace
 
 QList<TraceFinding> blockingFindings(const std::vector<TracedLockSummary>& locks, const std::vector<bool>& isExplained)
 {
+    // Contended locks whose holder is silent and unidentified, up to the number that a report can show.
+    std::vector<const TracedLockSummary*> silent;
+    for (const TracedLockSummary& summary : locks) {
+        if (std::ssize(silent) < mostFindingsOfKind && summary.lock.holders.isEmpty() && hasTracedWaiters(summary.lock)
+            && hasSilentHolder(summary, judgeTraceLock(summary)))
+            silent.push_back(&summary);
+    }
     QList<TraceFinding> findings;
-    const std::vector<const TracedLockSummary*> silent = unexplainedSilentLocks(locks);
+    std::optional<TraceFinding> abandoned; // one finding, because a crashed process can leave many locks
     for (size_t i = 0; i < locks.size(); ++i) {
-        if (!locks[i].isSelected || isExplained[i])
-            continue;
-        std::optional<TraceFinding> finding = silentHolderFinding(locks[i]);
-        if (finding)
-            addDeadlockHint(*finding, locks[i], silent);
-        else
-            finding = contentionFinding(locks[i].lock);
+        std::optional<TraceFinding> finding
+            = locks[i].isSelected && !isExplained[i] ? findingOfHold(locks[i], silent) : std::nullopt;
         if (!finding)
             continue;
         finding->keys = { locks[i].lock.key };
         for (const TracedWaiter& waiter : locks[i].lock.waiters)
             addFindingName(finding->victims, waiter.client);
-        findings.append(*finding);
+        if (finding->kind != TraceFinding::Kind::Abandoned) {
+            findings.append(*finding);
+        } else if (!abandoned) {
+            abandoned = finding;
+        } else {
+            ++abandoned->count;
+            addFindingName(abandoned->keys, locks[i].lock.key);
+        }
     }
+    if (abandoned)
+        findings.append(*abandoned);
     return findings;
 }
 

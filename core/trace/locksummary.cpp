@@ -146,6 +146,7 @@ TracedLockSummary NodeSummarizer::summarize(quint64 id, const TracedKey& key) co
     TracedLockSummary summary;
     summary.node = &m_node;
     summary.key = &key;
+    summary.clockOffsetMs = m_clockOffsetMs;
     TracedLock& lock = summary.lock;
     lock.id = id;
     lock.key = key.key;

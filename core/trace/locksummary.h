@@ -14,6 +14,7 @@ struct TracedLockSummary {
     std::vector<const TracedWait*> waits; ///< parallel to `lock.waiters`
     /// When the holder last set the TTL, if it uses the same TTL as the waiters; 0 if unknown.
     qint64 presumedWriteUs = 0;
+    qint64 clockOffsetMs = 0; ///< added to server times in `lock`
     bool isSelected = true; ///< within the scope of the report
 
     /// The hold of an exclusive lock; null if the lock is free, shared, or its state is unknown.

@@ -37,6 +37,10 @@ QString traceFixOf(FindingKind kind)
     case FindingKind::SilentHolder:
         return TraceFindingText::tr("Check whether the holder is still running before you force-release the lock. A "
                                     "longer trace can detect a holder that renews the lock infrequently.");
+    case FindingKind::Blocking:
+        return TraceFindingText::tr("Inspect or restart the holder's process. A release would let a second worker in.");
+    case FindingKind::Abandoned:
+        return TraceFindingText::tr("Confirm that the holder's work has stopped, and then release the lock.");
     case FindingKind::Contention:
         break;
     }

@@ -356,6 +356,16 @@ LockSnapshot WatchEngine::snapshot()
     return result;
 }
 
+SharedLock WatchEngine::find(qint32 database, const QByteArray& key)
+{
+    const LockStore::Slot* slot = d->books().store->find(database, key);
+    if (!slot)
+        return {};
+    LockRecord record = slot->record();
+    record.verifiedAt = slot->verifiedAt;
+    return record;
+}
+
 bool WatchEngine::isSettled() const { return d->places.isSettled(); }
 
 const WatchStatus& WatchEngine::status()

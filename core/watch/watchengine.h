@@ -34,6 +34,8 @@ public:
     /// Everything since the last call; the engine goes on marking changes per lock until the next one.
     [[nodiscard]] LockDelta takeDelta();
     [[nodiscard]] LockSnapshot snapshot();
+    /// The current record of one key, or null.
+    [[nodiscard]] SharedLock find(qint32 database, const QByteArray& key);
     /// Whether a snapshot is as whole as it can be: every node that can be reached is complete. Which are missing, the
     /// status tells.
     [[nodiscard]] bool isSettled() const;

@@ -23,19 +23,20 @@ const QHash<QString, int>& floors()
         { QStringLiteral("families"), 3 },
         { QStringLiteral("audit"), 3 },
         { QStringLiteral("connections"), 3 },
-        { QStringLiteral("watch"), 4 },
-        { QStringLiteral("trace"), 4 },
-        { QStringLiteral("operations"), 4 },
-        { QStringLiteral("table"), 4 },
-        { QStringLiteral("demo"), 5 },
-        { QStringLiteral("recording"), 5 },
-        { QStringLiteral("lab"), 6 },
-        { QStringLiteral("alerts"), 6 },
-        { QStringLiteral("doctor"), 6 },
-        { QStringLiteral("reports"), 7 },
-        { QStringLiteral("deployment"), 8 },
-        { QStringLiteral("ui"), 9 },
-        { QStringLiteral("app"), 10 },
+        { QStringLiteral("assessment"), 4 },
+        { QStringLiteral("watch"), 5 },
+        { QStringLiteral("trace"), 5 },
+        { QStringLiteral("operations"), 5 },
+        { QStringLiteral("table"), 5 },
+        { QStringLiteral("demo"), 6 },
+        { QStringLiteral("recording"), 6 },
+        { QStringLiteral("lab"), 7 },
+        { QStringLiteral("alerts"), 7 },
+        { QStringLiteral("doctor"), 7 },
+        { QStringLiteral("reports"), 8 },
+        { QStringLiteral("deployment"), 9 },
+        { QStringLiteral("ui"), 10 },
+        { QStringLiteral("app"), 11 },
     };
     return floors;
 }
@@ -44,8 +45,9 @@ const QHash<QString, int>& floors()
 bool isOpenTo(const QString& include, const QString& target)
 {
     static const QStringList openRooms { QStringLiteral("base"), QStringLiteral("locks"), QStringLiteral("families"),
-        QStringLiteral("connections"), QStringLiteral("table"), QStringLiteral("recording"), QStringLiteral("alerts"),
-        QStringLiteral("reports"), QStringLiteral("deployment"), QStringLiteral("ui"), QStringLiteral("app") };
+        QStringLiteral("connections"), QStringLiteral("assessment"), QStringLiteral("table"),
+        QStringLiteral("recording"), QStringLiteral("alerts"), QStringLiteral("reports"), QStringLiteral("deployment"),
+        QStringLiteral("ui"), QStringLiteral("app") };
     static const QStringList openHeaders { QStringLiteral("redis/connectionuri.h"),
         QStringLiteral("redis/addressparts.h"), QStringLiteral("redis/urioption.h"),
         QStringLiteral("redis/environment.h"), QStringLiteral("redis/serverfacts.h"),

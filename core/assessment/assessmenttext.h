@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "assessment/assessment.h"
+
+// Translated plain text for a verdict. Keys and client names have their control characters escaped. `verdict` is the
+// result of assess(record, now).
+
+namespace lockscope {
+
+/// `Deadlock`, `Blocking`, `Lease too short`, `Abandoned`, `Misuse`
+[[nodiscard]] QString problemKindTitle(ProblemKind kind);
+/// `4 s`, `14 m 05 s`. Whole seconds, so that a line that is refreshed often stays readable.
+[[nodiscard]] QString evidenceAgeText(Milliseconds age);
+
+/// `billing-worker-1 (10.0.3.7:51234)`: the name first, or only the address.
+[[nodiscard]] QString clientNameText(const TracedClient& client);
+/// A traced holder together with what its token says, which may be empty.
+[[nodiscard]] QString tracedOwnerText(const TracedHolder& holder, const QString& ownerByToken);
+/// The best name of the holder: from a trace, else from the client list or the token. Empty if there is none.
+[[nodiscard]] QString holderName(const LockRecord& record);
+
+/// Answers "Alive?": the liveness and its evidence, as one or two sentences.
+[[nodiscard]] QString livenessText(const LockRecord& record, const Assessment& verdict, SteadyTime now);
+/// Answers "Waiting": the number and the first names. Empty if the number is unknown and nothing suggests waiters.
+[[nodiscard]] QString waitersText(const LockRecord& record, const Assessment& verdict, SteadyTime now);
+/// A phrase for one line, such as `5 clients waiting, no handover for at least 14 m 05 s`. Empty without a problem.
+[[nodiscard]] QString problemPhrase(const Assessment& verdict);
+/// The evidence about the lock other than its liveness and waiters, each item as complete sentences: findings,
+/// suspicions, assumptions, and the age of the trace.
+[[nodiscard]] QStringList evidenceTexts(const LockRecord& record, const Assessment& verdict, SteadyTime now);
+
+} // namespace lockscope

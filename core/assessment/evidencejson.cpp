@@ -1,0 +1,248 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/evidencejson.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+constexpr Milliseconds storedEvidenceLifetime = std::chrono::hours(7 * 24);
+
+// Each type lists its stored fields once. The list serves both EvidenceWriter and EvidenceReader.
+
+template <typename Archive> void storedFields(Archive& field, TracedClient& client)
+{
+    field("addr", client.address);
+    field("name", client.name);
+    field("library", client.library);
+    field("host", client.host);
+    field("thread", client.thread);
+}
+
+template <typename Archive> void storedFields(Archive& field, TracedHolder& holder)
+{
+    storedFields(field, holder.client);
+    field("certainty", holder.certainty);
+    field("token_id", holder.tokenId);
+    field("last_active_ms", holder.lastActiveMs);
+    field("last_renewed_ms", holder.lastRenewedMs);
+    field("connected", holder.isConnected);
+}
+
+template <typename Archive> void storedFields(Archive& field, DeadlockStep& step)
+{
+    storedFields(field, step.client);
+    field("holds", step.holds);
+    field("waits_for", step.waitsFor);
+}
+
+template <typename Archive> void storedFields(Archive& field, TraceFinding& finding)
+{
+    field("kind", finding.kind);
+    field("severity", finding.severity);
+    field("certainty", finding.certainty);
+    field("keys", finding.keys);
+    field("clients", finding.clients);
+    field("victims", finding.victims);
+    field("count", finding.count);
+    field("evidence", finding.evidence);
+    field("fix", finding.fix);
+    field("cycle", finding.cycle);
+}
+
+using PlacedEntry = std::pair<LockPlace, LedgerEntry>;
+
+template <typename Archive> void storedFields(Archive& field, PlacedEntry& placed)
+{
+    LedgerEntry& entry = placed.second;
+    HoldEvidence& hold = entry.hold;
+    field("db", placed.first.first);
+    field("key", placed.first.second);
+    field("changed_at", entry.changedAt);
+    field("token_ids", entry.tokenIds);
+    field("mistakes", entry.mistakes);
+    field("mistakes_seen_at", entry.mistakesSeenAt);
+    field("holders", hold.holders);
+    field("holder_gone", hold.isHolderGone);
+    field("waiters", hold.waiters);
+    field("waiter_count", hold.waiterCount);
+    field("waiters_only_read", hold.doWaitersOnlyRead);
+    field("waiters_poll", hold.doWaitersPoll);
+    field("polled", hold.wasPolled);
+    field("waiting_since", hold.waitingSince);
+    field("waiters_seen_at", hold.waitersSeenAt);
+    field("held_since", hold.heldSince);
+    field("start_known", hold.isStartKnown);
+    field("quiet_since", hold.quietSince);
+    field("last_sign", hold.lastSign);
+    field("renewed", hold.wasRenewed);
+    field("renewal_interval_ms", hold.renewalInterval);
+    field("lease_ms", hold.lease);
+    field("longest_hold_ms", hold.longestHold);
+    field("observed_until", hold.observedUntil);
+    field("deadline", hold.deadline);
+    field("traced_until", hold.tracedUntil);
+    field("findings", hold.findings);
+}
+
+class EvidenceWriter {
+public:
+    explicit EvidenceWriter(const EvidenceMoment& now)
+        : m_now(now)
+    {
+    }
+    template <typename T> void operator()(const char* name, T& value)
+    {
+        if (const QJsonValue json = valueOf(value); !json.isNull())
+            m_object.insert(QLatin1StringView(name), json);
+    }
+    template <typename T> [[nodiscard]] QJsonValue valueOf(QList<T>& list) const
+    {
+        QJsonArray array;
+        for (T& element : list)
+            array.append(valueOf(element));
+        return array;
+    }
+    template <typename T> [[nodiscard]] QJsonValue valueOf(T& value) const
+    {
+        if constexpr (std::is_same_v<T, QByteArray>) {
+            return QString::fromLatin1(value.toPercentEncoding(" :/@{}[]|"));
+        } else if constexpr (std::is_same_v<T, quint64>) {
+            return QString::number(value, 16);
+        } else if constexpr (std::is_same_v<T, SteadyTime>) {
+            return value == unknownTime || value == noDeadline ? QJsonValue() : QJsonValue(m_now.wallOf(value));
+        } else if constexpr (std::is_same_v<T, Milliseconds>) {
+            return qint64(value.count());
+        } else if constexpr (std::is_same_v<T, std::optional<bool>>) {
+            return value ? QJsonValue(*value) : QJsonValue();
+        } else if constexpr (std::is_same_v<T, TraceFinding::Kind>) {
+            return traceKindName(value);
+        } else if constexpr (std::is_same_v<T, TraceSeverity>) {
+            return traceSeverityName(value);
+        } else if constexpr (std::is_same_v<T, TraceCertainty>) {
+            return traceCertaintyName(value);
+        } else if constexpr (std::is_arithmetic_v<T> || std::is_same_v<T, QString>) {
+            return value;
+        } else {
+            EvidenceWriter nested(m_now);
+            storedFields(nested, value);
+            return nested.m_object;
+        }
+    }
+
+private:
+    const EvidenceMoment m_now;
+    QJsonObject m_object;
+};
+
+/// A missing field keeps its default, and numbers are limited so that no arithmetic on them can overflow.
+class EvidenceReader {
+public:
+    EvidenceReader(const QJsonObject& object, const EvidenceMoment& now)
+        : m_now(now)
+        , m_object(object)
+    {
+    }
+    template <typename T> void operator()(const char* name, T& value) const
+    {
+        if (const QJsonValue json = m_object.value(QLatin1StringView(name)); !json.isUndefined() && !json.isNull())
+            read(json, value);
+    }
+
+private:
+    template <typename Enum>
+    static void readName(const QJsonValue& json, Enum& value, Enum last, QLatin1StringView (*nameOf)(Enum))
+    {
+        for (int i = 0; i <= int(last); ++i) {
+            if (json.toString() == nameOf(Enum(i)))
+                value = Enum(i);
+        }
+    }
+    template <typename T> void read(const QJsonValue& json, QList<T>& list) const
+    {
+        const QJsonArray array = json.toArray();
+        for (qsizetype i = 0; i < std::min(array.size(), EvidenceLedger::mostEntries); ++i)
+            read(array.at(i), list.emplace_back());
+    }
+    template <typename T> void read(const QJsonValue& json, T& value) const
+    {
+        if constexpr (std::is_same_v<T, QByteArray>) {
+            value = QByteArray::fromPercentEncoding(json.toString().toUtf8());
+        } else if constexpr (std::is_same_v<T, QString>) {
+            value = json.toString();
+        } else if constexpr (std::is_same_v<T, quint64>) {
+            value = json.toString().toULongLong(nullptr, 16);
+        } else if constexpr (std::is_same_v<T, SteadyTime>) {
+            value = m_now.steadyOf(std::clamp<qint64>(json.toInteger(), 1, m_now.wallMs + maximumTtlMs));
+        } else if constexpr (std::is_same_v<T, Milliseconds>) {
+            value = Milliseconds(std::clamp<qint64>(json.toInteger(), 0, maximumTtlMs));
+        } else if constexpr (std::is_same_v<T, bool> || std::is_same_v<T, std::optional<bool>>) {
+            value = json.toBool();
+        } else if constexpr (std::is_same_v<T, TraceFinding::Kind>) {
+            readName(json, value, TraceFinding::Kind::Contention, traceKindName);
+        } else if constexpr (std::is_same_v<T, TraceSeverity>) {
+            readName(json, value, TraceSeverity::Critical, traceSeverityName);
+        } else if constexpr (std::is_same_v<T, TraceCertainty>) {
+            readName(json, value, TraceCertainty::Probable, traceCertaintyName);
+        } else if constexpr (std::is_same_v<T, qint32>) {
+            value = json.toInt();
+        } else if constexpr (std::is_same_v<T, qint64>) {
+            value = std::clamp<qint64>(json.toInteger(), 0, m_now.wallMs + maximumTtlMs);
+        } else {
+            const EvidenceReader nested(json.toObject(), m_now);
+            storedFields(nested, value);
+        }
+    }
+
+    const EvidenceMoment m_now;
+    const QJsonObject m_object;
+};
+
+} // namespace
+
+QByteArray evidenceToJson(const LedgerEntries& entries, const EvidenceMoment& now)
+{
+    QList<PlacedEntry> recent;
+    for (auto it = entries.begin(); it != entries.end(); ++it) {
+        if (it->changedAt > now.steady - storedEvidenceLifetime)
+            recent.append({ it.key(), *it });
+    }
+    std::ranges::sort(recent, std::greater(), [](const PlacedEntry& placed) { return placed.second.changedAt; });
+    recent.resize(std::min(recent.size(), EvidenceLedger::mostEntries));
+    const QJsonObject document { { QStringLiteral("version"), evidenceFileVersion },
+        { QStringLiteral("locks"), EvidenceWriter(now).valueOf(recent) } };
+    return QJsonDocument(document).toJson(QJsonDocument::Compact) + '\n';
+}
+
+Result<LedgerEntries> evidenceFromJson(const QByteArray& text, const EvidenceMoment& now)
+{
+    const QJsonObject document = QJsonDocument::fromJson(text).object();
+    const int version = document.value(u"version").toInt();
+    if (version != evidenceFileVersion)
+        return fail(version > evidenceFileVersion ? ErrorKind::NotSupported : ErrorKind::Unreadable);
+    QList<PlacedEntry> stored;
+    EvidenceReader(document, now)("locks", stored);
+    LedgerEntries entries;
+    for (auto& [place, entry] : stored) {
+        // An entry from the future was written under another clock setting, so its ages would be wrong.
+        if (entry.changedAt == unknownTime || entry.changedAt > now.steady + std::chrono::seconds(5))
+            continue;
+        if (entry.mistakesSeenAt == unknownTime)
+            entry.mistakes.clear();
+        if (entry.hold.observedUntil == unknownTime || entry.hold.heldSince == unknownTime)
+            entry.tokenIds.clear();
+        if (entry.hold.quietSince == unknownTime)
+            entry.hold.tracedUntil = unknownTime;
+        if (entry.hold.waitersSeenAt == unknownTime)
+            entry.hold.waiters.clear();
+        entries.insert(place, entry);
+    }
+    return entries;
+}
+
+} // namespace lockscope

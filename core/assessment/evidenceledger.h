@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "assessment/assessment.h"
+#include "assessment/tracedevidence.h"
+#include "locks/lockdelta.h"
+#include "locks/tracerequest.h"
+
+#include <QSet>
+
+#include <functional>
+
+namespace lockscope {
+
+using LockPlace = std::pair<qint32, QByteArray>; ///< database and key
+
+/// The evidence about one key, as the ledger keeps and stores it. A value without tokens.
+struct LedgerEntry {
+    /// traceTokenId() of the holders that `hold` is about. Empty if that hold has ended; `hold` then only serves to
+    /// name a past holder.
+    QList<quint64> tokenIds;
+    HoldEvidence hold;
+    QList<TraceFinding> mistakes; ///< findings that outlast a hold, such as a lease that is too short
+    SteadyTime mistakesSeenAt = unknownTime;
+    SteadyTime changedAt = unknownTime; ///< the more recent entry wins when two processes have one for the same key
+};
+using LedgerEntries = QHash<LockPlace, LedgerEntry>;
+
+/// Accumulates evidence while a hold lasts, and attaches it to the records of a watch. Evidence never passes to the
+/// next hold of a key, even if that hold has the same token. No I/O; one thread.
+class EvidenceLedger {
+public:
+    static constexpr qsizetype mostEntries = 4000;
+    /// The watch's current record of a key, or null.
+    using Finder = std::function<SharedLock(const LockPlace&)>;
+
+    explicit EvidenceLedger(const Clock& clock = SystemClock::instance());
+
+    /// Adds a live or final report.
+    void add(const TraceReport& report);
+    /// Names the hosts of the clients that are known so far, and notes the holders whose pods are gone.
+    void applyNames(const HostNames& names);
+    /// Adds entries that an earlier or another process has stored, where they are more recent.
+    void merge(const LedgerEntries& stored);
+    /// Ends the hold of this key, because an operator has released it.
+    void forget(const LockPlace& place);
+
+    /// Call this for every delta, as soon as it is taken from the watch. It ends the holds that the delta ends,
+    /// attaches evidence to the changed records, and adds the records whose evidence has changed.
+    void apply(LockDelta& delta, const Finder& find);
+    /// Attaches evidence to a snapshot. `find` is as for apply().
+    void apply(LockSnapshot& snapshot, const Finder& find);
+    /// Attaches evidence to a record that was read by itself.
+    [[nodiscard]] SharedLock annotated(const SharedLock& lock) const;
+    /// Marks the locks whose verdict has changed just because time has passed. Call it about once a second while
+    /// needsReview() is true.
+    void review(const Finder& find);
+
+    /// Whether apply() would add a record to an empty delta.
+    [[nodiscard]] bool hasNews() const { return !m_news.isEmpty(); }
+    [[nodiscard]] bool needsReview() const { return !m_listed.isEmpty(); }
+    /// The entries that are worth storing.
+    [[nodiscard]] LedgerEntries entries() const;
+    /// Grows whenever entries() changes.
+    [[nodiscard]] quint64 changes() const { return m_changes; }
+
+private:
+    struct Tracked : LedgerEntry {
+        LockId id; ///< of the record that the hold was last attached to; invalid if there was none
+        qint64 traceStartedMs = 0; ///< identifies the latest trace that saw the hold
+        std::optional<HoldEvidence> beforeTrace; ///< what was known before that trace
+        std::pair<int, qint32> published { -1, -1 }; ///< the problem and the waiters that consumers last received
+    };
+
+    void addHold(const TracedLock& lock, const TraceReport& report, const EvidenceMoment& end);
+    void addMistakes(const TraceReport& report, SteadyTime end);
+    void noteEndings(const LockDelta& delta);
+    void observe(const LockRecord& record);
+    void checkStoredDeadlocks(const Finder& find);
+    [[nodiscard]] SharedLock publish(const SharedLock& lock);
+    [[nodiscard]] bool isSameHold(const Tracked& entry, const LockRecord& record) const;
+    [[nodiscard]] Tracked* entryFor(const LockPlace& place);
+    void endHold(const LockPlace& place);
+    void touch(const LockPlace& place, Tracked& entry);
+
+    const Clock& m_clock;
+    QHash<LockPlace, Tracked> m_entries;
+    QHash<LockId, LockPlace> m_listed; ///< the records that carry evidence about their hold
+    QSet<LockPlace> m_news; ///< keys whose records must be published again
+    QList<LockPlace> m_storedDeadlocks; ///< not yet checked against a complete scan
+    SteadyTime m_nextPruning {};
+    quint64 m_changes = 0;
+};
+
+} // namespace lockscope

@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/observation.h"
+
+#include "assessment/assessment.h"
+#include "assessment/tracedevidence.h"
+#include "families/leasedefaults.h"
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// Long enough for two attempts of a client that retries every ten seconds.
+constexpr Milliseconds slowWaiterTime = 22s;
+/// Without MONITOR, polling is only noticed at the second probe after an attempt.
+constexpr Milliseconds passiveSlowWaiterTime = 32s;
+constexpr Milliseconds deadlockTime = 12s;
+/// A hold that began during the observation and is this young is part of the normal turnover.
+constexpr Milliseconds youngHold = 5s;
+/// A renewal can complete a wait cycle, which the trace reports only after the cycle has persisted.
+constexpr Milliseconds afterRenewal = 3s;
+/// Libraries renew after a third or half of the lease, so a longer lease is not renewed during a diagnosis.
+constexpr Milliseconds longestAwaitedLease = 135s;
+
+bool hasTraceFinding(const TraceReport& report, const QByteArray& key, ProblemKind kind)
+{
+    return std::ranges::any_of(report.findings,
+        [&](const TraceFinding& finding) { return problemKindOf(finding) == kind && finding.keys.contains(key); });
+}
+
+} // namespace
+
+bool needsMoreObservation(const LockRecord& record, SteadyTime now, ObservationTime time, bool isTraced)
+{
+    const Assessment verdict = assess(record, now);
+    if (verdict.problem == ProblemKind::Deadlock)
+        return time.elapsed < deadlockTime;
+    const Milliseconds observed
+        = std::min(std::chrono::duration_cast<Milliseconds>(now - record.firstSeen), time.elapsed);
+    if (observed + youngHold < time.elapsed && observed < youngHold)
+        return false;
+    // Nobody has accessed this key for a long time, so nobody is waiting for it.
+    if (record.idleSeconds() >= 60 && !verdict.isContended && verdict.lastSign == unknownTime && record.renewals == 0)
+        return false;
+    if (observed < (isTraced || verdict.isContended ? slowWaiterTime : passiveSlowWaiterTime))
+        return true;
+    if (verdict.liveness == Liveness::Alive)
+        return verdict.isContended && verdict.renewalInterval == 0ms && verdict.quietFor < afterRenewal;
+    if (verdict.liveness == Liveness::Gone || !record.hasDeadline())
+        return false;
+    // The holder must either renew the lock or lose it.
+    if (record.remaining(now) <= time.limit - time.elapsed)
+        return true;
+    const bool isRenewalDue = verdict.isContended || verdict.renewalInterval > 0ms || leaseDefaultsOf(record.family);
+    return isRenewalDue && verdict.liveness == Liveness::Unknown
+        && verdict.quietFor + record.remaining(now) <= longestAwaitedLease;
+}
+
+bool needsMoreObservation(const TraceReport& report, Milliseconds limit)
+{
+    const ObservationTime time { Milliseconds(report.durationMs), limit };
+    const EvidenceMoment end { SteadyTime() + 24h, report.startedMs + report.durationMs };
+    const auto isOpen = [&](const TracedLock& lock) {
+        if (hasTraceFinding(report, lock.key, ProblemKind::Deadlock))
+            return time.elapsed < deadlockTime;
+        if (hasTraceFinding(report, lock.key, ProblemKind::LeaseTooShort))
+            return false;
+        // The holder of an expired lock may still return to it.
+        if (lock.expiries > 0)
+            return true;
+        if (lock.state != TracedLock::State::Held)
+            return false;
+        LockRecord record = tracedRecord(lock, tracedEvidence(lock, end));
+        record.setIdleSeconds(lock.isHeldExact ? -1 : lock.idleSeconds);
+        return needsMoreObservation(record, end.steady, time, true);
+    };
+    return !time.isMinimumOver() || std::ranges::any_of(report.locks, isOpen);
+}
+
+} // namespace lockscope

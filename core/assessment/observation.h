@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "locks/lockrecord.h"
+#include "locks/tracereport.h"
+
+// Decides when a diagnosis has observed enough. Pure functions.
+
+namespace lockscope {
+
+inline constexpr Milliseconds defaultDiagnosisDuration { 45'000 };
+
+struct ObservationTime {
+    Milliseconds elapsed { 0 };
+    Milliseconds limit = defaultDiagnosisDuration;
+
+    /// Even a server without locks is observed for this long, because short holds are only seen as they happen.
+    [[nodiscard]] bool isMinimumOver() const { return elapsed >= Milliseconds(8000); }
+};
+
+/// Whether observing this hold until the limit could change its verdict. `isTraced` says whether MONITOR is running.
+[[nodiscard]] bool needsMoreObservation(const LockRecord& record, SteadyTime now, ObservationTime time, bool isTraced);
+/// The same for all locks of a running trace, including those whose holds keep ending.
+[[nodiscard]] bool needsMoreObservation(const TraceReport& report, Milliseconds limit);
+
+} // namespace lockscope

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "assessment/problemreport.h"
+#include "assessment/tracedevidence.h"
+#include "locks/lockdelta.h"
+
+namespace lockscope {
+
+/// Keeps the few locks of a watch that may have a problem, and groups and ranks their verdicts. Its cost does not
+/// depend on the number of healthy locks. No I/O; one thread.
+class ProblemFinder {
+public:
+    /// Locks without waiters or trace evidence beyond this number are a blind spot.
+    static constexpr qsizetype mostCandidates = 2000;
+
+    /// Every delta of one watch, in order.
+    void take(const LockDelta& delta);
+    /// `trace` is the running or latest trace, or null. It adds findings about locks that are free now, and locks that
+    /// the watch does not list. `ProblemReport::duration` is that of the trace.
+    [[nodiscard]] ProblemReport diagnose(const TraceReport* trace, const EvidenceMoment& now) const;
+    /// False if diagnose() cannot find a problem in the watch's locks until the next delta.
+    [[nodiscard]] bool hasCandidates() const { return !m_candidates.isEmpty(); }
+
+    struct Candidate {
+        SharedLock lock;
+        // Computed on first use, because decoding a token is slow.
+        mutable std::optional<QByteArray> process;
+        mutable std::optional<QByteArray> pattern;
+    };
+
+private:
+    QHash<quint32, Candidate> m_candidates; // by slot
+    bool m_hasOmitted = false;
+    WatchStatus m_status;
+};
+
+} // namespace lockscope

@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/problemtext.h"
+
+#include "assessment/assessmenttext.h"
+#include "base/bytetext.h"
+#include "base/plural.h"
+#include "locks/keypattern.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <span>
+
+namespace lockscope {
+
+namespace {
+
+struct ProblemText {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::Assessment)
+};
+
+constexpr int widestProblemKey = 80;
+constexpr qsizetype mostSubjectKeys = 2;
+constexpr size_t mostSuggestedBatches = 10;
+
+/// A command can be bound to a hold only through its token.
+bool isReleasable(const SharedLock& lock)
+{
+    return lock->hasToken && lock->state != LockState::Stale
+        && (!lock->extras->holders || lock->extras->holders->size() <= 1);
+}
+
+QString releaseCommand(std::span<const SharedLock> locks, const Problem& problem, const CommandTarget& target)
+{
+    SuggestedCommand command("force-release");
+    for (const SharedLock& lock : locks)
+        command.key(lock->key);
+    for (const SharedLock& lock : locks)
+        command.option("expect-token", '#' + tokenFingerprint(lock->token).toLatin1());
+    const QLatin1StringView kind = problemKindName(problem.kind);
+    return command.option("reason", QByteArray(kind.data(), kind.size())).database(problem.database).text(target);
+}
+
+QString commandForFirstKey(const char* name, const Problem& problem, const CommandTarget& target)
+{
+    const QByteArray& key = problem.locks.empty() ? problem.keys.first() : problem.locks.front()->key;
+    return SuggestedCommand(name).key(key).database(problem.database).text(target);
+}
+
+QList<NextStep> releaseSteps(const Problem& problem, const QString& text, const CommandTarget& target, size_t batchSize)
+{
+    std::vector<SharedLock> locks;
+    std::ranges::copy_if(problem.locks, std::back_inserter(locks), isReleasable);
+    if (locks.empty())
+        return { { text, commandForFirstKey("show", problem, target) } };
+    // Releasing one lock is enough to break a cycle.
+    if (problem.kind == ProblemKind::Deadlock)
+        locks.resize(1);
+    QList<NextStep> steps;
+    const size_t batches = (locks.size() + batchSize - 1) / batchSize;
+    for (size_t i = 0; i < std::min(batches, mostSuggestedBatches); ++i) {
+        const auto batch = std::span(locks).subspan(i * batchSize, std::min(batchSize, locks.size() - i * batchSize));
+        steps.append({ i == 0 ? text : ProblemText::tr("Release batch %1 of %2.").arg(i + 1).arg(batches),
+            releaseCommand(batch, problem, target) });
+    }
+    if (batches > mostSuggestedBatches)
+        steps.append({ ProblemText::tr("Run diagnose again for the remaining locks."), {} });
+    return steps;
+}
+
+QList<NextStep> blockingSteps(const Problem& problem, const CommandTarget& target, size_t batchSize)
+{
+    if (problem.severity == TraceSeverity::Info)
+        return { { ProblemText::tr("No action is needed if the waiters are standby processes."), {} } };
+    QList<NextStep> steps;
+    if (const HoldEvidence* evidence = problem.locks.front()->extras->evidence.get();
+        !evidence || !evidence->isTraced()) {
+        steps.append({ ProblemText::tr("Trace the lock to identify its holder and waiters."),
+            commandForFirstKey("diagnose", problem, target) });
+    }
+    if (problem.verdict.liveness == Liveness::Alive) {
+        steps.append(
+            { ProblemText::tr("Inspect or restart the holder's process. A release would let a second worker in."),
+                {} });
+        return steps;
+    }
+    return steps
+        + releaseSteps(problem,
+            ProblemText::tr("Check whether the holder is still running. If it is not, release the lock."), target,
+            batchSize);
+}
+
+} // namespace
+
+QString problemSubject(const Problem& problem)
+{
+    const QList<QByteArray>& keys = problem.keys;
+    if (keys.size() <= mostSubjectKeys) {
+        QStringList names;
+        for (const QByteArray& key : keys)
+            names += displayText(key, widestProblemKey);
+        return names.join(QStringLiteral(", "));
+    }
+    const QByteArray pattern = keyPatternOf(keys.first());
+    const int count = pluralCount(keys.size());
+    if (keyPatternOf(keys.last()) == pattern && keyPatternOf(keys[keys.size() / 2]) == pattern)
+        return ProblemText::tr("%n locks like %1", nullptr, count).arg(displayText(pattern, widestProblemKey));
+    return ProblemText::tr("%n locks, including %1", nullptr, count).arg(displayText(keys.first(), widestProblemKey));
+}
+
+QString problemSummary(const Problem& problem)
+{
+    if (problem.kind == ProblemKind::Deadlock && problem.finding && problem.finding->clients.size() == 2) {
+        return ProblemText::tr("%1 and %2 wait for each other")
+            .arg(clientNameText(problem.finding->clients[0]), clientNameText(problem.finding->clients[1]));
+    }
+    Assessment verdict = problem.verdict;
+    verdict.problem = problem.kind;
+    verdict.waiters = problem.waiters;
+    verdict.finding = problem.finding ? &*problem.finding : nullptr;
+    return problemPhrase(verdict);
+}
+
+QString problemHolderText(const Problem& problem, SteadyTime now)
+{
+    const LockRecord* lock = problem.representative();
+    if (!lock || problem.kind == ProblemKind::Misuse || problem.kind == ProblemKind::LeaseTooShort)
+        return {};
+    const QString name = holderName(*lock);
+    const QString liveness = livenessText(*lock, problem.verdict, now);
+    if (problem.isOneProcess) {
+        return name.isEmpty() ? ProblemText::tr("One process, not identified. %1").arg(liveness)
+                              : ProblemText::tr("One process: %1. %2").arg(name, liveness);
+    }
+    return name.isEmpty() ? ProblemText::tr("Not identified. %1").arg(liveness)
+                          : ProblemText::tr("%1. %2").arg(name, liveness);
+}
+
+QStringList problemEvidence(const Problem& problem, SteadyTime now)
+{
+    QStringList texts;
+    if (problem.finding)
+        texts += problem.finding->evidence;
+    if (problem.locks.empty() || (problem.finding && problem.kind != ProblemKind::Deadlock))
+        return texts;
+    const LockRecord& lock = *problem.locks.front();
+    const qsizetype findings = lock.extras->evidence ? lock.extras->evidence->findings.size() : 0;
+    // Each finding is a problem of its own.
+    return texts + evidenceTexts(lock, problem.verdict, now).mid(findings);
+}
+
+QString diagnosisSummary(const ProblemReport& diagnosis)
+{
+    if (!diagnosis.problems.empty())
+        return ProblemText::tr("%n problems found.", nullptr, pluralCount(diagnosis.problems.size()));
+    return diagnosis.coverage.isComplete() ? ProblemText::tr("No problems found.")
+                                           : ProblemText::tr("No problems found so far, but the result is incomplete.");
+}
+
+QList<NextStep> nextSteps(const Problem& problem, const CommandTarget& target, int batchSize)
+{
+    const auto size = size_t(std::max(batchSize, 1));
+    switch (problem.kind) {
+    case ProblemKind::Deadlock:
+        return releaseSteps(problem,
+                   ProblemText::tr("Restart one of these clients, or release one of the locks to break the cycle."),
+                   target, size)
+            + QList<NextStep> { { ProblemText::tr("To prevent deadlocks, always acquire locks in the same order."),
+                {} } };
+    case ProblemKind::Blocking:
+        return blockingSteps(problem, target, size);
+    case ProblemKind::Abandoned:
+        return releaseSteps(problem,
+            ProblemText::tr("Confirm that the holder's work has stopped, and then release the locks.", nullptr,
+                pluralCount(problem.locks.size())),
+            target, size);
+    case ProblemKind::LeaseTooShort:
+    case ProblemKind::Misuse:
+        break;
+    }
+    return { { problem.finding ? problem.finding->fix : QString(), {} } };
+}
+
+} // namespace lockscope

@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/tracedevidence.h"
+
+#include "families/familyregistry.h"
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// A trace must last this long to see two attempts of a client that retries every ten seconds.
+constexpr Milliseconds traceThatSeesSlowWaiters = 21s;
+constexpr Milliseconds traceThatSeesPolling = 8s;
+constexpr qint64 longestPollingIntervalMs = 2000;
+
+SteadyTime earliestKnown(SteadyTime one, SteadyTime other)
+{
+    return one == unknownTime || other == unknownTime ? std::max(one, other) : std::min(one, other);
+}
+
+void addTracedSigns(HoldEvidence& evidence, const TracedLock& lock, const EvidenceMoment& end)
+{
+    for (const TracedHolder& holder : lock.holders) {
+        const SteadyTime renewed = end.steadyOf(holder.lastRenewedMs);
+        const SteadyTime active = end.steadyOf(holder.lastActiveMs);
+        // A holder can die right after the acquisition, and often checks its lock at once.
+        const bool isCheck = active != unknownTime && (!evidence.isStartKnown || active > evidence.heldSince + 1s);
+        evidence.lastSign = std::max({ evidence.lastSign, renewed, isCheck ? active : unknownTime });
+        evidence.wasRenewed = evidence.wasRenewed || (renewed != unknownTime && renewed + 1s >= evidence.lastSign);
+        evidence.renewalInterval = std::max(evidence.renewalInterval, Milliseconds(holder.renewalIntervalMs));
+    }
+}
+
+void addTracedWaiters(HoldEvidence& evidence, const TracedLock& lock, SteadyTime end)
+{
+    evidence.waiterCount = qint32(std::max<qint64>(lock.waiters.size(), lock.queued));
+    evidence.waitersSeenAt = end;
+    evidence.doWaitersOnlyRead = lock.onlyChecked;
+    evidence.doWaitersPoll = !lock.onlyChecked && !lock.waiters.isEmpty()
+        && std::ranges::all_of(lock.waiters, [](const TracedWaiter& waiter) {
+               return waiter.style == TracedWaiter::Style::Polling
+                   && waiter.waitingMs < waiter.attempts * longestPollingIntervalMs;
+           });
+    for (const TracedWaiter& waiter : lock.waiters.mid(0, HoldEvidence::mostNamedClients))
+        evidence.waiters.append(waiter.client);
+    if (evidence.waiterCount > 0)
+        evidence.waitingSince
+            = end - Milliseconds(lock.waiters.isEmpty() ? lock.observedMs : lock.waiters.first().waitingMs);
+}
+
+void keepEarlierHolders(HoldEvidence& later, const HoldEvidence& earlier)
+{
+    for (const TracedHolder& holder : earlier.holders) {
+        const auto current = std::ranges::find(later.holders, holder.tokenId, &TracedHolder::tokenId);
+        // Whether the connection was open at that time says nothing about the present.
+        TracedHolder kept = holder;
+        if (later.isTraced() && kept.isConnected.value_or(false))
+            kept.isConnected.reset();
+        if (current == later.holders.end() && later.holders.size() < HoldEvidence::mostNamedClients)
+            later.holders.append(kept);
+        else if (current != later.holders.end() && holder.certainty < current->certainty)
+            *current = kept;
+    }
+    later.isHolderGone = later.isHolderGone || (earlier.isHolderGone && later.lastSign == unknownTime);
+}
+
+} // namespace
+
+HoldEvidence tracedEvidence(const TracedLock& lock, const EvidenceMoment& end, bool sawCommands)
+{
+    HoldEvidence evidence;
+    evidence.holders = lock.holders.mid(0, HoldEvidence::mostNamedClients);
+    evidence.observedUntil = evidence.reviewedAt = end.steady;
+    evidence.heldSince = end.steady - Milliseconds(std::max(lock.heldMs.value_or(0), lock.observedMs));
+    evidence.isStartKnown = lock.heldMs && lock.isHeldExact;
+    // The oldest reader or permit says nothing about handovers among the others.
+    if (lock.tokenIds.size() > 1)
+        evidence.heldSince = end.steady - Milliseconds(lock.observedMs);
+    evidence.lease = Milliseconds(std::clamp<qint64>(lock.leaseMs, 0, maximumTtlMs));
+    evidence.longestHold = Milliseconds(lock.longestReleasedHoldMs);
+    if (lock.ttlMs)
+        evidence.deadline = end.steady + Milliseconds(std::min(*lock.ttlMs, maximumTtlMs));
+    if (!sawCommands)
+        return evidence;
+    evidence.tracedUntil = end.steady;
+    evidence.quietSince = end.steady - Milliseconds(lock.observedMs);
+    addTracedSigns(evidence, lock, end);
+    addTracedWaiters(evidence, lock, end.steady);
+    // A trace that has just begun has not had the chance to see a waiter.
+    if (evidence.waiterCount == 0 && Milliseconds(lock.observedMs) < 2s) {
+        evidence.waiterCount = -1;
+        evidence.waitersSeenAt = unknownTime;
+    }
+    return evidence;
+}
+
+HoldEvidence accumulated(HoldEvidence later, const HoldEvidence& earlier)
+{
+    keepEarlierHolders(later, earlier);
+    const Milliseconds observed
+        = later.isTraced() ? std::chrono::duration_cast<Milliseconds>(later.tracedUntil - later.quietSince) : 0ms;
+    const bool isConclusive = observed >= (earlier.doWaitersPoll ? traceThatSeesPolling : traceThatSeesSlowWaiters);
+    if (later.waiterCount > 0) {
+        later.waitingSince = earliestKnown(later.waitingSince, earlier.waitingSince);
+    } else if (!isConclusive && (earlier.waiterCount > 0 || later.waiterCount < 0)) {
+        later.waiters = earlier.waiters;
+        later.waiterCount = earlier.waiterCount;
+        later.doWaitersOnlyRead = earlier.doWaitersOnlyRead;
+        later.doWaitersPoll = earlier.doWaitersPoll;
+        later.wasPolled = earlier.wasPolled;
+        later.waitingSince = earlier.waitingSince;
+        later.waitersSeenAt = earlier.waitersSeenAt;
+    }
+    if (later.findings.isEmpty() && later.waiterCount != 0)
+        later.findings = earlier.findings;
+    later.heldSince = earliestKnown(later.heldSince, earlier.heldSince);
+    later.isStartKnown = later.isStartKnown || earlier.isStartKnown;
+    later.lease = later.lease > 0ms ? later.lease : earlier.lease;
+    later.longestHold = std::max(later.longestHold, earlier.longestHold);
+    later.renewalInterval = later.renewalInterval > 0ms ? later.renewalInterval : earlier.renewalInterval;
+    later.tracedUntil = std::max(later.tracedUntil, earlier.tracedUntil);
+    if (later.lastSign != unknownTime)
+        return later;
+    if (later.deadline == noDeadline || earlier.deadline == noDeadline || later.deadline <= earlier.deadline + 1s) {
+        later.lastSign = earlier.lastSign;
+        later.wasRenewed = earlier.wasRenewed;
+        later.quietSince = earliestKnown(later.quietSince, earlier.quietSince);
+    } else {
+        // The lock was renewed between the two observations.
+        const SteadyTime byLease = later.lease > 0ms ? later.deadline - later.lease : unknownTime;
+        later.lastSign = std::min(std::max(byLease, earlier.observedUntil), later.observedUntil);
+        later.wasRenewed = true;
+    }
+    return later;
+}
+
+LockRecord tracedRecord(const TracedLock& lock, const HoldEvidence& evidence)
+{
+    LockRecord record;
+    record.key = lock.key;
+    record.database = lock.database;
+    record.hasToken = false;
+    record.family = FamilyRegistry::instance().byName(lock.family.toUtf8());
+    record.confidence = 1.0F;
+    record.mode = lock.tokenIds.size() > 1 ? LockMode::Semaphore : LockMode::Exclusive;
+    record.deadline = evidence.deadline;
+    record.state = lock.ttlMs ? LockState::Held : LockState::NoTtl;
+    record.lease = Milliseconds(std::clamp<qint64>(lock.ttlMs.value_or(0), 0, maximumTtlMs));
+    record.firstSeen = evidence.observedUntil - Milliseconds(lock.observedMs);
+    record.verifiedAt = evidence.observedUntil;
+    record.extras.set(&LockExtras::evidence, std::make_shared<const HoldEvidence>(evidence));
+    return record;
+}
+
+} // namespace lockscope

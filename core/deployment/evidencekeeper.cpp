@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "deployment/evidencekeeper.h"
+
+#include "assessment/evidencejson.h"
+#include "base/errortext.h"
+#include "base/logging.h"
+#include "base/savefile.h"
+#include "base/textfile.h"
+#include "base/workerpool.h"
+#include "deployment/recordingplace.h"
+#include "operations/inspectionrecord.h"
+#include "watch/watchengine.h"
+
+#include <QFileInfo>
+
+namespace lockscope {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr qint64 mostEvidenceFileBytes = 32LL * 1024 * 1024;
+constexpr Milliseconds evidenceLoadInterval = 3s;
+constexpr Milliseconds evidenceSaveDelay = 5s;
+constexpr qsizetype mostDiscoveredLocks = 200;
+/// Locks that change hands faster than this are not worth adding to the watch.
+constexpr qint64 shortestDiscoveredHoldMs = 3000;
+
+Result<LedgerEntries> readEvidenceFile(const QString& file)
+{
+    return readText(file, mostEvidenceFileBytes).and_then([](const QByteArray& text) {
+        return evidenceFromJson(text, EvidenceMoment::of(SystemClock::instance()));
+    });
+}
+
+/// Keeps the entries of other processes where they are more recent.
+Status mergeIntoEvidenceFile(const QString& file, LedgerEntries entries)
+{
+    FileLock lock(file);
+    if (const Status ready = makeFolderOf(file).and_then([&lock] { return lock.take(1s); }); !ready)
+        return ready;
+    const Result<LedgerEntries> stored = readEvidenceFile(file);
+    // A later version's file stays as it is.
+    if (!stored && stored.error().kind == ErrorKind::NotSupported)
+        return {};
+    const LedgerEntries others = stored.value_or(LedgerEntries());
+    for (auto it = others.begin(); it != others.end(); ++it) {
+        if (!entries.contains(it.key()) || entries.value(it.key()).changedAt < it->changedAt)
+            entries.insert(it.key(), *it);
+    }
+    return saveFile(file, evidenceToJson(entries, EvidenceMoment::of(SystemClock::instance())));
+}
+
+void saveEvidence(const QString& file, const LedgerEntries& entries)
+{
+    if (const Status saved = entries.isEmpty() ? Status() : mergeIntoEvidenceFile(file, entries); !saved)
+        qCWarning(logDeployment).noquote() << errorMessage(saved.error());
+}
+
+} // namespace
+
+QString evidenceFileOf(const QList<ConnectionSpec>& specs)
+{
+    if (specs.first().topology == Topology::Sandbox)
+        return {};
+    const QFileInfo recording(standardRecording(specs));
+    return recording.path() + u'/' + recording.completeBaseName() + u".evidence.json";
+}
+
+LedgerEntries storedEvidence(const QString& file)
+{
+    return QFileInfo::exists(file) ? readEvidenceFile(file).value_or(LedgerEntries()) : LedgerEntries();
+}
+
+EvidenceKeeper::EvidenceKeeper(WatchEngine* watch, const QString& file)
+    : m_watch(watch)
+    , m_file(file)
+{
+    m_review.setInterval(1s);
+    m_save.setSingleShot(true);
+    m_save.setInterval(evidenceSaveDelay);
+    connect(&m_review, &QTimer::timeout, this, [this] {
+        m_ledger.review(finder());
+        onChanged();
+    });
+    connect(&m_save, &QTimer::timeout, this, [this] {
+        m_savedChanges = m_ledger.changes();
+        runInPool([file = m_file, entries = m_ledger.entries()] { saveEvidence(file, entries); });
+    });
+}
+
+EvidenceKeeper::~EvidenceKeeper()
+{
+    if (m_save.isActive())
+        save();
+}
+
+void EvidenceKeeper::save()
+{
+    m_save.stop();
+    m_savedChanges = m_ledger.changes();
+    saveEvidence(m_file, m_ledger.entries());
+}
+
+EvidenceLedger::Finder EvidenceKeeper::finder() const
+{
+    return [this](const LockPlace& place) { return m_watch ? m_watch->find(place.first, place.second) : SharedLock(); };
+}
+
+void EvidenceKeeper::load()
+{
+    const SteadyTime now = steadyNow();
+    if (m_file.isEmpty() || now < m_nextLoad)
+        return;
+    m_nextLoad = now + evidenceLoadInterval;
+    const QDateTime version = QFileInfo(m_file).lastModified();
+    if (version.isValid() && version != std::exchange(m_loadedVersion, version))
+        m_ledger.merge(storedEvidence(m_file));
+}
+
+void EvidenceKeeper::onChanged()
+{
+    if (!m_watch || !m_ledger.needsReview())
+        m_review.stop();
+    else if (!m_review.isActive())
+        m_review.start();
+    if (m_maySave && !m_file.isEmpty() && m_ledger.changes() != m_savedChanges && !m_save.isActive())
+        m_save.start();
+    if (m_ledger.hasNews())
+        Q_EMIT newsAvailable();
+}
+
+void EvidenceKeeper::add(const TraceReport& report)
+{
+    load();
+    m_ledger.add(report);
+    for (const TracedLock& lock : report.locks) {
+        const LockPlace place(lock.database, lock.key);
+        const bool isBlocked = lock.state == TracedLock::State::Held && !lock.waiters.isEmpty() && !lock.onlyChecked
+            && lock.observedMs >= shortestDiscoveredHoldMs;
+        if (!m_watch || !isBlocked || m_discovered.size() >= mostDiscoveredLocks || m_discovered.contains(place))
+            continue;
+        if (const SharedLock listed = finder()(place); !listed || isPossible(*listed)) {
+            m_discovered.insert(place);
+            Q_EMIT lockDiscovered(lock.database, lock.key);
+        }
+    }
+    onChanged();
+    // The operator's next command may start before this process ends.
+    if (report.isFinal && m_save.isActive())
+        save();
+}
+
+void EvidenceKeeper::applyNames(const HostNames& names)
+{
+    m_ledger.applyNames(names);
+    onChanged();
+}
+
+void EvidenceKeeper::forget(const LockPlace& place)
+{
+    load();
+    m_ledger.forget(place);
+    onChanged();
+}
+
+void EvidenceKeeper::apply(LockDelta& delta)
+{
+    load();
+    m_ledger.apply(delta, finder());
+    onChanged();
+}
+
+void EvidenceKeeper::apply(LockSnapshot& snapshot)
+{
+    load();
+    m_ledger.apply(snapshot, finder());
+    onChanged();
+}
+
+void EvidenceKeeper::apply(ReleaseImpact& impact)
+{
+    const LockInspection& seen = impact.seen;
+    if (!seen.exists || !seen.held)
+        return;
+    load();
+    SharedLock lock = finder()({ seen.database, seen.key });
+    if (!lock || lock->token != seen.token || lock->state == LockState::Stale)
+        lock = recordOf(seen);
+    impact.known = m_ledger.annotated(lock);
+}
+
+} // namespace lockscope

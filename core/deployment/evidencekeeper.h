@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "assessment/evidenceledger.h"
+#include "redis/connectionuri.h"
+
+#include <QTimer>
+
+namespace lockscope {
+
+class WatchEngine;
+struct ReleaseImpact;
+
+/// The file in which the evidence about a deployment's locks is kept: `NAME.evidence.json` beside its recording. Empty
+/// for a sandbox.
+[[nodiscard]] QString evidenceFileOf(const QList<ConnectionSpec>& specs);
+/// The entries in that file; none if it is missing or cannot be read. Blocks.
+[[nodiscard]] LedgerEntries storedEvidence(const QString& file);
+
+/// Connects the EvidenceLedger of a deployment to its watch, and shares the ledger with other Lockscope processes
+/// through a file. Engine thread.
+class EvidenceKeeper final : public QObject {
+    Q_OBJECT
+public:
+    /// `watch` may be null, and outlives this object. With an empty `file`, nothing is read or saved.
+    EvidenceKeeper(WatchEngine* watch, const QString& file);
+    ~EvidenceKeeper() override; ///< saves what has changed
+
+    /// The file contains key names, so it is written only if the operator allows recordings. Initially false.
+    void setMaySave(bool maySave) { m_maySave = maySave; }
+    void add(const TraceReport& report);
+    void applyNames(const HostNames& names);
+    /// An operator has released this lock.
+    void forget(const LockPlace& place);
+
+    [[nodiscard]] bool hasNews() const { return m_ledger.hasNews(); }
+    /// Call this as soon as the delta is taken from the watch.
+    void apply(LockDelta& delta);
+    void apply(LockSnapshot& snapshot);
+    /// Sets ReleaseImpact::known.
+    void apply(ReleaseImpact& impact);
+
+Q_SIGNALS:
+    void newsAvailable();
+    /// Clients wait for this key, but the watch does not list it.
+    void lockDiscovered(qint32 database, const QByteArray& key);
+
+private:
+    [[nodiscard]] EvidenceLedger::Finder finder() const;
+    void load();
+    void save();
+    void onChanged();
+
+    WatchEngine* const m_watch;
+    const QString m_file;
+    EvidenceLedger m_ledger;
+    QSet<LockPlace> m_discovered;
+    QTimer m_review;
+    QTimer m_save;
+    QDateTime m_loadedVersion; // the file's modification time
+    SteadyTime m_nextLoad {};
+    quint64 m_savedChanges = 0;
+    bool m_maySave = false;
+};
+
+} // namespace lockscope

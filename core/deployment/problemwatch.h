@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "assessment/problemfinder.h"
+#include "deployment/traceflow.h"
+
+namespace lockscope {
+
+/// The current problems of a watched deployment, for the window and the terminal UI. Use it from the deployment's
+/// thread.
+class ProblemWatch final : public QObject {
+    Q_OBJECT
+public:
+    /// `trace` belongs to the same deployment and outlives this object.
+    explicit ProblemWatch(TraceFlow& trace, QObject* parent = nullptr);
+
+    /// Every delta of the watch, in order. Cheap.
+    void take(const LockDelta& delta);
+    /// Forgets all locks, for another deployment.
+    void clear();
+    /// Prepares a trace of all locks that ends as soon as more observation would not change a verdict. The operator
+    /// consents through TraceFlow::start(), as for any trace.
+    void diagnose(const QList<qint32>& databases);
+
+    [[nodiscard]] const ProblemReport& diagnosis() const { return m_diagnosis; }
+    /// From diagnose() until its trace has ended or was declined.
+    [[nodiscard]] bool isDiagnosing() const { return m_previousDuration.has_value(); }
+
+Q_SIGNALS:
+    /// diagnosis() or isDiagnosing() has changed. While there are problems, this is emitted once a second.
+    void changed();
+
+private:
+    void scheduleUpdate();
+    void update();
+    void onTraceChanged();
+    void onReport();
+
+    TraceFlow& m_trace;
+    ProblemFinder m_finder;
+    ProblemReport m_diagnosis;
+    QTimer m_update;
+    std::optional<Milliseconds> m_previousDuration; // of ordinary traces, while a diagnosis runs
+};
+
+} // namespace lockscope
