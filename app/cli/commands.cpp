@@ -8,11 +8,11 @@ namespace lockscope::cli {
 std::vector<CommandPointer> allCommands()
 {
     std::vector<CommandPointer> commands;
-    for (const auto make :
-        { &makeListCommand, &makeWatchCommand, &makeShowCommand, &makeTraceCommand, &makeDiscoverCommand,
-            &makeRecordCommand, &makeHistoryCommand, &makeAcquireCommand, &makeExtendCommand, &makeReleaseCommand,
-            &makeWaitCommand, &makeAskCommand, &makeForceReleaseCommand, &makeRestoreCommand, &makeAuditCommand,
-            &makeDoctorCommand, &makeStressCommand, &makeFamiliesCommand, &makeConnectionsCommand, &makeAlertsCommand })
+    for (const auto make : { &makeDiagnoseCommand, &makeListCommand, &makeWatchCommand, &makeShowCommand,
+             &makeTraceCommand, &makeDiscoverCommand, &makeRecordCommand, &makeHistoryCommand, &makeAcquireCommand,
+             &makeExtendCommand, &makeReleaseCommand, &makeWaitCommand, &makeAskCommand, &makeForceReleaseCommand,
+             &makeRestoreCommand, &makeAuditCommand, &makeDoctorCommand, &makeStressCommand, &makeFamiliesCommand,
+             &makeConnectionsCommand, &makeAlertsCommand })
         commands.push_back(make());
     return commands;
 }

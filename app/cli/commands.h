@@ -15,6 +15,7 @@ using CommandPointer = std::unique_ptr<Command>;
 [[nodiscard]] const Command* findCommand(const std::vector<CommandPointer>& commands, const QString& name);
 
 // One a file.
+[[nodiscard]] CommandPointer makeDiagnoseCommand();
 [[nodiscard]] CommandPointer makeListCommand();
 [[nodiscard]] CommandPointer makeWatchCommand();
 [[nodiscard]] CommandPointer makeShowCommand();

@@ -8,8 +8,8 @@
 #include "cli/session.h"
 #include "cli/sharedoptions.h"
 #include "cli/terminalprompt.h"
+#include "cli/tracesteps.h"
 #include "deployment/tracecapture.h"
-#include "families/familyregistry.h"
 #include "reports/tracehtml.h"
 #include "reports/tracejson.h"
 #include "reports/tracetext.h"
@@ -97,10 +97,9 @@ public:
     [[nodiscard]] Result<int> run(Session& session) override;
 
 private:
-    [[nodiscard]] Status prepare();
+    [[nodiscard]] Status prepare(const Session& session);
     [[nodiscard]] Result<int> traceServer(Session& session);
     [[nodiscard]] Status connectAndScan(Session& session);
-    [[nodiscard]] Result<TraceReport> monitor(Session& session);
     [[nodiscard]] Result<int> present(Session& session, const TraceReport& report);
     void offerLocks(Session& session, const TraceReport& report);
 
@@ -150,35 +149,18 @@ Status TraceCommand::check()
     return {};
 }
 
-Status TraceCommand::prepare()
+Status TraceCommand::prepare(const Session& session)
 {
-    const Invocation& given = invocation();
-    TraceScope& scope = m_request.scope;
-    if (!given.arguments.isEmpty())
-        scope.key = given.key();
-    scope.databases = given.deployment.watch.databases.numbers;
-    scope.matches = given.deployment.watch.matches;
-    scope.families.clear();
-    for (const FamilyId family : given.deployment.watch.families)
-        scope.families += FamilyRegistry::instance().name(family);
+    if (const Status prepared = prepareTrace(session, m_request, m_names); !prepared)
+        return prepared;
     m_request.duration = m_duration.value_or(defaultTraceDuration);
     m_request.maxBytes = m_maxMebibytes > 0 ? m_maxMebibytes * 1024 * 1024 : defaultTraceBytes;
-    m_request.reason = given.reason;
-    // Once only: run() is called again after a password prompt, and standard input cannot be read twice.
-    if (const std::optional<QString> path = std::exchange(m_names, {})) {
-        const Result<HostNames> names = HostNames::load(*path);
-        if (!names && names.error().kind == ErrorKind::Usage)
-            return usage(QStringLiteral("--names %1: %2").arg(*path, names.error().detail));
-        if (!names)
-            return fail(names.error());
-        scope.names = *names;
-    }
     return m_output.isEmpty() ? Status() : canSaveFile(m_output);
 }
 
 Result<int> TraceCommand::run(Session& session)
 {
-    if (const Status prepared = prepare(); !prepared)
+    if (const Status prepared = prepare(session); !prepared)
         return fail(prepared.error());
     if (!m_input)
         return traceServer(session);
@@ -211,56 +193,18 @@ Result<int> TraceCommand::traceServer(Session& session)
             Cli::tr("MONITOR slows the server down, and no terminal is available for confirmation; add --yes"));
     if (const Status connected = connectAndScan(session); !connected)
         return fail(connected.error());
-    // With --yes the trace's own check is enough, unless somebody can read the figures.
-    if (!invocation().yes || (!invocation().quiet && !invocation().json)) {
-        const Result<TracePreflight> preflight = session.await(session.deployment().preflightTrace(m_request));
-        if (!preflight)
-            return fail(preflight.error());
-        if (!preflight->risks.isEmpty() && !m_request.force)
-            return refuseTrace(session, preflight->risks.join(u' '));
-        const QStringList lines = QStringList(tracePreflightText(*preflight, m_request)) + preflight->risks;
-        session.streams().err->write(lines.join(u'\n').toUtf8() + '\n');
+    const Result<bool> hasConsent = askForTrace(session, m_request);
+    if (hasConsent && !*hasConsent) {
+        session.note(Cli::tr("the trace was not started"));
+        return session.exitStatus(exitStatus(ErrorKind::Usage));
     }
-    if (!invocation().yes) {
-        const QByteArray answer = TerminalPrompt()
-                                      .ask(session, session.environmentPrefix() + Cli::tr("Start the trace? [y/N] "),
-                                          TerminalPrompt::Echo::On)
-                                      .value_or(QByteArray())
-                                      .trimmed()
-                                      .toLower();
-        if (answer != "y" && answer != "yes") {
-            session.note(Cli::tr("the trace was not started"));
-            return session.exitStatus(exitStatus(ErrorKind::Usage));
-        }
-    }
-    m_request.hasConsent = true;
-    const Result<TraceReport> report = monitor(session);
-    if (!report && report.error().kind == ErrorKind::Busy && report.error().serverCode.isEmpty())
+    const Result<TraceReport> report = hasConsent.and_then([&](bool) {
+        const TraceProgress progress(session, m_request.duration);
+        return runTrace(session, m_request);
+    });
+    if (!report && isUnsafeTrace(report.error()))
         return refuseTrace(session, report.error().detail);
     return report ? present(session, *report) : fail(report.error());
-}
-
-Result<TraceReport> TraceCommand::monitor(Session& session)
-{
-    Deployment& deployment = session.deployment();
-    SignalWatcher& watcher = session.signalWatcher();
-    const QObject scope;
-    bool isSuspending = false;
-    watcher.catchStops();
-    QObject::connect(&watcher, &SignalWatcher::stopRequested, &scope, [&deployment, flag = &isSuspending] {
-        *flag = true;
-        deployment.stopTrace(TraceStop::Suspended);
-    });
-    QObject::connect(&watcher, &SignalWatcher::terminationRequested, &scope,
-        [&deployment] { deployment.stopTrace(TraceStop::Cancelled); });
-    std::optional<TraceProgress> progress(std::in_place, session, m_request.duration);
-    Result<TraceReport> report = session.await(deployment.trace(m_request), Milliseconds(0), false);
-    progress.reset();
-    // MONITOR is disconnected, so the process may stop now.
-    std::signal(SIGTSTP, SIG_DFL);
-    if (isSuspending)
-        ::raise(SIGSTOP);
-    return report;
 }
 
 void TraceCommand::offerLocks(Session& session, const TraceReport& report)

@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "deployment/diagnosisrun.h"
+
+#include "assessment/observation.h"
+#include "watch/discovery/keytemplate.h"
+#include "watch/watchoptions.h"
+
+namespace lockscope {
+
+void DiagnosisRun::configure(WatchOptions& options, const std::optional<QByteArray>& key)
+{
+    if (key)
+        options.matches = { globEscaped(*key) };
+    options.follow = true;
+    options.keepEvents = true;
+    options.probesEagerly = true;
+}
+
+DiagnosisRun::DiagnosisRun(Deployment& deployment, Milliseconds limit, std::optional<QByteArray> key)
+    : m_deployment(deployment)
+    , m_limit(limit)
+    , m_key(std::move(key))
+{
+    connect(&deployment, &Deployment::deltaReady, this, &DiagnosisRun::pull);
+    connect(&deployment, &Deployment::traceProgressed, this, &DiagnosisRun::onProgress);
+    connect(&deployment, &Deployment::failed, this, [this](const Error& error) { m_failure = error; });
+    pull();
+}
+
+Milliseconds DiagnosisRun::elapsed() const { return std::chrono::duration_cast<Milliseconds>(steadyNow() - m_start); }
+
+Milliseconds DiagnosisRun::remaining() const { return std::max(m_limit - elapsed(), Milliseconds(0)); }
+
+void DiagnosisRun::pull()
+{
+    const std::optional<LockDelta> delta = m_deployment.takeDelta();
+    if (!delta)
+        return;
+    m_locks.apply(*delta);
+    m_finder.take(*delta);
+    m_wasConnected = m_wasConnected || delta->status.link == LinkState::Ready;
+    if (!m_wasConnected && delta->status.link == LinkState::Lost && !m_failure)
+        m_failure = delta->status.error;
+}
+
+void DiagnosisRun::onProgress(const TraceReport& report)
+{
+    m_trace = report;
+    const Milliseconds traceLimit = Milliseconds(report.durationMs) + remaining();
+    if (m_locks.status().completeness.complete && !needsMoreObservation(report, traceLimit))
+        m_deployment.stopTrace(TraceStop::None);
+}
+
+bool DiagnosisRun::isSettled() const
+{
+    const ObservationTime time { elapsed(), m_limit };
+    if (!time.isMinimumOver() || !m_locks.status().completeness.complete)
+        return false;
+    const SteadyTime now = steadyNow();
+    bool isOpen = false;
+    m_locks.each([&](const SharedLock& lock) { isOpen = isOpen || needsMoreObservation(*lock, now, time, false); });
+    return !isOpen;
+}
+
+void DiagnosisRun::setSnapshot(const LockSnapshot& snapshot)
+{
+    LockDelta all;
+    all.reset = true;
+    all.changed = snapshot.locks;
+    all.status = snapshot.status;
+    m_finder.take(all);
+}
+
+ProblemReport DiagnosisRun::diagnosis() const
+{
+    ProblemReport result
+        = m_finder.diagnose(m_trace ? &*m_trace : nullptr, EvidenceMoment::of(SystemClock::instance()));
+    result.duration = elapsed();
+    if (m_key)
+        std::erase_if(result.problems, [this](const Problem& problem) { return !problem.keys.contains(*m_key); });
+    return result;
+}
+
+} // namespace lockscope

@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "reports/diagnosisreport.h"
+
+#include "assessment/assessmenttext.h"
+#include "base/bytetext.h"
+#include "base/plural.h"
+#include "families/ownerhints.h"
+#include "recording/historytext.h"
+#include "reports/auditwords.h"
+#include "reports/tracehtml.h"
+
+#include <QCoreApplication>
+
+namespace lockscope {
+
+namespace {
+
+struct IncidentText {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::Assessment)
+};
+
+constexpr size_t mostBriefProblems = 4;
+constexpr int incidentLabelWidth = 9;
+
+struct IncidentLine {
+    QString label; ///< may be empty
+    QString text;
+    bool isCommand = false;
+};
+
+/// The text, HTML and Markdown reports show the same sections.
+struct IncidentSection {
+    QString title;
+    TraceSeverity severity = TraceSeverity::Info;
+    QList<IncidentLine> lines {};
+};
+
+IncidentSection problemSection(const Incident& incident, size_t index, bool isFull)
+{
+    const Problem& problem = incident.diagnosis.problems[index];
+    const SteadyTime now = incident.diagnosis.takenAt;
+    IncidentSection section { QStringLiteral("%1. %2  %3   %4")
+                                  .arg(QString::number(index + 1),
+                                      problemKindTitle(problem.kind).leftJustified(incidentLabelWidth - 1),
+                                      problemSubject(problem), problemSummary(problem)),
+        problem.severity };
+    const auto add = [&section](const QString& label, const QString& text) {
+        if (!text.isEmpty())
+            section.lines.append({ label, text });
+    };
+    add(IncidentText::tr("Holder"), problemHolderText(problem, now));
+    const LockRecord* lock = problem.representative();
+    if (lock)
+        add(IncidentText::tr("Job"), lock->extras->job);
+    if (lock && problem.isContended && !problem.finding)
+        add(IncidentText::tr("Waiters"), waitersText(*lock, problem.verdict, now));
+    const QStringList evidence = problemEvidence(problem, now);
+    for (qsizetype i = 0; i < (isFull ? evidence.size() : problem.finding ? 1 : 0); ++i)
+        add(IncidentText::tr("Evidence"), evidence[i]);
+    qsizetype releases = 0;
+    for (const NextStep& step : nextSteps(problem, incident.target, incident.batchSize)) {
+        releases += step.command.contains(u" force-release ") ? 1 : 0;
+        if (!isFull && releases > 1) {
+            add({}, IncidentText::tr("This command releases the first batch. Use --verbose to show all batches."));
+            break;
+        }
+        add(IncidentText::tr("Next"), step.text);
+        if (!step.command.isEmpty())
+            section.lines.append({ {}, step.command, true });
+    }
+    return section;
+}
+
+QStringList incidentClosingLines(const ProblemReport& diagnosis, bool isFull)
+{
+    QStringList lines;
+    if (diagnosis.otherSuspects > 0) {
+        lines += IncidentText::tr("%n other locks are possibly stuck; list --stuck shows the evidence.", nullptr,
+            pluralCount(diagnosis.otherSuspects));
+    }
+    if (!isFull && !diagnosis.coverage.blindSpots().isEmpty())
+        lines += IncidentText::tr("Not seen: %1").arg(diagnosis.coverage.summary());
+    for (const BlindSpot& spot : isFull ? diagnosis.coverage.blindSpots() : QList<BlindSpot>())
+        lines += IncidentText::tr("Not seen: %1").arg(spot.message);
+    return lines;
+}
+
+QString incidentHeadline(const ProblemReport& diagnosis)
+{
+    const QString observed = diagnosis.wasTraced ? IncidentText::tr("Locks held: %1. Observed with MONITOR for %2.")
+        : diagnosis.duration.count() > 0         ? IncidentText::tr("Locks held: %1. Observed without MONITOR for %2.")
+                                                 : QString();
+    return diagnosisSummary(diagnosis) + u' '
+        + (observed.isEmpty()
+                ? IncidentText::tr("Locks held: %1.").arg(diagnosis.lockCount)
+                : observed.arg(QString::number(diagnosis.lockCount), evidenceAgeText(diagnosis.duration)));
+}
+
+QString incidentTimeText(qint64 ms) { return rfc3339(QDateTime::fromMSecsSinceEpoch(ms)); }
+
+QList<IncidentSection> incidentSections(const Incident& incident)
+{
+    const ProblemReport& diagnosis = incident.diagnosis;
+    IncidentSection summary { IncidentText::tr("Summary") };
+    summary.lines = { { IncidentText::tr("Server"), incident.server },
+        { IncidentText::tr("Time"), incidentTimeText(diagnosis.takenAtMs) } };
+    if (incident.target.environment == Environment::Production)
+        summary.lines.append({ IncidentText::tr("Environment"), IncidentText::tr("Production") });
+    for (const QString& line : QStringList(incidentHeadline(diagnosis)) + incidentClosingLines(diagnosis, true))
+        summary.lines.append({ {}, line });
+    QList<IncidentSection> sections { summary };
+    for (size_t i = 0; i < diagnosis.problems.size(); ++i)
+        sections += problemSection(incident, i, true);
+    IncidentSection timeline { IncidentText::tr("Timeline") };
+    for (const auto& [key, hold] : incident.timeline) {
+        const QString holder = hold.owner.isEmpty() ? QString(u'#' + hold.fingerprint) : ownerText(hold.owner);
+        timeline.lines.append({ {},
+            QStringLiteral("%1%2 \u2013 %3  %4  %5  (%6)")
+                .arg(hold.isFromKnown ? QString() : QStringLiteral("\u2264 "), incidentTimeText(hold.fromMs),
+                    incidentTimeText(hold.untilMs), displayText(key), holder, holdEndText(hold.ended)) });
+    }
+    IncidentSection actions { IncidentText::tr("Actions") };
+    for (const AuditEntry& entry : incident.actions) {
+        actions.lines.append({ {},
+            QStringLiteral("%1  %2@%3  %4  %5  (%6)  %7")
+                .arg(incidentTimeText(entry.atMs), entry.osUser, entry.host, auditActionTitle(entry.action),
+                    displayText(entry.key), auditOutcomeTitle(entry.outcome), displayText(entry.reason.toUtf8())) });
+    }
+    sections << timeline << actions;
+    sections.removeIf([](const IncidentSection& section) { return section.lines.isEmpty(); });
+    return sections;
+}
+
+QByteArray incidentToHtml(const Incident& incident)
+{
+    QString body;
+    for (const IncidentSection& section : incidentSections(incident)) {
+        body += QStringLiteral("<section class=\"%1\">\n").arg(traceSeverityName(section.severity))
+            + htmlElement("h3", section.title);
+        for (const IncidentLine& line : section.lines) {
+            body += htmlElement(line.isCommand ? "pre" : "p",
+                line.label.isEmpty() ? line.text : IncidentText::tr("%1: %2").arg(line.label, line.text));
+        }
+        body += u"</section>\n";
+    }
+    return htmlReportPage(IncidentText::tr("Lockscope diagnosis"), body);
+}
+
+QByteArray incidentToMarkdown(const Incident& incident)
+{
+    QString text = u"# " + IncidentText::tr("Lockscope diagnosis") + u'\n';
+    for (const IncidentSection& section : incidentSections(incident)) {
+        text += u"\n## " + markdownText(section.title) + u"\n\n";
+        for (const IncidentLine& line : section.lines) {
+            const QString label = line.label.isEmpty() ? QString() : QStringLiteral("**%1:** ").arg(line.label);
+            text += (line.isCommand ? u"  - " : u"- ") + label + markdownText(line.text, line.isCommand) + u'\n';
+        }
+    }
+    return text.toUtf8();
+}
+
+} // namespace
+
+QString incidentToText(const Incident& incident, bool isFull)
+{
+    const ProblemReport& diagnosis = incident.diagnosis;
+    const size_t shown = isFull ? diagnosis.problems.size() : std::min(diagnosis.problems.size(), mostBriefProblems);
+    QString text;
+    for (size_t i = 0; i < shown; ++i) {
+        const IncidentSection section = problemSection(incident, i, isFull);
+        text += section.title + u'\n';
+        for (const IncidentLine& line : section.lines)
+            text += u"   " + line.label.leftJustified(incidentLabelWidth) + u' ' + line.text + u'\n';
+    }
+    if (shown < diagnosis.problems.size()) {
+        text += IncidentText::tr("%n more problems are not shown. Use --verbose to show all.", nullptr,
+                    pluralCount(diagnosis.problems.size() - shown))
+            + u'\n';
+    }
+    const QStringList closing = QStringList(incidentHeadline(diagnosis)) + incidentClosingLines(diagnosis, isFull);
+    return text + (text.isEmpty() ? u"" : u"\n") + closing.join(u'\n') + u'\n';
+}
+
+QByteArray incidentFileContents(const Incident& incident, const QString& fileName)
+{
+    const QString suffix = fileName.section(u'.', -1).toLower();
+    if (suffix == u"html" || suffix == u"htm")
+        return incidentToHtml(incident);
+    if (suffix == u"md" || suffix == u"markdown")
+        return incidentToMarkdown(incident);
+    return incidentToJson(incident) + '\n';
+}
+
+} // namespace lockscope

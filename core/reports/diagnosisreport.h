@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "assessment/problemtext.h"
+#include "reports/incidentnote.h"
+
+// A diagnosis in each output format. No format contains a token or a value; a token appears as its fingerprint.
+
+namespace lockscope {
+
+/// A diagnosis with its context. A value.
+struct Incident {
+    ProblemReport diagnosis;
+    QString server; ///< without secrets
+    CommandTarget target; ///< of suggested commands
+    int batchSize = 10; ///< the safety limit of a release
+    QList<std::pair<QByteArray, NotedHold>> timeline {}; ///< recorded holds of the problems' keys, oldest first
+    QList<AuditEntry> actions {}; ///< on those keys, oldest first
+};
+
+/// For a terminal. Without `isFull`, it shows only as much of the worst problems as fits on a typical screen.
+[[nodiscard]] QString incidentToText(const Incident& incident, bool isFull);
+/// One document without a line end; docs/diagnosis.md describes its fields.
+[[nodiscard]] QByteArray incidentToJson(const Incident& incident);
+/// The contents of a file with this name: HTML for `.html` and `.htm`, Markdown for `.md` and `.markdown`, and
+/// otherwise JSON.
+[[nodiscard]] QByteArray incidentFileContents(const Incident& incident, const QString& fileName);
+
+} // namespace lockscope
