@@ -2,13 +2,14 @@
 #include "alerts/alertcondition.h"
 
 #include "base/typedbytes.h"
+#include "locks/leadername.h"
 #include "recording/recordedlock.h"
 
 namespace lockscope {
 
 namespace {
 
-LockDoubts merged(LockDoubts now, const LockDoubts& before, bool isRenewed)
+LockDoubts merged(LockDoubts now, const LockDoubts& before, bool isRenewed, SteadyTime verifiedAt)
 {
     if (now.link == HolderLink::Unknown) {
         now.link = before.link;
@@ -24,7 +25,21 @@ LockDoubts merged(LockDoubts now, const LockDoubts& before, bool isRenewed)
         now.holdFactorLog2 = before.holdFactorLog2;
         now.pattern = before.pattern;
     }
+    // A new watch needs some seconds to see the polling again.
+    constexpr auto longestCarriedPolling = std::chrono::minutes(2);
+    if (!now.isPollingKnown && before.isPolled() && verifiedAt - before.lastPolled < longestCarriedPolling) {
+        now.polledSince = before.polledSince;
+        now.lastPolled = before.lastPolled;
+    }
     return now;
+}
+
+/// Waiters are normal for a hold of the usual length, and for a leader, whose standbys poll for as long as it lives.
+bool isBlockingPollers(const LockRecord& record)
+{
+    const LockDoubts* doubts = record.extras->doubts.get();
+    return doubts && doubts->isPolled() && doubts->holdLength() != HoldLength::LikePeers
+        && !(record.extras->rhythm && isLeaderName(record.key));
 }
 
 } // namespace
@@ -69,6 +84,10 @@ bool holdsFor(const AlertRule& rule, const LockRecord& record, SteadyTime now)
         if (record.extras->waiters <= 0 || record.extras->waiters < rule.number)
             return false;
         break;
+    case AlertCondition::Polled:
+        if (!isBlockingPollers(record))
+            return false;
+        break;
     case AlertCondition::NoTtl:
         if (now < oldWithoutTtlFrom(record))
             return false;
@@ -106,7 +125,7 @@ SharedLock withEarlierKnowledge(const SharedLock& record, const LockRecord& befo
     if (before.extras->doubts)
         known.extras.set(&LockExtras::doubts,
             std::make_shared<const LockDoubts>(merged(known.extras->doubts ? *known.extras->doubts : LockDoubts(),
-                *before.extras->doubts, known.renewals > 0)));
+                *before.extras->doubts, known.renewals > 0, known.verifiedAt)));
     if (!known.extras->rhythm)
         known.extras.set(&LockExtras::rhythm, before.extras->rhythm);
     return SharedLock(std::move(known));

@@ -172,12 +172,13 @@ void AlertFileParser::beginSection(const QString& line)
     m_rule.line = m_line;
 }
 
-/// `no-ttl` and `lease-expired` were shipped after users could name their own rules so. Such a section has a filter or
-/// another condition, and keeps its meaning: it replaces the shipped rule instead of inheriting from it.
+/// `no-ttl`, `lease-expired` and `polled` were shipped after users could name their own rules so. Such a section has a
+/// filter or another condition, and keeps its meaning: it replaces the shipped rule instead of inheriting from it.
 void AlertFileParser::keepOwnRuleOfLaterName()
 {
     const bool isLaterName = m_rule.name == alertConditionName(AlertCondition::NoTtl)
-        || m_rule.name == alertConditionName(AlertCondition::LeaseExpired);
+        || m_rule.name == alertConditionName(AlertCondition::LeaseExpired)
+        || m_rule.name == alertConditionName(AlertCondition::Polled);
     const auto has = [this](const char* key) { return m_seen.contains(QString::fromLatin1(key)); };
     if (!isLaterName || (has("condition") ? m_rule.name == alertConditionName(m_rule.condition) : !has("filter")))
         return;
@@ -420,7 +421,7 @@ QByteArray alertFileTemplate()
 #for = 30s
 
 # Change or disable a default rule by using its name: holder-gone, lost, fence-back,
-# renewals-missed, waiters, held-long, no-ttl or lease-expired.
+# renewals-missed, waiters, held-long, no-ttl, lease-expired or polled.
 
 #[rule waiters]
 #condition = waiters 50

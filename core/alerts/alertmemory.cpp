@@ -78,6 +78,10 @@ void MemoryWriter::doubts(const LockDoubts& doubts)
     number("usual_holds", doubts.usualHolds);
     number("times", doubts.holdFactorLog2);
     text("pattern", latin(doubts.pattern));
+    if (doubts.isPolled()) {
+        since("polled_ms", doubts.polledSince);
+        since("last_polled_ms", doubts.lastPolled);
+    }
     json.endObject();
 }
 
@@ -117,6 +121,10 @@ std::shared_ptr<const LockDoubts> doubtsFrom(const QJsonObject& json, const Aler
     doubts.usualHolds = quint32(numberIn(json, "usual_holds"));
     doubts.holdFactorLog2 = quint8(numberIn(json, "times"));
     doubts.pattern = bytesIn(json, "pattern");
+    if (json.contains(QStringLiteral("polled_ms"))) {
+        doubts.polledSince = moment.now - Milliseconds(numberIn(json, "polled_ms"));
+        doubts.lastPolled = moment.now - Milliseconds(numberIn(json, "last_polled_ms"));
+    }
     return std::make_shared<const LockDoubts>(std::move(doubts));
 }
 

@@ -14,7 +14,7 @@ using namespace std::chrono_literals;
 
 constexpr std::array severityNames { "info", "warning", "critical" };
 constexpr std::array conditionNames { "any", "held-long", "holder-gone", "renewals-missed", "waiters", "fence-back",
-    "lost", "more-than", "fewer-than", "no-ttl", "lease-expired" };
+    "lost", "more-than", "fewer-than", "no-ttl", "lease-expired", "polled" };
 static_assert(conditionNames.size() == size_t(alertConditionCount));
 
 AlertRule shippedRule(const char* name, const char* about, AlertCondition condition, qint64 number = 0)
@@ -101,6 +101,11 @@ QList<AlertRule> shippedAlertRules()
         AlertCondition::LeaseExpired, 3);
     expired.keep = 10min;
     rules += expired;
+    AlertRule polled = shippedRule("polled",
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "is being polled by other clients, and its holder does not change"),
+        AlertCondition::Polled);
+    polled.wait = 2min;
+    rules += polled;
     return rules;
 }
 

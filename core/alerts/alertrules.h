@@ -19,10 +19,11 @@ enum class AlertCondition : quint8 {
     FewerThan, ///< fewer than so many do
     NoTtl, ///< it has no TTL and has been held for a minute, which is unusual for its name
     LeaseExpired, ///< this many leases of its key pattern have expired under their holders in a row
+    Polled, ///< other clients keep accessing it, and its holder does not change
 };
-inline constexpr int alertConditionCount = int(AlertCondition::LeaseExpired) + 1;
+inline constexpr int alertConditionCount = int(AlertCondition::Polled) + 1;
 /// `any`, `held-long`, `holder-gone`, `renewals-missed`, `waiters`, `fence-back`, `lost`, `more-than`, `fewer-than`,
-/// `no-ttl`, `lease-expired`.
+/// `no-ttl`, `lease-expired`, `polled`.
 [[nodiscard]] QLatin1StringView alertConditionName(AlertCondition condition);
 
 struct AlertRule {
@@ -75,7 +76,7 @@ struct AlertFileContents {
 };
 
 inline constexpr qsizetype maximumAlertFileBytes = 1024 * 1024;
-inline constexpr int maximumAlertRules = 202; ///< the shipped ones included
+inline constexpr int maximumAlertRules = 203; ///< the shipped ones included
 
 /// The rules that are on from the start.
 [[nodiscard]] QList<AlertRule> shippedAlertRules();

@@ -49,6 +49,9 @@ constexpr ConditionWords conditionWords[] = {
         QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks have no TTL and have been held for a long time") },
     { QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 repeatedly expires without being released"),
         QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks repeatedly expire without being released") },
+    { QT_TRANSLATE_NOOP("lockscope::Alerts", "clients are probably waiting for %1, and its holder does not change"),
+        QT_TRANSLATE_NOOP(
+            "lockscope::Alerts", "clients are probably waiting for %1 locks whose holders do not change") },
 };
 static_assert(std::size(conditionWords) == size_t(alertConditionCount));
 
@@ -56,7 +59,7 @@ static_assert(std::size(conditionWords) == size_t(alertConditionCount));
 bool needsTrace(AlertCondition condition)
 {
     return condition == AlertCondition::HeldLong || condition == AlertCondition::NoTtl
-        || condition == AlertCondition::WaitersPile;
+        || condition == AlertCondition::WaitersPile || condition == AlertCondition::Polled;
 }
 
 class NoticeWriter {
@@ -207,6 +210,11 @@ QString NoticeWriter::evidenceOf(const AlertFinding& finding) const
         text = AlertText::tr("Held for %1.")
                    .arg(heldSign(record.heldBound(m_moment.now)) + durationText(record.heldFor(m_moment.now))
                        + heldMark(record));
+    if (const LockDoubts* doubts = record.extras->doubts.get(); doubts && doubts->isPolled() && !finding.endedHoldMs)
+        text += QLatin1Char(' ')
+            + AlertText::tr("Other clients have been polling the key for at least %1.")
+                  .arg(
+                      durationText(std::chrono::duration_cast<Milliseconds>(doubts->lastPolled - doubts->polledSince)));
     if (record.extras->waiters > 0)
         text += QLatin1Char(' ') + AlertText::tr("Waiters: %1.").arg(record.extras->waiters);
     return text;

@@ -8,6 +8,7 @@
 #include "demo/demoworkload.h"
 #include "deployment/evidencekeeper.h"
 #include "deployment/forcedendings.h"
+#include "deployment/holdlearner.h"
 #include "deployment/markfile.h"
 #include "deployment/traceservice.h"
 #include "doctor/doctorround.h"
@@ -172,6 +173,8 @@ void EngineWorker::startWatch()
     options.commandTimeout = m_options.timeout;
     m_watch = std::make_unique<WatchEngine>(*m_topology, m_gate, std::move(options));
     m_forced = std::make_unique<ForcedEndings>(m_options.auditFile);
+    if (const std::shared_ptr<HoldHistory>& holds = m_options.watch.holds)
+        m_learner = std::make_unique<HoldLearner>(holds, m_options.auditFile, [this] { return m_watch->status(); });
     connect(m_forced.get(), &ForcedEndings::ready, this, &EngineWorker::publishTaken);
     connect(m_watch.get(), &WatchEngine::deltaAvailable, this, &EngineWorker::scheduleDelta);
     connect(m_watch.get(), &WatchEngine::statusChanged, this, &EngineWorker::onWatchStatus);
@@ -257,33 +260,40 @@ void EngineWorker::publishTaken()
     if (!m_taken)
         return;
     LockDelta delta = *std::exchange(m_taken, std::nullopt);
-    m_forced->mark(delta);
-    if (m_recorder)
+    if (m_forced)
+        m_forced->mark(delta);
+    if (m_recorder && m_watch)
         m_recorder->take(delta);
+    if (m_allTaken) {
+        LockDelta all = m_mailbox.take().value_or(LockDelta());
+        all.reset = true;
+        all.removed.clear();
+        all.changed = *std::exchange(m_allTaken, std::nullopt);
+        all.events.insert(all.events.end(), delta.events.begin(), delta.events.end());
+        all.eventsDropped += delta.eventsDropped;
+        all.status = delta.status;
+        delta = std::move(all);
+    }
     m_mailbox.put(std::move(delta));
     Q_EMIT deltaPut();
     // Whatever happens meanwhile is merged and comes with the next frame.
     m_deltaPace.start(deltaInterval);
+    if (std::exchange(m_isAllOwed, false))
+        tellAll();
 }
 
 void EngineWorker::tellAll()
 {
-    publishTaken();
-    LockDelta all = m_mailbox.take().value_or(LockDelta());
-    if (m_watch) {
-        LockDelta last = m_watch->takeDelta();
-        m_evidence->apply(last);
-        if (m_recorder)
-            m_recorder->take(last);
-        all.changed = snapshot().locks;
-        all.events.insert(all.events.end(), last.events.begin(), last.events.end());
-        all.eventsDropped += last.eventsDropped;
-        all.status = last.status;
+    if (m_taken) {
+        m_isAllOwed = true;
+        return;
     }
-    all.reset = true;
-    all.removed.clear();
-    m_mailbox.put(std::move(all));
-    Q_EMIT deltaPut();
+    m_taken = m_watch ? m_watch->takeDelta() : LockDelta();
+    if (m_watch)
+        m_evidence->apply(*m_taken);
+    m_allTaken = m_watch ? snapshot().locks : std::vector<SharedLock>();
+    if (!m_forced || m_forced->prepare(*m_taken))
+        publishTaken();
 }
 
 void EngineWorker::recordTo(std::shared_ptr<LockRecorder> recorder)

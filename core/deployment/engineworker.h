@@ -22,6 +22,7 @@ class DoctorRound;
 class TraceService;
 class ForcedEndings;
 class EvidenceKeeper;
+class HoldLearner;
 
 /// Everything of one deployment that lives in the engine thread: the watch, the operations, the sandbox and its demo.
 /// Made and destroyed there; the facade reaches it by posted calls only.
@@ -120,7 +121,10 @@ private:
     quint64 m_eventsAtLastScan = 0;
     std::shared_ptr<LockRecorder> m_recorder;
     std::unique_ptr<ForcedEndings> m_forced; // with the watch
+    std::unique_ptr<HoldLearner> m_learner; // with the watch
     std::optional<LockDelta> m_taken; // from the watch; waits for the audit log
+    std::optional<std::vector<SharedLock>> m_allTaken; // by tellAll(), together with m_taken
+    bool m_isAllOwed = false; // tellAll() was called while m_taken was waiting
     bool m_watchWasReady = false;
     bool m_flagsAsked = false;
 };

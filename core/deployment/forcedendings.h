@@ -21,6 +21,8 @@ public:
 
     /// Whether mark() can be called for this delta now. If not, ready() follows within a second.
     [[nodiscard]] bool prepare(const LockDelta& delta);
+    /// Whether the log is being read. It may still be after ready(), if the log is locked.
+    [[nodiscard]] bool isReading() const { return m_isReading; }
     /// Sets LockEvent::forced and forcedBy.
     void mark(LockDelta& delta);
 

@@ -8,9 +8,11 @@
 #include "deployment/alertwatch.h"
 #include "deployment/markfile.h"
 #include "deployment/recordingplace.h"
+#include "recording/recording.h"
 #include "watch/state/holdhistory.h"
 #include "watch/watchoptions.h"
 
+#include <QDeadlineTimer>
 #include <QJsonDocument>
 
 namespace lockscope {
@@ -34,6 +36,29 @@ bool isSandboxSession(const WatchSession::Options& options)
 QString holdsFileOf(const WatchSession::Options& options)
 {
     return AlertFiles::beside(standardRecording(options.masters)).holds;
+}
+
+/// Passes on the locks that the recording knew last before `openedMs`. Blocks.
+void readEarlierHolds(const QString& file, qint64 openedMs, EarlierHolds& earlier)
+{
+    // The state of a very large recording is not worth its memory.
+    constexpr Milliseconds longestRead = 1s;
+    Result<Recording> recording = Recording::open(file);
+    if (!recording)
+        return;
+    const std::optional<RecordedGap> gap = recording->unrecordedAt(openedMs);
+    recording->readWhile([limit = QDeadlineTimer(longestRead)] { return !limit.hasExpired(); });
+    const PastLocks past = recording->at(gap ? gap->sinceMs : openedMs);
+    const auto shift = steadyNow() - pastTime(QDateTime::currentMSecsSinceEpoch());
+    for (LockRecord lock : past.snapshot.locks) {
+        if (!lock.hasDeadline())
+            continue;
+        lock.deadline += shift;
+        lock.firstSeen += shift;
+        if (lock.acquiredAt != unknownTime)
+            lock.acquiredAt += shift;
+        earlier.add(std::move(lock));
+    }
 }
 
 } // namespace
@@ -64,6 +89,7 @@ WatchSession::~WatchSession()
 
 Result<std::unique_ptr<WatchSession>> WatchSession::open(Deployment& deployment, Options options)
 {
+    const qint64 openedMs = QDateTime::currentMSecsSinceEpoch() - 1;
     if (const Status begun = options.recording ? deployment.record(options.recording) : Status(); !begun)
         return fail(begun.error());
     std::unique_ptr<WatchSession> session(new WatchSession(deployment, std::move(options)));
@@ -73,6 +99,10 @@ Result<std::unique_ptr<WatchSession>> WatchSession::open(Deployment& deployment,
     // An operator who has switched the window's recording off wants no key names on disk.
     const Options& used = session->m_options;
     const bool mayWrite = session->m_alerts || (used.windowAlerts && deployment.recorderStatus());
+    if (session->m_holds) {
+        const QString file = used.recording ? used.recording->file : standardRecording(used.masters);
+        runInPool([holds = session->m_holds, file, openedMs] { readEarlierHolds(file, openedMs, holds->earlier()); });
+    }
     if (used.windowAlerts)
         used.windowAlerts->setServers(used.masters, used.target, mayWrite);
     if (maySaveHolds && mayWrite)

@@ -14,7 +14,7 @@ enum class HolderLink : quint8 { Unknown, Connected, Gone };
 /// How the length of a hold compares.
 enum class HoldLength : quint8 {
     Unknown,
-    LikePeers, ///< similar keys were held about as long; set only for locks without a TTL
+    LikePeers, ///< similar keys were held about as long; set only for locks that have no TTL or are polled
     LongerThanPeers,
     LongForItsTtl, ///< the holder has used most of a long TTL and never renewed it
 };

@@ -84,6 +84,7 @@ private:
     KeySample m_sample;
     FamilySet m_served;
     int m_awaited = 0; ///< answers about what is beside the key
+    bool m_isValueShared = true; ///< by OBJECT REFCOUNT
     qint64 m_bytes = -1; ///< by MEMORY USAGE
     std::optional<Error> m_error;
 };
@@ -110,6 +111,9 @@ void Inspection::sendReads()
         if (reply && reply->kind() == ReplyKind::Integer)
             self->m_seen.idleSeconds = reply->toInteger(-1);
     });
+    // For every key, because this also tells watches that the following access is Lockscope's (watch/pollwatch.h).
+    m_connection.send({ "OBJECT", "REFCOUNT", key },
+        [self](const Result<ReplyView>& reply) { self->m_isValueShared = !reply || reply->toInteger() != 1; });
     m_connection.send({ "MEMORY", "USAGE", key },
         [self](const Result<ReplyView>& reply) { self->m_bytes = reply ? reply->toInteger(-1) : -1; });
     m_connection.send({ "TYPE", key }, taking([](Inspection& look, ReplyView reply) {
@@ -140,14 +144,9 @@ void Inspection::sendReads()
 /// The idle time of a shared integer belongs to the value, not to the key.
 void Inspection::checkIdleTime()
 {
-    if (m_error || m_seen.idleSeconds <= 0 || !mayBeSharedInteger(m_sample.value))
-        return conclude();
-    m_connection.send(
-        { "OBJECT", "REFCOUNT", m_sample.key }, [self = shared_from_this()](const Result<ReplyView>& reply) {
-            if (!reply || reply->toInteger() != 1)
-                self->m_seen.idleSeconds = -1;
-            self->conclude();
-        });
+    if (m_seen.idleSeconds > 0 && m_isValueShared && mayBeSharedInteger(m_sample.value))
+        m_seen.idleSeconds = -1;
+    conclude();
 }
 
 void Inspection::readElements(KeyType type)

@@ -253,6 +253,7 @@ void NodeWatcher::watchHere(const ServerFacts& facts)
     m_isNoTouchOn = false;
     requestNoTouch(m_connection, facts, [this](bool isOn) {
         m_isNoTouchOn = isOn;
+        m_verifier.setNoTouch(isOn);
         updateReadEffect();
     });
     if (!m_options.follow) {

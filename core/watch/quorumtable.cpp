@@ -28,8 +28,8 @@ bool looksSame(const LockRecord& a, const LockRecord& b)
         && a.renewals == b.renewals && a.family == b.family && a.confidence == b.confidence
         && a.ownVerdict == b.ownVerdict && a.node == b.node && a.mode == b.mode && a.type == b.type
         && a.state == b.state && a.extras->waiters == b.extras->waiters && a.extras->holders == b.extras->holders
-        && a.extras->votes && b.extras->votes && *a.extras->votes == *b.extras->votes
-        && b.verifiedAt - a.verifiedAt < std::chrono::seconds(10);
+        && a.extras->doubts == b.extras->doubts && a.extras->votes && b.extras->votes
+        && *a.extras->votes == *b.extras->votes && b.verifiedAt - a.verifiedAt < std::chrono::seconds(10);
 }
 
 } // namespace

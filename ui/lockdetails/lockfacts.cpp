@@ -11,6 +11,7 @@
 #include "families/familyregistry.h"
 #include "lockdetails/holdertext.h"
 #include "lockdetails/leasebar.h"
+#include "locks/lockidle.h"
 
 #include <QFormLayout>
 #include <QLabel>
@@ -135,6 +136,10 @@ void LockFacts::show(const LockRecord& record, const WatchStatus& status, Steady
     set(Family, family);
     set(Mode, lockModeTitle(record.mode));
     if (gone)
+        set(Idle, unknownFigure());
+    else if (m_look && m_look->idleSeconds >= 0)
+        set(Idle, durationText(std::chrono::floor<std::chrono::seconds>(now - lastClientAccess(record))));
+    if (gone)
         set(Waiters, unknownFigure());
     else if (record.extras->waiters >= 0 && !(m_look && m_look->waiters == record.extras->waiters))
         set(Waiters, QLocale().toString(record.extras->waiters));
@@ -178,8 +183,6 @@ void LockFacts::showLook(const std::optional<LockInspection>& inspection)
         set(Beside, auxiliaryText(*inspection));
     if (const QString waiters = waitersText(*inspection); !waiters.isEmpty())
         set(Waiters, waiters);
-    if (inspection->idleSeconds >= 0)
-        set(Idle, durationText(std::chrono::seconds(inspection->idleSeconds)));
 }
 
 void LockFacts::showLookError(const Error& error)

@@ -18,6 +18,7 @@
 #include "tab/pagelist.h"
 #include "table/filtersyntax.h"
 #include "table/filterterms.h"
+#include "table/holdermatch.h"
 
 #include <QBoxLayout>
 #include <QMenu>
@@ -215,7 +216,7 @@ void TableControl::putIntoFilter(const QString& groupWord)
 // The rest of the filter would hide some of the holder's locks, so the term replaces it.
 void TableControl::showAllOf(const LockRecord& holder)
 {
-    m_groupWord = exactHolderTerm(holder.extras->owner.isEmpty() ? holder.token : holder.extras->owner.toUtf8());
+    m_groupWord = sameHolderTerm(holder);
     m_filterBar->setText(m_groupWord);
 }
 

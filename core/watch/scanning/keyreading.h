@@ -43,11 +43,22 @@ struct KeyReading {
     };
     Outcome outcome = Outcome::Missing;
     bool hasValue = true; ///< false where GETRANGE alone is denied
+    bool isUnchanged = false; ///< only the TTL of a known lock was read, and it was as expected
+    bool isRepeat = false; ///< ReadPlan::isRepeat
     qint32 idleSeconds = -1; ///< OBJECT IDLETIME before this read; -1: not asked for, refused or meaningless
+    qint32 probedIdleSeconds = -1; ///< the same for a known lock, where it is no evidence of the age
+    QString job; ///< LockExtras::job
     KeySample sample; ///< beside the key meaningful only where it is Present
     SteadyTime sentAt {}; ///< the round that brought the TTL
     SteadyTime receivedAt {};
     Failure error;
+};
+
+/// Whether a key is read only to verify what is known, with no sign of a change.
+enum class Routine : quint8 {
+    No,
+    Polled, ///< the key may have changed unannounced
+    Announced, ///< the server would have announced a change
 };
 
 /// What is known of the changes that led to a reading.
@@ -62,6 +73,7 @@ struct ChangeHints {
     bool touched = false; ///< client tracking named the key: whatever happened to it, nobody said what
     bool verbsHeard = false; ///< notifications tell each end of a lock with its verb, now or within moments
     bool isOvertaken = false; ///< a notification that the key is gone arrived while this read was in flight
+    Routine routine = Routine::No;
     quint8 hops = 0; ///< how often one node has sent us to another one for it
     SteadyTime writtenAt {}; ///< when `written` arrived
 
@@ -71,6 +83,7 @@ struct ChangeHints {
             finalVerb = later.finalVerb;
         unnamed = (later.unnamed && !byEvent) || (unnamed && !later.byEvent);
         byEvent = byEvent || later.byEvent;
+        routine = std::min(routine, later.routine);
         hops = std::max(hops, later.hops);
         byPass = byPass || later.byPass;
         wasSkipped = wasSkipped || later.wasSkipped;

@@ -122,6 +122,7 @@ void PassRunner::requestKey(QByteArrayView key)
     ChangeHints hints;
     hints.byPass = true;
     hints.wasSkipped = m_selector.sampler().wasSkipped(key);
+    hints.routine = m_thorough ? Routine::No : m_isRestful ? Routine::Announced : Routine::Polled;
     const bool known = m_tracker.knows(key);
     VerifyQueue& queue = m_link && !known ? m_link->queue() : m_queue;
     queue.request(key, known ? VerifyQueue::Priority::Background : VerifyQueue::Priority::Unknown, hints);

@@ -16,6 +16,9 @@ namespace lockscope {
 namespace {
 
 constexpr quint32 fadeAt = 4096;
+constexpr int tooLongUntilUsual = 10;
+/// The next hold may be noticed before the end of the previous one.
+constexpr qint64 overlapToleranceMs = 2000;
 
 } // namespace
 
@@ -70,15 +73,33 @@ void HoldHistory::fade(Pattern& pattern)
     }
 }
 
-void HoldHistory::note(QByteArrayView key, Milliseconds held, bool wasSuspected)
+void HoldHistory::note(QByteArrayView key, Milliseconds held, HoldClass kind, qint64 endedMs)
 {
     const std::lock_guard guard(m_mutex);
     Pattern& pattern = patternFor(keyPatternOf(key));
-    if (wasSuspected && !std::exchange(pattern.hasIgnoredOutlier, true))
-        return;
+    const bool isNewWorkload = pattern.tooLongInARow >= tooLongUntilUsual;
+    if (kind == HoldClass::Usual) {
+        pattern.tooLongInARow = 0;
+    } else if (kind == HoldClass::Doubtful || !isNewWorkload) {
+        if (endedMs - held.count() < pattern.lastUnusualMs - overlapToleranceMs)
+            return;
+        pattern.lastUnusualMs = endedMs;
+        if (kind == HoldClass::TooLong) {
+            ++pattern.tooLongInARow;
+            return;
+        }
+    }
     ++pattern.counts[size_t(bucketOf(held))];
     ++pattern.total;
     fade(pattern);
+}
+
+void HoldHistory::offer(FinishedHold hold)
+{
+    if (m_screen)
+        m_screen(std::move(hold));
+    else
+        note(hold.release.key, hold.held, hold.kind, hold.release.atMs);
 }
 
 void HoldHistory::noteExpiry(QByteArrayView key)
@@ -142,8 +163,6 @@ QByteArray HoldHistory::toJson() const
         json.string(QString::fromLatin1(pattern.name)); // one character for each byte
         json.name("expiries");
         json.integer(pattern.expiries);
-        json.name("ignored_outlier");
-        json.boolean(pattern.hasIgnoredOutlier);
         json.name("holds"); // bucket, count, bucket, count…
         json.beginArray();
         for (size_t bucket = 0; bucket < pattern.counts.size(); ++bucket) {
@@ -173,7 +192,6 @@ bool HoldHistory::addFromJson(const QByteArray& text)
         Pattern& pattern = patternFor(saved[QStringLiteral("pattern")].toString().toLatin1());
         pattern.used = true;
         pattern.expiries += countIn(saved[QStringLiteral("expiries")]);
-        pattern.hasIgnoredOutlier = saved[QStringLiteral("ignored_outlier")].toBool();
         const QJsonArray holds = saved[QStringLiteral("holds")].toArray();
         for (qsizetype i = 0; i + 1 < holds.size(); i += 2) {
             const int bucket = holds[i].toInt(-1);

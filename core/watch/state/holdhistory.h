@@ -1,17 +1,37 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "base/clock.h"
+#include "locks/lockevent.h"
+#include "watch/state/earlierholds.h"
 
 #include <QByteArray>
 #include <QHash>
 
 #include <array>
+#include <functional>
 #include <mutex>
 #include <optional>
 #include <vector>
 
 namespace lockscope {
+
+/// What was known about a hold when it ended.
+enum class HoldClass : quint8 {
+    Usual,
+    /// Long, with no earlier holds to compare it with. The locks that one dead process left behind may be deleted
+    /// together, so of such holds that overlap, only one is learned.
+    Doubtful,
+    /// Reported as much longer than its peers. Not learned, unless many follow one another without a usual hold between
+    /// them: then the workload has changed.
+    TooLong,
+};
+
+/// A hold that ended before its deadline, and was not lost by the server.
+struct FinishedHold {
+    LockEvent release;
+    Milliseconds held { 0 };
+    HoldClass kind = HoldClass::Usual;
+};
 
 /// How long locks with similar names are usually held: one histogram for each key pattern (locks/keypattern.h). It
 /// keeps at most 1024 patterns of a quarter of a kilobyte each and drops those that are not used. Old holds fade as new
@@ -31,9 +51,13 @@ public:
         QByteArray pattern;
     };
 
-    /// A hold that was observed from acquisition to release. `wasSuspected`: it was reported as too long. One such
-    /// hold is an incident and is ignored; a second one shows that long holds are normal, and is learned.
-    void note(QByteArrayView key, Milliseconds held, bool wasSuspected = false);
+    /// Learns a hold. `endedMs`: wall clock; needed unless the hold is usual.
+    void note(QByteArrayView key, Milliseconds held, HoldClass kind = HoldClass::Usual, qint64 endedMs = 0);
+    /// Passes the hold to the screen, which may call note() later. Without a screen, learns the hold at once.
+    void offer(FinishedHold hold);
+    /// Empty: none. Like offer(), only in the engine's thread.
+    void setScreen(std::function<void(FinishedHold)> screen) { m_screen = std::move(screen); }
+    [[nodiscard]] EarlierHolds& earlier() { return m_earlier; }
     void noteExpiry(QByteArrayView key);
     /// Nothing if no hold of such a key has ended yet.
     [[nodiscard]] std::optional<Usual> usual(QByteArrayView key);
@@ -54,7 +78,8 @@ private:
         std::array<quint16, bucketCount> counts {};
         quint32 total = 0;
         quint32 expiries = 0;
-        bool hasIgnoredOutlier = false;
+        qint64 lastUnusualMs = 0; ///< when the last hold that was not usual and was counted ended
+        quint8 tooLongInARow = 0;
         bool used = false; ///< since the last search for room
     };
 
@@ -66,6 +91,8 @@ private:
     [[nodiscard]] Pattern& patternFor(const QByteArray& name);
     void makeRoom(const QByteArray& name);
 
+    std::function<void(FinishedHold)> m_screen;
+    EarlierHolds m_earlier;
     mutable std::mutex m_mutex; // guards all that follows
     std::vector<Pattern> m_patterns;
     QHash<QByteArray, size_t> m_index;

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/state/holdreview.h"
 
+#include "locks/leadername.h"
+#include "locks/suspicion.h"
+
 #include <algorithm>
 #include <bit>
 
@@ -21,8 +24,7 @@ int suspectFactor(const LockRecord& record, quint32 holds)
     const bool isRenewed = record.extras->rhythm && record.extras->rhythm->overdue == 0;
     if (isRenewed) {
         // A leader renews forever; its earlier terms, cut short by restarts, say nothing about this one.
-        const QByteArray name = record.key.left(256).toLower();
-        if (holds < 5 || name.contains("leader") || name.contains("election"))
+        if (holds < 5 || isLeaderName(record.key))
             return 0;
     }
     if (holds < HoldHistory::fewestHolds)
@@ -47,6 +49,21 @@ quint32 asUsualMs(Milliseconds time) { return quint32(std::clamp<qint64>(time.co
 
 } // namespace
 
+std::optional<HoldClass> holdClassOf(const LockRecord& record, SteadyTime end)
+{
+    const LockDoubts* doubts = record.extras->doubts.get();
+    const bool hasStoppedRenewing = record.extras->rhythm && record.extras->rhythm->overdue >= 2;
+    if (record.acquiredAt == unknownTime || (doubts && doubts->link == HolderLink::Gone && !record.extras->rhythm)
+        || (hasStoppedRenewing && isSuspectedOf(record, SuspicionKind::MissedBeats)))
+        return {};
+    const HoldLength length = doubts ? doubts->holdLength() : HoldLength::Unknown;
+    if (length == HoldLength::LongerThanPeers)
+        return HoldClass::TooLong;
+    const bool isOldWithoutTtl = !record.hasDeadline() && record.surelyHeldFor(end) >= shortestUnrenewedHold;
+    const bool isDoubtful = length == HoldLength::LongForItsTtl || (isOldWithoutTtl && length != HoldLength::LikePeers);
+    return isDoubtful ? HoldClass::Doubtful : HoldClass::Usual;
+}
+
 LockDoubts reviewedDoubts(
     const LockRecord& record, const std::optional<HoldHistory::Usual>& usual, quint32 heldPeers, SteadyTime now)
 {
@@ -55,8 +72,10 @@ LockDoubts reviewedDoubts(
     doubts.usualHoldMs = doubts.usualHolds = 0;
     doubts.holdFactorLog2 = 0;
     doubts.pattern.clear();
-    if (usual && usual->isLeftToExpire && record.hasDeadline() && record.renewals == 0)
+    if (usual && usual->isLeftToExpire && record.hasDeadline() && record.renewals == 0) {
+        doubts.usualHolds = doubts.isPolled() ? 1 : 0; // the attempts on a throttle look like polling
         return doubts;
+    }
     const Milliseconds held = record.surelyHeldFor(now);
     // Short holds end first. While most peers are still held, the few that have ended are not representative.
     const bool isRepresentative = usual && usual->holds >= std::min(heldPeers, alwaysRepresentativeHolds);
@@ -67,7 +86,8 @@ LockDoubts reviewedDoubts(
         doubts.holdFactorLog2 = quint8(std::bit_width(quint64(held / usual->limit)) - 1);
         doubts.pattern = usual->pattern;
     } else if (usual && record.heldFor(now) <= 2 * usual->secondLongest) {
-        doubts.usualHolds = record.hasDeadline() ? 0 : usual->holds; // only the no-ttl rule needs to know
+        doubts.usualHolds
+            = record.hasDeadline() && !doubts.isPolled() ? 0 : usual->holds; // only two rules need to know
     } else if (const Milliseconds lease = overdueLease(record, now); lease > 0ms) {
         doubts.usualHoldMs = asUsualMs(lease);
     }

@@ -21,7 +21,53 @@ constexpr int driftDivisor = 5000;
 /// How exactly a jump of the server's clock is known.
 constexpr microseconds jumpPrecision = 100ms;
 
+/// A TTL above maximumTtlMs is capped, so its deadline seems to move with every reading.
+bool isCappedDeadline(SteadyTime deadline, SteadyTime now)
+{
+    return deadline != noDeadline && deadline - now > Milliseconds(maximumTtlMs / 100 * 99);
+}
+
+microseconds uncertaintyOf(const LockStore::Slot& slot, SteadyTime now)
+{
+    return microseconds(slot.uncertaintyUs) + duration_cast<microseconds>(now - slot.verifiedAt) / driftDivisor;
+}
+
+/// The deadline may be that of the holders, who can expire before their key does.
+bool mayEndBeforeKey(const LockRecord& record) { return record.extras->holders || record.type == KeyType::SortedSet; }
+
 } // namespace
+
+bool LockTracker::hasExpectedTtl(const KeyReading& reading)
+{
+    const LockStore::Slot* slot = findSettled(reading.sample.key);
+    if (!slot)
+        return false;
+    const SteadyTime now = reading.receivedAt;
+    const LeaseEnd fresh = leaseEndOf(reading, { reading.sample.ttlMs, reading.sample.ttlMs });
+    if (fresh.at == noDeadline || slot->deadline == noDeadline)
+        return fresh.at == slot->deadline || (fresh.at == noDeadline && mayEndBeforeKey(slot->record()));
+    if (isCappedDeadline(fresh.at, now) && isCappedDeadline(slot->deadline, now))
+        return true;
+    const microseconds tolerance = fresh.uncertainty + uncertaintyOf(*slot, now);
+    const auto moved = fresh.at - slot->deadline;
+    return moved >= -tolerance && (moved <= tolerance || mayEndBeforeKey(slot->record()));
+}
+
+void LockTracker::confirmByTtl(LockStore::Slot& slot, const KeyReading& reading)
+{
+    slot.pass = m_pass;
+    confirmCounted(reading.sample.key);
+    if (slot.record().extras->holders) {
+        confirmUnchanged(slot, reading.receivedAt);
+    } else if (mayEndBeforeKey(slot.record()) || slot.deadline == noDeadline) {
+        setDeadline(slot, { slot.deadline, slot.deadline, uncertaintyOf(slot, reading.receivedAt) });
+    } else {
+        const LeaseEnd fresh = leaseEndOf(reading, { reading.sample.ttlMs, reading.sample.ttlMs });
+        compareDeadlines(slot, fresh, {}, reading.receivedAt);
+    }
+    noteQuiet(slot, reading.receivedAt);
+    noteVerified(slot, reading.receivedAt);
+}
 
 void LockTracker::confirmUnchanged(LockStore::Slot& slot, SteadyTime until)
 {
@@ -50,8 +96,11 @@ void LockTracker::compareDeadlines(
     LockStore::Slot& slot, const LeaseEnd& fresh, const ChangeHints& hints, SteadyTime now)
 {
     const SteadyTime known = slot.deadline;
-    const microseconds drift = duration_cast<microseconds>(now - slot.verifiedAt) / driftDivisor;
-    const microseconds knownUncertainty = microseconds(slot.uncertaintyUs) + drift;
+    if (isCappedDeadline(known, now) && isCappedDeadline(fresh.at, now)) {
+        setDeadline(slot, { known, std::min(known, fresh.pokeAt), fresh.uncertainty });
+        return;
+    }
+    const microseconds knownUncertainty = uncertaintyOf(slot, now);
     const microseconds tolerance = fresh.uncertainty + knownUncertainty;
     const auto moved = fresh.at - known;
     const bool rewritten = hints.extended || hints.written;

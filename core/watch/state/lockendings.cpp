@@ -213,7 +213,7 @@ void LockTracker::remove(LockStore::Slot& slot, const HoldEnding& ending, LockEv
         if (verdictAt(record.confidence) == Verdict::Lock)
             m_announced.rememberName(key, family);
     }
-    noteHold(record, m_clock.now());
+    noteHold(record, ending, m_clock.now());
     drop(slot);
     reportUnread(key, family, m_announced.takeAfterEnd(key, countsTouches));
 }

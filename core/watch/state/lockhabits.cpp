@@ -89,16 +89,35 @@ HoldHistory& LockTracker::holds()
     return m_options.holds && (m_node == 0 || m_options.keysMove) ? *m_options.holds : m_holds;
 }
 
-void LockTracker::noteHold(const LockRecord& record, SteadyTime end)
+void LockTracker::noteHold(const LockRecord& record, const HoldEnding& ending, SteadyTime end)
 {
-    if (!m_options.keepDeadlines || record.state == LockState::Stale)
+    const bool isLost = ending.loss != LossCause::None || ending.kind == LockEventKind::Evicted;
+    if (!m_options.keepDeadlines || record.state == LockState::Stale || isLost)
         return;
     if (record.hasDeadline() && record.deadline <= end + expiryTolerance) {
         holds().noteExpiry(record.key);
-    } else if (record.acquiredAt != unknownTime) {
-        const bool wasSuspected = record.extras->doubts && record.extras->doubts->usualHoldMs != 0;
-        holds().note(record.key, record.surelyHeldFor(end), wasSuspected);
+    } else if (const std::optional<HoldClass> kind = holdClassOf(record, end)) {
+        holds().offer({ eventOf(record, LockEventKind::Released, LockEventSource::Verify, true),
+            record.surelyHeldFor(end), *kind });
     }
+}
+
+bool LockTracker::restoreAge(LockStore::Slot& slot)
+{
+    const std::optional<LockRecord> earlier
+        = m_options.holds ? m_options.holds->earlier().take(slot.record()) : std::nullopt;
+    if (!earlier)
+        return false;
+    LockRecord& record = m_store.edit(slot);
+    record.firstSeen = earlier->firstSeen;
+    record.packedIdle = earlier->packedIdle;
+    record.acquiredAt = earlier->acquiredAt;
+    record.isAcquiredAtEarliest = earlier->isAcquiredAtEarliest;
+    record.ageDoubt = earlier->idleSeconds() > 1 ? AgeDoubt::Unchecked : earlier->ageDoubt;
+    record.renewals = earlier->renewals;
+    record.lease = std::max<Milliseconds>(record.lease, earlier->lease);
+    m_store.touch(slot);
+    return true;
 }
 
 bool LockTracker::reviewHolds(quint32 count)
@@ -112,8 +131,10 @@ bool LockTracker::reviewHolds(quint32 count)
             m_heldByPattern = std::exchange(m_heldInRound, {});
         m_store.prefetch(m_reviewed + LockStore::prefetchDistance);
         LockStore::Slot& slot = m_store.slot(m_reviewed);
-        if (owns(slot) && slot.record().state != LockState::Stale && reviewHold(slot, now))
-            isNews = true;
+        if (!owns(slot) || slot.record().state == LockState::Stale)
+            continue;
+        isNews = restoreAge(slot) || isNews;
+        isNews = reviewHold(slot, now) || isNews;
     }
     return isNews;
 }
@@ -133,6 +154,22 @@ bool LockTracker::reviewHold(LockStore::Slot& slot, SteadyTime now)
         return false;
     m_store.edit(slot).extras.set(&LockExtras::doubts, shared(std::move(doubts)));
     m_store.touch(slot);
+    return true;
+}
+
+bool LockTracker::setPolling(LockId id, SteadyTime since, SteadyTime last, bool isKnown)
+{
+    LockStore::Slot* slot = m_store.find(id);
+    if (!slot)
+        return false;
+    LockDoubts doubts = slot->record().extras->doubts ? *slot->record().extras->doubts : LockDoubts();
+    if (doubts.polledSince == since && doubts.lastPolled == last && doubts.isPollingKnown == isKnown)
+        return false;
+    doubts.polledSince = since;
+    doubts.lastPolled = last;
+    doubts.isPollingKnown = isKnown;
+    m_store.edit(*slot).extras.set(&LockExtras::doubts, shared(std::move(doubts)));
+    m_store.touch(*slot);
     return true;
 }
 

@@ -2,6 +2,7 @@
 #include "watch/state/locktracker.h"
 
 #include "base/heap.h"
+#include "families/jobname.h"
 #include "families/ownerhints.h"
 
 #include <algorithm>
@@ -129,6 +130,14 @@ LockStore::Slot* LockTracker::find(QByteArrayView key)
     return slot && owns(*slot) ? slot : nullptr;
 }
 
+const LockStore::Slot* LockTracker::findSettled(QByteArrayView key)
+{
+    const LockStore::Slot* slot = find(key);
+    const bool isSettled = slot && slot->families == m_families && slot->deadline > m_clock.now()
+        && (slot->record().state == LockState::Held || slot->record().state == LockState::NoTtl);
+    return isSettled ? slot : nullptr;
+}
+
 void LockTracker::adopt(LockStore::Slot& slot)
 {
     LockRecord& record = m_store.edit(slot);
@@ -184,6 +193,11 @@ bool LockTracker::setWaiters(LockId id, qint32 waiters)
 bool LockTracker::apply(const KeyReading& reading, const ChangeHints& hints)
 {
     LockStore::Slot* slot = m_store.find(m_database, reading.sample.key);
+    if (reading.isUnchanged) {
+        if (slot && owns(*slot))
+            confirmByTtl(*slot, reading);
+        return false;
+    }
     if (slot && !owns(*slot) && isOursBy(reading, hints, *slot))
         adopt(*slot);
     countUnreadable(reading, hints);
@@ -257,7 +271,9 @@ void LockTracker::reexamine(LockStore::Slot& slot, LockLook& look)
 
 QString LockTracker::ownerOf(const LockRecord& record) const
 {
-    return record.hasToken ? ownerText(registry().ownerHints(record.family, record.token)) : QString();
+    if (!record.hasToken)
+        return {};
+    return ownerText(withJobName(registry().ownerHints(record.family, record.token), record.extras->job));
 }
 
 void LockTracker::setHolder(LockRecord& record, const LockLook& look)
@@ -269,7 +285,8 @@ void LockTracker::setHolder(LockRecord& record, const LockLook& look)
     shareStorage(record.key, record.token);
     const QList<OwnerHint> hints
         = record.hasToken ? registry().ownerHints(record.family, record.token) : QList<OwnerHint>();
-    record.extras.set(&LockExtras::owner, ownerText(hints));
+    record.extras.set(&LockExtras::job, look.reading.job);
+    record.extras.set(&LockExtras::owner, ownerText(withJobName(hints, look.reading.job)));
     record.renewals = 0;
     record.firstSeen = look.reading.receivedAt;
     AgeEvidence age = ageEvidenceOf(look.lock.sinceMs, hints, sample.serverMs, m_idleTimes.take(look.reading));
@@ -346,8 +363,13 @@ void LockTracker::update(LockStore::Slot& slot, const LockLook& look)
         setDeadline(slot, look.deadline);
     }
     confirmHolder(slot.record(), look.hints);
-    slot.verifiedAt = reading.receivedAt;
-    const bool isOld = reading.receivedAt - slot.record().verifiedAt > verifiedRefresh;
+    noteVerified(slot, reading.receivedAt);
+}
+
+void LockTracker::noteVerified(LockStore::Slot& slot, SteadyTime at)
+{
+    slot.verifiedAt = at;
+    const bool isOld = at - slot.record().verifiedAt > verifiedRefresh;
     if (isOld || !slot.isShared())
         m_store.edit(slot);
     if (isOld)
@@ -385,7 +407,7 @@ void LockTracker::changeHolder(LockStore::Slot& slot, const LockLook& look)
         return;
     }
     const auto previousToken = slot.record().hasToken ? std::optional(slot.record().token) : std::nullopt;
-    noteHold(slot.record(), look.reading.receivedAt);
+    noteHold(slot.record(), ending, look.reading.receivedAt);
     giveBackHistory(slot.record());
     LockRecord& record = m_store.edit(slot);
     setHolder(record, look);

@@ -45,6 +45,12 @@ public:
 
     LockTracker(const Clock& clock, Options options, WatchedLocks books = {});
 
+    /// The lock of this key, if it is of this place.
+    [[nodiscard]] LockStore::Slot* find(QByteArrayView key);
+    /// The same, unless the lock is unconfirmed, due, or has to be examined again.
+    [[nodiscard]] const LockStore::Slot* findSettled(QByteArrayView key);
+    /// Whether the TTL in `reading` fits the deadline of a settled lock.
+    [[nodiscard]] bool hasExpectedTtl(const KeyReading& reading);
     [[nodiscard]] bool knows(QByteArrayView key) { return find(key) != nullptr; }
     /// As LockStore::prefetch(), in this tracker's database.
     void prefetch(std::span<const QByteArrayView> keys) const
@@ -62,9 +68,10 @@ public:
     [[nodiscard]] KeyType typeOf(QByteArrayView key);
     [[nodiscard]] const FamilyRegistry& registry() const { return *m_options.registry; }
     /// Whether a key that is not known, and reads so, could be a lock.
-    [[nodiscard]] bool mayBeLock(const KeyReading& reading) const
+    [[nodiscard]] bool mayBeLock(const KeyReading& reading) const { return familyOf(reading) != FamilyId::None; }
+    [[nodiscard]] FamilyId familyOf(const KeyReading& reading) const
     {
-        return m_examiner.recognise(reading, nullptr).id != FamilyId::None;
+        return m_examiner.recognise(reading, nullptr).id;
     }
     [[nodiscard]] LockStore& store() { return m_store; }
     [[nodiscard]] const LockStore& store() const { return m_store; }
@@ -101,6 +108,8 @@ public:
     /// Whether the holder's connection is there, if the lock is still held by the token that was looked for. True if
     /// that is news.
     bool setHolderLink(LockId id, const QByteArray& token, const LockDoubts& found);
+    /// Sets the polling fields of LockDoubts, if the lock is still there. True if that is news.
+    bool setPolling(LockId id, SteadyTime since, SteadyTime last, bool isKnown);
     /// Looks at some of the locks, in turn, for those that are held far longer than others of such names. True if that
     /// brought news.
     bool reviewHolds(quint32 count);
@@ -175,11 +184,11 @@ private:
     void examineAllAnew();
     /// Whether a key that is not in the table yet has become a lock just now.
     [[nodiscard]] bool isAcquired(const LockLook& look) const;
-    /// The lock of this key, if it is of this place.
-    [[nodiscard]] LockStore::Slot* find(QByteArrayView key);
     void insert(const LockLook& look);
     void reexamine(LockStore::Slot& slot, LockLook& look);
     void update(LockStore::Slot& slot, const LockLook& look);
+    void confirmByTtl(LockStore::Slot& slot, const KeyReading& reading);
+    void noteVerified(LockStore::Slot& slot, SteadyTime at);
     void changeHolder(LockStore::Slot& slot, const LockLook& look);
     void setOtherHolders(LockStore::Slot& slot, const LockLook& look);
     void updateDeadline(
@@ -195,7 +204,8 @@ private:
     void forgetAwaited(const LockStore::Slot& slot);
     void noteBeat(LockStore::Slot& slot, const LeaseEnd& fresh, const ChangeHints& hints, SteadyTime now);
     void noteQuiet(LockStore::Slot& slot, SteadyTime now);
-    void noteHold(const LockRecord& record, SteadyTime end);
+    void noteHold(const LockRecord& record, const HoldEnding& ending, SteadyTime end);
+    bool restoreAge(LockStore::Slot& slot);
     void giveBackHistory(const LockRecord& record); ///< of a lock that is over, or leaves the table
     bool reviewHold(LockStore::Slot& slot, SteadyTime now);
     void removeGone(LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints);

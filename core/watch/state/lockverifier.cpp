@@ -47,10 +47,13 @@ LockVerifier::LockVerifier(
     , m_nonLocks(clock)
     , m_waiters(connection, tracker, m_budget)
     , m_holders(connection, clock, tracker, m_budget)
+    , m_polls(connection, clock, tracker, m_queue, options.follow && options.probesEagerly)
+    , m_routineReads(clock, tracker, m_polls)
     , m_lossCheck(connection, clock, tracker,
           [this](const KeyReading& reading, const ChangeHints& hints) { applyReading(reading, hints); })
 {
     m_queue.setExplicitMatch(m_explicitMatch);
+    m_queue.setPlanner(&m_routineReads);
     m_queue.setTypeLookup([this](QByteArrayView key) { return m_tracker.typeOf(key); });
     m_queue.setKnownTest([this](QByteArrayView key) { return m_tracker.knows(key); });
     m_queue.setPrefetch([this](std::span<const QByteArrayView> keys) { m_tracker.prefetch(keys); });
@@ -66,11 +69,13 @@ LockVerifier::LockVerifier(
     connect(&m_turnTimer, &QTimer::timeout, this, &LockVerifier::verifyInTurn);
     connect(&m_waiters, &WaiterWatch::changed, this, &LockVerifier::changed);
     connect(&m_holders, &HolderWatch::changed, this, &LockVerifier::changed);
+    connect(&m_polls, &PollWatch::changed, this, &LockVerifier::changed);
 }
 
 void LockVerifier::start()
 {
     m_queue.clear();
+    m_polls.reset();
     m_bestRoundTrip = SteadyTime::duration::max();
     m_running = true;
     const auto moved = std::exchange(m_movedEarly, {});
@@ -101,7 +106,9 @@ void LockVerifier::setHearing(ListenMode mode)
 {
     m_hearsVerbs = mode == ListenMode::Notifications;
     m_nonLocks.setHeard(mode != ListenMode::Polling);
-    m_tracker.setHearsChanges(mode == ListenMode::Notifications || mode == ListenMode::Tracking);
+    const bool isAnnounced = mode == ListenMode::Notifications || mode == ListenMode::Tracking;
+    m_tracker.setHearsChanges(isAnnounced);
+    m_polls.setRoutine(isAnnounced ? Routine::Announced : Routine::Polled);
 }
 
 bool LockVerifier::isLockName(QByteArrayView key) const
@@ -249,10 +256,13 @@ void LockVerifier::handleReading(const KeyReading& reading, const ChangeHints& h
 void LockVerifier::applyReading(const KeyReading& reading, const ChangeHints& hints)
 {
     const bool imprecise = m_tracker.apply(reading, hints);
-    if (m_tracker.knows(reading.sample.key))
+    if (const LockStore::Slot* slot = m_tracker.find(reading.sample.key)) {
         m_nonLocks.remove(reading.sample.key);
-    else if (reading.outcome != KeyReading::Outcome::Missing && !reading.sample.hasTellingKey)
+        if (reading.outcome == KeyReading::Outcome::Present)
+            m_polls.observe(slot->record(), reading, hints);
+    } else if (reading.outcome != KeyReading::Outcome::Missing && !reading.sample.hasTellingKey) {
         m_nonLocks.add(reading.sample.key); // what another key tells of may change without an event of its own
+    }
     if (imprecise && m_follow)
         refine(reading);
     armDeadlineTimer();
@@ -264,7 +274,14 @@ void LockVerifier::refine(const KeyReading& reading)
     // Where every round trip is long, or many keys wait, a second one is no better; the round of known locks comes by.
     const bool isCalm = m_queue.backlog() < calmBacklog;
     if (isCalm && reading.receivedAt - reading.sentAt > m_bestRoundTrip * calmFactor)
-        m_queue.request(reading.sample.key, VerifyQueue::Priority::Background, {});
+        m_queue.request(reading.sample.key, VerifyQueue::Priority::Background, routineHints());
+}
+
+ChangeHints LockVerifier::routineHints() const
+{
+    ChangeHints hints;
+    hints.routine = m_polls.routine();
+    return hints;
 }
 
 void LockVerifier::armDeadlineTimer()
@@ -285,8 +302,12 @@ void LockVerifier::pokeDueLocks()
 {
     m_armedFor.reset();
     const SteadyTime now = m_clock.now();
-    while (const std::optional<QByteArray> key = m_tracker.takeDue(now))
-        m_queue.request(*key, VerifyQueue::Priority::Urgent, {});
+    while (const std::optional<QByteArray> key = m_tracker.takeDue(now)) {
+        // Before the deadline, the question is only whether a renewal is overdue or one of the holders has expired.
+        const LockStore::Slot* slot = m_tracker.findSettled(*key);
+        const bool isRenewalCheck = slot && !slot->record().extras->holders;
+        m_queue.request(*key, VerifyQueue::Priority::Urgent, isRenewalCheck ? routineHints() : ChangeHints());
+    }
     armDeadlineTimer();
     Q_EMIT changed();
 }
@@ -295,6 +316,7 @@ void LockVerifier::verifyInTurn()
 {
     const SteadyTime now = m_clock.now();
     verifyVisible(now);
+    m_polls.sample();
     const LockStore& store = m_tracker.store();
     const quint32 slots = store.slotCount();
     // Reviewing a small table more than about twice per second only costs idle CPU time.
@@ -313,11 +335,11 @@ void LockVerifier::verifyInTurn()
     for (quint32 looked = 0; looked < std::min<quint32>(slots, 4096) && asked < enough; ++looked) {
         m_nextSlot = (m_nextSlot + 1) % slots;
         const LockStore::Slot& slot = store.slot(m_nextSlot);
-        if (!m_tracker.owns(slot) || !(isSample || isDue(slot, verifyRound, now)))
+        if (!m_tracker.owns(slot) || !(isSample || isDue(slot, verifyRound, now) || m_polls.takeEarlyCheck(slot, now)))
             continue;
         if (std::exchange(isSample, false))
             m_lookedAt = now;
-        m_queue.request(slot.record().key, VerifyQueue::Priority::Background, {});
+        m_queue.request(slot.record().key, VerifyQueue::Priority::Background, routineHints());
         ++asked;
     }
     const bool isIdle = slots <= reviewedPerTurn && m_queue.backlog() == 0;
@@ -340,7 +362,7 @@ void LockVerifier::verifyVisible(SteadyTime now)
     for (const LockId id : m_visible) {
         const LockStore::Slot* slot = m_tracker.store().find(id);
         if (slot && m_tracker.owns(*slot) && isDue(*slot, visibleRound, now))
-            m_queue.request(slot->record().key, VerifyQueue::Priority::Visible, {});
+            m_queue.request(slot->record().key, VerifyQueue::Priority::Visible, routineHints());
     }
 }
 

@@ -2,9 +2,11 @@
 #pragma once
 
 #include "watch/holderwatch.h"
+#include "watch/pollwatch.h"
 #include "watch/state/knownnonlocks.h"
 #include "watch/state/locktracker.h"
 #include "watch/state/losscheck.h"
+#include "watch/state/routinereads.h"
 #include "watch/state/verifyqueue.h"
 #include "watch/waiterwatch.h"
 #include "watch/watchengine.h"
@@ -33,6 +35,8 @@ public:
     void handleEvent(const KeyEvent& event, bool heardAll);
     /// How changes are heard from now on.
     void setHearing(ListenMode mode);
+    /// Whether CLIENT NO-TOUCH is on, until the next start().
+    void setNoTouch(bool isOn) { m_polls.setNoTouch(isOn); }
     /// How many changes of keys that are hardly locks were left to the next pass.
     [[nodiscard]] quint64 deferred() const { return m_deferred; }
     void verifyKeys(const QList<QByteArray>& keys);
@@ -66,6 +70,7 @@ private:
     void refine(const KeyReading& reading);
     void armDeadlineTimer();
     void pokeDueLocks();
+    [[nodiscard]] ChangeHints routineHints() const;
     void verifyInTurn();
     void verifyVisible(SteadyTime now);
     [[nodiscard]] bool isDue(const LockStore::Slot& slot, Milliseconds round, SteadyTime now) const;
@@ -80,6 +85,8 @@ private:
     KnownNonLocks m_nonLocks;
     WaiterWatch m_waiters;
     HolderWatch m_holders;
+    PollWatch m_polls;
+    RoutineReads m_routineReads;
     LossCheck m_lossCheck;
     QTimer m_deadlineTimer;
     QTimer m_turnTimer;

@@ -3,6 +3,7 @@
 
 #include "base/heap.h"
 #include "families/familyregistry.h"
+#include "families/jobname.h"
 #include "families/plainfamily.h"
 #include "families/tokenshape.h"
 #include "locks/lockage.h"
@@ -92,13 +93,18 @@ void VerifyQueue::request(QByteArrayView key, Priority priority, const ChangeHin
     }
     if (entry.inFlight) {
         // Whoever only wants to look is served by the answer to come; whoever knows of a change is not.
-        if (hints.byEvent || priority == Priority::Urgent) {
+        const bool needsMore = entry.plan.checksTtlFirst && hints.routine < entry.hints.routine;
+        if (hints.byEvent || priority == Priority::Urgent || needsMore) {
+            if (!entry.again)
+                entry.later.routine = hints.routine;
             entry.later.merge(hints);
             entry.again = true;
             entry.priority = std::min(entry.priority, priority);
         }
         return;
     }
+    if (isNew)
+        entry.hints.routine = hints.routine;
     entry.hints.merge(hints);
     if (!isNew && priority >= entry.priority)
         return;
@@ -284,10 +290,18 @@ void VerifyQueue::send(quint32 index)
     m_sent.push_back({ index, entry.ticket });
     ++(entry.optional ? m_optionalInFlight : m_neededInFlight);
     const QByteArray& key = entry.reading.sample.key;
-    if (m_screen && !entry.asking && m_screen->screens(key, entry.hints))
+    const bool isRoutine = m_planner && entry.hints.routine != Routine::No && !entry.asking;
+    entry.plan = isRoutine ? m_planner->plan(key, entry.hints.routine) : ReadPlan();
+    if (entry.plan.asksIdleTime && !m_idleRefused)
+        sendIdleRead(index, &KeyReading::probedIdleSeconds);
+    if (entry.plan.checksTtlFirst) {
+        entry.reading.sentAt = m_clock.now();
+        sendTtlRead(index);
+    } else if (m_screen && !entry.asking && m_screen->screens(key, entry.hints)) {
         sendScreening(index);
-    else
+    } else {
         sendRead(index, m_knownType ? m_knownType(key) : KeyType::String);
+    }
 }
 
 void VerifyQueue::sendScreening(quint32 index)
@@ -326,7 +340,7 @@ void VerifyQueue::sendRead(quint32 index, KeyType type, qint64 bytes)
     const Entry& entry = m_entries[index];
     // A key that an event has named was accessed a moment ago.
     if (m_isKnown && !m_idleRefused && !entry.hints.byEvent && !m_isKnown(entry.reading.sample.key))
-        sendIdleRead(index);
+        sendIdleRead(index, &KeyReading::idleSeconds);
     if (type == KeyType::String || type == KeyType::Other)
         sendStringRead(index);
     else
@@ -334,19 +348,19 @@ void VerifyQueue::sendRead(quint32 index, KeyType type, qint64 bytes)
 }
 
 /// Must precede every other read of the key, which would reset the idle time.
-void VerifyQueue::sendIdleRead(quint32 index)
+void VerifyQueue::sendIdleRead(quint32 index, qint32 KeyReading::*result)
 {
     const Entry& entry = m_entries[index];
     if (entry.asking)
         sendAsking(m_connection);
     m_connection.send({ "OBJECT", "IDLETIME", entry.reading.sample.key },
-        [this, index, ticket = entry.ticket](const Result<ReplyView>& reply) {
+        [this, index, ticket = entry.ticket, result](const Result<ReplyView>& reply) {
             Entry* const asked = awaited(index, ticket);
             if (!asked)
                 return;
             asked->idleFailed = !reply && (isRefusal(reply.error()) || reply.error().serverCode == "ERR");
             if (reply && reply->kind() == ReplyKind::Integer)
-                asked->reading.idleSeconds = qint32(std::clamp<qint64>(reply->toInteger(), -1, INT32_MAX));
+                asked->reading.*result = qint32(std::clamp<qint64>(reply->toInteger(), -1, INT32_MAX));
         });
 }
 
@@ -366,10 +380,32 @@ void VerifyQueue::sendStringRead(quint32 index)
         sendAsking(m_connection);
     m_connection.send({ "GETRANGE", key, "0", full ? fullEnd : shapeEnd },
         [this, index, ticket](const Result<ReplyView>& reply) { receiveValue(index, ticket, reply); });
-    if (m_entries[index].asking)
+    sendTtlRead(index);
+}
+
+void VerifyQueue::sendTtlRead(quint32 index)
+{
+    const Entry& entry = m_entries[index];
+    if (entry.asking)
         sendAsking(m_connection);
-    m_connection.send(
-        { "PTTL", key }, [this, index, ticket](const Result<ReplyView>& reply) { receiveTtl(index, ticket, reply); });
+    m_connection.send({ "PTTL", entry.reading.sample.key },
+        [this, index, ticket = entry.ticket](const Result<ReplyView>& reply) { receiveTtl(index, ticket, reply); });
+}
+
+void VerifyQueue::receiveTtlCheck(quint32 index)
+{
+    Entry& entry = m_entries[index];
+    KeyReading& reading = entry.reading;
+    reading.receivedAt = m_clock.now();
+    if (m_planner && m_planner->hasExpectedTtl(reading)) {
+        reading.isUnchanged = true;
+        reading.hasValue = false;
+        return finish(index, KeyReading::Outcome::Present);
+    }
+    entry.plan.checksTtlFirst = false;
+    reading.probedIdleSeconds = -1;
+    m_budget.charge(1);
+    sendRead(index, m_knownType ? m_knownType(reading.sample.key) : KeyType::String);
 }
 
 void VerifyQueue::sendKindRead(quint32 index)
@@ -432,6 +468,8 @@ void VerifyQueue::receiveTtl(quint32 index, quint32 ticket, const Result<ReplyVi
     reading.sample.ttlMs = reply->toInteger();
     if (reading.sample.ttlMs == -2)
         finish(index, KeyReading::Outcome::Missing); // also where GETRANGE still saw it: it went in between
+    else if (entry->plan.checksTtlFirst)
+        receiveTtlCheck(index);
     else if (!reading.hasValue && reading.error->serverCode == "WRONGTYPE")
         sendKindRead(index);
     else if (!reading.hasValue && outcomeOf(*reading.error) != KeyReading::Outcome::Hidden)
@@ -448,6 +486,11 @@ void VerifyQueue::checkIdleTime(quint32 index)
         entry.reading.idleSeconds = -1;
     if (entry.reading.idleSeconds <= 0 || !mayBeSharedInteger(entry.reading.sample.value))
         return finishOrAsk(index);
+    // Other watches take OBJECT REFCOUNT for a read of a lock (PollWatch), so it is not sent for every counter.
+    if (m_planner && !m_planner->needsIdleTime(entry.reading)) {
+        entry.reading.idleSeconds = -1;
+        return finishOrAsk(index);
+    }
     if (entry.asking)
         sendAsking(m_connection);
     m_connection.send({ "OBJECT", "REFCOUNT", entry.reading.sample.key },
@@ -516,7 +559,7 @@ void VerifyQueue::finishOrAsk(quint32 index)
     const KeySample& sample = entry.reading.sample;
     const QByteArray telling = tellingKey(sample);
     if (telling.isEmpty())
-        return finish(index, KeyReading::Outcome::Present);
+        return finishWithJob(index);
     m_budget.charge(1);
     if (entry.asking)
         sendAsking(m_connection);
@@ -526,7 +569,22 @@ void VerifyQueue::finishOrAsk(quint32 index)
             return;
         if (reply)
             asked->reading.sample.hasTellingKey = reply->toInteger() > 0;
-        finish(index, KeyReading::Outcome::Present);
+        finishWithJob(index);
+    });
+}
+
+void VerifyQueue::finishWithJob(quint32 index)
+{
+    const Entry& entry = m_entries[index];
+    if (!m_planner || !mayHaveJobName(entry.reading.sample.key))
+        return finish(index, KeyReading::Outcome::Present);
+    const JobSource source = m_planner->jobSource(entry.reading);
+    m_budget.charge(source.key.isEmpty() ? 0 : 1);
+    readJobName(m_connection, source, [this, index, ticket = entry.ticket](const QString& job) {
+        if (Entry* const asked = awaited(index, ticket)) {
+            asked->reading.job = job;
+            finish(index, KeyReading::Outcome::Present);
+        }
     });
 }
 
@@ -537,6 +595,7 @@ void VerifyQueue::finish(quint32 index, KeyReading::Outcome outcome)
     --(entry.optional ? m_optionalInFlight : m_neededInFlight);
     KeyReading reading = std::move(entry.reading);
     reading.outcome = outcome;
+    reading.isRepeat = entry.plan.isRepeat;
     reading.receivedAt = m_clock.now();
     reading.sample.serverMs = m_serverClock.msAt(reading.receivedAt);
     entry.reading = KeyReading();

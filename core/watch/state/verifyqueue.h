@@ -6,6 +6,7 @@
 #include "watch/load/loadbudget.h"
 #include "watch/scanning/keyreading.h"
 #include "watch/serverclock.h"
+#include "watch/state/readplanner.h"
 #include "watch/state/readscreen.h"
 
 #include <QHash>
@@ -59,6 +60,10 @@ public:
     void setPrefetch(Prefetch prefetch) { m_prefetch = std::move(prefetch); }
     /// Null: every key is read. Not owned.
     void setScreen(ReadScreen* screen) { m_screen = screen; }
+    /// Null: every read includes the value. Not owned.
+    void setPlanner(ReadPlanner* planner) { m_planner = planner; }
+    /// Whether OBJECT IDLETIME has failed on this connection: an LFU policy, an ACL or a proxy.
+    [[nodiscard]] bool isIdleTimeRefused() const { return m_idleRefused; }
     [[nodiscard]] LoadBudget& budget() { return m_budget; }
     /// The key that tells what this one is (FamilyRegistry::tellingKey()), empty for most.
     using TellingKey = UniqueFunction<QByteArray(const KeySample&)>;
@@ -107,6 +112,7 @@ private:
         bool ignored = false;
         bool asking = false;
         bool idleFailed = false;
+        ReadPlan plan; ///< of the read in flight
     };
     struct Place {
         quint32 entry;
@@ -132,7 +138,9 @@ private:
     void sendScreening(quint32 index);
     void receiveScreening(quint32 index, const KeyKind& kind);
     void sendRead(quint32 index, KeyType type, qint64 bytes = -1);
-    void sendIdleRead(quint32 index);
+    void sendIdleRead(quint32 index, qint32 KeyReading::*result);
+    void sendTtlRead(quint32 index);
+    void receiveTtlCheck(quint32 index);
     void sendStringRead(quint32 index);
     void sendKindRead(quint32 index);
     void sendStructureRead(quint32 index, KeyType type, qint64 bytes = -1);
@@ -143,6 +151,7 @@ private:
     void receiveStructure(quint32 index, KeyType type, StructureReading structure);
     void checkIdleTime(quint32 index);
     void finishOrAsk(quint32 index);
+    void finishWithJob(quint32 index);
     void finish(quint32 index, KeyReading::Outcome outcome);
     void servePass(Entry& entry);
     void release(quint32 index);
@@ -163,6 +172,7 @@ private:
     Prefetch m_prefetch;
     TypeLookup m_knownType;
     ReadScreen* m_screen = nullptr;
+    ReadPlanner* m_planner = nullptr;
     NameTest m_isKnown;
     NameTest m_isLockName;
     TellingKey m_tellingKey;

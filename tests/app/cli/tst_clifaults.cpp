@@ -210,6 +210,8 @@ void CliFaultsTest::aLostReleaseIsSettledByLooking()
                              .send("*0\r\n")
                              .expect("OBJECT IDLETIME")
                              .send("$-1\r\n")
+                             .expect("OBJECT REFCOUNT")
+                             .send("$-1\r\n")
                              .expect("MEMORY USAGE")
                              .send("$-1\r\n")
                              .expect("TYPE")
@@ -241,8 +243,8 @@ void CliFaultsTest::anInterruptedWriteIsOutcomeUnknown()
 {
     ScriptedServer server;
     ScriptedServer::Script script = ScriptedServer::handshake();
-    for (const char* look :
-        { "HELLO", "TIME", "SCRIPT EXISTS", "OBJECT IDLETIME", "MEMORY USAGE", "TYPE", "STRLEN", "GETRANGE", "PTTL" })
+    for (const char* look : { "HELLO", "TIME", "SCRIPT EXISTS", "OBJECT IDLETIME", "OBJECT REFCOUNT", "MEMORY USAGE",
+             "TYPE", "STRLEN", "GETRANGE", "PTTL" })
         script.expect(look).send("-NOPERM\r\n");
     server.addConnection(script.expect("EVALSHA"));
     const auto process = m_cli->start({ QStringLiteral("release"), QStringLiteral("lock:a"), QStringLiteral("--token"),

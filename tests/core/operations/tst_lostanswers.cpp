@@ -44,6 +44,7 @@ Script answeringLook(const QByteArray& token)
     script.expect("TIME").send("*2\r\n$10\r\n1700000000\r\n$1\r\n0\r\n");
     script.expect("SCRIPT EXISTS").send("*0\r\n");
     script.expect("OBJECT IDLETIME").send(token.isEmpty() ? "$-1\r\n" : ":3\r\n");
+    script.expect("OBJECT REFCOUNT").send(token.isEmpty() ? "$-1\r\n" : ":1\r\n");
     script.expect("MEMORY USAGE").send(token.isEmpty() ? "$-1\r\n" : ":90\r\n");
     script.expect("TYPE").send(token.isEmpty() ? "+none\r\n" : "+string\r\n");
     script.expect("CLIENT NO-TOUCH").send("+OK\r\n");

@@ -143,9 +143,20 @@ void TestHoldReview::oneIncidentDoesNotBecomeUsual()
 {
     HoldHistory history;
     noteHolds(history, 30, 1s);
-    history.note("lock:job:1", 1h, true);
+    qint64 endedMs = 0;
+    const auto hang = [&] { history.note("lock:job:1", 1h, HoldClass::TooLong, endedMs += 3'600'000); };
+    for (int incident = 0; incident < 20; ++incident) {
+        hang();
+        noteHolds(history, 1, 1s);
+    }
     QCOMPARE(lengthOf(heldLock(5min, 2h), history), HoldLength::LongerThanPeers);
-    history.note("lock:job:1", 1h, true);
+    // The locks of one dead process are one incident.
+    for (int lock = 0; lock < 30; ++lock)
+        history.note("lock:job:1", 1h, HoldClass::TooLong, endedMs + 3'600'000);
+    QCOMPARE(lengthOf(heldLock(5min, 2h), history), HoldLength::LongerThanPeers);
+    // Nothing but long holds: the workload has changed.
+    for (int hold = 0; hold < 11; ++hold)
+        hang();
     QCOMPARE(lengthOf(heldLock(5min, 2h), history), HoldLength::Unknown);
 }
 

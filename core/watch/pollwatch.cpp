@@ -1,0 +1,333 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "watch/pollwatch.h"
+
+#include "locks/lockage.h"
+
+#include <QPointer>
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// A little less than the verifier's slowest turn.
+constexpr auto pollRound = 450ms;
+constexpr size_t mostFollowedLocks = 1000;
+/// Each result costs a few hundred bytes in the lock's record.
+constexpr int mostQuietLocks = 10'000;
+
+struct PollLimits {
+    Milliseconds suspectInterval;
+    Milliseconds polledInterval;
+    int samplesPerRound;
+    int earlyChecksPerRound;
+};
+constexpr PollLimits usualPollLimits { 1900ms, 4900ms, 50, 10 };
+constexpr PollLimits eagerPollLimits { 250ms, 900ms, 400, 100 };
+
+/// A new lock is checked at this age and at three times this age.
+constexpr Milliseconds firstEarlyCheck = 4s;
+/// In less time after a renewal, the idle time cannot show an access.
+constexpr Milliseconds earliestCheckAfterRenewal = 1500ms;
+constexpr auto activeAge = 25s;
+/// A watch that polls for changes reads the value once more within this time after an acquisition or renewal.
+constexpr auto secondReadDelay = 3s;
+constexpr auto announceInterval = 1s;
+constexpr auto countersRest = 100ms;
+constexpr auto baselineAge = 2s;
+/// Two accesses could be an operator's commands.
+constexpr int accessesUntilPolled = 3;
+
+qint64 callsOfRefCount(QByteArrayView info)
+{
+    constexpr QByteArrayView field("cmdstat_object|refcount:calls=");
+    const qsizetype at = info.indexOf(field);
+    const QByteArrayView rest = at < 0 ? QByteArrayView() : info.sliced(at + field.size());
+    return qint64(rest.first(std::max<qsizetype>(rest.indexOf(','), 0)).toULongLong() % (1ULL << 62U));
+}
+
+bool isPolledLock(const LockRecord& record) { return record.extras->doubts && record.extras->doubts->isPolled(); }
+
+bool hasIntegerToken(const LockRecord& record)
+{
+    return record.type == KeyType::String && (!record.hasToken || mayBeSharedInteger(record.token));
+}
+
+} // namespace
+
+bool deadlineShowsChanges(const LockRecord& record)
+{
+    return record.type == KeyType::String && record.hasDeadline() && !record.extras->holders;
+}
+
+PollWatch::PollWatch(Connection& connection, const Clock& clock, LockTracker& tracker, VerifyQueue& queue, bool isEager)
+    : m_connection(connection)
+    , m_clock(clock)
+    , m_tracker(tracker)
+    , m_queue(queue)
+    , m_isEager(isEager)
+{
+}
+
+void PollWatch::reset()
+{
+    m_followed.clear();
+    m_otherAnnouncements.reset();
+    m_hasCounters = true;
+    m_isNoTouchOn = m_isInfoRefused = m_isRefCountRefused = m_sharesIntegers = false;
+}
+
+bool PollWatch::canObserve(const LockRecord& record) const
+{
+    if (m_queue.isIdleTimeRefused() || verdictAt(record.confidence) != Verdict::Lock
+        || m_tracker.registry().family(record.family).storesOtherData())
+        return false;
+    if (hasIntegerToken(record) && (m_sharesIntegers || m_isRefCountRefused))
+        return false;
+    // A watch that polls for changes has to read the other locks all the time, be it this watch or another.
+    return m_isNoTouchOn || deadlineShowsChanges(record) || (m_routine == Routine::Announced && m_hasCounters);
+}
+
+bool PollWatch::isActive(const LockRecord& record) const
+{
+    const SteadyTime last = record.extras->rhythm ? record.extras->rhythm->lastBeat : record.idleSince();
+    return m_clock.now() - last < activeAge;
+}
+
+bool PollWatch::takeEarlyCheck(const LockStore::Slot& slot, SteadyTime now)
+{
+    const auto rest = now - slot.verifiedAt;
+    if (m_earlyChecks <= 0 || rest < earliestCheckAfterRenewal)
+        return false;
+    const LockRecord& record = slot.record();
+    SteadyTime::duration interval = firstEarlyCheck;
+    if (const RenewalRhythm* rhythm = record.extras->rhythm.get(); rhythm && rhythm->periodMs > 0)
+        interval = std::min(firstEarlyCheck, Milliseconds(rhythm->periodMs) * 3 / 4);
+    else if (!rhythm && !m_isEager)
+        interval = std::max(interval, 2 * (slot.verifiedAt - record.firstSeen));
+    const bool isWanted = isActive(record) || (m_isEager && m_tracker.store().size() <= mostFollowedLocks);
+    if (rest < interval || !isWanted || follows(record.id) || !canObserve(record))
+        return false;
+    --m_earlyChecks;
+    return true;
+}
+
+void PollWatch::observe(const LockRecord& record, const KeyReading& reading, const ChangeHints& hints)
+{
+    const bool hasTouched = !reading.isUnchanged && !m_isNoTouchOn;
+    // When changes are polled, the read that follows a renewal comes too late to pass for a part of the renewal.
+    const bool isLate = hints.routine == Routine::Polled && record.firstSeen < reading.receivedAt;
+    if (hasTouched && !hints.byEvent && (reading.isRepeat || isLate || (hints.byPass && hints.routine == Routine::No)))
+        announceRead(record.key);
+    auto found = m_followed.find(record.id.slot);
+    if (found != m_followed.end() && !recordOf(found->second)) {
+        m_followed.erase(found);
+        found = m_followed.end();
+    }
+    if (found == m_followed.end())
+        return consider(record, reading);
+    Followed& followed = found->second;
+    const bool hasChanged = std::exchange(followed.renewals, record.renewals) != record.renewals || hints.byEvent;
+    if (hasChanged || hasTouched)
+        followed.evidence.noteOwnAccess(reading.receivedAt);
+    else if (reading.probedIdleSeconds >= 0 && !followed.awaitsRefCount)
+        followed.evidence.noteIdleTime(reading.sentAt, reading.receivedAt, reading.probedIdleSeconds);
+    if (followed.evidence.unattributed() && m_clock.now() - m_countedAt >= countersRest)
+        readCounters();
+}
+
+void PollWatch::announceRead(const QByteArray& key)
+{
+    const SteadyTime now = m_clock.now();
+    if (now - m_announcedAt < announceInterval || m_isRefCountRefused || m_queue.isIdleTimeRefused())
+        return;
+    m_announcedAt = now;
+    ++m_ownAnnouncements;
+    m_connection.send({ "OBJECT", "REFCOUNT", key }, [self = QPointer(this)](const Result<ReplyView>& reply) {
+        if (self && !reply && isRefusal(reply.error()))
+            self->m_isRefCountRefused = true;
+    });
+}
+
+/// Decides whether a lock is worth following.
+void PollWatch::consider(const LockRecord& record, const KeyReading& reading)
+{
+    if (isPolledLock(record)) // on an earlier connection
+        return follow(record, reading.receivedAt, false);
+    const qint64 idle
+        = m_isEager ? std::max(reading.probedIdleSeconds, reading.idleSeconds) : reading.probedIdleSeconds;
+    if ((idle < 0 && !m_isEager) || !canObserve(record))
+        return;
+    const bool isRecent = idle >= 0 && std::chrono::seconds(idle) <= PollEvidence::quietTime;
+    SteadyTime explained = record.firstSeen + (m_routine == Routine::Polled ? secondReadDelay : 0s);
+    if (record.extras->rhythm)
+        explained = std::max(explained, record.extras->rhythm->lastBeat);
+    const bool hadAccess
+        = isRecent && (reading.idleSeconds >= 0 || PollEvidence::isAccessAfter(explained, reading.sentAt, idle));
+    const bool isOpen = m_isEager && m_quietLocks < mostQuietLocks
+        && !(record.extras->doubts && record.extras->doubts->isPollingKnown);
+    if (isOpen && idle >= 0 && !isRecent) {
+        ++m_quietLocks;
+        m_tracker.setPolling(record.id, {}, {}, true);
+    } else if ((hadAccess || isOpen) && m_followed.size() < mostFollowedLocks) {
+        follow(record, reading.receivedAt, hadAccess);
+    }
+}
+
+void PollWatch::follow(const LockRecord& record, SteadyTime now, bool hadAccess)
+{
+    Followed followed { record.id, record.token, record.renewals, PollEvidence(now, hadAccess), isPolledLock(record),
+        hasIntegerToken(record) };
+    if (followed.wasPolled)
+        followed.evidence.assumePolled(record.extras->doubts->polledSince, record.extras->doubts->lastPolled);
+    m_followed.insert_or_assign(record.id.slot, std::move(followed));
+    if (hasIntegerToken(record) && canObserve(record))
+        askRefCount(record);
+    if (now - m_countedAt > baselineAge)
+        readCounters();
+}
+
+/// All keys with the same small integer may share one object, and with it one idle time.
+void PollWatch::askRefCount(const LockRecord& record)
+{
+    ++m_ownAnnouncements;
+    m_connection.send(
+        { "OBJECT", "REFCOUNT", record.key }, [self = QPointer(this), id = record.id](const Result<ReplyView>& reply) {
+            if (!self)
+                return;
+            self->m_isRefCountRefused = self->m_isRefCountRefused || (!reply && isRefusal(reply.error()));
+            const qint64 references = reply ? reply->toInteger() : 0;
+            self->m_sharesIntegers = self->m_sharesIntegers || references > 1;
+            const auto found = self->m_followed.find(id.slot);
+            if (references == 1 && found != self->m_followed.end() && found->second.id == id)
+                found->second.awaitsRefCount = false;
+        });
+}
+
+void PollWatch::readCounters()
+{
+    const SteadyTime now = m_clock.now();
+    if (m_isCounting || m_isInfoRefused)
+        return;
+    m_isCounting = true;
+    m_countedAt = now;
+    m_queue.budget().charge(1);
+    m_connection.send({ "INFO", "commandstats" },
+        [self = QPointer(this), now, own = m_ownAnnouncements](const Result<ReplyView>& reply) {
+            if (self)
+                self->receiveCounters(reply, now, own);
+        });
+}
+
+void PollWatch::receiveCounters(const Result<ReplyView>& reply, SteadyTime sentAt, qint64 ownAnnouncements)
+{
+    m_isCounting = false;
+    if (!reply) {
+        m_isInfoRefused = isRefusal(reply.error());
+        m_hasCounters = m_hasCounters && !m_isInfoRefused;
+        return;
+    }
+    // Before Redis 7.0, all subcommands share one counter.
+    m_hasCounters = reply->bytes().contains("cmdstat_") && !reply->bytes().contains("cmdstat_object:");
+    const qint64 others = callsOfRefCount(reply->bytes()) - ownAnnouncements;
+    if (std::exchange(m_otherAnnouncements, others) != others)
+        m_undisturbedSince = m_clock.now();
+    attribute(sentAt);
+}
+
+void PollWatch::attribute(SteadyTime countedAt)
+{
+    // Without counters, the single read of a Lockscope that starts cannot be told from a waiter's.
+    const int needed = accessesUntilPolled + (m_hasCounters || m_isNoTouchOn ? 0 : 1);
+    for (auto& [slot, followed] : m_followed) {
+        const std::optional<PollEvidence::Access>& access = followed.evidence.unattributed();
+        const LockRecord* record = access && access->seenAt <= countedAt ? recordOf(followed) : nullptr;
+        if (!record || !canObserve(*record))
+            continue;
+        const bool mayBeLockscope = m_hasCounters
+            ? access->earliest < m_undisturbedSince + announceInterval
+            : !m_isNoTouchOn && access->earliest < followed.evidence.ownAccess() + secondReadDelay;
+        followed.evidence.attribute(mayBeLockscope, needed);
+        publish(followed, *record);
+    }
+}
+
+const LockRecord* PollWatch::recordOf(const Followed& followed)
+{
+    const LockStore::Slot* slot = m_tracker.store().find(followed.id);
+    return slot && m_tracker.owns(*slot) && slot->record().token == followed.token ? &slot->record() : nullptr;
+}
+
+void PollWatch::publish(Followed& followed, const LockRecord& record)
+{
+    const PollEvidence& evidence = followed.evidence;
+    const LockDoubts* before = record.extras->doubts.get();
+    followed.wasPolled = followed.wasPolled || evidence.isPolled();
+    bool isNews = false;
+    if (evidence.isPolled()) {
+        isNews = m_tracker.setPolling(followed.id, evidence.firstAccess(), evidence.lastAccess(), true);
+    } else if (isPolledLock(record) || (evidence.isQuiet() && (m_isEager || followed.wasPolled))) {
+        m_quietLocks += before && before->isPollingKnown ? 0 : 1;
+        isNews = m_tracker.setPolling(followed.id, {}, {}, evidence.isQuiet());
+    }
+    if (isNews)
+        Q_EMIT changed();
+}
+
+bool PollWatch::review(Followed& followed, SteadyTime now, int& allowance)
+{
+    const LockRecord* record = recordOf(followed);
+    if (!record)
+        return false;
+    if (!canObserve(*record)) {
+        if (isPolledLock(*record) && m_tracker.setPolling(followed.id, {}, {}, false))
+            Q_EMIT changed();
+        return false;
+    }
+    PollEvidence& evidence = followed.evidence;
+    const PollLimits& limits = m_isEager ? eagerPollLimits : usualPollLimits;
+    const Milliseconds interval = evidence.isPolled() ? limits.polledInterval : limits.suspectInterval;
+    if (allowance > 0 && now - evidence.sampledAt() >= interval) {
+        --allowance;
+        m_nextSlot = followed.id.slot + 1;
+        ChangeHints hints;
+        hints.routine = m_routine;
+        m_queue.request(record->key, VerifyQueue::Priority::Visible, hints);
+    }
+    evidence.expire(now);
+    publish(followed, *record);
+    return !evidence.isExhausted(now);
+}
+
+void PollWatch::sample()
+{
+    const SteadyTime now = m_clock.now();
+    if (now - m_sampledAt < pollRound)
+        return;
+    m_sampledAt = now;
+    const PollLimits& limits = m_isEager ? eagerPollLimits : usualPollLimits;
+    // At most a quarter of the budget, and nothing while the previous samples are still waiting.
+    const LoadBudget& budget = m_queue.budget();
+    const int share = budget.isLimited() ? std::max(1, int(budget.keysPerSecond() / 8)) : limits.samplesPerRound;
+    int allowance = std::min(limits.samplesPerRound, share) - int(m_queue.waiting(VerifyQueue::Priority::Visible));
+    m_earlyChecks = std::min(limits.earlyChecksPerRound, share);
+    bool isUnattributed = false;
+    auto next = m_followed.lower_bound(m_nextSlot);
+    for (size_t left = m_followed.size(); left > 0; --left) {
+        if (next == m_followed.end())
+            next = m_followed.begin();
+        isUnattributed = isUnattributed || next->second.evidence.unattributed();
+        next = review(next->second, now, allowance) ? std::next(next) : m_followed.erase(next);
+    }
+    if (m_isInfoRefused)
+        attribute(now);
+    else if (isUnattributed || (m_isEager && (!m_followed.empty() || !m_otherAnnouncements)))
+        readCounters();
+}
+
+} // namespace lockscope
+
+#include "moc_pollwatch.cpp"
