@@ -4,6 +4,7 @@
 #include "base/savefile.h"
 #include "cli/commands.h"
 #include "cli/commandtarget.h"
+#include "cli/rawargument.h"
 #include "cli/releaseplan.h"
 #include "cli/session.h"
 #include "cli/sharedoptions.h"
@@ -12,33 +13,26 @@
 #include "cli/typedlock.h"
 #include "deployment/lockrelease.h"
 #include "deployment/markfile.h"
-#include "deployment/pacedrelease.h"
-#include "families/lockholders.h"
-#include "locks/verdict.h"
 #include "operations/acttext.h"
 #include "operations/inspectionrecord.h"
-#include "operations/safetysettings.h"
 #include "reports/csvfield.h"
 #include "reports/releasereport.h"
 #include "table/filterremarks.h"
-#include "table/filtersyntax.h"
-#include "table/holdermatch.h"
-#include "table/unknownage.h"
 
 #include <algorithm>
 #include <memory>
-#include <tuple>
 
 namespace lockscope::cli {
 
 namespace {
 
-/// What is to be ended, and what was selected besides.
+/// A bare number below this is more likely meant as seconds, as with EXPIRE.
+constexpr Milliseconds shortestPlausibleTtl { 10'000 };
+
+/// What was selected, and the action on it.
 struct Selection {
-    std::unique_ptr<LockRelease> release;
-    LeftOut possible = 0;
-    QByteArrayList unproven {}; ///< the keys that were skipped because their age may or may not match
-    bool usesIdleTime = false; ///< to prove the age of a selected lock
+    ReleaseSelection holds;
+    std::unique_ptr<LockRelease> release {};
 };
 
 /// Runs until `isDone`; false where a signal came before.
@@ -56,7 +50,10 @@ template <typename Condition> bool awaitRelease(Session& session, LockRelease& r
 
 Status lookAtLocks(Session& session, LockRelease& release)
 {
-    release.lookAtAll();
+    for (qsizetype i = 0; i < release.review().count(); ++i) {
+        if (release.review().at(i).look == ReleaseCandidate::Look::Pending)
+            release.lookAt(i);
+    }
     if (!awaitRelease(session, release, [&] { return release.review().allLooked(); }))
         return fail(ErrorKind::Cancelled);
     return {};
@@ -78,84 +75,40 @@ void chooseClient(LockRelease& release, qint64 wanted)
     }
 }
 
-/// Data that is only called as the pattern wants it is not even doubtful: no option takes it.
-bool mayBeLock(const LockRecord& lock) { return verdictOf(lock) != Verdict::None || !isPossible(lock); }
-
-/// A list has only a sample of the holders of a large lock, and the selected holder can be any of them.
-Status readAllHolders(Session& session, LockRecord& lock)
+/// A listing has only a sample of the holders of a large lock, and the selected holder can be any of them.
+Result<QList<LockRecord>> locksWithAllHolders(Session& session, const LockSnapshot& snapshot)
 {
-    if (lock.extras->holderCount == 0)
-        return {};
-    const Result<LockInspection> seen
-        = session.await(session.deployment().inspect({ lock.key, { lock.database, {} } }));
-    if (!seen)
-        return fail(seen.error());
-    if (seen->holders.empty())
-        return {};
-    lock.extras.set(&LockExtras::holders, std::make_shared<const std::vector<LockHolder>>(seen->holders));
-    if (seen->holderCount > seen->holders.size())
-        session.complain(
-            Cli::tr("%1: only %2 of %3 holders were read. To release the lock of an unlisted holder, pass the KEY and "
-                    "--expect-token TOKEN")
-                .arg(displayText(lock.key), QString::number(seen->holders.size()), QString::number(seen->holderCount)));
-    return {};
-}
-
-/// A lock's record has the owner of its first holder only, so the filter is also applied to each holder.
-bool isSelected(const LockFilter& filter, const LockRecord& lock, SteadyTime now)
-{
-    if (filter.accepts(lock, now))
-        return true;
-    const std::vector<LockHolder> holders = listedHolders(lock);
-    return std::any_of(holders.begin(), holders.end(), [&](const LockHolder& holder) {
-        const LockRecord alone = withOnlyHolder(lock, holder);
-        return filter.accepts(alone, now) && dependsOnHolder(filter, alone, now);
-    });
-}
-
-/// An age is often known only as a range. A bulk release requires the filter to match in the whole range.
-bool isSelectedAtEveryAge(const LockFilter& filter, const LockRecord& lock, SteadyTime now)
-{
-    return std::ranges::all_of(
-        atAgeLimits(lock, now), [&](const LockRecord& limit) { return isSelected(filter, limit, now); });
-}
-
-/// The ages at which the result of a filter can change.
-QList<Milliseconds> ageThresholdsOf(const QString& filter)
-{
-    QList<Milliseconds> ages;
-    for (const FilterClause& clause : parseFilterClauses(filter)) {
-        if (clause.field == FilterField::Held)
-            ages << Milliseconds(clause.number - 1) << Milliseconds(clause.number) << Milliseconds(clause.number + 1);
+    QList<LockRecord> locks(snapshot.locks.begin(), snapshot.locks.end());
+    for (LockRecord& lock : locks) {
+        if (lock.extras->holderCount == 0)
+            continue;
+        const Result<LockInspection> seen
+            = session.await(session.deployment().inspect({ lock.key, { lock.database, {} } }));
+        if (!seen)
+            return fail(seen.error());
+        lock = ReleaseSelection::withAllHolders(lock, *seen);
     }
-    return ages;
+    return locks;
 }
 
-bool isSelectedAtSomeAge(
-    const LockFilter& filter, const QList<Milliseconds>& thresholds, const LockRecord& lock, SteadyTime now)
+/// Without these notes, "no lock matches" would pass for proof that no lock is stuck.
+void noteOmissions(Session& session, const ReleaseSelection& selection)
 {
-    const std::array<LockRecord, 2> limits = atAgeLimits(lock, now);
-    return std::ranges::any_of(thresholds, [&](Milliseconds threshold) {
-        const Milliseconds age = std::max(limits[0].heldFor(now), std::min(threshold, limits[1].heldFor(now)));
-        return isSelected(filter, withExactAge(lock, age, now), now);
-    });
-}
-
-/// Without these notes, "no lock matches" would pass for proof that no lock is old.
-void noteAges(Session& session, const Selection& selection)
-{
-    constexpr qsizetype mostNamed = 5;
-    QStringList names;
-    for (const QByteArray& key : selection.unproven.mid(0, mostNamed))
-        names += displayText(key);
-    if (selection.unproven.size() > mostNamed)
-        names += QStringLiteral("...");
-    if (!names.isEmpty())
-        session.note(unknownAgeText(quint64(selection.unproven.size())) + QLatin1Char(' ')
-            + Cli::tr("These locks were skipped because their age could not be verified: %1. To release one of them, "
-                      "pass its KEY and --expect-token TOKEN.")
-                  .arg(names.join(QStringLiteral(", "))));
-    if (selection.usesIdleTime && session.invocation().dryRun)
+    if (selection.possibleCount() > 0)
+        session.note(leftOutText(selection.possibleCount()));
+    const Coverage& coverage = selection.coverage();
+    for (const BlindSpot& spot : coverage.blindSpots()) {
+        if (spot.couldChangeAnswer)
+            session.complain(Cli::tr("the selection is incomplete: %1").arg(spot.message));
+        else if (spot.kind == BlindSpot::Kind::SampledKeys)
+            session.note(Cli::tr("%1 (use --deep to read these keys)").arg(spot.message));
+        else
+            session.note(spot.message);
+    }
+    if (selection.skippedCount() > 0)
+        session.note(Cli::tr(
+            "to release the skipped locks anyway, add --unproven-age, or pass each KEY with --expect-token TOKEN"));
+    if (selection.usesIdleTime() && session.invocation().dryRun)
         session.note(
             Cli::tr("this dry run determined the age of locks from their idle time. Reading a key resets its idle time "
                     "if the server is older than Redis 7.2 (in a cluster, Redis 8.4 or Valkey 9) or the user lacks the "
@@ -163,14 +116,18 @@ void noteAges(Session& session, const Selection& selection)
                     "and --expect-token TOKEN."));
 }
 
-/// A lock that was selected by its holder is never released from another holder, not even with --any-token.
-void chooseHolders(ReleaseReview& review, const LockFilter& filter, SteadyTime now)
+/// Replaces each typed key with the key that it shows.
+Status findTypedKeys(Session& session)
 {
-    for (qsizetype i = 0; i < review.count(); ++i) {
-        const LockRecord lock = review.at(i).seen;
-        if (listedHolders(lock).size() > 1 || dependsOnHolder(filter, lock, now))
-            review.choose(i, matchingHolders(filter, lock, now));
+    QStringList& keys = session.invocation().arguments;
+    for (qsizetype i = 0; i < keys.size(); ++i) {
+        keys.swapItemsAt(0, i);
+        const Status found = findTypedKey(session);
+        keys.swapItemsAt(0, i);
+        if (!found)
+            return found;
     }
+    return {};
 }
 
 /// Too many locks to read each again. One lock of each family shows what the server would refuse.
@@ -179,7 +136,8 @@ void useListedLocks(Session& session, ReleaseReview& review, const LockSnapshot&
     QList<FamilyId> assessed;
     for (qsizetype i = 0; i < review.count(); ++i) {
         const LockRecord lock = review.at(i).seen;
-        review.setLook(i, inspectionOf(lock, snapshot.status, snapshot.takenAt));
+        if (!review.isGuarded(i))
+            review.setLook(i, inspectionOf(lock, snapshot.status, snapshot.takenAt));
         if (assessed.contains(lock.family))
             continue;
         assessed.append(lock.family);
@@ -227,20 +185,22 @@ private:
     /// Whatever forbids the act and is known without a server.
     [[nodiscard]] Status checkBefore() const;
     [[nodiscard]] Status checkWritable() const;
-    [[nodiscard]] Status checkCount(const ReleaseReview& review) const;
+    void aim(ReleaseReview& review) const;
     [[nodiscard]] std::unique_ptr<LockRelease> releaseOf(Session& session, ReleaseReview review) const;
-    [[nodiscard]] Result<Selection> selectOne(Session& session);
+    [[nodiscard]] Result<Selection> selectNamed(Session& session);
     [[nodiscard]] Result<Selection> selectMany(Session& session);
     [[nodiscard]] Result<int> showPlan(Session& session, const Selection& selection) const;
     void send(Session& session, LockRelease& release) const;
-    [[nodiscard]] int conclude(Session& session, const QList<ForceReleaseResult>& results, LeftOut possible) const;
+    [[nodiscard]] int conclude(Session& session, const Selection& selection) const;
     void writeReport(Session& session, const QList<ForceReleaseResult>& results) const;
 
     std::optional<LockFilter> m_filter;
     QString m_typedFilter;
-    std::optional<QByteArray> m_expectToken;
+    QStringList m_expectTokens; ///< one for all keys, or one for each key
     bool m_anyToken = false;
     bool m_possible = false; ///< takes what may be a lock, too
+    bool m_unprovenAge = false;
+    bool m_isTtlBare = false; ///< --ttl has no unit
     LockAct m_act = LockAct::Release;
     std::optional<Milliseconds> m_ttl;
     std::optional<QByteArray> m_newToken;
@@ -253,7 +213,7 @@ private:
 };
 
 ForceReleaseCommand::ForceReleaseCommand()
-    : Command({ "force-release", CommandGroup::OthersLocks, Argument::Own, "KEY | --match GLOB | --filter TEXT",
+    : Command({ "force-release", CommandGroup::OthersLocks, Argument::Words, "KEY... | --match GLOB | --filter TEXT",
         Cli::tr("force-release another client's locks"),
         { { QStringLiteral("lockscope-cli force-release lock:orders:42 --any-token --dry-run"),
               Cli::tr("preview the holder, its recent activity, and the effect of a release") },
@@ -263,8 +223,12 @@ ForceReleaseCommand::ForceReleaseCommand()
     add(filterOption(m_filter, m_typedFilter));
     add({ "possible", "", Cli::tr("include possible locks, and show why each one might not be a lock"),
         flag(m_possible) });
-    add({ "expect-token", "TOKEN", Cli::tr("release only if the lock is still held with this token"),
-        bytes(m_expectToken) });
+    add({ "unproven-age", "", Cli::tr("let an age condition match the listed age, even if that age is unproven"),
+        flag(m_unprovenAge) });
+    add(deepOption(invocation()));
+    add({ "expect-token", "TOKEN",
+        Cli::tr("release only if the lock is still held with this token; give one for all keys, or one for each key"),
+        texts(m_expectTokens), true });
     add({ "any-token", "", Cli::tr("release regardless of the holder"), flag(m_anyToken) });
     add(reasonOption(invocation()));
     add({ "ticket", "TEXT", Cli::tr("incident ticket, recorded in the audit log"), sentence(m_ticket) });
@@ -290,8 +254,10 @@ void ForceReleaseCommand::addActs()
         Cli::tr("action to perform: release (default), shorten, add-ttl, take-over, hand-back or kill-connection; see "
                 "also --ttl"),
         oneOf(acts, m_act, [](const QString& name) { return lockActByName(name); }) });
-    add({ "ttl", "TIME", Cli::tr("new TTL, for actions that set one"),
-        duration(m_ttl, { Milliseconds(1), Milliseconds(1) }) });
+    add({ "ttl", "TIME", Cli::tr("new TTL, for actions that set one"), [this](const QString& typed) {
+             m_isTtlBare = std::ranges::none_of(typed, [](QChar c) { return c.isLetter(); });
+             return duration(m_ttl, { Milliseconds(1), Milliseconds(1) })(typed);
+         } });
     add({ "new-token", "TOKEN", Cli::tr("with hand-back: the token to restore"), bytes(m_newToken) });
     add({ "client", "ID", Cli::tr("with kill-connection: the ID of the client to disconnect"),
         number(m_client, 1, std::numeric_limits<qint64>::max()) });
@@ -306,14 +272,14 @@ Status ForceReleaseCommand::checkAct() const
         return usage(Cli::tr("--act %1 requires --ttl TIME").arg(name));
     if (!needsTtl(m_act) && m_ttl)
         return usage(Cli::tr("--act %1 does not accept --ttl").arg(name));
-    if (handsBack && (!m_expectToken || !m_newToken || m_newToken->isEmpty()))
+    if (handsBack && (m_expectTokens.isEmpty() || !m_newToken || m_newToken->isEmpty()))
         return usage(Cli::tr(
             "--act hand-back requires --expect-token (the operator's token) and --new-token (the token to restore)"));
     if (!handsBack && m_newToken)
         return usage(Cli::tr("--new-token requires --act hand-back"));
     if (m_act != LockAct::KillConnection && m_client != 0)
         return usage(Cli::tr("--client requires --act kill-connection"));
-    if (takesMany() && (handsBack || m_act == LockAct::KillConnection))
+    if (invocation().arguments.size() != 1 && (handsBack || m_act == LockAct::KillConnection))
         return usage(Cli::tr("--act %1 requires a single KEY").arg(name));
     return {};
 }
@@ -323,13 +289,21 @@ Status ForceReleaseCommand::checkSelection() const
     const bool selects = !invocation().deployment.watch.matches.isEmpty() || m_filter;
     if (takesMany() != selects)
         return usage(Cli::tr("force-release requires either a KEY, --match GLOB or --filter TEXT"));
-    if (m_expectToken && m_anyToken)
+    const qsizetype tokens = m_expectTokens.size();
+    if (tokens > 0 && m_anyToken)
         return usage(Cli::tr("--expect-token and --any-token cannot be used together"));
-    if (takesMany() && m_expectToken)
-        return usage(Cli::tr("--expect-token requires a single KEY; with --match, each lock is checked against the "
+    if (takesMany() && tokens > 0)
+        return usage(Cli::tr("--expect-token requires a KEY; with --match, each lock is checked against the "
                              "token that the scan found"));
-    if (!takesMany() && !m_expectToken && !m_anyToken)
+    if (!takesMany() && tokens == 0 && !m_anyToken)
         return usage(Cli::tr("force-release KEY requires --expect-token T or --any-token"));
+    // With a single key, the last --expect-token counts, as for any other option.
+    if (const qsizetype keys = invocation().arguments.size(); keys > 1 && tokens > 1 && tokens != keys)
+        return usage(Cli::tr("%1 keys require one --expect-token for all keys or one for each key, but %2 were given")
+                         .arg(keys)
+                         .arg(tokens));
+    if (m_unprovenAge && !m_filter)
+        return usage(Cli::tr("--unproven-age requires --filter"));
     if (!takesMany() && m_possible)
         return usage(Cli::tr("--possible requires --match"));
     return {};
@@ -348,7 +322,7 @@ Status ForceReleaseCommand::check()
     return checkAct();
 }
 
-std::unique_ptr<LockRelease> ForceReleaseCommand::releaseOf(Session& session, ReleaseReview review) const
+void ForceReleaseCommand::aim(ReleaseReview& review) const
 {
     ReleaseAct act;
     act.act = m_act;
@@ -359,95 +333,80 @@ std::unique_ptr<LockRelease> ForceReleaseCommand::releaseOf(Session& session, Re
     // Only a release may end whoever holds it; anything else means the holder that was shown.
     if (m_anyToken && m_act == LockAct::Release)
         review.setAim(asks() ? ReleaseAim::AllShown : ReleaseAim::Whoever);
+}
+
+std::unique_ptr<LockRelease> ForceReleaseCommand::releaseOf(Session& session, ReleaseReview review) const
+{
     return std::make_unique<LockRelease>(
         session.deployment(), std::move(review), LockRelease::Options { false, m_watchAfter });
 }
 
-Result<Selection> ForceReleaseCommand::selectOne(Session& session)
+Result<Selection> ForceReleaseCommand::selectNamed(Session& session)
 {
     invocation().deployment.watchLocks = false;
     if (const Status opened = session.open(); !opened)
         return fail(opened.error());
-    if (const Status found = findTypedKey(session); !found)
+    if (const Status found = findTypedKeys(session); !found)
         return fail(found.error());
-    Selection one { releaseOf(session, ReleaseReview::ofKey(invocation().key(), m_expectToken)) };
-    if (const Status looked = lookAtLocks(session, *one.release); !looked)
+    QList<NamedHold> holds;
+    const QStringList& keys = invocation().arguments;
+    for (qsizetype i = 0; i < keys.size(); ++i) {
+        holds.append({ argumentBytes(keys.at(i)) });
+        if (!m_expectTokens.isEmpty())
+            holds.last().token = argumentBytes(
+                m_expectTokens.size() == keys.size() ? m_expectTokens.at(i) : m_expectTokens.constLast());
+    }
+    Selection named { ReleaseSelection::ofKeys(holds) };
+    ReleaseReview unread = named.holds.all();
+    aim(unread);
+    named.release = releaseOf(session, std::move(unread));
+    if (const Status looked = lookAtLocks(session, *named.release); !looked)
         return fail(looked.error());
-    const ReleaseCandidate& candidate = one.release->review().at(0);
-    if (candidate.error)
-        return fail(*candidate.error);
-    if (m_expectToken)
-        one.release->decide(
-            [this](ReleaseReview& review) { review.expect(0, heldTokenMeant(review.at(0).found, *m_expectToken)); });
-    else if (candidate.found.holders.size() > 1)
-        one.release->decide([](ReleaseReview& review) { review.choose(0, holderTokens(review.at(0).found.holders)); });
-    const QString server = MarkFile::serverName(invocation().deployment.specs);
-    if (const std::optional<KeyMark> mark = MarkFile().markOf(server, candidate.found))
-        one.release->decide([&mark](ReleaseReview& review) { review.setMark(0, *mark); });
+    if (const ReleaseCandidate& first = named.release->review().at(0); first.error && keys.size() == 1)
+        return fail(*first.error);
+    named.release->decide([server = MarkFile::serverName(invocation().deployment.specs)](ReleaseReview& review) {
+        for (qsizetype i = 0; i < review.count(); ++i) {
+            const ReleaseCandidate lock = review.at(i);
+            if (lock.isTokenGiven)
+                review.expect(i, heldTokenMeant(lock.found, lock.seen.token));
+            else if (lock.found.holders.size() > 1)
+                review.choose(i, holderTokens(lock.found.holders));
+            if (const std::optional<KeyMark> mark = MarkFile().markOf(server, lock.found))
+                review.setMark(i, *mark);
+        }
+    });
     if (m_act == LockAct::KillConnection)
-        chooseClient(*one.release, m_client);
-    return one;
+        chooseClient(*named.release, m_client);
+    return named;
 }
 
-/// A pattern selects keys, a filter locks, and neither is evidence: of these, what is surely a lock.
 Result<Selection> ForceReleaseCommand::selectMany(Session& session)
 {
     invocation().deployment.watch.possible = true; // what is left out is counted
-    invocation().deployment.watch.deep = true; // a bulk release must see every lock that it selects
     invocation().deployment.watch.maySplitScan = false;
     const Result<LockSnapshot> snapshot = session.listOnce();
     if (!snapshot)
         return fail(snapshot.error());
-    Selection many;
-    QList<LockRecord> locks;
-    const LockFilter filter = m_filter.value_or(LockFilter());
-    const QList<Milliseconds> thresholds = ageThresholdsOf(m_typedFilter);
-    const SteadyTime now = snapshot->takenAt;
-    for (LockRecord lock : snapshot->locks) {
-        if (!mayBeLock(lock))
-            continue;
-        if (const Status read = readAllHolders(session, lock); !read)
-            return fail(read.error());
-        const bool isEligible = m_possible || verdictOf(lock) == Verdict::Lock;
-        if (!isSelectedAtEveryAge(filter, lock, now)) {
-            if (isEligible && isSelectedAtSomeAge(filter, thresholds, lock, now))
-                many.unproven.append(lock.key);
-        } else if (isEligible) {
-            locks.append(lock);
-            if (lock.idleSeconds() > 0 && !isSelected(filter, withExactAge(lock, Milliseconds(0), now), now))
-                many.usesIdleTime = true;
-        } else {
-            ++many.possible;
-        }
-    }
-    // That nothing is there means nothing where the server has not got its locks.
-    const Error* hiding = snapshot->status.hidingTrouble();
-    if (locks.isEmpty() && hiding)
+    const Result<QList<LockRecord>> locks = locksWithAllHolders(session, *snapshot);
+    if (!locks)
+        return fail(locks.error());
+    Selection many { ReleaseSelection::ofListing(*locks, snapshot->status,
+        { m_filter.value_or(LockFilter()), m_possible, m_unprovenAge }, SystemClock::instance().now()) };
+    // An empty selection means nothing if the server does not have its locks.
+    if (const Error* hiding = snapshot->status.hidingTrouble(); hiding && many.holds.count() == 0)
         return fail(*hiding);
-    std::sort(locks.begin(), locks.end(), [](const LockRecord& a, const LockRecord& b) {
-        return std::tie(a.key, a.database) < std::tie(b.key, b.database);
-    });
-    ReleaseReview review(locks, locks.size(), snapshot->status.databases.size() > 1);
-    const bool isMuch = locks.size() > LockRelease::mostWeighed;
-    chooseHolders(review, filter, now);
-    if (isMuch)
+    ReleaseReview review = many.holds.all();
+    aim(review);
+    if (review.count() > LockRelease::mostWeighed)
         useListedLocks(session, review, *snapshot);
     many.release = releaseOf(session, std::move(review));
-    if (isMuch)
-        return many;
     if (const Status looked = lookAtLocks(session, *many.release); !looked)
         return fail(looked.error());
     return many;
 }
 
-Status ForceReleaseCommand::checkCount(const ReleaseReview& review) const
-{
-    return takesMany() ? PacedRelease::checkCount(review.targetCount(), SafetySettings::read().maximumLocksPerAct)
-                       : Status();
-}
-
 /// All at once is not interruptible: what was sent has an outcome, and the operator must see it. At a pace, a signal
-/// stops between two parts.
+/// stops between two parts. A signal also ends the wait for the next holder.
 void ForceReleaseCommand::send(Session& session, LockRelease& release) const
 {
     QEventLoop loop;
@@ -459,6 +418,8 @@ void ForceReleaseCommand::send(Session& session, LockRelease& release) const
     QObject::connect(&release, &LockRelease::changed, &loop, [&] {
         if (m_rate > 0 && release.step() == LockRelease::Step::Sending && release.sentCount() > 0)
             session.note(Cli::tr("%1 of %2").arg(release.sentCount()).arg(release.review().targets().size()));
+        if (session.interrupted() && release.isFollowing())
+            release.stop();
         if (isDone())
             loop.quit();
     });
@@ -482,14 +443,13 @@ void ForceReleaseCommand::writeReport(Session& session, const QList<ForceRelease
         session.complain(Cli::tr("the actions above were completed, but %1").arg(errorMessage(written.error())));
 }
 
-int ForceReleaseCommand::conclude(Session& session, const QList<ForceReleaseResult>& results, LeftOut possible) const
+int ForceReleaseCommand::conclude(Session& session, const Selection& selection) const
 {
+    const QList<ForceReleaseResult> results = selection.release->review().outcomes();
     session.write(
-        invocation().json ? resultsJson(results, possible) : resultsText(results, commandTarget(invocation())));
+        invocation().json ? resultsJson(results, selection.holds) : resultsText(results, commandTarget(invocation())));
     writeReport(session, results);
-    const bool stopped = std::any_of(results.begin(), results.end(),
-        [](const ForceReleaseResult& result) { return result.outcome == ReleaseOutcome::NotSent; });
-    return stopped ? session.exitStatus(1) : statusOf(results, possible);
+    return session.exitStatus(statusOf(results, selection.holds));
 }
 
 Status ForceReleaseCommand::checkWritable() const
@@ -516,34 +476,36 @@ Result<int> ForceReleaseCommand::showPlan(Session& session, const Selection& sel
 {
     const ReleaseReview& review = selection.release->review();
     if (invocation().json) {
-        session.write(planJson(review, selection.possible));
+        session.write(planJson(review, selection.holds));
     } else {
         session.write(planText(review, invocation().verbose ? PlanDetail::Commands : PlanDetail::Whole));
-        for (const QString& line : cautionLines(review))
+        for (const QString& line : cautionLines(review) + warningLines(review, PlanDetail::Whole))
             session.writeLine(line);
     }
     // A dry run is allowed where writes are not, so it has to mention this refusal itself.
     if (const Status writable = checkWritable(); !writable)
         session.note(Cli::tr("without --dry-run, this command would be refused: %1").arg(errorNote(writable.error())));
-    if (const Status count = checkCount(review); !count)
+    if (const Status count = selection.holds.checkLimit(review); !count)
         return fail(count.error());
-    return statusOf(review.expectedOutcomes(), selection.possible);
+    return statusOf(review.expectedOutcomes(), selection.holds);
 }
 
 Result<int> ForceReleaseCommand::run(Session& session)
 {
     if (const Status possible = checkBefore(); !possible)
         return fail(possible.error());
-    const Result<Selection> selection = takesMany() ? selectMany(session) : selectOne(session);
+    const Result<Selection> selection = takesMany() ? selectMany(session) : selectNamed(session);
     if (!selection)
         return fail(selection.error());
     LockRelease& release = *selection->release;
-    if (selection->possible > 0)
-        session.note(leftOutText(selection->possible));
-    noteAges(session, *selection);
+    noteOmissions(session, selection->holds);
+    if (m_isTtlBare && m_ttl < shortestPlausibleTtl)
+        session.complain(Cli::tr(
+            "--ttl %1 means %1 milliseconds, so the lock will expire almost at once. For seconds, use --ttl %1s")
+                             .arg(m_ttl->count()));
     if (invocation().dryRun)
         return showPlan(session, *selection);
-    if (const Status count = checkCount(release.review()); !count)
+    if (const Status count = selection->holds.checkLimit(release.review()); !count)
         return fail(count.error());
     // Nobody is asked about what was not shown, nor about nothing.
     const bool isAsked = asks() && release.review().targetCount() > 0;
@@ -553,7 +515,9 @@ Result<int> ForceReleaseCommand::run(Session& session)
                 : isAsked        ? PlanDetail::Whole
                                  : PlanDetail::Brief));
     if (release.review().targetCount() == 0)
-        return conclude(session, release.review().outcomes(), selection->possible);
+        return conclude(session, *selection);
+    for (const QString& line : warningLines(release.review(), isAsked ? PlanDetail::Whole : PlanDetail::Brief))
+        session.complain(line);
     if (isAsked && !isConfirmed(session, release)) {
         session.note(Cli::tr("nothing was done"));
         return session.exitStatus(1);
@@ -565,7 +529,7 @@ Result<int> ForceReleaseCommand::run(Session& session)
     send(session, release);
     if (release.failure())
         return fail(*release.failure());
-    return conclude(session, release.review().outcomes(), selection->possible);
+    return conclude(session, *selection);
 }
 
 } // namespace

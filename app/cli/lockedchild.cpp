@@ -24,29 +24,15 @@ Milliseconds untilNow(SteadyTime instant)
     return std::max(0ms, std::chrono::ceil<Milliseconds>(instant - steadyNow()));
 }
 
-/// A timer cannot wait for months.
-Milliseconds renewalTime(Milliseconds ttl) { return std::min<Milliseconds>(ttl / 3, 24h); }
-
-/// A timer stands still while the machine sleeps, and a lease does not: look at the clock each second.
-Milliseconds nextLook(SteadyTime end) { return std::min<Milliseconds>(untilNow(end), 1s); }
-
-bool mayPass(const Error& error)
-{
-    return error.kind != ErrorKind::NotHeld && error.kind != ErrorKind::Expired && error.kind != ErrorKind::Permission;
-}
-
 } // namespace
 
 LockedChild::LockedChild(Session& session, const AcquireGrant& grant)
     : m_session(session)
-    , m_grant(grant)
+    , m_lease(
+          grant, true, [&session](const ExtendRequest& request) { return session.deployment().extend(request); },
+          SystemClock::instance())
 {
-    for (QTimer* timer : { &m_renewal, &m_end }) {
-        timer->setSingleShot(true);
-        timer->setTimerType(Qt::PreciseTimer);
-    }
-    connect(&m_renewal, &QTimer::timeout, this, &LockedChild::renew);
-    connect(&m_end, &QTimer::timeout, this, &LockedChild::watchEnd);
+    connect(&m_lease, &OwnLease::lost, this, &LockedChild::lose);
     SignalWatcher& signalWatcher = session.signalWatcher();
     signalWatcher.catchJobSignals();
     connect(&signalWatcher, &SignalWatcher::terminationRequested, this, &LockedChild::passOn);
@@ -57,16 +43,6 @@ LockedChild::LockedChild(Session& session, const AcquireGrant& grant)
         else
             m_process.passOn(signal, fromTerminal);
     });
-    m_renewal.start(renewalTime(m_grant.ttl));
-    m_end.start(nextLook(m_grant.validUntil));
-}
-
-void LockedChild::watchEnd()
-{
-    if (untilNow(m_grant.validUntil) > 0ms)
-        m_end.start(nextLook(m_grant.validUntil));
-    else
-        lose(makeError(ErrorKind::Expired));
 }
 
 int LockedChild::run(const QStringList& command)
@@ -74,13 +50,12 @@ int LockedChild::run(const QStringList& command)
     QEventLoop loop;
     connect(&m_process, &CommandProcess::finished, &loop, &QEventLoop::quit);
     // Not the token: children of the command and whoever reads their environment have no use for it.
-    if (m_grant.fence)
-        m_process.setVariable(QStringLiteral("LOCKSCOPE_FENCE"), QString::number(*m_grant.fence));
+    if (m_lease.grant().fence)
+        m_process.setVariable(QStringLiteral("LOCKSCOPE_FENCE"), QString::number(*m_lease.grant().fence));
     const bool started = m_process.start(command);
     if (started && m_process.isRunning())
         loop.exec();
-    m_renewal.stop();
-    m_end.stop();
+    m_lease.stop();
     if (!started)
         m_session.streams().err->write(
             errorText(makeError(ErrorKind::Usage, command.first() + QStringLiteral(": ") + m_process.errorText()), {},
@@ -91,54 +66,23 @@ int LockedChild::run(const QStringList& command)
     return started ? m_process.exitStatus() : notStartedStatus;
 }
 
-void LockedChild::renew()
-{
-    if (std::exchange(m_renewing, true))
-        return;
-    onFinished(m_session.deployment().extend({ m_grant.key, m_grant.token, m_grant.ttl, m_grant.place }), this,
-        [this](const Result<AcquireGrant>& grant) {
-            m_renewing = false;
-            onRenewed(grant);
-        });
-}
-
-void LockedChild::onRenewed(const Result<AcquireGrant>& grant)
-{
-    if (m_lost || !m_process.isRunning())
-        return;
-    if (grant) {
-        m_grant = *grant;
-        m_renewalError.reset();
-        m_renewal.start(renewalTime(m_grant.ttl));
-        m_end.start(nextLook(m_grant.validUntil));
-    } else if (mayPass(grant.error())) {
-        // The lease still runs: prolonging it again is harmless, and m_end says when it is too late.
-        m_renewalError = grant.error();
-        m_renewal.start(std::clamp<Milliseconds>(m_grant.ttl / 20, 20ms, 1000ms));
-    } else {
-        lose(grant.error());
-    }
-}
-
 void LockedChild::lose(const Error& error)
 {
-    if (std::exchange(m_lost, true))
-        return;
-    m_renewal.stop();
-    m_end.stop();
+    m_lost = true;
+    const std::optional<Error>& renewalError = m_lease.renewalError();
     Error lost = makeError(error.kind == ErrorKind::Expired ? ErrorKind::Expired : ErrorKind::NotHeld,
         Cli::tr("the lock was lost while the command was running; sending SIGTERM now and SIGKILL in five seconds"));
     if (const QString reason = error.kind == lost.kind ? error.detail : errorMessage(error); !reason.isEmpty())
         lost.detail += QStringLiteral(" (%1)").arg(reason);
-    if (m_renewalError && error.kind == ErrorKind::Expired) {
+    if (renewalError && error.kind == ErrorKind::Expired) {
         // The cause is the failed renewal, and so is the remedy: a longer TTL would not have helped.
-        lost.trouble = troubleOf(*m_renewalError);
-        lost.command = m_renewalError->command;
-        lost.elsewhere = m_renewalError->elsewhere;
+        lost.trouble = troubleOf(*renewalError);
+        lost.command = renewalError->command;
+        lost.elsewhere = renewalError->elsewhere;
         lost.detail += QStringLiteral("; ")
             + Cli::tr("the last renewal failed: %1")
-                  .arg(lost.trouble == Trouble::None ? errorMessage(*m_renewalError) : m_renewalError->detail);
-    } else if (m_renewing && error.kind == ErrorKind::Expired) {
+                  .arg(lost.trouble == Trouble::None ? errorMessage(*renewalError) : renewalError->detail);
+    } else if (m_lease.isExtending() && error.kind == ErrorKind::Expired) {
         lost.detail += QStringLiteral("; ") + Cli::tr("the server did not reply to the last renewal in time");
     }
     m_session.streams().err->write(errorText(lost, m_session.invocation().command, m_session.invocation().json));
@@ -165,11 +109,11 @@ void LockedChild::goOn()
 {
     if (!m_process.isRunning())
         return;
-    watchEnd();
+    m_lease.checkValidity();
     if (m_lost)
         return;
     m_process.passOn(SIGCONT, false);
-    renew();
+    m_lease.extend();
 }
 
 void LockedChild::pause()
@@ -183,7 +127,8 @@ void LockedChild::pause()
 Status LockedChild::releaseOnce()
 {
     const Status released = m_session.await(
-        m_session.deployment().release({ m_grant.key, m_grant.token, m_grant.place }), Milliseconds(0), false);
+        m_session.deployment().release({ m_lease.grant().key, m_lease.grant().token, m_lease.grant().place }),
+        Milliseconds(0), false);
     if (released || released.error().kind != ErrorKind::OutcomeUnknown)
         return released;
     return lookAfterRelease(released);
@@ -193,10 +138,10 @@ Status LockedChild::releaseOnce()
 // still.
 Status LockedChild::lookAfterRelease(const Status& released)
 {
-    while (!m_isGivingUp && untilNow(m_grant.validUntil) > 0ms) {
-        const Result<LockInspection> seen
-            = m_session.await(m_session.deployment().inspect({ m_grant.key, m_grant.place }), Milliseconds(0), false);
-        if (seen && (!seen->exists || !seen->hasToken || seen->token != m_grant.token))
+    while (!m_isGivingUp && untilNow(m_lease.grant().validUntil) > 0ms) {
+        const Result<LockInspection> seen = m_session.await(
+            m_session.deployment().inspect({ m_lease.grant().key, m_lease.grant().place }), Milliseconds(0), false);
+        if (seen && (!seen->exists || !seen->hasToken || seen->token != m_lease.grant().token))
             return {};
         if (seen || !isPassing(seen.error().kind))
             break;
@@ -208,7 +153,7 @@ Status LockedChild::lookAfterRelease(const Status& released)
 void LockedChild::release()
 {
     // As long as the lease runs; after that nothing is left of it.
-    const SteadyTime giveUpAt = m_grant.validUntil;
+    const SteadyTime giveUpAt = m_lease.grant().validUntil;
     bool wasPartial = false; // some masters have released it, and the others could not be asked
     Status released = releaseOnce();
     while (!released && !m_lost && !m_isGivingUp && isPassing(released.error().kind) && steadyNow() < giveUpAt) {

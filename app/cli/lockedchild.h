@@ -3,8 +3,7 @@
 
 #include "cli/commandprocess.h"
 #include "cli/session.h"
-
-#include <QTimer>
+#include "operations/lease/ownlease.h"
 
 namespace lockscope::cli {
 
@@ -20,8 +19,6 @@ public:
     [[nodiscard]] int run(const QStringList& command);
 
 private:
-    void renew();
-    void onRenewed(const Result<AcquireGrant>& grant);
     void lose(const Error& error);
     void passOn(int signal, bool fromTerminal);
     void stop(bool fromTerminal);
@@ -30,15 +27,10 @@ private:
     [[nodiscard]] Status releaseOnce();
     [[nodiscard]] Status lookAfterRelease(const Status& released);
     void pause();
-    void watchEnd();
 
     Session& m_session;
-    AcquireGrant m_grant;
+    OwnLease m_lease;
     CommandProcess m_process;
-    QTimer m_renewal;
-    QTimer m_end; // of the validity
-    std::optional<Error> m_renewalError; ///< since the last successful renewal
-    bool m_renewing = false;
     bool m_lost = false;
     bool m_isGivingUp = false; // a signal came after the command had ended
 };

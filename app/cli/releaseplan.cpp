@@ -12,6 +12,7 @@
 #include "operations/acttext.h"
 #include "reports/actshell.h"
 #include "reports/cautiontext.h"
+#include "reports/coveragejson.h"
 #include "reports/lockjson.h"
 
 #include <QCoreApplication>
@@ -53,11 +54,12 @@ QString plannedText(const ForceReleaseResult& expected)
     case ReleaseOutcome::Released:
         return Cli::tr("to be released");
     case ReleaseOutcome::Done:
-        return actTitle(expected.target.act);
+        return actEffect(expected.target.act, expected.target.ttlMs);
     case ReleaseOutcome::Refused:
         return Cli::tr("left alone: %1").arg(expected.error ? errorMessage(*expected.error) : QString());
     default:
-        return outcomeText(expected.outcome);
+        return expected.error ? outcomeText(expected.outcome) + QStringLiteral(": ") + expected.error->detail
+                              : outcomeText(expected.outcome);
     }
 }
 
@@ -106,7 +108,9 @@ QString otherHoldersText(const QList<ForceReleaseResult>& expected, qsizetype ke
     constexpr qsizetype mostHolders = 20;
     QString text;
     for (const ForceReleaseResult& holder : expected.mid(1, mostHolders)) {
-        text += Cli::tr("  and holder %1").arg(displayText(holder.target.expectedToken));
+        text += holder.target.key == expected.first().target.key
+            ? Cli::tr("  and holder %1").arg(displayText(holder.target.expectedToken))
+            : Cli::tr("  and key %1, which has the same token and expiry time").arg(displayText(holder.target.key));
         if (holder.outcome != expected.first().outcome)
             text += QStringLiteral(": ") + plannedText(holder);
         text += QLatin1Char('\n');
@@ -168,6 +172,13 @@ void writeTarget(JsonWriter& json, const ReleaseReview& review, qsizetype index,
     json.stringOrNull(review.cautionAt(index, ReleaseCaution::MayBeNoLock));
     json.name("no_way_back");
     json.stringOrNull(review.cautionAt(index, ReleaseCaution::NoWayBack));
+    json.name("new_ttl_ms");
+    json.integerOrNull(needsTtl(target.act) && target.ttlMs >= 0 ? std::optional(target.ttlMs) : std::nullopt);
+    json.name("warnings");
+    json.beginArray();
+    for (const QString& warning : review.warningsAt(index))
+        json.string(warning);
+    json.endArray();
     writeForecasts(json, found, target);
     if (found.exists && review.at(index).impact)
         writeImpactJson(json, *review.at(index).impact, target);
@@ -194,6 +205,9 @@ QString restoreOutcomeText(const RestoreResult& result)
         return Cli::tr("to be restored on %1, database %2; remaining %3")
             .arg(result.server, QString::number(result.database), restoredTtlText(result.ttlMs));
     case RestoreOutcome::KeyExists:
+        if (result.isTtlChange)
+            return Cli::tr(
+                "not restored: the lock has been renewed, released or acquired again since its TTL was changed");
         if (result.isOneHolder)
             return Cli::tr("not restored: the lock has been acquired again since it was released");
         return Cli::tr("left alone: the key exists and has a holder");
@@ -259,7 +273,7 @@ QByteArray batchPlanText(const ReleaseReview& review)
     return text.toUtf8();
 }
 
-QByteArray planJson(const ReleaseReview& review, LeftOut possible)
+QByteArray planJson(const ReleaseReview& review, const ReleaseSelection& selection)
 {
     JsonWriter json;
     json.beginObject();
@@ -273,7 +287,8 @@ QByteArray planJson(const ReleaseReview& review, LeftOut possible)
     }
     json.endArray();
     json.name("possible");
-    json.integer(possible);
+    json.integer(selection.possibleCount());
+    writeCoverage(json, selection.coverage());
     json.endObject();
     return json.take() + '\n';
 }
@@ -290,9 +305,21 @@ QStringList cautionLines(const ReleaseReview& review)
     return lines;
 }
 
+QStringList warningLines(const ReleaseReview& review, PlanDetail detail)
+{
+    QStringList lines;
+    for (qsizetype i = 0; i < review.count(); ++i) {
+        const ReleaseCandidate& candidate = review.at(i);
+        for (const QString& warning :
+            candidate.impact&& detail != PlanDetail::Brief ? QStringList() : review.warningsAt(i))
+            lines.append(displayText(candidate.seen.key) + QStringLiteral(": ") + warning);
+    }
+    return lines;
+}
+
 Confirmation confirmationOf(const ReleaseReview& review, Environment environment)
 {
-    const QString act = actTitle(review.act().act);
+    const QString act = actEffect(review.act().act, review.act().ttlMs);
     const QString fingerprint = confirmationFingerprint(review.targets());
     QString question = review.targetCount() == 1
         ? Cli::tr("%1: 1 lock. The holder is not notified and keeps running.").arg(act)
@@ -300,6 +327,8 @@ Confirmation confirmationOf(const ReleaseReview& review, Environment environment
     const QList<ForceReleaseTarget> targets = review.targets();
     if (std::any_of(targets.begin(), targets.end(), [](const ForceReleaseTarget& one) { return one.isOneOfSeveral; }))
         question += QLatin1Char(' ') + Cli::tr("Selected holders: %1.").arg(targets.size());
+    else if (targets.size() > review.targetCount())
+        question += QLatin1Char(' ') + Cli::tr("Selected keys: %1.").arg(targets.size());
     if (environment != Environment::Production)
         return { question + QLatin1Char(' ') + Cli::tr("Type yes: "), "yes" };
     question += QLatin1Char(' ') + Cli::tr("Type the last four characters of the fingerprint %1: ").arg(fingerprint);
@@ -317,8 +346,11 @@ QByteArray resultsText(const QList<ForceReleaseResult>& results, const CommandTa
             text += QStringLiteral(" (") + displayText(result.token) + QLatin1Char(')');
         if (result.outcome == ReleaseOutcome::Done && result.target.act == LockAct::TakeOver)
             text += QStringLiteral(" (") + displayText(result.target.newToken) + QLatin1Char(')');
+        if (result.outcome == ReleaseOutcome::Done && needsTtl(result.target.act))
+            text += QStringLiteral("; ") + Cli::tr("remaining %1").arg(restoredTtlText(result.target.ttlMs));
         if (result.error)
-            text += QStringLiteral(": ") + errorNote(*result.error);
+            text += QStringLiteral(": ")
+                + (result.outcome == ReleaseOutcome::HolderChanged ? result.error->detail : errorNote(*result.error));
         for (const NodeRelease& node : result.nodes) {
             text += QStringLiteral("\n  ") + node.node + QStringLiteral(": ") + outcomeText(node.outcome);
             if (node.error)
@@ -355,15 +387,21 @@ QByteArray restoreText(const RestoreResult& result)
     return text.toUtf8() + '\n';
 }
 
-QByteArray resultsJson(const QList<ForceReleaseResult>& results, LeftOut possible)
+QByteArray resultsJson(const QList<ForceReleaseResult>& results, const ReleaseSelection& selection)
 {
     QByteArray text = "{\"results\":[";
     for (qsizetype i = 0; i < results.size(); ++i)
         text += (i > 0 ? "," : "") + releaseResultToJson(results.at(i));
-    return text + "],\"possible\":" + QByteArray::number(possible) + "}\n";
+    JsonWriter rest;
+    rest.beginObject();
+    rest.name("possible");
+    rest.integer(selection.possibleCount());
+    writeCoverage(rest, selection.coverage());
+    rest.endObject();
+    return text + "]," + rest.take().sliced(1) + '\n';
 }
 
-QString leftOutText(LeftOut possible)
+QString leftOutText(qsizetype possible)
 {
     if (possible == 0)
         return {};
@@ -371,10 +409,10 @@ QString leftOutText(LeftOut possible)
         "left out: %n matching keys that may not be locks (use --possible to include them)", nullptr, int(possible));
 }
 
-int statusOf(const QList<ForceReleaseResult>& results, LeftOut possible)
+int statusOf(const QList<ForceReleaseResult>& results, const ReleaseSelection& selection)
 {
     // Where all that was selected is doubtful, nothing was done of what was wanted.
-    int status = results.isEmpty() && possible > 0 ? 1 : 0;
+    int status = (results.isEmpty() && selection.possibleCount() > 0) || !selection.coverage().isComplete() ? 1 : 0;
     for (const ForceReleaseResult& result : results) {
         const bool byServer = result.error && exitStatus(result.error->kind) == refusedStatus;
         if (result.outcome == ReleaseOutcome::Refused && byServer)

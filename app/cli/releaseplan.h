@@ -3,7 +3,7 @@
 
 #include "cli/releaseimpact.h"
 #include "connections/suggestedcommand.h"
-#include "operations/releasereview.h"
+#include "operations/release/releaseselection.h"
 #include "operations/restorerequest.h"
 #include "redis/environment.h"
 
@@ -11,17 +11,16 @@ namespace lockscope::cli {
 
 // A force-release in words, before it and after it. What is decided, ReleaseReview decides.
 
-/// How many keys a pattern selected that may be no locks, and were left out.
-using LeftOut = qsizetype;
-
 /// What is going to happen to each lock, and what is known of it: a line a lock, and more where there are few.
 [[nodiscard]] QByteArray planText(const ReleaseReview& review, PlanDetail detail);
 /// A line for each lock, with its holders and any sign that one is alive, for a screen that cannot hold planText().
 [[nodiscard]] QByteArray batchPlanText(const ReleaseReview& review);
 /// `{"dry_run":true,"targets":[…],"possible":…}`
-[[nodiscard]] QByteArray planJson(const ReleaseReview& review, LeftOut possible);
+[[nodiscard]] QByteArray planJson(const ReleaseReview& review, const ReleaseSelection& selection);
 /// What needs a yes of its own, a line each; none: nothing does.
 [[nodiscard]] QStringList cautionLines(const ReleaseReview& review);
+/// The warnings that planText() does not contain at this level of detail, a line each.
+[[nodiscard]] QStringList warningLines(const ReleaseReview& review, PlanDetail detail);
 
 /// The last question before the act, and the answer to it.
 struct Confirmation {
@@ -35,10 +34,10 @@ struct Confirmation {
 /// What came of putting a lock back, in a line.
 [[nodiscard]] QByteArray restoreText(const RestoreResult& result);
 /// `{"results":[…],"possible":…}`
-[[nodiscard]] QByteArray resultsJson(const QList<ForceReleaseResult>& results, LeftOut possible);
+[[nodiscard]] QByteArray resultsJson(const QList<ForceReleaseResult>& results, const ReleaseSelection& selection);
 /// How many were left out, and what takes them; empty where none was.
-[[nodiscard]] QString leftOutText(LeftOut possible);
+[[nodiscard]] QString leftOutText(qsizetype possible);
 /// The exit status for what came of the locks, or will come of them.
-[[nodiscard]] int statusOf(const QList<ForceReleaseResult>& results, LeftOut possible);
+[[nodiscard]] int statusOf(const QList<ForceReleaseResult>& results, const ReleaseSelection& selection);
 
 } // namespace lockscope::cli

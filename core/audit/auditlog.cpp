@@ -90,7 +90,10 @@ Result<AuditOldValue> AuditLog::oldValue(qint64 id) const
     Result<QByteArray> payload = AuditReader(database).payload(id);
     if (!payload)
         return fail(payload.error());
-    return AuditOldValue { found->first(), std::move(*payload) };
+    const Result<qint64> restore = AuditReader(database).restoreSentBy(id);
+    if (!restore)
+        return fail(restore.error());
+    return AuditOldValue { found->first(), std::move(*payload), *restore };
 }
 
 Result<AuditVerdict> AuditLog::inspect() const

@@ -325,6 +325,20 @@ Result<QByteArray> AuditReader::payload(qint64 id)
     return rows.next() ? rows.value(0).toByteArray() : QByteArray();
 }
 
+Result<qint64> AuditReader::restoreSentBy(qint64 id)
+{
+    QSqlQuery rows(m_database.handle());
+    rows.prepare(QStringLiteral(
+        "SELECT r.id FROM %1 r LEFT JOIN entries o ON o.intent_id = r.id AND o.kind = 'outcome' "
+        "WHERE r.related_id = ? AND r.related_id <> 0 AND r.kind = 'intent' AND r.action = 'restore' AND "
+        "(o.id IS NULL OR o.outcome IN ('restored', 'outcome_unknown')) LIMIT 1")
+                     .arg(m_database.source()));
+    rows.addBindValue(id);
+    if (!rows.exec())
+        return m_database.failure(rows.lastError());
+    return rows.next() ? rows.value(0).toLongLong() : 0;
+}
+
 Result<QByteArray> AuditReader::hashOf(qint64 row)
 {
     QSqlQuery rows(m_database.handle());

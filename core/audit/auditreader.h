@@ -17,6 +17,7 @@ public:
     [[nodiscard]] Result<qint64> count(const AuditQuery& query);
     /// The payload of one intent.
     [[nodiscard]] Result<QByteArray> payload(qint64 id);
+    [[nodiscard]] Result<qint64> restoreSentBy(qint64 id); ///< AuditOldValue::restoreSentBy
     /// Hash of one row, as hex; empty where there is none.
     [[nodiscard]] Result<QByteArray> hashOf(qint64 row);
 

@@ -65,8 +65,8 @@ void LockRelease::lookAt(qsizetype index)
 {
     if (!m_deployment || m_asked.contains(index))
         return;
+    const InspectRequest request = m_review.nextRequest(index);
     const ReleaseCandidate& candidate = m_review.at(index);
-    const InspectRequest request { candidate.seen.key, { candidate.seen.database, {} } };
     m_asked.insert(index);
     // What is known beside the lock changes seldom: the first look reads it, and that at a new holder. Whose connection
     // it is may change at any time.
@@ -81,7 +81,7 @@ void LockRelease::lookAt(qsizetype index)
         if (m_step == Step::Deciding || m_step == Step::Checking) {
             m_asked.remove(index);
             m_review.setImpact(index, impact);
-            return onLooked();
+            return onLooked(index);
         }
         take(index, impact ? Result<LockInspection>(impact->seen) : fail(impact.error()));
     });
@@ -92,7 +92,7 @@ void LockRelease::take(qsizetype index, const Result<LockInspection>& seen)
     m_asked.remove(index);
     if (m_step == Step::Deciding || m_step == Step::Checking) {
         m_review.setLook(index, seen);
-        return onLooked();
+        return onLooked(index);
     }
     // An answer that comes after the act was sent must not change what was decided.
     if (m_step == Step::Done && seen && hasUnknownEnd(m_review.at(index))) {
@@ -101,8 +101,13 @@ void LockRelease::take(qsizetype index, const Result<LockInspection>& seen)
     }
 }
 
-void LockRelease::onLooked()
+void LockRelease::onLooked(qsizetype index)
 {
+    // Only the first read of a named key shows whether the key has to be watched.
+    if (m_step == Step::Deciding && m_review.lacksWatch(index) && m_review.forecast(index).isSent()) {
+        m_review.setPending(index);
+        return lookAt(index);
+    }
     if (m_step == Step::Checking && m_review.allLooked()) {
         m_step = Step::Deciding;
         if (areSame(m_confirmed, m_review.targets()))
@@ -245,6 +250,8 @@ void LockRelease::stop()
     }
     if (m_sender)
         m_sender->stop();
+    if (std::exchange(m_isFollowing, false))
+        Q_EMIT changed();
 }
 
 /// Also where nobody looks any more: the audit log keeps what was seen.

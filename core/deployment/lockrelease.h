@@ -76,7 +76,7 @@ public:
     [[nodiscard]] bool mayTryAgain() const;
     /// Back to the decision: everything is looked at anew, and nothing is sent before confirm().
     void tryAgain();
-    void stop(); ///< what was not sent yet is not sent any more
+    void stop(); ///< sends nothing more, and stops waiting for the next holder
     void handBack(); ///< what this act has taken over
     /// Nobody looks any more: what was sent goes on until all is known, and then it is over().
     void leave();
@@ -89,7 +89,7 @@ Q_SIGNALS:
 
 private:
     void take(qsizetype index, const Result<LockInspection>& seen);
-    void onLooked();
+    void onLooked(qsizetype index);
     void lookInTurn();
     void send();
     void onSent();

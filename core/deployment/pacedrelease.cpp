@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/pacedrelease.h"
 
-#include "operations/safetysettings.h"
-
-#include <QCoreApplication>
-
 #include <algorithm>
 #include <cmath>
 
@@ -25,21 +21,6 @@ PacedRelease::PacedRelease(Deployment& deployment, ForceReleaseRequest request, 
 {
     m_pause.setSingleShot(true);
     connect(&m_pause, &QTimer::timeout, this, &PacedRelease::sendPart);
-}
-
-Status PacedRelease::checkCount(qsizetype count, int maximum)
-{
-    if (count <= maximum)
-        return {};
-    const QString faults = SafetySettings::read().faults.join(QStringLiteral("; "));
-    return fail(ErrorKind::Usage,
-        (faults.isEmpty() ? QString() : faults + QStringLiteral("; "))
-            + QCoreApplication::translate("lockscope::Deployment",
-                "%1 locks are selected, but the limit is %2 per action. Select fewer locks, or raise "
-                "maximum-locks-per-act in the [safety] section of %3")
-                  .arg(count)
-                  .arg(maximum)
-                  .arg(SafetySettings::standardFile()));
 }
 
 void PacedRelease::start()
@@ -65,6 +46,7 @@ void PacedRelease::onPart(qsizetype size, const Result<QList<ForceReleaseResult>
 {
     if (results) {
         m_results += *results;
+        m_stopping = m_stopping || std::ranges::any_of(*results, &ForceReleaseResult::metFailover);
     } else {
         m_failure = results.error();
         const bool unknown = m_failure->kind == ErrorKind::OutcomeUnknown || m_failure->kind == ErrorKind::Cancelled;

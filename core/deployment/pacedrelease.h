@@ -16,9 +16,6 @@ public:
     /// `perSecond`: locks a second at most; 0: as fast as it goes.
     PacedRelease(Deployment& deployment, ForceReleaseRequest request, double perSecond, QObject* parent = nullptr);
 
-    /// Usage where more than `maximum` locks are meant: then nothing is sent.
-    [[nodiscard]] static Status checkCount(qsizetype count, int maximum);
-
     void start();
     /// What was sent goes on to its outcome; nothing more is sent.
     void stop();

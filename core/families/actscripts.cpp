@@ -84,6 +84,16 @@ QByteArray stringActScript(
             alsoLeased });
 }
 
+QByteArray ttlUndoScript(QByteArray shortenScript)
+{
+    constexpr const char* unlessChanged = R"(local least, most = string.match(ARGV[3], '^(%d+):(%d+)$')
+if left < tonumber(least) or left > tonumber(most) then return {'changed', shown} end
+)";
+    if (!shortenScript.contains(actUnlessLonger))
+        return {};
+    return shortenScript.replace(actUnlessLonger, unlessChanged).replace(setLease, setLeaseOrNone);
+}
+
 QByteArray deadlineActScript(LockAct act, const QByteArray& adjust, const QByteArray& tell)
 {
     const QByteArray begin

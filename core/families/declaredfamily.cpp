@@ -429,7 +429,7 @@ ReleaseRecipe DeclaredFamily::releaseRecipe() const
     if (m_declared.holder == HolderPlace::Fields && !m_declared.deletesKey)
         recipe.explanation = deletesField;
     if (touchesOnlyTheLock())
-        recipe = m_declared.spansKeys ? StringFamily::togetherRecipe() : LockFamily::releaseRecipe();
+        recipe = LockFamily::releaseRecipe();
     if (!m_declared.release.isEmpty())
         recipe.explanation = m_declared.release.constData();
     return recipe;

@@ -69,6 +69,11 @@ struct LeasedKey {
 /// which finds the new end in `ends` and the member in `member`. `tell`: as in LeasedKey.
 [[nodiscard]] QByteArray deadlineActScript(LockAct act, const QByteArray& adjust = {}, const QByteArray& tell = {});
 
+/// The script that undoes Shorten or AddTtl, derived from the family's Shorten script; empty if that was not built by
+/// the functions above. ARGV[2] is the former TTL (-1: none). ARGV[3] is `LEAST:MOST`, the range in ms in which the
+/// current TTL must lie.
+[[nodiscard]] QByteArray ttlUndoScript(QByteArray shortenScript);
+
 /// `local function beside(i)`: whether KEYS[i] is a key of its own.
 [[nodiscard]] QByteArray besideFunction();
 

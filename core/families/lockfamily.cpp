@@ -73,10 +73,9 @@ QList<QByteArray> LockFamily::releaseArguments(const QByteArray& /*key*/) const 
 std::optional<ReleaseTransaction> LockFamily::releaseTransaction(const QByteArray& /*key*/) const
 {
     static const QByteArray simple = compareAndDeleteScript();
-    static const QByteArray together = releaseTogetherScript();
     static const QByteArray sharedForm = sharedFormReleaseScript();
     const QByteArray source = releaseRecipe().luaSource;
-    if (source != simple && source != together && source != sharedForm)
+    if (source != simple && source != sharedForm)
         return std::nullopt;
     return ReleaseTransaction { .isSharedForm = source == sharedForm };
 }

@@ -49,9 +49,9 @@ const LuaScript& releaseScript()
     return script;
 }
 
-OwnLease ownLease(const QByteArray& key, const QByteArray& token, SteadyTime until)
+KeptLease ownLease(const QByteArray& key, const QByteArray& token, SteadyTime until)
 {
-    OwnLease lease { key, token, {}, until };
+    KeptLease lease { key, token, {}, until };
     for (const LuaScript* script : { &extendScript(), &releaseScript() }) {
         for (const auto& [name, text] : { std::pair("EVALSHA", script->sha1()), std::pair("EVAL", script->source()) }) {
             QList<QByteArray> words { name, text, "1", key, token };

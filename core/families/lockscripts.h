@@ -19,6 +19,6 @@ namespace lockscope {
 [[nodiscard]] const LuaScript& releaseScript();
 /// The commands that run the last two for one lock, as the gate lets them pass for as long as the lease lasts. The new
 /// TTL is the only argument that is open.
-[[nodiscard]] OwnLease ownLease(const QByteArray& key, const QByteArray& token, SteadyTime until);
+[[nodiscard]] KeptLease ownLease(const QByteArray& key, const QByteArray& token, SteadyTime until);
 
 } // namespace lockscope

@@ -35,12 +35,6 @@ constexpr const char* wakeSleepers = R"(if not string.match(shown, '^%d+$') then
 end
 )";
 
-// The other keys of one lock: each only while it holds the same.
-constexpr const char* deleteTogether = R"(for i = 2, #KEYS do
-    if redis.pcall('GET', KEYS[i]) == redis.call('GET', KEYS[1]) then redis.call('DEL', KEYS[i]) end
-end
-)";
-
 constexpr qsizetype mostChannels = 8;
 
 QByteArray pythonSignalList(const QByteArray& key)
@@ -57,11 +51,6 @@ QByteArray compareAndDeleteScript(QByteArrayView wakeUp, QByteArrayView guard)
         + "redis.call('DEL', KEYS[1])\nreturn {'released', shown}\n";
 }
 
-QByteArray releaseTogetherScript(QByteArrayView wakeUp, QByteArrayView guard)
-{
-    return compareAndDeleteScript(QByteArray(wakeUp.toByteArray() + deleteTogether), guard);
-}
-
 // bsm/redislock: base64url of 16 random bytes, perhaps with text behind; redlock for Node: 32 hexadecimal digits. A
 // UUID on many keys is that of a program which holds them one by one.
 bool isTokenOfSeveralKeys(QByteArrayView token)
@@ -72,7 +61,7 @@ bool isTokenOfSeveralKeys(QByteArrayView token)
         || (token.size() == base64Length && isBase64Url(token) && QByteArrayView("AQgw").contains(token.back()));
 }
 
-QByteArray sharedFormReleaseScript() { return releaseTogetherScript(wakeSleepers, countGuard(3)); }
+QByteArray sharedFormReleaseScript() { return compareAndDeleteScript(wakeSleepers, countGuard(3)); }
 
 QByteArray sharedFormActScript(LockAct act) { return stringActScript(act, {}, {}, countGuard(4)); }
 

@@ -10,9 +10,6 @@ namespace lockscope {
 /// value's beginning in `shown`. `wakeUp`: Lua that runs in the same script right before the key is deleted.
 [[nodiscard]] QByteArray compareAndDeleteScript(QByteArrayView wakeUp = {}, QByteArrayView guard = {});
 
-/// The same for a lock that may stand in several keys (LockFamily::spansKeys()): KEYS[2…] go with it where they hold
-/// the same token.
-[[nodiscard]] QByteArray releaseTogetherScript(QByteArrayView wakeUp = {}, QByteArrayView guard = {});
 /// Whether a token has the form of a library that writes one into several keys, and into no others.
 [[nodiscard]] bool isTokenOfSeveralKeys(QByteArrayView token);
 

@@ -28,20 +28,9 @@ bool StringFamily::isAuxiliary(QByteArrayView key, KeyType type) const
 ReleaseRecipe StringFamily::releaseRecipe() const
 {
     ReleaseRecipe recipe = LockFamily::releaseRecipe();
-    if (m_description.spansKeys)
-        recipe = togetherRecipe();
     if (m_description.releaseExplanation)
         recipe.explanation = m_description.releaseExplanation;
     return recipe;
-}
-
-ReleaseRecipe StringFamily::togetherRecipe()
-{
-    static const QByteArray source = releaseTogetherScript();
-    return { source,
-        QT_TRANSLATE_NOOP("lockscope::Recipes",
-            "Deletes the key if it still holds this token. Also deletes the lock's other keys that hold the same "
-            "token. The holder is not notified and may continue as if it held the lock.") };
 }
 
 ActRecipe StringFamily::actRecipe(LockAct act) const

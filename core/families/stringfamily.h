@@ -43,8 +43,6 @@ public:
     [[nodiscard]] QList<ScriptFingerprint> fingerprints() const final { return m_description.fingerprints; }
     [[nodiscard]] bool spansKeys(QByteArrayView /*token*/) const final { return m_description.spansKeys; }
     [[nodiscard]] ReleaseRecipe releaseRecipe() const override;
-    /// That of a lock which may stand in several keys.
-    [[nodiscard]] static ReleaseRecipe togetherRecipe();
     [[nodiscard]] ActRecipe actRecipe(LockAct act) const override;
 
 private:

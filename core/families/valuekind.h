@@ -39,6 +39,8 @@ struct ValueSense {
 
     /// Whether the value identifies one holder so specifically that two programs do not pick it by chance.
     [[nodiscard]] bool isUnique() const { return kind == ValueKind::Random || isProcess || hasRandomPart; }
+    /// Whether the value has a random part, and is therefore probably not used for another hold.
+    [[nodiscard]] bool isGenerated() const { return kind == ValueKind::Random || hasRandomPart || isStamped; }
 };
 [[nodiscard]] ValueSense valueSenseOf(QByteArrayView value);
 

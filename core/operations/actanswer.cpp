@@ -57,11 +57,8 @@ QString partOfLockText()
 
 ActCall actCall(const LockFamily& family, const ForceReleaseTarget& target, bool otherSlots)
 {
-    ActCall call = actCall(family, target.act,
+    return actCall(family, target.act,
         { target.key, target.expectedToken, target.anyToken, target.ttlMs, target.newToken, otherSlots });
-    if (target.act == LockAct::Release && !otherSlots)
-        call.keys += target.together;
-    return call;
 }
 
 void refuseAct(ForceReleaseResult& result, ErrorKind kind, const QString& detail)

@@ -151,9 +151,12 @@ ImpactLine fencingLine(const LockInspection& seen)
 
 QString listed(const QList<QByteArray>& keys)
 {
+    constexpr qsizetype mostListed = 20;
     QStringList names;
-    for (const QByteArray& key : keys)
+    for (const QByteArray& key : keys.mid(0, mostListed))
         names.append(displayText(key, maximumKeyCharacters));
+    if (keys.size() > mostListed)
+        names.append(QStringLiteral("…"));
     return names.join(QStringLiteral(", "));
 }
 
@@ -176,6 +179,13 @@ QString actTitle(LockAct act)
         break;
     }
     return ImpactText::tr("Release");
+}
+
+QString actEffect(LockAct act, qint64 ttlMs)
+{
+    if (!needsTtl(act) || ttlMs < 0)
+        return actTitle(act);
+    return ImpactText::tr("%1 (new TTL: %2)").arg(actTitle(act), spanText(ttlMs));
 }
 
 QString actExplanation(FamilyId family, LockAct act)
@@ -242,12 +252,12 @@ ImpactLines impactLines(const ReleaseImpact& impact)
     if (const QString danger = dangerText(seen.family); !danger.isEmpty())
         lines.danger = { ImpactText::tr("Danger"),
             ImpactText::tr("%1. Safer alternative: %2").arg(danger, actTitle(*gentlerAct(seen.family))), true };
-    if (!seen.together.isEmpty())
-        lines.together = { ImpactText::tr("Together"),
-            ImpactText::tr("These keys belong to the same lock and hold the same token: %1. Releasing the lock removes "
-                           "all of them.")
-                .arg(listed(seen.together)),
-            true };
+    if (!seen.together.isEmpty()) {
+        const QString text = impact.releasesTogether
+            ? ImpactText::tr("These keys have the same token and expiry time, and are released with this lock: %1.")
+            : ImpactText::tr("These keys have the same token and expiry time, but are not selected: %1.");
+        lines.together = { ImpactText::tr("Together"), text.arg(listed(seen.together)), impact.releasesTogether };
+    }
     if (!impact.otherSlots.isEmpty())
         lines.cluster = { ImpactText::tr("Cluster"),
             ImpactText::tr("These related keys are in other cluster slots and cannot be updated atomically with the "
@@ -348,6 +358,10 @@ QString nextHolderText(const NextHolder& next)
         return ImpactText::tr("Acquired by %2 after %1").arg(after, who);
     case NextHolder::Kind::SameAgain:
         return ImpactText::tr("The old holder reacquired the lock after %1, so it is still running.").arg(after);
+    case NextHolder::Kind::Unidentified:
+        return ImpactText::tr("A client acquired the lock after %1. The token does not show which one.").arg(after);
+    case NextHolder::Kind::Restored:
+        return ImpactText::tr("The release was undone after %1.").arg(after);
     case NextHolder::Kind::Nobody:
         return ImpactText::tr("No client acquired the lock within %1.").arg(watched);
     case NextHolder::Kind::Unknown:

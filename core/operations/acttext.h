@@ -11,6 +11,8 @@ namespace lockscope {
 
 /// `Release`, `Shorten the lease`…
 [[nodiscard]] QString actTitle(LockAct act);
+/// The title, with the TTL that the action sets, if any.
+[[nodiscard]] QString actEffect(LockAct act, qint64 ttlMs);
 /// What the act does to a lock of this family and to those who wait, in sentences.
 [[nodiscard]] QString actExplanation(FamilyId family, LockAct act);
 /// Why the family's locks cannot be treated so; empty: they can.

@@ -7,7 +7,9 @@
 #include "base/processname.h"
 #include "families/familyregistry.h"
 #include "operations/actanswer.h"
+#include "operations/operationtext.h"
 #include "operations/restorable.h"
+#include "operations/restore/savedttl.h"
 
 #include <QCoreApplication>
 #include <QPointer>
@@ -82,11 +84,13 @@ AuditOutcome outcomeOf(const ForceReleaseResult& result, qint64 intentId)
 
 } // namespace
 
-ForceReleaseBatch::ForceReleaseBatch(
-    LockRouter& router, AuditWriter& audit, ForceReleaseRequest request, Answer answer, QObject* parent)
+ForceReleaseBatch::ForceReleaseBatch(LockRouter& router, AuditWriter& audit, HoldGuards& guards, FailoverCheck failover,
+    ForceReleaseRequest request, Answer answer, QObject* parent)
     : QObject(parent)
     , m_router(router)
     , m_audit(audit)
+    , m_guards(guards)
+    , m_failover(std::move(failover))
     , m_request(std::move(request))
     , m_answer(std::move(answer))
 {
@@ -116,6 +120,7 @@ void ForceReleaseBatch::setPlace(const ActContext& place, Environment environmen
         m_intents.append(intentFor(target, m_request, place, environment));
         m_intents.last().servers = known;
     }
+    m_firstMaster = servers.value(0);
     m_isPlaceKnown = true;
     recordWhenKnown();
 }
@@ -136,7 +141,12 @@ void ForceReleaseBatch::readNext()
         ++m_inFlight;
         const ForceReleaseTarget& target = m_request.targets.at(index);
         const LockRouter::Act<OldValue> read = [target](LockTarget& there, LockRouter::Handler<OldValue> answered) {
-            there.readOldValue(target, std::move(answered));
+            if (!canUndoTtlChange(target))
+                return there.readOldValue(target, std::move(answered));
+            there.inspect(
+                target.key, [target, answered = std::move(answered)](const Result<LockInspection>& seen) mutable {
+                    answered(seen ? Result<OldValue>(savedTtlValue(target, *seen)) : fail(seen.error()));
+                });
         };
         auto done = [self = QPointer(this), index](Result<OldValue> old) {
             if (self)
@@ -156,12 +166,6 @@ void ForceReleaseBatch::onOldValue(qsizetype index, Result<OldValue> old)
         kept.state = OldValueState::Unreadable;
     if (!old && isNoAnswer(old.error()))
         m_unanswered.insert(index, old.error());
-    // One key of several would look like the whole lock, and keep nobody out.
-    const ForceReleaseTarget& target = m_request.targets.at(index);
-    if (target.act == LockAct::Release && !target.together.isEmpty()) {
-        kept.state = OldValueState::None;
-        kept.payload.clear();
-    }
     m_oldValues[index] = std::move(kept);
     --m_inFlight;
     readNext();
@@ -207,11 +211,17 @@ void ForceReleaseBatch::sendNext()
             onOutcome(index, std::move(refused));
             continue;
         }
-        send(index);
+        m_guards.check(
+            m_request.targets.at(index), [self = QPointer(this), index](std::optional<ForceReleaseResult> result) {
+                if (self && result)
+                    self->onOutcome(index, std::move(*result));
+                else if (self)
+                    self->send(index);
+            });
     }
     m_sending = false;
     if (m_inFlight == 0)
-        complete();
+        checkForFailover();
 }
 
 void ForceReleaseBatch::send(qsizetype index)
@@ -219,8 +229,10 @@ void ForceReleaseBatch::send(qsizetype index)
     using Answer = LockRouter::Handler<ForceReleaseResult>;
     const ForceReleaseTarget& target = m_request.targets.at(index);
     const LockRouter::Act<ForceReleaseResult> end
-        = [self = QPointer(this), target](LockTarget& there, Answer answered) {
+        = [self = QPointer(this), index, target](LockTarget& there, Answer answered) {
               const Endpoint asked = there.isQuorum() ? Endpoint() : there.anyMaster().spec().endpoint();
+              if (self && !there.isQuorum())
+                  self->m_askedMasters.insert(index, asked);
               // A refusal is an error on its way, so that what was only at the wrong door goes on to the right one.
               auto told = [self, asked, answered = std::move(answered)](ForceReleaseResult result) mutable {
                   const bool isDeposed = self && asked != Endpoint() && self->m_router.map().indexOf(asked) < 0;
@@ -274,7 +286,7 @@ std::optional<Error> ForceReleaseBatch::lossOf(qsizetype index) const
     return makeError(ErrorKind::NotSupported,
         QCoreApplication::translate("lockscope::Restore",
             "this release cannot be undone: %1. To proceed, release this lock individually and confirm the warning")
-            .arg(restoreObstacle(m_request.targets.at(index), state)));
+            .arg(restoreObstacle(m_request.targets.at(index).family, state)));
 }
 
 void ForceReleaseBatch::onOutcome(qsizetype index, ForceReleaseResult result)
@@ -283,13 +295,37 @@ void ForceReleaseBatch::onOutcome(qsizetype index, ForceReleaseResult result)
     const ForceReleaseTarget target = m_request.targets.at(index);
     result.auditId = m_intentIds.value(index);
     if (result.outcome == ReleaseOutcome::Released)
-        result.noWayBack = restoreObstacle(target, m_intents.at(index).oldValueState);
-    result.canRestore = result.outcome == ReleaseOutcome::Released && result.noWayBack.isEmpty();
+        result.noWayBack = restoreObstacle(target.family, m_intents.at(index).oldValueState);
+    const bool hasSavedTtl = canUndoTtlChange(target) && m_intents.at(index).oldValueState == OldValueState::Kept;
+    result.canRestore = (result.outcome == ReleaseOutcome::Released && result.noWayBack.isEmpty())
+        || (result.outcome == ReleaseOutcome::Done && hasSavedTtl);
     if (result.outcome == ReleaseOutcome::Released)
         Q_EMIT released(target.key, target.place);
     m_results[index] = std::move(result);
     Q_EMIT keyTouched(target.key, target.place);
     sendNext();
+}
+
+/// A master that is being replaced confirms writes that its successor never receives.
+void ForceReleaseBatch::checkForFailover()
+{
+    m_failover.run(m_firstMaster, this, [this](bool isReplaced) {
+        for (auto asked = m_askedMasters.cbegin(); asked != m_askedMasters.cend(); ++asked) {
+            ForceReleaseResult& result = m_results[asked.key()];
+            const TopologyMap& map = m_router.map();
+            const bool isDeposed = isReplaced || (map.isKnown() && map.indexOf(asked.value()) < 0);
+            if (!isDeposed || (result.outcome != ReleaseOutcome::Released && result.outcome != ReleaseOutcome::Done))
+                continue;
+            result.outcome = ReleaseOutcome::OutcomeUnknown;
+            result.metFailover = true;
+            result.canRestore = false;
+            result.error = makeError(ErrorKind::OutcomeUnknown,
+                OperationText::tr(
+                    "a failover is replacing the master that confirmed this action, so the new master may "
+                    "still have the lock unchanged"));
+        }
+        complete();
+    });
 }
 
 void ForceReleaseBatch::complete()

@@ -5,6 +5,8 @@
 #include "base/completion.h"
 #include "operations/actcontext.h"
 #include "operations/lockrouter.h"
+#include "operations/release/failovercheck.h"
+#include "operations/release/holdguards.h"
 #include "operations/serveridentity.h"
 
 #include <QHash>
@@ -19,9 +21,9 @@ class ForceReleaseBatch final : public QObject {
 public:
     using Answer = Completion<QList<ForceReleaseResult>>;
 
-    /// Router and log outlive it.
-    ForceReleaseBatch(
-        LockRouter& router, AuditWriter& audit, ForceReleaseRequest request, Answer answer, QObject* parent);
+    /// Router, log and guards outlive it.
+    ForceReleaseBatch(LockRouter& router, AuditWriter& audit, HoldGuards& guards, FailoverCheck failover,
+        ForceReleaseRequest request, Answer answer, QObject* parent);
 
     /// Reads the values. Nothing is written before setPlace() or refuse(), of which one has to follow.
     void start();
@@ -47,10 +49,15 @@ private:
     [[nodiscard]] std::optional<Error> silenceAt(qsizetype index) const;
     [[nodiscard]] std::optional<Error> lossOf(qsizetype index) const;
     void onOutcome(qsizetype index, ForceReleaseResult result);
+    void checkForFailover();
     void complete();
 
     LockRouter& m_router;
     AuditWriter& m_audit;
+    HoldGuards& m_guards;
+    const FailoverCheck m_failover;
+    ServerIdentity m_firstMaster;
+    QHash<qsizetype, Endpoint> m_askedMasters; ///< by target; not for a quorum
     ForceReleaseRequest m_request;
     Answer m_answer;
     QList<AuditIntent> m_intents;

@@ -10,6 +10,7 @@
 #include "redis/serverfacts.h"
 #include "redis/topology/topologymap.h"
 
+#include <functional>
 #include <map>
 
 namespace lockscope {
@@ -26,11 +27,12 @@ public:
         , m_handler(std::move(handler))
     {
     }
-    void begin(LockInspection seen);
+    void begin(LockInspection seen, bool findsOtherKeys);
     void fail(const Error& error) { m_handler(tl::unexpected(error)); }
 
 private:
     void askRights(const QByteArray& user);
+    void takeOtherKeys(QByteArrayList keys);
     void askServer();
     void askTransactionRights(const QByteArray& user);
     void probeScripts();
@@ -47,7 +49,7 @@ private:
     int m_awaited = 0;
 };
 
-void ImpactReader::begin(LockInspection seen)
+void ImpactReader::begin(LockInspection seen, bool findsOtherKeys)
 {
     m_impact.seen = std::move(seen);
     if (!m_impact.seen.exists)
@@ -63,10 +65,12 @@ void ImpactReader::begin(LockInspection seen)
         self->answered();
     });
     const FamilyId id = m_impact.seen.family;
-    if (m_impact.seen.hasToken && id != FamilyId::None && m_registry.family(id).spansKeys(m_impact.seen.token)) {
+    // Libraries that lock several keys at once always set a TTL.
+    if (findsOtherKeys && m_impact.seen.hasToken && m_impact.seen.ttlMs >= 0 && id != FamilyId::None
+        && m_registry.family(id).spansKeys(m_impact.seen.token)) {
         ++m_awaited;
         findSameToken(m_connection, m_impact.seen.key, m_impact.seen.token, [self](QByteArrayList keys) {
-            self->m_impact.seen.together = std::move(keys);
+            self->takeOtherKeys(std::move(keys));
             self->answered();
         });
     }
@@ -92,6 +96,19 @@ void ImpactReader::begin(LockInspection seen)
         }
         self->answered();
     });
+}
+
+/// An application may also store the token as data, in a key that looks less like a lock than the lock itself.
+void ImpactReader::takeOtherKeys(QByteArrayList keys)
+{
+    LockInspection& lock = m_impact.seen;
+    const auto isLock = [this, &lock](const QByteArray& key) {
+        const FamilyMatch match = m_registry.recognise({ key, lock.token, lock.ttlMs });
+        return match.id != FamilyId::None && match.own == Verdict::Lock;
+    };
+    if (isLock(lock.key))
+        keys.removeIf(std::not_fn(isLock));
+    lock.together = std::move(keys);
 }
 
 void ImpactReader::askServer()
@@ -200,14 +217,14 @@ void ImpactReader::answered()
 } // namespace
 
 void readImpact(Connection& connection, const Clock& clock, const QByteArray& key,
-    UniqueFunction<void(Result<ReleaseImpact>)> handler, const FamilyRegistry& registry)
+    UniqueFunction<void(Result<ReleaseImpact>)> handler, const FamilyRegistry& registry, bool findsOtherKeys)
 {
     auto reader = std::make_shared<ImpactReader>(connection, clock, registry, std::move(handler));
     inspectLock(
         connection, clock, key,
-        [reader](Result<LockInspection> seen) {
+        [reader, findsOtherKeys](Result<LockInspection> seen) {
             if (seen)
-                reader->begin(std::move(*seen));
+                reader->begin(std::move(*seen), findsOtherKeys);
             else
                 reader->fail(seen.error());
         },

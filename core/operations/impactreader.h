@@ -12,6 +12,7 @@ namespace lockscope {
 /// (CLIENT LIST), whether it is a cluster (INFO), and what this user may do (ACL DRYRUN, Redis 7). What is refused
 /// beside the lock is left unknown. Errors: those of the look at the lock. `registry` outlives it.
 void readImpact(Connection& connection, const Clock& clock, const QByteArray& key,
-    UniqueFunction<void(Result<ReleaseImpact>)> handler, const FamilyRegistry& registry = FamilyRegistry::instance());
+    UniqueFunction<void(Result<ReleaseImpact>)> handler, const FamilyRegistry& registry = FamilyRegistry::instance(),
+    bool findsOtherKeys = true);
 
 } // namespace lockscope

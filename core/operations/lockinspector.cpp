@@ -122,7 +122,6 @@ void Inspection::sendReads()
             look.refuse(makeError(
                 ErrorKind::Protocol, QStringLiteral("TYPE: ") + QString::fromUtf8(look.m_seen.type), look.m_seen.node));
     }));
-    const UntouchedReads untouched(m_connection);
     m_connection.send({ "STRLEN", key },
         taking([](Inspection& look, ReplyView reply) { look.m_seen.valueBytes = reply.toInteger(); }));
     m_connection.send({ "GETRANGE", key, "0", QByteArray::number(maximumTokenBytes - 1) },
@@ -163,7 +162,6 @@ void Inspection::readElements(KeyType type)
         }
         self->conclude();
     };
-    const UntouchedReads untouched(m_connection);
     readStructure(m_connection, m_sample.key, type, std::move(read), false, m_bytes);
 }
 

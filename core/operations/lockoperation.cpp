@@ -54,6 +54,10 @@ QLatin1StringView nextHolderName(NextHolder::Kind kind)
         return QLatin1StringView("other");
     case NextHolder::Kind::SameAgain:
         return QLatin1StringView("same_again");
+    case NextHolder::Kind::Unidentified:
+        return QLatin1StringView("unidentified");
+    case NextHolder::Kind::Restored:
+        return QLatin1StringView("restored");
     case NextHolder::Kind::Unknown:
         break;
     }

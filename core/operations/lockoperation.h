@@ -10,6 +10,7 @@
 #include <QList>
 #include <QStringList>
 
+#include <memory>
 #include <optional>
 
 namespace lockscope {
@@ -78,9 +79,23 @@ struct ReleaseRequest {
     /// declared names always are. Not on a quorum.
     bool asItsLibrary = false;
 };
+/// Identifies one WATCH of a key, which lasts as long as a copy of the ticket exists.
+using WatchTicket = std::shared_ptr<const char>;
+
 struct InspectRequest {
     QByteArray key;
     LockLocation place {};
+    WatchTicket watch {}; ///< if set, the key is watched from before this read, for HoldGuard::watch
+    bool findsOtherKeys = true; ///< Deployment::assess(): search the keyspace for LockInspection::together
+};
+
+/// What tells the selected hold from a later hold with the same token. It is checked right before the action.
+struct HoldGuard {
+    std::optional<SteadyTime> deadline {}; ///< the hold's deadline, or noDeadline; not compared if empty
+    qint64 storedMs = 0; ///< LockHolder::storedMs; not compared if 0
+    WatchTicket watch {}; ///< the key must not have been written since it was first read with this ticket
+    bool needsWatch = false; ///< refuse the action if the key could not be watched
+    bool isBroken = false; ///< an earlier read has already shown that the hold ended
 };
 
 /// One lock to be acted on, with the token that the operator saw.
@@ -94,7 +109,7 @@ struct ForceReleaseTarget {
     QByteArray newToken {}; ///< TakeOver: the operator's (empty: made for it); HandBack: the one that comes back
     qint64 clientId = 0; ///< KillConnection: CLIENT ID
     QByteArray clientAddress {}; ///< KillConnection: `ip:port`; both must fit
-    QByteArrayList together {}; ///< Release: the other keys of the same lock (LockInspection::together)
+    std::optional<HoldGuard> guard {};
     /// In a cluster: go on where keys of the family lie in other slots, and leave those alone.
     bool partly = false;
     LockLocation place {};
@@ -158,7 +173,7 @@ struct LockInspection {
     QByteArray token; ///< the first holder's
     bool hasToken = false;
     std::vector<LockHolder> holders; ///< all of them where there can be several
-    /// Other keys of the same lock, which its token holds, too. Looked for only where somebody weighs an act.
+    /// Other keys with the same token and expiry time, which may be parts of one lock. Only an assessment finds them.
     QByteArrayList together;
     quint64 holderCount = 0; ///< also where not all of them were read
     qint64 heldMs = -1; ///< the age by the key, the token or the idle time; -1: not known
@@ -220,10 +235,12 @@ struct NextHolder {
         Other, ///< another token holds it
         SameAgain, ///< the token that was released holds it again: the old holder came back
         Unknown, ///< it could not be watched: `error`
+        Unidentified, ///< a client acquired the lock, but every holder writes the same token
+        Restored, ///< the release was undone
     };
     Kind kind = Kind::Unknown;
     QByteArray key;
-    QByteArray token; ///< Other, SameAgain
+    QByteArray token; ///< empty for Nobody and Unknown
     QList<OwnerHint> owner {};
     qint64 afterMs = -1; ///< from the answer of the release to the look that found it
     qint64 watchedMs = 0;
@@ -243,9 +260,10 @@ struct ForceReleaseResult {
     bool canRestore = false; ///< the entry has the old value
     QString noWayBack {}; ///< Released: why `restore` cannot bring it back; empty: it can
     std::optional<NextHolder> next {}; ///< Released: who came next, where somebody watched for it
+    bool metFailover = false; ///< OutcomeUnknown: the master that replied is being replaced
 };
 
-/// `nobody`, `other`, `same_again`, `unknown`.
+/// `nobody`, `other`, `same_again`, `unknown`, `unidentified`, `restored`.
 [[nodiscard]] QLatin1StringView nextHolderName(NextHolder::Kind kind);
 
 /// Which released locks are to be watched for their next holder.
@@ -305,6 +323,7 @@ struct ReleaseImpact {
     /// The hold with all the evidence that a watch or a trace has collected; null if there is no more than `seen`.
     SharedLock known {};
     bool isReadOnlyReplica = false; ///< a standalone server that rejects writes
+    bool releasesTogether = false; ///< the keys in `seen.together` are part of the selection
 };
 
 } // namespace lockscope

@@ -217,6 +217,7 @@ LockRouter::Server& LockRouter::serverAt(ConnectionSpec spec, int database, bool
         ConnectionOptions options = linkOptions(ownClientPrefix.toByteArray() + processName(), m_timeout);
         options.asking = isGuest;
         options.findsClosedCommands = true;
+        options.keepsIdleTimes = true;
         server.link = std::make_unique<Connection>(spec, m_gate, options);
         server.target = makeTarget({ server.link.get() });
         // Whoever was the master may not be it any more.

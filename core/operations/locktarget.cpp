@@ -200,7 +200,7 @@ void LockTarget::inspect(const QByteArray& key, Handler<LockInspection> handler)
     }
 }
 
-void LockTarget::assess(const QByteArray& key, Handler<ReleaseImpact> handler)
+void LockTarget::assess(const QByteArray& key, Handler<ReleaseImpact> handler, bool findsOtherKeys)
 {
     auto weighed = [self = QPointer(this), key, handler = std::move(handler)](Result<ReleaseImpact> impact) mutable {
         if (!self || !impact)
@@ -218,7 +218,7 @@ void LockTarget::assess(const QByteArray& key, Handler<ReleaseImpact> handler)
         };
         self->inspect(key, std::move(seen));
     };
-    readImpact(anyMaster(), m_clock, key, std::move(weighed), *m_registry);
+    readImpact(anyMaster(), m_clock, key, std::move(weighed), *m_registry, findsOtherKeys);
 }
 
 void LockTarget::readOldValue(const ForceReleaseTarget& target, Handler<OldValue> handler)

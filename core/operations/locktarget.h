@@ -36,7 +36,7 @@ public:
     /// Errors of a quorum: NoQuorum where so many do not answer that nothing can be said. What is not there may be
     /// elsewhere where the server has only a part of the locks: then that is the error.
     void inspect(const QByteArray& key, Handler<LockInspection> handler);
-    void assess(const QByteArray& key, Handler<ReleaseImpact> handler);
+    void assess(const QByteArray& key, Handler<ReleaseImpact> handler, bool findsOtherKeys = true);
     /// What `restore` would need, from a master that has what an act on the target would end.
     void readOldValue(const ForceReleaseTarget& target, Handler<OldValue> handler);
     /// Watches for the next holders; ends at the latest with this object.

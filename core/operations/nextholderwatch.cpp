@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/nextholderwatch.h"
 
+#include "operations/actanswer.h"
 #include "operations/lockinspector.h"
 
 #include <QPointer>
@@ -98,6 +99,8 @@ void NextHolderWatch::onSeen(qsizetype index, const Result<LockInspection>& seen
             [&](const LockHolder& holder) { return !lock.others.contains(holder.token); });
         if (fresh != holders.end()) {
             next.kind = fresh->token == lock.released ? NextHolder::Kind::SameAgain : NextHolder::Kind::Other;
+            if (actingFamily(m_registry, seen->family).isSharedToken(fresh->token))
+                next.kind = NextHolder::Kind::Unidentified;
             next.token = fresh->token;
             next.afterMs = elapsedMs();
             if (seen->family != FamilyId::None)

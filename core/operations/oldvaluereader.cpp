@@ -2,7 +2,6 @@
 #include "operations/oldvaluereader.h"
 
 #include "base/bytetext.h"
-#include "redis/notouch.h"
 
 namespace lockscope {
 
@@ -47,7 +46,6 @@ void readOldValue(
 {
     auto reading = std::make_shared<Reading>();
     reading->handler = std::move(handler);
-    identifyServer(connection);
     connection.send({ "TYPE", key }, [reading](const Result<ReplyView>& reply) {
         if (reply)
             reading->value.type = displayText(reply->bytes()).toUtf8();
@@ -70,7 +68,6 @@ void readOldValue(
         constexpr qint64 overhead = 4; // a structure takes several times its serialised size
         if (reply->toInteger() > overhead * maximumOldValueBytes)
             return reading->finish(OldValueState::TooLarge);
-        const UntouchedReads untouched(connection);
         connection.send({ "DUMP", key }, [reading](const Result<ReplyView>& dump) { takeDump(*reading, dump); });
     });
 }

@@ -83,6 +83,7 @@ OperationService::OperationService(ServerTopology& topology, std::shared_ptr<Com
     , m_timeout(timeout)
     , m_router(topology, std::move(gate), timeout)
     , m_audit(auditFile)
+    , m_guards(m_router, timeout)
 {
     connect(&m_router, &LockRouter::idle, this, &OperationService::checkIdle);
 }
@@ -114,9 +115,20 @@ ActContext OperationService::auditPlaceOf(const QStringList& servers) const
         spec.database };
 }
 
+/// The gate counts WATCH as a write. A later read with the same ticket starts the watch once writes are enabled.
+void OperationService::watchKey(const InspectRequest& request, UniqueFunction<void()> next)
+{
+    if (request.watch && checkWritable("WATCH", request.key))
+        m_guards.watch(request, std::move(next));
+    else
+        next();
+}
+
 void OperationService::inspect(const InspectRequest& request, Completion<LockInspection> completion)
 {
-    m_router.inspect(request, finishing(std::move(completion)));
+    watchKey(request, [this, request, completion = std::move(completion)]() mutable {
+        m_router.inspect(request, finishing(std::move(completion)));
+    });
 }
 
 void OperationService::readValue(const ValueRequest& request, Completion<ValuePage> completion)
@@ -141,15 +153,17 @@ void OperationService::inspectServer(Completion<ServerFacts> completion)
 
 void OperationService::assess(const InspectRequest& request, Completion<ReleaseImpact> completion)
 {
-    const Act<ReleaseImpact> weigh = [key = request.key](LockTarget& target, Handler<ReleaseImpact> answered) {
-        target.assess(key, std::move(answered));
+    const Act<ReleaseImpact> weigh = [request](LockTarget& target, Handler<ReleaseImpact> answered) {
+        target.assess(request.key, std::move(answered), request.findsOtherKeys);
     };
-    m_router.perform<ReleaseImpact>(m_router.routeTo(request.key, request.place), weigh,
-        [this, completion = std::move(completion)](Result<ReleaseImpact> impact) mutable {
-            if (impact && m_addEvidence)
-                m_addEvidence(*impact);
-            completion.finish(std::move(impact));
-        });
+    watchKey(request, [this, request, weigh, completion = std::move(completion)]() mutable {
+        m_router.perform<ReleaseImpact>(m_router.routeTo(request.key, request.place), weigh,
+            [this, completion = std::move(completion)](Result<ReleaseImpact> impact) mutable {
+                if (impact && m_addEvidence)
+                    m_addEvidence(*impact);
+                completion.finish(std::move(impact));
+            });
+    });
 }
 
 void OperationService::follow(const FollowRequest& request, Completion<QList<NextHolder>> completion)
@@ -174,12 +188,35 @@ void OperationService::follow(const FollowRequest& request, Completion<QList<Nex
             else
                 follows->next[i].error = next ? std::nullopt : std::optional(next.error());
             follows->next[i].key = lock.key;
-            recordNext(lock, follows->next.at(i));
-            if (--follows->awaited == 0)
-                follows->completion.finish(std::move(follows->next));
+            checkForUndo(lock, follows->next.at(i), [follows, i](NextHolder checked) {
+                follows->next[i] = std::move(checked);
+                if (--follows->awaited == 0)
+                    follows->completion.finish(std::move(follows->next));
+            });
         };
         m_router.perform<QList<NextHolder>>(m_router.routeTo(lock.key, lock.place), watch, std::move(seen));
     }
+}
+
+/// A token that `restore` has put back, in any process, says nothing about its holder.
+void OperationService::checkForUndo(
+    const FollowRequest::Lock& lock, NextHolder next, UniqueFunction<void(NextHolder)> handler)
+{
+    if (lock.auditId == 0 || next.token.isEmpty() || next.token != lock.released) {
+        recordNext(lock, next);
+        handler(std::move(next));
+        return;
+    }
+    ++m_tasks;
+    m_audit.readOldValue(lock.auditId,
+        [this, lock, next = std::move(next), handler = std::move(handler)](const Result<AuditOldValue>& old) mutable {
+            if (old && old->restoreSentBy > 0)
+                next.kind = NextHolder::Kind::Restored;
+            else if (!m_router.isStopping())
+                recordNext(lock, next);
+            handler(std::move(next));
+            endTask();
+        });
 }
 
 void OperationService::recordNext(const FollowRequest::Lock& lock, const NextHolder& next)
@@ -317,7 +354,8 @@ void OperationService::forceRelease(ForceReleaseRequest request, Completion<QLis
         return completion.finish(
             fail(ErrorKind::Usage, OperationText::tr("a force-release requires at least one lock and a reason")));
     const LockRoute route = m_router.routeTo(firstKey, request.targets.first().place);
-    auto* batch = new ForceReleaseBatch(m_router, m_audit, std::move(request), std::move(completion), this);
+    auto* batch = new ForceReleaseBatch(
+        m_router, m_audit, m_guards, { m_sentinels, m_gate }, std::move(request), std::move(completion), this);
     ++m_tasks;
     connect(batch, &ForceReleaseBatch::released, this, &OperationService::lockReleased);
     connect(batch, &ForceReleaseBatch::keyTouched, this, &OperationService::keyTouched);

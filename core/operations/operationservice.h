@@ -7,6 +7,7 @@
 #include "operations/actcontext.h"
 #include "operations/holderask.h"
 #include "operations/lockrouter.h"
+#include "operations/release/holdguards.h"
 #include "operations/restorerequest.h"
 #include "redis/serverfacts.h"
 
@@ -81,6 +82,8 @@ private:
     };
 
     [[nodiscard]] ActContext auditPlaceOf(const QStringList& servers) const;
+    void watchKey(const InspectRequest& request, UniqueFunction<void()> next);
+    void checkForUndo(const FollowRequest::Lock& lock, NextHolder next, UniqueFunction<void(NextHolder)> handler);
     void recordNext(const FollowRequest::Lock& lock, const NextHolder& next);
     template <typename T> void perform(OwnAct<T> act, Completion<T> completion);
     template <typename T> void performRecorded(OwnAct<T> act, qint64 intentId, Completion<T> completion);
@@ -96,6 +99,7 @@ private:
     Milliseconds m_timeout;
     LockRouter m_router; // outlives the log, which answers to the last
     AuditWriter m_audit;
+    HoldGuards m_guards;
     std::optional<ConnectionSpec> m_sentinels;
     std::function<void(ReleaseImpact&)> m_addEvidence;
     QList<qint32> m_databases;

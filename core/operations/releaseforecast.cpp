@@ -7,6 +7,7 @@
 #include "operations/acttext.h"
 #include "operations/predictedrefusal.h"
 #include "operations/quorumverdict.h"
+#include "operations/release/holdguards.h"
 #include "operations/restorable.h"
 
 #include <QCoreApplication>
@@ -55,10 +56,42 @@ std::optional<Error> unknownStructureError(const ReleaseCandidate& candidate)
     return error;
 }
 
+QString tooManyKeysText(qsizetype keys, qsizetype limit)
+{
+    return ReviewText::tr(
+        "%1 keys have this token and expiry time, but the limit is %2 per action. To release only this "
+        "key, select it with a filter or a pattern")
+        .arg(keys)
+        .arg(limit);
+}
+
+/// Needed only if the holder has changed although the token has not.
+std::optional<Error> changeErrorOf(const ReleaseCandidate& candidate)
+{
+    const QByteArray& token = candidate.seen.token;
+    const bool isRetaken = candidate.guards.value(token).isBroken && isHeldWith(candidate.found, token);
+    return isRetaken ? std::optional(retakenError()) : std::nullopt;
+}
+
 bool isUnneeded(const LockInspection& found, const ReleaseAct& act)
 {
     return found.ttlMs >= 0
         && (act.act == LockAct::AddTtl || (act.act == LockAct::Shorten && found.ttlMs <= act.ttlMs));
+}
+
+/// Each key of a multi-key lock has its own token check, audit entry and undo.
+QList<ForceReleaseTarget> otherKeyTargets(
+    ForceReleaseTarget target, const QByteArrayList& keys, const QByteArray& token)
+{
+    QList<ForceReleaseTarget> targets;
+    target.expectedToken = token;
+    target.anyToken = false;
+    target.guard.reset();
+    for (const QByteArray& key : keys) {
+        target.key = key;
+        targets.append(target);
+    }
+    return targets;
 }
 
 /// Refines the outcome of a lock that is sent for one of its targets.
@@ -69,7 +102,8 @@ void predictOutcome(ForceReleaseResult& result, const LockInspection& found, con
         for (const NodeForecast& node : forecastNodes(found.nodes, target))
             result.nodes.append({ node.look.node, node.outcome, node.look.token, node.look.error });
         sumUpAct(result);
-    } else if (target.isOneOfSeveral && !target.anyToken && !mayBeHeldWith(found, target.expectedToken)) {
+    } else if (target.isOneOfSeveral && !target.anyToken
+        && (!mayBeHeldWith(found, target.expectedToken) || (target.guard && target.guard->isBroken))) {
         result.outcome = ReleaseOutcome::HolderChanged;
     } else if (isUnneeded(describeHolder(found, target.expectedToken), act)) {
         result.outcome = ReleaseOutcome::Unneeded;
@@ -151,6 +185,10 @@ ReleaseForecast ReleaseReview::forecast(const ReleaseCandidate& candidate) const
         return { ReleaseOutcome::AlreadyGone };
     if (candidate.look == Look::Pending || candidate.excluded)
         return { ReleaseOutcome::NotSent };
+    if (!candidate.skipReason.isEmpty())
+        return { ReleaseOutcome::Refused, makeError(ErrorKind::Usage, candidate.skipReason) };
+    if (const qsizetype keys = otherKeysOf(candidate).size() + 1; keys > 1 && keys > m_keyLimit)
+        return { ReleaseOutcome::Refused, makeError(ErrorKind::Usage, tooManyKeysText(keys, m_keyLimit)) };
     if (std::optional<Error> obstacle = obstacleFor(candidate, m_act.act))
         return { ReleaseOutcome::Refused, std::move(obstacle) };
     if (std::optional<Error> unknown = unknownStructureError(candidate))
@@ -161,7 +199,7 @@ ReleaseForecast ReleaseReview::forecast(const ReleaseCandidate& candidate) const
         return { ReleaseOutcome::Refused, makeError(ErrorKind::Usage, clientsText(candidate)) };
     const bool isLeftover = candidate.isTokenGiven && isOnSomeMaster(candidate.found, candidate.seen.token);
     if (candidate.look == Look::HolderChanged && (!anyToken() || candidate.chosen) && !isLeftover)
-        return { ReleaseOutcome::HolderChanged };
+        return { ReleaseOutcome::HolderChanged, changeErrorOf(candidate) };
     if (!candidate.seen.hasToken && m_aim == ReleaseAim::Shown)
         return { ReleaseOutcome::Refused,
             makeError(ErrorKind::Usage,
@@ -187,7 +225,15 @@ QString ReleaseReview::cautionAt(qsizetype index, ReleaseCaution caution) const
     if (m_act.act != LockAct::Release)
         return {};
     const std::optional<OldValueState> value = candidate.impact ? candidate.impact->oldValue : std::nullopt;
-    return restoreObstacle(commonTarget(candidate), value.value_or(OldValueState::Kept));
+    return restoreObstacle(candidate.family(), value.value_or(OldValueState::Kept));
+}
+
+QStringList ReleaseReview::warningsAt(qsizetype index) const
+{
+    const ReleaseCandidate& candidate = at(index);
+    const QString shared = sharedTokenText(candidate.family(), candidate.seen.token);
+    return shared.isEmpty() || !candidate.seen.hasToken || !forecast(candidate).isSent() ? QStringList()
+                                                                                         : QStringList { shared };
 }
 
 QStringList ReleaseReview::cautions(ReleaseCaution caution) const
@@ -213,7 +259,6 @@ ForceReleaseTarget ReleaseReview::commonTarget(const ReleaseCandidate& candidate
     target.act = m_act.act;
     target.ttlMs = m_act.ttlMs;
     target.partly = m_act.partly;
-    target.together = candidate.found.together;
     target.place.database = candidate.seen.database;
     target.isOneOfSeveral = candidate.found.holders.size() > 1;
     // In a quorum, only one master was asked. The others decide when the script arrives.
@@ -241,7 +286,7 @@ QList<ForceReleaseTarget> ReleaseReview::targetsOf(const ReleaseCandidate& candi
         // What names nobody cannot be compared: the look right before the act has to do.
         target.anyToken = !candidate.chosen;
         target.expectedToken.clear();
-        return { target };
+        return QList { target } + otherKeyTargets(target, otherKeysOf(candidate), candidate.found.token);
     }
     // Releasing a writer also removes its own read holds, so the writer goes last.
     if (candidate.found.mode == LockMode::Write && tokens.size() > 1 && tokens.removeOne(candidate.found.token))
@@ -249,9 +294,21 @@ QList<ForceReleaseTarget> ReleaseReview::targetsOf(const ReleaseCandidate& candi
     // One compared release for each holder: a holder that arrives in between keeps its part of the lock.
     target.isOneOfSeveral = target.isOneOfSeveral || tokens.size() > 1;
     QList<ForceReleaseTarget> targets(tokens.size(), target);
-    for (qsizetype i = 0; i < tokens.size(); ++i)
+    for (qsizetype i = 0; i < tokens.size(); ++i) {
         targets[i].expectedToken = tokens.at(i);
-    return targets;
+        if (isGuarded(candidate)) {
+            targets[i].guard = candidate.guards.value(tokens.at(i));
+            targets[i].guard->watch = candidate.watch;
+        }
+    }
+    return targets + otherKeyTargets(targets.constFirst(), otherKeysOf(candidate), tokens.constFirst());
+}
+
+QByteArrayList ReleaseReview::otherKeysOf(const ReleaseCandidate& candidate) const
+{
+    const bool isIncluded
+        = m_keyLimit > 0 && m_act.act == LockAct::Release && candidate.found.token == candidate.seen.token;
+    return isIncluded ? candidate.found.together : QByteArrayList();
 }
 
 QList<ForceReleaseTarget> ReleaseReview::targets() const
@@ -270,18 +327,6 @@ qsizetype ReleaseReview::targetCount() const
         [this](const ReleaseCandidate& candidate) { return forecast(candidate).isSent(); });
 }
 
-/// Whether an earlier target is another key of the same lock, and deletes this one too.
-bool ReleaseReview::isReleasedEarlier(qsizetype index) const
-{
-    const ReleaseCandidate& later = at(index);
-    if (m_act.act != LockAct::Release || later.found.together.isEmpty())
-        return false;
-    return std::any_of(m_candidates.begin(), m_candidates.begin() + index, [&](const ReleaseCandidate& earlier) {
-        return earlier.seen.database == later.seen.database && earlier.found.together.contains(later.seen.key)
-            && forecast(earlier).isSent();
-    });
-}
-
 QList<ForceReleaseResult> ReleaseReview::expectedOutcomesAt(qsizetype index) const
 {
     const ReleaseCandidate& candidate = at(index);
@@ -293,9 +338,7 @@ QList<ForceReleaseResult> ReleaseReview::expectedOutcomesAt(qsizetype index) con
         result.outcome = expected.outcome;
         result.error = expected.error;
         result.token = describeHolder(candidate.found, target.expectedToken).token;
-        if (expected.isSent() && isReleasedEarlier(index))
-            result.outcome = ReleaseOutcome::AlreadyGone;
-        else if (expected.isSent())
+        if (expected.isSent())
             predictOutcome(result, candidate.found, m_act);
         outcomes.append(result);
     }

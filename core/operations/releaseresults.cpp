@@ -27,7 +27,8 @@ QList<ForceReleaseResult> resultsOfHolders(const ReleaseCandidate& candidate)
 {
     QList<ForceReleaseResult> results = candidate.holderResults;
     for (ForceReleaseResult& result : results) {
-        if (candidate.result && result.target.expectedToken == candidate.result->target.expectedToken)
+        if (candidate.result && result.target.key == candidate.result->target.key
+            && result.target.expectedToken == candidate.result->target.expectedToken)
             result = *candidate.result;
     }
     return results;
@@ -128,6 +129,11 @@ void ReleaseReview::setAfterwards(qsizetype index, const LockInspection& seen)
 void ReleaseReview::beginAnew()
 {
     for (ReleaseCandidate& candidate : m_candidates) {
+        for (const ForceReleaseResult& result : std::as_const(candidate.holderResults)) {
+            if (result.target.guard && result.outcome == ReleaseOutcome::HolderChanged)
+                candidate.guards[result.target.expectedToken].isBroken = true;
+        }
+        candidate.watch.reset(); // a WATCH can be checked only once
         candidate.result.reset();
         candidate.holderResults.clear();
         candidate.impact.reset();

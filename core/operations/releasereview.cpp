@@ -4,7 +4,10 @@
 #include "families/familyregistry.h"
 #include "families/lockholders.h"
 #include "families/ownerhints.h"
+#include "families/valuekind.h"
+#include "operations/actanswer.h"
 #include "operations/inspectionrecord.h"
+#include "operations/release/holdguards.h"
 
 #include <algorithm>
 
@@ -31,6 +34,30 @@ QList<QByteArray> shownTokens(const ReleaseCandidate& candidate)
     else if (tokens.isEmpty() && candidate.found.freePermits)
         tokens.append(QByteArray::number(*candidate.found.freePermits));
     return tokens;
+}
+
+/// Describes the hold as it was selected, so that a change before the first read counts too.
+HoldGuard firstGuardOf(const ReleaseCandidate& candidate, const QByteArray& token)
+{
+    constexpr auto idleResolution = std::chrono::seconds(2);
+    const LockRecord& seen = candidate.seen;
+    const LockInspection& found = candidate.found;
+    HoldGuard guard = holdGuardOf(found, token);
+    const std::vector<LockHolder> holders = listedHolders(seen);
+    if (const auto holder = std::ranges::find(holders, token, &LockHolder::token);
+        holder != holders.end() && holder->storedMs > 0)
+        return { .storedMs = holder->storedMs };
+    if (seen.renewals > 0)
+        guard.deadline.reset(); // renewals move it
+    else if (holders.size() < 2 && found.holders.size() < 2 && found.nodes.isEmpty())
+        guard.deadline = seen.deadline;
+    if (candidate.isAgeBound && !seen.hasDeadline()) {
+        guard.needsWatch = !valueSenseOf(token).isGenerated();
+        // Nothing of ours has accessed the key since a single listing read it.
+        guard.isBroken = seen.isReadOnce && found.idleSeconds >= 0
+            && std::chrono::seconds(found.idleSeconds) + idleResolution < found.at - seen.verifiedAt;
+    }
+    return guard;
 }
 
 } // namespace
@@ -64,14 +91,63 @@ ReleaseReview::ReleaseReview(const QList<LockRecord>& locks, qsizetype maximum, 
 
 ReleaseReview ReleaseReview::ofKey(const QByteArray& key, const std::optional<QByteArray>& token)
 {
-    LockRecord record;
-    record.key = key;
-    record.database = -1;
-    record.token = token.value_or(QByteArray());
-    record.hasToken = token.has_value();
-    ReleaseReview review({ record });
-    review.m_candidates.first().isNamed = true;
+    return ofKeys({ { key, token } });
+}
+
+ReleaseReview ReleaseReview::ofKeys(const QList<NamedHold>& holds)
+{
+    ReleaseReview review(QList<LockRecord> {});
+    for (const NamedHold& hold : holds) {
+        ReleaseCandidate candidate;
+        candidate.seen.key = hold.key;
+        candidate.seen.database = -1;
+        candidate.seen.token = hold.token.value_or(QByteArray());
+        candidate.seen.hasToken = hold.token.has_value();
+        candidate.isNamed = true;
+        review.m_candidates.append(candidate);
+    }
     return review;
+}
+
+bool ReleaseReview::isGuarded(const ReleaseCandidate& candidate) const
+{
+    if (candidate.isNamed || !candidate.seen.hasToken || (m_aim == ReleaseAim::Whoever && !candidate.chosen))
+        return false;
+    return candidate.isAgeBound
+        || actingFamily(FamilyRegistry::instance(), candidate.family()).isSharedToken(candidate.seen.token);
+}
+
+bool ReleaseReview::lacksWatch(qsizetype index) const
+{
+    const ReleaseCandidate& candidate = at(index);
+    const LockRecord& lock = candidate.seen;
+    if (candidate.watch || candidate.result || !isGuarded(candidate) || lock.hasDeadline())
+        return false;
+    // Other holders and application data also write to a structure, which only an age condition has to exclude.
+    const bool storesTimes
+        = std::ranges::any_of(listedHolders(lock), [](const LockHolder& one) { return one.storedMs > 0; });
+    return lock.type == KeyType::String || (candidate.isAgeBound && !storesTimes);
+}
+
+InspectRequest ReleaseReview::nextRequest(qsizetype index)
+{
+    ReleaseCandidate& candidate = m_candidates[index];
+    if (lacksWatch(index))
+        candidate.watch = std::make_shared<const char>();
+    return { candidate.seen.key, { candidate.seen.database, {} }, candidate.watch, m_keyLimit > 0 };
+}
+
+/// Once a read has shown that a hold ended, the same token belongs to another hold.
+void ReleaseReview::updateGuards(ReleaseCandidate& candidate) const
+{
+    if (!isGuarded(candidate))
+        return;
+    for (const QByteArray& token : meantTokens(candidate)) {
+        if (!candidate.guards.contains(token))
+            candidate.guards.insert(token, firstGuardOf(candidate, token));
+    }
+    for (auto guard = candidate.guards.begin(); guard != candidate.guards.end(); ++guard)
+        guard->isBroken = !isSameHold(*guard, candidate.found, guard.key());
 }
 
 bool ReleaseReview::allLooked() const
@@ -112,6 +188,7 @@ void ReleaseReview::setLook(qsizetype index, const Result<LockInspection>& inspe
     if (found.together.isEmpty() && found.hasToken && before.hasToken && found.token == before.token)
         found.together = before.together;
     if (!found.exists) {
+        updateGuards(candidate);
         candidate.look = Look::Gone;
         return;
     }
@@ -126,8 +203,10 @@ void ReleaseReview::judgeLook(ReleaseCandidate& candidate, const LockInspection&
     const QByteArrayList meant = candidate.chosen || m_aim == ReleaseAim::AllShown
         ? meantTokens(candidate)
         : QByteArrayList { candidate.seen.token };
-    const auto held = std::find_if(
-        meant.begin(), meant.end(), [&found](const QByteArray& token) { return mayBeHeldWith(found, token); });
+    updateGuards(candidate);
+    const auto held = std::ranges::find_if(meant, [&](const QByteArray& token) {
+        return mayBeHeldWith(found, token) && !(isGuarded(candidate) && candidate.guards.value(token).isBroken);
+    });
     const bool isSame = candidate.seen.hasToken ? found.hasToken && (meant.isEmpty() || held != meant.end())
                                                 : !found.hasToken && (!before.exists || isSameValue(before, found));
     candidate.look = isSame ? ReleaseCandidate::Look::Same : ReleaseCandidate::Look::HolderChanged;
@@ -146,6 +225,7 @@ void ReleaseReview::focusImpact(ReleaseCandidate& candidate)
         return;
     const QByteArrayList meant = meantTokens(candidate);
     candidate.impact->seen = describeHolder(candidate.found, meant.value(0, candidate.found.token));
+    candidate.impact->releasesTogether = !otherKeysOf(candidate).isEmpty();
     if (!candidate.impact->clientList.isEmpty())
         candidate.impact->evidence = evidenceForHolders(*candidate.impact, meant);
     // No other connection takes the place of the one that was chosen.
@@ -218,6 +298,9 @@ void ReleaseReview::adopt(qsizetype index)
     fresh.database = candidate.seen.database;
     candidate.seen = fresh;
     candidate.adopted = true;
+    candidate.isAgeBound = false;
+    candidate.guards.clear();
+    candidate.watch.reset();
     // Of several new holders, none is a target until the operator selects it.
     candidate.chosen = candidate.found.holders.size() > 1 ? std::optional(QByteArrayList()) : std::nullopt;
     candidate.impact.reset();
@@ -246,6 +329,7 @@ void ReleaseReview::expect(qsizetype index, const QByteArray& token)
     ReleaseCandidate& candidate = m_candidates[index];
     if (!candidate.found.exists)
         return;
+    candidate.guards.clear();
     candidate.seen.token = token;
     candidate.seen.hasToken = true;
     candidate.isTokenGiven = true;
@@ -261,6 +345,10 @@ void ReleaseReview::setAct(const ReleaseAct& act)
     // Only a release may end whoever holds it; anything else means the holder that was shown.
     if (act.act != LockAct::Release)
         m_aim = ReleaseAim::Shown;
+    for (ReleaseCandidate& candidate : m_candidates) {
+        if (candidate.impact)
+            candidate.impact->releasesTogether = !otherKeysOf(candidate).isEmpty();
+    }
 }
 
 } // namespace lockscope

@@ -44,6 +44,10 @@ struct ReleaseCandidate {
     std::optional<KeyMark> mark;
     /// The selected holders. If it is set, only these are affected, whatever the ReleaseAim is.
     std::optional<QByteArrayList> chosen;
+    QString skipReason {}; ///< why the selection does not allow an action on this lock; empty if it does
+    bool isAgeBound = false; ///< selected by an age condition, which no later hold of the same token satisfies
+    QHash<QByteArray, HoldGuard> guards {}; ///< by token, as each selected hold was first read
+    WatchTicket watch {};
     std::optional<ForceReleaseResult> result; ///< of several holders, the one that needs attention most
     QList<ForceReleaseResult> holderResults; ///< one for each target
 
@@ -60,6 +64,14 @@ struct ReleaseCandidate {
 
 /// Whether the operator has holders to select from: the lock has several, or its only holder is not selected.
 [[nodiscard]] bool offersHolderChoice(const ReleaseCandidate& candidate);
+
+/// A lock that the operator named. Without a token, its holder is whoever the first read finds.
+struct NamedHold {
+    QByteArray key;
+    std::optional<QByteArray> token {};
+
+    friend bool operator==(const NamedHold&, const NamedHold&) = default;
+};
 
 /// What the operator wants done to all locks alike.
 struct ReleaseAct {
@@ -101,6 +113,22 @@ public:
     explicit ReleaseReview(const QList<LockRecord>& locks, qsizetype maximum = 10, bool severalDatabases = false);
     /// One key that nothing is known of yet. Without a token its holder is whoever the first look finds.
     [[nodiscard]] static ReleaseReview ofKey(const QByteArray& key, const std::optional<QByteArray>& token);
+    [[nodiscard]] static ReleaseReview ofKeys(const QList<NamedHold>& holds); ///< the same for several
+
+    // Set by ReleaseSelection.
+    void skip(qsizetype index, const QString& reason) { m_candidates[index].skipReason = reason; }
+    void bindToAge(qsizetype index) { m_candidates[index].isAgeBound = true; }
+    /// A release also covers the other keys of a multi-key lock, or is refused if it has more than `limit` keys.
+    void includeOtherKeys(qsizetype limit) { m_keyLimit = limit; }
+
+    /// Whether the token alone cannot identify the selected hold, so that the lock must be read before the action.
+    [[nodiscard]] bool isGuarded(qsizetype index) const { return isGuarded(at(index)); }
+    /// Whether the next read of the lock has to start watching its key.
+    [[nodiscard]] bool lacksWatch(qsizetype index) const;
+    /// The request for the next read of the lock.
+    [[nodiscard]] InspectRequest nextRequest(qsizetype index);
+    /// What the operator must be told about a lock that would be sent. Needs no confirmation of its own.
+    [[nodiscard]] QStringList warningsAt(qsizetype index) const;
 
     [[nodiscard]] qsizetype count() const { return m_candidates.size(); }
     [[nodiscard]] const ReleaseCandidate& at(qsizetype index) const { return m_candidates.at(index); }
@@ -188,7 +216,9 @@ private:
     void focusImpact(ReleaseCandidate& candidate);
     [[nodiscard]] QByteArrayList meantTokens(const ReleaseCandidate& candidate) const;
     [[nodiscard]] const ReleaseImpact* serverFacts(const ReleaseCandidate& candidate) const;
-    [[nodiscard]] bool isReleasedEarlier(qsizetype index) const;
+    [[nodiscard]] bool isGuarded(const ReleaseCandidate& candidate) const;
+    void updateGuards(ReleaseCandidate& candidate) const;
+    [[nodiscard]] QByteArrayList otherKeysOf(const ReleaseCandidate& candidate) const;
     [[nodiscard]] ForceReleaseTarget commonTarget(const ReleaseCandidate& candidate) const;
     [[nodiscard]] ReleaseForecast forecast(const ReleaseCandidate& candidate) const;
     [[nodiscard]] std::optional<Error> obstacleFor(const ReleaseCandidate& candidate, LockAct act) const;
@@ -199,6 +229,7 @@ private:
     QHash<int, ReleaseImpact> m_serverFacts;
     TakenOverLocks m_taken;
     ReleaseAct m_act;
+    qsizetype m_keyLimit = 0; ///< 0: other keys with the same token are never included
     ReleaseAim m_aim = ReleaseAim::Shown;
     std::array<bool, releaseCautions.size()> m_accepted {};
 };

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/restorable.h"
 
-#include "base/bytetext.h"
 #include "families/familyregistry.h"
 
 #include <QCoreApplication>
@@ -24,21 +23,6 @@ QString restoreObstacle(FamilyId family, OldValueState value)
     }
     const char* obstacle = family == FamilyId::None ? "" : FamilyRegistry::instance().family(family).restoreObstacle();
     return *obstacle == '\0' ? QString() : text(obstacle);
-}
-
-QString restoreObstacle(const ForceReleaseTarget& target, OldValueState value)
-{
-    if (target.together.isEmpty())
-        return restoreObstacle(target.family, value);
-    constexpr qsizetype mostNamed = 10;
-    QStringList names;
-    for (const QByteArray& key : target.together.mid(0, mostNamed))
-        names += displayText(key);
-    if (target.together.size() > mostNamed)
-        names += QStringLiteral("…");
-    return QCoreApplication::translate("lockscope::Restore",
-        "the lock consists of several keys, but only one key's value can be saved. The release also deletes %1")
-        .arg(names.join(QStringLiteral(", ")));
 }
 
 } // namespace lockscope

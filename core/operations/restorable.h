@@ -8,7 +8,5 @@ namespace lockscope {
 /// Why `restore` could not bring back a lock of this family that was released with such an old value, for people;
 /// empty: it could. An unknown family counts as the plain one.
 [[nodiscard]] QString restoreObstacle(FamilyId family, OldValueState value);
-/// The same of the lock that a release means.
-[[nodiscard]] QString restoreObstacle(const ForceReleaseTarget& target, OldValueState value);
 
 } // namespace lockscope

@@ -3,6 +3,7 @@
 
 #include "base/errortext.h"
 #include "operations/quorumround.h"
+#include "redis/luascript.h"
 
 #include <algorithm>
 
@@ -53,19 +54,24 @@ qint64 remainingTtl(qint64 ttlMs, qint64 readAtMs, qint64 nowMs)
 }
 
 void sendRestore(Connection& connection, const QByteArray& key, qint64 ttlMs, const QByteArray& payload,
-    UniqueFunction<void(RestoreOutcome, std::optional<Error>)> handler)
+    UniqueFunction<void(RestoreOutcome, std::optional<Error>)> handler, const QByteArray& excludingKey)
 {
     // For RESTORE, 0 is "no TTL".
     const QByteArray ttl = QByteArray::number(std::max<qint64>(ttlMs, 0));
-    connection.send(
-        { "RESTORE", key, ttl, payload }, [handler = std::move(handler)](const Result<ReplyView>& reply) mutable {
-            if (reply)
-                return handler(RestoreOutcome::Restored, std::nullopt);
-            if (reply.error().serverCode == "BUSYKEY")
-                return handler(RestoreOutcome::KeyExists, std::nullopt);
-            const bool unknown = reply.error().kind == ErrorKind::OutcomeUnknown;
-            handler(unknown ? RestoreOutcome::OutcomeUnknown : RestoreOutcome::Refused, reply.error());
-        });
+    auto answered = [handler = std::move(handler)](const Result<ReplyView>& reply) mutable {
+        if (reply)
+            return handler(reply->isNil() ? RestoreOutcome::KeyExists : RestoreOutcome::Restored, std::nullopt);
+        if (reply.error().serverCode == "BUSYKEY")
+            return handler(RestoreOutcome::KeyExists, std::nullopt);
+        const bool unknown = reply.error().kind == ErrorKind::OutcomeUnknown;
+        handler(unknown ? RestoreOutcome::OutcomeUnknown : RestoreOutcome::Refused, reply.error());
+    };
+    static const LuaScript unlessExcluded("if redis.call('EXISTS', KEYS[1], KEYS[2]) > 0 then return false end\n"
+                                          "return redis.call('RESTORE', KEYS[1], ARGV[1], ARGV[2])\n");
+    if (excludingKey.isEmpty())
+        connection.send({ "RESTORE", key, ttl, payload }, std::move(answered));
+    else
+        runScript(connection, unlessExcluded, { key, excludingKey }, { ttl, payload }, std::move(answered));
 }
 
 QList<AuditNodeResult> auditNodes(const RestoreResult& result)

@@ -14,6 +14,6 @@ namespace lockscope {
 /// RESTORE without REPLACE: the key comes back if it is free, in one atomic step of the server. `ttlMs` 1 or more, or
 /// -1 for none. Answers outcome and error only; the handler is called exactly once, and nothing is sent twice.
 void sendRestore(Connection& connection, const QByteArray& key, qint64 ttlMs, const QByteArray& payload,
-    UniqueFunction<void(RestoreOutcome, std::optional<Error>)> handler);
+    UniqueFunction<void(RestoreOutcome, std::optional<Error>)> handler, const QByteArray& excludingKey = {});
 
 } // namespace lockscope

@@ -4,6 +4,7 @@
 #include "base/errortext.h"
 #include "base/logging.h"
 #include "families/familyregistry.h"
+#include "operations/actanswer.h"
 #include "operations/restorable.h"
 #include "operations/restoreoperation.h"
 
@@ -45,6 +46,11 @@ RestoreTask::RestoreTask(LockRouter& router, AuditWriter& audit, Target target, 
     , m_request(request)
     , m_old(std::move(old))
     , m_holder(decodeSavedHolder(m_old.payload))
+    , m_ttlChange(decodeSavedTtl(m_old.payload))
+    , m_excludingKey(m_ttlChange
+              ? QByteArray()
+              : actingFamily(FamilyRegistry::instance(), FamilyRegistry::instance().byName(m_old.entry.family.toUtf8()))
+                    .excludingKey(m_old.entry.key))
     , m_answer(std::move(answer))
 {
     for (const QPointer<Connection>& master : m_target.servers.masters)
@@ -59,10 +65,19 @@ Status RestoreTask::checkEntry() const
             RestoreText::tr("entry %1 changed nothing (%2), so there is nothing to restore")
                 .arg(entry.id)
                 .arg(entry.outcome));
+    // The holder may have released the lock since then, and a second restore would create a lock that nobody holds.
+    if (entry.restoredBy > 0)
+        return fail(ErrorKind::Usage,
+            RestoreText::tr("entry %1 has already been restored by entry %2").arg(entry.id).arg(entry.restoredBy));
+    if (m_old.restoreSentBy > 0)
+        return fail(ErrorKind::Usage,
+            RestoreText::tr("entry %1 may already have been restored by entry %2, whose outcome is unknown")
+                .arg(entry.id)
+                .arg(m_old.restoreSentBy));
     const bool hasValue = !m_old.payload.isEmpty() && entry.ttlMs >= -1;
     QString why = restoreObstacle(FamilyRegistry::instance().byName(entry.family.toUtf8()),
         entry.oldValueState == OldValueState::Kept && !hasValue ? OldValueState::None : entry.oldValueState);
-    if (why.isEmpty() && !takesLockAway(entry.action))
+    if (why.isEmpty() && !m_ttlChange && !takesLockAway(entry.action))
         why = RestoreText::tr("this action did not remove the lock, and its holder may have released it since then. "
                               "Restoring it could leave a lock with no holder");
     if (!why.isEmpty())
@@ -78,6 +93,7 @@ void RestoreTask::start()
     m_result.auditId = entry.id;
     m_result.key = entry.key;
     m_result.isOneHolder = m_holder.has_value();
+    m_result.isTtlChange = m_ttlChange.has_value();
     m_result.tokenFingerprint = entry.outcomeFingerprint.isEmpty() ? entry.tokenFingerprint : entry.outcomeFingerprint;
     m_result.server = m_target.here.server;
     m_result.database = m_target.here.database;
@@ -140,15 +156,30 @@ void RestoreTask::look()
                 self->m_roundTripMs = std::chrono::ceil<Milliseconds>(SystemClock::instance().now() - askedAt).count();
             answered(outcome, std::move(error));
         };
-        if (m_holder)
-            return checkHolderRestore(master, m_result.key, *m_holder, std::move(seen));
-        master.send({ "EXISTS", m_result.key }, [seen = std::move(seen)](const Result<ReplyView>& reply) mutable {
-            if (!reply)
-                return seen(RestoreOutcome::Refused, reply.error());
-            seen(reply->toInteger() > 0 ? RestoreOutcome::KeyExists : RestoreOutcome::Possible, std::nullopt);
-        });
+        lookAt(master, std::move(seen));
     };
     askAll(send, &RestoreTask::onLook);
+}
+
+void RestoreTask::lookAt(Connection& master, HolderRestoreHandler handler)
+{
+    if (m_ttlChange)
+        return checkTtlRestore(master, m_old.entry, *m_ttlChange, std::move(handler));
+    QByteArrayList absent = m_holder ? QByteArrayList() : QByteArrayList { m_result.key };
+    if (!m_excludingKey.isEmpty())
+        absent.append(m_excludingKey);
+    if (absent.isEmpty())
+        return checkHolderRestore(master, m_result.key, *m_holder, std::move(handler));
+    master.send(Command(QByteArrayList { "EXISTS" } + absent),
+        [&master, key = m_result.key, holder = m_holder, handler = std::move(handler)](
+            const Result<ReplyView>& reply) mutable {
+            if (!reply)
+                handler(RestoreOutcome::Refused, reply.error());
+            else if (reply->toInteger() == 0 && holder)
+                checkHolderRestore(master, key, *holder, std::move(handler));
+            else
+                handler(reply->toInteger() > 0 ? RestoreOutcome::KeyExists : RestoreOutcome::Possible, std::nullopt);
+        });
 }
 
 qint64 RestoreTask::remaining() const
@@ -218,9 +249,12 @@ void RestoreTask::send(qint64 intentId)
         return complete();
     }
     auto restore = [this](Connection& master, auto answered) {
+        if (m_ttlChange)
+            return sendTtlRestore(master, m_old.entry, *m_ttlChange, m_result.ttlMs, std::move(answered));
         if (m_holder)
-            return sendHolderRestore(master, m_result.key, m_result.ttlMs, *m_holder, std::move(answered));
-        sendRestore(master, m_result.key, m_result.ttlMs, m_old.payload, std::move(answered));
+            return sendHolderRestore(
+                master, m_result.key, m_result.ttlMs, *m_holder, std::move(answered), m_excludingKey);
+        sendRestore(master, m_result.key, m_result.ttlMs, m_old.payload, std::move(answered), m_excludingKey);
     };
     askAll(restore, &RestoreTask::onSent);
 }
@@ -230,7 +264,7 @@ void RestoreTask::onSent()
     m_result.outcome = restoreVerdict(m_result.nodes);
     if (m_result.outcome == RestoreOutcome::Refused || m_result.outcome == RestoreOutcome::OutcomeUnknown)
         m_result.error = notReached();
-    if (m_result.outcome == RestoreOutcome::Restored)
+    if (m_result.outcome == RestoreOutcome::Restored && !m_ttlChange)
         Q_EMIT restored(m_result.key);
     Q_EMIT keyTouched(m_result.key, m_target.place);
     if (m_result.outcome == RestoreOutcome::OutcomeUnknown)

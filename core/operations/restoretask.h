@@ -6,6 +6,7 @@
 #include "operations/actcontext.h"
 #include "operations/formerservers.h"
 #include "operations/lockrouter.h"
+#include "operations/restore/savedttl.h"
 #include "operations/restorerequest.h"
 #include "operations/savedholder.h"
 
@@ -39,6 +40,7 @@ private:
 
     void onCompared(bool isOurs);
     void look();
+    void lookAt(Connection& master, HolderRestoreHandler handler);
     void onLook();
     void record(qint64 ttlMs);
     void send(qint64 intentId);
@@ -59,6 +61,8 @@ private:
     const RestoreRequest m_request;
     const AuditOldValue m_old;
     const std::optional<SavedHolder> m_holder; ///< if the entry saved one holder instead of the whole key
+    const std::optional<SavedTtl> m_ttlChange; ///< if the entry changed a TTL
+    const QByteArray m_excludingKey; ///< LockFamily::excludingKey(); must not exist
     Completion<RestoreResult> m_answer;
     RestoreResult m_result;
     qsizetype m_awaited = 0;

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/sametoken.h"
 
-#include "families/plainfamily.h"
-#include "redis/notouch.h"
-
 #include <set>
 
 namespace lockscope {
@@ -27,7 +24,6 @@ public:
 
     void readPage(const QByteArray& cursor)
     {
-        identifyServer(m_connection);
         m_connection.send({ "SCAN", cursor, "COUNT", pageKeys },
             [self = shared_from_this()](const Result<ReplyView>& reply) { self->takePage(reply); });
     }
@@ -55,22 +51,21 @@ private:
     {
         ++m_awaited;
         m_connection.send({ "PTTL", key }, [self = shared_from_this(), key](const Result<ReplyView>& ttl) {
-            if (ttl && self->hasSameLease(key, ttl->toInteger(-2)))
+            if (ttl && self->hasSameLease(ttl->toInteger(-2)))
                 self->compare(key);
             self->answered();
         });
     }
-    [[nodiscard]] bool hasSameLease(const QByteArray& key, qint64 ttlMs) const
+    [[nodiscard]] bool hasSameLease(qint64 ttlMs) const
     {
         if (m_ttlMs < 0 || ttlMs < 0)
-            return m_ttlMs == -1 && ttlMs == -1 && hasLockLikeName(key);
+            return false;
         const qint64 stalledMs = std::chrono::duration_cast<Milliseconds>(steadyNow() - m_ttlAt).count();
         return std::abs(ttlMs - m_ttlMs) <= sameLeaseMs + stalledMs;
     }
     void compare(const QByteArray& key)
     {
         ++m_awaited;
-        const UntouchedReads untouched(m_connection);
         // One byte more than the token has: a longer value only begins like it.
         m_connection.send({ "GETRANGE", key, "0", QByteArray::number(m_token.size()) },
             [self = shared_from_this(), key](const Result<ReplyView>& value) {

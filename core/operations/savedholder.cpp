@@ -35,6 +35,7 @@ local function names()
     if kind == 'hash' or kind == 'set' then return call({hash = 'HKEYS', set = 'SMEMBERS'}) end
     return call({zset = 'ZRANGE', list = 'LRANGE'}, 0, -1)
 end
+if KEYS[2] and redis.call('EXISTS', KEYS[2]) == 1 then return 0 end
 local found = redis.call('TYPE', key).ok
 if found == 'none' then
     last = #ARGV
@@ -172,7 +173,7 @@ void checkHolderRestore(
 }
 
 void sendHolderRestore(Connection& connection, const QByteArray& key, qint64 ttlMs, const SavedHolder& holder,
-    HolderRestoreHandler handler)
+    HolderRestoreHandler handler, const QByteArray& excludingKey)
 {
     static const LuaScript script(holderRestoreSource);
     QByteArrayList arguments { QString(keyTypeName(holder.type)).toLatin1(), holderSharingNames[size_t(holder.sharing)],
@@ -182,8 +183,9 @@ void sendHolderRestore(Connection& connection, const QByteArray& key, qint64 ttl
         for (const KeyElement& element : *elements)
             arguments << element.name << element.value;
     }
+    const QByteArrayList keys = excludingKey.isEmpty() ? QByteArrayList { key } : QByteArrayList { key, excludingKey };
     runScript(
-        connection, script, { key }, arguments, [handler = std::move(handler)](const Result<ReplyView>& reply) mutable {
+        connection, script, keys, arguments, [handler = std::move(handler)](const Result<ReplyView>& reply) mutable {
             if (reply)
                 handler(reply->toInteger() == 1 ? RestoreOutcome::Restored : RestoreOutcome::KeyExists, std::nullopt);
             else if (reply.error().kind == ErrorKind::OutcomeUnknown)

@@ -35,7 +35,8 @@ using HolderRestoreHandler = UniqueFunction<void(RestoreOutcome, std::optional<E
 void checkHolderRestore(
     Connection& connection, const QByteArray& key, const SavedHolder& holder, HolderRestoreHandler handler);
 /// Repeats that check and adds the holder, in one script. `ttlMs` is the holder's remaining TTL, or -1 for none.
+/// Nothing is restored while `excludingKey` exists.
 void sendHolderRestore(Connection& connection, const QByteArray& key, qint64 ttlMs, const SavedHolder& holder,
-    HolderRestoreHandler handler);
+    HolderRestoreHandler handler, const QByteArray& excludingKey = {});
 
 } // namespace lockscope

@@ -28,6 +28,7 @@ struct TransactionJob {
     ReleaseTransaction transaction;
     UniqueFunction<void(ForceReleaseResult)> handler;
     int attempts = 0;
+    bool isMemoryFull = false; ///< the server refused to queue DEL
 };
 
 /// What one attempt has read under WATCH.
@@ -60,6 +61,7 @@ private:
     void beginJob();
     void watch();
     void compare();
+    [[nodiscard]] Command deletion() const;
     void commit();
     void wake();
     void reportReleased() { finish(ReleaseOutcome::Released); }
@@ -178,11 +180,22 @@ void TransactionQueue::compare()
         refuse(makeError(ErrorKind::NotSupported, QCoreApplication::translate("lockscope::Counts", counts)));
     } else if (!job.target.anyToken && (m_lock.length != expected.size() || m_lock.sample.value != expected)) {
         finish(ReleaseOutcome::HolderChanged);
+    } else if (job.isMemoryFull) {
+        // No token is compared, so DEL needs no transaction.
+        send(deletion(), [](WatchedLock& lock, ReplyView /*reply*/) { lock.isDeleted = true; });
+        send({ "UNWATCH" }, {}, Errors::Ignore);
+        then(&TransactionQueue::wake);
     } else {
         // Not pipelined with DEL: if MULTI were rejected, DEL would run without the protection of WATCH.
         send({ "MULTI" });
         then(&TransactionQueue::commit);
     }
+}
+
+Command TransactionQueue::deletion() const
+{
+    const TransactionJob& job = m_jobs.front();
+    return Command(QByteArrayList { "DEL", job.target.key } + m_lock.sameValueKeys + job.transaction.deletedKeys);
 }
 
 void TransactionQueue::commit()
@@ -191,8 +204,7 @@ void TransactionQueue::commit()
         refuse(*m_lock.error);
         return;
     }
-    const TransactionJob& job = m_jobs.front();
-    send(Command(QByteArrayList { "DEL", job.target.key } + m_lock.sameValueKeys + job.transaction.deletedKeys));
+    send(deletion());
     send({ "EXEC" }, [](WatchedLock& lock, ReplyView reply) { lock.isDeleted = reply.isArray(); });
     then(&TransactionQueue::wake);
 }
@@ -200,7 +212,16 @@ void TransactionQueue::commit()
 void TransactionQueue::wake()
 {
     TransactionJob& job = m_jobs.front();
-    if (m_lock.error) {
+    // Up to Redis 7.2, a full server refuses every command in a transaction, even DEL.
+    const bool isFull = m_lock.error && m_lock.error->kind == ErrorKind::OutOfMemory;
+    if (isFull && job.target.anyToken && !std::exchange(job.isMemoryFull, true)) {
+        watch();
+    } else if (isFull) {
+        refuse(makeError(ErrorKind::NotSupported,
+            OperationText::tr("the server's memory is full, so it refuses transactions, and scripts are not allowed. "
+                              "The token cannot be checked atomically. Free some memory, allow EVAL, or release the "
+                              "lock without a token check (--any-token --yes)")));
+    } else if (m_lock.error) {
         const bool isUnknown = m_lock.error->kind == ErrorKind::OutcomeUnknown;
         finish(isUnknown ? ReleaseOutcome::OutcomeUnknown : ReleaseOutcome::Refused, m_lock.error);
     } else if (!m_lock.isDeleted && ++job.attempts < transactionAttempts) {
@@ -261,7 +282,6 @@ QString transactionLine(const char* command, const QByteArrayList& keys)
 void releaseWithTransaction(Connection& connection, const ForceReleaseTarget& target, ReleaseTransaction transaction,
     bool skipOtherSlots, UniqueFunction<void(ForceReleaseResult)> handler)
 {
-    transaction.siblingKeys += target.together;
     if (skipOtherSlots) {
         const auto isElsewhere
             = [&target](const QByteArray& key) { return clusterSlotOf(key) != clusterSlotOf(target.key); };
@@ -277,8 +297,7 @@ void releaseWithTransaction(Connection& connection, const ForceReleaseTarget& ta
 
 QStringList transactionPreview(const ForceReleaseTarget& target, const ReleaseTransaction& transaction)
 {
-    const QByteArrayList keys
-        = QByteArrayList { target.key } + target.together + transaction.siblingKeys + transaction.deletedKeys;
+    const QByteArrayList keys = QByteArrayList { target.key } + transaction.siblingKeys + transaction.deletedKeys;
     QStringList lines { transactionLine("WATCH", keys) };
     if (!target.anyToken)
         lines.append(OperationText::tr("%1 (continue only if the value is %2)")

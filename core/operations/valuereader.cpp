@@ -2,7 +2,6 @@
 #include "operations/valuereader.h"
 
 #include "base/bytetext.h"
-#include "redis/notouch.h"
 
 #include <algorithm>
 
@@ -53,7 +52,6 @@ private:
 void ValueLook::readKind()
 {
     const auto self = shared_from_this();
-    identifyServer(m_connection);
     m_connection.send({ "MEMORY", "USAGE", m_page.key }, [self](const Result<ReplyView>& reply) {
         if (reply && reply->kind() == ReplyKind::Integer)
             self->m_page.memoryBytes = reply->toInteger(-1);
@@ -94,7 +92,6 @@ Command ValueLook::sizeCommand() const
 
 void ValueLook::readSize()
 {
-    const UntouchedReads untouched(m_connection);
     m_connection.send(sizeCommand(), [self = shared_from_this()](const Result<ReplyView>& reply) {
         if (!reply)
             return self->m_handler(fail(reply.error()));
@@ -138,7 +135,6 @@ Command ValueLook::pageCommand() const
 
 void ValueLook::readPage()
 {
-    const UntouchedReads untouched(m_connection);
     m_connection.send(pageCommand(), [self = shared_from_this()](const Result<ReplyView>& reply) {
         if (!reply)
             return self->m_handler(fail(reply.error()));

@@ -108,13 +108,13 @@ Status CommandGate::checkWritable(const QString& request) const
     return {};
 }
 
-void CommandGate::keepLease(const OwnLease& lease)
+void CommandGate::keepLease(const KeptLease& lease)
 {
     if (m_environment != Environment::Production)
         return;
     const SteadyTime now = m_clock.now();
     const std::lock_guard guard(m_mutex);
-    m_leases.removeIf([&](const OwnLease& other) {
+    m_leases.removeIf([&](const KeptLease& other) {
         return other.until <= now || (other.key == lease.key && other.token == lease.token);
     });
     m_leases.append(lease);
@@ -123,7 +123,7 @@ void CommandGate::keepLease(const OwnLease& lease)
 void CommandGate::dropLease(const QByteArray& key, const QByteArray& token)
 {
     const std::lock_guard guard(m_mutex);
-    m_leases.removeIf([&](const OwnLease& lease) { return lease.key == key && lease.token == token; });
+    m_leases.removeIf([&](const KeptLease& lease) { return lease.key == key && lease.token == token; });
 }
 
 bool CommandGate::keepsLease(const QByteArray& key, const QByteArray& token) const
@@ -133,7 +133,7 @@ bool CommandGate::keepsLease(const QByteArray& key, const QByteArray& token) con
     const SteadyTime now = m_clock.now();
     const std::lock_guard guard(m_mutex);
     return std::any_of(m_leases.begin(), m_leases.end(),
-        [&](const OwnLease& lease) { return lease.key == key && lease.token == token && now < lease.until; });
+        [&](const KeptLease& lease) { return lease.key == key && lease.token == token && now < lease.until; });
 }
 
 bool CommandGate::isOfAKeptLease(const QByteArray& wire) const
@@ -142,7 +142,7 @@ bool CommandGate::isOfAKeptLease(const QByteArray& wire) const
         return false;
     const SteadyTime now = m_clock.now();
     const std::lock_guard guard(m_mutex);
-    return std::any_of(m_leases.begin(), m_leases.end(), [&](const OwnLease& lease) {
+    return std::any_of(m_leases.begin(), m_leases.end(), [&](const KeptLease& lease) {
         return now < lease.until
             && std::any_of(lease.commands.begin(), lease.commands.end(),
                 [&](const QByteArray& beginning) { return wire.startsWith(beginning); });

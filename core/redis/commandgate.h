@@ -15,7 +15,7 @@ namespace lockscope {
 
 /// What prolongs and ends one lease of our own, and can do nothing else: commands that compare the token before they
 /// act.
-struct OwnLease {
+struct KeptLease {
     QByteArray key;
     QByteArray token;
     /// How they begin on the wire, with the count of all arguments, up to the token.
@@ -55,7 +55,7 @@ public:
 
     /// Lets the commands of this lease pass until it ends, also when nobody arms the writes; never where the connection
     /// is read-only. Again for the same key and token: with its new end. Production only; elsewhere nothing is closed.
-    void keepLease(const OwnLease& lease);
+    void keepLease(const KeptLease& lease);
     void dropLease(const QByteArray& key, const QByteArray& token);
     [[nodiscard]] bool keepsLease(const QByteArray& key, const QByteArray& token) const;
 
@@ -86,7 +86,7 @@ private:
     std::atomic<SteadyTime::rep> m_armedUntil { notArmed };
     mutable std::mutex m_mutex;
     QSet<QByteArray> m_refusedToo; // under m_mutex
-    QList<OwnLease> m_leases; // under m_mutex
+    QList<KeptLease> m_leases; // under m_mutex
 };
 
 } // namespace lockscope

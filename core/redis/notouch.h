@@ -18,30 +18,14 @@ enum class ReadEffect : quint8 { None, KeysWithTtl, AllKeys };
 /// Uses `flavour`, `version` and `mode`; false if the version or the mode is unknown.
 [[nodiscard]] bool isNoTouchSafe(const ServerFacts& facts);
 
-/// Remembers what a reply to HELLO says about the server, until the connection reconnects.
-void noteGreeting(Connection& connection, const Result<ReplyView>& hello);
 /// Sends HELLO unless its reply is already known. Calls `next` exactly once, also after an error, and possibly before
 /// returning.
 void identifyServer(
     Connection& connection, UniqueFunction<void()> next = [] {});
 
-/// Sends CLIENT NO-TOUCH ON if `facts` or a noted greeting show that this is safe. For connections that only read.
-/// `handler` learns whether the mode is on, before the handler of any later command is called. A refusal is not an
-/// error.
+/// Sends CLIENT NO-TOUCH ON if `facts` or a noted greeting show that this is safe. For connections that only read, and
+/// need to know the result; others use ConnectionOptions::keepsIdleTimes. `handler` learns whether the mode is on,
+/// before the handler of any later command is called. A refusal is not an error.
 void requestNoTouch(Connection& connection, const ServerFacts& facts, UniqueFunction<void(bool)> handler);
-
-/// While it exists, commands sent on the connection do not count as an access, where the server allows that. For
-/// connections that also write, because a write must count. Use it as a local variable around the send() calls. It has
-/// no effect until identifyServer() has finished.
-class UntouchedReads {
-public:
-    explicit UntouchedReads(Connection& connection);
-    ~UntouchedReads();
-    Q_DISABLE_COPY_MOVE(UntouchedReads)
-
-private:
-    Connection& m_connection;
-    const bool m_isSent;
-};
 
 } // namespace lockscope

@@ -2,7 +2,6 @@
 #include "redis/serverprobe.h"
 
 #include "base/bytetext.h"
-#include "redis/notouch.h"
 #include "redis/servertroubles.h"
 
 #include <algorithm>
@@ -101,7 +100,6 @@ void Probe::readSize(const Result<ReplyView>& reply)
 void Probe::askGreeting()
 {
     m_connection.send({ "HELLO" }, [self = shared_from_this()](const Result<ReplyView>& reply) {
-        noteGreeting(self->m_connection, reply);
         if (reply)
             self->addTroubles(greetingTroubles(*reply, self->m_facts.keysInDatabase > 0, self->m_connection.spec()));
         else

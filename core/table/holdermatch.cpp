@@ -5,6 +5,7 @@
 #include "families/jobname.h"
 #include "families/lockholders.h"
 #include "families/ownerhints.h"
+#include "locks/lockage.h"
 
 namespace lockscope {
 
@@ -17,6 +18,16 @@ QString sameHolderTerm(const LockRecord& lock)
 
 LockRecord withOnlyHolder(LockRecord lock, const LockHolder& holder)
 {
+    if (holder.since != unknownTime) {
+        const bool isStored = holder.storedMs > 0;
+        lock.firstSeen = holder.since;
+        setAge(lock,
+            { .storedMs = isStored ? 0 : -1,
+                .idleDoubt
+                = !isStored && lock.ageDoubt == AgeDoubt::Rewritten ? AgeDoubt::Rewritten : AgeDoubt::None });
+    } else if (holderCountOf(lock) > 1) {
+        lock.acquiredAt = unknownTime; // it applies to one of the holders only
+    }
     if (holder.token != lock.token)
         lock.extras.set(&LockExtras::owner,
             ownerText(withJobName(FamilyRegistry::instance().ownerHints(lock.family, holder.token), lock.extras->job)));

@@ -17,7 +17,7 @@ namespace lockscope {
 /// token.
 [[nodiscard]] QString sameHolderTerm(const LockRecord& lock);
 
-/// The lock as it would be with this holder alone.
+/// The lock as it would be with this holder alone, and with this holder's own age.
 [[nodiscard]] LockRecord withOnlyHolder(LockRecord lock, const LockHolder& holder);
 
 } // namespace lockscope

@@ -173,6 +173,16 @@ LockFilter LockFilter::parse(const QString& text)
     return filter;
 }
 
+QList<Milliseconds> LockFilter::ageThresholds() const
+{
+    QList<Milliseconds> ages;
+    for (const Term& term : m_terms) {
+        if (term.kind == Term::Kind::HeldBelow || term.kind == Term::Kind::HeldAbove)
+            ages.append(term.duration);
+    }
+    return ages;
+}
+
 bool LockFilter::dependsOnTime() const
 {
     return std::any_of(

@@ -28,6 +28,8 @@ public:
     [[nodiscard]] bool isEmpty() const { return m_terms.isEmpty(); }
     /// Whether time alone can change the answer (`ttl<`, `held>`).
     [[nodiscard]] bool dependsOnTime() const;
+    /// The durations of the `held` conditions.
+    [[nodiscard]] QList<Milliseconds> ageThresholds() const;
     /// A glob for the keys that somebody who types this seems to look for; empty: nothing of their names is told.
     [[nodiscard]] QByteArray soughtKeys() const;
     [[nodiscard]] bool accepts(const LockRecord& record, SteadyTime now) const;

@@ -12,12 +12,6 @@ bool isExcludedByUnknownAge(const LockFilter& filter, const LockRecord& lock, St
     return filter.accepts(withExactAge(lock, Milliseconds(maximumTtlMs), now), now);
 }
 
-std::array<LockRecord, 2> atAgeLimits(const LockRecord& lock, SteadyTime now)
-{
-    const Milliseconds greatest = lock.mayBeHeldLonger(now) ? Milliseconds(maximumTtlMs) : lock.heldFor(now);
-    return { withExactAge(lock, lock.surelyHeldFor(now), now), withExactAge(lock, greatest, now) };
-}
-
 LockRecord withExactAge(LockRecord lock, Milliseconds age, SteadyTime now)
 {
     lock.acquiredAt = now - age;

@@ -3,15 +3,10 @@
 
 #include "table/lockfilter.h"
 
-#include <array>
-
 namespace lockscope {
 
 /// Whether `filter` excludes `lock` only because its age is a lower bound: the lock would match if it were older.
 [[nodiscard]] bool isExcludedByUnknownAge(const LockFilter& filter, const LockRecord& lock, SteadyTime now);
-
-/// Copies of `lock` with the least and the greatest age that it can have. An age condition is proven if both match.
-[[nodiscard]] std::array<LockRecord, 2> atAgeLimits(const LockRecord& lock, SteadyTime now);
 
 /// A copy of `lock` whose age is exactly `age`.
 [[nodiscard]] LockRecord withExactAge(LockRecord lock, Milliseconds age, SteadyTime now);

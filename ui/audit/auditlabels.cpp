@@ -29,6 +29,9 @@ QString restoreOutcomeText(const RestoreResult& result)
                                 : QCoreApplication::translate("lockscope::Audit", "Restored. The lock expires in %1.")
                                       .arg(durationText(Milliseconds(result.ttlMs)));
     case RestoreOutcome::Possible:
+        if (result.isTtlChange)
+            return QCoreApplication::translate(
+                "lockscope::Audit", "The lock is unchanged, so its previous TTL can be restored.");
         if (result.isOneHolder)
             return QCoreApplication::translate(
                 "lockscope::Audit", "This holder can be restored without affecting the other holders.");
@@ -38,6 +41,9 @@ QString restoreOutcomeText(const RestoreResult& result)
                                     "lockscope::Audit", "The key is free. The lock will be restored with a TTL of %1.")
                                       .arg(durationText(Milliseconds(result.ttlMs)));
     case RestoreOutcome::KeyExists:
+        if (result.isTtlChange)
+            return QCoreApplication::translate(
+                "lockscope::Audit", "The lock has been renewed, released or acquired again since its TTL was changed.");
         if (result.isOneHolder)
             return QCoreApplication::translate("lockscope::Audit",
                 "This holder's lock cannot be restored, because it has been acquired again since it was released.");

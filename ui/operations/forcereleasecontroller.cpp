@@ -5,9 +5,6 @@
 #include "base/readyfuture.h"
 #include "common/presentation.h"
 #include "common/sentacts.h"
-#include "families/lockholders.h"
-#include "operations/safetysettings.h"
-#include "table/holdermatch.h"
 
 #include <algorithm>
 
@@ -74,30 +71,24 @@ void ForceReleaseController::open(const QList<LockRecord>& locks, const LockFilt
         m_dialog->activateWindow();
         return;
     }
-    m_selection = { m_selection.number + 1, locks.size(), locks, filter };
+    m_selection = ReleaseSelection::ofRows(locks, m_session.status(), filter, SystemClock::instance().now());
+    ++m_selectionNumber;
     openBatch({});
 }
 
 void ForceReleaseController::openBatch(const ForceReleaseDialog::Entries& entries, const QRect& geometry)
 {
-    const SafetySettings safety = SafetySettings::read();
-    const QList<LockRecord> locks = m_selection.left.mid(0, safety.maximumLocksPerAct);
-    m_selection.left.remove(0, locks.size());
-    ReleaseReview review(locks, safety.maximumLocksPerAct, m_session.status().databases.size() > 1);
+    ReleaseReview review = m_selection.nextBatch();
     review.setTakenOver(m_taken);
-    for (qsizetype i = 0; i < review.count(); ++i) {
-        if (listedHolders(locks.at(i)).size() > 1)
-            review.choose(i, matchingHolders(m_selection.filter, locks.at(i), SystemClock::instance().now()));
-    }
     auto* release = new LockRelease(*m_session.deployment(), std::move(review), { true }, this);
-    const ForceReleaseDialog::Options options { m_session.deployment()->title(), m_selection.count,
-        m_selection.left.size(), safety.maximumLocksPerAct, safety.faults.join(QLatin1Char('\n')), entries,
+    const ForceReleaseDialog::Options options { m_session.deployment()->title(), m_selection.count(),
+        m_selection.leftCount(), m_selection.limit(), m_selection.limitFaults().join(QLatin1Char('\n')), entries,
         m_session.deployment()->writeAccess().environment,
         [deployment = QPointer(m_session.deployment())](const AskRequest& request) {
             return deployment ? deployment->askHolder(request)
                               : readyFuture(Result<AskReport>(fail(ErrorKind::Cancelled)));
         },
-        &m_session.trace(), ++m_selection.batches };
+        &m_session.trace(), m_selection.batchCount(), m_selection.coverage() };
     m_dialog = new ForceReleaseDialog(*release, options, m_window);
     m_dialog->setAttribute(Qt::WA_DeleteOnClose);
     m_dialog->setModal(true);
@@ -121,9 +112,9 @@ void ForceReleaseController::listen(LockRelease* release, const QPointer<ForceRe
 {
     const auto isAttended = [dialog] { return dialog && dialog->isVisible(); };
     connect(release, &LockRelease::acted, this,
-        [this, isAttended, selection = m_selection.number](const QList<ForceReleaseResult>& results) {
+        [this, release, isAttended, selection = m_selectionNumber](const QList<ForceReleaseResult>& results) {
             rememberTakenOver(results);
-            Q_EMIT finished(results, selection);
+            Q_EMIT finished(results, selection, release->order().reason);
             if (!isAttended())
                 Q_EMIT finishedUnattended(results);
         });

@@ -4,7 +4,7 @@
 #include "common/session.h"
 #include "deployment/lockrelease.h"
 #include "operations/forcereleasedialog.h"
-#include "table/lockfilter.h"
+#include "operations/release/releaseselection.h"
 
 class QWidget;
 
@@ -21,14 +21,16 @@ public:
     /// Why nothing can be released at this moment, for people; empty when it can.
     [[nodiscard]] QString refusal() const;
     /// The locks as on screen, tokens included. Does nothing for an empty list or when there is a refusal.
-    /// Of a lock with several holders, those that `filter` matches are selected.
+    /// Of a lock with several holders, those that `filter` matches are selected. An age condition in `filter` must be
+    /// proven.
     void open(const QList<LockRecord>& locks, const LockFilter& filter = {});
     [[nodiscard]] ForceReleaseDialog* dialog() const { return m_dialog; }
 
 Q_SIGNALS:
     void refusalChanged(const QString& refusal);
     /// A release was answered, whoever looks at it. All batches of one selection have the same nonzero `selection`.
-    void finished(const QList<lockscope::ForceReleaseResult>& results, quint64 selection = 0);
+    void finished(
+        const QList<lockscope::ForceReleaseResult>& results, quint64 selection = 0, const QString& reason = {});
     /// A release ended after its dialog was closed.
     void finishedUnattended(const QList<lockscope::ForceReleaseResult>& results);
     /// `locks`: their keys, for people.
@@ -44,15 +46,8 @@ private:
     const Session& m_session;
     QWidget* m_window;
     QPointer<ForceReleaseDialog> m_dialog;
-    /// The locks that open() was given, with the tokens that were on screen then.
-    struct Selection {
-        quint64 number = 0;
-        qsizetype count = 0;
-        QList<LockRecord> left {}; ///< not yet in a batch
-        LockFilter filter {};
-        qsizetype batches = 0; ///< opened so far
-    };
-    Selection m_selection;
+    ReleaseSelection m_selection; ///< of the locks that open() was given, with the tokens that were on screen then
+    quint64 m_selectionNumber = 0;
     TakenOverLocks m_taken; // in this connection
     QString m_refusal;
 };

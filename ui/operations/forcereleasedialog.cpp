@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/forcereleasedialog.h"
 
+#include "base/bytetext.h"
 #include "base/plural.h"
 #include "common/bytesview.h"
 #include "common/clipboard.h"
@@ -49,6 +50,19 @@ QString commandsText(const ReleaseReview& review)
     return commands.join(QLatin1Char('\n'));
 }
 
+/// The warnings that the card of the lock at `shown` does not contain.
+QStringList hiddenWarnings(const ReleaseReview& review, qsizetype shown)
+{
+    QStringList warnings;
+    for (qsizetype i = 0; i < review.count() && !review.finished(); ++i) {
+        if (i == shown && review.at(i).impact)
+            continue;
+        for (const QString& warning : review.warningsAt(i))
+            warnings += displayText(review.at(i).seen.key, 60) + QStringLiteral(": ") + warning;
+    }
+    return warnings.mid(0, 2);
+}
+
 /// Then "any token" has no effect: a selection of holders is never widened.
 bool areAllHoldersChosen(const ReleaseReview& review)
 {
@@ -66,6 +80,7 @@ ForceReleaseDialog::ForceReleaseDialog(LockRelease& release, const Options& opti
     , m_release(release)
     , m_isProduction(options.environment == Environment::Production)
     , m_leftCount(options.leftCount)
+    , m_isSelectionComplete(options.coverage.isComplete())
     , m_keepsSize(release.review().count() > 1 || options.selectedCount > 1)
     , m_warning(new MessageStrip(this))
     , m_limit(new MessageStrip(this))
@@ -139,6 +154,7 @@ void ForceReleaseDialog::wire()
     connect(m_confirmation, &QLineEdit::textChanged, this, &ForceReleaseDialog::refreshButtons);
     connect(m_releaseButton, &QPushButton::clicked, this, &ForceReleaseDialog::confirm);
     connect(m_stop, &QPushButton::clicked, this, [this] {
+        parkFocus();
         m_stop->setEnabled(false);
         m_release.stop();
     });
@@ -149,6 +165,7 @@ void ForceReleaseDialog::wire()
         m_reason->setFocus();
     });
     connect(m_handBack, &QPushButton::clicked, this, [this] {
+        parkFocus();
         m_handBack->setEnabled(false);
         m_release.handBack();
     });
@@ -166,6 +183,7 @@ void ForceReleaseDialog::wireCard()
         m_reason->clear();
         m_confirmation->clear();
         m_release.adopt(currentRow());
+        m_reason->setFocus();
     });
     connect(m_card, &TargetCard::lookRequested, this, [this] { m_release.lookAt(currentRow()); });
     connect(m_card, &TargetCard::holdersChosen, this, [this](const QByteArrayList& tokens) {
@@ -199,8 +217,12 @@ void ForceReleaseDialog::makeRoom()
         m_area->makeRoom();
 }
 
+/// Otherwise the focus of a button that is disabled moves to the next button, which a repeated key press would click.
+void ForceReleaseDialog::parkFocus() { setFocus(); }
+
 void ForceReleaseDialog::confirm()
 {
+    parkFocus();
     if (m_refusal.isEmpty() && isConfirmationTyped())
         m_release.confirm({ m_reason->text(), m_ticket->text(), m_list ? m_pace->value() : 0 });
 }
@@ -274,6 +296,8 @@ void ForceReleaseDialog::refreshWarning()
     else if (m_release.differs())
         m_anyWarning->showMessage(Tone::Warning, tr("The lock has changed since you selected it. Nothing was sent."),
             review().targetCount() > 0 ? tr("Review the change and confirm again.") : QString());
+    else if (const QStringList warnings = hiddenWarnings(review(), currentRow()); !warnings.isEmpty())
+        m_anyWarning->showMessage(Tone::Warning, warnings.join(QLatin1Char('\n')));
     else
         m_anyWarning->clear();
 }
@@ -343,7 +367,7 @@ void ForceReleaseDialog::refreshButtons()
         input->setEnabled(open);
     for (CautionBox* box : std::as_const(m_cautions))
         box->setEnabled(open);
-    m_releaseButton->setText(isRelease ? releaseButtonText() : actTitle(review().act().act));
+    m_releaseButton->setText(isRelease ? releaseButtonText() : actEffect(review().act().act, review().act().ttlMs));
     m_releaseButton->setEnabled(
         open && m_refusal.isEmpty() && isConfirmationTyped() && review().isReady(m_reason->text()));
     m_releaseButton->setToolTip(m_refusal);
@@ -363,8 +387,10 @@ void ForceReleaseDialog::refreshButtons()
 QString ForceReleaseDialog::releaseButtonText() const
 {
     const qsizetype locks = review().targetCount();
-    if (const qsizetype holders = review().targets().size(); holders > locks)
-        return tr("&Force-release %1 holders").arg(holders);
+    if (const QList<ForceReleaseTarget> targets = review().targets(); targets.size() > locks)
+        return std::ranges::any_of(targets, &ForceReleaseTarget::isOneOfSeveral)
+            ? tr("&Force-release %1 holders").arg(targets.size())
+            : tr("&Force-release %1 keys").arg(targets.size());
     return m_list && locks > 0 ? tr("&Force-release %1 locks", nullptr, pluralCount(locks)).arg(locks)
                                : tr("&Force-release");
 }
@@ -399,9 +425,9 @@ void ForceReleaseDialog::showOutcome()
     const bool allWell = std::all_of(
         results.begin(), results.end(), [](const ForceReleaseResult& result) { return isAchieved(result.outcome); });
     const bool isHandedBack = !results.isEmpty() && results.first().target.act == LockAct::HandBack;
-    m_warning->showMessage(!allWell ? Tone::Warning
-            : m_leftCount > 0       ? Tone::Info
-                                    : Tone::Positive,
+    m_warning->showMessage(!allWell || !m_isSelectionComplete ? Tone::Warning
+            : m_leftCount > 0                                 ? Tone::Info
+                                                              : Tone::Positive,
         (isHandedBack ? tr("Handing back: %1") : tr("Result: %1")).arg(releaseSummary(results)));
     m_cancel->setFocus();
 }

@@ -3,6 +3,7 @@
 
 #include "common/entersafedialog.h"
 #include "deployment/lockrelease.h"
+#include "locks/coverage.h"
 #include "operations/askstrip.h"
 #include "redis/environment.h"
 
@@ -51,6 +52,7 @@ public:
         AskStrip::Ask ask {}; ///< none: the holder cannot be asked
         SessionTrace* trace = nullptr; ///< outlives the dialog; null: no trace is offered
         qsizetype batch = 1; ///< the number of this batch, from 1
+        Coverage coverage = Coverage::complete(); ///< of the selection
     };
     /// `release` outlives the dialog.
     ForceReleaseDialog(LockRelease& release, const Options& options, QWidget* parent = nullptr);
@@ -69,6 +71,7 @@ Q_SIGNALS:
 private:
     void build(const Options& options);
     void buildLimit(const Options& options);
+    QWidget* buildOmissions(const Coverage& coverage);
     QWidget* buildServer(const QString& server);
     void fillIn(const Entries& entries);
     void refreshOptions();
@@ -79,6 +82,7 @@ private:
     QLayout* buildButtons();
     void wire();
     void wireCard();
+    void parkFocus();
     void confirm();
     void refresh();
     void refreshAct();
@@ -100,6 +104,7 @@ private:
     LockRelease& m_release;
     const bool m_isProduction;
     const qsizetype m_leftCount;
+    const bool m_isSelectionComplete;
     const bool m_keepsSize; ///< with several locks, the content changes too often for the size to follow it
     MessageStrip* m_warning;
     MessageStrip* m_limit; ///< says how much of the selection is left

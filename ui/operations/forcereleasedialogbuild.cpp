@@ -48,6 +48,7 @@ void ForceReleaseDialog::build(const Options& options)
     layout->addWidget(m_warning);
     buildLimit(options);
     layout->addWidget(m_limit);
+    layout->addWidget(buildOmissions(options.coverage));
     if (options.trace) {
         m_trace = new ReleaseTrace(*options.trace, m_release, this);
         layout->addWidget(m_trace->warning());
@@ -73,6 +74,24 @@ void ForceReleaseDialog::build(const Options& options)
     orderTabs(layout);
     m_reason->setFocus();
     resize(fitToScreen(*this, { 700, m_keepsSize ? 720 : 360 }));
+}
+
+QWidget* ForceReleaseDialog::buildOmissions(const Coverage& coverage)
+{
+    auto* strip = new MessageStrip(this);
+    strip->setObjectName(QStringLiteral("omissions"));
+    QStringList lines;
+    for (const BlindSpot& spot : coverage.blindSpots()) {
+        if (spot.couldChangeAnswer)
+            lines += spot.message;
+    }
+    // The card of a single skipped lock already says why.
+    if (lines.isEmpty() || (review().count() == 1 && !review().at(0).skipReason.isEmpty()))
+        return strip;
+    if (coverage.has(BlindSpot::Kind::UnknownAges))
+        lines += tr("To release the skipped locks anyway, remove the age condition from the filter.");
+    strip->showMessage(Tone::Warning, tr("The selection is incomplete."), lines.join(QLatin1Char('\n')));
+    return strip;
 }
 
 QWidget* ForceReleaseDialog::buildServer(const QString& server)

@@ -139,7 +139,10 @@ void GrantPanel::buildButtons()
             copyBytes(lock->grant.token);
     });
     connect(m_extend, &QPushButton::clicked, this, [this] { m_locks->extend(m_id); });
-    connect(m_release, &QPushButton::clicked, this, [this] { m_locks->release(m_id); });
+    connect(m_release, &QPushButton::clicked, this, [this] {
+        setFocus();
+        m_locks->release(m_id);
+    });
     connect(m_renew, &QCheckBox::clicked, this, [this](bool renews) { m_locks->setRenews(m_id, renews); });
 }
 
@@ -179,12 +182,14 @@ void GrantPanel::showLock()
     for (QLabel* label : { m_fenceTitle, m_fence })
         label->setVisible(lock->grant.fence.has_value());
     m_fence->setText(QString::number(lock->grant.fence.value_or(0)));
-    m_extend->setText(tr("&Extend by %1").arg(durationText(lock->grant.ttl)));
+    m_extend->setText(tr("R&eset TTL to %1").arg(durationText(lock->grant.ttl)));
     m_renew->setText(tr("Renew automaticall&y every %1").arg(durationText(lock->grant.ttl / 3)));
     m_renew->setChecked(lock->renews);
-    for (QWidget* control : std::initializer_list<QWidget*> { m_extend, m_release })
-        control->setEnabled(isHeld && !lock->isBusy);
-    m_renew->setEnabled(isHeld);
+    // Qt moves the focus from a disabled button to the next one, which a repeated key press would then click.
+    if (!isHeld && (m_extend->hasFocus() || m_release->hasFocus() || m_renew->hasFocus()))
+        setFocus();
+    for (QWidget* control : std::initializer_list<QWidget*> { m_extend, m_release, m_renew })
+        control->setEnabled(isHeld);
     if (lock->error)
         m_message->showError(*lock->error);
     else if (lock->state == HoldState::Released)

@@ -1,32 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/heldlocks.h"
+#include "base/readyfuture.h"
 
 #include <algorithm>
-
-using namespace std::chrono_literals;
 
 namespace lockscope {
 
 namespace {
 
-/// A timer stands still while the machine sleeps, and a lease does not: look at the clock each second.
-constexpr Milliseconds longestWait = 1s;
-
-/// After an extension that may do better next time.
-Milliseconds retryPause(Milliseconds ttl) { return std::clamp<Milliseconds>(ttl / 20, 100ms, 2000ms); }
-
 bool isLoss(ErrorKind kind) { return kind == ErrorKind::NotHeld || kind == ErrorKind::Expired; }
-
-/// A master that did not agree this time keeps the lease that it gave before.
-void keepFormerLeases(QList<NodeAnswer>& nodes, const QList<NodeAnswer>& former)
-{
-    for (NodeAnswer& node : nodes) {
-        const auto same = std::find_if(
-            former.begin(), former.end(), [&node](const NodeAnswer& other) { return other.node == node.node; });
-        if (node.vote == NodeVote::Failed && same != former.end())
-            node.validUntil = same->validUntil;
-    }
-}
 
 } // namespace
 
@@ -36,14 +18,11 @@ HeldLocks::HeldLocks(const Session& session, QObject* parent, const Clock& clock
     , m_clock(clock)
 {
     connect(&m_session, &Session::deploymentChanged, this, &HeldLocks::forgetAll);
-    m_timer.setSingleShot(true);
-    m_timer.setTimerType(Qt::PreciseTimer); // another may be late by a twentieth of the lease
-    connect(&m_timer, &QTimer::timeout, this, &HeldLocks::checkTimes);
 }
 
 void HeldLocks::forgetAll()
 {
-    m_timer.stop();
+    qDeleteAll(std::exchange(m_leases, {}));
     m_taking = 0;
     for (const HeldLock& lock : std::exchange(m_locks, {}))
         Q_EMIT changed(lock.id);
@@ -58,9 +37,15 @@ quint64 HeldLocks::add(const AcquireGrant& grant, bool renews)
     lock.id = m_nextId++;
     lock.grant = grant;
     lock.renews = renews;
-    lock.renewAt = m_clock.now() + grant.ttl / 3;
     m_locks.push_back(lock);
-    schedule();
+    const auto extend = [this](const ExtendRequest& request) {
+        Deployment* deployment = m_session.deployment();
+        return deployment ? deployment->extend(request) : readyFuture(Result<AcquireGrant>(fail(ErrorKind::Cancelled)));
+    };
+    auto* lease = new OwnLease(grant, renews, extend, m_clock, this);
+    m_leases.insert(lock.id, lease);
+    connect(lease, &OwnLease::changed, this, [this, id = lock.id] { onLeaseChanged(id); });
+    connect(lease, &OwnLease::lost, this, [this, id = lock.id](const Error& error) { onLost(id, error); });
     Q_EMIT changed(lock.id);
     Q_EMIT heldChanged();
     if (m_isLeaving) {
@@ -107,45 +92,33 @@ void HeldLocks::setRenews(quint64 id, bool renews)
     if (!lock || lock->renews == renews)
         return;
     lock->renews = renews;
-    lock->renewAt = m_clock.now(); // it may be late already
-    schedule();
+    if (OwnLease* lease = m_leases.value(id))
+        lease->setRenews(renews);
     Q_EMIT changed(id);
 }
 
 void HeldLocks::extend(quint64 id)
 {
-    HeldLock* lock = entry(id);
-    if (!lock || !m_session.deployment() || lock->isBusy || lock->state != HoldState::Held)
-        return;
-    lock->isBusy = true;
-    const AcquireGrant& grant = lock->grant;
-    onFinished(m_session.deployment()->extend({ grant.key, grant.token, grant.ttl, grant.place }), this,
-        [this, id](const Result<AcquireGrant>& extended) { onExtended(id, extended); });
+    if (OwnLease* lease = m_leases.value(id); lease && !find(id)->isBusy)
+        lease->extend();
+}
+
+void HeldLocks::onLeaseChanged(quint64 id)
+{
+    const OwnLease* lease = m_leases.value(id);
+    HeldLock& lock = *entry(id);
+    lock.grant = lease->grant();
+    lock.isBusy = lease->isExtending();
+    lock.error = lease->renewalError();
     Q_EMIT changed(id);
 }
 
-void HeldLocks::onExtended(quint64 id, const Result<AcquireGrant>& grant)
+void HeldLocks::onLost(quint64 id, const Error& error)
 {
-    HeldLock* lock = entry(id);
-    if (!lock || lock->state != HoldState::Held)
-        return;
-    lock->isBusy = false;
-    const SteadyTime now = m_clock.now();
-    if (grant) {
-        const QList<NodeAnswer> former = lock->grant.nodes;
-        const std::optional<qint64> fence = lock->grant.fence;
-        lock->grant = *grant;
-        lock->grant.fence = fence;
-        keepFormerLeases(lock->grant.nodes, former);
-        lock->error.reset();
-        lock->renewAt = now + grant->ttl / 3;
-    } else if (isLoss(grant.error().kind)) {
-        end(*lock, HoldState::Lost, grant.error());
-    } else {
-        lock->error = grant.error();
-        lock->renewAt = now + retryPause(lock->grant.ttl);
-    }
-    schedule();
+    HeldLock& lock = *entry(id);
+    lock.isBusy = false;
+    // Why the lock could not be renewed says more than that it expired.
+    end(lock, HoldState::Lost, error.kind == ErrorKind::Expired && lock.error ? lock.error : error);
     Q_EMIT changed(id);
 }
 
@@ -156,6 +129,7 @@ void HeldLocks::release(quint64 id)
         return;
     lock->isBusy = true;
     lock->renews = false;
+    m_leases.value(id)->setRenews(false);
     const AcquireGrant& grant = lock->grant;
     onFinished(m_session.deployment()->release(
                    { grant.key, grant.token, grant.place, QStringLiteral("released in the window") }),
@@ -176,7 +150,6 @@ void HeldLocks::onReleased(quint64 id, const Result<void>& result)
         end(*lock, HoldState::Lost, result.error());
     else if (!result)
         lock->error = result.error();
-    schedule();
     Q_EMIT changed(id);
     if (m_releasing == 0)
         return;
@@ -217,6 +190,9 @@ void HeldLocks::end(HeldLock& lock, HoldState state, const std::optional<Error>&
     lock.state = state;
     lock.error = error;
     lock.renews = false;
+    OwnLease* lease = m_leases.take(lock.id);
+    lease->stop();
+    lease->deleteLater();
     Q_EMIT heldChanged();
     if (state == HoldState::Lost)
         Q_EMIT lost(lock.id);
@@ -240,47 +216,6 @@ void HeldLocks::forgetEnded()
     }
     for (const quint64 id : ended)
         forget(id);
-}
-
-void HeldLocks::checkTimes()
-{
-    const SteadyTime now = m_clock.now();
-    std::vector<quint64> due;
-    std::vector<quint64> over;
-    for (const HeldLock& lock : m_locks) {
-        if (lock.state != HoldState::Held)
-            continue;
-        if (lock.grant.validUntil <= now)
-            over.push_back(lock.id);
-        else if (lock.renews && !lock.isBusy && lock.renewAt <= now)
-            due.push_back(lock.id);
-    }
-    for (const quint64 id : over) {
-        if (HeldLock* lock = entry(id)) {
-            // Why it could not be renewed says more than that its time was over.
-            end(*lock, HoldState::Lost, lock->error ? lock->error : makeError(ErrorKind::Expired));
-            Q_EMIT changed(id);
-        }
-    }
-    for (const quint64 id : due)
-        extend(id);
-    schedule();
-}
-
-void HeldLocks::schedule()
-{
-    const SteadyTime now = m_clock.now();
-    SteadyTime next = SteadyTime::max();
-    for (const HeldLock& lock : m_locks) {
-        if (lock.state != HoldState::Held)
-            continue;
-        next = std::min(next, lock.grant.validUntil);
-        if (lock.renews && !lock.isBusy)
-            next = std::min(next, lock.renewAt);
-    }
-    if (next == SteadyTime::max())
-        return m_timer.stop();
-    m_timer.start(std::clamp<Milliseconds>(std::chrono::ceil<Milliseconds>(next - now), 0ms, longestWait));
 }
 
 } // namespace lockscope

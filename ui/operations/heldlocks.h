@@ -2,9 +2,9 @@
 #pragma once
 
 #include "common/session.h"
+#include "operations/lease/ownlease.h"
 
 #include <QSet>
-#include <QTimer>
 
 #include <utility>
 #include <vector>
@@ -25,7 +25,6 @@ struct HeldLock {
     bool isBusy = false; ///< an extension or a release is under way
     HoldState state = HoldState::Held;
     std::optional<Error> error; ///< why the last extension or release failed, or why it was lost
-    SteadyTime renewAt {};
 };
 
 /// The locks that the operator holds in this window, whatever dialog took them: renews them, prolongs and releases
@@ -67,12 +66,11 @@ Q_SIGNALS:
 private:
     void forgetAll();
     [[nodiscard]] HeldLock* entry(quint64 id);
-    void onExtended(quint64 id, const Result<AcquireGrant>& grant);
+    void onLeaseChanged(quint64 id);
+    void onLost(quint64 id, const Error& error);
     void onReleased(quint64 id, const Result<void>& result);
     void end(HeldLock& lock, HoldState state, const std::optional<Error>& error);
     void concludeLeaving();
-    void checkTimes();
-    void schedule();
 
     const Session& m_session;
     const Clock& m_clock;
@@ -82,7 +80,7 @@ private:
     bool m_isLeaving = false; // releaseAll() is under way
     qsizetype m_releasing = 0; // of releaseAll()
     bool m_releasedAll = true;
-    QTimer m_timer; // until the next look at the clock
+    QHash<quint64, OwnLease*> m_leases; // children; of the locks that are held
 };
 
 } // namespace lockscope

@@ -57,6 +57,9 @@ QString refusedText(const ForceReleaseResult& result)
 
 QString unknownText(const ForceReleaseResult& result)
 {
+    if (result.metFailover)
+        return QCoreApplication::translate("lockscope::ReleaseReview", "Outcome unknown: %1.")
+            .arg(result.error->detail);
     QString text = QCoreApplication::translate("lockscope::ReleaseReview",
         "Outcome unknown: the command was sent, but the reply was lost. The command is not retried.");
     text += QLatin1Char(' ');
@@ -131,6 +134,9 @@ QString releaseResultText(const ForceReleaseResult& result)
     case ReleaseOutcome::AlreadyGone:
         return QCoreApplication::translate("lockscope::ReleaseReview", "Already gone; nothing was deleted.");
     case ReleaseOutcome::HolderChanged:
+        if (result.error)
+            return QCoreApplication::translate("lockscope::ReleaseReview", "Not released: %1.")
+                .arg(result.error->detail);
         return QCoreApplication::translate(
             "lockscope::ReleaseReview", "Not released: the lock is now held with another token, %1.")
             .arg(tokenText(result.token, maximumTokenCharacters));

@@ -368,15 +368,16 @@ void TargetCard::showResult(const ForceReleaseResult& result)
     m_adopt->hide();
     m_lookAgain->setVisible(result.outcome == ReleaseOutcome::OutcomeUnknown);
     showOutcome(m_badge, shownOutcome(result));
-    QStringList lines { result.outcome == ReleaseOutcome::OutcomeUnknown && !result.afterwards
+    QStringList lines { result.outcome == ReleaseOutcome::OutcomeUnknown && !result.afterwards && !result.metFailover
             ? tr("The command was sent, but the reply was lost. The command is not retried. Lockscope checks the lock "
                  "as soon as the server responds.")
             : releaseResultText(result) };
     if (m_candidate.holderResults.size() > 1) {
         constexpr qsizetype mostHolders = 10;
         for (const ForceReleaseResult& holder : m_candidate.holderResults.mid(0, mostHolders))
-            lines += tokenText(holder.target.expectedToken, maximumCardToken) + QStringLiteral(": ")
-                + releaseOutcomeText(shownOutcome(holder));
+            lines += (holder.target.isOneOfSeveral ? tokenText(holder.target.expectedToken, maximumCardToken)
+                                                   : displayText(holder.target.key, maximumCardToken))
+                + QStringLiteral(": ") + releaseOutcomeText(shownOutcome(holder));
         if (m_candidate.holderResults.size() > mostHolders)
             lines += QStringLiteral("\u2026");
     }

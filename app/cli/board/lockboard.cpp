@@ -187,7 +187,7 @@ bool LockBoard::takeForSelection(const TerminalInput& input)
     } else if (input.is(U'r') && m_selection.count() > 0) {
         // Never falls back to the row under the cursor, even if all selected locks have just ended.
         if (const QList<LockRecord> locks = m_selection.locks(view); !locks.isEmpty())
-            showPage(std::make_unique<LockPage>(*m_deployment, locks, m_status.databases.size() > 1, view.filter()));
+            showPage(std::make_unique<LockPage>(*m_deployment, locks, m_status, view.filter()));
         if (m_page)
             (void)m_page->take(input);
     } else if (input.is(U'u') && m_undoable) {
@@ -290,8 +290,7 @@ void LockBoard::openPage()
     if (lock && m_player)
         showPage(std::make_unique<LockPage>(*lock));
     else if (lock)
-        showPage(
-            std::make_unique<LockPage>(*m_deployment, *lock, m_status.databases.size() > 1, m_table.view().filter()));
+        showPage(std::make_unique<LockPage>(*m_deployment, *lock, m_status, m_table.view().filter()));
     else if (const LockRecord* ended = m_table.view().recordAt(m_table.chosenRow()); ended && m_deployment)
         showPage(std::make_unique<LockPage>(*m_deployment, ended->key)); // somebody else may have it by now
     else if (m_deployment && m_table.view().rowCount() == 0 && !m_filter.trimmed().isEmpty())

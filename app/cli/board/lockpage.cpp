@@ -8,10 +8,8 @@
 #include "cli/locktext.h"
 #include "cli/releaseplan.h"
 #include "families/familyregistry.h"
-#include "families/lockholders.h"
 #include "operations/acttext.h"
 #include "reports/cautiontext.h"
-#include "table/holdermatch.h"
 
 using namespace std::chrono_literals;
 
@@ -25,22 +23,19 @@ constexpr double batchLocksPerSecond = 10; // as in the window
 
 } // namespace
 
-LockPage::LockPage(Deployment& deployment, const LockRecord& lock, bool severalDatabases, const LockFilter& filter)
+LockPage::LockPage(Deployment& deployment, const LockRecord& lock, const WatchStatus& status, const LockFilter& filter)
     : m_deployment(&deployment)
     , m_lock(lock)
     , m_key(lock.key)
 {
-    ReleaseReview review({ lock }, 1, severalDatabases);
-    if (listedHolders(lock).size() > 1)
-        review.choose(0, matchingHolders(filter, lock, SystemClock::instance().now()));
-    startRelease(std::move(review));
+    startRelease(ReleaseSelection::ofRows({ lock }, status, filter, SystemClock::instance().now()).nextBatch());
 }
 
 LockPage::LockPage(Deployment& deployment, const QByteArray& key)
     : m_deployment(&deployment)
     , m_key(key)
 {
-    startRelease(ReleaseReview::ofKey(key, {}));
+    startRelease(ReleaseSelection::ofKeys({ { key } }).nextBatch());
 }
 
 LockPage::LockPage(const LockRecord& past)

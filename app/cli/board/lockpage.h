@@ -6,8 +6,8 @@
 #include "cli/board/lockanswers.h"
 #include "connections/suggestedcommand.h"
 #include "deployment/lockrelease.h"
+#include "operations/release/releaseselection.h"
 #include "reports/locktraces.h"
-#include "table/lockfilter.h"
 
 namespace lockscope::cli {
 
@@ -17,9 +17,10 @@ class LockPage final : public QObject {
     Q_OBJECT
 public:
     /// Live. `deployment` outlives it. The holders that `filter` matches are selected.
-    LockPage(Deployment& deployment, const LockRecord& lock, bool severalDatabases, const LockFilter& filter);
+    LockPage(Deployment& deployment, const LockRecord& lock, const WatchStatus& status, const LockFilter& filter);
     /// A selection, not empty, which is released in batches of at most the safety limit.
-    LockPage(Deployment& deployment, const QList<LockRecord>& locks, bool severalDatabases, const LockFilter& filter);
+    LockPage(
+        Deployment& deployment, const QList<LockRecord>& locks, const WatchStatus& status, const LockFilter& filter);
     LockPage(Deployment& deployment, const QByteArray& key); ///< that the watch does not know
     explicit LockPage(const LockRecord& past); ///< to be looked at only
     ~LockPage() override;
@@ -49,11 +50,7 @@ private:
         QByteArray undone;
     };
     struct Batches {
-        QList<LockRecord> left; ///< not yet in a batch
-        qsizetype selected = 0;
-        bool severalDatabases = false;
-        LockFilter filter;
-        QString limitNote {}; ///< what limits the size of a batch
+        ReleaseSelection selection;
         QList<EarlierBatch> earlier {};
     };
 

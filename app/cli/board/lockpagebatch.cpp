@@ -6,9 +6,6 @@
 #include "base/bytetext.h"
 #include "cli/clitext.h"
 #include "cli/releaseplan.h"
-#include "families/lockholders.h"
-#include "operations/safetysettings.h"
-#include "table/holdermatch.h"
 
 namespace lockscope::cli {
 
@@ -24,34 +21,22 @@ void appendBatchLines(QList<LockAnswer>& answers, QString subject, const QByteAr
 } // namespace
 
 LockPage::LockPage(
-    Deployment& deployment, const QList<LockRecord>& locks, bool severalDatabases, const LockFilter& filter)
+    Deployment& deployment, const QList<LockRecord>& locks, const WatchStatus& status, const LockFilter& filter)
     : m_deployment(&deployment)
-    , m_batches(Batches { locks, locks.size(), severalDatabases, filter })
+    , m_batches(Batches { ReleaseSelection::ofRows(locks, status, filter, SystemClock::instance().now()) })
 {
     startBatch();
 }
 
 void LockPage::startBatch()
 {
-    const SafetySettings safety = SafetySettings::read();
-    const QList<LockRecord> locks = m_batches->left.mid(0, safety.maximumLocksPerAct);
-    m_batches->left.remove(0, locks.size());
-    m_batches->limitNote = safety.faults.isEmpty()
-        ? Cli::tr(
-            "The safety limit is %n locks per action (maximum-locks-per-act).", nullptr, safety.maximumLocksPerAct)
-        : safety.faults.join(QStringLiteral("; "));
-    ReleaseReview review(locks, locks.size(), m_batches->severalDatabases);
-    for (qsizetype i = 0; i < locks.size(); ++i) {
-        if (listedHolders(locks.at(i)).size() > 1)
-            review.choose(i, matchingHolders(m_batches->filter, locks.at(i), SystemClock::instance().now()));
-    }
     m_top = 0;
-    startRelease(std::move(review));
+    startRelease(m_batches->selection.nextBatch());
 }
 
 bool LockPage::offersNextBatch() const
 {
-    if (!m_batches || m_batches->left.isEmpty() || isSending())
+    if (!m_batches || m_batches->selection.leftCount() == 0 || isSending())
         return false;
     const ReleaseReview& review = m_release->review();
     return m_release->step() == LockRelease::Step::Done || (review.allLooked() && review.targetCount() == 0);
@@ -77,14 +62,23 @@ QList<LockAnswer> LockPage::batchAnswers() const
 {
     const ReleaseReview& review = m_release->review();
     QList<LockAnswer> answers;
-    if (!m_batches->left.isEmpty()) {
+    const ReleaseSelection& selection = m_batches->selection;
+    for (const BlindSpot& spot : selection.coverage().blindSpots())
+        answers += { answers.isEmpty() ? Cli::tr("Not included") : QString(), spot.message,
+            spot.couldChangeAnswer ? TextStyle::Warning : TextStyle::Plain };
+    if (selection.skippedCount() > 0)
+        answers += { {}, Cli::tr("To release the skipped locks anyway, remove the age condition from the filter.") };
+    if (selection.leftCount() > 0) {
         answers += { Cli::tr("Batch"),
             Cli::tr("This batch covers %1 of the %2 selected locks (%3 remaining).")
                 .arg(review.count())
-                .arg(m_batches->selected)
-                .arg(m_batches->left.size()),
+                .arg(selection.count())
+                .arg(selection.leftCount()),
             TextStyle::Warning };
-        answers += { {}, m_batches->limitNote };
+        answers += { {},
+            selection.limitFaults().isEmpty() ? Cli::tr(
+                "The safety limit is %n locks per action (maximum-locks-per-act).", nullptr, int(selection.limit()))
+                                              : selection.limitFaults().join(QStringLiteral("; ")) };
     }
     appendBatchLines(answers, Cli::tr("Restore"), m_undone);
     if (m_release->step() == LockRelease::Step::Done) {

@@ -5,6 +5,7 @@
 #include "base/logging.h"
 #include "redis/link/closedcommands.h"
 #include "redis/link/linkkeepalive.h"
+#include "redis/link/notouchmode.h"
 #include "redis/link/retire.h"
 #include "redis/link/serverlink.h"
 
@@ -60,6 +61,8 @@ public:
     }
 
     void write(const Command& command, ReplyHandler handler, Milliseconds timeout);
+    void greetBefore(const QByteArray& name);
+    void switchNoTouchFor(const QByteArray& name);
     void judgeEnd(const Error& error);
     [[nodiscard]] Error closedError(const QByteArray& name) const;
     [[nodiscard]] bool mustWait(const QByteArray& name) const;
@@ -79,6 +82,9 @@ public:
     std::deque<Pending> pending;
     std::deque<HeldBack> heldBack;
     ClosedCommands closedCommands;
+    NoTouchMode noTouch;
+    bool isHelloQueued = false; ///< by greetBefore(), on this link
+    bool awaitsHello = false; ///< later commands are held back until the reply shows how to send them
     std::unique_ptr<Connection> asideLink; ///< on which a closed command is tried again
     QTimer deadlineTimer;
     SteadyTime nextCheck = SteadyTime::max();
@@ -86,6 +92,8 @@ public:
 
 void Connection::Private::linkReady()
 {
+    noTouch = {};
+    isHelloQueued = awaitsHello = false;
     checkPulse(steadyNow(), {});
     Q_EMIT q->ready();
 }
@@ -103,6 +111,8 @@ void Connection::Private::linkReplied(ReplyView reply)
     pending.pop_front();
     if (closedCommands.hasSuspects())
         closedCommands.noteAnswer(answered.name);
+    if (answered.name == "HELLO")
+        noTouch.noteGreeting(reply);
     if (answered.handler && reply.isError()) {
         Error error = errorFromReply(reply.toByteArray(), link.endpoint());
         error.command = answered.name;
@@ -119,6 +129,10 @@ void Connection::Private::linkReplied(ReplyView reply)
 
 void Connection::Private::write(const Command& command, ReplyHandler handler, Milliseconds timeout)
 {
+    if (link.options().keepsIdleTimes) {
+        awaitsHello = awaitsHello || (isHelloQueued && !noTouch.isGreeted() && command.name() == "HELLO");
+        switchNoTouchFor(command.name());
+    }
     if (link.options().asking)
         sendAside({ "ASKING" });
     Pending& sent = pending.emplace_back();
@@ -134,6 +148,32 @@ void Connection::Private::write(const Command& command, ReplyHandler handler, Mi
         pending.pop_back();
         refused(fail(std::move(written.error())));
     }
+}
+
+void Connection::Private::greetBefore(const QByteArray& name)
+{
+    if (noTouch.isGreeted() || isHelloQueued || !NoTouchMode::isTouchingRead(name))
+        return;
+    isHelloQueued = true;
+    // Unlike INFO, HELLO needs no permission.
+    q->send({ "HELLO" }, [this](const Result<ReplyView>& /*reply*/) {
+        awaitsHello = false;
+        writeHeldBack();
+    });
+}
+
+void Connection::Private::switchNoTouchFor(const QByteArray& name)
+{
+    const std::optional<bool> isOn = noTouch.switchFor(name);
+    if (!isOn || closedCommands.isClosed("CLIENT NO-TOUCH"))
+        return;
+    write(
+        { "CLIENT", "NO-TOUCH", *isOn ? "ON" : "OFF" },
+        [this](const Result<ReplyView>& reply) {
+            if (!reply)
+                noTouch.noteFailure(isRefusal(reply.error()));
+        },
+        Milliseconds(0));
 }
 
 Error Connection::Private::closedError(const QByteArray& name) const
@@ -183,7 +223,8 @@ void Connection::Private::tryClosedAside(const QByteArray& name)
 
 bool Connection::Private::mustWait(const QByteArray& name) const
 {
-    return !pending.empty() && (closedCommands.isSuspect(name) || closedCommands.isSuspect(pending.back().name));
+    return awaitsHello
+        || (!pending.empty() && (closedCommands.isSuspect(name) || closedCommands.isSuspect(pending.back().name)));
 }
 
 void Connection::Private::writeHeldBack()
@@ -331,6 +372,10 @@ const ConnectionSpec& Connection::spec() const { return d->link.spec(); }
 
 bool Connection::findsClosedCommands() const { return d->link.options().findsClosedCommands; }
 
+bool Connection::isGreeted() const { return isReady() && d->noTouch.isGreeted(); }
+
+bool Connection::supportsNoTouch() const { return isReady() && d->noTouch.isSupported(); }
+
 TrafficCounters Connection::traffic() const { return d->link.traffic(); }
 
 Error Connection::lastError() const { return d->link.lastError(); }
@@ -361,7 +406,9 @@ void Connection::send(const Command& command, ReplyHandler handler, Milliseconds
         handler(fail(std::move(why)));
         return;
     }
-    if (d->closedCommands.isClear()) {
+    if (d->link.options().keepsIdleTimes)
+        d->greetBefore(command.name());
+    if (d->closedCommands.isClear() && !d->awaitsHello && d->heldBack.empty()) {
         d->write(command, std::move(handler), timeout);
     } else if (d->closedCommands.isClosed(command.name())) {
         d->tryClosedAside(command.name());

@@ -55,6 +55,8 @@ struct ConnectionOptions {
     Milliseconds closedFor { 300'000 };
     /// Answers and messages stay unread while this comes first; null: nothing does.
     std::shared_ptr<const AwaitedWork> standsBackFor {};
+    /// Reads do not count as an access, where the server allows that (see NoTouchMode). Writes always do.
+    bool keepsIdleTimes = false;
 };
 
 /// One pipelined connection to one server: all commands of one event-loop turn leave in one write. Lives in, and is
@@ -91,6 +93,9 @@ public:
     [[nodiscard]] bool isReady() const { return state() == State::Ready; }
     [[nodiscard]] const ConnectionSpec& spec() const;
     [[nodiscard]] bool findsClosedCommands() const; ///< ConnectionOptions::findsClosedCommands
+    /// Whether the server has replied to HELLO on the current link, and whether it can then be sent CLIENT NO-TOUCH.
+    [[nodiscard]] bool isGreeted() const;
+    [[nodiscard]] bool supportsNoTouch() const;
     [[nodiscard]] TrafficCounters traffic() const;
     /// Another one to the same server, through the same gate and with the same options; not open yet.
     [[nodiscard]] Connection* makeAnother(QObject* parent) const;

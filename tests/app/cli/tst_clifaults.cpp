@@ -224,8 +224,6 @@ void CliFaultsTest::aLostReleaseIsSettledByLooking()
                              .send("$0\r\n\r\n")
                              .expect("PTTL")
                              .send(":-2\r\n")
-                             .expect("CLIENT NO-TOUCH")
-                             .send("+OK\r\n")
                              .expect("EXISTS") // the queue of a lock that is gone
                              .send(":0\r\n")
                              .expect("INFO")

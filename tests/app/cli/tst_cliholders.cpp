@@ -286,7 +286,10 @@ void CliHoldersTest::bulkReleaseRequiresAProvenAge()
     QVERIFY(run("list --filter held>10m").out.contains("lock:waited"));
     for (const QByteArray& filter : QByteArrayList { "held>10m", "held<10m", "!held<10m", "held>10m\theld<20m" }) {
         const CliResult result = run("force-release --yes --reason test --filter " + filter);
-        QVERIFY2(result.err.contains("unknown age") && result.err.contains("lock:waited"), result.err.constData());
+        const bool isListed = filter == "held>10m" || filter == "!held<10m";
+        QCOMPARE(result.status, isListed ? 1 : 0);
+        QVERIFY2(result.err.contains(isListed ? "unproven" : "unknown age") && result.err.contains("lock:waited"),
+            result.err.constData());
         QCOMPARE(m_cli->ask({ "EXISTS", "lock:waited" }), QByteArray("1"));
     }
     QVERIFY(!run("force-release --dry-run --filter held>2h").err.contains("unknown age"));
@@ -295,6 +298,7 @@ void CliHoldersTest::bulkReleaseRequiresAProvenAge()
 
 void CliHoldersTest::dryRunReportsItsUseOfIdleTime()
 {
+    m_cli->ask({ "SCRIPT", "FLUSH" });
     m_cli->ask({ "SET", "lock:old", "web-3:2231:1", "PX", "600000" });
     const QByteArray payload = BlockingClient(m_cli->server().socketPath()).run({ "DUMP", "lock:old" }).text;
     QCOMPARE(m_cli->ask({ "RESTORE", "lock:old", "600000", payload, "REPLACE", "IDLETIME", "3600" }), QByteArray("OK"));

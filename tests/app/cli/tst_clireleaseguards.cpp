@@ -23,7 +23,7 @@ private Q_SLOTS:
     void whatMayBeNoLockIsTakenWhenWanted();
     void whereAllIsDoubtfulNothingWasDone();
     void whatIsMarkedAsNoneIsDoubtful();
-    void aLockOverSeveralKeysCannotComeBack();
+    void eachKeyOfAMultiKeyLockCanBeRestored();
     void aDryRunKnowsTheLimit();
     void whatCannotComeBackIsSaid();
     void whatCannotComeBackWantsAYesOfItsOwn();
@@ -158,19 +158,21 @@ void CliReleaseGuardsTest::whatIsMarkedAsNoneIsDoubtful()
     QVERIFY(doubt().isNull());
 }
 
-void CliReleaseGuardsTest::aLockOverSeveralKeysCannotComeBack()
+void CliReleaseGuardsTest::eachKeyOfAMultiKeyLockCanBeRestored()
 {
     const QByteArray token = "7f9c2ba4e88f827d616045507605853e";
     for (const char* key : { "lock:a", "lock:b" })
         m_cli->ask({ "SET", key, token, "PX", "60000" });
+    m_cli->ask({ "SET", "idempotency:cart:77", token, "PX", "60000" });
     const CliResult result = release({ QStringLiteral("lock:a"), QStringLiteral("--any-token") });
-    QVERIFY2(statesFacts(result.err, { "keys", "lock:b" }), result.err.constData());
     QCOMPARE(m_cli->ask({ "EXISTS", "lock:a", "lock:b" }), QByteArray("0"));
-    const QJsonValue released = result.json().value(QLatin1StringView("results"))[0];
-    QVERIFY(statesFacts(released[QLatin1StringView("no_way_back")].toString(), { "keys", "lock:b" }));
-    const QString entry = QString::number(released[QLatin1StringView("audit_id")].toInt());
-    QVERIFY(m_cli->run({ QStringLiteral("restore"), entry, QStringLiteral("--yes") }).status != 0);
-    QCOMPARE(m_cli->ask({ "EXISTS", "lock:a" }), QByteArray("0"));
+    QCOMPARE(m_cli->ask({ "EXISTS", "idempotency:cart:77" }), QByteArray("1"));
+    const QJsonArray released = result.json().value(QLatin1StringView("results")).toArray();
+    for (const QJsonValue& key : released) {
+        const QString entry = QString::number(key[QLatin1StringView("audit_id")].toInt());
+        QCOMPARE(m_cli->run({ QStringLiteral("restore"), entry, QStringLiteral("--yes") }).status, 0);
+    }
+    QCOMPARE(m_cli->ask({ "EXISTS", "lock:a", "lock:b" }), QByteArray("2"));
 }
 
 void CliReleaseGuardsTest::aDryRunKnowsTheLimit()

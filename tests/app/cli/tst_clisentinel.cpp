@@ -20,6 +20,7 @@ private Q_SLOTS:
     void whatWasEndedComesBackAfterAFailover();
     void aCommandHoldsItsLockThroughAFailover();
     void aReleaseWithinAFailoverReachesTheNewMaster();
+    void aFailoverDuringABatchIsReported();
     void anAcquireWaitsThroughAFailover();
     void scansOnTheReplica();
 
@@ -215,6 +216,24 @@ void CliSentinelTest::killMasterBetweenCommandsOf(const QProcess& process)
     ask(0, { "PING" });
     m_sentinels->servers().server(0).kill();
     ::kill(pid_t(process.processId()), SIGCONT);
+}
+
+void CliSentinelTest::aFailoverDuringABatchIsReported()
+{
+    for (int i = 0; i < 10; ++i)
+        ask(0, { "SET", "lock:" + QByteArray::number(i), "web-1:4711" });
+    QTRY_VERIFY_WITH_TIMEOUT(isOnReplica("lock:9"), patience);
+    const auto process = m_cli->start(
+        QStringLiteral("force-release --match lock:* --rate 1 --yes --json --reason test --watch-after 0").split(u' '));
+    QTRY_COMPARE_WITH_TIMEOUT(ask(1, { "EXISTS", "lock:0" }), QByteArray("0"), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(m_sentinels->ask(1, "SENTINEL FAILOVER mymaster").contains("OK"), patience);
+    const CliResult result = CliFixture::finish(*process);
+    QVERIFY2(result.status != 0 && result.out.contains("failover"), result.out.constData());
+    const QJsonArray locks = result.json()[u"results"].toArray();
+    for (const QJsonValue& lock : locks) {
+        if (lock[u"outcome"].toString() == u"released")
+            QCOMPARE(ask(1, { "EXISTS", lock[u"key"].toString().toUtf8() }), QByteArray("0"));
+    }
 }
 
 void CliSentinelTest::anAcquireWaitsThroughAFailover()

@@ -16,7 +16,6 @@ private Q_SLOTS:
     void everyFamilyShowsItsKeysAndArguments_data();
     void everyFamilyShowsItsKeysAndArguments();
     void oneLineForEachLock();
-    void theOtherKeysOfALockAreNamed();
     void whoIsWokenIsSaid();
 };
 
@@ -48,14 +47,6 @@ void ActTextTest::oneLineForEachLock()
 {
     const QString commands = actCommands({ { "a", FamilyId::None, "t", false }, { "b", FamilyId::None, "t", false } });
     QCOMPARE(commands.count(QLatin1Char('\n')), 1);
-}
-
-void ActTextTest::theOtherKeysOfALockAreNamed()
-{
-    ForceReleaseTarget target { "lock:a", FamilyId::None, "t", false };
-    target.together = { "lock:b" };
-    QVERIFY(actCommands({ target }).contains(QStringLiteral(" 2 \"lock:a\" \"lock:b\" \"t\" 0")));
-    QVERIFY(actShellCommand(target, {}).contains(QStringLiteral(" 2 lock:a lock:b t 0")));
 }
 
 void ActTextTest::whoIsWokenIsSaid()

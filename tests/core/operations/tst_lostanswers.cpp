@@ -51,7 +51,6 @@ Script answeringLook(const QByteArray& token)
     script.expect("STRLEN").send(':' + QByteArray::number(token.size()) + "\r\n");
     script.expect("GETRANGE").send('$' + QByteArray::number(token.size()) + "\r\n" + token + "\r\n");
     script.expect("PTTL").send(token.isEmpty() ? ":-2\r\n" : ":5000\r\n");
-    script.expect("CLIENT NO-TOUCH").send("+OK\r\n");
     // What its family keeps beside it is empty.
     script.answerAllWith("$0\r\n\r\n");
     return script;

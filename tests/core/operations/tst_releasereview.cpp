@@ -225,11 +225,14 @@ void ReleaseReviewTest::theOtherKeysOfALockStayKnown()
     ReleaseReview review({ lock("lock:a", "1") });
     review.setImpact(0, impact);
     review.setLook(0, found("1"));
-    QCOMPARE(review.targets().at(0).together, QByteArrayList { "lock:b" });
+    QCOMPARE(review.targets().size(), 1);
+    review.includeOtherKeys(2);
+    QCOMPARE(review.targets().size(), 2);
+    QCOMPARE(review.targets().at(1).key, QByteArray("lock:b"));
     QCOMPARE(review.at(0).impact->seen.together, QByteArrayList { "lock:b" });
     review.setLook(0, found("2"));
     review.adopt(0);
-    QVERIFY(review.targets().at(0).together.isEmpty());
+    QCOMPARE(review.targets().size(), 1);
 }
 
 void ReleaseReviewTest::whatIsKnownBelongsToItsHolder()

@@ -15,6 +15,9 @@ private Q_SLOTS:
     void isSafeOnlyWhereItCannotCrashTheServer();
     void eachLinkIsIdentifiedBeforeTheModeIsUsed();
     void theModeIsLeftAfterABusyServerRefusedThat();
+
+private:
+    static ConnectionOptions keepingIdleTimes() { return { .keepsIdleTimes = true }; }
 };
 
 void NoTouchTest::isSafeOnlyWhereItCannotCrashTheServer_data()
@@ -52,28 +55,25 @@ void NoTouchTest::eachLinkIsIdentifiedBeforeTheModeIsUsed()
                                  .send(ScriptedServer::greeting("8.0.2", mode))
                                  .answerAllWith("+OK\r\n"));
     }
-    Connection connection(server.spec(), openGate());
-    int reads = 0;
-    const auto read = [&] {
-        identifyServer(connection, [&] {
-            requestNoTouch(connection, {}, [](bool /*isOn*/) {});
-            const UntouchedReads untouched(connection);
-            connection.send({ "GET", "k" }, [&reads](const Result<ReplyView>& reply) { reads += reply ? 1 : 0; });
-        });
+    Connection connection(server.spec(), openGate(), keepingIdleTimes());
+    int replies = 0;
+    const auto readAndWrite = [&] {
+        for (const Command& command :
+            { Command { "GET", "k" }, Command { "PTTL", "k" }, Command { "HLEN", "k" }, Command { "DEL", "k" } })
+            connection.send(command, [&replies](const Result<ReplyView>& reply) { replies += reply ? 1 : 0; });
     };
     connection.open();
     QTRY_VERIFY(connection.isReady());
-    read();
-    QTRY_COMPARE(reads, 1);
-    QTRY_COMPARE(server.commandsSeen().count("CLIENT NO-TOUCH"), 3);
+    readAndWrite();
+    QTRY_COMPARE(replies, 4);
+    QVERIFY(server.commandsSeen().join(',').endsWith("HELLO,CLIENT NO-TOUCH,GET,PTTL,HLEN,CLIENT NO-TOUCH,DEL"));
 
     server.closeAll();
     QTRY_VERIFY(server.connectionsSeen() == 2 && connection.isReady());
-    for (const int expected : { 2, 3 }) {
-        read();
-        QTRY_COMPARE(reads, expected);
-    }
-    QCOMPARE(server.commandsSeen().count("CLIENT NO-TOUCH"), 3);
+    readAndWrite();
+    readAndWrite();
+    QTRY_COMPARE(replies, 12);
+    QCOMPARE(server.commandsSeen().count("CLIENT NO-TOUCH"), 2);
     QCOMPARE(server.commandsSeen().count("HELLO"), 2);
     QCOMPARE(server.surprises(), QByteArrayList());
 }
@@ -86,13 +86,20 @@ void NoTouchTest::theModeIsLeftAfterABusyServerRefusedThat()
                              .send(ScriptedServer::greeting("8.0.2", "standalone"))
                              .expect("CLIENT NO-TOUCH")
                              .send("+OK\r\n")
+                             .expect("GET")
+                             .send("+OK\r\n")
                              .expect("CLIENT NO-TOUCH")
                              .send("-BUSY Redis is busy running a script\r\n")
                              .answerAllWith("+OK\r\n"));
-    Connection connection(server.spec(), openGate());
+    Connection connection(server.spec(), openGate(), keepingIdleTimes());
     connection.open();
     QTRY_VERIFY(connection.isReady());
-    identifyServer(connection, [&connection] { const UntouchedReads untouched(connection); });
+    int replies = 0;
+    for (const char* command : { "GET", "DEL", "DEL" }) {
+        const int expected = replies + 1;
+        connection.send({ command, "k" }, [&replies](const Result<ReplyView>& /*reply*/) { ++replies; });
+        QTRY_COMPARE(replies, expected);
+    }
     QTRY_COMPARE(server.commandsSeen().count("CLIENT NO-TOUCH"), 3);
     QCOMPARE(server.connectionsSeen(), 1);
 }

@@ -193,9 +193,8 @@ void LockAgeTest::unconfirmedAgeIsALowerBound()
     QCOMPARE(record.heldBound(later), HeldBound::AtLeast);
     QCOMPARE(record.heldFor(later), 30'000ms);
     QVERIFY(record.heldSince() == seen - 10s);
-    const std::array<LockRecord, 2> limits = atAgeLimits(record, later);
-    QCOMPARE(limits[0].heldFor(later), 30'000ms);
-    QVERIFY(limits[1].heldFor(later) > 24h);
+    QCOMPARE(record.surelyHeldFor(later), 30'000ms);
+    QVERIFY(record.mayBeHeldLonger(later));
 }
 
 void LockAgeTest::silenceConfirmsUntilTheOutage_data()

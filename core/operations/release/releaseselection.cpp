@@ -1,0 +1,283 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "operations/release/releaseselection.h"
+
+#include "base/bytetext.h"
+#include "base/plural.h"
+#include "families/lockholders.h"
+#include "families/valuekind.h"
+#include "locks/lockage.h"
+#include "table/holdermatch.h"
+#include "table/unknownage.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <tuple>
+
+namespace lockscope {
+
+namespace {
+
+struct SelectionText {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::ReleaseSelection)
+};
+
+/// One record for each holder, or the lock itself if it lists no holders.
+QList<LockRecord> holdsOfLock(const LockRecord& lock)
+{
+    QList<LockRecord> holds;
+    for (const LockHolder& holder : listedHolders(lock))
+        holds.append(withOnlyHolder(lock, holder));
+    return holds.isEmpty() ? QList<LockRecord> { lock } : holds;
+}
+
+QString firstKeysText(const QByteArrayList& keys)
+{
+    constexpr qsizetype mostNamed = 5;
+    QStringList names;
+    for (const QByteArray& key : keys.mid(0, mostNamed))
+        names += displayText(key);
+    if (keys.size() > mostNamed)
+        names += QStringLiteral("...");
+    return names.join(QStringLiteral(", "));
+}
+
+QString unprovenAgeReason(AgeDoubt doubt)
+{
+    return doubt == AgeDoubt::None ? SelectionText::tr("only a bound of the age is known") : ageDoubtText(doubt);
+}
+
+} // namespace
+
+ReleaseSelection::ReleaseSelection(const WatchStatus& status, const Rules& rules, SteadyTime now)
+    : m_rules(rules)
+    , m_safety(SafetySettings::read())
+    , m_now(now)
+    , m_hasSeveralDatabases(status.databases.size() > 1)
+    , m_isPolled(status.listening == ListenMode::Polling)
+{
+}
+
+ReleaseSelection ReleaseSelection::ofListing(
+    const QList<LockRecord>& locks, const WatchStatus& status, const Rules& rules, SteadyTime now)
+{
+    ReleaseSelection selection(status, rules, now);
+    selection.m_coverage = coverageOf(status);
+    const bool hasAgeCondition = !rules.filter.ageThresholds().isEmpty();
+    for (const LockRecord& lock : locks) {
+        // Data that only has a matching name is not even a possible lock, so no option selects it.
+        if (verdictOf(lock) == Verdict::None && isPossible(lock))
+            continue;
+        if (verdictOf(lock) != Verdict::Lock && !rules.includesPossible)
+            selection.m_possible += selection.matches(lock) ? 1 : 0;
+        else if (hasAgeCondition)
+            selection.addByAge(lock, false);
+        else if (selection.matches(lock))
+            selection.add(lock);
+    }
+    std::ranges::sort(selection.m_locks, [](const Selected& a, const Selected& b) {
+        return std::tie(a.lock.key, a.lock.database) < std::tie(b.lock.key, b.lock.database);
+    });
+    selection.noteOmissions();
+    return selection;
+}
+
+ReleaseSelection ReleaseSelection::ofRows(
+    const QList<LockRecord>& rows, const WatchStatus& status, const LockFilter& filter, SteadyTime now)
+{
+    ReleaseSelection selection(status, { filter }, now);
+    if (rows.size() > 1)
+        selection.m_coverage = coverageOf(status);
+    selection.m_includesOtherKeys = rows.size() == 1 && filter.isEmpty();
+    const bool hasAgeCondition = !filter.ageThresholds().isEmpty();
+    for (const LockRecord& row : rows) {
+        if (hasAgeCondition)
+            selection.addByAge(row, true);
+        else if (listedHolders(row).size() > 1 || selection.matches(row))
+            selection.add(row);
+        else
+            selection.m_locks.append({ row }); // picked before the filter hid it
+    }
+    selection.noteOmissions();
+    return selection;
+}
+
+ReleaseSelection ReleaseSelection::ofKeys(const QList<NamedHold>& holds)
+{
+    ReleaseSelection selection({}, {}, {});
+    for (const NamedHold& hold : holds) {
+        if (!selection.m_named.contains(hold))
+            selection.m_named.append(hold);
+    }
+    selection.m_includesOtherKeys = selection.m_named.size() == 1;
+    return selection;
+}
+
+LockRecord ReleaseSelection::withAllHolders(LockRecord lock, const LockInspection& seen)
+{
+    if (seen.holders.empty())
+        return lock;
+    const QByteArrayList listed = holderTokens(listedHolders(lock));
+    const bool isUnchanged = seen.holderCount == holderCountOf(lock);
+    std::vector<LockHolder> holders = seen.holders;
+    for (LockHolder& holder : holders) {
+        if (holder.since == unknownTime && !isUnchanged && !listed.contains(holder.token))
+            holder.since = seen.at; // it may have joined since the listing
+    }
+    lock.verifiedAt = seen.at;
+    lock.extras.set(&LockExtras::holderCount, seen.holderCount > holders.size() ? seen.holderCount : 0);
+    lock.extras.set(&LockExtras::holders, std::make_shared<const std::vector<LockHolder>>(std::move(holders)));
+    return lock;
+}
+
+/// A lock's record has the owner of its first holder only, so the filter is also applied to each holder.
+bool ReleaseSelection::matches(const LockRecord& lock) const
+{
+    const LockFilter& filter = m_rules.filter;
+    return filter.accepts(lock, m_now) || std::ranges::any_of(holdsOfLock(lock), [&](const LockRecord& hold) {
+        return filter.accepts(hold, m_now) && dependsOnHolder(filter, hold, m_now);
+    });
+}
+
+/// A lock that was selected by its holder or its TTL is never released from another holder, even without a token check.
+void ReleaseSelection::add(const LockRecord& lock)
+{
+    const LockFilter& filter = m_rules.filter;
+    const bool isRestricted = listedHolders(lock).size() > 1 || dependsOnHolder(filter, lock, m_now)
+        || (lock.hasToken && filter.dependsOnTime());
+    m_locks.append({ lock, isRestricted ? std::optional(matchingHolders(filter, lock, m_now)) : std::nullopt });
+}
+
+AgeDoubt ReleaseSelection::ageDoubtOf(const LockRecord& hold) const
+{
+    const bool isStored = hold.extras->holders && hold.extras->holders->front().storedMs > 0;
+    // With a reused token, a new acquisition looks like a renewal. Without a TTL, polling does not notice it at all.
+    const bool mayHideAcquisition = hold.renewals > 0 || (m_isPolled && !hold.hasDeadline());
+    if (!isStored && mayHideAcquisition && !valueSenseOf(hold.token).isGenerated())
+        return AgeDoubt::Rewritten;
+    return hold.ageDoubt;
+}
+
+std::pair<Milliseconds, Milliseconds> ReleaseSelection::provenAgeRange(const LockRecord& hold) const
+{
+    if (m_rules.acceptsUnprovenAges)
+        return { hold.heldFor(m_now), hold.heldFor(m_now) };
+    const Milliseconds greatest = hold.mayBeHeldLonger(m_now)
+        ? Milliseconds(maximumTtlMs)
+        : std::chrono::duration_cast<Milliseconds>(m_now - hold.heldSince());
+    const AgeDoubt doubt = ageDoubtOf(hold);
+    if (doubt == AgeDoubt::Rewritten)
+        return { Milliseconds(0), greatest };
+    LockRecord proven = hold;
+    if (doubt != AgeDoubt::None)
+        setAge(proven, {});
+    return { proven.surelyHeldFor(m_now), greatest };
+}
+
+/// Each holder is selected only if the filter matches at every age that the holder can have.
+void ReleaseSelection::addByAge(const LockRecord& lock, bool isPicked)
+{
+    const LockFilter& filter = m_rules.filter;
+    QByteArrayList proven;
+    std::optional<AgeDoubt> doubt;
+    bool mayMatch = false;
+    for (const LockRecord& hold : holdsOfLock(lock)) {
+        const auto matchesAt = [&](Milliseconds age) { return filter.accepts(withExactAge(hold, age, m_now), m_now); };
+        const std::pair<Milliseconds, Milliseconds> range = provenAgeRange(hold);
+        if (matchesAt(range.first) && matchesAt(range.second)) {
+            proven.append(hold.token);
+            m_usesIdleTime = m_usesIdleTime || (hold.idleSeconds() > 0 && !matchesAt(Milliseconds(0)));
+        } else if (filter.accepts(hold, m_now)) {
+            doubt = ageDoubtOf(hold);
+        } else {
+            const auto matchesNear
+                = [&](Milliseconds age) { return matchesAt(std::max(range.first, std::min(age, range.second))); };
+            mayMatch = mayMatch || std::ranges::any_of(filter.ageThresholds(), [&](Milliseconds age) {
+                return matchesNear(age - Milliseconds(1)) || matchesNear(age) || matchesNear(age + Milliseconds(1));
+            });
+        }
+    }
+    if (!proven.isEmpty())
+        m_locks.append({ lock, lock.hasToken ? std::optional(proven) : std::nullopt });
+    if (doubt || (isPicked && proven.isEmpty()))
+        m_skipped.append({ lock, {}, unprovenAgeReason(doubt.value_or(AgeDoubt::None)) });
+    else if (mayMatch)
+        m_unknownAges.append(lock.key);
+}
+
+void ReleaseSelection::noteOmissions()
+{
+    QMap<QString, QByteArrayList> skipped;
+    for (const Selected& one : std::as_const(m_skipped))
+        skipped[one.skipReason].append(one.lock.key);
+    for (auto reason = skipped.cbegin(); reason != skipped.cend(); ++reason)
+        m_coverage.add({ BlindSpot::Kind::UnknownAges,
+            SelectionText::tr(
+                "%n locks were skipped because their age is unproven (%1): %2", nullptr, pluralCount(reason->size()))
+                .arg(reason.key(), firstKeysText(*reason)) });
+    if (!m_unknownAges.isEmpty())
+        m_coverage.add({ BlindSpot::Kind::UnknownAges,
+            SelectionText::tr(
+                "%n more locks have an unknown age and may also match: %1", nullptr, pluralCount(m_unknownAges.size()))
+                .arg(firstKeysText(m_unknownAges)),
+            false });
+    QByteArrayList partlyRead;
+    for (const Selected& one : std::as_const(m_locks)) {
+        if (one.lock.extras->holderCount > listedHolders(one.lock).size())
+            partlyRead.append(one.lock.key);
+    }
+    if (!partlyRead.isEmpty())
+        m_coverage.add({ BlindSpot::Kind::NotChecked,
+            SelectionText::tr("these locks have too many holders to read, and the unread holders keep them: %1")
+                .arg(firstKeysText(partlyRead)) });
+}
+
+ReleaseReview ReleaseSelection::reviewOf(const QList<Selected>& locks) const
+{
+    QList<LockRecord> records;
+    for (const Selected& one : locks)
+        records.append(one.lock);
+    ReleaseReview review = m_named.isEmpty() ? ReleaseReview(records, records.size(), m_hasSeveralDatabases)
+                                             : ReleaseReview::ofKeys(m_named);
+    if (m_includesOtherKeys)
+        review.includeOtherKeys(limit());
+    for (qsizetype i = 0; i < locks.size(); ++i) {
+        const Selected& one = locks.at(i);
+        if (!one.skipReason.isEmpty())
+            review.skip(i,
+                SelectionText::tr("The age of this lock is unproven: %1. To release it anyway, remove the age "
+                                  "condition from the filter.")
+                    .arg(one.skipReason));
+        else if (!m_rules.filter.ageThresholds().isEmpty())
+            review.bindToAge(i);
+        if (one.holders)
+            review.choose(i, *one.holders);
+    }
+    return review;
+}
+
+ReleaseReview ReleaseSelection::nextBatch()
+{
+    ++m_batches;
+    const QList<Selected> batch = m_locks.mid(m_taken, limit());
+    m_taken = m_named.isEmpty() ? m_taken + batch.size() : count();
+    return reviewOf(m_locks.isEmpty() ? m_skipped.mid(0, limit()) : batch);
+}
+
+ReleaseReview ReleaseSelection::all() const { return reviewOf(m_locks); }
+
+Status ReleaseSelection::checkLimit(const ReleaseReview& review) const
+{
+    const qsizetype locks = review.targetCount();
+    if (locks <= limit())
+        return {};
+    const QString message
+        = SelectionText::tr("%1 locks are selected, but the limit is %2 per action. Select fewer locks, or raise "
+                            "maximum-locks-per-act in the [safety] section of %3")
+              .arg(locks)
+              .arg(limit())
+              .arg(SafetySettings::standardFile());
+    return fail(ErrorKind::Usage, (limitFaults() + QStringList { message }).join(QStringLiteral("; ")));
+}
+
+} // namespace lockscope
