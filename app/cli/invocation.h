@@ -38,6 +38,7 @@ struct Invocation {
     bool isKeyExact = false; ///< the key came from `--key`, and has no other reading
 
     // What the command is like.
+    bool mayWrite = false; ///< it has the option --arm
     bool isForOwnLock = false; ///< its family is plain or redlock
     bool worksInOneDatabase = false; ///< nobody has to guess which lock of that name was meant
     bool scansDatabases = false; ///< the databases and key patterns of a saved connection apply

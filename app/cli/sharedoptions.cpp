@@ -7,6 +7,7 @@
 #include "cli/terminalprompt.h"
 #include "connections/givenpassword.h"
 #include "connections/kubeaccess.h"
+#include "connections/locklink.h"
 #include "connections/passwordcommand.h"
 #include "connections/savedconnections.h"
 #include "families/familyregistry.h"
@@ -176,6 +177,16 @@ Status applySaved(const SavedConnection& connection, Invocation& invocation)
         invocation.typed.credentials.passwordRefresh.value_or(connection.passwordRefresh));
 }
 
+/// Only a warning, so that saving a connection does not break the scripts that use its address.
+void noteSavedProduction(Invocation& invocation)
+{
+    const Result<SavedConnections> book = SavedConnectionsFile().load();
+    if (const SavedConnection* saved = book ? savedProductionFor(invocation.deployment.specs, *book) : nullptr)
+        invocation.remarks += Cli::tr("this server is saved as the production connection '%1', but its protection "
+                                      "applies only with --connection or --environment production")
+                                  .arg(cleanLine(saved->name));
+}
+
 Result<Environment> saidEnvironment(const std::optional<QString>& typed)
 {
     const QString name = typed ? *typed : qEnvironmentVariable("LOCKSCOPE_ENVIRONMENT");
@@ -217,6 +228,8 @@ Status settleServers(Invocation& invocation)
         return fail(said.error());
     // What a shell says of all its servers does not take the protection of one away.
     deployment.environment = *saved && !typed.environment ? stricterOf((*saved)->environment, *said) : *said;
+    if (!*saved && *said == Environment::Unspecified && invocation.mayWrite)
+        noteSavedProduction(invocation);
     return {};
 }
 
@@ -372,6 +385,7 @@ Option deepOption(Invocation& invocation)
 
 Option armOption(Invocation& invocation)
 {
+    invocation.mayWrite = true;
     return { "arm", "", Cli::tr("allow this command to write to production; recorded in the audit log"),
         flag(invocation.arm) };
 }

@@ -178,7 +178,7 @@ Result<int> ShowCommand::writeNote(Session& session, const ReleaseImpact& impact
     const Result<QList<AuditEntry>> acts = AuditBook(deployment.auditFile).entriesNow(incidentActs(impact.seen.key));
     if (!acts)
         return fail(acts.error());
-    const LockLink link = lockLink(deployment.specs, impact.seen.database, impact.seen.key);
+    const LockLink link = lockLink(deployment.specs, impact.seen.database, impact.seen.key, deployment.environment);
     IncidentFacts facts { impact, link.servers.isEmpty() ? QString() : link.text(), 0, *acts,
         QDateTime::currentMSecsSinceEpoch() };
     facts.holds

@@ -54,6 +54,8 @@ Status readLinkPart(LockLink& link, const QByteArray& name, const QByteArray& va
 {
     if (name == "key") {
         link.key = value;
+    } else if (name == "env") {
+        link.isProduction = link.isProduction || value == "production";
     } else if (name == "db") {
         bool isNumber = false;
         link.database = value.toInt(&isNumber);
@@ -76,6 +78,8 @@ QString LockLink::text() const
     for (const ConnectionSpec& server : servers)
         text += "uri=" + QUrl::toPercentEncoding(server.redactedUri()) + '&';
     text += "db=" + QByteArray::number(database);
+    if (isProduction)
+        text += "&env=production";
     if (!key.isEmpty())
         text += "&key=" + key.toPercentEncoding();
     return QString::fromLatin1(text);
@@ -91,9 +95,9 @@ QString LockLink::serversText() const
     return names.join(QStringLiteral(", "));
 }
 
-LockLink lockLink(const QList<ConnectionSpec>& servers, int database, const QByteArray& key)
+LockLink lockLink(const QList<ConnectionSpec>& servers, int database, const QByteArray& key, Environment environment)
 {
-    LockLink link { {}, database, key };
+    LockLink link { {}, database, key, environment == Environment::Production };
     for (const ConnectionSpec& server : servers) {
         if (!server.endpoints.isEmpty())
             link.servers.append(addressOf(server));
@@ -128,6 +132,26 @@ Result<LockLink> parseLockLink(const QString& text)
 bool leadsTo(const LockLink& link, const QList<ConnectionSpec>& servers)
 {
     return std::ranges::equal(servers, link.servers, isSamePlace);
+}
+
+bool shareServer(const QList<ConnectionSpec>& one, const QList<ConnectionSpec>& other)
+{
+    for (const ConnectionSpec& ours : one) {
+        for (const ConnectionSpec& theirs : other) {
+            const auto isShared = [&theirs](const Endpoint& endpoint) { return theirs.endpoints.contains(endpoint); };
+            if (ours.sentinelMaster == theirs.sentinelMaster && std::ranges::any_of(ours.endpoints, isShared))
+                return true;
+        }
+    }
+    return false;
+}
+
+const SavedConnection* savedProductionFor(const QList<ConnectionSpec>& servers, const SavedConnections& book)
+{
+    const auto found = std::ranges::find_if(book.connections, [&servers](const SavedConnection& saved) {
+        return saved.environment == Environment::Production && shareServer(servers, saved.specs);
+    });
+    return found == book.connections.end() ? nullptr : &*found;
 }
 
 const SavedConnection* savedFor(const LockLink& link, const SavedConnections& book)

@@ -3,6 +3,7 @@
 
 #include "base/result.h"
 #include "redis/connectionuri.h"
+#include "redis/environment.h"
 
 #include <QList>
 
@@ -18,6 +19,7 @@ struct LockLink {
     QList<ConnectionSpec> servers;
     int database = 0; ///< of the lock
     QByteArray key; ///< empty: only the servers are meant
+    bool isProduction = false; ///< `&env=production`; a link can add this protection, but never remove it
 
     [[nodiscard]] QString text() const;
     /// The addresses as people read them.
@@ -25,7 +27,8 @@ struct LockLink {
 };
 
 /// Of these servers only what a link may tell. The sandbox has none: it ends with its program.
-[[nodiscard]] LockLink lockLink(const QList<ConnectionSpec>& servers, int database, const QByteArray& key);
+[[nodiscard]] LockLink lockLink(const QList<ConnectionSpec>& servers, int database, const QByteArray& key,
+    Environment environment = Environment::Unspecified);
 [[nodiscard]] bool isLockLink(QStringView text);
 /// What a link says beyond addresses is left out. Errors: Usage, without a word of what stood there.
 [[nodiscard]] Result<LockLink> parseLockLink(const QString& text);
@@ -33,5 +36,10 @@ struct LockLink {
 [[nodiscard]] bool leadsTo(const LockLink& link, const QList<ConnectionSpec>& servers);
 /// The saved connection that leads to the same servers; null: none.
 [[nodiscard]] const SavedConnection* savedFor(const LockLink& link, const SavedConnections& book);
+/// Whether two connections have a server in common, whatever their users, databases and options.
+[[nodiscard]] bool shareServer(const QList<ConnectionSpec>& one, const QList<ConnectionSpec>& other);
+/// A saved production connection that shares a server with `servers`; null if there is none.
+[[nodiscard]] const SavedConnection* savedProductionFor(
+    const QList<ConnectionSpec>& servers, const SavedConnections& book);
 
 } // namespace lockscope

@@ -49,6 +49,7 @@ struct RestoreResult {
     QList<NodeRestore> nodes; ///< of a quorum: what each master said
     std::optional<LockInspection> afterwards; ///< OutcomeUnknown: what a later look found
     bool isOneHolder = false; ///< one holder is added to the key, and the rest of the key is left as it is
+    QString reason {}; ///< that was given for the action to undo
     bool isTtlChange = false; ///< only the TTL is restored; KeyExists then means that the hold has changed or ended
 };
 /// What each master of a quorum said to a restore, as the audit log keeps it.

@@ -92,6 +92,7 @@ void RestoreTask::start()
         return finish(fail(fits.error()));
     m_result.auditId = entry.id;
     m_result.key = entry.key;
+    m_result.reason = entry.reason;
     m_result.isOneHolder = m_holder.has_value();
     m_result.isTtlChange = m_ttlChange.has_value();
     m_result.tokenFingerprint = entry.outcomeFingerprint.isEmpty() ? entry.tokenFingerprint : entry.outcomeFingerprint;

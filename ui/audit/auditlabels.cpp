@@ -60,6 +60,11 @@ QString restoreOutcomeText(const RestoreResult& result)
         "lockscope::Audit", "Outcome unknown: the reply was lost, and the command is not retried. Check the lock.");
 }
 
+QString undoReason(const QString& reason)
+{
+    return reason.isEmpty() ? QString() : QCoreApplication::translate("lockscope::Audit", "undo: %1").arg(reason);
+}
+
 QString whyNoRestore(const AuditEntry& entry)
 {
     if (entry.action == QLatin1StringView(auditaction::writeArmed))

@@ -15,5 +15,7 @@ namespace lockscope {
 [[nodiscard]] QString restoreOutcomeText(const RestoreResult& result);
 /// Why the entry cannot be put back; empty where it may be tried.
 [[nodiscard]] QString whyNoRestore(const AuditEntry& entry);
+/// The reason that an undo starts with, from the reason for the action.
+[[nodiscard]] QString undoReason(const QString& reason);
 
 } // namespace lockscope

@@ -112,6 +112,10 @@ void BatchRestoreDialog::checkFrom(qsizetype index)
     const RestoreRequest check { m_locks.at(index).auditId, {}, false, true };
     onFinished(m_session.deployment()->restore(check), this, [this, index](const Result<RestoreResult>& plan) {
         showResult(index, plan);
+        if (plan && m_reason->text().isEmpty() && !m_reason->isModified()) {
+            m_reason->setText(undoReason(plan->reason));
+            m_reason->selectAll();
+        }
         checkFrom(index + 1);
     });
 }

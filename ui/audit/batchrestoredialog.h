@@ -18,6 +18,7 @@ class Session;
 struct RestorableLock {
     qint64 auditId = 0;
     QByteArray key;
+    bool isTtlChange = false; ///< the action only changed the TTL
 };
 
 /// Restores several force-released locks with one reason and one confirmation. It first checks each lock without

@@ -75,6 +75,8 @@ void RestoreDialog::build(const AuditEntry& entry)
     explanation->setWordWrap(true);
     m_reason->setAccessibleName(tr("Reason"));
     m_reason->setPlaceholderText(tr("for example: the worker was still running"));
+    m_reason->setText(undoReason(entry.reason));
+    m_reason->selectAll();
     m_elsewhere->hide();
     m_restore->setAutoDefault(false);
     m_close->setDefault(true);

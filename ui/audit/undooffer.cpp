@@ -14,6 +14,7 @@ namespace lockscope {
 namespace {
 
 constexpr int maximumUndoKey = 80;
+constexpr std::chrono::seconds undoCheckInterval { 2 };
 
 } // namespace
 
@@ -29,10 +30,29 @@ UndoOffer::UndoOffer(MessageStrip& strip, const Session& session, QWidget* windo
     connect(&m_strip, &MessageStrip::closed, this, &UndoOffer::withdraw);
     connect(&session, &Session::deploymentChanged, this, &UndoOffer::withdraw);
     connect(&Presentation::instance(), &Presentation::changed, this, &UndoOffer::withdraw);
-    connect(&session.sentActs(), &SentActs::restored, this, [this](qint64 auditId) {
-        if (m_locks.removeIf([auditId](const RestorableLock& lock) { return lock.auditId == auditId; }) > 0)
-            show();
-    });
+    connect(&session.sentActs(), &SentActs::restored, this, &UndoOffer::drop);
+    connect(&session.sentActs(), &SentActs::acquiredAgain, this, &UndoOffer::drop);
+    m_check.setSingleShot(true);
+    connect(&m_check, &QTimer::timeout, this, &UndoOffer::checkNext);
+}
+
+void UndoOffer::drop(qint64 auditId)
+{
+    if (m_locks.removeIf([auditId](const RestorableLock& lock) { return lock.auditId == auditId; }) > 0)
+        show();
+}
+
+void UndoOffer::checkNext()
+{
+    if (m_locks.isEmpty() || !m_session.deployment())
+        return;
+    const qint64 auditId = m_locks.at(m_checked++ % m_locks.size()).auditId;
+    onFinished(m_session.deployment()->restore({ auditId, {}, false, true }), this,
+        [this, auditId](const Result<RestoreResult>& plan) {
+            if (plan && (plan->outcome == RestoreOutcome::KeyExists || plan->outcome == RestoreOutcome::Expired))
+                drop(auditId);
+            m_check.start(undoCheckInterval);
+        });
 }
 
 void UndoOffer::offer(const QList<ForceReleaseResult>& results, quint64 selection)
@@ -40,13 +60,14 @@ void UndoOffer::offer(const QList<ForceReleaseResult>& results, quint64 selectio
     QList<RestorableLock> locks;
     for (const ForceReleaseResult& result : results) {
         if (result.canRestore)
-            locks.append({ result.auditId, result.target.key });
+            locks.append({ result.auditId, result.target.key, result.target.act != LockAct::Release });
     }
     if (locks.isEmpty())
         return;
     if (std::exchange(m_selection, selection) != selection || selection == 0)
         m_locks.clear();
     m_locks += locks;
+    m_check.start(undoCheckInterval);
     show();
 }
 
@@ -73,6 +94,9 @@ void UndoOffer::show()
         return m_strip.clear();
     const QString what = m_locks.size() == 1 ? displayText(m_locks.constFirst().key, maximumUndoKey)
                                              : tr("%Ln locks", nullptr, int(m_locks.size()));
+    if (m_locks.constFirst().isTtlChange)
+        return m_strip.showMessage(Tone::Info, tr("TTL changed: %1.").arg(what),
+            tr("The previous TTL can be restored until the lock is renewed or released."));
     m_strip.showMessage(Tone::Info, tr("Force-released: %1.").arg(what),
         tr("A lock can be restored until it is acquired again or its TTL elapses."));
 }

@@ -4,12 +4,14 @@
 #include "audit/batchrestoredialog.h"
 
 #include <QObject>
+#include <QTimer>
 
 namespace lockscope {
 
 class MessageStrip;
 
-/// Offers in the strip to restore what was just force-released, until it has been restored. GUI thread.
+/// Offers in the strip to restore what was just force-released, until it has been restored or no longer can be. GUI
+/// thread.
 class UndoOffer final : public QObject {
     Q_OBJECT
 public:
@@ -25,6 +27,8 @@ Q_SIGNALS:
 private:
     void take();
     void withdraw();
+    void drop(qint64 auditId);
+    void checkNext();
     void show();
 
     MessageStrip& m_strip;
@@ -32,6 +36,8 @@ private:
     QWidget* m_window;
     QList<RestorableLock> m_locks;
     quint64 m_selection = 0;
+    QTimer m_check;
+    qsizetype m_checked = 0; ///< the locks are checked in turn
 };
 
 } // namespace lockscope

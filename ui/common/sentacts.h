@@ -34,6 +34,7 @@ public:
 Q_SIGNALS:
     void changed();
     void restored(qint64 auditId); ///< the force-release of this audit entry was undone from this window
+    void acquiredAgain(qint64 auditId); ///< the lock that this audit entry released has had a holder since then
 
 private:
     std::vector<std::pair<const QObject*, QList<QByteArray>>> m_acts;

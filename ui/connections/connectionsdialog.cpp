@@ -237,6 +237,7 @@ void ConnectionsDialog::endChange(const Result<SavedConnections>& book)
     const Afterwards then = m_changes.takeFirst().second;
     if (book) {
         showBook(book);
+        Q_EMIT saved();
     } else {
         m_undoButton->hide();
         m_notice->showMessage(Tone::Danger, tr("The change was not saved."), book.error().detail);

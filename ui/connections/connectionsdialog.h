@@ -42,6 +42,7 @@ public:
 Q_SIGNALS:
     /// `note`: why there is no password; empty where nothing is missing.
     void chosen(const lockscope::ConnectionChoice& choice, const QString& note);
+    void saved(); ///< the file of connections was changed
     void otherRequested(); ///< a connection that is not saved
 
 protected:

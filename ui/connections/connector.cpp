@@ -7,6 +7,7 @@
 #include "common/session.h"
 #include "common/settings.h"
 #include "connections/connectionopener.h"
+#include "connections/locklink.h"
 #include "connections/passwordwait.h"
 #include "connections/secretstore.h"
 #include "deployment/followedaddress.h"
@@ -27,18 +28,6 @@ void applyScope(ConnectionChoice& choice, const ConnectionChoice& wanted)
 }
 
 /// By the same rule as Settings::environmentOf(): the database and the user make no difference.
-bool choicesShareServer(const ConnectionChoice& one, const ConnectionChoice& other)
-{
-    for (const ConnectionSpec& ours : one.masters()) {
-        for (const ConnectionSpec& theirs : other.masters()) {
-            const auto isShared = [&theirs](const Endpoint& endpoint) { return theirs.endpoints.contains(endpoint); };
-            if (ours.sentinelMaster == theirs.sentinelMaster && std::ranges::any_of(ours.endpoints, isShared))
-                return true;
-        }
-    }
-    return false;
-}
-
 } // namespace
 
 Connector::Connector(DeploymentFactory factory, Settings& settings, Session& session, HeldLocks& held,
@@ -68,6 +57,8 @@ void Connector::connectTo(const ConnectionChoice& choice)
 {
     m_choice = choice;
     m_choice.readOnly = choice.readOnly || m_options.alwaysReadOnly;
+    if (isSavedAsProduction(choice))
+        m_choice.environment = Environment::Production;
     m_notice.clear();
     if (const auto marks = MarkFile().load(); !marks)
         m_notice.showMessage(Tone::Warning,
@@ -196,17 +187,37 @@ void Connector::watchOnly(const QList<QByteArray>& matches)
     });
 }
 
+/// A saved connection that names its own environment keeps it.
+bool Connector::isSavedAsProduction(const ConnectionChoice& choice) const
+{
+    if (!choice.savedName.isEmpty() && choice.environment != Environment::Unspecified)
+        return false;
+    const Result<SavedConnections> saved = m_options.book.load();
+    return saved && savedProductionFor(choice.masters(), *saved);
+}
+
+void Connector::protectIfSavedAsProduction()
+{
+    const Result<SavedConnections> saved = m_options.book.load();
+    if (m_choice.environment != Environment::Production && saved && savedProductionFor(m_choice.masters(), *saved))
+        protect();
+}
+
 void Connector::protectLike(const ConnectionChoice& production)
 {
-    if (m_choice.environment == Environment::Production || !choicesShareServer(m_choice, production))
-        return;
+    if (m_choice.environment != Environment::Production && shareServer(m_choice.masters(), production.masters()))
+        protect();
+}
+
+void Connector::protect()
+{
     // No question about held locks: canceling it would leave production writable.
     const bool heldLocks = m_held.heldCount() > 0;
     ConnectionChoice choice = m_choice;
     choice.environment = Environment::Production;
     connectTo(choice);
     m_notice.showMessage(Tone::Warning,
-        tr("This server was opened as production in another tab, so this tab has reconnected with writes disabled."),
+        tr("This server is marked as production, so this tab has reconnected with writes disabled."),
         heldLocks ? tr("The locks that you held in this tab are no longer renewed and will expire.") : QString());
 }
 

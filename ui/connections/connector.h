@@ -45,6 +45,8 @@ public:
     void watchOnly(const QList<QByteArray>& matches);
     /// If `production` shares a server with this connection, reconnects as production at once and says so.
     void protectLike(const ConnectionChoice& production);
+    void protectIfSavedAsProduction(); ///< the same if a saved production connection shares a server with this one
+    void protect(); ///< reconnects as production at once and says so
     void showPasswordNote(const QString& note); ///< why the password is missing; empty: it is not
 
 Q_SIGNALS:
@@ -53,6 +55,7 @@ Q_SIGNALS:
 
 private:
     void connectKnown(ConnectionChoice choice, const QString& note);
+    [[nodiscard]] bool isSavedAsProduction(const ConnectionChoice& choice) const;
     void adopt(std::unique_ptr<Deployment> deployment);
     void followOrFail(const Error& error);
     void remember(const QList<ConnectionSpec>& masters);

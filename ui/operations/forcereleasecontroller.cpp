@@ -112,9 +112,9 @@ void ForceReleaseController::listen(LockRelease* release, const QPointer<ForceRe
 {
     const auto isAttended = [dialog] { return dialog && dialog->isVisible(); };
     connect(release, &LockRelease::acted, this,
-        [this, release, isAttended, selection = m_selectionNumber](const QList<ForceReleaseResult>& results) {
+        [this, isAttended, selection = m_selectionNumber](const QList<ForceReleaseResult>& results) {
             rememberTakenOver(results);
-            Q_EMIT finished(results, selection, release->order().reason);
+            Q_EMIT finished(results, selection);
             if (!isAttended())
                 Q_EMIT finishedUnattended(results);
         });
@@ -122,8 +122,13 @@ void ForceReleaseController::listen(LockRelease* release, const QPointer<ForceRe
         if (!isAttended())
             Q_EMIT failedUnattended(error, keysText(release->review()));
     });
-    connect(release, &LockRelease::changed, &m_session.sentActs(),
-        [this, release] { m_session.sentActs().set(release, release->keysUnderWay()); });
+    connect(release, &LockRelease::changed, &m_session.sentActs(), [this, release] {
+        m_session.sentActs().set(release, release->keysUnderWay());
+        for (const ForceReleaseResult& result : release->review().results()) {
+            if (result.next && !result.next->token.isEmpty() && !result.target.isOneOfSeveral)
+                Q_EMIT m_session.sentActs().acquiredAgain(result.auditId);
+        }
+    });
     // Closed before anything was sent, it sends nothing any more.
     connect(dialog, &QDialog::finished, release, [release] {
         if (release->step() == LockRelease::Step::Checking)

@@ -29,8 +29,7 @@ public:
 Q_SIGNALS:
     void refusalChanged(const QString& refusal);
     /// A release was answered, whoever looks at it. All batches of one selection have the same nonzero `selection`.
-    void finished(
-        const QList<lockscope::ForceReleaseResult>& results, quint64 selection = 0, const QString& reason = {});
+    void finished(const QList<lockscope::ForceReleaseResult>& results, quint64 selection = 0);
     /// A release ended after its dialog was closed.
     void finishedUnattended(const QList<lockscope::ForceReleaseResult>& results);
     /// `locks`: their keys, for people.

@@ -148,7 +148,7 @@ void HeldLocks::onReleased(quint64 id, const Result<void>& result)
         end(*lock, HoldState::Released, {});
     else if (lock->state == HoldState::Held && isGone)
         end(*lock, HoldState::Lost, result.error());
-    else if (!result)
+    else if (lock->state == HoldState::Held)
         lock->error = result.error();
     Q_EMIT changed(id);
     if (m_releasing == 0)

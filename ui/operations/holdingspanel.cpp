@@ -77,7 +77,10 @@ HoldingsPanel::HoldingsPanel(HeldLocks* locks, QWidget* parent)
         updateState();
     });
     connect(m_releaseAll, &QPushButton::clicked, m_locks, &HeldLocks::releaseAll);
-    connect(m_forget, &QPushButton::clicked, m_locks, &HeldLocks::forgetEnded);
+    connect(m_forget, &QPushButton::clicked, this, [this] {
+        setFocus(); // otherwise the focus moves on to "Release all" when this button is disabled
+        m_locks->forgetEnded();
+    });
     connect(m_timer, &QTimer::timeout, this, &HoldingsPanel::tick);
     new ListKeys(this, m_list, [this] {
         const QTreeWidgetItem* item = m_list->currentItem();

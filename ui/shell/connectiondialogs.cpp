@@ -86,6 +86,10 @@ ConnectionsDialog* ConnectionDialogs::openSaved()
         m_saved->setAttribute(Qt::WA_DeleteOnClose);
         connect(m_saved, &ConnectionsDialog::chosen, this,
             [this](const ConnectionChoice& choice, const QString& note) { m_openTab()->connectNoted(choice, note); });
+        connect(m_saved, &ConnectionsDialog::saved, this, [this] {
+            for (DeploymentTab* tab : m_shell->findChildren<DeploymentTab*>())
+                tab->connector().protectIfSavedAsProduction();
+        });
         connect(m_saved, &ConnectionsDialog::otherRequested, this, [this] {
             m_saved->accept();
             showForm(nullptr);

@@ -259,10 +259,14 @@ void Guide::refreshUnlisted()
 
 void Guide::openLink(const LockLink& link, Environment environment)
 {
-    m_environment = environment;
+    m_environment = link.isProduction ? Environment::Production : environment;
     m_question.clear();
     m_asked.reset();
     if (m_session.deployment() && leadsTo(link, m_connector.choice().masters())) {
+        if (link.isProduction && m_connector.choice().environment != Environment::Production) {
+            m_leading = link;
+            return m_connector.protect();
+        }
         if (!link.key.isEmpty())
             showKey({ link.key }, link.database);
         return;

@@ -63,7 +63,8 @@ LockShare::LockShare(
 /// Empty for a sandbox: it ends with its window.
 QString LockShare::linkTo(const LockRecord& lock) const
 {
-    const LockLink link = lockLink(m_connector.choice().masters(), lock.database, lock.key);
+    const LockLink link
+        = lockLink(m_connector.choice().masters(), lock.database, lock.key, m_connector.choice().environment);
     return link.servers.isEmpty() ? QString() : link.text();
 }
 

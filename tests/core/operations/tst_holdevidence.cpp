@@ -49,7 +49,8 @@ LockRecord HoldEvidenceTest::oldLock(const QByteArray& token)
 void HoldEvidenceTest::noFamilyNeedsElements()
 {
     const FamilyRegistry& registry = FamilyRegistry::instance();
-    for (const FamilyId id : registry.ids()) {
+    for (const QByteArray& name : registry.names()) {
+        const FamilyId id = registry.byName(name);
         for (const KeyType type : { KeyType::Hash, KeyType::Set, KeyType::SortedSet, KeyType::List }) {
             if (registry.family(id).keyType() != type)
                 continue;

@@ -5,7 +5,9 @@
 #include "common/messagestrip.h"
 #include "common/windowframe.h"
 #include "connections/armstrip.h"
+#include "connections/connectioneditor.h"
 #include "connections/connectionopener.h"
+#include "connections/locklink.h"
 #include "connections/savedconnections.h"
 #include "deployment/livedeployment.h"
 #include "operations/armdialog.h"
@@ -40,6 +42,9 @@ private Q_SLOTS:
     void theCountdownEndsByItself();
     void theEnvironmentIsRemembered();
     void aSavedConnectionKeepsWhatIsRemembered();
+    void savingAsProductionProtectsOpenTabs();
+    void aPastedSavedAddressIsProduction();
+    void aLinkCarriesProduction();
     void aSavedConnectionOpensAsTheCommandLineSays();
     void aForceReleaseIsPutBackFromTheNotice();
     void theNoticeNamesWhatCanBePutBack();
@@ -208,6 +213,52 @@ void ProductionTest::aSavedConnectionKeepsWhatIsRemembered()
     saved.environment = Environment::Staging;
     fixture.window.connectNoted(choiceOf(saved), {});
     QCOMPARE(fixture.lastChoice.environment, Environment::Staging);
+}
+
+void ProductionTest::savingAsProductionProtectsOpenTabs()
+{
+    WindowFixture fixture;
+    fixture.action(ActionId::SaveConnection)->trigger();
+    auto* editor = fixture.shell.findChild<ConnectionEditor*>();
+    QVERIFY(editor);
+    SavedConnection saved;
+    saved.id = newConnectionId();
+    saved.name = QStringLiteral("shop");
+    saved.specs = { *parseConnectionUri(QStringLiteral("redis://cache-1.example.net")) };
+    saved.environment = Environment::Production;
+    Q_EMIT editor->saveRequested(saved);
+    QTRY_COMPARE(fixture.lastChoice.environment, Environment::Production);
+}
+
+void ProductionTest::aPastedSavedAddressIsProduction()
+{
+    WindowFixture fixture({}, false);
+    SavedConnection saved;
+    saved.id = newConnectionId();
+    saved.name = QStringLiteral("shop");
+    saved.specs = { *parseConnectionUri(QStringLiteral("redis://cache-1.example.net/3")) };
+    saved.environment = Environment::Production;
+    QVERIFY(fixture.host.book.update([&saved](SavedConnections& book) { book.put(saved); }));
+    fixture.connectWindow();
+    QCOMPARE(fixture.lastChoice.environment, Environment::Production);
+}
+
+void ProductionTest::aLinkCarriesProduction()
+{
+    const QList<ConnectionSpec> servers { *parseConnectionUri(QStringLiteral("redis://cache-1.example.net")) };
+    const Result<LockLink> link = parseLockLink(lockLink(servers, 0, "lock:a", Environment::Production).text());
+    QVERIFY(link);
+    for (const bool isConnected : { true, false }) {
+        WindowFixture fixture({}, isConnected);
+        fixture.window.openLink(*link, Environment::Unspecified);
+        if (!isConnected) {
+            for (const MessageStrip* strip : fixture.window.findChildren<MessageStrip*>()) {
+                if (strip->text().contains(u"This link"))
+                    buttonIn(*strip, QStringLiteral("Connect"))->click();
+            }
+        }
+        QTRY_COMPARE(fixture.lastChoice.environment, Environment::Production);
+    }
 }
 
 void ProductionTest::aSavedConnectionOpensAsTheCommandLineSays()

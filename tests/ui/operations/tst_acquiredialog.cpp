@@ -203,17 +203,17 @@ void AcquireDialogTest::releasesWhatWasTaken()
 void AcquireDialogTest::extends()
 {
     take();
-    QTest::mouseClick(buttonIn(*m_dialog, QStringLiteral("Extend")), Qt::LeftButton);
+    QTest::mouseClick(buttonIn(*m_dialog, QStringLiteral("Reset TTL")), Qt::LeftButton);
     QTRY_COMPARE(m_fake->extensions().size(), 1);
     QCOMPARE(m_fake->extensions().first().ttl, 30s);
-    QTRY_VERIFY(buttonIn(*m_dialog, QStringLiteral("Extend"))->isEnabled());
+    QTRY_VERIFY(buttonIn(*m_dialog, QStringLiteral("Reset TTL"))->isEnabled());
 }
 
 void AcquireDialogTest::losesItWhenSomebodyElseHasIt()
 {
     take();
     m_fake->put("lock:mine", "thief", 10s, LockEventKind::HolderChanged);
-    QTest::mouseClick(buttonIn(*m_dialog, QStringLiteral("Extend")), Qt::LeftButton);
+    QTest::mouseClick(buttonIn(*m_dialog, QStringLiteral("Reset TTL")), Qt::LeftButton);
     QTRY_VERIFY(visibleText(*m_dialog).contains(errorTitle(ErrorKind::NotHeld), Qt::CaseInsensitive));
     QVERIFY(!buttonIn(*m_dialog, QStringLiteral("Release"))->isEnabled());
 }

@@ -5,6 +5,7 @@
 #include "support/fakedeployment.h"
 #include "support/steppedclock.h"
 #include "support/testsupport.h"
+#include "ui/onscreen.h"
 
 #include <QCheckBox>
 #include <QPushButton>
@@ -31,6 +32,8 @@ private Q_SLOTS:
     void whatIsJustBeingTakenIsGivenBack();
     void aFailedReleaseIsStillHeld();
     void thePanelListsThemAll();
+    void aRepeatedKeyPressReleasesNothingElse_data();
+    void aRepeatedKeyPressReleasesNothingElse();
 
 private:
     quint64 take(const QByteArray& key, Milliseconds ttl, bool renews);
@@ -211,6 +214,35 @@ void HeldLocksTest::thePanelListsThemAll()
             button->click();
     }
     QCOMPARE(list->topLevelItemCount(), 1);
+}
+
+void HeldLocksTest::aRepeatedKeyPressReleasesNothingElse_data()
+{
+    QTest::addColumn<int>("stillHeld");
+    QTest::newRow("Reset TTL") << 2;
+    QTest::newRow("Release now") << 1;
+    QTest::newRow("Clear inactive") << 2;
+}
+
+void HeldLocksTest::aRepeatedKeyPressReleasesNothingElse()
+{
+    QFETCH(const int, stillHeld);
+    HoldingsPanel panel(m_locks.get());
+    m_locks->release(take("lock:ended", 30s, false));
+    take("lock:other", 30s, false);
+    panel.select(take("lock:shown", 30s, false));
+    QTRY_COMPARE(m_locks->heldCount(), 2);
+    panel.show();
+    panel.activateWindow();
+    QVERIFY(QTest::qWaitForWindowActive(&panel));
+    buttonIn(panel, QString::fromLatin1(QTest::currentDataTag()))->setFocus();
+    const auto isIdle = [this] { return std::ranges::none_of(m_locks->locks(), &HeldLock::isBusy); };
+    for (int press = 0; press < 4; ++press) {
+        QTest::keyClick(panel.focusWidget(), Qt::Key_Space);
+        if (press % 2 == 1)
+            QTRY_VERIFY(isIdle());
+    }
+    QCOMPARE(m_locks->heldCount(), stillHeld);
 }
 
 } // namespace lockscope

@@ -396,7 +396,7 @@ void TabsTest::productionProtectsTabsThatAreAlreadyOpen()
     QVERIFY(!m_firstTab->registry().action(ActionId::Acquire)->isEnabled());
     m_fixture->shell->setCurrentTab(m_firstTab);
     QVERIFY(std::ranges::any_of(m_firstTab->findChildren<MessageStrip*>(), [](const MessageStrip* strip) {
-        return strip->isVisible() && strip->text().contains(u"another tab") && !strip->detail().isEmpty();
+        return strip->isVisible() && strip->text().contains(u"marked as production") && !strip->detail().isEmpty();
     }));
     keepPicture(*m_fixture->shell, QStringLiteral("shell-protected-tab"));
     QCOMPARE(m_secondTab->deployment()->writeAccess().environment, Environment::Unspecified);
