@@ -34,6 +34,8 @@ QString verdict(const ComparedStrategy& strategy)
         return Cli::tr("not run");
     if (strategy.verdict() == StressVerdict::NotTested)
         return Cli::tr("NOT TESTED");
+    if (strategy.verdict() == StressVerdict::Stalled)
+        return Cli::tr("STALLED");
     if (strategy.violatedRuns() == 0)
         return Cli::tr("held");
     return Cli::tr("VIOLATED in %1 of %2 runs", nullptr, pluralCount(strategy.runs.size()))

@@ -44,6 +44,7 @@ private:
     [[nodiscard]] static QString mastersLine(const StressReport& report);
     [[nodiscard]] static QString latencyLine(const char* name, const Histogram& histogram);
     [[nodiscard]] static QString violationLine(const Violation& violation);
+    [[nodiscard]] static QString verdictLines(const StressReport& report);
 
     Session& m_session;
     StressRun& m_run;
@@ -128,9 +129,11 @@ QString Stress::mastersLine(const StressReport& report)
 QString Stress::latencyLine(const char* name, const Histogram& histogram)
 {
     const LatencySummary summary = LatencySummary::of(histogram);
+    const auto shown
+        = [&summary](qint64 value) { return summary.count > 0 ? milliseconds(value) : QStringLiteral("-"); };
     return QStringLiteral("%1  p50 %2  p90 %3  p99 %4  p99.9 %5  max %6 ms\n")
-        .arg(QString::fromLatin1(name).leftJustified(8), milliseconds(summary.p50), milliseconds(summary.p90),
-            milliseconds(summary.p99), milliseconds(summary.p999), milliseconds(summary.max));
+        .arg(QString::fromLatin1(name).leftJustified(8), shown(summary.p50), shown(summary.p90), shown(summary.p99),
+            shown(summary.p999), shown(summary.max));
 }
 
 QString Stress::violationLine(const Violation& violation)
@@ -166,8 +169,13 @@ QString Stress::text(const StressReport& report) const
                 .arg(counters.lost)
                 .arg(counters.errors)
                 .arg(counters.indeterminate);
+    if (counters.failedAttempts + counters.interruptedAttempts() + counters.unfinishedWaits > 0)
+        text += Cli::tr("failed attempts: %1, interrupted attempts: %2, clients still waiting at the end: %3\n")
+                    .arg(counters.failedAttempts)
+                    .arg(counters.interruptedAttempts())
+                    .arg(counters.unfinishedWaits);
     text += Cli::tr("fairness %1, longest wait %2 ms, seed %3\n")
-                .arg(report.fairness, 0, 'f', 3)
+                .arg(counters.sections > 0 ? QString::number(report.fairness, 'f', 3) : QStringLiteral("-"))
                 .arg(milliseconds(report.longestWait))
                 .arg(report.config.seed);
     if (report.oracle.staleWritesBlocked > 0)
@@ -179,17 +187,27 @@ QString Stress::text(const StressReport& report) const
                     .arg(QString::fromLatin1(habit.kind), habit.evidence, habit.fix);
     for (const QString& fault : report.faultsNotInjected)
         text += Cli::tr("NOT INJECTED: %1\n").arg(fault);
+    return text + verdictLines(report);
+}
+
+QString Stress::verdictLines(const StressReport& report)
+{
+    if (report.verdict() == StressVerdict::Stalled)
+        return Cli::tr("STALLED: %1\n").arg(report.stallText());
     if (report.verdict() == StressVerdict::NotTested)
-        return text + Cli::tr("NOT TESTED: no critical section was checked\n");
+        return Cli::tr("NOT TESTED: no critical section was checked\n");
     if (report.violationCount() == 0)
-        return text + Cli::tr("no violation\n");
-    text += Cli::tr(
-        "VIOLATED: %1 overlaps, %2 lost updates, %3 deletions of another client's lock, %4 orphans, %5 in total\n")
-                .arg(report.oracle.overlaps)
-                .arg(report.oracle.lostUpdates)
-                .arg(report.oracle.foreignDeletes)
-                .arg(report.oracle.stuckOrphans)
-                .arg(report.violationCount());
+        return Cli::tr("no violation\n");
+    const OracleCounts& oracle = report.oracle;
+    const quint64 named = oracle.overlaps + oracle.lostUpdates + oracle.foreignDeletes + oracle.stuckOrphans;
+    QString text = Cli::tr("VIOLATED: %1 overlaps, %2 lost updates, %3 deletions of another client's lock, %4 orphans, "
+                           "%5 of other kinds, %6 in total\n")
+                       .arg(oracle.overlaps)
+                       .arg(oracle.lostUpdates)
+                       .arg(report.config.usesAdapter() ? QStringLiteral("?") : QString::number(oracle.foreignDeletes))
+                       .arg(oracle.stuckOrphans)
+                       .arg(report.violationCount() - named)
+                       .arg(report.violationCount());
     for (size_t i = 0; i < std::min(report.violations.size(), violationsShown); ++i)
         text += violationLine(report.violations[i]);
     for (const QString& line : report.linearizability.counterExample)

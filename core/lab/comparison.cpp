@@ -67,6 +67,7 @@ RunFigures RunFigures::of(const StressReport& report)
     figures.sections = report.counters.sections;
     figures.violations = report.violationCount();
     figures.isTested = report.verdict() != StressVerdict::NotTested;
+    figures.hasStalled = report.verdict() == StressVerdict::Stalled;
     figures.sectionsPerSecond = report.sectionsPerSecond();
     figures.acquireP99 = double(report.acquire.valueAt(0.99)) / 1000;
     if (report.counters.sections > 0)
@@ -131,6 +132,8 @@ StressVerdict ComparedStrategy::verdict() const
 {
     if (violatedRuns() > 0)
         return StressVerdict::Violated;
+    if (std::ranges::any_of(runs, &RunFigures::hasStalled))
+        return StressVerdict::Stalled;
     const bool isTested = std::all_of(runs.begin(), runs.end(), [](const RunFigures& run) { return run.isTested; });
     return isTested && !runs.empty() ? StressVerdict::Held : StressVerdict::NotTested;
 }
@@ -161,6 +164,8 @@ StressVerdict ComparisonReport::verdict() const
 {
     if (isViolated())
         return StressVerdict::Violated;
+    if (std::ranges::find(strategies, StressVerdict::Stalled, &ComparedStrategy::verdict) != strategies.end())
+        return StressVerdict::Stalled;
     const bool isHeld = std::all_of(strategies.begin(), strategies.end(),
         [](const ComparedStrategy& strategy) { return strategy.verdict() == StressVerdict::Held; });
     return isHeld ? StressVerdict::Held : StressVerdict::NotTested;

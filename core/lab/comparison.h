@@ -25,6 +25,7 @@ struct RunFigures {
     quint64 sections = 0;
     quint64 violations = 0;
     bool isTested = true; ///< false: no critical section was checked
+    bool hasStalled = false;
     double sectionsPerSecond = 0;
     double acquireP99 = 0; ///< ms
     double attemptsPerSection = 0; ///< 0 without sections
@@ -68,7 +69,8 @@ struct ComparedStrategy {
 
     [[nodiscard]] quint64 violations() const;
     [[nodiscard]] int violatedRuns() const;
-    /// Violated if any run was; otherwise not tested if any run was, or if there was none.
+    /// Violated if any run was; otherwise stalled if any run did; otherwise not tested if any run was, or if there was
+    /// none.
     [[nodiscard]] StressVerdict verdict() const;
     /// The requested faults that at least one run did not inject.
     [[nodiscard]] QStringList faultsNotInjected() const;

@@ -123,6 +123,7 @@ void ReportMaker::complete(StressReport& report, const std::atomic<bool>& endChe
     report.violations = m_referee.violations();
     classify(report.violations, report.faults, m_plan);
     addStats(report);
+    addStalls(report);
     addFairness(report);
     std::vector<LockOperation> history;
     for (const auto& thread : m_threads) {
@@ -154,7 +155,34 @@ void ReportMaker::addStats(StressReport& report) const
         stats.release.addTo(report.release);
         stats.handover.addTo(report.handover);
     }
-    report.longestWait = report.wait.max();
+    report.longestWait = std::max(report.wait.max(), report.counters.longestUnfinishedWait);
+}
+
+/// A key has stalled if nobody acquired it for longer than a hold, the injected faults and an orphan's TTL explain.
+void ReportMaker::addStalls(StressReport& report) const
+{
+    KeyProgress progress;
+    qint64 longestPause = 0;
+    for (const auto& thread : m_threads) {
+        progress.merge(thread->stats().progress);
+        for (const ClientHit& hit : thread->stats().hits)
+            longestPause = std::max(longestPause, hit.length);
+    }
+    const bool mayHaveOrphans = !report.faults.empty() || report.counters.indeterminate > 0;
+    const qint64 explained = KeyProgress::slackNs + longestPause + (mayHaveOrphans ? m_plan.ttlNs : 0)
+        + (m_plan.config.hold.most + m_plan.config.retry.most).count() * millisecond + 4 * report.release.max() * 1000;
+    for (const KeyProgress::Stall& stall : progress.stalls()) {
+        qint64 length = stall.until - stall.from;
+        for (const FaultMark& fault : report.faults) {
+            const qint64 end = fault.until < 0 ? stall.until : std::min(fault.until, stall.until);
+            if (fault.client < 0 && fault.name != "latency")
+                length -= std::max<qint64>(end - std::max(fault.from, stall.from), 0);
+        }
+        if (length <= explained)
+            continue;
+        ++report.stalledKeys;
+        report.longestStall = std::max(report.longestStall, stall.until - stall.from);
+    }
 }
 
 void ReportMaker::addFairness(StressReport& report) const

@@ -19,6 +19,7 @@ public:
 
 private:
     void addStats(StressReport& report) const;
+    void addStalls(StressReport& report) const;
     void addFairness(StressReport& report) const;
     void checkHistory(
         StressReport& report, std::vector<LockOperation> history, const std::atomic<bool>& endChecks) const;

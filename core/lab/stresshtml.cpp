@@ -49,6 +49,8 @@ QString verdict(const StressReport& report)
     if (report.verdict() == StressVerdict::NotTested)
         return QStringLiteral("<p class=\"verdict bad\">%1</p>\n")
             .arg(StressText::tr("Not tested: no critical section was checked.").toHtmlEscaped());
+    if (report.verdict() == StressVerdict::Stalled)
+        return QStringLiteral("<p class=\"verdict bad\">%1</p>\n").arg(report.stallText().toHtmlEscaped());
     const quint64 count = report.violationCount();
     if (count == 0 && !report.faultsNotInjected.isEmpty())
         return QStringLiteral("<p class=\"verdict bad\">%1</p>\n")
@@ -94,7 +96,7 @@ QString figures(const StressReport& report)
     html += pair(StressText::tr("Fairness"),
         StressText::tr("Jain's index %1, longest wait %2 ms, %3 clients never acquired a lock", nullptr,
             pluralCount(report.starvedClients))
-            .arg(report.fairness, 0, 'f', 3)
+            .arg(c.sections > 0 ? QString::number(report.fairness, 'f', 3) : QStringLiteral("-"))
             .arg(milliseconds(report.longestWait))
             .arg(report.starvedClients));
     return html + QStringLiteral("</table>\n");
@@ -110,7 +112,7 @@ QString latencyTable(const StressReport& report)
         const LatencySummary summary = LatencySummary::of(histogram);
         html += QStringLiteral("<tr>") + cell(name);
         for (const qint64 value : { summary.p50, summary.p90, summary.p99, summary.p999, summary.max })
-            html += cell(milliseconds(value), true);
+            html += cell(summary.count > 0 ? milliseconds(value) : QStringLiteral("-"), true);
         html += QStringLiteral("</tr>\n");
     };
     row(StressText::tr("total wait for a lock"), report.wait);

@@ -64,8 +64,7 @@ void ReportWriter::latencies(const char* name, const Histogram& histogram)
     m_writer.beginObject();
     for (const auto& [field, value] : { std::pair { "p50", summary.p50 }, std::pair { "p90", summary.p90 },
              std::pair { "p99", summary.p99 }, std::pair { "p999", summary.p999 }, std::pair { "max", summary.max } }) {
-        m_writer.name(field);
-        m_writer.number(double(value) / 1000.0);
+        time(field, summary.count > 0 ? value * 1000 : -1);
     }
     count("count", summary.count);
     m_writer.endObject();
@@ -150,7 +149,11 @@ void ReportWriter::counters()
     latencies("handover_ms", m_report.handover);
     count("attempts", counters.attempts);
     count("refused", counters.refused);
+    count("failed_attempts", counters.failedAttempts);
+    count("interrupted_attempts", counters.interruptedAttempts());
     count("timeouts", counters.timeouts);
+    count("unfinished_waits", counters.unfinishedWaits);
+    count("stalled_keys", m_report.stalledKeys);
     count("lost", counters.lost);
     count("errors", counters.errors);
     count("indeterminate", counters.indeterminate);
@@ -167,8 +170,12 @@ void ReportWriter::oracles()
     count("lost_updates", oracle.lostUpdates);
     count("stale_writes_blocked", oracle.staleWritesBlocked);
     count("stale_writes_landed", oracle.staleWritesLanded);
-    count("foreign_deletes", oracle.foreignDeletes);
-    count("foreign_renewals", oracle.foreignRenewals);
+    // The lab cannot see which key an adapter's release or renewal affected.
+    for (const auto& [name, value] : { std::pair { "foreign_deletes", oracle.foreignDeletes },
+             std::pair { "foreign_renewals", oracle.foreignRenewals } }) {
+        m_writer.name(name);
+        m_writer.integerOrNull(m_report.config.usesAdapter() ? std::nullopt : std::optional(qint64(value)));
+    }
     count("fence_regressions", oracle.fenceRegressions);
     count("orphans", oracle.orphans);
     count("stuck_orphans", oracle.stuckOrphans);
@@ -182,7 +189,10 @@ void ReportWriter::oracles()
     m_writer.number(double(m_report.counters.overrunWorst) / 1000.0);
     m_writer.endObject();
     m_writer.name("fairness");
-    m_writer.number(m_report.fairness);
+    if (m_report.counters.sections > 0)
+        m_writer.number(m_report.fairness);
+    else
+        m_writer.null();
     count("starved_clients", m_report.starvedClients);
     m_writer.name("longest_wait_ms");
     m_writer.number(double(m_report.longestWait) / 1000.0);

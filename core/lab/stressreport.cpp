@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/stressreport.h"
 
+#include "base/durationtext.h"
+#include "base/plural.h"
+#include "lab/stresstext.h"
+
 #include <algorithm>
 
 namespace lockscope {
@@ -72,6 +76,9 @@ void StressCounters::add(const StressCounters& other)
     overruns += other.overruns;
     overrunTotal += other.overrunTotal;
     overrunWorst = std::max(overrunWorst, other.overrunWorst);
+    failedAttempts += other.failedAttempts;
+    unfinishedWaits += other.unfinishedWaits;
+    longestUnfinishedWait = std::max(longestUnfinishedWait, other.longestUnfinishedWait);
 }
 
 QLatin1StringView stressVerdictName(StressVerdict verdict)
@@ -83,6 +90,8 @@ QLatin1StringView stressVerdictName(StressVerdict verdict)
         return QLatin1StringView("violated");
     case StressVerdict::NotTested:
         return QLatin1StringView("not_tested");
+    case StressVerdict::Stalled:
+        return QLatin1StringView("stalled");
     }
     return {};
 }
@@ -91,7 +100,17 @@ StressVerdict StressReport::verdict() const
 {
     if (violationCount() > 0)
         return StressVerdict::Violated;
-    return counters.sections > oracle.lateGrants ? StressVerdict::Held : StressVerdict::NotTested;
+    if (counters.sections <= oracle.lateGrants)
+        return StressVerdict::NotTested;
+    return stalledKeys > 0 ? StressVerdict::Stalled : StressVerdict::Held;
+}
+
+QString StressReport::stallText() const
+{
+    return StressText::tr("The run stopped making progress: clients waited for %n locks for up to %1, and nobody "
+                          "acquired them again.",
+        nullptr, pluralCount(stalledKeys))
+        .arg(durationText(Milliseconds(longestStall / 1'000'000)));
 }
 
 double StressReport::sectionsPerSecond() const

@@ -147,7 +147,15 @@ struct StressCounters {
     quint64 overruns = 0; ///< sections that went on past their lease
     qint64 overrunTotal = 0; ///< µs
     qint64 overrunWorst = 0; ///< µs
+    quint64 failedAttempts = 0; ///< attempts that ended with an error or an unknown outcome
+    quint64 unfinishedWaits = 0; ///< clients that were still waiting when the run ended
+    qint64 longestUnfinishedWait = 0; ///< µs
     void add(const StressCounters& other);
+    /// Attempts that a crash or the end of the run cut off. With sections, refused and failed, they add up to attempts.
+    [[nodiscard]] quint64 interruptedAttempts() const
+    {
+        return attempts - std::min(attempts, sections + refused + failedAttempts);
+    }
 };
 
 /// What the oracles counted.
@@ -210,6 +218,7 @@ enum class StressVerdict : quint8 {
     Held,
     Violated,
     NotTested, ///< no critical section was checked; never a pass
+    Stalled, ///< no violation, but clients waited for a lock that nobody acquired again; never a pass
 };
 /// Stable snake_case name for JSON.
 [[nodiscard]] QLatin1StringView stressVerdictName(StressVerdict verdict);
@@ -235,7 +244,9 @@ struct StressReport {
     Histogram handover; ///< µs: from the end of a section to the next one of a client that was waiting then
     double fairness = 1; ///< Jain's index over the clients' sections
     quint64 starvedClients = 0; ///< clients that wanted a lock and never got one
-    qint64 longestWait = 0; ///< µs
+    qint64 longestWait = 0; ///< µs; includes unfinished waits
+    quint64 stalledKeys = 0;
+    qint64 longestStall = 0; ///< ns; of the stalled keys
     std::vector<Violation> violations; ///< the first of them
     std::vector<FaultMark> faults;
     QStringList faultsNotInjected; ///< those of the config that never took effect, as written on the command line
@@ -256,6 +267,8 @@ struct StressReport {
         return oracle.violations() + (linearizability.kind == LinearizabilityVerdict::Kind::Violated ? 1 : 0);
     }
     [[nodiscard]] StressVerdict verdict() const;
+    /// A translated sentence about the stalled keys.
+    [[nodiscard]] QString stallText() const;
     [[nodiscard]] double sectionsPerSecond() const;
 };
 

@@ -33,6 +33,7 @@ void VirtualClient::start(const SectionChoice& choice, qint64 plannedAt)
 {
     m_choice = choice;
     m_wantedAt = plannedAt;
+    m_waitingSince = m_host.plan().now();
     m_isFirstAttempt = true;
     m_givesUp = false;
     m_host.stats().firstWant[m_local].store(true, std::memory_order_relaxed);
@@ -168,6 +169,8 @@ void VirtualClient::finish(LockPhase which, const LockOutcome& outcome)
 void VirtualClient::onAcquired(const LockOutcome& outcome)
 {
     using Outcome = LockOperation::Outcome;
+    if (outcome.kind == LockOutcome::Kind::Unknown || outcome.kind == LockOutcome::Kind::Failed)
+        m_host.stats().bump(WorkerStats::FailedAttempts);
     switch (outcome.kind) {
     case LockOutcome::Kind::Done:
         return grant(outcome);
@@ -229,6 +232,8 @@ void VirtualClient::grant(const LockOutcome& outcome)
     stats.acquire.record((isPlanned ? m_answeredAt - m_wantedAt : service) / 1000);
     stats.wait.record((m_enteredAt - m_wantedAt) / 1000);
     stats.bump(WorkerStats::Sections);
+    stats.progress.noteGrant(m_choice.key, m_enteredAt);
+    m_waitingSince = -1;
     std::atomic<quint32>& grants = stats.grants[m_local];
     grants.store(grants.load(std::memory_order_relaxed) + 1, std::memory_order_relaxed);
     if (plan.config.recording) {
@@ -397,6 +402,7 @@ void VirtualClient::tryAgain()
         m_host.stats().bump(WorkerStats::Timeouts);
         m_host.stats().wait.record((m_host.plan().now() - m_wantedAt) / 1000);
         span(LaneSpan::Kind::Waiting, m_wantedAt, m_host.plan().now());
+        endWait(false);
         return giveUp();
     }
     attempt();
@@ -444,8 +450,26 @@ void VirtualClient::onRenewed(const LockOutcome& outcome)
     armRenewal();
 }
 
+/// Accounts for a wait that ends without the lock, if there is one.
+void VirtualClient::endWait(bool isUnfinished)
+{
+    const qint64 since = std::exchange(m_waitingSince, -1);
+    if (since < 0)
+        return;
+    const qint64 now = m_host.plan().now();
+    WorkerStats& stats = m_host.stats();
+    if (isUnfinished) {
+        stats.bump(WorkerStats::UnfinishedWaits);
+        stats.raise(WorkerStats::LongestUnfinishedWait, quint64(std::max<qint64>(now - m_wantedAt, 0) / 1000));
+    }
+    // A first attempt that has only just been sent says nothing about the lock.
+    if (!m_isFirstAttempt || now - since > KeyProgress::slackNs)
+        stats.progress.noteFailedWait(m_choice.key, since, now);
+}
+
 void VirtualClient::endSection()
 {
+    endWait(true);
     setState(State::Idle);
     ++m_mainSequence;
     m_host.onIdle(m_local);

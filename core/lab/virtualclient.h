@@ -130,6 +130,7 @@ private:
     void wait(qint64 holderTtl);
     void tryAgain();
     void giveUp();
+    void endWait(bool isUnfinished);
     void scheduleEnd();
     void leave(bool writes);
     void countOverrun(qint64 now);
@@ -160,6 +161,7 @@ private:
     QByteArray m_permitsText;
     std::array<PhaseState, 3> m_phases;
     qint64 m_wantedAt = 0;
+    qint64 m_waitingSince = -1; ///< the first attempt, which can be later than m_wantedAt; -1: not waiting
     qint64 m_ownInvoked = 0; ///< by the own clock
     qint64 m_enteredAt = 0;
     qint64 m_grantDelay = 0; ///< adapters: the part of the acquire latency that no fault explains

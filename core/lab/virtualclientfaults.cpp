@@ -79,6 +79,7 @@ void VirtualClient::closeBooks()
         state.isOpen = false;
     }
     m_deferred.clear();
+    endWait(true);
     setState(State::Idle);
 }
 
@@ -131,6 +132,8 @@ void VirtualClient::die(qint64 now)
     if (m_host.plan().usesAdapter)
         m_host.adapters()->crash(m_local);
     m_host.stats().bump(WorkerStats::Crashes);
+    m_host.stats().progress.noteGrant(m_choice.key, now);
+    m_waitingSince = -1;
     m_host.stats().hits.push_back({ "crash-client", now, down });
     m_host.referee().abandoned(m_choice.key, m_index, m_section, now);
     span(LaneSpan::Kind::Crashed, now, now + down);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "lab/histogram.h"
+#include "lab/keyprogress.h"
 #include "lab/stressreport.h"
 
 #include <array>
@@ -27,6 +28,9 @@ public:
         Overruns,
         OverrunTotal, ///< µs
         OverrunWorst, ///< µs
+        FailedAttempts,
+        UnfinishedWaits,
+        LongestUnfinishedWait, ///< µs
         CounterCount
     };
 
@@ -68,6 +72,7 @@ public:
     const std::unique_ptr<std::atomic<bool>[]> firstWant; ///< whether it ever asked for a lock
     const size_t clientCount;
     QStringList adapterErrors; ///< written when the thread finishes, and read after it has been joined
+    KeyProgress progress; ///< read after the thread has been joined
     std::vector<ClientHit> hits; ///< read after the thread has been joined
 
 private:
@@ -94,6 +99,9 @@ inline StressCounters WorkerStats::counters() const
     counters.overruns = read(Overruns);
     counters.overrunTotal = qint64(read(OverrunTotal));
     counters.overrunWorst = qint64(read(OverrunWorst));
+    counters.failedAttempts = read(FailedAttempts);
+    counters.unfinishedWaits = read(UnfinishedWaits);
+    counters.longestUnfinishedWait = qint64(read(LongestUnfinishedWait));
     return counters;
 }
 

@@ -73,6 +73,8 @@ def acquire(request, key, ttl):
     if quirk == "fail":
         return {"error": "out of luck"}
     if call("SET", key, token, "NX", *([] if quirk == "no-ttl" else ["PX", ttl])) != "+OK":
+        if quirk == "stall" and is_run:  # a refusal renews the TTL, and no release succeeds
+            call("PEXPIRE", key, ttl)
         return {"ok": False}
     held = key, token
     if quirk == "stray":
@@ -110,7 +112,8 @@ for line in sys.stdin:
             if quirk == "delay" and is_run and request["id"] % 4 == 0:
                 time.sleep(ttl / 1000 * 1.5)
             # Like several libraries, it does not report whether the lock was still held.
-            call("EVAL", RELEASE, 1, *lock)
+            if quirk != "stall" or not is_run:
+                call("EVAL", RELEASE, 1, *lock)
     except OSError as error:
         note("error")
         reply = {"error": str(error)}

@@ -123,6 +123,8 @@ QString CompareModel::text(const ComparedRow& row, CompareColumn column) const
             return tr("not run yet");
         if (row.figures.verdict() == StressVerdict::NotTested)
             return tr("not tested");
+        if (row.figures.verdict() == StressVerdict::Stalled)
+            return tr("stalled");
         if (violated == 0)
             return missed.isEmpty() ? tr("held") : tr("not injected: %1").arg(missed.join(QStringLiteral("; ")));
         return row.isSingleRun ? tr("%1 violations", nullptr, pluralCount(row.figures.violations()))
@@ -145,7 +147,7 @@ QVariant CompareModel::data(const QModelIndex& index, int role) const
     case Qt::DecorationRole:
         if (column != CompareColumn::Verdict || row.figures.runs.empty())
             return {};
-        if (row.figures.verdict() == StressVerdict::NotTested
+        if (row.figures.verdict() == StressVerdict::NotTested || row.figures.verdict() == StressVerdict::Stalled
             || (row.figures.violatedRuns() == 0 && !row.figures.faultsNotInjected().isEmpty()))
             return verdictIcon(QStringLiteral("warning"), currentColors().warning);
         return row.figures.violatedRuns() > 0 ? verdictIcon(QStringLiteral("danger"), currentColors().danger)

@@ -106,7 +106,7 @@ void LabFigures::show(const StressReport& report)
     showCounters(report.counters, report.oracle);
     showLatencies(LatencySummary::of(report.acquire), LatencySummary::of(report.wait));
     set(Rate, countText(report.sectionsPerSecond()));
-    set(Fairness, QLocale().toString(report.fairness, 'f', 3));
+    set(Fairness, report.counters.sections > 0 ? QLocale().toString(report.fairness, 'f', 3) : unknownFigure());
 }
 
 } // namespace lockscope

@@ -93,6 +93,8 @@ QString verdictSentence(const StressReport& report)
     switch (report.verdict()) {
     case StressVerdict::NotTested:
         return LabVerdict::tr("Nothing was tested, because no critical section was checked.");
+    case StressVerdict::Stalled:
+        return report.stallText();
     case StressVerdict::Held:
         if (!report.faultsNotInjected.isEmpty())
             return LabVerdict::tr("No violations occurred, but not every requested fault was injected.");

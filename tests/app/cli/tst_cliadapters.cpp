@@ -21,6 +21,7 @@ private Q_SLOTS:
     void aFaultWithoutAVictimIsNamed();
     void delaysCreateNoOverlap();
     void fencingTokensAreChecked();
+    void aStalledRunIsNotAPass();
     void aRunWithoutAGrantIsNotAPass_data();
     void aRunWithoutAGrantIsNotAPass();
     void anAdapterIsComparedWithAStrategy();
@@ -107,6 +108,21 @@ void CliAdaptersTest::delaysCreateNoOverlap()
     const QJsonObject report = result.json();
     QVERIFY2(report[u"violation_count"].toInt(-1) == 0, QByteArray(result.err + result.out).constData());
     QVERIFY(report[u"late_grants"].toInt() > 0);
+}
+
+void CliAdaptersTest::aStalledRunIsNotAPass()
+{
+    const CliResult result = m_cli->stress(
+        QStringLiteral("--uri sandbox: --clients 3 --keys 1 --ttl 2s --retry 10..20 --duration 5s --json"),
+        m_cli->scripted(QStringLiteral("stall")));
+    const QJsonObject report = result.json();
+    QVERIFY2(report[u"verdict"].toString() == u"stalled", QByteArray(result.err + result.out).constData());
+    QCOMPARE(result.status, 1);
+    QCOMPARE(report[u"unfinished_waits"].toInt(), 3);
+    QVERIFY(report[u"longest_wait_ms"].toDouble() > 3000);
+    QCOMPARE(report[u"attempts"].toInt(),
+        report[u"sections"].toInt() + report[u"refused"].toInt() + report[u"failed_attempts"].toInt());
+    QVERIFY(report[u"foreign_deletes"].isNull() && report[u"handover_ms"][u"p99"].isNull());
 }
 
 void CliAdaptersTest::fencingTokensAreChecked()
