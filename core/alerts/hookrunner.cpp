@@ -9,6 +9,7 @@
 #include "base/durationtext.h"
 
 #include <QDateTime>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -33,6 +34,15 @@ QString shownOutput(const QByteArray& output, const QStringList& command)
     for (const QByteArray& line : masked.last(std::min(masked.size(), mostHookOutput)).trimmed().split('\n'))
         lines += displayText(line);
     return lines.join(QLatin1Char('\n'));
+}
+
+/// 0 unless the hook has passed on a receiver's request to wait.
+Milliseconds requestedPause(const QByteArray& output)
+{
+    static const QRegularExpression line(
+        QStringLiteral("^Retry-After: *([0-9]{1,9})\\s*$"), QRegularExpression::MultilineOption);
+    return std::min<Milliseconds>(
+        std::chrono::seconds(line.match(QString::fromLatin1(output)).captured(1).toInt()), 1h);
 }
 
 bool isSameDelivery(const HookTask& one, const HookTask& other)
@@ -140,12 +150,17 @@ QList<HookCounts> HookRunner::counts() const
     return all;
 }
 
+SteadyTime HookRunner::dueAt(const Waiting& waiting) const
+{
+    return std::max(waiting.notBefore, m_pausedUntil.value(waiting.task.hook.name));
+}
+
 void HookRunner::startMore()
 {
     const SteadyTime now = steadyNow();
     while (m_running.size() < mostAtOnce) {
         const auto isReady = [&](const Waiting& waiting) {
-            return waiting.notBefore <= now && std::ranges::none_of(m_running, [&waiting](const auto& running) {
+            return dueAt(waiting) <= now && std::ranges::none_of(m_running, [&waiting](const auto& running) {
                 return running->task.hook.name == waiting.task.hook.name;
             });
         };
@@ -163,7 +178,7 @@ void HookRunner::startMore()
     }
     SteadyTime wakeAt = SteadyTime::max();
     for (const Waiting& waiting : m_waiting)
-        wakeAt = waiting.notBefore > now ? std::min(wakeAt, waiting.notBefore) : wakeAt;
+        wakeAt = dueAt(waiting) > now ? std::min(wakeAt, dueAt(waiting)) : wakeAt;
     if (wakeAt != SteadyTime::max())
         m_retry.start(std::chrono::ceil<Milliseconds>(wakeAt - now));
 }
@@ -259,6 +274,9 @@ void HookRunner::end(Running& running)
     run.hasSucceeded = run.result.isEmpty();
     run.isRepeat = task.isRepeat;
     const bool isPermanent = !running.mayRetry || running.process->exitCode() == permanentFailure;
+    const Milliseconds pause = run.hasSucceeded ? 0ms : requestedPause(running.output);
+    if (pause > 0ms)
+        m_pausedUntil.insert(run.hook, steadyNow() + pause);
     running.process->disconnect(this);
     running.process.release()->deleteLater(); // it may be in one of its own signals
     std::erase_if(m_running, [&running](const auto& one) { return one.get() == &running; });
@@ -266,7 +284,7 @@ void HookRunner::end(Running& running)
     if (!run.hasSucceeded) {
         ++m_counts[run.hook].failures;
         if (const std::optional<Milliseconds> delay = retry(task, isPermanent))
-            run.result = AlertText::tr("%1; retrying in %2").arg(run.result, durationText(*delay));
+            run.result = AlertText::tr("%1; retrying in %2").arg(run.result, durationText(std::max(*delay, pause)));
     }
     Q_EMIT finished(run);
     startMore();

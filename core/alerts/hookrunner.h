@@ -46,7 +46,8 @@ struct HookCounts {
 
 /// Runs hooks without a shell, each with an alert as JSON on its standard input. Each hook runs once at a time and
 /// receives the messages about one alert in order. A failed message is retried with exponential backoff until it is
-/// delivered or a newer one about the same alert replaces it; it does not delay other alerts. One thread.
+/// delivered or a newer one about the same alert replaces it; it does not delay other alerts. A failed hook that
+/// prints the line `Retry-After: SECONDS` is not run again, for any alert, within that time. One thread.
 class HookRunner final : public QObject {
     Q_OBJECT
 public:
@@ -90,6 +91,7 @@ private:
         SteadyTime notBefore {};
     };
 
+    [[nodiscard]] SteadyTime dueAt(const Waiting& waiting) const;
     void startMore();
     void start(const HookTask& task);
     void end(Running& running);
@@ -100,6 +102,7 @@ private:
 
     QList<AlertHook> m_hooks;
     QHash<QString, HookCounts> m_counts; // by hook
+    QHash<QString, SteadyTime> m_pausedUntil; // by hook
     std::vector<std::unique_ptr<Running>> m_running;
     std::deque<Waiting> m_waiting;
     QTimer m_retry;

@@ -4,13 +4,16 @@ from __future__ import annotations
 
 import argparse
 import base64
+import email.utils
 import http.client
 import json
+import math
 import os
 import re
 import socket
 import ssl
 import sys
+import time
 import urllib.error
 import urllib.parse
 import urllib.request
@@ -20,6 +23,7 @@ Alert = dict[str, Any]
 
 TIMEOUT_S = 8  # below the default limit of a hook
 DO_NOT_RETRY = 78  # EX_CONFIG: Lockscope reports the failure and does not run the hook again for this message
+PASSING_CLIENT_ERRORS = (408, 425, 429)  # any other 4xx status would be the same for a retry
 
 
 class Arguments(argparse.ArgumentParser):
@@ -106,6 +110,25 @@ def describe_refusal(error: urllib.error.HTTPError, url: str) -> str:
     return f"{text} ({body})" if re.fullmatch("[a-z_]{1,40}", body) and body not in url else text
 
 
+def retry_after_s(header: str) -> int:
+    """The header is a number of seconds or a date. Returns 0 if it is neither."""
+    try:
+        if re.fullmatch("[0-9]+", header.strip()):
+            return int(header)
+        return max(0, math.ceil(email.utils.parsedate_to_datetime(header).timestamp() - time.time()))
+    except (ValueError, OverflowError):
+        return 0
+
+
+def exit_refused(error: urllib.error.HTTPError, url: str) -> NoReturn:
+    print(f"Not delivered: {describe_refusal(error, url)}", file=sys.stderr)
+    if 400 <= error.code < 500 and error.code not in PASSING_CLIENT_ERRORS:
+        sys.exit(DO_NOT_RETRY)
+    if seconds := retry_after_s(error.headers.get("Retry-After", "")):
+        print(f"Retry-After: {min(seconds, 86400)}", file=sys.stderr)  # Lockscope reads this line
+    sys.exit(1)
+
+
 def build_request(url: str, body: bytes, headers: dict[str, str]) -> urllib.request.Request:
     parts = urllib.parse.urlsplit(url)
     if parts.scheme not in ("http", "https") or not parts.hostname:
@@ -119,13 +142,13 @@ def build_request(url: str, body: bytes, headers: dict[str, str]) -> urllib.requ
 
 
 def post(url: str, payload: object, headers: dict[str, str] | None = None) -> None:
-    """Posts bytes as they are and anything else as JSON. Exits with status 1 unless the receiver replies 2xx."""
+    """Posts bytes as they are and anything else as JSON. Exits with an error unless the receiver replies 2xx."""
     body = payload if isinstance(payload, bytes) else json.dumps(payload).encode()
     try:
         request = build_request(url, body, headers or {})
         with urllib.request.build_opener(RefuseRedirects).open(request, timeout=TIMEOUT_S) as reply:
             print("HTTP status", reply.status)
     except urllib.error.HTTPError as error:
-        sys.exit(f"Not delivered: {describe_refusal(error, url)}")
+        exit_refused(error, url)
     except (OSError, ValueError, http.client.HTTPException) as error:
         sys.exit(f"Not delivered: {describe_failure(error)}")

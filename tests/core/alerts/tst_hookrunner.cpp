@@ -134,6 +134,8 @@ private Q_SLOTS:
     void failureNeverShowsTheUrl();
     void ownHookOutputIsMasked();
     void slackGetsPlainText();
+    void finalHttpErrorsAreNotRetried();
+    void retryAfterPausesTheHook();
     void pagerDutyTriggersAndResolves();
 };
 
@@ -317,7 +319,7 @@ void TestHookRunner::failureNeverShowsTheUrl()
     process.closeWriteChannel();
     QTRY_COMPARE_WITH_TIMEOUT(process.state(), QProcess::NotRunning, 30000);
     const QByteArray output = process.readAll();
-    QCOMPARE(process.exitCode(), 1);
+    QCOMPARE(process.exitCode(), status.startsWith("404") ? HookRunner::permanentFailure : 1);
     QVERIFY2(output.startsWith("Not delivered") && !output.contains("s3cret") && !output.contains("127.0"),
         output.constData());
     QVERIFY(receiver.requests.size() <= 1);
@@ -340,16 +342,46 @@ void TestHookRunner::slackGetsPlainText()
     HookTask task = taskFor({ example("slack"), QStringLiteral("file:") + urlFile.fileName() });
     task.notice.cause = QStringLiteral("<!channel> & *x*");
     task.notice.evidence = QString(5000, u'x');
+    task.notice.mend = QStringLiteral("lockscope-cli force-release ") + QString(2000, u'k');
     const HookRun run = deliver(task);
     QVERIFY2(run.hasSucceeded, qPrintable(run.output));
     const QJsonDocument message = receiver.requests.value(0).json();
     QVERIFY(message[u"text"].toString().contains(QStringLiteral("&lt;!channel&gt; &amp; *x*")));
     const QJsonArray blocks = message[u"blocks"].toArray();
-    QCOMPARE(blocks.size(), 2);
+    QCOMPARE(blocks.size(), 3);
+    QVERIFY(blocks.last()[u"text"][u"text"].toString().endsWith(task.notice.mend));
     for (const QJsonValue& block : blocks) {
         QCOMPARE(block[u"text"][u"type"].toString(), QStringLiteral("plain_text"));
         QVERIFY(block[u"text"][u"text"].toString().size() <= 3000);
     }
+}
+
+void TestHookRunner::finalHttpErrorsAreNotRetried()
+{
+    HttpReceiver receiver;
+    for (const int status : { 400, 410, 408, 429, 503 }) {
+        receiver.status = QByteArray::number(status) + " No";
+        HookRunner runner;
+        QSignalSpy spy(&runner, &HookRunner::finished);
+        runner.add(taskFor({ example("webhook"), receiver.url() }));
+        QTRY_COMPARE_WITH_TIMEOUT(spy.size(), 1, 30000);
+        QCOMPARE(runner.open().size(), status == 400 || status == 410 ? 0 : 1);
+    }
+}
+
+void TestHookRunner::retryAfterPausesTheHook()
+{
+    HttpReceiver receiver;
+    receiver.status = "429 Too Many Requests\r\nRetry-After: 2";
+    HookRunner runner;
+    runner.setRetryDelay(10ms);
+    QSignalSpy spy(&runner, &HookRunner::finished);
+    HookTask task = taskFor({ example("webhook"), receiver.url() });
+    runner.add(task);
+    task.notice.id = QStringLiteral("another");
+    runner.add(task);
+    QTRY_VERIFY_WITH_TIMEOUT(spy.size() >= 2, 30000);
+    QVERIFY(runOf(spy, 1).atMs - (runOf(spy).atMs + runOf(spy).tookMs) >= 1900);
 }
 
 void TestHookRunner::pagerDutyTriggersAndResolves()
