@@ -89,7 +89,9 @@ Error makeError(ErrorKind kind, const QString& detail, const QString& endpoint)
 
 Error errorFromReply(const QByteArray& reply, const QString& endpoint)
 {
-    const QByteArray code = reply.left(reply.indexOf(' ') < 0 ? reply.size() : reply.indexOf(' '));
+    QByteArray code = reply.left(reply.indexOf(' ') < 0 ? reply.size() : reply.indexOf(' '));
+    if (reply.startsWith("ERR Invalid argument: WRONGTYPE")) // Kvrocks
+        code = "WRONGTYPE";
     return Error { kindOfReply(code, reply), displayText(reply.left(500)), code, endpoint };
 }
 

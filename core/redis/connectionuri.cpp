@@ -322,6 +322,12 @@ Status UriReader::readQuery(const QString& query)
         // The name is not quoted: behind a `?` in a password it would be a part of it.
         if (!option)
             return wrong(RedisText::tr("the URI contains an option that is not supported for its scheme"));
+        // The value of an ignored option is never checked, so it could hide another server.
+        static const QRegularExpression hiddenServer(QStringLiteral("://|\\?|[,;\\s]\\s*[^,;\\s]"));
+        if (*option == UriOption::OfTheirs && part.contains(hiddenServer))
+            return wrong(RedisText::tr("the option %1 is followed by text that is not a URI option. If the text is "
+                                       "another server, connect to one server at a time")
+                             .arg(name));
         const bool mayRepeat = *option == UriOption::Node || *option == UriOption::OfTheirs;
         if (!mayRepeat && seen.contains(*option))
             return wrong(RedisText::tr("the option %1 appears twice in the URI").arg(name));

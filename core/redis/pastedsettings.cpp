@@ -234,6 +234,9 @@ std::optional<Result<QString>> SettingsReader::read(const QString& text)
         parts.isTls = m_parts.isTls;
         if (!parts.whole.contains(QLatin1Char('@')))
             parts.password = m_parts.password;
+        static const QRegularExpression database(QStringLiteral("/[0-9]+(\\?|$)|[?&](db|database)="));
+        if (!parts.whole.contains(database))
+            parts.database = m_parts.database;
         return parts.uri();
     }
     if (m_parts.place.isEmpty())

@@ -9,6 +9,7 @@ class ErrorTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void everyKindHasNameTextAndHint();
+    void kvrocksWrongTypeIsRecognized();
     void repliesAreClassifiedByTheirFirstWord_data();
     void repliesAreClassifiedByTheirFirstWord();
 };
@@ -25,6 +26,12 @@ void ErrorTest::everyKindHasNameTextAndHint()
         names.insert(QString(errorName(kind)));
     }
     QCOMPARE(names.size(), errorKindCount);
+}
+
+void ErrorTest::kvrocksWrongTypeIsRecognized()
+{
+    QCOMPARE(errorFromReply("ERR Invalid argument: WRONGTYPE Operation against a key").serverCode, "WRONGTYPE");
+    QCOMPARE(errorFromReply("ERR Invalid argument: syntax").serverCode, "ERR");
 }
 
 void ErrorTest::repliesAreClassifiedByTheirFirstWord_data()

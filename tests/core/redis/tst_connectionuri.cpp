@@ -306,6 +306,7 @@ void ConnectionUriTest::whatOthersHandOutIsRead_data()
     row(".env, signs in the password", "REDIS_HOST=h REDIS_PASSWORD=a,b;c)d", "redis://:a%2Cb%3Bc%29d@h");
     row("YAML, signs in the password", "redis:\n  host: h\n  password: a,b}c,", "redis://:a%2Cb%7Dc%2C@h");
     row("object over several lines", "{\n  host: 'h',\n  port: 6380,\n  db: 2\n}", "redis://h:6380/2");
+    row("a database beside the URI", "REDIS_URL=redis://h:6380\nREDIS_DB=3", "redis://h:6380/3");
     row("docker compose, list", "- REDIS_URL=redis://redis:6379/0", "redis://redis:6379/0");
     row("docker compose, map", "REDIS_URL: \"redis://redis:6379/0\"", "redis://redis:6379/0");
     row("docker link", "REDIS_PORT=tcp://10.0.0.1:6380", "redis://10.0.0.1:6380");
@@ -355,6 +356,8 @@ void ConnectionUriTest::whatCannotBeReadIsSpelledOut_data()
     row("localhost", "redis://HOST:PORT");
     row("tcp://a:1?auth=SECRET&weight=1,tcp://b:2?weight=1", "several independent servers");
     row("tcp://a:1?weight=1&timeout=3, tcp://b:2?weight=1&timeout=3", "several independent servers");
+    row("tcp://a:1?weight=1 tcp://b:2?weight=1", "one server at a time");
+    row("tcp://a:1?weight=1,b:2", "one server at a time");
     row("h,password=SECRET,ssl=perhaps", "'true' or 'false'");
     row("redis://:SECRET@h1:1,h2:2", "redis-cluster://HOST,HOST");
     row("redis-sentinel://:SECRET@h1", "?master=NAME");
