@@ -9,7 +9,9 @@
 #include "cli/session.h"
 #include "cli/sharedoptions.h"
 #include "cli/silencecommand.h"
+#include "recording/recordedcoverage.h"
 #include "recording/replay.h"
+#include "reports/coveragejson.h"
 
 #include <QFileInfo>
 
@@ -21,6 +23,30 @@ namespace {
 
 constexpr int faultyRulesStatus = 2;
 constexpr qsizetype hooksShown = 5;
+
+/// In JSON, every alert carries the blind spots. Scripts take empty output for an all-clear, so a line without an alert
+/// is printed only if the coverage is incomplete.
+void writeNotices(Session& session, const QList<Notice>& notices, const Coverage& coverage)
+{
+    const bool isJson = session.invocation().json;
+    const auto cannotTell = [](const Notice& notice) { return notice.state == NoticeState::CannotTell; };
+    JsonWriter json;
+    json.beginObject();
+    writeCoverage(json, coverage);
+    json.endObject();
+    const QByteArray fields = json.take() + '\n';
+    if (std::ranges::none_of(notices, cannotTell)) {
+        if (isJson && notices.isEmpty() && !coverage.isComplete())
+            session.write(fields);
+        if (session.invocation().quiet)
+            session.noteCoverage(coverage);
+    }
+    for (const Notice& notice : notices) {
+        const QByteArray output = noticeOutput(notice, isJson);
+        session.write(
+            isJson && !coverage.blindSpots().isEmpty() ? QByteArray(output.chopped(2) + ',' + fields.mid(1)) : output);
+    }
+}
 
 class AlertsCommand final : public Command {
 public:
@@ -151,8 +177,10 @@ Result<int> AlertsCommand::show(Session& session) const
     }
     const qint64 nowMs = SystemClock::instance().wallNow().toMSecsSinceEpoch();
     const QList<Notice> notices = presentNotices(*state, nowMs, commandTarget(invocation()));
-    for (const Notice& notice : notices)
-        session.write(noticeOutput(notice, invocation().json));
+    const Coverage coverage = state->isCurrent(nowMs)
+        ? state->remarks.coverage
+        : Coverage({ BlindSpot::Kind::NotRecorded, Cli::tr("the alert rules are not being evaluated") });
+    writeNotices(session, notices, coverage);
     const QStringList remarks = state->isCurrent(nowMs) ? state->remarks.lines : QStringList();
     for (const QString& remark : remarks)
         session.note(remark);
@@ -168,7 +196,7 @@ Result<int> AlertsCommand::show(Session& session) const
         if (!run.hasSucceeded)
             session.complain(hookText(run));
     }
-    if (notices.isEmpty() && state->remarks.isPartial)
+    if (notices.isEmpty() && !coverage.isComplete())
         session.note(
             Cli::tr("No alerts are firing, but only some of the locks on %1 could be evaluated.").arg(state->server));
     else if (notices.isEmpty())
@@ -226,10 +254,16 @@ Result<int> AlertsCommand::rehearse(Session& session) const
     source = &replay;
     const qint64 knownMs = replay.run(*recording, untilMs);
     passTime(std::min(knownMs, untilMs));
-    if (!hasBegun)
-        session.note(Cli::tr("nothing was recorded at that time"));
-    else
-        session.note(Cli::tr("alerts that would have fired up to %1: %2").arg(wallTimeText(knownMs)).arg(told));
+    HistoryQuery period;
+    period.key = QByteArray(); // matches no lock, so only the coverage is read
+    period.sinceMs = m_since.value_or(0);
+    period.untilMs = untilMs;
+    if (!hasBegun) {
+        session.complain(Cli::tr("nothing was recorded at that time"));
+        return session.exitStatus(0);
+    }
+    session.noteCoverage(coverageOf(historyOf(*recording, period), period));
+    session.note(Cli::tr("alerts that would have fired up to %1: %2").arg(wallTimeText(knownMs)).arg(told));
     return session.exitStatus(0);
 }
 

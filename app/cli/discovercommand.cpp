@@ -79,7 +79,7 @@ QString nextCommand(const QList<PatternProposal>& proposals, const Invocation& i
 QString sampleText(const DiscoveryReport& report)
 {
     const Completeness& whole = report.server.completeness;
-    const char* text = whole.complete
+    const char* text = coverageOf(report).isComplete()
         ? QT_TRANSLATE_N_NOOP("lockscope::Cli", "complete: %1 of %2 keys scanned, %3 read, in %4")
         : QT_TRANSLATE_N_NOOP("lockscope::Cli", "only a SAMPLE: %1 of about %2 keys scanned, %3 read, in %4");
     return Cli::tr(text, nullptr, pluralCount(whole.keysExpected))
@@ -91,6 +91,8 @@ QString sampleText(const DiscoveryReport& report)
 
 QString nothingText(const DiscoveryReport& report, const CommandTarget& target)
 {
+    if (!coverageOf(report).isComplete())
+        return Cli::tr("No lock patterns were found in the keys that were read.");
     if (report.server.completeness.keysScanned == 0)
         return Cli::tr("This database has no keys. Try another database: redis://HOST/1");
     return Cli::tr("No lock patterns were found. Try again while locks are held, try another database "
@@ -108,6 +110,7 @@ public:
     {
         add(databasesOption(invocation()));
         add(budgetOption(invocation()));
+        add(deepOption(invocation()));
     }
     [[nodiscard]] Result<int> run(Session& session) override;
 };
@@ -124,6 +127,7 @@ Result<int> DiscoverCommand::run(Session& session)
     const Result<DiscoveryReport> report = session.await(session.deployment().discover(options));
     if (!report)
         return fail(report.error());
+    const Coverage coverage = coverageOf(*report);
     if (invocation().json) {
         session.write(discoveryToJson(*report) + '\n');
         return 0;
@@ -136,6 +140,9 @@ Result<int> DiscoverCommand::run(Session& session)
     }
     session.note(
         sampleText(*report) + scanSourceText(report->server) + QStringLiteral(" - ") + serverText(report->server));
+    session.noteCoverage(coverage);
+    if ((report->isCutShort || report->server.sampledOut > 0) && !deployment.watch.deep)
+        session.note(Cli::tr("use --deep to read every key"));
     return 0;
 }
 

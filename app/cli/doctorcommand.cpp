@@ -3,6 +3,7 @@
 #include "cli/session.h"
 #include "cli/sharedoptions.h"
 #include "cli/terminalstyle.h"
+#include "deployment/followedaddress.h"
 #include "reports/doctorjson.h"
 #include "reports/doctorreporttext.h"
 
@@ -33,6 +34,7 @@ public:
     {
         add(databasesOption(invocation()));
         add(budgetOption(invocation()));
+        add(deepOption(invocation()));
     }
     [[nodiscard]] Result<int> run(Session& session) override;
 };
@@ -52,6 +54,9 @@ Result<int> DoctorCommand::run(Session& session)
     const Result<DoctorReport> report = session.await(session.deployment().examine({}));
     if (!report)
         return fail(report.error());
+    // run() follows the address and starts this command again.
+    if (report->leadsElsewhere && followedAddress(invocation().deployment.specs, *report->leadsElsewhere))
+        return fail(*report->leadsElsewhere);
     if (invocation().json) {
         session.write(doctorToJson(*report) + '\n');
     } else {

@@ -9,6 +9,7 @@
 #include "cli/session.h"
 #include "deployment/auditbook.h"
 #include "locks/lockage.h"
+#include "recording/recordedcoverage.h"
 #include "recording/recordingcut.h"
 #include "reports/recordingjson.h"
 
@@ -105,28 +106,38 @@ void tellOverlaps(Session& session, const LockHistory& history)
                          .arg(history.overlaps.size() - told));
 }
 
-void writeCoverage(Session& session, const LockHistory& history)
+void writeCoverage(Session& session, const LockHistory& history, const Coverage& coverage)
 {
     Lines lines(session);
     for (const RecordedGap& gap : history.gaps)
         (void)lines.write(gapToJson(gap));
-    if (!limitTexts(history).isEmpty())
-        (void)lines.write(coverageToJson(history));
+    if (history.gaps.empty() ? !coverage.blindSpots().isEmpty() : !limitTexts(history).isEmpty())
+        (void)lines.write(coverageToJson(history, coverage));
+}
+
+/// The periods of a few gaps are part of the answer; more are summarized.
+void noteBlindSpots(Session& session, const Coverage& coverage)
+{
+    constexpr qsizetype mostListed = 4;
+    const QList<BlindSpot> spots = coverage.blindSpots();
+    if (session.invocation().quiet || spots.size() > mostListed)
+        return session.noteCoverage(coverage);
+    for (const BlindSpot& spot : spots)
+        session.note(spot.message);
 }
 
 /// States what the answer covers. "Nobody" is said only of a time and of locks that were recorded.
-void noteCoverage(Session& session, const LockHistory& history, const HistoryQuery& query)
+void noteCoverage(Session& session, const LockHistory& history, const HistoryQuery& query, const Coverage& coverage)
 {
-    const QStringList limits = limitTexts(history);
-    for (const RecordedGap& gap : history.gaps)
-        session.note(gapText(gap));
-    for (const QString& limit : limits)
-        session.note(limit);
+    noteBlindSpots(session, coverage);
     if (!history.databases.isEmpty())
         session.note(recordedDatabasesText(history.databases));
-    if (history.firstMs == 0)
-        return session.note(Cli::tr("nothing was recorded at that time"));
-    if (history.intervals.empty() && history.gaps.empty() && limits.isEmpty() && query.holder.isEmpty())
+    if (history.firstMs == 0) {
+        if (!history.gaps.empty())
+            session.note(Cli::tr("nothing was recorded at that time"));
+        return;
+    }
+    if (history.intervals.empty() && coverage.blindSpots().isEmpty() && query.holder.isEmpty())
         return session.note(
             Cli::tr("no holds were recorded from %1 to %2")
                 .arg(wallTimeText(std::max(history.firstMs, query.sinceMs)), wallTimeText(history.lastMs)));
@@ -197,6 +208,7 @@ Result<int> HistoryCommand::cut(Session& session, Recording& recording, const Hi
     if (const Status written = cutRecording(recording, { query, m_hidesNames }, m_out); !written)
         return fail(written.error());
     session.note(Cli::tr("written to %1").arg(m_out));
+    session.noteCoverage(coverageOf(historyOf(recording, query), query));
     return 0;
 }
 
@@ -277,8 +289,9 @@ Result<int> HistoryCommand::run(Session& session)
     if (recording->wasEnded())
         return fail(ErrorKind::Cancelled);
     noteForced(session, history);
+    const Coverage coverage = coverageOf(history, query);
     if (invocation().json)
-        writeCoverage(session, history);
+        writeCoverage(session, history, coverage);
     if (m_statistics)
         writeStatistics(session, history);
     else
@@ -286,7 +299,7 @@ Result<int> HistoryCommand::run(Session& session)
     for (const RecordedTakeover& takeover : history.takeovers)
         session.note(takeoverText(takeover));
     tellOverlaps(session, history);
-    noteCoverage(session, history, query);
+    noteCoverage(session, history, query, coverage);
     return session.exitStatus(0);
 }
 

@@ -15,6 +15,7 @@
 #include "cli/waitercounts.h"
 #include "families/familyregistry.h"
 #include "locks/omissiontext.h"
+#include "recording/recordedcoverage.h"
 #include "reports/lockjson.h"
 #include "table/filterremarks.h"
 #include "table/unknownage.h"
@@ -60,7 +61,7 @@ public:
 
 private:
     [[nodiscard]] bool isWatched() const { return m_duration.count() > 0; }
-    void noteUnknownAges(Session& session, const LockSnapshot& snapshot) const;
+    [[nodiscard]] Coverage ageCoverage(const LockSnapshot& snapshot) const;
     void arrange(LockSnapshot& snapshot, bool isOnTerminal) const;
     void writeLocks(Session& session, const LockSnapshot& snapshot) const;
     [[nodiscard]] QString summary(const LockSnapshot& snapshot, qsizetype locks) const;
@@ -121,15 +122,10 @@ Status ListCommand::check()
         : Status();
 }
 
-/// On standard error, also beside JSON: an empty result of `held>10m` must not pass for proof that no lock is old.
-void ListCommand::noteUnknownAges(Session& session, const LockSnapshot& snapshot) const
+/// An empty result of `held>10m` must not pass for proof that no lock is old.
+Coverage ListCommand::ageCoverage(const LockSnapshot& snapshot) const
 {
-    if (!m_choice.filter)
-        return;
-    const auto unknown = std::count_if(snapshot.locks.begin(), snapshot.locks.end(),
-        [&](const LockRecord& lock) { return isExcludedByUnknownAge(*m_choice.filter, lock, snapshot.takenAt); });
-    if (unknown > 0)
-        session.note(unknownAgeText(quint64(unknown)));
+    return m_choice.filter ? filterCoverage(*m_choice.filter, snapshot) : Coverage::complete();
 }
 
 /// What was asked for, in its order.
@@ -214,21 +210,19 @@ Result<int> ListCommand::tellPast(Session& session)
             || (!query.families.isEmpty() && !query.families.contains(QByteArray(family.data(), family.size())));
     });
     past.filters.removeIf([&query](const RecordedFilter& filter) { return !filter.mayOmit(query); });
-    noteUnknownAges(session, past.snapshot);
+    Coverage coverage = coverageOf(past);
+    coverage.merge(ageCoverage(past.snapshot));
     arrange(past.snapshot, session.streams().outIsTerminal);
     if (invocation().json) {
-        writePastJson(past, [&session](const QByteArray& piece) { session.write(piece); });
+        writePastJson(
+            past, [&session](const QByteArray& piece) { session.write(piece); }, coverage);
         session.write("\n");
+        session.noteCoverage(coverage);
         return 0;
     }
     if (!past.snapshot.locks.empty())
         writeLocks(session, past.snapshot);
-    if (past.gap)
-        session.note(gapText(*past.gap));
-    else if (!past.snapshot.status.tellsAll())
-        session.note(Cli::tr("locks may be missing: the recorder had not read all keys at that time"));
-    for (const RecordedFilter& filter : std::as_const(past.filters))
-        session.note(filterText(filter));
+    session.noteCoverage(coverage);
     if (const WatchStatus& status = past.snapshot.status; status.link == LinkState::Ready)
         session.note(recordedDatabasesText(status.databases.isEmpty() ? QList { status.database } : status.databases));
     if (!past.gap || !past.snapshot.locks.empty())
@@ -248,10 +242,15 @@ Result<int> ListCommand::run(Session& session)
     if (const Status counted = countWaitersIfUsed(session, m_choice, *snapshot); !counted)
         return fail(counted.error());
     const qsizetype locks = lockCount(*snapshot);
-    noteUnknownAges(session, *snapshot);
+    const Coverage ages = ageCoverage(*snapshot);
+    Coverage coverage = coverageOf(snapshot->status);
+    coverage.merge(ages);
+    // Without --quiet, the JSON or tell() reports the blind spots of the scan.
+    session.noteCoverage(invocation().quiet ? coverage : ages);
     arrange(*snapshot, session.streams().outIsTerminal);
     if (invocation().json) {
-        writeSnapshotJson(*snapshot, [&session](const QByteArray& piece) { session.write(piece); });
+        writeSnapshotJson(
+            *snapshot, [&session](const QByteArray& piece) { session.write(piece); }, coverage);
         session.write("\n");
         return 0;
     }

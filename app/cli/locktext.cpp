@@ -5,6 +5,7 @@
 #include "base/durationtext.h"
 #include "base/plural.h"
 #include "cli/clitext.h"
+#include "locks/coverage.h"
 #include "locks/databasechoice.h"
 #include "locks/lockage.h"
 #include "locks/omissiontext.h"
@@ -115,17 +116,20 @@ QString completenessText(const WatchStatus& status, qsizetype locks)
             .arg(count)
             .arg(whole.keysScanned)
             .arg(durationText(whole.passTime));
-    if (!whole.complete) {
+    if (!whole.complete && !coverageOf(status).has(BlindSpot::Kind::UnreachableNode)) {
         return Cli::tr("PARTIAL: %1 so far, %2 of about %3 keys scanned", nullptr, pluralCount(whole.keysExpected))
             .arg(count)
             .arg(whole.keysScanned)
             .arg(whole.keysExpected);
     }
     const int scanned = pluralCount(whole.keysScanned);
-    const QString text = status.tellsAll()
-        ? Cli::tr("%1, complete: %2 keys scanned in %3", nullptr, scanned)
-        : Cli::tr("PARTIAL: %1; %2 keys scanned in %3; some keys could not be read", nullptr, scanned);
-    return text.arg(count).arg(whole.keysScanned).arg(durationText(whole.passTime));
+    const Coverage coverage = coverageOf(status);
+    const QString keys = QString::number(whole.keysScanned);
+    if (coverage.isComplete())
+        return Cli::tr("%1, complete: %2 keys scanned in %3", nullptr, scanned)
+            .arg(count, keys, durationText(whole.passTime));
+    return Cli::tr("PARTIAL: %1; %2 keys scanned in %3; %4", nullptr, scanned)
+        .arg(count, keys, durationText(whole.passTime), coverage.summary());
 }
 
 QString scanSourceText(const WatchStatus& status)

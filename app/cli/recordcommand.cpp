@@ -202,9 +202,11 @@ Result<int> RecordCommand::run(Session& session)
     m_options.tokenPrefix = int(m_tokenPrefix);
     m_options.limits.bytes = m_mebibytes * mebibyte;
     m_error.reset(); // the command runs again after a password prompt or a redirection
+    session.queueOutput();
     QEventLoop loop;
     const Status recorded = m_named.empty() ? recordOne(session, loop) : recordNamed(session, loop);
     m_jobs.clear();
+    session.drainOutput();
     if (!recorded)
         return fail(recorded.error());
     return session.exitStatus(0);

@@ -31,7 +31,10 @@ Status RecordJob::attach(LiveDeployment& deployment)
     options.recording = m_plan.recording;
     options.hasMetrics = m_plan.hasMetrics;
     options.rulesFile = m_plan.rulesFile;
-    options.consumer = [this](const LockDelta& delta) { followLinks(delta.status); };
+    options.consumer = [this](const LockDelta& delta) {
+        followLinks(delta.status);
+        reportBlindSpots(delta.status);
+    };
     Result<std::unique_ptr<WatchSession>> opened = WatchSession::open(deployment, std::move(options));
     if (!opened)
         return fail(opened.error());
@@ -126,6 +129,25 @@ void RecordJob::followLinks(const WatchStatus& status)
         m_failure.reset();
         complain(Cli::tr("connected to %1; recording continues").arg(m_deployment->title()));
         Q_EMIT recovered();
+    }
+}
+
+void RecordJob::reportBlindSpots(const WatchStatus& status)
+{
+    using Kind = BlindSpot::Kind;
+    if (!status.completeness.completedAt || status.completeness.passRunning)
+        return;
+    for (const BlindSpot& spot : coverageOf(status).blindSpots()) {
+        // followLinks() reports outages.
+        if (spot.kind == Kind::UnreachableNode || spot.kind == Kind::Gap || spot.kind == Kind::ScanUnfinished
+            || m_reportedSpots.contains(spot.kind))
+            continue;
+        m_reportedSpots.append(spot.kind);
+        if (spot.couldChangeAnswer)
+            complain(Cli::tr("incomplete: %1").arg(spot.message));
+        else
+            note(spot.kind == Kind::SampledKeys ? Cli::tr("%1 (use --deep to read these keys)").arg(spot.message)
+                                                : spot.message);
     }
 }
 

@@ -47,6 +47,7 @@ private:
     void reportAlerts(AlertKeeper& alerts);
     void printNotice(const Notice& notice) const;
     void followLinks(const WatchStatus& status);
+    void reportBlindSpots(const WatchStatus& status);
     void reportStorage();
 
     Session& m_session;
@@ -60,6 +61,7 @@ private:
     std::optional<Error> m_storageError;
     std::optional<Error> m_failure; ///< reported, and not yet recovered from
     QSet<qsizetype> m_lostNodes; ///< indices into WatchStatus::nodes
+    QList<BlindSpot::Kind> m_reportedSpots; ///< each kind is reported once
     bool m_wasReady = false;
 };
 

@@ -3,11 +3,13 @@
 #include "cli/clitext.h"
 
 #include "base/bytetext.h"
+#include "base/callat.h"
 #include "base/diagnosis.h"
 #include "base/errortext.h"
 #include "cli/commandtarget.h"
 #include "cli/locktext.h"
 #include "cli/progress.h"
+#include "cli/queuedoutput.h"
 #include "cli/terminalstyle.h"
 #include "deployment/followedaddress.h"
 #include "reports/lockjson.h"
@@ -127,7 +129,7 @@ void Session::runLoop(QEventLoop& loop, Milliseconds limit, bool interruptible, 
     if (interruptible)
         connect(&m_signals, &SignalWatcher::terminationRequested, &loop, &QEventLoop::quit);
     if (limit.count() > 0)
-        QTimer::singleShot(limit, &loop, &QEventLoop::quit);
+        callAt(SystemClock::instance().now() + limit, &loop, [&loop] { loop.quit(); });
     loop.exec();
 }
 
@@ -207,9 +209,32 @@ qint64 Session::writeSome(const char* bytes, qint64 size)
     return written > 0 ? written : ::write(file->handle(), bytes, size_t(std::min<qint64>(size, PIPE_BUF)));
 }
 
+void Session::queueOutput()
+{
+    if (m_queuedOut)
+        return;
+    const auto report = [this](quint64 messages) {
+        complain(Cli::tr("%n messages were not printed because the output was blocked", nullptr, int(messages)));
+    };
+    m_queuedErr = std::make_unique<QueuedOutput>(*m_streams.err, report);
+    m_queuedOut = std::make_unique<QueuedOutput>(*m_streams.out, report);
+}
+
+void Session::drainOutput()
+{
+    if (!m_queuedOut)
+        return;
+    m_queuedOut->finish(signalPatience);
+    m_queuedErr->finish(signalPatience);
+    if (const int failure = m_queuedOut->error(); failure != 0 && failure != EPIPE)
+        m_outputError = makeError(ErrorKind::Storage, Cli::tr("standard output: %1").arg(qt_error_string(failure)));
+}
+
 void Session::write(const QByteArray& bytes)
 {
     showStatus({});
+    if (m_queuedOut)
+        return m_queuedOut->write(bytes);
     const char* rest = bytes.constData();
     qint64 left = bytes.size();
     while (left > 0 && !m_outputClosed) {
@@ -242,7 +267,11 @@ void Session::showStatus(const QString& text)
 void Session::complain(const QString& text)
 {
     showStatus({});
-    m_streams.err->write("lockscope-cli: " + text.toUtf8() + '\n');
+    const QByteArray line = "lockscope-cli: " + text.toUtf8() + '\n';
+    if (m_queuedErr)
+        m_queuedErr->write(line);
+    else
+        m_streams.err->write(line);
 }
 
 void Session::note(const QString& text)

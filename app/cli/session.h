@@ -15,6 +15,8 @@
 
 namespace lockscope::cli {
 
+class QueuedOutput;
+
 /// What one run of a command works with: its options, its streams, the deployment, and the one event loop. Commands are
 /// linear code that awaits futures; signals end an await early.
 class Session final : public QObject {
@@ -70,6 +72,11 @@ public:
     /// To standard output. A reader that has gone closes it for good, and so do a signal, and the deadline, while it
     /// stands still; anything else that fails is an error that reports itself at the end.
     void write(const QByteArray& bytes);
+    /// From now on, write() and complain() never wait for a reader; see QueuedOutput. For commands that must keep
+    /// running while nobody reads their output.
+    void queueOutput();
+    /// Gives the readers a moment to read what is queued. Later writes are queued too.
+    void drainOutput();
     void setWriteDeadline(SteadyTime deadline) { m_writeDeadline = deadline; }
     void writeLine(const QString& text) { write(text.toUtf8() + '\n'); }
     [[nodiscard]] bool outputClosed() const { return m_outputClosed; }
@@ -113,6 +120,8 @@ private:
     Invocation& m_invocation;
     Streams m_streams;
     SignalWatcher m_signals;
+    std::unique_ptr<QueuedOutput> m_queuedErr; // null unless queueOutput() was called
+    std::unique_ptr<QueuedOutput> m_queuedOut;
     std::unique_ptr<LiveDeployment> m_deployment;
     int m_signalCount = 0; // how many came
     bool m_outputClosed = false;

@@ -10,6 +10,7 @@
 #include "cli/sharedoptions.h"
 #include "cli/typedlock.h"
 #include "locks/fencing.h"
+#include "reports/coveragejson.h"
 
 #include <QTimer>
 
@@ -26,6 +27,23 @@ constexpr Milliseconds firstPause { 50 };
 constexpr Milliseconds longestPause { 500 };
 
 bool isHeld(const LockInspection& seen) { return seen.exists && seen.held && lookedState(seen) != LockState::Minority; }
+
+/// A lock that is held is held whatever else is hidden. "Free" needs a master, or a quorum of masters.
+Coverage coverageOfWait(Session& session, const LockInspection& seen)
+{
+    Coverage coverage = Coverage::complete();
+    for (const NodeLook& node : seen.nodes) {
+        if (node.error)
+            coverage.add({ BlindSpot::Kind::UnreachableNode, unreachableNodeSpot(node.node).message, false });
+    }
+    if (isHeld(seen) || !seen.nodes.isEmpty())
+        return coverage;
+    const Result<ServerFacts> facts = session.await(session.deployment().inspectServer());
+    if (facts && facts->role == "slave")
+        coverage.add({ BlindSpot::Kind::Replica,
+            Cli::tr("%1 is a replica, and its master may still have the lock").arg(seen.node) });
+    return coverage;
+}
 
 class WaitCommand final : public Command {
 public:
@@ -77,6 +95,7 @@ void WaitCommand::pause(Session& session, const Result<LockInspection>& seen)
 int WaitCommand::conclude(Session& session, const LockInspection& seen) const
 {
     const bool isFree = !isHeld(seen);
+    const Coverage coverage = coverageOfWait(session, seen);
     if (invocation().json) {
         JsonWriter json;
         json.beginObject();
@@ -85,6 +104,7 @@ int WaitCommand::conclude(Session& session, const LockInspection& seen) const
         json.boolean(isFree);
         json.name("waited_ms");
         json.integer(waited().count());
+        writeCoverage(json, coverage);
         json.endObject();
         session.write(json.take() + '\n');
     } else if (isFree) {
@@ -95,6 +115,7 @@ int WaitCommand::conclude(Session& session, const LockInspection& seen) const
                 .arg(displayText(seen.key), durationText(waited()),
                     seen.hasToken ? displayText(signatureOf(withoutFence(seen.token))) : QStringLiteral("-")));
     }
+    session.noteCoverage(coverage);
     return isFree ? 0 : 1;
 }
 

@@ -300,7 +300,7 @@ void Watch::lookAtSilence(const WatchStatus& status)
     if (m_onScreen || std::exchange(m_wasSilent, isSilent) == isSilent)
         return;
     if (!isSilent)
-        return m_session.note(Cli::tr("the server is responding again"));
+        return m_session.complain(Cli::tr("the server is responding again"));
     const Clock& clock = SystemClock::instance();
     const QDateTime since = status.silentSince ? wallTimeOf(*status.silentSince, clock)
         : status.gapSinceMs > 0                ? QDateTime::fromMSecsSinceEpoch(status.gapSinceMs)
@@ -308,7 +308,7 @@ void Watch::lookAtSilence(const WatchStatus& status)
     const QString text = isRefused
         ? Cli::tr("Lockscope has been disconnected since %1, so any later changes to locks are unknown")
         : Cli::tr("the server has not replied since %1, so any later changes to locks are unknown");
-    m_session.note(text.arg(since.toLocalTime().toString(QStringLiteral("HH:mm:ss"))));
+    m_session.complain(text.arg(since.toLocalTime().toString(QStringLiteral("HH:mm:ss"))));
 }
 
 /// What cannot be seen, as soon as that is known, and again when it changes.
@@ -323,7 +323,7 @@ void Watch::lookAtOmissions(const WatchStatus& status)
         return;
     m_saidOmissions = omissions;
     for (const QString& omission : omissions)
-        m_session.note(omission);
+        m_session.complain(omission);
 }
 
 /// What keeps locks from being seen, taken or released: each once, for as long as it lasts.
@@ -415,7 +415,7 @@ Result<int> replayOnBoard(Session& session, const WatchWishes& wishes)
     followTerminal(session, board);
     QObject::connect(&board, &LockBoard::endWanted, &player, &PastPlayer::end);
     if (wishes.duration)
-        QTimer::singleShot(*wishes.duration, &player, &PastPlayer::end);
+        callAt(SystemClock::instance().now() + *wishes.duration, &player, [&player] { player.end(); });
     player.run([&session](QEventLoop& loop) {
         session.run(loop);
         return !session.interrupted();
@@ -437,7 +437,7 @@ Result<int> replay(Session& session, const WatchWishes& wishes)
         const auto left = std::chrono::ceil<Milliseconds>(begunAt + passed - SystemClock::instance().now());
         if (left > 0ms) {
             QEventLoop loop;
-            QTimer::singleShot(left, &loop, &QEventLoop::quit);
+            callAt(begunAt + std::min(passed, wishes.duration.value_or(passed)), &loop, [&loop] { loop.quit(); });
             session.run(loop);
         }
         const bool isOver = wishes.duration && SystemClock::instance().now() - begunAt >= *wishes.duration;

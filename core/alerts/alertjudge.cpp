@@ -391,6 +391,11 @@ void AlertJudge::advance(const AlertMoment& moment)
 
 QList<Notice> AlertJudge::take(const LockDelta& delta, const AlertMoment& moment)
 {
+    // The events of a first scan say nothing that its locks do not.
+    if (delta.eventsDropped > 0 && m_hasStatus && !m_blindness) {
+        m_eventsDroppedUntil = moment.now + std::chrono::minutes(5);
+        ++m_changes;
+    }
     noteStatus(delta.status, moment);
     for (const LockEvent& event : delta.events)
         noteEvent(event, moment);

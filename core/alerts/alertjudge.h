@@ -205,6 +205,7 @@ private:
     qint64 m_blindSinceMs = 0; // as it was told
     QString m_blindId; // of the notice that was told; empty: none
     std::optional<HiddenLocks> m_hidden; // an alert of its own, so that it cannot mask an outage
+    SteadyTime m_eventsDroppedUntil = SteadyTime::min(); // how long the remarks mention that events were dropped
     LockMirror m_locks;
     std::vector<Sight> m_sight; // by node
     Sight m_sightOfAll = Sight::None;

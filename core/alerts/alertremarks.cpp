@@ -18,14 +18,27 @@ constexpr std::chrono::seconds hiddenLocksPatience(10);
 /// Unreadable locks come and go like any others. That must not resolve and raise the alert each time.
 constexpr std::chrono::minutes hiddenLocksKeep(1);
 
+/// For a judge that is not blind. If a node is missing nevertheless, a quorum of the others decides.
+Coverage evaluatedCoverage(const WatchStatus& status)
+{
+    using Kind = BlindSpot::Kind;
+    Coverage coverage = Coverage::complete();
+    for (BlindSpot spot : coverageOf(status).blindSpots()) {
+        if (spot.kind == Kind::UnreachableNode || spot.kind == Kind::ScanUnfinished || spot.kind == Kind::Gap)
+            spot.couldChangeAnswer = false;
+        coverage.add(spot);
+    }
+    return coverage;
+}
+
 /// Why some locks may be missing from a complete scan; empty if none can be.
 QString whyLocksAreHidden(const WatchStatus& status)
 {
+    // Without the number of keys, which would change the alert every time a key comes or goes.
     if (status.unreadable > 0)
         return AlertText::tr("the Redis user is not allowed to read keys that may be locks");
-    if (const Error* hiding = status.hidingTrouble())
-        return errorMessage(*hiding);
-    return status.databasesLeftOut.isEmpty() ? QString() : AlertText::tr("some databases were not scanned");
+    const Coverage coverage = evaluatedCoverage(status);
+    return coverage.isComplete() ? QString() : coverage.blindSpots().constFirst().message;
 }
 
 } // namespace
@@ -82,16 +95,20 @@ AlertRemarks AlertJudge::remarks(const AlertMoment& moment) const
 {
     AlertRemarks found;
     const WatchStatus& status = m_locks.status();
-    if (!m_hasStatus || m_blindness)
+    if (!m_hasStatus || m_blindness) {
+        found.coverage = coverageOf(status);
         return found;
-    const Error* hiding = status.hidingTrouble();
-    found.isPartial = !whyLocksAreHidden(status).isEmpty();
-    if (found.isPartial) {
-        const Result<ConnectionSpec> spec = parseConnectionUri(m_setting.target.uris.value(0));
-        found.lines += omissionTexts(status, spec ? spec->user : QString());
     }
-    if (hiding)
-        found.lines += errorMessage(*hiding);
+    found.coverage = evaluatedCoverage(status);
+    if (moment.now < m_eventsDroppedUntil)
+        found.coverage.add({ BlindSpot::Kind::StalledConsumer,
+            AlertText::tr("some lock events were not evaluated, because too many arrived at once") });
+    const Result<ConnectionSpec> spec = parseConnectionUri(m_setting.target.uris.value(0));
+    found.lines += omissionTexts(status, spec ? spec->user : QString());
+    for (const BlindSpot& spot : found.coverage.blindSpots()) {
+        if (spot.kind != BlindSpot::Kind::UnreadableKeys && spot.kind != BlindSpot::Kind::DatabasesLeftOut)
+            found.lines += spot.message;
+    }
     qint64 stuck = 0;
     qint64 longHeld = 0;
     const LockRecord* oldest = nullptr;

@@ -7,6 +7,7 @@
 #include "base/errortext.h"
 #include "families/familyregistry.h"
 #include "families/ownerhints.h"
+#include "locks/health.h"
 #include "locks/holdend.h"
 
 #include <algorithm>
@@ -80,8 +81,8 @@ LockRecord recordOf(const LockEvent& event, const AlertMoment& moment)
     return record;
 }
 
-bool isHeard(const ServerStatus& status) { return status.isAnswering() && !status.gapOpen; }
-bool isWhole(const ServerStatus& status) { return isHeard(status) && status.completeness.complete; }
+bool isWhole(const ServerStatus& status) { return serverHealthOf(status) == Health::Live; }
+bool isHeard(const ServerStatus& status) { return isWhole(status) || serverHealthOf(status) == Health::Scanning; }
 
 /// The members that fit, or the deployment's own name where none of them has one.
 QString membersThat(const WatchStatus& status, const QString& server, bool (*fits)(const NodeStatus&))

@@ -99,6 +99,28 @@ Result<QList<Silence>> allSilences(const AlertFiles& files)
     return silences;
 }
 
+void writeStoredSpot(JsonWriter& json, const BlindSpot& spot)
+{
+    json.beginArray();
+    json.string(blindSpotName(spot.kind));
+    json.string(spot.message);
+    json.boolean(spot.couldChangeAnswer);
+    json.endArray();
+}
+
+/// Older files say only whether the coverage was partial.
+Coverage storedCoverage(const QJsonObject& state)
+{
+    const QJsonArray spots = state.value(QStringLiteral("blind_spots")).toArray();
+    if (spots.isEmpty() && state.value(QStringLiteral("partial")).toBool())
+        return {};
+    Coverage coverage = Coverage::complete();
+    for (const QJsonValue& spot : spots)
+        coverage.add({ blindSpotKind(spot[0].toString()).value_or(BlindSpot::Kind::NotAssessed), spot[1].toString(),
+            spot[2].toBool(true) });
+    return coverage;
+}
+
 } // namespace
 
 void writeHookRun(JsonWriter& json, const HookRun& run)
@@ -164,7 +186,7 @@ Result<AlertState> readAlertState(const AlertFiles& files)
     state.heartbeatMs
         = std::clamp<qint64>(object->value(QStringLiteral("heartbeat_ms")).toInteger(state.heartbeatMs), 0, 3'600'000);
     state.hasFailedSave = QFileInfo(files.state).lastModified() == QDateTime::fromSecsSinceEpoch(outdatedMarkSeconds);
-    state.remarks.isPartial = object->value(QStringLiteral("partial")).toBool();
+    state.remarks.coverage = storedCoverage(*object);
     state.remarks.lines = object->value(QStringLiteral("remarks")).toVariant().toStringList();
     state.server = object->value(QStringLiteral("server")).toString();
     if (const QJsonObject blind = object->value(QStringLiteral("blind")).toObject(); !blind.isEmpty())
@@ -245,7 +267,8 @@ Status saveAlertState(const AlertFiles& files, const AlertState& state, QByteArr
         json.name("heartbeat_ms");
         json.integer(state.heartbeatMs);
         json.name("partial");
-        json.boolean(state.remarks.isPartial);
+        json.boolean(!state.remarks.coverage.isComplete());
+        list("blind_spots", state.remarks.coverage.blindSpots(), writeStoredSpot);
         list("remarks", state.remarks.lines, [](JsonWriter& to, const QString& line) { to.string(line); });
         json.name("process");
         json.integer(QCoreApplication::applicationPid());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "locks/coverage.h"
 #include "locks/lockrecord.h"
 
 #include <QList>
@@ -92,8 +93,8 @@ struct Notice {
 
 /// What the alerts of a moment leave open. A value; texts are translated.
 struct AlertRemarks {
-    bool isPartial = false; ///< some locks may be hidden from the watch, so no rule is evaluated for them
-    QStringList lines; ///< what is hidden, and which locks without an alert may still be stuck
+    Coverage coverage; ///< no rule is evaluated for a lock in a blind spot
+    QStringList lines; ///< how to see what is hidden, and which locks without an alert may still be stuck
 
     friend bool operator==(const AlertRemarks&, const AlertRemarks&) = default;
 };

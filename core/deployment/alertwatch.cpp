@@ -8,6 +8,7 @@
 #include "base/workerpool.h"
 #include "deployment/markfile.h"
 #include "deployment/recordingplace.h"
+#include "locks/deltaqueue.h"
 
 #include <QTemporaryDir>
 
@@ -178,6 +179,7 @@ private:
 AlertWatch::AlertWatch(const QString& rulesFile, QObject* parent)
     : QObject(parent)
     , m_rulesFile(rulesFile.isEmpty() ? standardAlertFile() : rulesFile)
+    , m_backlog(std::make_shared<DeltaQueue>())
     , m_thread(std::make_unique<AlertThread>(*this))
 {
     m_thread->start();
@@ -185,6 +187,7 @@ AlertWatch::AlertWatch(const QString& rulesFile, QObject* parent)
 
 AlertWatch::~AlertWatch()
 {
+    (void)m_backlog->takeAll();
     m_thread->post([thread = m_thread.get()](AlertWorker& /*worker*/) { thread->quit(); });
     m_thread->join();
 }
@@ -193,6 +196,7 @@ void AlertWatch::setServers(const QList<ConnectionSpec>& masters, const CommandT
 {
     std::optional<AlertKeeper::Options> options;
     std::shared_ptr<QTemporaryDir> folder;
+    (void)std::exchange(m_backlog, std::make_shared<DeltaQueue>())->takeAll();
     m_isWatching = !masters.isEmpty();
     if (m_isWatching) {
         const bool isSandbox = masters.first().topology == Topology::Sandbox;
@@ -215,8 +219,12 @@ void AlertWatch::setServers(const QList<ConnectionSpec>& masters, const CommandT
 
 void AlertWatch::take(LockDelta delta)
 {
-    if (m_isWatching)
-        m_thread->post([delta = std::move(delta)](AlertWorker& worker) { worker.keeper().take(delta); });
+    if (!m_isWatching || !m_backlog->push(std::move(delta)))
+        return;
+    m_thread->post([backlog = m_backlog](AlertWorker& worker) {
+        for (const LockDelta& next : backlog->takeAll())
+            worker.keeper().take(next);
+    });
 }
 
 void AlertWatch::show(const AlertView& view)

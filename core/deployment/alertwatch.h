@@ -9,6 +9,7 @@
 namespace lockscope {
 
 class AlertThread;
+class DeltaQueue;
 struct AlertView;
 
 /// The alerts of a window. It runs the recorder's AlertKeeper, without hooks, in a low-priority thread, and holds a
@@ -23,7 +24,7 @@ public:
     /// The deployment that the following deltas describe; no masters: none. With `publishes`, the alerts are
     /// also kept in a file while the window is open, so that `lockscope-cli alerts` can show them.
     void setServers(const QList<ConnectionSpec>& masters, const CommandTarget& target = {}, bool publishes = false);
-    /// Every delta of the watch, in order.
+    /// Every delta of the watch, in order. Deltas are merged if the thread falls behind.
     void take(LockDelta delta);
 
     /// The most severe first.
@@ -69,6 +70,7 @@ private:
     QString m_trouble;
     QList<AlertRule> m_rules = shippedAlertRules();
     QList<Silence> m_silences;
+    std::shared_ptr<DeltaQueue> m_backlog; // of the current server; shared with the thread
     std::unique_ptr<AlertThread> m_thread;
 };
 

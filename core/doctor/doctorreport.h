@@ -2,6 +2,8 @@
 #pragma once
 
 #include "base/clock.h"
+#include "base/error.h"
+#include "locks/coverage.h"
 
 #include <QByteArray>
 #include <QList>
@@ -76,6 +78,9 @@ struct DoctorOptions {
 struct DoctorReport {
     QList<Finding> findings; ///< the most serious first
     QList<NodeCapabilities> nodes; ///< of those that could be reached
+    Coverage coverage; ///< not assessed with DoctorOptions::capabilitiesOnly
+    /// The address is that of a Sentinel or of one cluster node; see followedAddress().
+    std::optional<Error> leadsElsewhere;
     Milliseconds took { 0 };
     qint64 takenAtMs = 0; ///< wall clock, at the end
 

@@ -10,9 +10,8 @@ namespace lockscope {
 namespace {
 
 constexpr int pings = 9;
-// Of the keys: enough to see what kinds of locks there are, and over in seconds.
-constexpr quint64 mostScanned = 20'000;
-constexpr quint64 mostRead = 2000;
+/// Every name is scanned, as for a listing. Only the number of values that are read has a limit.
+constexpr quint64 mostRead = 200'000;
 
 QList<Words> allNeeds(const NodeAnswers& node)
 {
@@ -33,6 +32,22 @@ QList<Finding> findingsOf(const DeploymentAnswers& all)
         check->judgeAll(all, FindingList(findings, check->name(), {}));
     }
     return mergedFindings(findings);
+}
+
+Coverage examinedCoverage(const DeploymentAnswers& all, const QList<Finding>& findings)
+{
+    const bool hasSample = all.sample && *all.sample;
+    Coverage coverage = hasSample ? coverageOf(**all.sample) : Coverage::complete();
+    for (const NodeAnswers& node : all.nodes) {
+        if (node.failure)
+            coverage.add(unreachableNodeSpot(node.name()));
+    }
+    for (const Finding& finding : findings) {
+        if (finding.severity == Severity::Unknown && (finding.check != "ttl" || !hasSample))
+            coverage.add(
+                { BlindSpot::Kind::NotChecked, QStringLiteral("%1: %2").arg(finding.title, finding.evidence) });
+    }
+    return coverage;
 }
 
 } // namespace
@@ -86,7 +101,8 @@ void DoctorRound::start(Handler handler)
         DiscoveryOptions sample;
         sample.matches = m_watch.matches;
         sample.families = m_watch.families;
-        sample.mostScanned = mostScanned;
+        sample.samplesGroups = true;
+        sample.mostScanned = std::numeric_limits<quint64>::max();
         sample.mostRead = mostRead;
         m_sample = std::make_unique<DiscoveryRound>(m_map, m_gate, sample, m_watch);
         m_sample->start([this](Result<DiscoveryReport> report) {
@@ -128,8 +144,12 @@ void DoctorRound::conclude()
         m_handler(fail(failure.value_or(makeError(ErrorKind::Internal))));
         return;
     }
-    if (!m_options.capabilitiesOnly)
+    if (!m_options.capabilitiesOnly) {
         report.findings = findingsOf(all);
+        report.coverage = examinedCoverage(all, report.findings);
+    }
+    if (all.sample && !*all.sample && hidesLocks(troubleOf(all.sample->error())))
+        report.leadsElsewhere = all.sample->error();
     report.took = std::chrono::duration_cast<Milliseconds>(SystemClock::instance().now() - m_startedAt);
     report.takenAtMs = SystemClock::instance().wallNow().toMSecsSinceEpoch();
     m_handler(std::move(report));

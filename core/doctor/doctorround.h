@@ -12,7 +12,7 @@
 
 namespace lockscope {
 
-/// One examination of a whole deployment: every master at the same time, a sample of the keys at the pace of the watch,
+/// One examination of a whole deployment: every master at the same time, the keys as a listing reads them,
 /// then the checks. Reads only; one use. Engine thread.
 class DoctorRound final : public QObject {
     Q_OBJECT

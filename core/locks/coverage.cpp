@@ -24,7 +24,8 @@ void addUnreachableNodes(Coverage& coverage, const WatchStatus& status)
 {
     const auto isUnreachable = [](const ServerStatus& server) {
         const bool isStarting = server.link == LinkState::Connecting && !server.error && !server.gapOpen;
-        return server.silentSince || (server.link != LinkState::Ready && !server.completeness.complete && !isStarting);
+        return server.silentSince || server.link == LinkState::Lost
+            || (server.link != LinkState::Ready && !server.completeness.complete && !isStarting);
     };
     for (const NodeStatus& node : status.nodes) {
         if (node.isMember && isUnreachable(node))
@@ -65,6 +66,14 @@ BlindSpot unfinishedScanSpot(const WatchStatus& status)
 } // namespace
 
 QLatin1StringView blindSpotName(BlindSpot::Kind kind) { return QLatin1StringView(blindSpotNames[size_t(kind)]); }
+
+std::optional<BlindSpot::Kind> blindSpotKind(const QString& name)
+{
+    const auto found
+        = std::ranges::find_if(blindSpotNames, [&name](const char* known) { return name == QLatin1StringView(known); });
+    return found == blindSpotNames.end() ? std::nullopt
+                                         : std::optional(BlindSpot::Kind(found - blindSpotNames.begin()));
+}
 
 Coverage::Coverage(const BlindSpot& spot)
     : m_spots { spot }
@@ -132,7 +141,7 @@ Coverage coverageOf(const WatchStatus& status)
     Coverage coverage = Coverage::complete();
     addUnreachableNodes(coverage, status);
     addServerTroubles(coverage, status);
-    if (!status.completeness.complete && coverage.isComplete())
+    if ((!status.completeness.complete || status.gapOpen) && coverage.isComplete())
         coverage.add(unfinishedScanSpot(status));
     if (status.unreadable > 0)
         coverage.add(unreadableKeysSpot(status.unreadable));

@@ -4,6 +4,8 @@
 #include <QList>
 #include <QString>
 
+#include <optional>
+
 namespace lockscope {
 
 struct WatchStatus;
@@ -45,6 +47,8 @@ struct BlindSpot {
 
 /// `unreachable_node`, `sampled_keys`…
 [[nodiscard]] QLatin1StringView blindSpotName(BlindSpot::Kind kind);
+/// Empty if the name is not known to this version.
+[[nodiscard]] std::optional<BlindSpot::Kind> blindSpotKind(const QString& name);
 
 /// The blind spots of a result. A result may say "none", "free" or "ok" only if its coverage is complete.
 ///

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "locks/coverage.h"
 #include "locks/watchstatus.h"
 
 #include <memory>
+
+#include <QMap>
 
 namespace lockscope {
 
@@ -46,18 +49,31 @@ struct DiscoveryOptions {
     quint64 mostRead = 5000; ///< keys read, spread over the kinds of names that were found
     std::shared_ptr<const FamilyRegistry> registry {}; ///< these families; null: those of the watch
     bool sightDeclared = false; ///< also tells of single keys that declared families claim, at most mostSightings
+    bool samplesGroups = false; ///< reads only a sample of each large group of similar names, as a listing does
+};
+
+/// The locks of one family that have no TTL.
+struct LocksWithoutTtl {
+    quint64 count = 0;
+    QByteArray example;
 };
 
 /// What a look at a sample of the key space found. A value.
 struct DiscoveryReport {
     QList<PatternProposal> proposals; ///< by confidence times count, the greatest first
     QList<FamilySighting> sightings; ///< where DiscoveryOptions::sightDeclared asked for them
+    QMap<FamilyId, LocksWithoutTtl> withoutTtl; ///< also counts locks for which no pattern is proposed
     quint64 keysRead = 0;
+    bool isCutShort = false; ///< a bound of DiscoveryOptions left keys unread
+    quint64 longLockNames = 0; ///< keys whose names suggest a lock but are too long to be read
+    bool isOneOfQuorum = false; ///< only one of several independent masters was scanned
     /// The server, and how much was seen: complete only where every key of the database was scanned and every one that
     /// `matches` lets through was read.
     WatchStatus server;
     SteadyTime takenAt {};
     qint64 takenAtMs = 0; ///< the same instant by the wall clock
 };
+
+[[nodiscard]] Coverage coverageOf(const DiscoveryReport& report);
 
 } // namespace lockscope

@@ -2,6 +2,7 @@
 #include "locks/omissiontext.h"
 
 #include "base/bytetext.h"
+#include "locks/coverage.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -101,11 +102,7 @@ QStringList omissionTexts(const WatchStatus& status, const QString& user)
 
 QString sampledOutText(const WatchStatus& status)
 {
-    if (status.sampledOut == 0)
-        return {};
-    return omissionText(QT_TRANSLATE_N_NOOP("lockscope::Omissions",
-                            "%n keys were skipped because a sample of similar keys contained no locks"),
-        int(std::min<quint64>(status.sampledOut, INT_MAX)));
+    return status.sampledOut == 0 ? QString() : sampledKeysSpot(status.sampledOut).message;
 }
 
 QString elsewhereText(const WatchStatus& status)

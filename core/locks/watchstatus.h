@@ -148,12 +148,6 @@ struct WatchStatus : ServerStatus {
     quint64 verifyBacklog = 0; ///< keys known to have changed and not yet read
     Milliseconds pollInterval { 0 }; ///< Polling: the time between passes, hence the shortest hold that is surely seen
 
-    /// Whether nothing is missing in the table: a pass has ended, no gap is open, and everything that it should tell of
-    /// could be read.
-    [[nodiscard]] bool tellsAll() const
-    {
-        return completeness.complete && unreadable == 0 && databasesLeftOut.isEmpty();
-    }
     /// `host:port` or socket path of a node; empty if there is none of that index.
     [[nodiscard]] QString nodeName(quint16 node) const { return node < nodes.size() ? nodes.at(node).name : QString(); }
     [[nodiscard]] qsizetype memberCount() const

@@ -18,6 +18,33 @@ void addRecordedDatabases(LockHistory& history, const QList<qint32>& databases)
     }
 }
 
+void addServerSpot(LockHistory& history, const BlindSpot& spot)
+{
+    const auto known = std::ranges::find(history.serverSpots, spot.kind, &BlindSpot::kind);
+    if (known == history.serverSpots.end())
+        history.serverSpots.append(spot);
+    else if (spot.couldChangeAnswer && !known->couldChangeAnswer)
+        *known = spot;
+}
+
+void addStatusLimits(LockHistory& history, const WatchStatus& status)
+{
+    history.wasPolled = history.wasPolled || status.listening == ListenMode::Polling;
+    history.wasScanned = history.wasScanned || status.completeness.complete;
+    history.unreadableKeys = std::max(history.unreadableKeys, status.unreadable);
+    history.sampledKeys = std::max(history.sampledKeys, status.sampledOut);
+    const QList<BlindSpot> spots = coverageOf(status).blindSpots();
+    for (const BlindSpot& spot : spots) {
+        using Kind = BlindSpot::Kind;
+        // A lost connection is recorded as a gap, but a node that was never reached is not.
+        const bool isMissingNode
+            = spot.kind == Kind::UnreachableNode && status.link == LinkState::Ready && !status.gapOpen;
+        if (isMissingNode || spot.kind == Kind::Replica || spot.kind == Kind::PartialDeployment
+            || spot.kind == Kind::DatabasesLeftOut)
+            addServerSpot(history, spot);
+    }
+}
+
 /// Whether only a scan after a gap found the holder, which may have acquired the lock at any time in the gap.
 bool isFoundAfterGap(const RecordedEvent& event, bool isGapOpen)
 {
@@ -104,8 +131,7 @@ void HistoryMaker::onStatus(const WatchStatus& status)
     noteOutage(status);
     if (status.link == LinkState::Ready)
         addRecordedDatabases(*m_history, status.databases.isEmpty() ? QList { status.database } : status.databases);
-    m_history->wasPolled = m_history->wasPolled || status.listening == ListenMode::Polling;
-    m_history->unreadableKeys = std::max(m_history->unreadableKeys, status.unreadable);
+    addStatusLimits(*m_history, status);
     for (qsizetype node = 0; node < status.nodes.size(); ++node) {
         const QString& name = status.nodes[node].name;
         if (node == m_history->nodes.size())
@@ -268,7 +294,9 @@ void HistoryMaker::onEvent(const RecordedEvent& event)
         else if (!othersHoldOn)
             closeAll(lock, end, event.certain, event.loss);
         const TokenPrint token = event.token.value_or(0);
-        if (!othersHoldOn && openOf(lock, token) == none) {
+        // An export of selected holders leaves out who came next.
+        const bool isLeftOut = !event.token && std::ranges::any_of(m_history->filters, &RecordedFilter::isOfHolders);
+        if (!othersHoldOn && !isLeftOut && openOf(lock, token) == none) {
             const bool isLate = isFoundAfterGap(event, m_outage.has_value());
             const quint32 next = open(lock, token, !isLate);
             m_open[next].held.isUncertain = isLate;
@@ -493,6 +521,10 @@ void HistoryMaker::append(const HistoryMaker& later)
     addRecordedDatabases(history, more.databases);
     history.wasPolled = history.wasPolled || more.wasPolled;
     history.unreadableKeys = std::max(history.unreadableKeys, more.unreadableKeys);
+    history.sampledKeys = std::max(history.sampledKeys, more.sampledKeys);
+    history.wasScanned = history.wasScanned || more.wasScanned;
+    for (const BlindSpot& spot : more.serverSpots)
+        addServerSpot(history, spot);
     if (history.firstMs == 0)
         history.firstMs = more.firstMs;
     history.lastMs = more.lastMs;

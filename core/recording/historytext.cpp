@@ -4,6 +4,7 @@
 #include "base/bytetext.h"
 #include "base/durationtext.h"
 #include "families/ownerhints.h"
+#include "recording/recordedcoverage.h"
 #include "recording/recordingtext.h"
 
 #include <algorithm>
@@ -102,6 +103,8 @@ QString takeoverText(const RecordedTakeover& takeover)
 
 QString filterText(const RecordedFilter& filter)
 {
+    if (filter.isOfHolders)
+        return RecordingText::tr("other holds are not shown because this export contains only selected holders");
     const LockSelection& selection = filter.selection;
     QStringList parts;
     if (selection.key)
@@ -121,17 +124,9 @@ QString filterText(const RecordedFilter& filter)
 QStringList limitTexts(const LockHistory& history)
 {
     QStringList texts;
-    for (const RecordedFilter& filter : history.filters)
-        texts += filterText(filter);
-    if (history.wasPolled)
-        texts += RecordingText::tr(
-            "short holds may be missing: the server sent no change notifications, so the recorder used polling");
-    if (history.unreadableKeys > 0)
-        texts += RecordingText::tr("locks may be missing: the recorder lacked permission to read some keys: %1")
-                     .arg(history.unreadableKeys);
-    if (history.unreadHolds > 0)
-        texts += RecordingText::tr("holds that ended before their holder could be identified: at least %1")
-                     .arg(history.unreadHolds);
+    const QList<BlindSpot> spots = limitsOf(history).blindSpots();
+    for (const BlindSpot& spot : spots)
+        texts += spot.message;
     return texts;
 }
 

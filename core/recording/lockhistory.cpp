@@ -26,12 +26,13 @@ public:
         , m_wanted(wanted)
         , m_bytes((wanted.endsWith(QChar(0x2026)) ? wanted.chopped(1) : wanted).toUtf8())
         , m_asToken(tokenPrintOf(wanted.toUtf8()))
+        , m_asPrint(printShownAs(QByteArray('#' + wanted.toUtf8())))
         , m_isWholeToken(history.tokenPrefixes.contains(m_asToken))
     {
     }
     [[nodiscard]] bool matches(TokenPrint token) const
     {
-        if (m_wanted.isEmpty() || token == m_asToken)
+        if (m_wanted.isEmpty() || token == m_asToken || (token != 0 && token == m_asPrint))
             return true;
         const HistoryHolder holder = m_history.holderOf(token);
         const QByteArray& prefix = holder.tokenPrefix;
@@ -48,6 +49,7 @@ private:
     const QString m_wanted;
     const QByteArray m_bytes;
     const TokenPrint m_asToken;
+    const std::optional<TokenPrint> m_asPrint; ///< as JSON prints a fingerprint, without `#`
     const bool m_isWholeToken;
 };
 

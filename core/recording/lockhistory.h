@@ -3,6 +3,7 @@
 
 #include "audit/auditentry.h"
 #include "base/largevector.h"
+#include "locks/coverage.h"
 #include "locks/holdend.h"
 #include "recording/recording.h"
 
@@ -95,6 +96,9 @@ struct LockHistory {
     bool wasPolled = false; ///< changes were not announced at some time, so short holds may be missing
     quint64 unreadHolds = 0; ///< historyOf(): holds without a known holder, counted before HistoryQuery::holder applies
     quint64 unreadableKeys = 0; ///< the most keys at a time that the recorder was not permitted to read
+    quint64 sampledKeys = 0; ///< the most keys at a time that sampling skipped
+    bool wasScanned = false; ///< the recorder had a complete scan at some time
+    QList<BlindSpot> serverSpots; ///< what else the servers hid from the recorder at some time; one of each kind
 
     [[nodiscard]] HistoryHolder holderOf(TokenPrint token) const
     {
@@ -105,7 +109,7 @@ struct LockHistory {
 
 /// What is wanted; all that is set must hold.
 struct HistoryQuery : LockSelection {
-    QString holder; ///< its token, a recorded token prefix, `#` and its fingerprint, or a part of its owner hints
+    QString holder; ///< its token or a recorded prefix, its fingerprint (`#` is optional), or a part of its owner hints
     qint64 sinceMs = 0; ///< held at that time or later
     qint64 untilMs = std::numeric_limits<qint64>::max(); ///< held at that time or earlier
     qint64 lastMs = 0; ///< held within so long before the end of the recording; 0: whenever

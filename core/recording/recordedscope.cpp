@@ -61,6 +61,8 @@ QByteArray encodeScope(const RecordedScope& scope)
         QCborMap map { { QStringLiteral("export"), filter.isExport },
             { QStringLiteral("matches"), scopeArrayOf(selection.matches) },
             { QStringLiteral("families"), scopeArrayOf(selection.families) } };
+        if (filter.isOfHolders)
+            map.insert(QStringLiteral("holders"), true);
         if (selection.key)
             map.insert(QStringLiteral("key"), *selection.key);
         if (selection.database)
@@ -70,7 +72,8 @@ QByteArray encodeScope(const RecordedScope& scope)
     QCborMap map { { QStringLiteral("filters"), filters }, { QStringLiteral("continues"), scope.sourceContinues } };
     if (QCborValue(map).toCbor().size() > mostScopeBytes)
         map.insert(QStringLiteral("filters"),
-            QCborArray { QCborMap { { QStringLiteral("export"), scope.filters.last().isExport } } });
+            QCborArray { QCborMap { { QStringLiteral("export"), scope.filters.last().isExport },
+                { QStringLiteral("holders"), std::ranges::any_of(scope.filters, &RecordedFilter::isOfHolders) } } });
     return QCborValue(map).toCbor();
 }
 
@@ -87,6 +90,7 @@ std::optional<RecordedScope> decodeScope(const QByteArray& bytes)
         const QCborMap map = stored.toMap();
         RecordedFilter& filter = scope.filters.emplace_back();
         filter.isExport = map.value(QStringLiteral("export")).toBool();
+        filter.isOfHolders = map.value(QStringLiteral("holders")).toBool();
         filter.selection.matches = scopeListOf(map.value(QStringLiteral("matches")));
         filter.selection.families = scopeListOf(map.value(QStringLiteral("families")));
         if (map.contains(QStringLiteral("key")))

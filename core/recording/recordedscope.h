@@ -27,6 +27,7 @@ struct LockSelection {
 struct RecordedFilter {
     LockSelection selection; ///< everything: the selection itself was left out, to hide its names
     bool isExport = false; ///< false: the recorder watched only these
+    bool isOfHolders = false; ///< an export of the holds of some holders; `selection` is everything
 
     [[nodiscard]] bool mayOmit(const LockSelection& wanted) const
     {

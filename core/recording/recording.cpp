@@ -214,8 +214,10 @@ qint64 Recording::visitNew(Place& place, Visitor& visitor)
 {
     const std::vector<Segment> segments = m_file->segments();
     for (const Segment& segment : segments) {
-        if (place.firstSegment == 0)
+        if (place.firstSegment == 0) {
             place.firstSegment = segment.sequence;
+            place.firstStartMs = segment.startMs;
+        }
         const bool isNew = segment.sequence > place.lastSegment;
         if (isNew || (segment.sequence == place.lastSegment && place.open))
             visitSegment(segment, coveredUntil(segment, segments), std::numeric_limits<qint64>::max(), place, visitor);
@@ -227,7 +229,7 @@ bool Recording::canGoOn(const Place& place)
 {
     const std::vector<Segment> segments = m_file->segments();
     return m_file->isInPlace() && !m_wasEnded && !segments.empty() && segments.front().sequence == place.firstSegment
-        && segments.back().sequence >= place.lastSegment;
+        && segments.front().startMs == place.firstStartMs && segments.back().sequence >= place.lastSegment;
 }
 
 void Recording::visitSegment(const Segment& segment, qint64 endMs, qint64 untilMs, Place& place, Visitor& visitor)

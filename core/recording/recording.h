@@ -67,6 +67,7 @@ public:
     /// Where a visit came to the end of what was written, to go on there later. Its visitor goes on, too.
     struct Place {
         quint64 firstSegment = 0; ///< by its sequence; 0: it has not begun
+        qint64 firstStartMs = 0; ///< of that segment; a truncated file starts its sequence again
         quint64 lastSegment = 0;
         qint64 knownUntilMs = 0; ///< until when something is known
         bool wasGood = true; ///< false: what follows does not go on where this ended

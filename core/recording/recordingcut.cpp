@@ -2,6 +2,7 @@
 #include "recording/recordingcut.h"
 
 #include "recording/recordingtext.h"
+#include "recording/selectedholders.h"
 #include "recording/wholerecording.h"
 
 namespace lockscope {
@@ -72,8 +73,10 @@ private:
 /// that were live at that time.
 class Cutter final : public Recording::Visitor {
 public:
-    Cutter(const CutOptions& options, qint64 sinceMs, std::unique_ptr<SegmentWriter> segments)
+    Cutter(const CutOptions& options, const std::optional<SelectedHolders>& holders, qint64 sinceMs,
+        std::unique_ptr<SegmentWriter> segments)
         : m_options(options)
+        , m_holders(holders)
         , m_sinceMs(sinceMs)
         , m_segments(std::move(segments))
         , m_tokens(options.hidesNames ? &m_names : nullptr)
@@ -93,7 +96,8 @@ public:
     [[nodiscard]] bool wantsMore() const override { return m_written.has_value(); }
     [[nodiscard]] bool wants(const RecordedName& name) override
     {
-        return m_options.wanted.accepts(name.key, name.database, name.family);
+        return m_options.wanted.accepts(name.key, name.database, name.family)
+            && (!m_holders || m_holders->everHeld(name));
     }
     void onTime(qint64 nextMs) override
     {
@@ -125,21 +129,27 @@ public:
     }
     void onGone(quint32 slot) override
     {
-        if (!m_isOpen)
+        if (!m_isOpen || (m_holders && !m_slots.at(slot).isHeld))
             return;
         named(slot).lock = {};
+        m_slots.at(slot).isHeld = false;
         m_entries.gone(slot);
     }
     void onEvent(const RecordedEvent& event) override
     {
-        if (!m_isOpen)
+        const std::optional<RecordedEvent> wanted
+            = m_holders ? m_holders->reduce(event, m_slots.at(event.slot).isHeld) : event;
+        if (!m_isOpen || !wanted)
             return;
         Copied& copied = named(event.slot);
-        LockEvent replayed = eventOf(event, m_reader->nowMs());
+        copied.isHeld = !endsLock(event.kind);
+        LockEvent replayed = eventOf(*wanted, m_reader->nowMs());
         replayed.id = { event.slot, 1 };
         m_entries.event(replayed);
         if (endsLock(event.kind))
             copied.lock = {};
+        else if (m_holders && wanted->kind == LockEventKind::HolderChanged && !wanted->token && !wanted->previous)
+            onGone(event.slot);
     }
     void onGap(const RecordedGap& gap) override
     {
@@ -175,6 +185,7 @@ private:
     struct Copied {
         SharedLock lock; ///< as written last; null: the next record is written in full
         bool isNamed = false;
+        bool isHeld = false; ///< according to the export
     };
 
     void note(const Status& status)
@@ -214,6 +225,8 @@ private:
             scope.filters.append({ m_options.wanted, true });
         if (m_options.hidesNames && !scope.filters.isEmpty())
             scope.filters = { { LockSelection(), true } };
+        if (m_holders || std::ranges::any_of(m_scope.filters, &RecordedFilter::isOfHolders))
+            scope.filters.append({ LockSelection(), true, true });
         if (continues || !scope.filters.isEmpty())
             m_entries.scope(scope);
     }
@@ -230,8 +243,13 @@ private:
     }
     void copyLock(quint32 slot)
     {
+        const std::optional<RecordedLock> wanted
+            = m_holders ? m_holders->reduce(m_reader->lockIn(slot)) : m_reader->lockIn(slot);
+        if (!wanted)
+            return onGone(slot);
         Copied& copied = named(slot);
-        LockRecord record = recordOf(slot, m_reader->nameOf(slot), FamilyId::None, m_reader->lockIn(slot), nullptr);
+        copied.isHeld = true;
+        LockRecord record = recordOf(slot, m_reader->nameOf(slot), FamilyId::None, *wanted, nullptr);
         if (m_options.hidesNames)
             record.extras.set(&LockExtras::doubts, {});
         m_entries.lock(record, copied.lock ? &*copied.lock : nullptr, pastTime(m_entries.nowMs()));
@@ -240,16 +258,21 @@ private:
     void hideServers()
     {
         // The number changes with the address, so that a failover remains visible.
-        for (NodeStatus& node : m_status.nodes) {
-            if (!m_servers.contains(node.name))
-                m_servers.append(node.name);
-            node.name = RecordingText::tr("server %1").arg(m_servers.indexOf(node.name) + 1);
-        }
+        const auto hide = [this](QString& name) {
+            if (!m_servers.contains(name))
+                m_servers.append(name);
+            name = RecordingText::tr("server %1").arg(m_servers.indexOf(name) + 1);
+        };
+        for (NodeStatus& node : m_status.nodes)
+            hide(node.name);
+        for (Error& trouble : m_status.troubles)
+            hide(trouble.endpoint);
         m_status.followedFrom.clear();
         m_status.error.reset();
     }
 
     const CutOptions& m_options;
+    const std::optional<SelectedHolders>& m_holders; // empty: all
     const qint64 m_sinceMs;
     const std::unique_ptr<SegmentWriter> m_segments;
     HiddenNames m_names;
@@ -272,8 +295,13 @@ Status cutRecording(Recording& recording, const CutOptions& options, const QStri
 {
     const Recording::Range range { options.wanted.in(recording).sinceMs, options.wanted.untilMs };
     const qint64 beginMs = std::max<qint64>(range.sinceMs, 1);
+    std::optional<SelectedHolders> holders;
+    if (!options.wanted.holder.isEmpty())
+        holders.emplace(historyOf(recording, options.wanted));
+    if (holders && holders->isEmpty() && !recording.wasEnded())
+        return fail(ErrorKind::NoSuchKey, RecordingText::tr("no hold of that holder was recorded"));
     return replaceRecording(file, beginMs, [&](std::unique_ptr<SegmentWriter> segments) -> Status {
-        Cutter cutter(options, beginMs, std::move(segments));
+        Cutter cutter(options, holders, beginMs, std::move(segments));
         Recording::Place place;
         recording.visit(range, place, cutter);
         if (recording.wasEnded())

@@ -7,7 +7,7 @@ namespace lockscope {
 
 /// Which part of a recording goes into a file of its own.
 struct CutOptions {
-    HistoryQuery wanted; ///< its time, keys, families and database; the holder is not looked at
+    HistoryQuery wanted; ///< with a holder, only the holds of that holder are copied
     /// Names of keys and what is known of holders become others, the same ones for the same: `orders:42` is `a:b`
     /// everywhere. Of servers only their number is left.
     bool hidesNames = false;
@@ -15,7 +15,7 @@ struct CutOptions {
 
 /// Copies the recorded entries, so the export answers as its source does, and notes which locks it leaves out.
 /// Writes it whole or not at all, mode 0600, in place of what was there. Errors: Storage; NoSuchKey where that time was
-/// not recorded; Cancelled.
+/// not recorded, or the holder has no holds; Cancelled.
 [[nodiscard]] Status cutRecording(Recording& recording, const CutOptions& options, const QString& file);
 
 } // namespace lockscope

@@ -128,8 +128,19 @@ QCborMap mapOf(const WatchStatus& status)
     QCborArray databases;
     for (const qint32 database : status.databases)
         databases.append(database);
+    QCborArray leftOut;
+    for (const qint32 database : status.databasesLeftOut.mid(0, 256))
+        leftOut.append(database);
+    // Only what limits coverage, and without details, which change every second.
+    QCborArray troubles;
+    for (const Error& error : status.troubles.mid(0, 32)) {
+        if (const Trouble trouble = troubleOf(error); hidesLocks(trouble) || trouble == Trouble::ReadOnlyReplica)
+            troubles.append(QCborArray { QString(troubleName(trouble)), error.endpoint });
+    }
     return { { QStringLiteral("nodes"), nodes }, { QStringLiteral("databases"), databases },
-        { QStringLiteral("db"), status.database }, { QStringLiteral("link"), int(status.link) },
+        { QStringLiteral("left_out"), leftOut }, { QStringLiteral("troubles"), troubles },
+        { QStringLiteral("sampled"), qint64(status.sampledOut) }, { QStringLiteral("db"), status.database },
+        { QStringLiteral("link"), int(status.link) },
         { QStringLiteral("why"), status.error ? status.error->detail : QString() },
         { QStringLiteral("gap"), status.gapOpen ? status.gapSinceMs : 0 }, { QStringLiteral("quorum"), status.quorum },
         { QStringLiteral("flavour"), status.serverFlavour }, { QStringLiteral("version"), status.serverVersion },
@@ -183,6 +194,15 @@ WatchStatus statusFrom(const QCborMap& map)
     status.completeness.complete = map.value(QStringLiteral("complete")).toBool();
     status.possible = quint64(map.value(QStringLiteral("possible")).toInteger());
     status.unreadable = quint64(map.value(QStringLiteral("unreadable")).toInteger());
+    status.sampledOut = quint64(map.value(QStringLiteral("sampled")).toInteger());
+    for (const QCborValue& database : map.value(QStringLiteral("left_out")).toArray())
+        status.databasesLeftOut.append(qint32(database.toInteger()));
+    for (const QCborValue& stored : map.value(QStringLiteral("troubles")).toArray()) {
+        for (int trouble = 1; trouble < troubleCount; ++trouble) {
+            if (stored[0].toString() == troubleName(Trouble(trouble)))
+                status.troubles.append(makeTrouble(Trouble(trouble), {}, stored[1].toString()));
+        }
+    }
     return status;
 }
 

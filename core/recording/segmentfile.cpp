@@ -294,11 +294,31 @@ Status SegmentWriter::shrink()
     std::swap(m_descriptor, smaller.m_descriptor);
     m_table = smaller.m_table;
     m_end = smaller.m_end;
+    m_writtenEnd = smaller.m_writtenEnd;
     return {};
+}
+
+/// A write to a truncated file would fill the missing header with zeros, and the file would never be readable again.
+Status SegmentWriter::checkNotTruncated()
+{
+    if (m_writtenEnd == 0)
+        return {};
+    QByteArray start(qsizetype(sizeof(magic)) - 1, '\0');
+    const ssize_t size = ::pread(m_descriptor, start.data(), size_t(start.size()), 0);
+    if (size < 0 || (start == magic && fileBytes() >= m_writtenEnd))
+        return {};
+    // Zeros are left by a write that raced with the truncation. Emptying the file lets the next writer start again.
+    const bool isHeaderLost = start.count('\0') == start.size()
+        || (fileBytes() < headerBytes && QByteArrayView(magic).startsWith(QByteArrayView(start).first(size)));
+    if (isHeaderLost && ::ftruncate(m_descriptor, 0) != 0)
+        return fault(qt_error_string(errno));
+    return fault(RecordingText::tr("the file was truncated"));
 }
 
 Status SegmentWriter::writeAt(qint64 offset, QByteArrayView bytes)
 {
+    if (const Status whole = checkNotTruncated(); !whole)
+        return whole;
     while (!bytes.isEmpty()) {
         const ssize_t written = ::pwrite(m_descriptor, bytes.data(), size_t(bytes.size()), offset);
         if (written < 0 && errno == EINTR)
@@ -307,6 +327,7 @@ Status SegmentWriter::writeAt(qint64 offset, QByteArrayView bytes)
             return fault(qt_error_string(written == 0 ? ENOSPC : errno));
         bytes = bytes.sliced(written);
         offset += written;
+        m_writtenEnd = std::max(m_writtenEnd, offset);
     }
     return {};
 }

@@ -79,7 +79,7 @@ public:
     /// At most mostChunkBytes.
     [[nodiscard]] Status append(QByteArrayView raw);
     /// Says that everything until now is recorded, and lets go of what is too old. At least once a second. Errors: the
-    /// file is gone, or the disk refuses.
+    /// file was deleted or truncated, or the disk refuses.
     [[nodiscard]] Status tick(qint64 nowMs);
     [[nodiscard]] qint64 segmentBytes() const { return m_end - m_segment.offset; }
     [[nodiscard]] qint64 fileBytes() const;
@@ -92,6 +92,7 @@ private:
     [[nodiscard]] qint64 endOfChunks(const Segment& segment) const;
     [[nodiscard]] Status shrink();
     [[nodiscard]] Status writePlace(size_t place, const Segment& segment);
+    [[nodiscard]] Status checkNotTruncated();
     [[nodiscard]] Status writeAt(qint64 offset, QByteArrayView bytes);
     [[nodiscard]] Status makeRoom(qint64 from, qint64 to);
     [[nodiscard]] Status release(size_t place);
@@ -109,6 +110,7 @@ private:
     Segment m_segment; // the open one; sequence 0: none
     size_t m_place = 0; // of it
     qint64 m_end = segmentfile::dataStart; // where the next byte goes
+    qint64 m_writtenEnd = 0; // the file is at least this long, unless another program has truncated it
     quint64 m_lastSequence = 0;
     qint64 m_lastTickMs = 0;
     std::unique_ptr<Compressor> m_compressor;

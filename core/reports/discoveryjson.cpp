@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/jsonwriter.h"
+#include "reports/coveragejson.h"
 #include "reports/lockjson.h"
 #include "reports/serverjson.h"
 
@@ -47,8 +48,7 @@ QByteArray discoveryToJson(const DiscoveryReport& report)
     json.endArray();
     writeServer(json, report.server, { report.takenAt, report.takenAtMs });
     writeOmissions(json, report.server);
-    json.name("complete");
-    json.boolean(whole.complete);
+    writeCoverage(json, coverageOf(report));
     json.name("keys_scanned");
     json.integer(qint64(whole.keysScanned));
     json.name("keys_expected");

@@ -2,6 +2,7 @@
 #include "reports/doctorjson.h"
 
 #include "base/jsonwriter.h"
+#include "reports/coveragejson.h"
 
 namespace lockscope {
 
@@ -72,6 +73,7 @@ QByteArray doctorToJson(const DoctorReport& report)
     json.beginObject();
     json.name("verdict");
     json.string(severityName(report.worst()));
+    writeCoverage(json, report.coverage);
     json.name("counts");
     json.beginObject();
     for (int severity = severityCount - 1; severity >= 0; --severity) {

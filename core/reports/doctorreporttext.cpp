@@ -199,6 +199,9 @@ QString doctorReportText(const DoctorReport& report, const QString& title, const
     if (!lost.isEmpty())
         text += QLatin1Char('\n') + ReportText::tr("Missing permissions and their effects").toUpper()
             + QLatin1Char('\n') + lost;
+    if (!report.coverage.isComplete())
+        text += QLatin1Char('\n')
+            + labelled(QString(), ReportText::tr("Incomplete: %1").arg(report.coverage.summary()), 0, 0, options.width);
     return text + QLatin1Char('\n') + ReportText::tr("%1; in %2").arg(countsText(report), durationText(report.took))
         + QLatin1Char('\n');
 }

@@ -11,6 +11,8 @@
 #include "locks/holdend.h"
 #include "locks/suspicion.h"
 #include "operations/inspectionrecord.h"
+#include "recording/recordedcoverage.h"
+#include "reports/coveragejson.h"
 #include "reports/recordingjson.h"
 #include "reports/serverjson.h"
 
@@ -447,24 +449,25 @@ QJsonObject lockToJson(const LockRecord& record, const WatchStatus& status, cons
     return QJsonDocument::fromJson(json.take()).object();
 }
 
-void writeSnapshotJson(const LockSnapshot& snapshot, const JsonWriter::Sink& sink)
+void writeSnapshotJson(
+    const LockSnapshot& snapshot, const JsonWriter::Sink& sink, const std::optional<Coverage>& coverage)
 {
     JsonWriter json;
     json.beginObject();
     writeLocks(json, snapshot, nullptr, sink);
+    writeCoverage(json, coverage ? *coverage : coverageOf(snapshot.status));
     json.endObject();
     json.handTo(sink);
 }
 
-void writePastJson(const PastLocks& past, const JsonWriter::Sink& sink)
+void writePastJson(const PastLocks& past, const JsonWriter::Sink& sink, const std::optional<Coverage>& coverage)
 {
     JsonWriter json;
     json.beginObject();
     writeLocks(json, past.snapshot, &past.details, sink);
     json.name("as_of");
     json.time(past.snapshot.takenAtMs);
-    json.name("complete");
-    json.boolean(!past.gap && past.filters.isEmpty() && past.snapshot.status.tellsAll());
+    writeCoverage(json, coverage ? *coverage : coverageOf(past));
     if (!past.filters.isEmpty())
         writeFilters(json, "filters", past.filters);
     writeGap(json, "gap", past.gap);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/jsonwriter.h"
+#include "locks/coverage.h"
 #include "locks/discovery.h"
 #include "locks/lockdelta.h"
 #include "operations/lockoperation.h"
@@ -23,10 +24,12 @@ namespace lockscope {
 /// "dbs_with_keys":[{db, keys}…],"taken_at":…}` in pieces of moderate size; the completeness of the picture stands in
 /// `server`. `possible` counts keys that may be locks, `unreadable_keys` names the first of those that this user may
 /// not read, `dbs_with_keys` the databases that were not asked for.
-void writeSnapshotJson(const LockSnapshot& snapshot, const JsonWriter::Sink& sink);
+/// `complete` and `blind_spots` state `coverage`, which defaults to that of the snapshot's status.
+void writeSnapshotJson(
+    const LockSnapshot& snapshot, const JsonWriter::Sink& sink, const std::optional<Coverage>& coverage = {});
 /// The same of a moment of the past: `token` is null and `token_fingerprint` stands beside it. On top `as_of`,
 /// `complete`, and `gap` (`{since, until, reason}` or null), where nothing, or not all, was recorded.
-void writePastJson(const PastLocks& past, const JsonWriter::Sink& sink);
+void writePastJson(const PastLocks& past, const JsonWriter::Sink& sink, const std::optional<Coverage>& coverage = {});
 /// The contract's fields, and on top `source` (`notification`, `tracking`, `verify`, `pass`) and `certain`: false where
 /// `event` is a conclusion, for a read found the lock gone or in other hands and nobody said how that came.
 /// `isPast`: it comes out of a recording; `token` is null, and `token_fingerprint` stands beside it.

@@ -3,6 +3,7 @@
 
 #include "base/version.h"
 #include "families/familyregistry.h"
+#include "locks/coverage.h"
 #include "locks/holdend.h"
 
 #include <algorithm>
@@ -32,6 +33,17 @@ void writeHookMetrics(MetricsWriter& writer, const QList<HookCounts>& hooks)
     write(Kind::Counter, "lockscope_hook_failures", "Hook runs that failed.", &HookCounts::failures);
     write(Kind::Counter, "lockscope_hook_dropped", "Messages that were never delivered.", &HookCounts::dropped);
     write(Kind::Gauge, "lockscope_hook_queued", "Messages waiting for delivery or a retry.", &HookCounts::queued);
+}
+
+void writeBlindSpotMetrics(MetricsWriter& writer, const Coverage& coverage)
+{
+    using Spot = BlindSpot::Kind;
+    writer.begin(Kind::Gauge, "lockscope_blind_spot", "Whether the lock list has a blind spot of this kind.");
+    for (const Spot kind : { Spot::UnreachableNode, Spot::PartialDeployment, Spot::Replica, Spot::ScanUnfinished,
+             Spot::Gap, Spot::UnreadableKeys, Spot::SampledKeys, Spot::DatabasesLeftOut }) {
+        const QLatin1StringView name = blindSpotName(kind);
+        writer.sample(coverage.has(kind), { { "kind", { name.data(), name.size() } } });
+    }
 }
 
 } // namespace
@@ -159,8 +171,11 @@ void LockMeter::writeWatch(MetricsWriter& writer) const
     // Of a cluster one master is enough, of independent ones a quorum.
     const bool isUp = status.isAnswering() || (status.link == LinkState::Ready && status.quorum == 0 && answering > 0);
     write(Kind::Gauge, "lockscope_up", "Whether the Redis servers are responding.", isUp);
-    write(Kind::Gauge, "lockscope_complete", "Whether the lock list is complete.",
-        status.isAnswering() && !status.gapOpen && status.tellsAll() && !status.hidingTrouble());
+    const Coverage coverage = coverageOf(status);
+    write(Kind::Gauge, "lockscope_complete", "Whether the lock list is complete.", coverage.isComplete());
+    writeBlindSpotMetrics(writer, coverage);
+    write(Kind::Gauge, "lockscope_sampled_out_keys", "Number of keys that sampling has skipped.",
+        double(status.sampledOut));
     write(
         Kind::Gauge, "lockscope_servers", "Number of Redis servers in this deployment.", double(status.memberCount()));
     write(Kind::Gauge, "lockscope_servers_up", "Number of responding servers.", double(answering));

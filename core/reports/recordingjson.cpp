@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/recordingjson.h"
 
+#include "recording/recordedcoverage.h"
+#include "reports/coveragejson.h"
 #include "reports/serverjson.h"
 
 namespace lockscope {
@@ -23,6 +25,7 @@ QByteArray gapToJson(const RecordedGap& gap)
     JsonWriter json;
     json.beginObject();
     writeGap(json, "gap", gap);
+    writeBlindSpots(json, Coverage(gapSpot(gap)));
     json.endObject();
     return json.take();
 }
@@ -54,7 +57,7 @@ void writeFilters(JsonWriter& json, const char* name, const QList<RecordedFilter
     json.endArray();
 }
 
-QByteArray coverageToJson(const LockHistory& history)
+QByteArray coverageToJson(const LockHistory& history, const Coverage& coverage)
 {
     JsonWriter json;
     json.beginObject();
@@ -72,7 +75,10 @@ QByteArray coverageToJson(const LockHistory& history)
     json.integer(qint64(history.unreadableKeys));
     json.name("unread_holds");
     json.integer(qint64(history.unreadHolds));
+    json.name("sampled_out");
+    json.integer(qint64(history.sampledKeys));
     json.endObject();
+    writeCoverage(json, coverage);
     json.endObject();
     return json.take();
 }

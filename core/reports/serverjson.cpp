@@ -5,6 +5,7 @@
 #include "base/diagnosis.h"
 #include "base/errortext.h"
 #include "families/familyregistry.h"
+#include "locks/coverage.h"
 #include "locks/listenmode.h"
 
 #include <cmath>
@@ -90,7 +91,7 @@ void writeCompleteness(JsonWriter& json, const WatchStatus& status, const JsonIn
 {
     const Completeness& whole = status.completeness;
     json.name("complete");
-    json.boolean(status.tellsAll());
+    json.boolean(coverageOf(status).isComplete());
     writeOptionalTime(
         json, "completed_at", whole.completedAt ? std::optional(now.wallOf(*whole.completedAt)) : std::nullopt);
     json.name("pass_ms");

@@ -29,4 +29,16 @@ QString unknownAgeText(quint64 locks)
         "lockscope::UnknownAge", "%n more locks have an unknown age and may also match.", nullptr, int(locks));
 }
 
+Coverage filterCoverage(const LockFilter& filter, const LockSnapshot& snapshot)
+{
+    Coverage coverage = Coverage::complete();
+    const auto unknown = std::ranges::count_if(
+        snapshot.locks, [&](const LockRecord& lock) { return isExcludedByUnknownAge(filter, lock, snapshot.takenAt); });
+    if (unknown > 0)
+        coverage.add({ BlindSpot::Kind::UnknownAges,
+            QCoreApplication::translate("lockscope::UnknownAge", "%n more locks have an unknown age and may also match",
+                nullptr, int(unknown)) });
+    return coverage;
+}
+
 } // namespace lockscope

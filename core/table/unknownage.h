@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "locks/coverage.h"
+#include "locks/lockdelta.h"
 #include "table/lockfilter.h"
 
 namespace lockscope {
@@ -13,5 +15,8 @@ namespace lockscope {
 
 /// One sentence about `locks` such locks; empty for 0.
 [[nodiscard]] QString unknownAgeText(quint64 locks);
+
+/// What `filter` cannot decide about the locks of `snapshot`. Call it before the filter removes any lock.
+[[nodiscard]] Coverage filterCoverage(const LockFilter& filter, const LockSnapshot& snapshot);
 
 } // namespace lockscope

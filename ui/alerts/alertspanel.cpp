@@ -312,7 +312,7 @@ void AlertsPanel::fill()
     m_summary->setText(alertSummary(m_alerts));
     m_remarks->setText(m_alerts.remarks().lines.join(QLatin1Char('\n')));
     // Firing alerts get the room. The remarks name hosts, which a presentation hides.
-    const bool qualifiesSummary = m_alerts.firingCount() == 0 || m_alerts.remarks().isPartial;
+    const bool qualifiesSummary = m_alerts.firingCount() == 0 || !m_alerts.remarks().coverage.isComplete();
     m_remarks->setVisible(qualifiesSummary && !m_alerts.remarks().lines.isEmpty() && !Presentation::isOn());
     if (m_alerts.trouble().isEmpty())
         m_trouble->clear();

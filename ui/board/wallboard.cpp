@@ -7,6 +7,8 @@
 #include "board/boardfigure.h"
 #include "common/locktext.h"
 #include "common/presentation.h"
+#include "locks/coverage.h"
+#include "locks/health.h"
 #include "locktable/lockcolumns.h"
 #include "locktable/locktablemodel.h"
 
@@ -105,13 +107,15 @@ void WallBoard::showFigures(const LockFigures& figures)
     const WatchStatus& status = m_session.status();
     m_clock->setText(QTime::currentTime().toString(QStringLiteral("HH:mm:ss")));
     // What was true before the link was lost is no figure of now.
-    if (status.link != LinkState::Ready) {
+    const Health health = healthOf(status);
+    if (!isCurrent(health)) {
         for (BoardFigure* figure : { m_held, m_stuck, m_waiting, m_oldest })
             figure->show(QStringLiteral("?"), Tone::Neutral);
         return;
     }
-    m_held->show(number(figures.locks), Tone::Neutral, status.tellsAll() ? QString() : tr("so far"));
-    m_stuck->show(number(figures.stuck), figures.stuck > 0 ? Tone::Danger : Tone::Neutral);
+    const QString remark = health == Health::Live ? QString() : tr("so far");
+    m_held->show(number(figures.locks), Tone::Neutral, remark);
+    m_stuck->show(number(figures.stuck), figures.stuck > 0 ? Tone::Danger : Tone::Neutral, remark);
     m_waiting->show(figures.isWaitingKnown ? number(figures.waiting) : QStringLiteral("–"), Tone::Neutral,
         figures.isWaitingKnown ? tr("includes only locks whose waiters can be counted")
                                : tr("not available for these locks"));
@@ -128,21 +132,24 @@ void WallBoard::showPicture()
     const Deployment* deployment = m_session.deployment();
     m_title->setText(deployment ? presentable(deployment->title()) : QString());
     const QString since = status.gapSinceMs > 0 ? wallTimeText(status.gapSinceMs).section(u'.', 0, 0) : QString();
-    if (!deployment || status.link != LinkState::Ready)
+    switch (deployment ? healthOf(status) : Health::Disconnected) {
+    case Health::Silent:
+        return m_picture->show(tr("No reply"), Tone::Danger,
+            tr("the data is %1 old").arg(durationText(silenceOf(status, SystemClock::instance().now()))));
+    case Health::Rescanning:
+        return m_picture->show(tr("Rescanning"), Tone::Warning, tr("changes since %1 may be missing").arg(since));
+    case Health::Scanning:
+        return m_picture->show(tr("Scanning"), Tone::Warning, tr("the first scan is not complete"));
+    case Health::Partial:
+        // The details name servers, which a presentation hides.
+        return m_picture->show(tr("Incomplete"), Tone::Warning,
+            Presentation::isOn() ? tr("some keys cannot be read") : coverageOf(status).summary());
+    case Health::Live:
+        return m_picture->show(tr("None"), Tone::Neutral,
+            status.sampledOut > 0 ? tr("large groups of similar keys were sampled") : tr("the list is complete"));
+    default:
         m_picture->show(tr("No connection"), Tone::Danger, since.isEmpty() ? QString() : tr("since %1").arg(since));
-    else if (status.silentSince)
-        m_picture->show(tr("No reply"), Tone::Danger,
-            tr("the data is %1 old")
-                .arg(durationText(
-                    std::chrono::duration_cast<Milliseconds>(SystemClock::instance().now() - *status.silentSince))));
-    else if (status.gapOpen)
-        m_picture->show(tr("Rescanning"), Tone::Warning, tr("changes since %1 may be missing").arg(since));
-    else if (!status.completeness.complete)
-        m_picture->show(tr("Scanning"), Tone::Warning, tr("the first scan is not complete"));
-    else if (!status.tellsAll())
-        m_picture->show(tr("Incomplete"), Tone::Warning, tr("some keys cannot be read"));
-    else
-        m_picture->show(tr("None"), Tone::Neutral, tr("the list is complete"));
+    }
 }
 
 } // namespace lockscope

@@ -6,6 +6,8 @@
 #include "common/badge.h"
 #include "common/locktext.h"
 #include "common/plaintip.h"
+#include "locks/coverage.h"
+#include "locks/health.h"
 #include "locks/listentext.h"
 #include "locks/omissiontext.h"
 #include "locks/scantext.h"
@@ -23,8 +25,6 @@ namespace {
 
 constexpr int progressSteps = 1000;
 constexpr int progressWidth = 80;
-/// A slow line is no silent server.
-constexpr auto longSilence = std::chrono::seconds(2);
 
 // Grouped with thin spaces, which no locale mistakes for a decimal mark.
 QString countText(quint64 count)
@@ -42,18 +42,6 @@ QString scannedText(const Completeness& completeness)
             .arg(countText(completeness.keysScanned), countText(completeness.keysExpected));
     return CompletenessStrip::tr("%1 keys scanned", nullptr, pluralCount(completeness.keysScanned))
         .arg(countText(completeness.keysScanned));
-}
-
-} // namespace
-
-namespace {
-
-/// How long the server has said nothing although it was asked, where that is worth a word.
-std::optional<Milliseconds> silence(const WatchStatus& status, SteadyTime now)
-{
-    if (!status.silentSince || now - *status.silentSince < longSilence)
-        return {};
-    return std::chrono::duration_cast<Milliseconds>(now - *status.silentSince);
 }
 
 } // namespace
@@ -149,26 +137,30 @@ void CompletenessStrip::refresh()
 {
     const WatchStatus& status = m_session.status();
     const Completeness& completeness = status.completeness;
-    const bool isLinked = status.link == LinkState::Ready;
-    const bool isReading = isLinked && completeness.passRunning && !completeness.complete;
-    const std::optional<Milliseconds> silentFor = silence(status, SystemClock::instance().now());
-    if (silentFor)
-        m_badge->setState(
-            Tone::Warning, QStringLiteral("state-stale"), tr("No reply for %1").arg(durationText(*silentFor)));
-    else if (!isLinked)
+    const Health health = healthOf(status);
+    const bool isReading = status.link == LinkState::Ready && completeness.passRunning && !completeness.complete;
+    const QString silentFor = durationText(silenceOf(status, SystemClock::instance().now()));
+    if (health == Health::Silent)
+        m_badge->setState(Tone::Warning, QStringLiteral("state-stale"), tr("No reply for %1").arg(silentFor));
+    else if (!isCurrent(health))
         m_badge->setState(Tone::Warning, QStringLiteral("state-stale"), tr("Outdated"));
     else if (isReading)
         m_badge->setState(Tone::Warning, QStringLiteral("state-due"), tr("Partial, scanning"));
     else
         m_badge->setState(Tone::Warning, QStringLiteral("warning"), tr("Partial"));
-    const bool isWell = isLinked && !silentFor && status.tellsAll();
-    m_badge->setVisible(!isWell && completeness.pass > 0);
-    m_calm->setVisible(isWell);
-    m_calm->setText(status.listening == ListenMode::Notifications ? tr("complete, live") : tr("complete"));
+    m_badge->setVisible(health != Health::Live && completeness.pass > 0);
+    m_calm->setVisible(health == Health::Live);
+    const bool isPushed = status.listening == ListenMode::Notifications;
+    if (status.sampledOut > 0)
+        m_calm->setText(isPushed ? tr("sampled, live") : tr("sampled"));
+    else
+        m_calm->setText(isPushed ? tr("complete, live") : tr("complete"));
     showListening(status);
     QStringList lines;
-    if (silentFor)
-        lines += tr("The server is not responding. The data shown is %1 old.").arg(durationText(*silentFor));
+    if (health == Health::Silent)
+        lines += tr("The server is not responding. The data shown is %1 old.").arg(silentFor);
+    else if (health == Health::Partial)
+        lines += coverageOf(status).summary();
     lines += completenessText(status, SystemClock::instance().now());
     lines += omissionTexts(status, m_user);
     lines += sampledOutText(status);

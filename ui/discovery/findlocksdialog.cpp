@@ -134,7 +134,13 @@ void FindLocksDialog::showReport(const Result<DiscoveryReport>& report)
                                .arg(whole.keysScanned)
                                .arg(whole.keysExpected)
                                .arg(report->keysRead);
-    m_summary->setText(whole.complete ? tr("Complete: %1").arg(counts) : tr("Sample only: %1").arg(counts));
+    const Coverage coverage = coverageOf(*report);
+    m_summary->setText(coverage.isComplete() ? tr("Complete: %1").arg(counts) : tr("Sample only: %1").arg(counts));
+    if (!coverage.blindSpots().isEmpty())
+        m_message->showMessage(coverage.isComplete() ? Tone::Info : Tone::Warning,
+            report->proposals.isEmpty() ? tr("No lock patterns were found in the keys that were read.")
+                                        : tr("Not every key was read."),
+            coverage.summary());
     if (m_list->topLevelItemCount() > 0)
         m_list->setCurrentItem(m_list->topLevelItem(0));
     m_list->setFocus();

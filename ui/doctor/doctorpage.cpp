@@ -138,7 +138,8 @@ QWidget* DoctorPage::buildEmpty()
 void DoctorPage::beginAnew()
 {
     const Deployment* deployment = m_session.deployment();
-    m_wasReady = false;
+    m_servers.clear();
+    m_isOutdated = false;
     m_report.reset();
     m_running = false;
     ++m_run;
@@ -154,9 +155,18 @@ void DoctorPage::beginAnew()
 
 void DoctorPage::followLink()
 {
-    const bool isReady = m_session.status().link == LinkState::Ready;
-    const bool wasReady = std::exchange(m_wasReady, isReady);
-    if (isReady && !wasReady && isVisible() && !m_report && !m_running)
+    const WatchStatus& status = m_session.status();
+    const bool isReady = status.link == LinkState::Ready;
+    // The empty name stands for the deployment, whose nodes may not be known yet.
+    QStringList servers(isReady ? 1 : 0);
+    for (const NodeStatus& node : status.nodes) {
+        if (isReady && node.isMember && node.isUp())
+            servers += node.name;
+    }
+    const bool hasChanged = std::exchange(m_servers, servers) != servers;
+    m_isOutdated = m_report && (m_isOutdated || hasChanged);
+    m_hasChanged = m_hasChanged || hasChanged;
+    if (hasChanged && isReady && isVisible() && !m_running)
         examine();
     else
         updateState();
@@ -167,6 +177,7 @@ void DoctorPage::examine()
     if (!m_session.deployment() || m_running)
         return;
     m_running = true;
+    m_hasChanged = false;
     m_message->clear();
     m_progress->setRange(0, 0);
     onFinished(m_session.deployment()->examine({}), this, [this, run = ++m_run](const Result<DoctorReport>& report) {
@@ -192,7 +203,10 @@ void DoctorPage::receive(const Result<DoctorReport>& report)
     m_running = false;
     if (report) {
         m_report = *report;
+        m_isOutdated = m_hasChanged;
         showReport();
+        if (m_isOutdated && isVisible() && !m_servers.isEmpty())
+            examine();
     } else {
         // What was found before stays, with its time.
         m_message->showError(report.error());
@@ -281,24 +295,29 @@ void DoctorPage::updateState()
     m_filters->setVisible(m_report.has_value());
     m_verdictIcon->setVisible(m_report.has_value());
     m_verdict->setVisible(m_report.has_value());
-    m_emptyText->setText(m_running ? tr("Checking the server and sampling its keys…")
+    m_emptyText->setText(m_running ? tr("Checking the server and its keys…")
             : isReady              ? tr("The checks have not run yet. They are read-only and take a few seconds.")
             : isAwaited            ? tr("The server is not responding. The checks will run as soon as it responds.")
                                    : tr("Connect to a server to run the checks."));
     if (!m_report)
         return;
-    const Severity worst = m_report->worst();
+    m_area->widget()->setEnabled(!m_isOutdated);
+    const bool isUnknown = m_isOutdated || (!m_report->coverage.isComplete() && m_report->worst() < Severity::Unknown);
+    const Severity worst = isUnknown ? Severity::Unknown : m_report->worst();
     const Tone tone = severityTone(worst);
     m_verdictIcon->setPixmap(
         tintedPixmap(severityIcon(worst), tone == Tone::Neutral ? currentColors().muted : currentColors().tone(tone),
             verdictIconSize, devicePixelRatioF()));
-    m_verdict->setText(tr("%1. Checked at %2.").arg(countsText(*m_report), wallTimeText(m_report->takenAtMs)));
+    const QString checkedAt = wallTimeText(m_report->takenAtMs);
+    m_verdict->setText(m_isOutdated
+            ? tr("Outdated: a server was disconnected or replaced after the checks at %1.").arg(checkedAt)
+            : tr("%1. Checked at %2.").arg(countsText(*m_report), checkedAt));
 }
 
 void DoctorPage::showEvent(QShowEvent* event)
 {
     QWidget::showEvent(event);
-    if (!m_report && !m_running && m_session.status().link == LinkState::Ready)
+    if ((!m_report || m_isOutdated) && !m_running && m_session.status().link == LinkState::Ready)
         examine();
 }
 

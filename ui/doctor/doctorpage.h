@@ -22,8 +22,8 @@ class FindingCard;
 class MessageStrip;
 
 /// A window about whether the deployment is safe for locks: findings by severity, each with its evidence and its
-/// remedy, and what the server does not let us do. Examines when it is opened, and when asked; never by itself after
-/// that.
+/// remedy, and what the server does not let us do. Examines when it is opened, when asked, and after a reconnection or
+/// a failover, which make the earlier result outdated.
 class DoctorPage final : public QWidget {
     Q_OBJECT
 public:
@@ -62,7 +62,9 @@ private:
     void chooseFile();
 
     const Session& m_session;
-    bool m_wasReady = false; // the connection
+    QStringList m_servers; // that are connected
+    bool m_isOutdated = false; // `m_servers` has changed since the checks of `m_report` began
+    bool m_hasChanged = false; // the same for the checks that are running
     std::optional<DoctorReport> m_report;
     bool m_running = false;
     quint32 m_run = 0; // answers of earlier ones are not shown

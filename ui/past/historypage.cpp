@@ -11,6 +11,7 @@
 #include "common/savedialog.h"
 #include "common/taborder.h"
 #include "past/pasttext.h"
+#include "recording/recordedcoverage.h"
 #include "recording/recordingcut.h"
 
 #include <QBoxLayout>
@@ -369,9 +370,9 @@ void HistoryPage::showState()
     else if (m_error || !history || history->firstMs == 0)
         m_empty->setText(tr("Nothing was recorded at that time. Lockscope records only while this window is open. For "
                             "continuous recording, use lockscope-cli record."));
-    else if (!limitTexts(*history).isEmpty() || std::ranges::any_of(history->gaps, &RecordedGap::sinceMs))
+    else if (!limitsOf(*history).isComplete() || std::ranges::any_of(history->gaps, &RecordedGap::sinceMs))
         m_empty->setText(tr("No matching holds were recorded, but the recording is incomplete (see below)."));
-    else if (isFiltered)
+    else if (isFiltered || !limitTexts(*history).isEmpty())
         m_empty->setText(tr("No matching holds were recorded. Try a longer period or a different filter."));
     else
         m_empty->setText(tr("No holds were recorded at that time."));

@@ -6,6 +6,7 @@
 #include "common/figure.h"
 #include "common/locktext.h"
 #include "families/familyregistry.h"
+#include "locks/health.h"
 #include "locks/scantext.h"
 
 #include <QCoreApplication>
@@ -130,10 +131,10 @@ QString pictureText(const WatchStatus& status, SteadyTime now)
 {
     const Completeness& whole = status.completeness;
     const QLocale locale;
-    if (status.silentSince)
-        return ServerText::tr("outdated: no reply for %1")
-            .arg(durationText(std::chrono::duration_cast<Milliseconds>(now - *status.silentSince)));
-    if (whole.complete && whole.completedAt)
+    const Health health = healthOf(status);
+    if (health == Health::Silent)
+        return ServerText::tr("outdated: no reply for %1").arg(durationText(silenceOf(status, now)));
+    if (health == Health::Live && whole.completedAt)
         return ServerText::tr("complete: %1 locks, last scan finished %2 ago", nullptr, pluralCount(status.locks))
             .arg(locale.toString(qulonglong(status.locks)),
                 durationText(std::chrono::duration_cast<Milliseconds>(now - *whole.completedAt)));

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tab/emptytext.h"
 
+#include "locks/coverage.h"
+#include "locks/health.h"
 #include "locks/omissiontext.h"
 #include "past/pasttext.h"
 
@@ -41,18 +43,25 @@ EmptyText emptyText(const WatchStatus& status, EmptyReason reason, bool sandbox,
                      "lockscope::EmptyText", "No matches yet; %1% of the keys have not been scanned")
                      .arg(100 - pass.keysScanned * 100 / pass.keysExpected),
             QCoreApplication::translate("lockscope::EmptyText", "Press Ctrl+K to look up a key immediately.") };
+    const Health health = healthOf(status);
+    if (reason == EmptyReason::Filtered && health == Health::Partial)
+        return { QCoreApplication::translate("lockscope::EmptyText", "No matches among the keys that were read"),
+            coverageOf(status).summary() };
     if (reason == EmptyReason::Filtered)
         return { QCoreApplication::translate("lockscope::EmptyText", "No locks match the filter"),
             QCoreApplication::translate("lockscope::EmptyText",
                 "Press Esc in the filter box to clear it, or Ctrl+K to look up a key on the server.") };
     if (status.link != LinkState::Ready)
         return withoutConnection(status);
-    if (!status.completeness.complete)
+    if (health == Health::Scanning || health == Health::Rescanning)
         return { QCoreApplication::translate("lockscope::EmptyText", "Scanning the keyspace…"),
             QCoreApplication::translate("lockscope::EmptyText", "No locks found so far.") };
     if (status.unreadable > 0)
         return { QCoreApplication::translate("lockscope::EmptyText", "No locks among the readable keys"),
             omissionTexts(status, user).join(QLatin1Char('\n')) };
+    if (health != Health::Live)
+        return { QCoreApplication::translate("lockscope::EmptyText", "No locks among the keys that were read"),
+            coverageOf(status).summary() };
     if (status.sampledOut > 0)
         return { QCoreApplication::translate("lockscope::EmptyText", "No locks among the keys that were read"),
             QCoreApplication::translate(
@@ -84,6 +93,8 @@ EmptyText emptyPastText(const PastMoment& past)
 {
     if (past.gap)
         return { QCoreApplication::translate("lockscope::EmptyText", "Unknown"), gapSentence(*past.gap) };
+    if (const QString unseen = coverageOf(past.status).summary(); !unseen.isEmpty())
+        return { QCoreApplication::translate("lockscope::EmptyText", "No locks were recorded at that time"), unseen };
     return { QCoreApplication::translate("lockscope::EmptyText", "No locks were held at that time"), {} };
 }
 

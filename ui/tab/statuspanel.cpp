@@ -3,6 +3,7 @@
 
 #include "base/durationtext.h"
 #include "common/figure.h"
+#include "locks/health.h"
 
 #include <QDateTime>
 #include <QLabel>
@@ -76,7 +77,7 @@ QString StatusPanel::ageText() const
     if (m_pausedAt)
         return tr("paused, %1").arg(durationText(std::chrono::duration_cast<Milliseconds>(now - *m_pausedAt)));
     const bool heard = status.listening == ListenMode::Notifications || status.listening == ListenMode::Tracking;
-    const bool isAnswering = status.link == LinkState::Ready && !status.silentSince;
+    const bool isAnswering = isCurrent(healthOf(status));
     if (isAnswering && heard && !status.gapOpen)
         return tr("live");
     SteadyTime since = status.silentSince.value_or(m_aliveAt);

@@ -7,6 +7,7 @@
 #include "common/presentation.h"
 #include "common/session.h"
 #include "common/settings.h"
+#include "locks/health.h"
 #include "locktable/filterbar.h"
 #include "locktable/groupspanel.h"
 #include "locktable/locktablemodel.h"
@@ -290,8 +291,9 @@ void TableControl::refresh()
 void TableControl::showCounts()
 {
     const WatchStatus& status = m_session.shownStatus();
-    FilterBar::Picture picture = status.tellsAll() ? FilterBar::Picture::Whole : FilterBar::Picture::Partial;
-    if (!status.completeness.complete && status.link == LinkState::Ready)
+    const Health health = healthOf(status);
+    FilterBar::Picture picture = health == Health::Live ? FilterBar::Picture::Whole : FilterBar::Picture::Partial;
+    if (health == Health::Scanning || health == Health::Rescanning)
         picture = FilterBar::Picture::Scanning;
     m_filterBar->setPossible(status.possible);
     m_filterBar->setStuck(m_model->stuckCount());

@@ -21,30 +21,6 @@ struct TabSummaryText {
     Q_DECLARE_TR_FUNCTIONS(lockscope::TabSummaryText)
 };
 
-/// A slow link is not a silent server.
-constexpr auto tabSilence = std::chrono::seconds(2);
-
-TabHealth healthOfTab(const WatchStatus& status)
-{
-    switch (status.link) {
-    case LinkState::Connecting:
-        return TabHealth::Connecting;
-    case LinkState::Lost:
-        return TabHealth::Unreachable;
-    case LinkState::Closed:
-        return status.error ? TabHealth::Failed : TabHealth::Disconnected;
-    case LinkState::Ready:
-        break;
-    }
-    if (status.silentSince && SystemClock::instance().now() - *status.silentSince >= tabSilence)
-        return TabHealth::Silent;
-    if ((status.memberCount() > 1 && status.membersUp() < status.memberCount()) || status.hidingTrouble())
-        return TabHealth::Partial;
-    if (status.tellsAll())
-        return TabHealth::Live;
-    return status.completeness.complete || status.error ? TabHealth::Partial : TabHealth::Scanning;
-}
-
 QString nameOfTab(const ConnectionChoice& choice)
 {
     if (!choice.savedName.isEmpty())
@@ -78,12 +54,11 @@ TabSummary summarizeTab(const Session& session, const ConnectionChoice& choice, 
     summary.name = nameOfTab(choice);
     summary.address = deployment ? presentable(deployment->title()) : QString();
     summary.environment = choice.environment;
-    summary.health = healthOfTab(session.status());
+    summary.health = healthOf(session.status());
     const bool isLive = summary.health == TabHealth::Live;
-    const bool isPartial = summary.health == TabHealth::Scanning || summary.health == TabHealth::Partial;
     // The model holds the past while the tab shows it, and 0 is no useful lower bound.
     const auto known = [isLive](qsizetype count) { return isLive || count > 0 ? std::optional(count) : std::nullopt; };
-    if ((isLive || isPartial) && !session.past()) {
+    if (isCurrent(summary.health) && !session.past()) {
         summary.locks = known(model.totalCount());
         summary.stuck = known(model.stuckCount());
     }
@@ -103,6 +78,7 @@ HealthLook healthLook(TabHealth health)
     case TabHealth::Connecting:
         return { TabSummaryText::tr("Connecting"), QStringLiteral("link-connecting"), Tone::Info };
     case TabHealth::Scanning:
+    case TabHealth::Rescanning:
         return { TabSummaryText::tr("Scanning"), QStringLiteral("state-due"), Tone::Info };
     case TabHealth::Live:
         return { TabSummaryText::tr("Live"), QStringLiteral("link-ready"), Tone::Positive };

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "common/theme.h"
+#include "locks/health.h"
 #include "redis/environment.h"
 
 #include <QString>
@@ -15,18 +16,7 @@ class LockTableModel;
 class Session;
 struct ConnectionChoice;
 
-/// Whether a tab's picture of its deployment can be trusted.
-enum class TabHealth : quint8 {
-    Disconnected,
-    Recording,
-    Connecting,
-    Scanning,
-    Live,
-    Partial,
-    Silent,
-    Unreachable,
-    Failed
-};
+using TabHealth = Health;
 
 /// What the tab bar and the Overview show of one tab. A value.
 struct TabSummary {

@@ -6,6 +6,7 @@
 #include "cli/board/boardcolumns.h"
 #include "cli/clitext.h"
 #include "cli/locktext.h"
+#include "locks/health.h"
 
 #include <QDateTime>
 
@@ -23,29 +24,21 @@ QString gapNote(const WatchStatus& status)
     return QStringLiteral(" - ") + Cli::tr("GAP since %1").arg(since);
 }
 
-Milliseconds silenceOf(const WatchStatus& status)
-{
-    return std::chrono::duration_cast<Milliseconds>(SystemClock::instance().now() - *status.silentSince);
-}
-
 QString hearingText(const WatchStatus& status)
 {
-    switch (status.link) {
-    case LinkState::Ready:
-        if (status.silentSince)
-            return Cli::tr("NO REPLY: the data is %1 old").arg(durationText(silenceOf(status)));
-        return status.listening == ListenMode::None         ? Cli::tr("connecting")
-            : status.listening == ListenMode::Notifications ? Cli::tr("live")
-            : status.listening == ListenMode::Tracking
-            ? Cli::tr("live (client tracking): releases and expirations are inferred")
-            : Cli::tr("polling every %1: short holds can be missed").arg(durationText(status.pollInterval));
-    case LinkState::Connecting:
+    const Health health = healthOf(status);
+    if (health == Health::Silent)
+        return Cli::tr("NO REPLY: the data is %1 old")
+            .arg(durationText(silenceOf(status, SystemClock::instance().now())));
+    if (health != Health::Connecting && !isCurrent(health))
+        return Cli::tr("CONNECTION LOST") + QStringLiteral(": ")
+            + (status.error ? errorMessage(*status.error) : QString());
+    if (health == Health::Connecting || status.listening == ListenMode::None)
         return Cli::tr("connecting");
-    case LinkState::Closed:
-    case LinkState::Lost:
-        break;
-    }
-    return Cli::tr("CONNECTION LOST") + QStringLiteral(": ") + (status.error ? errorMessage(*status.error) : QString());
+    return status.listening == ListenMode::Notifications ? Cli::tr("live")
+        : status.listening == ListenMode::Tracking
+        ? Cli::tr("live (client tracking): releases and expirations are inferred")
+        : Cli::tr("polling every %1: short holds can be missed").arg(durationText(status.pollInterval));
 }
 
 /// What the server refuses, or is not, although the link is up.

@@ -10,6 +10,7 @@
 #include "cli/clitext.h"
 #include "cli/locktext.h"
 #include "cli/pastoptions.h"
+#include "locks/health.h"
 #include "locks/omissiontext.h"
 #include "table/lockorder.h"
 
@@ -433,7 +434,7 @@ void LockBoard::draw()
         if (m_page->lock().isValid())
             m_page->follow(m_table.view().record(m_page->lock()));
         m_page->draw(m_terminal, now(), m_player ? m_player->nowMs() : QDateTime::currentMSecsSinceEpoch());
-        if (m_deployment && (m_status.link != LinkState::Ready || m_status.silentSince))
+        if (m_deployment && !isCurrent(healthOf(m_status)))
             m_terminal.write(1, 0, m_terminal.size().width(), linkText(m_status), TextStyle::Bad);
     } else {
         drawTable();
@@ -576,7 +577,7 @@ void LockBoard::drawBottom(const RowRun& rows)
     const int width = size.width() - cellWidth(place);
     const int line = size.height() - 1;
     const bool isNothing = all == 0 && m_deployment;
-    if (isNothing && m_filter.trimmed().isEmpty() && m_status.completeness.complete)
+    if (isNothing && m_filter.trimmed().isEmpty() && healthOf(m_status) == Health::Live)
         m_terminal.write(topLines + 1, 0, size.width(),
             m_isStuckOnly ? Cli::tr("No locks appear to be stuck.")
                           : Cli::tr("No locks are held. New locks appear here."));

@@ -106,8 +106,10 @@ public:
             tell(registry, shedlock, false, shedlockDefect, findings);
             found = true;
         }
+        const bool isCovered = !all.sample || (*all.sample && coverageOf(**all.sample).isComplete());
         if (!found && !(byScript + byLocks).isEmpty())
-            findings.add(Severity::Ok, DoctorText::tr("No lock library with a known defect was detected"),
+            findings.add(isCovered ? Severity::Ok : Severity::Info,
+                DoctorText::tr("No lock library with a known defect was detected"),
                 names(registry, byScript + byLocks));
     }
 

@@ -13,12 +13,11 @@ constexpr qsizetype mostPatterns = 5;
 
 QString sampleText(const DiscoveryReport& sample)
 {
-    const Completeness& whole = sample.server.completeness;
-    const QString text = whole.complete
-        ? DoctorText::tr("%1 keys, all scanned", nullptr, pluralCount(whole.keysScanned))
-        : DoctorText::tr("a sample of %1 out of about %2 keys (values read: %3)");
-    return whole.complete ? text.arg(whole.keysScanned)
-                          : text.arg(whole.keysScanned).arg(whole.keysExpected).arg(sample.keysRead);
+    const quint64 keys = sample.server.completeness.keysScanned;
+    const Coverage coverage = coverageOf(sample);
+    if (coverage.blindSpots().isEmpty())
+        return DoctorText::tr("%1 keys, all scanned", nullptr, pluralCount(keys)).arg(keys);
+    return DoctorText::tr("%n keys; %1", nullptr, pluralCount(keys)).arg(coverage.summary());
 }
 
 /// Families whose keys rightly stay: counting semaphores and latches have no holder that could be stuck.
@@ -51,16 +50,42 @@ public:
             if (proposal.noTtl > 0 && patterns.size() < mostPatterns)
                 patterns.append(QStringLiteral("%1 (%2)").arg(displayText(proposal.match, 60)).arg(proposal.noTtl));
         }
-        if (locks == 0)
-            findings.add(Severity::Info, DoctorText::tr("No locks were found"), sampleText(sample));
-        else if (endless == 0)
-            findings.add(Severity::Ok, DoctorText::tr("All detected locks have a TTL"),
-                DoctorText::tr("%1 locks in %2", nullptr, pluralCount(locks)).arg(locks).arg(sampleText(sample)));
+        // A lock need not belong to any proposed pattern.
+        quint64 counted = 0;
+        for (auto family = sample.withoutTtl.begin(); family != sample.withoutTtl.end(); ++family) {
+            if (!maySay(all.scope.registry->name(family.key())))
+                continue;
+            counted += family->count;
+            if (endless == 0 && patterns.size() < mostPatterns)
+                patterns.append(displayText(family->example, 60));
+        }
+        endless = std::max(endless, counted);
+        if (endless > 0)
+            tell(endless, std::max(locks, endless), patterns, sample, findings);
         else
-            tell(endless, locks, patterns, sample, findings);
+            reportNoneFound(locks, sample, findings);
     }
 
 private:
+    /// The result is good only if every key that could be a lock was read.
+    static void reportNoneFound(quint64 locks, const DiscoveryReport& sample, FindingList& findings)
+    {
+        const Coverage coverage = coverageOf(sample);
+        const QString evidence = locks == 0
+            ? sampleText(sample)
+            : DoctorText::tr("%1 locks in %2", nullptr, pluralCount(locks)).arg(locks).arg(sampleText(sample));
+        if (coverage.isComplete() && !coverage.has(BlindSpot::Kind::SampledKeys)) {
+            findings.add(locks == 0 ? Severity::Info : Severity::Ok,
+                locks == 0 ? DoctorText::tr("No locks were found") : DoctorText::tr("All detected locks have a TTL"),
+                evidence);
+            return;
+        }
+        Finding& finding = findings.add(coverage.isComplete() ? Severity::Info : Severity::Unknown,
+            DoctorText::tr("Not every key was checked for a missing TTL"), evidence);
+        finding.why = DoctorText::tr("The keys that were read include no lock without a TTL, but the other keys may.");
+        if (coverage.isComplete() || sample.isCutShort)
+            finding.mend = DoctorText::tr("To read every key, run lockscope-cli doctor --deep.");
+    }
     static void tell(quint64 endless, quint64 locks, const QStringList& patterns, const DiscoveryReport& sample,
         FindingList& findings)
     {

@@ -10,10 +10,13 @@
 #include "redis/link/linkoptions.h"
 #include "redis/notouch.h"
 #include "redis/serverprobe.h"
-#include "watch/scanning/keyselector.h"
+#include "redis/servertroubles.h"
+#include "redis/topology/neighbourcheck.h"
 #include "watch/state/statusmerge.h"
 
 #include <algorithm>
+
+#include <QPointer>
 
 namespace lockscope {
 
@@ -25,6 +28,7 @@ constexpr qsizetype longestLockName = 1024;
 constexpr size_t mostKinds = 4000;
 /// A key space that is read through in a moment needs no budget.
 constexpr qint64 quickKeys = 10'000;
+constexpr Milliseconds otherMastersPatience { 1500 };
 
 const FamilyRegistry& registryOf(const DiscoveryOptions& options, const WatchOptions& watch)
 {
@@ -33,38 +37,29 @@ const FamilyRegistry& registryOf(const DiscoveryOptions& options, const WatchOpt
     return watch.registry ? *watch.registry : FamilyRegistry::instance();
 }
 
-/// Leaves cached values unread where a read would change the eviction order.
-class DiscoveryScreen final : public ReadScreen {
-public:
-    explicit DiscoveryScreen(const FamilyRegistry& registry)
-        : m_registry(registry)
-    {
-    }
-    [[nodiscard]] bool screens(QByteArrayView key, const ChangeHints& /*hints*/) override
-    {
-        return !hasLockLikeName(key) && !m_registry.isDeclaredName(key);
-    }
-    [[nodiscard]] bool admits(
-        QByteArrayView key, const KeyKind& kind, qint64 ttlMs, const ChangeHints& /*hints*/) override
-    {
-        return hasPlausibleSize(key, kind, ttlMs);
-    }
-    void noteRead(QByteArrayView /*key*/) override { }
-
-private:
-    const FamilyRegistry& m_registry;
-};
+DiscoveryOptions withinBounds(DiscoveryOptions options, bool isDeep)
+{
+    if (isDeep)
+        options.mostScanned = options.mostRead = std::numeric_limits<quint64>::max();
+    return options;
+}
 
 } // namespace
 
 Discovery::Discovery(const ConnectionSpec& spec, const std::shared_ptr<const CommandGate>& gate,
     DiscoveryOptions options, const WatchOptions& watch, const Clock& clock, QObject* parent)
     : QObject(parent)
-    , m_options(std::move(options))
+    , m_options(withinBounds(std::move(options), watch.deep))
     , m_pace(watch.pace)
+    , m_isDeep(watch.deep)
+    , m_leadsOn(watch.leadsOn)
     , m_clock(clock)
     , m_keptRegistry(m_options.registry)
     , m_registry(registryOf(m_options, watch))
+    , m_selector(
+          { [this]() -> const FamilyRegistry& { return m_registry; }, [](QByteArrayView) { return false; },
+              [this](QByteArrayView key) { return key == m_lastLock; }, [](QByteArrayView) { return KeyType::Other; } },
+          !m_options.matches.isEmpty(), [this](const std::vector<QByteArray>& keys) { readLateKeys(keys); })
     , m_connection(spec, gate, oneTryOptions("lockscope-discover", watch.commandTimeout))
     , m_budget(clock, LoadBudget::limitsAt(watch.pace, watch.verifyRate))
     , m_queue(m_connection, clock, m_budget,
@@ -73,6 +68,10 @@ Discovery::Discovery(const ConnectionSpec& spec, const std::shared_ptr<const Com
     , m_examiner(m_registry, {}, false)
 {
     m_queue.setNameTest([this](QByteArrayView key) { return m_registry.isDeclaredName(key); });
+    m_queue.setScreen(&m_selector);
+    // Deferred, because the selector may add keys after a reading has been handled.
+    m_allRead.setSingleShot(true);
+    connect(&m_allRead, &QTimer::timeout, this, &Discovery::continueIfAllRead);
     m_server.database = spec.database;
     m_server.readOnly = gate->isReadOnly();
     m_server.listening = ListenMode::None;
@@ -120,7 +119,35 @@ void Discovery::probe()
         if (!facts && m_connection.isReady()) // otherwise `lost` says why
             finish(fail(facts.error()));
         else if (facts && m_handler)
-            beginScan(*facts);
+            checkRole(*facts);
+    });
+}
+
+/// As in a watch, a Sentinel ends the search, and so does a cluster node if the caller can follow it.
+void Discovery::checkRole(const ServerFacts& facts)
+{
+    m_server.troubles = facts.troubles;
+    if (!facts.troubles.isEmpty() && facts.troubles.first().trouble == Trouble::Sentinel)
+        return finish(fail(facts.troubles.first()));
+    const auto node = std::ranges::find(facts.troubles, Trouble::ClusterNode, &Error::trouble);
+    if (node == facts.troubles.end())
+        return beginScan(facts);
+    m_connection.send({ "CLUSTER", "INFO" }, [this, facts, part = *node](const Result<ReplyView>& reply) {
+        if (!m_handler || !m_connection.isReady())
+            return;
+        const bool isWhole = reply && isWholeCluster(reply->bytes());
+        if (isWhole)
+            m_server.troubles.removeAll(part);
+        if (isWhole || !m_leadsOn)
+            return beginScan(facts);
+        new NeighbourCheck(m_connection, otherMastersPatience, [self = QPointer(this), facts, part](bool isReached) {
+            if (!self || !self->m_handler || !self->m_connection.isReady())
+                return;
+            if (isReached)
+                self->finish(fail(part));
+            else
+                self->beginScan(facts);
+        });
     });
 }
 
@@ -136,11 +163,10 @@ void Discovery::readClock()
 
 void Discovery::beginScan(const ServerFacts& facts)
 {
-    requestNoTouch(m_connection, facts, [this, effect = readEffectOf(facts)](bool isOn) {
-        if (isOn || effect == ReadEffect::None || !m_options.matches.isEmpty())
-            return;
-        m_screen = std::make_unique<DiscoveryScreen>(m_registry);
-        m_queue.setScreen(m_screen.get());
+    m_selector.setReadEffect(readEffectOf(facts), false);
+    requestNoTouch(m_connection, facts, [this](bool isOn) {
+        if (isOn)
+            m_selector.setReadEffect(ReadEffect::None, false);
     });
     m_server.link = LinkState::Ready;
     m_server.serverFlavour = facts.flavour;
@@ -150,6 +176,7 @@ void Discovery::beginScan(const ServerFacts& facts)
     const bool isQuick = facts.keysInDatabase >= 0 && facts.keysInDatabase <= quickKeys;
     m_budget.setLifted(m_pace == Pace::Full || isQuick);
     m_budget.setHurried(true); // somebody waits: as fast as the server bears it
+    m_selector.beginScan(m_server.completeness.keysExpected, m_isDeep, true);
     m_startedAt = m_clock.now();
     if (m_replica)
         m_replica->choose([this](ReplicaLink* replica) { scan(replica); });
@@ -195,13 +222,17 @@ void Discovery::receiveName(QByteArrayView key)
     const QByteArray name = key.size() <= longestLockName ? key.toByteArray() : QByteArray();
     if (!name.isNull() && m_names.contains(name))
         return;
-    if (m_keysScanned >= m_options.mostScanned) {
+    if (!m_isRescan && m_keysScanned >= m_options.mostScanned) {
         m_scanner.stop();
         endScan(false);
         return;
     }
-    ++m_keysScanned;
-    if (name.isNull())
+    m_keysScanned += m_isRescan ? 0 : 1;
+    if (name.isNull()) {
+        m_longLockNames += !m_isRescan && isWanted(key) && hasLockLikeName(key) ? 1 : 0;
+        return;
+    }
+    if ((m_options.samplesGroups || m_isRescan) && !m_selector.selects(key))
         return;
     m_names.insert(name);
     if (isWanted(key))
@@ -224,14 +255,53 @@ void Discovery::endScan(bool whole)
 {
     m_wholeScan = whole;
     m_names.clear();
+    if (m_options.samplesGroups && !m_isRescan) {
+        for (const QByteArray& key : m_selector.takeSmallGroups())
+            m_kinds[kindOf(key)].append(key);
+    }
+    m_skipped = m_selector.sampler().skipped();
     chooseKeys();
-    if (m_chosen == 0)
+    m_allRead.start(0);
+}
+
+void Discovery::request(const QByteArray& key)
+{
+    // The queue reads a key once, however often it is requested.
+    if (m_queue.contains(key))
+        return;
+    ++m_chosen;
+    ChangeHints hints;
+    hints.byPass = true;
+    m_queue.request(key, VerifyQueue::Priority::Unknown, hints);
+}
+
+/// A lock was found among the keys of a group, so the group's skipped keys are read after all.
+void Discovery::readLateKeys(const std::vector<QByteArray>& keys)
+{
+    m_skipped = m_selector.sampler().skipped();
+    for (const QByteArray& key : keys) {
+        m_wholeRead = m_wholeRead && m_chosen < m_options.mostRead;
+        if (m_wholeRead)
+            request(key);
+    }
+}
+
+void Discovery::continueIfAllRead()
+{
+    if (!m_handler || m_answered < m_chosen || m_scanner.isRunning())
+        return;
+    // The names of a large group were not kept.
+    m_isRescan = m_wholeScan && m_wholeRead && m_selector.beginRescan();
+    if (m_isRescan)
+        m_scanner.start(m_pace, m_server.completeness.keysExpected);
+    else
         finishReading();
 }
 
 /// One key of each kind, then a second one of each, and so on: a million keys of one kind hide no other.
 void Discovery::chooseKeys()
 {
+    quint64 taken = 0;
     bool more = true;
     for (qsizetype round = 0; more && m_chosen < m_options.mostRead; ++round) {
         more = false;
@@ -239,14 +309,14 @@ void Discovery::chooseKeys()
             if (round >= names.size() || m_chosen >= m_options.mostRead)
                 continue;
             more = true;
-            ++m_chosen;
-            m_queue.request(names.at(round), VerifyQueue::Priority::Unknown, {});
+            ++taken;
+            request(names.at(round));
         }
     }
     quint64 candidates = 0;
     for (const auto& [kind, names] : m_kinds)
         candidates += quint64(names.size());
-    m_wholeRead = m_chosen == candidates;
+    m_wholeRead = m_wholeRead && taken == candidates;
     m_kinds.clear();
 }
 
@@ -261,23 +331,27 @@ void Discovery::handleReading(const KeyReading& reading)
         return;
     }
     ++m_answered;
+    const bool isSkipped = std::exchange(m_skipped, m_selector.sampler().skipped()) < m_selector.sampler().skipped();
     if (reading.outcome == Outcome::Hidden) {
         m_hidden.note(key);
         m_refusal = *reading.error;
-    } else if (reading.outcome == Outcome::OtherType) {
+    } else if (reading.outcome == Outcome::OtherType && !isSkipped) {
         ++m_keysRead;
         m_grouper.add(key, {}, -1);
     } else if (reading.outcome == Outcome::Present) {
         ++m_keysRead;
         const FamilyMatch match = m_examiner.recognise(reading, nullptr);
         m_server.possible += match.own == Verdict::Possible ? 1 : 0;
+        m_lastLock = match.id != FamilyId::None && match.own != Verdict::None ? key : QByteArray();
+        if (match.own == Verdict::Lock && reading.sample.ttlMs < 0)
+            m_withoutTtl.insert(match.id, { m_withoutTtl.value(match.id).count + 1, key });
         noteSighting(reading, match);
         // What a library keeps beside its locks says nothing against their names.
         if (match.id != FamilyId::None || !m_registry.isAuxiliary(key, reading.sample.type))
             m_grouper.add(key, match, reading.sample.ttlMs);
     }
     if (m_answered == m_chosen)
-        finishReading();
+        m_allRead.start(0);
 }
 
 /// What becomes of a key whose name a declared family claims, as far as the preview shows it.
@@ -322,14 +396,20 @@ void Discovery::finishReading()
         report.proposals.removeIf(
             [this](const PatternProposal& proposal) { return !m_options.families.contains(proposal.family); });
     report.sightings = std::move(m_sightings);
+    report.withoutTtl = m_withoutTtl;
+    if (!m_options.families.isEmpty())
+        report.withoutTtl.removeIf([this](const auto& found) { return !m_options.families.contains(found.key()); });
     report.keysRead = m_keysRead;
+    report.isCutShort = !m_wholeScan || !m_wholeRead;
+    report.longLockNames = m_longLockNames;
+    m_server.sampledOut = m_selector.sampler().skipped();
     m_server.unreadable = m_hidden.count();
     m_server.unreadableKeys = m_hidden.names();
     if (m_server.unreadable > 0)
         m_server.refusal = m_refusal;
     report.server = m_server;
     Completeness& completeness = report.server.completeness;
-    completeness.complete = m_wholeScan && m_wholeRead && m_hidden.count() == 0;
+    completeness.complete = m_wholeScan && m_wholeRead && m_hidden.count() == 0 && !m_server.hidingTrouble();
     completeness.keysScanned = m_keysScanned;
     completeness.keysExpected = m_wholeScan ? m_keysScanned : std::max(completeness.keysExpected, m_keysScanned);
     completeness.pass = 1;

@@ -37,6 +37,11 @@ void addReport(DiscoveryReport& sum, const DiscoveryReport& report)
     }
     // Shares are of all that was read, everywhere.
     sum.keysRead += report.keysRead;
+    sum.isCutShort = sum.isCutShort || report.isCutShort;
+    sum.longLockNames += report.longLockNames;
+    for (auto family = report.withoutTtl.begin(); family != report.withoutTtl.end(); ++family)
+        sum.withoutTtl.insert(
+            family.key(), { sum.withoutTtl.value(family.key()).count + family->count, family->example });
     for (PatternProposal& proposal : sum.proposals)
         proposal.share = sum.keysRead > 0 ? double(proposal.count) / double(sum.keysRead) : 0;
     std::stable_sort(
@@ -162,6 +167,7 @@ void DiscoveryRound::conclude()
         finish(fail(*m_missing.first().error));
         return;
     }
+    m_sum->isOneOfQuorum = m_map.isQuorumGroup();
     if (!m_missing.isEmpty()) {
         m_sum->server.nodes += m_missing;
         m_sum->server.completeness.complete = false;

@@ -38,15 +38,25 @@ bool isLongerString(QByteArrayView key, const KeyKind& kind, qint64 valueBytes)
     return kind.type == KeyType::String && kind.bytes > (key.size() + valueBytes) * 5 / 4 + 64;
 }
 
-} // namespace
-
+/// Whether size and TTL (-1: none) are plausible for a lock whose name does not suggest one.
 bool hasPlausibleSize(QByteArrayView key, const KeyKind& kind, qint64 ttlMs)
 {
     return !isLongerString(key, kind, ttlMs >= 0 && ttlMs <= usualLeaseMs ? maximumShapeBytes : usualTokenBytes);
 }
 
+} // namespace
+
 KeySelector::KeySelector(LockTracker& tracker, bool isExplicit, LateKeys onLateKeys)
-    : m_tracker(tracker)
+    : KeySelector({ [&tracker]() -> const FamilyRegistry& { return tracker.registry(); },
+                      [&tracker](QByteArrayView key) { return tracker.isMarked(key); },
+                      [&tracker](QByteArrayView key) { return tracker.knows(key); },
+                      [&tracker](QByteArrayView key) { return tracker.typeOf(key); } },
+        isExplicit, std::move(onLateKeys))
+{
+}
+
+KeySelector::KeySelector(Knowledge known, bool isExplicit, LateKeys onLateKeys)
+    : m_known(std::move(known))
     , m_isExplicit(isExplicit)
     , m_onLateKeys(std::move(onLateKeys))
 {
@@ -60,7 +70,7 @@ void KeySelector::setReadEffect(ReadEffect effect, bool countsReads)
 
 void KeySelector::indexFamilies()
 {
-    m_indexed = &m_tracker.registry();
+    m_indexed = &m_known.registry();
     m_patterns = {};
     m_typed.clear();
     m_crowded.reset();
@@ -84,16 +94,16 @@ void KeySelector::indexFamilies()
 
 KeySelector::Hint KeySelector::nameHintOf(QByteArrayView key)
 {
-    if (m_indexed != &m_tracker.registry())
+    if (m_indexed != &m_known.registry())
         indexFamilies();
-    if (hasLockLikeName(key) || m_tracker.isMarked(key) || key.endsWith(":owner") || key.endsWith(":holder")
+    if (hasLockLikeName(key) || m_known.isMarked(key) || key.endsWith(":owner") || key.endsWith(":holder")
         || nameSuggestsWork(key))
         return Hint::Strong;
     NameIndex::Owners owners = m_patterns.ownersOf(key);
     if (m_crowded && !m_hasCatchAll && owners.test(size_t(Hint::Crowded) + *m_crowded) && owners.count() == 1)
         return Hint::Crowded;
     const bool hasForm = owners.test(size_t(Hint::Form));
-    if (owners.reset(size_t(Hint::Form)).any() || m_tracker.registry().isDeclaredName(key))
+    if (owners.reset(size_t(Hint::Form)).any() || m_known.registry().isDeclaredName(key))
         return Hint::Strong;
     return hasForm ? Hint::Form : Hint::None;
 }
@@ -124,7 +134,7 @@ bool KeySelector::isAlwaysRead(QByteArrayView key)
 KeySelector::Hint KeySelector::hintOf(QByteArrayView key)
 {
     const Hint hint = m_isExplicit ? Hint::Strong : nameHintOf(key);
-    return hint != Hint::Strong && m_tracker.knows(key) ? Hint::Strong : hint;
+    return hint != Hint::Strong && m_known.isLock(key) ? Hint::Strong : hint;
 }
 
 void KeySelector::beginScan(quint64 keysExpected, bool isDeep, bool isFresh)
@@ -200,10 +210,10 @@ void KeySelector::noteRead(QByteArrayView key)
 {
     const bool canSkip = !m_isExplicit && (m_isSampling || m_effect != ReadEffect::None);
     const Hint hint = canSkip ? nameHintOf(key) : Hint::Strong;
-    if (hint == Hint::Strong || !m_tracker.knows(key))
+    if (hint == Hint::Strong || !m_known.isLock(key))
         return;
     // No key of the crowded pattern's own type was skipped.
-    if (hint == Hint::Crowded && m_crowded && m_tracker.typeOf(key) == m_typed[*m_crowded].filter.type)
+    if (hint == Hint::Crowded && m_crowded && m_known.typeOf(key) == m_typed[*m_crowded].filter.type)
         return;
     if (const std::vector<QByteArray> keys = m_sampler.noteLock(key); !keys.empty())
         m_onLateKeys(keys);

@@ -19,7 +19,17 @@ public:
     /// Receives skipped keys that have to be read after all.
     using LateKeys = UniqueFunction<void(const std::vector<QByteArray>&)>;
 
-    /// `tracker` outlives it. `isExplicit`: the operator named the keys, so all are read.
+    /// What the owner already knows about keys.
+    struct Knowledge {
+        UniqueFunction<const FamilyRegistry&()> registry;
+        UniqueFunction<bool(QByteArrayView)> isMarked;
+        UniqueFunction<bool(QByteArrayView)> isLock;
+        UniqueFunction<KeyType(QByteArrayView)> typeOf; ///< of a lock
+    };
+
+    /// `isExplicit`: the operator named the keys, so all are read.
+    KeySelector(Knowledge known, bool isExplicit, LateKeys onLateKeys);
+    /// `tracker` outlives it.
     KeySelector(LockTracker& tracker, bool isExplicit, LateKeys onLateKeys);
 
     /// What a read on the master does to eviction, and whether that counts reads instead of timing them (LFU).
@@ -61,7 +71,7 @@ private:
     [[nodiscard]] Hint hintOf(QByteArrayView key);
     void indexFamilies();
 
-    LockTracker& m_tracker;
+    Knowledge m_known;
     const bool m_isExplicit;
     LateKeys m_onLateKeys;
     KeySampler m_sampler;
@@ -79,8 +89,5 @@ private:
     bool m_isDeep = false;
     bool m_isRescan = false;
 };
-
-/// Whether size and TTL (-1: none) are plausible for a lock whose name does not suggest one.
-[[nodiscard]] bool hasPlausibleSize(QByteArrayView key, const KeyKind& kind, qint64 ttlMs);
 
 } // namespace lockscope

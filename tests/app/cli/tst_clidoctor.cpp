@@ -60,8 +60,9 @@ void CliDoctorTest::jsonIsStable()
     QCOMPARE(result.err, QByteArray());
     const QJsonObject document = result.json();
     QCOMPARE(document.keys(),
-        (QStringList { QStringLiteral("capabilities"), QStringLiteral("counts"), QStringLiteral("findings"),
-            QStringLiteral("taken_at"), QStringLiteral("took_ms"), QStringLiteral("verdict") }));
+        (QStringList { QStringLiteral("blind_spots"), QStringLiteral("capabilities"), QStringLiteral("complete"),
+            QStringLiteral("counts"), QStringLiteral("findings"), QStringLiteral("taken_at"), QStringLiteral("took_ms"),
+            QStringLiteral("verdict") }));
     QCOMPARE(textOf(document, "verdict"), QStringLiteral("warning")); // a sandbox forgets its locks
     QCOMPARE(document.value(QLatin1StringView("counts")).toObject().keys(),
         (QStringList { QStringLiteral("info"), QStringLiteral("ok"), QStringLiteral("serious"),

@@ -3,6 +3,7 @@
 #include "recording/deltawriter.h"
 #include "recording/holdstatistics.h"
 #include "recording/lockrecorder.h"
+#include "recording/recordedcoverage.h"
 #include "recording/recordingcut.h"
 #include "recording/replay.h"
 #include "reports/recordingjson.h"
@@ -100,6 +101,8 @@ private Q_SLOTS:
     void anInferredEndingLeavesTheHoldObserved();
     void tokenPrefixesAreFound();
     void aFileOfVersionOneIsContinued();
+    void anExportOfOneHolderHasNoOtherHolder();
+    void aFollowerNoticesATruncation();
 
 private:
     void happensToOne(std::vector<std::optional<LockRecord>>& locks, QRandomGenerator& random);
@@ -1153,6 +1156,79 @@ void RecordingTest::twoThreadsTellWhatOneDoes()
         QCOMPARE(two.firstMs, one.firstMs);
         QCOMPARE(two.lastMs, one.lastMs);
     }
+}
+
+void RecordingTest::anExportOfOneHolderHasNoOtherHolder()
+{
+    const QByteArrayList tokens { "web-1:11:aaaa", "web-2:22:bbbb", "web-3:33:cccc" };
+    QRandomGenerator random(testSeed());
+    std::array<QByteArray, 4> holders;
+    const qint64 startMs = wallMs();
+    for (int step = 0; step < 300; ++step) {
+        m_clock.advance(100ms);
+        const quint32 slot = random.bounded(4U);
+        const QByteArray next = tokens[random.bounded(3)];
+        const QByteArray key = "lock:" + QByteArray::number(slot);
+        const QByteArray before = std::exchange(holders[slot], next);
+        if (before.isEmpty()) {
+            happens(LockEventKind::Acquired, lock(key, next, slot));
+        } else if (before != next) {
+            happens(LockEventKind::HolderChanged, lock(key, next, slot), before);
+        } else if (random.bounded(2) == 0) {
+            happens(LockEventKind::Renewed, lock(key, next, slot));
+        } else {
+            happens(LockEventKind::Released, lock(key, std::exchange(holders[slot], {}), slot));
+        }
+    }
+    end();
+    const auto holdsOf = [](const LockHistory& history) {
+        QStringList holds;
+        for (const HeldInterval& held : history.intervals)
+            holds += QStringLiteral("%1 %2 %3 %4 %5")
+                         .arg(QString::fromLatin1(history.locks[held.lock].key))
+                         .arg(held.holder)
+                         .arg(held.fromMs)
+                         .arg(held.untilMs)
+                         .arg(int(held.ended));
+        holds.sort();
+        return holds;
+    };
+    const QString file = m_folder->filePath(QStringLiteral("cut.lockrec"));
+    Result<Recording> whole = Recording::open(path());
+    CutOptions options;
+    options.wanted.holder = QString::fromLatin1(shownPrint(tokenPrintOf(tokens[1])).mid(1)); // as JSON prints it
+    for (const qint64 sinceMs : { qint64(0), startMs + 10'050 }) {
+        options.wanted.sinceMs = sinceMs;
+        VERIFY_RESULT(cutRecording(*whole, options, file));
+        Result<Recording> part = Recording::open(file);
+        const LockHistory exported = historyOf(*part, {});
+        QVERIFY(exported.intervals.size() > 10);
+        QCOMPARE(holdsOf(exported), holdsOf(history(options.wanted)));
+        QCOMPARE(exported.owners.keys(), QList { tokenPrintOf(tokens[1]) });
+        QVERIFY(!coverageOf(exported, {}).isComplete());
+    }
+    options.wanted.holder = QStringLiteral("nobody");
+    QCOMPARE(cutRecording(*whole, options, file).error().kind, ErrorKind::NoSuchKey);
+}
+
+void RecordingTest::aFollowerNoticesATruncation()
+{
+    HistoryFollower follower(path(), HistoryFollower::Wish::All);
+    happens(LockEventKind::Acquired, lock("lock:before", "a"));
+    m_writer->flush();
+    VERIFY_RESULT(follower.read([](LockHistory&) {}));
+    QVERIFY(QFile::resize(path(), 0));
+    m_clock.advance(1s);
+    m_writer->tick(m_clock.now());
+    QVERIFY(m_writer->takeError());
+    m_writer->writeTo(std::move(*SegmentWriter::open(path(), {}, wallMs())));
+    happens(LockEventKind::Acquired, lock("lock:after", "b", 1));
+    end();
+    const Result<SharedHistory> read = follower.read([](LockHistory&) {});
+    VERIFY_RESULT(read);
+    QCOMPARE((*read)->intervals.size(), size_t(2));
+    QCOMPARE((*read)->gaps.size(), size_t(1));
+    QCOMPARE((*read)->gaps.front().reason, GapReason::Storage);
 }
 
 QTEST_GUILESS_MAIN(RecordingTest)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/errortext.h"
+#include "locks/coverage.h"
 #include "locks/omissiontext.h"
 #include "support/groupfixture.h"
 #include "support/testsupport.h"
@@ -153,7 +154,7 @@ void DatabasesTest::aListingReadsThemAll()
         QVERIFY2(!snapshot.status.error, qPrintable(errorMessage(snapshot.status.error.value_or(Error()))));
         QCOMPARE(snapshot.locks.size(), size_t(mostDatabases + beyond));
         QCOMPARE(snapshot.status.databases.size(), mostDatabases + beyond);
-        QVERIFY(snapshot.status.tellsAll());
+        QVERIFY(coverageOf(snapshot.status).isComplete());
     }
 }
 
@@ -165,7 +166,7 @@ void DatabasesTest::whatIsBeyondTheLimitIsNamed()
     const auto leftOut = [&fixture] { return fixture.engine().snapshot().status.databasesLeftOut.size(); };
     QTRY_COMPARE_WITH_TIMEOUT(leftOut(), beyond, patience);
     const WatchStatus status = fixture.engine().snapshot().status;
-    QVERIFY(!status.tellsAll());
+    QVERIFY(!coverageOf(status).isComplete());
     QVERIFY(!omissionTexts(status, {}).isEmpty());
 }
 

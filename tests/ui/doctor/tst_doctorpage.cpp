@@ -32,6 +32,7 @@ private Q_SLOTS:
     void errorsKeepWhatWasFound();
     void withoutAConnectionNothingIsAsked();
     void aLostServerIsExaminedWhenItIsBack();
+    void aResultIsOutdatedAfterARestart();
     void theReportIsSaved();
     void whatIsLostIsSaidOnceConnected();
     void whatIsLostIsLookedAtAgain();
@@ -264,6 +265,27 @@ void DoctorPageTest::aLostServerIsExaminedWhenItIsBack()
     fixture.fake->setDoctorReport(report());
     fixture.fake->changeStatus([](WatchStatus& status) { status.link = LinkState::Ready; });
     QTRY_VERIFY(page->report());
+}
+
+void DoctorPageTest::aResultIsOutdatedAfterARestart()
+{
+    WindowFixture fixture;
+    QTRY_VERIFY(fixture.window.status().link == LinkState::Ready);
+    DoctorPage* page = opened(fixture, report());
+    QTRY_COMPARE(page->cards().size(), 6);
+    const auto saysOutdated = [page] {
+        return std::ranges::any_of(page->findChildren<QLabel*>(),
+            [](const QLabel* label) { return label->isVisible() && label->text().startsWith(u"Outdated"); });
+    };
+    QVERIFY(!saysOutdated());
+    fixture.fake->changeStatus([](WatchStatus& status) { status.link = LinkState::Lost; });
+    QTRY_VERIFY(saysOutdated());
+    DoctorReport afterRestart = report();
+    afterRestart.findings.removeLast();
+    fixture.fake->setDoctorReport(afterRestart);
+    fixture.fake->changeStatus([](WatchStatus& status) { status.link = LinkState::Ready; });
+    QTRY_COMPARE(page->cards().size(), 5);
+    QVERIFY(!saysOutdated());
 }
 
 void DoctorPageTest::theReportIsSaved()

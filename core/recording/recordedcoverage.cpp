@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "recording/recordedcoverage.h"
+
+#include "recording/historytext.h"
+#include "recording/recordingtext.h"
+
+namespace lockscope {
+
+BlindSpot gapSpot(const RecordedGap& gap)
+{
+    const BlindSpot::Kind kind = gap.reason == GapReason::LinkLost ? BlindSpot::Kind::Gap
+        : gap.reason == GapReason::TooMany                         ? BlindSpot::Kind::StalledConsumer
+                                                                   : BlindSpot::Kind::NotRecorded;
+    return { kind, gapText(gap) };
+}
+
+Coverage limitsOf(const LockHistory& history)
+{
+    Coverage coverage = Coverage::complete();
+    for (const RecordedFilter& filter : history.filters)
+        coverage.add({ BlindSpot::Kind::NotRecorded, filterText(filter) });
+    if (history.wasPolled)
+        coverage.add({ BlindSpot::Kind::Gap,
+            RecordingText::tr(
+                "short holds may be missing: the server sent no change notifications, so the recorder used polling") });
+    if (history.unreadableKeys > 0)
+        coverage.add({ BlindSpot::Kind::UnreadableKeys,
+            RecordingText::tr("locks may be missing: the recorder lacked permission to read some keys: %1")
+                .arg(history.unreadableKeys) });
+    if (history.unreadHolds > 0)
+        coverage.add({ BlindSpot::Kind::NotChecked,
+            RecordingText::tr("holds that ended before their holder could be identified: at least %1")
+                .arg(history.unreadHolds),
+            false });
+    for (const BlindSpot& spot : history.serverSpots)
+        coverage.add(spot);
+    if (history.sampledKeys > 0)
+        coverage.add(sampledKeysSpot(history.sampledKeys));
+    return coverage;
+}
+
+Coverage coverageOf(const LockHistory& history, const HistoryQuery& query)
+{
+    Coverage coverage = Coverage::complete();
+    for (const RecordedGap& gap : history.gaps)
+        coverage.add(gapSpot(gap));
+    for (BlindSpot spot : limitsOf(history).blindSpots()) {
+        // An unidentified holder may be the one that the query names.
+        if (spot.kind == BlindSpot::Kind::NotChecked && !query.holder.isEmpty())
+            spot.couldChangeAnswer = true;
+        coverage.add(spot);
+    }
+    if (history.firstMs == 0 && history.gaps.empty())
+        coverage.add({ BlindSpot::Kind::NotRecorded, RecordingText::tr("nothing was recorded at that time") });
+    else if (!history.wasScanned && coverage.isComplete())
+        coverage.add({ BlindSpot::Kind::ScanUnfinished,
+            RecordingText::tr("locks may be missing: the recorder had not read all keys at that time") });
+    if (query.database && !history.databases.isEmpty() && !history.databases.contains(*query.database))
+        coverage.add({ BlindSpot::Kind::DatabasesLeftOut, recordedDatabasesText(history.databases) });
+    if (query.key && query.key->size() > EntryWriter::mostKeyBytes)
+        coverage.add({ BlindSpot::Kind::LongKeys,
+            RecordingText::tr("a recording keeps only the first %1 bytes of a key").arg(EntryWriter::mostKeyBytes) });
+    return coverage;
+}
+
+Coverage coverageOf(const PastLocks& past)
+{
+    Coverage coverage = past.gap ? Coverage(gapSpot(*past.gap)) : Coverage::complete();
+    const QList<BlindSpot> watched = coverageOf(past.snapshot.status).blindSpots();
+    for (const BlindSpot& spot : watched) {
+        const bool repeatsGap = spot.kind == BlindSpot::Kind::Gap || spot.kind == BlindSpot::Kind::ScanUnfinished;
+        if (!past.gap || !repeatsGap)
+            coverage.add(spot);
+    }
+    for (const RecordedFilter& filter : past.filters)
+        coverage.add({ BlindSpot::Kind::NotRecorded, filterText(filter) });
+    return coverage;
+}
+
+} // namespace lockscope
