@@ -337,7 +337,7 @@ void ReleaseInvariantsTest::ttlChangeIsUndoneForTheSameHoldOnly()
     const QJsonValue first = firstResult(release(change));
     QVERIFY(ask("TTL lock:a").toInt() > 200 && ask("TTL lock:a").toInt() <= 300);
     const CliResult undone = restore(first);
-    QVERIFY2(undone.status == 0, (undone.out + undone.err).constData());
+    QVERIFY2(undone.status == 0, QByteArray(undone.out + undone.err).constData());
     QVERIFY(hasTtl ? ask("TTL lock:a").toInt() > 8900 : ask("TTL lock:a") == "-1");
     const QJsonValue second = firstResult(release(change));
     ask("EXPIRE lock:a 310"); // a renewal, or a new hold with the same token
@@ -353,7 +353,7 @@ void ReleaseInvariantsTest::previewShowsTheTtlWithItsUnit()
     ask("SET lock:a web-1:4711");
     const QByteArray preview = "force-release lock:a --any-token --dry-run --act add-ttl --ttl ";
     const CliResult bare = run(preview + "300");
-    QVERIFY2(bare.out.contains("300 ms") && bare.err.contains("300s"), (bare.out + bare.err).constData());
+    QVERIFY2(bare.out.contains("300 ms") && bare.err.contains("300s"), QByteArray(bare.out + bare.err).constData());
     for (const char* ttl : { "300ms", "300s", "300000" })
         QCOMPARE(run(preview + ttl).err, "");
     QVERIFY(run(preview + "300s").out.contains("5 m"));

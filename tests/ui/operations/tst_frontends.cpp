@@ -223,7 +223,7 @@ void FrontEndsTest::releaseByCli(CliFixture& cli, const QString& filter)
 {
     const CliResult result
         = cli.run(QStringLiteral("force-release --yes --reason test --watch-after 0 --filter").split(u' ') << filter);
-    QVERIFY2(result.status == 0 || result.err.contains("unproven"), (result.out + result.err).constData());
+    QVERIFY2(result.status == 0 || result.err.contains("unproven"), QByteArray(result.out + result.err).constData());
 }
 
 void FrontEndsTest::releaseByTerminal(CliFixture& cli, const QString& filter)
