@@ -62,28 +62,22 @@ struct KeyHelp {
 
 constexpr std::array keyHelps {
     KeyHelp { "j k",
-        QT_TRANSLATE_NOOP("lockscope::Cli",
-            "move down or up (you can also use the arrow keys, PgUp, PgDn, Home, End or the mouse)") },
-    KeyHelp { "Enter",
-        QT_TRANSLATE_NOOP(
-            "lockscope::Cli", "show the lock's holder, age and recent activity, and the effect of releasing it") },
+        QT_TRANSLATE_NOOP("lockscope::Cli", "move down or up (also arrows, PgUp, PgDn, Home, End and the mouse)") },
+    KeyHelp { "Enter", QT_TRANSLATE_NOOP("lockscope::Cli", "show the lock's details and the effect of releasing it") },
     KeyHelp { "x", QT_TRANSLATE_NOOP("lockscope::Cli", "select or deselect this lock"), KeyHelp::Where::Present },
     KeyHelp { "a", QT_TRANSLATE_NOOP("lockscope::Cli", "select or deselect all locks that match the filter"),
         KeyHelp::Where::Present },
-    KeyHelp { "r",
-        QT_TRANSLATE_NOOP("lockscope::Cli", "force-release this lock or the selected locks (shows a preview first)"),
+    KeyHelp { "r", QT_TRANSLATE_NOOP("lockscope::Cli", "preview and force-release this lock or the selected locks"),
         KeyHelp::Where::Present },
     KeyHelp { "n", QT_TRANSLATE_NOOP("lockscope::Cli", "release the next batch, using the same reason"),
         KeyHelp::Where::Present },
     KeyHelp { "u", QT_TRANSLATE_NOOP("lockscope::Cli", "undo the last force-release by restoring its locks"),
         KeyHelp::Where::Present },
     KeyHelp { "t T",
-        QT_TRANSLATE_NOOP(
-            "lockscope::Cli", "trace this lock (t) or all locks (T) to find holders, waiters and locking bugs"),
+        QT_TRANSLATE_NOOP("lockscope::Cli", "trace this lock (t) or all locks (T) to find holders and waiters"),
         KeyHelp::Where::Present },
-    KeyHelp { "/",
-        QT_TRANSLATE_NOOP(
-            "lockscope::Cli", "filter as you type, for example orders, holder:web-3, held>10m or state:no_ttl") },
+    KeyHelp {
+        "/", QT_TRANSLATE_NOOP("lockscope::Cli", "filter as you type, for example orders, holder:web-3 or held>10m") },
     KeyHelp { "!", QT_TRANSLATE_NOOP("lockscope::Cli", "show only possibly stuck locks") },
     KeyHelp { "s", QT_TRANSLATE_NOOP("lockscope::Cli", "change the sort column or direction") },
     KeyHelp { "g", QT_TRANSLATE_NOOP("lockscope::Cli", "group by holder or name; Enter opens a group") },
@@ -98,8 +92,8 @@ constexpr std::array keyHelps {
     KeyHelp { "Ctrl+L", QT_TRANSLATE_NOOP("lockscope::Cli", "redraw the screen") },
     KeyHelp { "q", QT_TRANSLATE_NOOP("lockscope::Cli", "quit") },
     KeyHelp { "", "" },
-    KeyHelp {
-        ">20 m", QT_TRANSLATE_NOOP("lockscope::Cli", "the lock was already held when Lockscope started watching") },
+    KeyHelp { ">20 m <20 m",
+        QT_TRANSLATE_NOOP("lockscope::Cli", "the lock has been held for at least (>) or at most (<) this long") },
     KeyHelp { "stuck?", QT_TRANSLATE_NOOP("lockscope::Cli", "possibly stuck; press Enter to see why") },
     KeyHelp {
         "released?", QT_TRANSLATE_NOOP("lockscope::Cli", "inferred: the server did not report how the hold ended") },

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/bytetext.h"
+#include "cli/board/boardtexts.h"
 #include "cli/commandline.h"
 #include "support/clifixture.h"
 #include "support/pseudoterminal.h"
@@ -42,6 +43,7 @@ private Q_SLOTS:
     void waitingShowsProgress_data();
     void waitingShowsProgress();
     void showPrintsAUsableFingerprint();
+    void terminalUiHelpFitsEightyColumns();
 
 private:
     static QStringList words(const QString& line) { return line.split(u' '); }
@@ -413,6 +415,20 @@ void CliHabitsTest::showPrintsAUsableFingerprint()
         run(QStringLiteral("show lock:a")).out.contains(QByteArray("\nfingerprint  " + fingerprint.toUtf8() + '\n')));
     QCOMPARE(run(u"force-release lock:a --yes --reason r --expect-token " + fingerprint).status, 0);
     QCOMPARE(m_cli->ask({ "EXISTS", "lock:a" }), QByteArray("0"));
+}
+
+void CliHabitsTest::terminalUiHelpFitsEightyColumns()
+{
+    PseudoTerminal terminal(80, 24);
+    const auto process
+        = terminal.start(QStringLiteral(LOCKSCOPE_CLI), { QStringLiteral("watch") }, m_cli->environment());
+    QVERIFY(terminal.waitForScreen(QStringLiteral("lock:a")));
+    terminal.type("?");
+    QVERIFY2(terminal.waitForScreen(QStringLiteral("how the hold ended")), qPrintable(terminal.picture().text()));
+    for (const QString& line : cli::helpLines(false))
+        QVERIFY2(terminal.picture().text().contains(line.trimmed()), qPrintable(line));
+    process->terminate();
+    QCOMPARE(CliFixture::finish(*process).status, 130);
 }
 
 QTEST_GUILESS_MAIN(CliHabitsTest)
