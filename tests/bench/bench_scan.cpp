@@ -2,6 +2,7 @@
 // `lockscope-cli list` with default options: 100 locks among cache keys, against a bare SCAN MATCH COUNT 1000 loop and
 // against `redis-cli --scan`, in turn on one server. The server is the first redis-server in PATH. Variables:
 //   LOCKSCOPE_BENCH_KEYS      cache keys (1000000)
+//   LOCKSCOPE_BENCH_SESSIONS  how many of them are PHP sessions, which match the key pattern of Magento (a quarter)
 //   LOCKSCOPE_BENCH_RTT_MS    round-trip time of a simulated link (0: a Unix socket)
 //   LOCKSCOPE_BENCH_ROUNDS    runs of which the median is reported (3)
 //   LOCKSCOPE_BENCH_BASELINE  an earlier lockscope-cli, to compare the tuned list with
@@ -103,6 +104,16 @@ void addCache(BlockingClient& client, int count)
             QByteArray::number(std::min(first + batch, count / 5)) });
 }
 
+void addSessions(BlockingClient& client, int count)
+{
+    constexpr int batch = 50'000;
+    const QByteArray script = "for i = ARGV[1], ARGV[2] do redis.call('SET', 'sess_' .. redis.sha1hex(i):sub(1, 26), "
+                              "'user|i:' .. i .. ';cart|a:0:{}', 'EX', 36000) end";
+    for (int first = 0; first < count; first += batch)
+        client.run(
+            { "EVAL", script, "0", QByteArray::number(first + 1), QByteArray::number(std::min(first + batch, count)) });
+}
+
 double commandsSoFar(BlockingClient& client)
 {
     return double(infoNumber(client.run({ "INFO", "stats" }).text, "total_commands_processed"));
@@ -148,7 +159,10 @@ double otherP99(const QString& socket, const std::function<bool()>& work)
 bool measureSpeed(const SandboxServer& server, BlockingClient& client)
 {
     const int rttMs = setting("LOCKSCOPE_BENCH_RTT_MS", 0);
-    addCache(client, setting("LOCKSCOPE_BENCH_KEYS", 1'000'000));
+    const int keys = setting("LOCKSCOPE_BENCH_KEYS", 1'000'000);
+    const int sessions = setting("LOCKSCOPE_BENCH_SESSIONS", keys / 4);
+    addCache(client, keys - sessions);
+    addSessions(client, sessions);
     addLocks(client, lockCount);
     const QString& socket = server.socketPath();
     TcpProxy link(socket);
@@ -167,26 +181,23 @@ bool measureSpeed(const SandboxServer& server, BlockingClient& client)
         runs.add(QStringLiteral("list_commands"), commandsSoFar(client) - before);
         runs.time("match_s", [&] { return listedLocks(uri, { QStringLiteral("--match"), glob }).size() == lockCount; });
         runs.time("first_table_s", [&spec] { return firstTable(spec); });
-        if (rttMs > 0)
-            continue; // redis-cli asks for ten keys a call, which would take an hour
         runs.add(QStringLiteral("other_p99_ms_bare_scan"), otherP99(socket, scan));
         runs.add(QStringLiteral("other_p99_ms_list"), otherP99(socket, list));
     }
     const QStringList scanArguments { QStringLiteral("-s"), socket, QStringLiteral("--scan"),
         QStringLiteral("--pattern"), glob };
-    if (rttMs == 0)
+    if (rttMs == 0) // redis-cli asks for ten keys a call, which would take an hour
         runs.time("redis_cli_scan_s", [&] { return outputOf(QStringLiteral("redis-cli"), scanArguments).has_value(); });
     QJsonObject values = runs.json();
     values.insert(QStringLiteral("keys"), client.run({ "DBSIZE" }).number);
     values.insert(QStringLiteral("rtt_ms"), rttMs);
     values.insert(QStringLiteral("server"), QString::fromUtf8(factsIn(client.run({ "INFO" }).text).version));
-    std::vector<bench::Goal> goals { { "list to bare SCAN", runs["list_s"] / runs["bare_scan_s"], 3 },
-        { "first table to bare SCAN", runs["first_table_s"] / runs["bare_scan_s"], 3 },
+    const double mostOfScan = rttMs >= 30 ? 0.25 : 2.5;
+    const std::vector<bench::Goal> goals { { "list to bare SCAN", runs["list_s"] / runs["bare_scan_s"], mostOfScan },
+        { "first table to bare SCAN", runs["first_table_s"] / runs["bare_scan_s"], mostOfScan },
         { "list --match to bare SCAN", runs["match_s"] / runs["bare_scan_s"], 2 },
-        { "commands sent by list", runs["list_commands"], 30'000 } };
-    if (rttMs == 0)
-        goals.push_back({ "other clients' p99 above bare SCAN, ms",
-            runs["other_p99_ms_list"] - runs["other_p99_ms_bare_scan"], 1 });
+        { "commands sent by list", runs["list_commands"], 30'000 },
+        { "other clients' p99 above bare SCAN, ms", runs["other_p99_ms_list"] - runs["other_p99_ms_bare_scan"], 1 } };
     return bench::report("100 locks among cache keys, default options", values, goals);
 }
 
