@@ -215,7 +215,7 @@ Status ConnectionsCommand::check()
         return {};
     const bool isAdding = words.first() == u"add";
     const bool isChange = (isAdding || isRemovalWord(words.first())) && words.size() == 2 && m_importFile.isEmpty();
-    if (!isChange || (isAdding && invocation().typed.uris.isEmpty()))
+    if (!isChange || (isAdding && invocation().typed.uris.isEmpty() && !invocation().typed.kube))
         return usage(Cli::tr("expected 'connections add NAME --uri URI' or 'connections remove NAME'"));
     return {};
 }

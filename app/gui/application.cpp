@@ -9,6 +9,7 @@
 #include "base/version.h"
 #include "common/icons.h"
 #include "common/settings.h"
+#include "connections/kubeaccess.h"
 #include "connections/secretstore.h"
 #include "deployment/followedaddress.h"
 #include "deployment/livedeployment.h"
@@ -63,7 +64,7 @@ DeploymentFactory liveFactory(const GuiOptions& options)
         live.watch.databases = choice.databases;
         live.readOnly = choice.readOnly;
         live.environment = choice.environment;
-        live.timeout = options.timeout;
+        live.timeout = kubeTargetOf(live.specs) && !options.timeoutGiven ? defaultKubeTimeout : options.timeout;
         live.auditFile = qEnvironmentVariable("LOCKSCOPE_AUDIT_FILE");
         live.watch.matches = choice.matches;
         live.watch.pace = options.pace;
@@ -72,7 +73,7 @@ DeploymentFactory liveFactory(const GuiOptions& options)
         live.watch.listen = choice.listen;
         // Consent was given for the servers of the command line, not for any that is chosen later.
         live.watch.enableNotifications = options.enableNotifications && isOnCommandLine(choice, options);
-        live.watch.commandTimeout = options.timeout;
+        live.watch.commandTimeout = live.timeout;
         return LiveDeployment::create(live).map(
             [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
     };

@@ -3,6 +3,7 @@
 
 #include "base/version.h"
 #include "connections/givenpassword.h"
+#include "connections/kubeaccess.h"
 #include "deployment/outputguard.h"
 
 #include <QCommandLineParser>
@@ -21,6 +22,7 @@ namespace {
 
 QString tr(const char* text) { return QCoreApplication::translate("lockscope::GuiOptions", text); }
 
+// NOLINTNEXTLINE(readability-function-size): a table
 void addOptions(QCommandLineParser& parser)
 {
     const auto add = [&parser](const char* name, const char* description, const char* value = nullptr) {
@@ -35,6 +37,12 @@ void addOptions(QCommandLineParser& parser)
     add("connection",
         QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Use a saved connection instead of --uri: NAME or GROUP/NAME."),
         "NAME");
+    add("kube",
+        QT_TRANSLATE_NOOP(
+            "lockscope::GuiOptions", "Connect through kubectl, for example shop/svc/redis or CONTEXT/NAMESPACE/POD."),
+        "TARGET");
+    add("kube-secret", QT_TRANSLATE_NOOP("lockscope::GuiOptions", "Read the password from this Kubernetes Secret."),
+        "NAME[:KEY]");
     add("deployment",
         QT_TRANSLATE_NOOP(
             "lockscope::GuiOptions", "Open a saved connection in its own tab. Can be specified more than once."),
@@ -168,8 +176,8 @@ Status readDeployments(GuiOptions& options, const QCommandLineParser& parser)
         return fail(ErrorKind::Usage,
             QCoreApplication::translate("lockscope::GuiOptions", "--deployment cannot be used with %1").arg(other));
     };
-    for (const char* other :
-        { "uri", "connection", "sandbox", "password-file", "password-command", "sentinel-password-file" }) {
+    for (const char* other : { "uri", "kube", "kube-secret", "connection", "sandbox", "password-file",
+             "password-command", "sentinel-password-file" }) {
         if (parser.isSet(QString::fromLatin1(other)))
             return conflict(QStringLiteral("--") + QString::fromLatin1(other));
     }
@@ -190,17 +198,17 @@ Status readDeployments(GuiOptions& options, const QCommandLineParser& parser)
 
 bool configuresServer(const QCommandLineParser& parser)
 {
-    const QStringList names { QStringLiteral("sandbox"), QStringLiteral("db"), QStringLiteral("match"),
-        QStringLiteral("environment"), QStringLiteral("enable-notifications"), QStringLiteral("password-file"),
-        QStringLiteral("password-command") };
+    const QStringList names { QStringLiteral("kube"), QStringLiteral("sandbox"), QStringLiteral("db"),
+        QStringLiteral("match"), QStringLiteral("environment"), QStringLiteral("enable-notifications"),
+        QStringLiteral("password-file"), QStringLiteral("password-command") };
     return std::ranges::any_of(names, [&parser](const QString& name) { return parser.isSet(name); });
 }
 
 /// Anybody may have written a link: it gets no password that was meant for another server.
 Status readLink(GuiOptions& options, const QString& typed, const QCommandLineParser& parser)
 {
-    for (const char* other :
-        { "uri", "connection", "sandbox", "password-file", "password-command", "sentinel-password-file" }) {
+    for (const char* other : { "uri", "kube", "kube-secret", "connection", "sandbox", "password-file",
+             "password-command", "sentinel-password-file" }) {
         if (parser.isSet(QString::fromLatin1(other)))
             return fail(ErrorKind::Usage,
                 QCoreApplication::translate(
@@ -224,8 +232,8 @@ Status readPositional(GuiOptions& options, const QCommandLineParser& parser)
         return readLink(options, arguments.first(), parser);
     if (std::all_of(arguments.begin(), arguments.end(), isServer))
         return {};
-    const bool isAddressed = parser.isSet(QStringLiteral("uri")) || parser.isSet(QStringLiteral("sandbox"))
-        || parser.isSet(QStringLiteral("connection"));
+    const bool isAddressed = parser.isSet(QStringLiteral("uri")) || parser.isSet(QStringLiteral("kube"))
+        || parser.isSet(QStringLiteral("sandbox")) || parser.isSet(QStringLiteral("connection"));
     if (arguments.size() > 1 || isAddressed)
         return fail(ErrorKind::Usage,
             QCoreApplication::translate(
@@ -244,7 +252,7 @@ Result<QStringList> chosenUris(const QCommandLineParser& parser, const QByteArra
             QCoreApplication::translate("lockscope::GuiOptions", "--sandbox and --uri cannot be used together"));
     if (sandbox)
         return QStringList { QStringLiteral("sandbox:?workload=demo") };
-    if (!uris.isEmpty())
+    if (!uris.isEmpty() || parser.isSet(QStringLiteral("kube")))
         return uris;
     return QStringList { environmentUri.isEmpty() ? QStringLiteral("redis://127.0.0.1:6379/0")
                                                   : QString::fromUtf8(environmentUri) };
@@ -265,6 +273,25 @@ Result<QList<ConnectionSpec>> chosenSpecs(const QCommandLineParser& parser, cons
     return specs;
 }
 
+/// Pins the context at once, because the environment is looked up by it. The tab reads the Secret.
+Result<QList<ConnectionSpec>> readKube(const QList<ConnectionSpec>& specs, const QCommandLineParser& parser)
+{
+    const auto has = [&parser](const char* name) { return parser.isSet(QString::fromLatin1(name)); };
+    const QString target = parser.value(QStringLiteral("kube"));
+    if (has("kube") && target.isEmpty())
+        return fail(parseKubeTarget({}).error());
+    if (has("kube") && has("connection"))
+        return fail(ErrorKind::Usage,
+            QCoreApplication::translate("lockscope::GuiOptions", "--connection and --kube cannot be used together"));
+    if (has("kube-secret") && (has("password-file") || has("password-command")))
+        return fail(ErrorKind::Usage,
+            QCoreApplication::translate(
+                "lockscope::GuiOptions", "--kube-secret cannot be combined with another password option"));
+    Result<QList<ConnectionSpec>> reached = withKube(specs, target, parser.value(QStringLiteral("kube-secret")));
+    const Status pinned = reached ? prepareKube(*reached, KubePreparation::Context) : Status();
+    return pinned ? reached : fail(pinned.error());
+}
+
 Status readCredentials(GuiOptions& options, QList<ConnectionSpec> specs, const QCommandLineParser& parser,
     const QByteArray& environmentPassword)
 {
@@ -281,7 +308,8 @@ Status readCredentials(GuiOptions& options, QList<ConnectionSpec> specs, const Q
         if (options.saved)
             options.saved->passwordRefresh = *refresh;
     }
-    if (const Status status = applyCredentials(specs, given, environmentPassword); !status)
+    const bool hasSecret = !specs.constFirst().kubeSecret.isEmpty();
+    if (const Status status = applyCredentials(specs, given, hasSecret ? QByteArray() : environmentPassword); !status)
         return status;
     options.choice.spec = specs.takeFirst();
     options.choice.furtherMasters = specs;
@@ -354,7 +382,8 @@ Status readSwitches(GuiOptions& options, const QCommandLineParser& parser)
             return fail(ErrorKind::Usage,
                 QCoreApplication::translate("lockscope::GuiOptions", "--theme must be light, dark or system"));
     }
-    if (parser.isSet(QStringLiteral("timeout"))) {
+    options.timeoutGiven = parser.isSet(QStringLiteral("timeout"));
+    if (options.timeoutGiven) {
         bool valid = false;
         options.timeout = Milliseconds(parser.value(QStringLiteral("timeout")).toInt(&valid));
         if (!valid || options.timeout.count() < 1)
@@ -397,9 +426,11 @@ Result<GuiOptions> parseGuiOptions(
         return fail(read.error());
     options.isAddressed
         = options.saved || !givenUris(parser).isEmpty() || configuresServer(parser) || !environmentUri.isEmpty();
-    const Result<QList<ConnectionSpec>> addressed = options.saved
+    Result<QList<ConnectionSpec>> addressed = options.saved
         ? Result<QList<ConnectionSpec>>(options.saved->specs)
         : chosenSpecs(parser, options.deployments.isEmpty() ? environmentUri : QByteArray());
+    if (addressed)
+        addressed = readKube(*addressed, parser);
     if (!addressed)
         return fail(addressed.error());
     if (const Status status = readCredentials(options, *addressed, parser, environmentPassword); !status)

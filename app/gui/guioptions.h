@@ -30,6 +30,7 @@ struct GuiOptions {
     int verifyRate = 0; ///< keys a second; 0: as remembered
     Pace pace = Pace::Auto;
     Milliseconds timeout { 5000 };
+    bool timeoutGiven = false; ///< else longer through kubectl
     /// `--help` or `--version` was asked for: print this and exit.
     QString message;
 };

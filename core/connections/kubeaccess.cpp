@@ -228,9 +228,10 @@ void listKubeChoices(
         && (what != KubeChoice::Target || isKubeName(scope.space));
     if (!isValid)
         return handler(fail(ErrorKind::Usage, ConnectionText::tr("enter a valid context and namespace")));
-    const char* request = what == KubeChoice::Context ? "config get-contexts -o name"
-        : what == KubeChoice::Namespace               ? "get namespaces -o name"
-                                                      : "get pods,services -o json";
+    const char* request = what == KubeChoice::CurrentContext ? "config current-context"
+        : what == KubeChoice::Context                        ? "config get-contexts -o name"
+        : what == KubeChoice::Namespace                      ? "get namespaces -o name"
+                                                             : "get pods,services -o json";
     startKubectl(scope.kubectlOptions() + QString::fromLatin1(request).split(u' '), parent,
         [what, done = std::move(handler)](const Result<QByteArray>& output) mutable {
             done(output ? kubeChoicesIn(what, *output) : fail(output.error()));

@@ -34,7 +34,7 @@ enum class KubePreparation : quint8 {
 void prepareKube(
     QList<ConnectionSpec> specs, QObject* parent, UniqueFunction<void(Result<QList<ConnectionSpec>>)> handler);
 
-enum class KubeChoice : quint8 { Context, Namespace, Target };
+enum class KubeChoice : quint8 { Context, Namespace, Target, CurrentContext };
 /// Lists what can be chosen, within the context and namespace of `place`. The targets with a
 /// Redis port come first. Calls `handler` once, unless `parent` is deleted first. Errors: Usage, Kube, Connect.
 void listKubeChoices(

@@ -9,6 +9,7 @@
 #include "base/savefile.h"
 #include "base/textfile.h"
 #include "base/truthword.h"
+#include "connections/kubeaccess.h"
 #include "operations/safetysettings.h"
 
 #include <QCoreApplication>
@@ -69,6 +70,15 @@ bool isAbout(const QString& entry, const ConnectionSpec& spec)
     return said && said->sentinelMaster == spec.sentinelMaster
         && std::ranges::any_of(
             said->endpoints, [&spec](const Endpoint& endpoint) { return spec.endpoints.contains(endpoint); });
+}
+
+/// Pod addresses change, so a production mark also covers the unmarked addresses of its context and target.
+bool protectsKubeTarget(const QString& entry, const ConnectionSpec& spec)
+{
+    if (!kubeTargetOf(spec.endpoint()) || environmentByName(entry.section(u' ', 0, 0)) != Environment::Production)
+        return false;
+    const Result<ConnectionSpec> said = parseConnectionUri(entry.section(u' ', 1, 1));
+    return said && said->endpoint().via == spec.endpoint().via;
 }
 
 } // namespace
@@ -243,6 +253,9 @@ Environment Settings::environmentOf(const QList<ConnectionSpec>& masters) const
     for (const ConnectionSpec& master : masters) {
         const auto entry
             = std::ranges::find_if(entries, [&master](const QString& candidate) { return isAbout(candidate, master); });
+        const auto protectsTarget = [&master](const QString& other) { return protectsKubeTarget(other, master); };
+        if (entry == entries.end() && std::ranges::any_of(entries, protectsTarget))
+            strictest = Environment::Production;
         if (entry == entries.end())
             continue;
         const auto said = environmentByName(entry->section(QLatin1Char(' '), 0, 0));

@@ -10,7 +10,7 @@ namespace lockscope {
 [[nodiscard]] inline CommandTarget commandTarget(const ConnectionChoice& choice)
 {
     CommandTarget target = CommandTarget::of(choice.masters());
-    if (!target.uris.isEmpty())
+    if (target.hasServer())
         target.savedName = choice.savedName;
     target.environment = choice.environment;
     target.readOnly = choice.readOnly;

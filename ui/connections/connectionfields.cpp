@@ -6,6 +6,7 @@
 #include "common/labels.h"
 #include "common/plaintip.h"
 #include "common/settings.h"
+#include "connections/kubefields.h"
 #include "connections/masterpasswords.h"
 
 #include <QCheckBox>
@@ -188,12 +189,21 @@ void ConnectionFields::addAdvancedRows()
     m_advancedForm->addRow(tr("&Database:"), m_database);
     m_advancedForm->addRow(tr("SSH tunnel:"), m_ssh);
     addBareRow(m_advancedForm, m_sshNote);
+    m_kube = new KubeFields(this);
+    m_advancedForm->addRow(tr("Kubernetes:"), m_kube);
+    connect(m_kube, &KubeFields::changed, this, [this] {
+        // The proposed local address says nothing about the target.
+        if (!m_kube->target().isEmpty() && m_host->text() == u"127.0.0.1" && m_port->value() == 6379)
+            m_host->clear();
+        showRows();
+        readFields();
+    });
     addBareRow(m_advancedForm, m_scan);
 }
 
 bool ConnectionFields::hasAdvancedValues() const
 {
-    return m_database->value() != 0 || !m_ssh->text().isEmpty() || m_scan->isChecked();
+    return m_database->value() != 0 || !m_ssh->text().isEmpty() || m_scan->isChecked() || !m_kube->target().isEmpty();
 }
 
 void ConnectionFields::placePasswords(QLayout* beside, QWidget* below)
@@ -366,7 +376,7 @@ void ConnectionFields::showFields()
         : spec.link == LinkKind::Unix         ? Way::Socket
                                               : Way::Server;
     m_way->setCurrentIndex(int(way));
-    m_host->setText(spec.endpoint().host);
+    m_host->setText(spec.endpoint().port == 0 ? QString() : spec.endpoint().host);
     m_port->setValue(spec.endpoint().port == 0 ? 6379 : spec.endpoint().port);
     m_path->setText(spec.endpoint().path);
     m_nodes->setText(nodesText());
@@ -377,7 +387,8 @@ void ConnectionFields::showFields()
     m_database->setValue(spec.database);
     m_user->setText(spec.user);
     m_scan->setChecked(spec.scanOnReplica);
-    m_ssh->setText(spec.endpoint().via);
+    m_ssh->setText(kubeTargetOf(spec.endpoint()) ? QString() : spec.endpoint().via);
+    m_kube->setSpec(spec);
     m_sshGiven = false;
     m_userGiven = false;
     m_tls->setChecked(spec.link == LinkKind::Tls);
@@ -405,6 +416,9 @@ void ConnectionFields::showRows()
     showFormRow(m_form, m_userRow, shown != Way::Sandbox);
     showFormRow(m_advancedForm, m_scan, isNetwork);
     showFormRow(m_advancedForm, m_ssh, isNetwork);
+    showFormRow(m_advancedForm, m_kube, isNetwork);
+    m_host->setPlaceholderText(
+        m_kube->target().isEmpty() ? QString() : tr("default: the Kubernetes target and its Redis port"));
     showFormRow(m_advancedForm, m_sshNote, isNetwork && !m_ssh->text().isEmpty());
     showFormRow(m_form, m_tls, isNetwork);
     for (QWidget* field : std::as_const(m_tlsRows))
@@ -416,7 +430,7 @@ QString ConnectionFields::viaOf(const Endpoint& endpoint) const
 {
     for (const ConnectionSpec& spec : m_specs) {
         for (const Endpoint& known : spec.endpoints) {
-            if (!m_sshGiven && known.host == endpoint.host && known.port == endpoint.port)
+            if (!m_sshGiven && !kubeTargetOf(known) && known.host == endpoint.host && known.port == endpoint.port)
                 return known.via;
         }
     }
@@ -453,6 +467,16 @@ Result<QList<Endpoint>> ConnectionFields::nodes() const
     if (way() == Way::Quorum && endpoints.size() < 2)
         return fail(ErrorKind::Usage, tr("a quorum requires several masters: host:port, host:port, host:port"));
     return endpoints;
+}
+
+/// Applies the Kubernetes fields, and validates the result as a URI.
+Result<QList<ConnectionSpec>> ConnectionFields::throughKube(QList<ConnectionSpec> specs) const
+{
+    if (Endpoint& first = specs.first().endpoints.first(); first.host.isEmpty() && !m_kube->target().isEmpty())
+        first.port = 0;
+    return withKube(specs, m_kube->target(), {})
+        .and_then([](const QList<ConnectionSpec>& reached) { return parsed(joined(reached)); })
+        .and_then([this](const QList<ConnectionSpec>& read) { return withKube(read, {}, m_kube->secret()); });
 }
 
 Status ConnectionFields::checkFields()
@@ -504,7 +528,7 @@ Status ConnectionFields::checkFields()
     } else {
         specs.append(spec);
     }
-    Result<QList<ConnectionSpec>> checked = parsed(joined(specs));
+    Result<QList<ConnectionSpec>> checked = isNetwork ? throughKube(specs) : parsed(joined(specs));
     if (!checked)
         return fail(checked.error());
     m_specs = std::move(*checked);

@@ -15,6 +15,8 @@ class QSpinBox;
 
 namespace lockscope {
 
+class KubeFields;
+
 /// The way to the server as a URI line and as fields, kept in step both ways. A password in a pasted URI goes over to
 /// whoever listens, and leaves the line.
 class ConnectionFields final : public QWidget {
@@ -59,6 +61,7 @@ private:
     void readFields();
     [[nodiscard]] Way way() const;
     [[nodiscard]] QString nodesText() const;
+    [[nodiscard]] Result<QList<ConnectionSpec>> throughKube(QList<ConnectionSpec> specs) const;
     [[nodiscard]] QString viaOf(const Endpoint& endpoint) const;
     [[nodiscard]] QString userOf(const Endpoint& endpoint) const;
     [[nodiscard]] Result<QList<Endpoint>> nodes() const;
@@ -92,6 +95,7 @@ private:
     QCheckBox* m_scan;
     QLineEdit* m_ssh;
     QLabel* m_sshNote;
+    KubeFields* m_kube = nullptr;
     QCheckBox* m_tls;
     QLineEdit* m_caFile = nullptr;
     QLineEdit* m_certFile = nullptr;

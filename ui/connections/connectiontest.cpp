@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/connectiontest.h"
 
+#include "base/errortext.h"
 #include "common/icons.h"
 #include "common/messagestrip.h"
 #include "common/plaintip.h"
 #include "common/theme.h"
+#include "connections/kubeaccess.h"
 #include "connections/wrappingdelegate.h"
 
 #include <QHeaderView>
@@ -102,7 +104,23 @@ ConnectionTest::ConnectionTest(QWidget* parent)
 
 void ConnectionTest::run(const QList<ConnectionSpec>& specs)
 {
-    m_probe = std::make_unique<ConnectionProbe>(specs, serverTimeout);
+    m_probe.reset();
+    m_steps->clear();
+    m_verdict->showMessage(Tone::Info, tr("Testing\u2026"), m_note);
+    show();
+    m_preparation = std::make_unique<QObject>();
+    prepareKube(specs, m_preparation.get(), [this](const Result<QList<ConnectionSpec>>& prepared) {
+        m_preparation.reset();
+        if (prepared)
+            return probe(*prepared);
+        m_verdict->showMessage(Tone::Danger, tr("The connection test failed."), errorNote(prepared.error()));
+        Q_EMIT finished(false);
+    });
+}
+
+void ConnectionTest::probe(const QList<ConnectionSpec>& specs)
+{
+    m_probe = std::make_unique<ConnectionProbe>(specs, kubeTargetOf(specs) ? defaultKubeTimeout : serverTimeout);
     connect(m_probe.get(), &ConnectionProbe::changed, this, &ConnectionTest::refresh);
     connect(m_probe.get(), &ConnectionProbe::finished, this, [this](bool usable) {
         refresh();
@@ -111,9 +129,6 @@ void ConnectionTest::run(const QList<ConnectionSpec>& specs)
         m_probe.release()->deleteLater();
         Q_EMIT finished(usable);
     });
-    m_steps->clear();
-    m_verdict->showMessage(Tone::Info, tr("Testing\u2026"), m_note);
-    show();
     m_probe->start();
 }
 
@@ -137,6 +152,7 @@ void ConnectionTest::showNote(const QString& note) { m_note = note; }
 void ConnectionTest::stop()
 {
     m_probe.reset();
+    m_preparation.reset();
     hide();
 }
 

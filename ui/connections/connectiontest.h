@@ -20,12 +20,13 @@ public:
     void run(const QList<ConnectionSpec>& specs);
     void showNote(const QString& note); ///< above the steps; empty: none
     void stop();
-    [[nodiscard]] bool isRunning() const { return m_probe != nullptr; }
+    [[nodiscard]] bool isRunning() const { return m_probe || m_preparation; }
 
 Q_SIGNALS:
     void finished(bool usable);
 
 private:
+    void probe(const QList<ConnectionSpec>& specs);
     void refresh();
     void showFirstFault();
     void showVerdict(ProbeVerdict verdict);
@@ -34,6 +35,7 @@ private:
     QTreeWidget* m_steps;
     QString m_note;
     std::unique_ptr<ConnectionProbe> m_probe;
+    std::unique_ptr<QObject> m_preparation; ///< owns the kubectl that the test waits for
 };
 
 } // namespace lockscope

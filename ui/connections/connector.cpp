@@ -7,6 +7,7 @@
 #include "common/session.h"
 #include "common/settings.h"
 #include "connections/connectionopener.h"
+#include "connections/kubeaccess.h"
 #include "connections/locklink.h"
 #include "connections/passwordwait.h"
 #include "connections/secretstore.h"
@@ -63,7 +64,10 @@ void Connector::connectTo(const ConnectionChoice& choice)
     if (const auto marks = MarkFile().load(); !marks)
         m_notice.showMessage(Tone::Warning,
             tr("The list of marked keys could not be read, so your marks are not applied."), marks.error().detail);
+    m_preparation.reset();
     Q_EMIT aboutToConnect();
+    if (needsKubePreparation(m_choice.masters()))
+        return connectAfterKubectl();
     Result<std::unique_ptr<Deployment>> made = m_factory(m_choice);
     if (!made) {
         adopt(nullptr);
@@ -76,6 +80,25 @@ void Connector::connectTo(const ConnectionChoice& choice)
     m_deployment->start();
     if (m_verifyRate != defaultVerifyRate)
         m_deployment->setVerifyRate(m_verifyRate);
+}
+
+void Connector::connectAfterKubectl()
+{
+    adopt(nullptr);
+    m_notice.showMessage(Tone::Info, tr("Waiting for kubectl\u2026"));
+    m_preparation = std::make_unique<QObject>();
+    prepareKube(m_choice.masters(), m_preparation.get(), [this](const Result<QList<ConnectionSpec>>& masters) {
+        m_notice.clear();
+        if (!masters)
+            return Q_EMIT failed(masters.error());
+        ConnectionChoice choice = m_choice;
+        // Until now it was unknown which cluster this is, and thus whether it is marked as production.
+        if (masters->first().endpoints != choice.spec.endpoints)
+            choice.environment = stricterOf(choice.environment, m_settings.environmentOf(*masters));
+        choice.spec = masters->first();
+        choice.furtherMasters = masters->sliced(1);
+        connectTo(choice);
+    });
 }
 
 void Connector::adopt(std::unique_ptr<Deployment> deployment)
@@ -162,6 +185,12 @@ void Connector::connectKnown(ConnectionChoice choice, const QString& note)
         choice.environment = m_settings.environmentOf(choice.masters());
     connectTo(choice);
     showPasswordNote(note);
+}
+
+void Connector::refuseLink(const QString& servers)
+{
+    m_notice.showMessage(Tone::Warning, tr("This link leads to %1, which is neither open nor saved.").arg(servers),
+        tr("Links do not start kubectl. Connect with --kube or the connection form, then open the link again."));
 }
 
 void Connector::showPasswordNote(const QString& note)

@@ -47,6 +47,7 @@ public:
     void protectLike(const ConnectionChoice& production);
     void protectIfSavedAsProduction(); ///< the same if a saved production connection shares a server with this one
     void protect(); ///< reconnects as production at once and says so
+    void refuseLink(const QString& servers); ///< explains why a link to a Kubernetes target is not followed
     void showPasswordNote(const QString& note); ///< why the password is missing; empty: it is not
 
 Q_SIGNALS:
@@ -56,6 +57,7 @@ Q_SIGNALS:
 private:
     void connectKnown(ConnectionChoice choice, const QString& note);
     [[nodiscard]] bool isSavedAsProduction(const ConnectionChoice& choice) const;
+    void connectAfterKubectl();
     void adopt(std::unique_ptr<Deployment> deployment);
     void followOrFail(const Error& error);
     void remember(const QList<ConnectionSpec>& masters);
@@ -71,6 +73,7 @@ private:
     bool m_hasSentinelRefused = false; ///< the last failure: typed credentials are for the Sentinels
     int m_verifyRate;
     std::unique_ptr<Deployment> m_deployment;
+    std::unique_ptr<QObject> m_preparation; ///< owns the kubectl that the current choice waits for
 };
 
 } // namespace lockscope

@@ -3,6 +3,7 @@
 
 #include "base/bytetext.h"
 #include "base/shellword.h"
+#include "connections/kubeaccess.h"
 #include "families/familyregistry.h"
 #include "families/lockholders.h"
 #include "reports/lockjson.h"
@@ -23,7 +24,7 @@ bool isPlain(const QByteArray& bytes)
 // As Endpoint::text() writes it: behind ssh the address is the far machine's.
 struct Node {
     QString address; ///< `host:port`, or a path
-    QString via; ///< `[user@]host[:port]` of the ssh; empty: none
+    QString via; ///< as Endpoint::via
 };
 
 Node nodeOf(const QString& name)
@@ -104,7 +105,13 @@ QString lockRedisCliText(const LockRecord& record, const WatchStatus& status)
         for (const QByteArray& word : words)
             lines.last() += QLatin1Char(' ') + argument(word);
     }
-    if (!node.via.isEmpty()) {
+    if (const std::optional<KubeTarget> kube = kubeTargetOf(Endpoint { {}, 0, {}, node.via })) {
+        QString prefix = QStringLiteral("kubectl ");
+        for (const QString& option : kube->kubectlOptions())
+            prefix += option.section(u'=', 0, 0) + u'=' + shellWord(option.section(u'=', 1).toUtf8()) + u' ';
+        for (QString& line : lines)
+            line.prepend(prefix + QStringLiteral("exec %1 -- ").arg(kube->resource()));
+    } else if (!node.via.isEmpty()) {
         for (QString& line : lines)
             line = QStringLiteral("ssh ") + shellWord("ssh://" + node.via.toUtf8()) + QLatin1Char(' ')
                 + multilineShellWord(line.toUtf8());

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "shell/storedtabs.h"
 
+#include "connections/kubeaccess.h"
+
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -17,9 +19,9 @@ QJsonObject storedTabJson(const ConnectionChoice& choice)
     QJsonArray matches;
     for (const QByteArray& match : choice.matches)
         matches += QString::fromLatin1(match.toPercentEncoding(":*?"));
-    return { { QStringLiteral("saved"), choice.savedName }, { QStringLiteral("uris"), uris },
-        { QStringLiteral("databases"), choice.databases.text() }, { QStringLiteral("matches"), matches },
-        { QStringLiteral("environment"), environmentName(choice.environment) },
+    return { { QStringLiteral("saved"), choice.savedName }, { QStringLiteral("kube_secret"), choice.spec.kubeSecret },
+        { QStringLiteral("uris"), uris }, { QStringLiteral("databases"), choice.databases.text() },
+        { QStringLiteral("matches"), matches }, { QStringLiteral("environment"), environmentName(choice.environment) },
         { QStringLiteral("read_only"), choice.readOnly } };
 }
 
@@ -34,6 +36,7 @@ std::optional<ConnectionChoice> parseStoredTab(const QJsonObject& tab)
         spec->settleLoneWord();
         masters += *spec;
     }
+    masters = withKube(masters, {}, tab.value(u"kube_secret").toString()).value_or(masters);
     const Result<DatabaseChoice> databases = parseDatabaseChoice(tab.value(u"databases").toString());
     if (masters.isEmpty() || !databases)
         return std::nullopt;

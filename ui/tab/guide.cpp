@@ -6,6 +6,7 @@
 #include "base/workerpool.h"
 #include "common/messagestrip.h"
 #include "connections/connector.h"
+#include "connections/kubeaccess.h"
 #include "connections/savedconnections.h"
 #include "jump/jumpdialog.h"
 #include "lockdetails/lockdetailspanel.h"
@@ -275,6 +276,10 @@ void Guide::openLink(const LockLink& link, Environment environment)
     saved.connections = m_connector.savedConnections();
     if (savedFor(link, saved))
         return connectLinked(link);
+    // A link must not start kubectl, and with it a relay, in a cluster of its author's choice.
+    if (std::ranges::any_of(
+            link.servers, [](const ConnectionSpec& spec) { return kubeTargetOf(spec.endpoint()).has_value(); }))
+        return m_connector.refuseLink(link.serversText());
     m_asked = link;
     m_question.showMessage(Tone::Warning, tr("This link connects to %1.").arg(link.serversText()),
         tr("The server is not one of your saved connections. Connect only if you trust the source of the link."));

@@ -4,6 +4,7 @@
 #include "common/presentation.h"
 #include "common/session.h"
 #include "connections/connectionchoice.h"
+#include "connections/kubeaccess.h"
 #include "connections/savedconnections.h"
 #include "deployment/alertwatch.h"
 #include "locktable/locktablemodel.h"
@@ -23,6 +24,9 @@ struct TabSummaryText {
 
 QString nameOfTab(const ConnectionChoice& choice)
 {
+    const std::optional<KubeTarget> kube = kubeTargetOf(choice.spec.endpoint());
+    if (!choice.savedName.isEmpty() && kube && !kube->context.isEmpty())
+        return presentable(cleanLine(QStringLiteral("%1 (%2)").arg(choice.savedName, kube->context)));
     if (!choice.savedName.isEmpty())
         return presentable(cleanLine(choice.savedName));
     if (choice.spec.topology == Topology::Sandbox)
@@ -31,6 +35,8 @@ QString nameOfTab(const ConnectionChoice& choice)
         return TabSummaryText::tr("New tab");
     QString name
         = choice.spec.topology == Topology::Sentinel ? choice.spec.sentinelMaster : choice.spec.endpoint().text();
+    if (kube)
+        name = kube->text();
     if (choice.spec.database != 0)
         name += QStringLiteral("/%1").arg(choice.spec.database);
     if (!choice.furtherMasters.isEmpty())

@@ -125,7 +125,7 @@ Error Tunnel::verdict() const
     if (const std::optional<Error> error = errorOf(m_words, m_carried))
         return *error;
     const ErrorKind kind = m_carried ? ErrorKind::ConnectionLost : ErrorKind::Connect;
-    if (m_process.state() == QProcess::NotRunning && m_process.exitStatus() == QProcess::CrashExit)
+    if (m_process.state() == QProcess::NotRunning && m_process.error() == QProcess::Crashed)
         return makeError(kind, RedisText::tr("%1 was terminated by a signal").arg(m_program));
     return m_linkError.value_or(makeError(kind, RedisText::tr("%1 exited").arg(m_program)));
 }

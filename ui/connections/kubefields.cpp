@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "connections/kubefields.h"
+
+#include <QComboBox>
+#include <QEvent>
+#include <QGridLayout>
+#include <QLabel>
+#include <QLineEdit>
+
+namespace lockscope {
+
+KubeFields::KubeFields(QWidget* parent)
+    : QWidget(parent)
+    , m_secret(new QLineEdit(this))
+    , m_note(new QLabel(this))
+{
+    auto* grid = new QGridLayout(this);
+    grid->setContentsMargins(0, 0, 0, 0);
+    const std::array names { "kubeContext", "kubeNamespace", "kubeTarget" };
+    const std::array titles { tr("Context"), tr("Namespace"), tr("Target") };
+    const std::array examples { tr("context"), tr("namespace"), tr("svc/NAME or a pod") };
+    for (size_t i = 0; i < m_lists.size(); ++i) {
+        auto* box = m_lists[i].box = new QComboBox(this);
+        box->setObjectName(QLatin1StringView(names[i]));
+        box->setAccessibleName(titles[i]);
+        box->setEditable(true);
+        box->setInsertPolicy(QComboBox::NoInsert);
+        box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+        box->lineEdit()->setPlaceholderText(examples[i]);
+        box->installEventFilter(this);
+        connect(box, &QComboBox::editTextChanged, this, &KubeFields::changed);
+        grid->addWidget(box, int(i) / 2, int(i) % 2);
+    }
+    m_secret->setObjectName(QStringLiteral("kubeSecret"));
+    m_secret->setAccessibleName(tr("Secret"));
+    m_secret->setPlaceholderText(tr("password Secret: NAME[:KEY]"));
+    connect(m_secret, &QLineEdit::textEdited, this, &KubeFields::changed);
+    grid->addWidget(m_secret, 1, 1);
+    m_note->setTextFormat(Qt::PlainText);
+    m_note->setWordWrap(true);
+    m_note->setForegroundRole(QPalette::PlaceholderText);
+    m_note->hide();
+    grid->addWidget(m_note, 2, 0, 1, 2);
+    grid->setColumnStretch(0, 1);
+    grid->setColumnStretch(1, 1);
+}
+
+KubeFields::~KubeFields() = default;
+
+void KubeFields::setSpec(const ConnectionSpec& spec)
+{
+    const QSignalBlocker blocker(this);
+    const std::optional<KubeTarget> target = kubeTargetOf(spec.endpoint());
+    const std::array texts { target ? target->context : QString(), target ? target->space : QString(),
+        target ? target->resource() : QString() };
+    for (size_t i = 0; i < m_lists.size(); ++i)
+        m_lists[i].box->setEditText(texts[i]);
+    m_secret->setText(spec.kubeSecret);
+}
+
+QString KubeFields::textOf(KubeChoice what) const { return m_lists[size_t(what)].box->currentText().trimmed(); }
+
+QString KubeFields::target() const
+{
+    const QString place = textOf(KubeChoice::Namespace) + u'/' + textOf(KubeChoice::Target);
+    if (place.size() == 1)
+        return {};
+    return textOf(KubeChoice::Context).isEmpty() ? place : QString(textOf(KubeChoice::Context) + u'/' + place);
+}
+
+QString KubeFields::secret() const { return target().isEmpty() ? QString() : m_secret->text().trimmed(); }
+
+bool KubeFields::eventFilter(QObject* watched, QEvent* event)
+{
+    for (size_t i = 0; i < m_lists.size() && event->type() == QEvent::FocusIn; ++i) {
+        if (watched != m_lists[i].box)
+            continue;
+        proposeContext();
+        fill(KubeChoice(i));
+    }
+    return QWidget::eventFilter(watched, event);
+}
+
+/// A connection that is saved with its context does not move when the user switches contexts.
+void KubeFields::proposeContext()
+{
+    if (!textOf(KubeChoice::Context).isEmpty() || std::exchange(m_isContextProposed, true))
+        return;
+    listKubeChoices(KubeChoice::CurrentContext, {}, this, [this](const Result<QStringList>& current) {
+        if (current && textOf(KubeChoice::Context).isEmpty())
+            m_lists[size_t(KubeChoice::Context)].box->setEditText(current->value(0));
+    });
+}
+
+void KubeFields::fill(KubeChoice what)
+{
+    KubeTarget place;
+    place.context = what == KubeChoice::Context ? QString() : textOf(KubeChoice::Context);
+    place.space = what == KubeChoice::Target ? textOf(KubeChoice::Namespace) : QString();
+    List& list = m_lists[size_t(what)];
+    if (std::exchange(list.listedFor, place) == place)
+        return;
+    list.request = std::make_unique<QObject>();
+    listKubeChoices(what, place, list.request.get(), [this, &list](const Result<QStringList>& names) {
+        // A user who may not list namespaces can still type one.
+        m_note->setText(names ? QString() : names.error().detail);
+        m_note->setVisible(!names);
+        if (!names)
+            list.listedFor.reset();
+        const QSignalBlocker blocker(list.box);
+        const QString typed = list.box->currentText();
+        list.box->clear();
+        list.box->addItems(names.value_or(QStringList()));
+        list.box->setCurrentIndex(list.box->findText(typed));
+        list.box->setEditText(typed);
+    });
+}
+
+} // namespace lockscope
+
+#include "moc_kubefields.cpp"
