@@ -2,8 +2,8 @@
 #include "connections/kubefields.h"
 
 #include <QComboBox>
-#include <QEvent>
 #include <QGridLayout>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
 
@@ -17,32 +17,36 @@ KubeFields::KubeFields(QWidget* parent)
     auto* grid = new QGridLayout(this);
     grid->setContentsMargins(0, 0, 0, 0);
     const std::array names { "kubeContext", "kubeNamespace", "kubeTarget" };
-    const std::array titles { tr("Context"), tr("Namespace"), tr("Target") };
-    const std::array examples { tr("context"), tr("namespace"), tr("svc/NAME or a pod") };
+    const std::array titles { tr("Context:"), tr("Namespace:"), tr("Target:"), tr("Secret:") };
+    const std::array examples { tr("default: current"), QString(), tr("svc/NAME or a pod") };
+    const auto place = [this, grid, &titles](size_t index, QWidget* field) {
+        auto* label = new QLabel(titles[index], this);
+        label->setBuddy(field);
+        grid->addWidget(label, int(index) / 2, int(index) % 2 * 2);
+        grid->addWidget(field, int(index) / 2, int(index) % 2 * 2 + 1);
+    };
     for (size_t i = 0; i < m_lists.size(); ++i) {
         auto* box = m_lists[i].box = new QComboBox(this);
         box->setObjectName(QLatin1StringView(names[i]));
-        box->setAccessibleName(titles[i]);
         box->setEditable(true);
         box->setInsertPolicy(QComboBox::NoInsert);
         box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
         box->lineEdit()->setPlaceholderText(examples[i]);
         box->installEventFilter(this);
         connect(box, &QComboBox::editTextChanged, this, &KubeFields::changed);
-        grid->addWidget(box, int(i) / 2, int(i) % 2);
+        place(i, box);
     }
     m_secret->setObjectName(QStringLiteral("kubeSecret"));
-    m_secret->setAccessibleName(tr("Secret"));
-    m_secret->setPlaceholderText(tr("password Secret: NAME[:KEY]"));
+    m_secret->setPlaceholderText(tr("NAME[:KEY] of the password"));
     connect(m_secret, &QLineEdit::textEdited, this, &KubeFields::changed);
-    grid->addWidget(m_secret, 1, 1);
+    place(m_lists.size(), m_secret);
     m_note->setTextFormat(Qt::PlainText);
     m_note->setWordWrap(true);
     m_note->setForegroundRole(QPalette::PlaceholderText);
     m_note->hide();
-    grid->addWidget(m_note, 2, 0, 1, 2);
-    grid->setColumnStretch(0, 1);
+    grid->addWidget(m_note, 2, 0, 1, 4);
     grid->setColumnStretch(1, 1);
+    grid->setColumnStretch(3, 1);
 }
 
 KubeFields::~KubeFields() = default;
@@ -72,9 +76,16 @@ QString KubeFields::secret() const { return target().isEmpty() ? QString() : m_s
 
 bool KubeFields::eventFilter(QObject* watched, QEvent* event)
 {
-    for (size_t i = 0; i < m_lists.size() && event->type() == QEvent::FocusIn; ++i) {
+    // Tabbing past the fields must not contact a cluster, or start a login.
+    const bool isClicked
+        = event->type() == QEvent::FocusIn && static_cast<QFocusEvent*>(event)->reason() == Qt::MouseFocusReason;
+    const int key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent*>(event)->key() : 0;
+    const bool isTyped = key == Qt::Key_Down || key == Qt::Key_F4 || (key > Qt::Key_Space && key < Qt::Key_Escape);
+    for (size_t i = 0; i < m_lists.size() && (isClicked || isTyped); ++i) {
         if (watched != m_lists[i].box)
             continue;
+        if (isClicked && m_lists[i].hasFailed)
+            m_lists[i].listedFor.reset();
         proposeContext();
         fill(KubeChoice(i));
     }
@@ -105,14 +116,17 @@ void KubeFields::fill(KubeChoice what)
         // A user who may not list namespaces can still type one.
         m_note->setText(names ? QString() : names.error().detail);
         m_note->setVisible(!names);
-        if (!names)
-            list.listedFor.reset();
+        // After a failure, a click tries again, but typing does not.
+        list.hasFailed = !names;
         const QSignalBlocker blocker(list.box);
         const QString typed = list.box->currentText();
         list.box->clear();
         list.box->addItems(names.value_or(QStringList()));
         list.box->setCurrentIndex(list.box->findText(typed));
-        list.box->setEditText(typed);
+        if (list.box->currentText() != typed)
+            list.box->setEditText(typed);
+        if (typed.isEmpty() && list.box->hasFocus())
+            list.box->showPopup();
     });
 }
 

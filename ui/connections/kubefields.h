@@ -14,8 +14,8 @@ class QLineEdit;
 
 namespace lockscope {
 
-/// The context, namespace, target and Secret of a connection. Each list is filled from kubectl when its field gets the
-/// focus, so opening the form runs nothing.
+/// The context, namespace, target and Secret of a connection. Each list is filled from kubectl when the user clicks or
+/// types in its field, so opening the form runs nothing.
 class KubeFields final : public QWidget {
     Q_OBJECT
 public:
@@ -40,6 +40,7 @@ private:
         QComboBox* box = nullptr;
         std::optional<KubeTarget> listedFor; ///< the context and namespace that the items belong to
         std::unique_ptr<QObject> request; ///< owns the running kubectl
+        bool hasFailed = false;
     };
 
     [[nodiscard]] QString textOf(KubeChoice what) const;

@@ -102,10 +102,12 @@ void KubeWindowTest::theFormOffersTargetsAndConnects()
     ConnectionEditor form({}, {}, m_host->secrets);
     form.offerConnect({});
     form.show();
-    QVERIFY(m_kube->calls().isEmpty());
+    QFocusEvent tab(QEvent::FocusIn, Qt::TabFocusReason);
+    QCoreApplication::sendEvent(form.findChild<QComboBox*>(u"kubeNamespace"_s), &tab);
+    QVERIFY(form.findChildren<QProcess*>().isEmpty() && m_kube->calls().isEmpty());
     const auto choose = [&form](const QString& name, const QString& item) {
         auto* box = form.findChild<QComboBox*>(name);
-        QFocusEvent focus(QEvent::FocusIn);
+        QFocusEvent focus(QEvent::FocusIn, Qt::MouseFocusReason);
         QCoreApplication::sendEvent(box, &focus);
         QTRY_VERIFY_WITH_TIMEOUT(box->findText(item) >= 0, patience);
         box->setCurrentIndex(box->findText(item));
