@@ -126,7 +126,7 @@ Status applyTypedCredentials(Invocation& invocation, bool usesEnvironment)
         invocation.deployment.specs, credentials, usesEnvironment && !client.asksForPassword ? password : QByteArray());
 }
 
-/// Pins the context, and reads the Secret unless the recorder does so for each attempt.
+/// Reads the Secret, unless the recorder does so for each attempt.
 Status settleKube(Invocation& invocation)
 {
     const TypedTargets& typed = invocation.typed;
@@ -136,8 +136,7 @@ Status settleKube(Invocation& invocation)
         return fail(specs.error());
     deployment.specs = *specs;
     deployment.timeout = typed.timeout.value_or(kubeTargetOf(*specs) ? defaultKubeTimeout : deployment.timeout);
-    return prepareKube(
-        deployment.specs, typed.deployments.isEmpty() ? KubePreparation::ContextAndSecret : KubePreparation::Context);
+    return typed.deployments.isEmpty() ? prepareKube(deployment.specs, KubePreparation::ContextAndSecret) : Status();
 }
 
 /// The saved connection that is named, or nothing.
@@ -214,6 +213,8 @@ Status settleServers(Invocation& invocation)
     if (!specs)
         return fail(specs.error());
     deployment.specs = *specs;
+    if (const Status pinned = prepareKube(deployment.specs, KubePreparation::Context); !pinned)
+        return pinned;
     // One deployment's password must not be sent to another that has its own, or needs none.
     const bool ignoresShell = typed.deployments.size() > 1 && *saved
         && ((*saved)->passwordSource == PasswordSource::None || (*saved)->passwordSource == PasswordSource::Command);

@@ -2,6 +2,7 @@
 #include "connections/locklink.h"
 
 #include "connections/savedconnections.h"
+#include "redis/kube/kubetarget.h"
 
 #include <QUrl>
 
@@ -138,7 +139,15 @@ bool shareServer(const QList<ConnectionSpec>& one, const QList<ConnectionSpec>& 
 {
     for (const ConnectionSpec& ours : one) {
         for (const ConnectionSpec& theirs : other) {
-            const auto isShared = [&theirs](const Endpoint& endpoint) { return theirs.endpoints.contains(endpoint); };
+            const auto isShared = [&theirs](Endpoint endpoint) {
+                // A saved target without a context stands for whichever context is current.
+                std::optional<KubeTarget> target = kubeTargetOf(endpoint);
+                if (const auto saved = kubeTargetOf(theirs.endpoint()); target && saved && saved->context.isEmpty()) {
+                    target->context.clear();
+                    endpoint.via = target->via();
+                }
+                return theirs.endpoints.contains(endpoint);
+            };
             if (ours.sentinelMaster == theirs.sentinelMaster && std::ranges::any_of(ours.endpoints, isShared))
                 return true;
         }

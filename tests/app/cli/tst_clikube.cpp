@@ -318,6 +318,11 @@ void CliKubeTest::marksRecordingsAndUndoBelongToTheContext()
     QCOMPARE(keysOf(run(here + u"list --json"_s)), QStringList());
     QCOMPARE(keysOf(run(there + u"list --json"_s)), QStringList { u"lock:0"_s });
 
+    QCOMPARE(run(here + u"connections add shop --environment production"_s).status, 0);
+    const QString acquire = u"acquire lock:new --ttl 1s"_s;
+    QVERIFY(run(here + acquire).err.contains("production connection"));
+    QVERIFY(!run(there + acquire).err.contains("production connection"));
+
     for (const QString& target : { here, there })
         QCOMPARE(run(target + u"record --duration 1s"_s).status, 0);
     QCOMPARE(QDir(m_cli->path(u"data/lockscope/recordings"_s)).entryList({ u"*.lockrec"_s }).size(), 2);

@@ -67,6 +67,7 @@ void KubeAccessTest::targetsSurviveUrisAndFiles()
     QCOMPARE(kubeTargetOf(*specs)->text(), text);
     QTEST(kubeTargetOf(*specs)->context, "context");
     QVERIFY(parseConnectionUri(specs->first().redactedUri()) == specs->first());
+    QCOMPARE(shareServer(*withKube({}, u"other/"_s + text, {}), *specs), kubeTargetOf(*specs)->context.isEmpty());
     SavedConnections book;
     book.put({ .id = u"1"_s,
         .name = u"shop"_s,
