@@ -375,6 +375,7 @@ Result<Selection> ForceReleaseCommand::selectNamed(Session& session)
                 review.setMark(i, *mark);
         }
     });
+    named.holds.noteUnreadHolders(named.release->review());
     if (m_act == LockAct::KillConnection)
         chooseClient(*named.release, m_client);
     return named;

@@ -42,6 +42,13 @@ QString firstKeysText(const QByteArrayList& keys)
     return names.join(QStringLiteral(", "));
 }
 
+BlindSpot unreadHoldersSpot(const QByteArrayList& keys)
+{
+    return { BlindSpot::Kind::NotChecked,
+        SelectionText::tr("these locks have too many holders to read, and the unread holders keep them: %1")
+            .arg(firstKeysText(keys)) };
+}
+
 QString unprovenAgeReason(AgeDoubt doubt)
 {
     return doubt == AgeDoubt::None ? SelectionText::tr("only a bound of the age is known") : ageDoubtText(doubt);
@@ -227,9 +234,16 @@ void ReleaseSelection::noteOmissions()
             partlyRead.append(one.lock.key);
     }
     if (!partlyRead.isEmpty())
-        m_coverage.add({ BlindSpot::Kind::NotChecked,
-            SelectionText::tr("these locks have too many holders to read, and the unread holders keep them: %1")
-                .arg(firstKeysText(partlyRead)) });
+        m_coverage.add(unreadHoldersSpot(partlyRead));
+}
+
+void ReleaseSelection::noteUnreadHolders(const ReleaseReview& review)
+{
+    for (qsizetype i = 0; i < review.count(); ++i) {
+        const ReleaseCandidate& lock = review.at(i);
+        if (!lock.isTokenGiven && !lock.found.holders.empty() && lock.found.holderCount > lock.found.holders.size())
+            m_coverage.add(unreadHoldersSpot({ lock.seen.key }));
+    }
 }
 
 ReleaseReview ReleaseSelection::reviewOf(const QList<Selected>& locks) const

@@ -44,6 +44,9 @@ public:
     /// What the selection may have missed: blind spots of the watch, unproven ages and unread holders.
     [[nodiscard]] const Coverage& coverage() const { return m_coverage; }
 
+    /// Call after named locks were read. Without a token, all holders are meant, including those that were not read.
+    void noteUnreadHolders(const ReleaseReview& review);
+
     /// The next locks, up to the safety limit. If every lock was skipped, the batch shows those locks and the reasons.
     [[nodiscard]] ReleaseReview nextBatch();
     /// All locks in one review, which checkLimit() must accept before it is sent.

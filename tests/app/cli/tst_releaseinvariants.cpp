@@ -30,6 +30,8 @@ private Q_SLOTS:
     void nextHolderIsNotMistakenForTheOldOne_data();
     void nextHolderIsNotMistakenForTheOldOne();
     void unreadableKeysMakeTheReleaseIncomplete();
+    void unreadHoldersMakeTheReleaseIncomplete();
+    void bulkSelectionSamplesLikeList();
     void undoRunsOnce();
     void undoRespectsReadersAndWriters();
     void ttlChangeIsUndoneForTheSameHoldOnly_data();
@@ -279,6 +281,34 @@ void ReleaseInvariantsTest::unreadableKeysMakeTheReleaseIncomplete()
         QCOMPARE(result.json()[u"complete"], QJsonValue(false));
     }
     QCOMPARE(ask("KEYS *"), "lock:b:1");
+}
+
+void ReleaseInvariantsTest::unreadHoldersMakeTheReleaseIncomplete()
+{
+    QByteArrayList command { "SADD", "lock:readers" };
+    for (int i = 0; i < 2100; ++i)
+        command += QByteArray::number(1000 + i) + "@web-1";
+    m_cli->ask(command);
+    for (const char* selection : { "lock:readers --any-token", "--match lock:*" }) {
+        const CliResult result = release(selection);
+        QVERIFY2(result.status == 1 && result.err.contains("too many holders"), result.err.constData());
+    }
+    QCOMPARE(release("lock:readers --expect-token " + ask("SRANDMEMBER lock:readers")).status, 0);
+}
+
+void ReleaseInvariantsTest::bulkSelectionSamplesLikeList()
+{
+    m_cli->ask({ "EVAL", "for n = 1, 20000 do redis.call('SET', 'cache:product:' .. n, '{}', 'EX', 600) end", "0" });
+    ask("CONFIG SET maxmemory-policy allkeys-lru");
+    ask("ACL SETUSER default -client");
+    ask("SET lock:a web-3:4711 EX 600");
+    const auto isSampled = [](const CliResult& result) { return result.out.contains("sampled_keys"); };
+    const CliResult dry = release("--filter holder:web-3 --dry-run");
+    QVERIFY2(dry.status == 0 && isSampled(dry) && dry.err.contains("--deep"), dry.err.constData());
+    QVERIFY(!isSampled(release("--filter holder:web-3 --dry-run --deep")));
+    const CliResult real = release("--filter holder:web-3");
+    QVERIFY(real.status == 0 && isSampled(real));
+    QCOMPARE(ask("DBSIZE"), "20000");
 }
 
 void ReleaseInvariantsTest::undoRunsOnce()
