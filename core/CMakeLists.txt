@@ -11,7 +11,7 @@ set(fast
     "watch/(nodewatcher|watchengine|lockexaminer|quorumtable|watcheddatabases|load/[a-z]+|listening/[a-z]+|scanning/(scanner|scansplit|typeprobe|passrunner|scanreplica|keysampler|keyselector)|discovery/(keytemplate|nameshapes))"
     "watch/state/(announcedholds|holdending|lockendings|losscheck|lossevidence)"
     "watch/state/(behaviourevidence|deadlinequeue|lockbehaviour|lockdeadlines|lockhabits|lockjudgement|lockstore|locktracker|lockverifier|verifyqueue|watchedlocks)"
-    "trace/(monitorparser|effectreader|keytrace[a-z]*|tracepeer|nodetrace)"
+    "trace/(monitorparser|command[a-z]+|scriptcall|effectreader|key[a-z]+|tokenfacts|tracedkeys|tracepeer|nodetrace|capturefilter)"
     "table/(brieflocks|lock[a-z]+)"
     "assessment/(assessment|evidenceledger|problemfinder)"
     "base/jsonwriter"

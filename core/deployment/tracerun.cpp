@@ -276,7 +276,7 @@ void TraceRun::conclude()
 {
     const std::function<void()> concluded = afterAllNodes([this] { finish(); });
     for (const Node& node : m_nodes)
-        node.tracer->conclude(*m_setting.registry, concluded);
+        node.tracer->survey(concluded);
 }
 
 TraceReport TraceRun::report(bool isFinal)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/error.h"
+#include "locks/coverage.h"
 
 #include <QList>
 #include <QStringList>
@@ -83,7 +84,7 @@ struct TracedLock {
     /// Whether the trace saw any client use the lock.
     [[nodiscard]] bool hasActivity() const
     {
-        return acquisitions + renewals + failedAttempts > 0 || !holders.isEmpty() || queued > 0;
+        return acquisitions + renewals + failedAttempts > 0 || !holders.isEmpty() || !waiters.isEmpty() || queued > 0;
     }
 };
 
@@ -153,8 +154,9 @@ struct TraceReport {
     QList<TracedLock> locks; ///< root blockers first
     QList<TraceFinding> findings; ///< most severe first
     QStringList notes; ///< translated limitations of this result
+    Coverage coverage; ///< includes the reason for `stop`
 
-    [[nodiscard]] bool isComplete() const { return isFinal && stop == TraceStop::None; }
+    [[nodiscard]] bool isComplete() const { return isFinal && stop == TraceStop::None && coverage.isComplete(); }
     /// Whether a finding has severity warning or critical.
     [[nodiscard]] bool hasWarnings() const;
     /// The lock with this key, or null. The pointer is valid as long as the report is unchanged.

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "trace/lockeffect.h"
-#include "trace/monitorparser.h"
-
-#include <string>
+#include "locks/tracereport.h"
+#include "trace/scriptcall.h"
 
 namespace lockscope {
 
@@ -17,73 +15,50 @@ public:
     /// the client waits for a lock.
     virtual bool onPark(const PeerRef& peer, std::string_view name, bool isSubscription, qint64 untilUs) = 0;
     virtual void onUnsubscribe(const PeerRef& peer, std::string_view channel) = 0;
+    /// The state of every key has become unknown.
     virtual void onFlush() = 0;
     virtual void onPing(std::string_view message) = 0;
+    [[nodiscard]] virtual TracedLock::State stateOf(quint64 keyId) = 0;
 
 protected:
     ~EffectSink() = default;
 };
 
-/// Translates the MONITOR lines of one server into lock effects. It classifies a script by the commands that the script
-/// ran, never by its text or hash. No I/O. Not thread-safe.
+/// Translates the MONITOR lines of one server into lock effects, taking scripts and transactions into account. No I/O.
+/// Not thread-safe.
 class EffectReader {
 public:
     /// Both references outlive the reader.
     EffectReader(EffectSink& sink, PeerTable& peers);
 
     void read(const MonitorLine& line);
+    /// Invalidates what a damaged command could have changed. `line` has the arguments before the damage.
+    void readDamaged(const MonitorLine& line);
     /// Completes the current script call. A call otherwise ends only when the next command arrives.
     void endScript();
+    /// Whether several scripts were called on keys, but the input never showed a command that a script ran.
+    [[nodiscard]] bool areScriptsOpaque() const { return !m_hasSeenSteps && m_opaqueCalls > 2; }
 
 private:
-    /// What the current script did to one key.
-    struct KeyUse {
-        std::string key;
-        quint64 keyId = 0;
-        qint32 database = 0;
-        KeyType type = KeyType::String;
-        std::string token; ///< that the script wrote, removed or looked up
-        qint64 expiresUs = traceNever;
-        int memberReads = 0;
-        bool readsValue = false;
-        bool testsVacancy = false;
-        bool readsTtl = false;
-        bool attempts = false;
-        bool writes = false;
-        bool removesMember = false;
-        bool deletes = false;
-        bool setsTtl = false;
-    };
-
     void beginScript(const MonitorLine& line, const PeerRef& peer);
     void readScriptStep(const MonitorLine& line);
-    void readMemberStep(const MonitorLine& line, KeyUse& use);
-    void chooseMember(KeyUse& use, std::span<const std::string_view> candidates) const;
-    [[nodiscard]] KeyUse* useOf(const MonitorLine& line, std::string_view key);
-    [[nodiscard]] bool isScriptArgument(std::string_view value) const;
-    [[nodiscard]] std::string_view likeliestToken() const;
-    [[nodiscard]] bool report(const KeyUse& use);
+    void invalidate(const MonitorLine& line, std::string_view key);
 
-    /// These return true unless the command is application work.
+    // These return true unless the command is application work.
     [[nodiscard]] bool readCommand(const MonitorLine& line, const PeerRef& peer);
     [[nodiscard]] bool readKeyCommand(const MonitorLine& line, const PeerRef& peer);
-    [[nodiscard]] bool readSet(const MonitorLine& line, LockEffect& effect);
     [[nodiscard]] bool readWait(const MonitorLine& line, const PeerRef& peer);
-    bool send(LockEffect& effect, LockEffect::Kind kind, std::string_view key);
+    bool send(LockEffect& effect);
+    [[nodiscard]] bool sendJointAttempts();
 
     EffectSink& m_sink;
     PeerTable& m_peers;
-
-    // The current script call.
-    PeerRef m_caller;
-    qint64 m_callUs = 0;
-    bool m_hasSteps = false;
-    bool m_hasNumber = false;
-    std::vector<quint64> m_argumentIds;
-    std::vector<std::string> m_candidates; // reused; the first m_candidateCount are current
-    size_t m_candidateCount = 0;
-    std::vector<KeyUse> m_uses; // reused; the first m_useCount are current
-    size_t m_useCount = 0;
+    std::vector<CommandEffect> m_effects; // of the current line
+    std::vector<LockEffect> m_jointAttempts;
+    ScriptCall m_script;
+    PeerRef m_caller; // null outside a script call
+    bool m_hasSeenSteps = false;
+    qint64 m_opaqueCalls = 0;
 };
 
 } // namespace lockscope

@@ -1,12 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/keytrace.h"
 
-#include "base/letters.h"
-#include "families/tokenshape.h"
-#include "families/valuekind.h"
-
 #include <algorithm>
-#include <charconv>
 
 namespace lockscope {
 
@@ -17,52 +12,53 @@ constexpr qint64 earlyExpiryUs = 2 * traceMillisecond;
 constexpr qint64 lateExpiryUs = 20 * traceMillisecond;
 /// A reading confirms an attempt if their expiry times agree within this.
 constexpr qint64 sameExpiryUs = 100 * traceMillisecond;
+/// Some libraries set the TTL again right after they acquire a lock.
+constexpr qint64 shortestRenewalIntervalUs = 50 * traceMillisecond;
 constexpr size_t mostTracedHolds = 256;
 
 bool isSameExpiry(qint64 a, qint64 b) { return a == b || std::abs(a - b) < sameExpiryUs; }
 
-/// A flag, a small number or a plain word: every client may write the same one.
-bool isConstantToken(std::string_view token)
+qint64 readExpiryOf(const KeyState::Holder& holder, qint64 readUs)
 {
-    const ValueKind kind = valueSenseOf(traceBytes(token)).kind;
-    if (kind == ValueKind::Word)
-        return token.size() <= 10 && (std::ranges::all_of(token, isSmall) || std::ranges::all_of(token, isCapital));
-    return kind <= ValueKind::Mark || kind == ValueKind::State || (kind == ValueKind::Number && token.size() < 7);
+    return holder.ttlMs < 0 ? traceNever : readUs + holder.ttlMs * traceMillisecond;
 }
 
 } // namespace
-
-TokenFacts TokenFacts::of(std::string_view token, KeyType type)
-{
-    constexpr size_t uuidSize = 36;
-    TokenFacts facts { traceTokenId(traceBytes(token)) };
-    // BullMQ's string tokens have the same form, but count jobs.
-    if (type != KeyType::String && token.size() > uuidSize + 1 && token[uuidSize] == ':'
-        && isDashedUuid(traceBytes(token.substr(0, uuidSize)))) {
-        const auto [end, error]
-            = std::from_chars(token.data() + uuidSize + 1, token.data() + token.size(), facts.thread);
-        facts.owner = error == std::errc() ? traceHash(token.substr(0, size_t(end - token.data()))) : 0;
-    }
-    facts.isGenerated = facts.owner != 0 || looksLikeLockToken(token);
-    facts.isDistinct = facts.isGenerated || !isConstantToken(token);
-    return facts;
-}
 
 KeyTrace::KeyTrace(qint64 nowUs)
     : m_changedUs(nowUs)
 {
 }
 
-bool KeyTrace::apply(const LockEffect& effect)
+/// Returns false if the command has no effect.
+bool KeyTrace::applyTtlRule(LockEffect& effect) const
+{
+    using enum LockEffect::TtlRule;
+    if (effect.ttlRule == Always || effect.kind == LockEffect::Kind::Attempt || m_holds.empty())
+        return true;
+    const qint64 currentUs = m_holds.front().expiresUs;
+    const bool isMet = (effect.ttlRule == IfNone && currentUs == traceNever)
+        || (effect.ttlRule == IfAny && currentUs != traceNever)
+        || (effect.ttlRule == IfLater && effect.expiresUs > currentUs)
+        || (effect.ttlRule == IfEarlier && effect.expiresUs < currentUs);
+    effect.expiresUs = isMet ? effect.expiresUs : currentUs;
+    return isMet || effect.kind != LockEffect::Kind::Expire;
+}
+
+bool KeyTrace::apply(LockEffect effect)
 {
     using enum LockEffect::Kind;
     advance(effect.timeUs);
     if (!m_isKnown)
         m_unknownUs = effect.timeUs;
+    if (!applyTtlRule(effect))
+        return true;
     TokenFacts token;
-    if (!effect.token.empty() || effect.kind == Attempt || effect.kind == Grant)
+    if (effect.hasNoToken)
+        token.id = traceTokenId(traceBytes(effect.token));
+    else if (!effect.token.empty() || effect.kind == Attempt || effect.kind == Grant)
         token = TokenFacts::of(effect.token, effect.type);
-    token.isDistinct = token.isDistinct && !m_hasConstantToken;
+    token.isDistinct = token.isDistinct && !m_waits.hasConstantToken();
     switch (effect.kind) {
     case Attempt:
         return onAttempt(effect, token);
@@ -88,14 +84,17 @@ bool KeyTrace::apply(const LockEffect& effect)
         return true;
     case Overwrite:
         return onOverwrite(effect, token);
+    case Replace:
+        return onReplace(effect, token);
     case Read:
-        std::erase_if(m_reads, [&](const auto& read) { return read.first == effect.peer(); });
-        if (m_reads.size() == 16)
-            m_reads.erase(m_reads.begin());
-        m_reads.emplace_back(effect.peer(), effect.timeUs);
+    case Poll:
+    case Inspect:
+        onLook(effect);
         return true;
-    case Peek:
-        return true;
+    case Doubt:
+        m_isKnown = m_mayAssume = false;
+        m_writtenUs = effect.timeUs;
+        break;
     case Invalidate:
         forget(effect.timeUs);
         break;
@@ -111,10 +110,13 @@ void KeyTrace::advance(qint64 nowUs)
             continue;
         m_expiredUs = hold.expiresUs;
         m_changedUs = std::max(m_changedUs, std::min(hold.expiresUs, nowUs));
-        ++m_generation;
+        const PeerRef waiter = m_waits.waiterAt(hold.expiresUs, hold.peers);
+        m_counts.expiries += hold.isCertain ? 1 : 0;
+        m_counts.contendedExpiries += hold.isCertain && waiter ? 1 : 0;
+        m_mistakes.noteExpiry(hold, waiter, m_counts.releases > 0);
+        m_waits.noteHandover();
         m_mayAssume = true;
         m_isKnown = m_isKnown && hold.isCertain;
-        loseHold(hold, nullptr);
         m_holds.erase(m_holds.begin() + qsizetype(i));
     }
 }
@@ -122,17 +124,48 @@ void KeyTrace::advance(qint64 nowUs)
 void KeyTrace::forget(qint64 nowUs)
 {
     m_holds.clear();
-    m_lostHolds.clear();
-    for (auto& [id, trail] : m_trails)
-        trail.mayHaveAcquired = false;
+    m_mistakes.forgetLostHolds();
+    m_waits.dropPossibleAcquisitions();
     m_isKnown = false;
     m_mayAssume = false;
     noteChange(nowUs);
 }
 
+bool KeyTrace::park(const PeerRef& peer, bool isSubscription, qint64 untilUs)
+{
+    const bool isParked = m_waits.park(peer, isSubscription, untilUs);
+    m_hasProtocol = m_hasProtocol || isParked;
+    return isParked;
+}
+
+void KeyTrace::noteFailure(const LockEffect& effect, const TokenFacts& token, bool isAmbiguous)
+{
+    for (TracedHold& hold : m_holds)
+        hold.hasRefusedHolder = hold.hasRefusedHolder || hold.peers.contains(effect.peer());
+    m_mistakes.noteFailure(effect.peer(), token);
+    const KeyWaits::Failure failure = m_waits.noteFailure(effect, token, m_isKnown, isAmbiguous);
+    m_hasProtocol = m_hasProtocol || (failure.repeatsUniqueToken && !m_isReadAsCache);
+    if (const TracedWait* wait = failure.busyWait) {
+        TracedIncident& incident = m_mistakes.addIncident(TraceFinding::Kind::BusyRetry, TraceSeverity::Warning,
+            failure.isBusyByToken ? TraceCertainty::Observed : TraceCertainty::Probable, effect.peer());
+        incident.count = std::max(incident.count, wait->fastRetries);
+        incident.measureUs = wait->fastUs / wait->fastRetries;
+    }
+}
+
+/// Whether a refused renewal or release came from an earlier holder.
+bool KeyTrace::isLateUse(const LockEffect& effect, const TokenFacts& token)
+{
+    const KeyMistakes::LateUse use = m_mistakes.judgeLateUse(effect, token, m_isShared);
+    m_hasProtocol = m_hasProtocol || use.isMistake;
+    if (use.assumedHold)
+        m_waits.endWait(use.assumedHold->peers.latest(), use.assumedHold->token);
+    return use.wasHolder;
+}
+
 void KeyTrace::noteChange(qint64 nowUs)
 {
-    ++m_generation;
+    m_waits.noteHandover();
     m_changedUs = nowUs;
     m_writtenUs = nowUs;
 }
@@ -149,81 +182,92 @@ TracedHold& KeyTrace::addHold(const TokenFacts& token, qint64 sinceUs)
 
 TracedHold& KeyTrace::acquire(const LockEffect& effect, const TokenFacts& token)
 {
-    std::erase_if(
-        m_lostHolds, [&](const LostHold& lost) { return token.isDistinct && lost.hold.token.id == token.id; });
-    for (LostHold& lost : m_lostHolds) {
-        lost.hasPeerMovedOn = lost.hasPeerMovedOn || lost.hold.peers.contains(effect.peer());
-        if (!std::exchange(lost.hasSuccessor, true))
-            lost.successor = effect.peer();
-    }
+    m_mistakes.noteAcquisition(effect.peer(), token);
     TracedHold& hold = addHold(token, effect.timeUs);
     hold.peers.add(effect.peer());
     hold.expiresUs = effect.expiresUs;
-    hold.leaseUs = effect.expiresUs == traceNever ? 0 : effect.expiresUs - effect.timeUs;
+    hold.leaseUs = m_leaseUs = effect.leaseUs();
     hold.lastActiveUs = effect.timeUs;
     hold.isExact = true;
-    ++m_acquisitions;
+    ++m_counts.acquisitions;
     return hold;
+}
+
+/// The hold is certain, so its holder no longer waits.
+void KeyTrace::confirm(TracedHold& hold)
+{
+    const PeerRef& peer = hold.peers.latest();
+    hold.isCertain = true;
+    hold.retryIntervalUs = m_waits.endWait(peer, hold.token);
+    if (peer)
+        peer->lastHandoverUs = std::max(peer->lastHandoverUs, hold.sinceUs);
 }
 
 void KeyTrace::renew(TracedHold& hold, const LockEffect& effect)
 {
-    const qint64 leaseUs = effect.expiresUs == traceNever ? 0 : effect.expiresUs - effect.timeUs;
-    hold.expiresUs = effect.expiresUs;
-    hold.leaseUs = leaseUs;
     hold.lastActiveUs = effect.timeUs;
-    hold.lastRenewedUs = effect.timeUs;
-    m_writtenUs = effect.timeUs;
-    ++m_renewals;
+    if (effect.ttlRule == LockEffect::TtlRule::Never)
+        return;
+    // Assuming an unchanged lease, the previous expiry time tells when the TTL was last set, even before the trace.
+    const qint64 leaseUs = effect.leaseUs();
+    const bool hasBothTtls = leaseUs > 0 && hold.expiresUs != traceNever;
+    const qint64 previousUs = hold.lastRenewedUs > 0 ? hold.lastRenewedUs
+        : hold.isExact                               ? hold.sinceUs
+                                                     : (hasBothTtls ? hold.expiresUs - leaseUs : effect.timeUs);
+    if (effect.timeUs - previousUs >= shortestRenewalIntervalUs)
+        hold.renewalIntervalUs = std::max(hold.renewalIntervalUs, effect.timeUs - previousUs);
+    hold.expiresUs = effect.expiresUs;
+    hold.leaseUs = m_leaseUs = leaseUs;
+    hold.lastRenewedUs = m_writtenUs = effect.timeUs;
+    ++m_counts.renewals;
 }
 
-void KeyTrace::endHold(const TracedHold& hold, qint64 nowUs)
+void KeyTrace::endHold(const TracedHold& hold, const LockEffect& effect)
 {
-    m_longestReleasedUs = std::max(m_longestReleasedUs, nowUs - hold.sinceUs);
+    m_longestReleasedUs = std::max(m_longestReleasedUs, effect.timeUs - hold.sinceUs);
     m_holds.erase(m_holds.begin() + (&hold - m_holds.data()));
-    noteChange(nowUs);
+    ++m_counts.releases;
+    effect.peer()->lastHandoverUs = effect.timeUs;
+    noteChange(effect.timeUs);
+}
+
+/// The hold that results if the last attempt of a token succeeded. Takes a copy, because it ends the token's trail.
+TracedHold KeyTrace::holdFromTrail(TokenTrail trail)
+{
+    TracedHold hold;
+    hold.token = trail.token;
+    hold.peers = std::move(trail.peers);
+    hold.sinceUs = hold.lastActiveUs = trail.lastUs;
+    hold.expiresUs = trail.expiresUs;
+    hold.leaseUs = m_leaseUs = trail.expiresUs == traceNever ? 0 : trail.expiresUs - trail.lastUs;
+    hold.isExact = true;
+    ++m_counts.acquisitions;
+    m_waits.retractFailure();
+    confirm(hold);
+    return hold;
 }
 
 /// A client that stops retrying, and uses its token again only after the TTL, probably acquired the key with its last
 /// attempt. A client that cleans up after a failed attempt does so at once.
 void KeyTrace::inferExpiredHold(const LockEffect& effect, const TokenFacts& token)
 {
-    const auto own = m_trails.find(token.id);
-    if (own == m_trails.end() || !std::exchange(own->second.mayHaveAcquired, false)
-        || own->second.expiresUs > std::min(m_unknownUs, effect.timeUs - lateExpiryUs))
+    if (!m_waits.takePossibleAcquisition(token.id)
+        || m_waits.trail(token.id)->expiresUs > std::min(m_unknownUs, effect.timeUs - lateExpiryUs))
         return;
-    const auto assume = [this](const Trail& trail) {
-        TracedHold hold;
-        hold.token = trail.token;
-        hold.peers = trail.peers;
-        hold.sinceUs = hold.lastActiveUs = trail.lastUs;
-        hold.expiresUs = trail.expiresUs;
-        hold.isExact = true;
-        hold.isCertain = false;
-        ++m_acquisitions;
-        m_failedAttempts = std::max<qint64>(m_failedAttempts - 1, 0);
-        endWait(hold.peers.latest(), hold.token);
-        return hold;
-    };
-    const TracedHold expired = assume(own->second);
-    LostHold& lost = loseHold(expired, nullptr);
+    TracedHold expired = holdFromTrail(*m_waits.trail(token.id));
+    expired.isCertain = false;
+    m_mistakes.noteExpiry(expired, nullptr, false);
     if (m_isKnown || !m_holds.empty())
         return;
-    // The first attempt after the expiry succeeded, so it was the last attempt with its token.
-    const Trail* next = nullptr;
-    for (const auto& [id, trail] : m_trails) {
-        if (trail.mayHaveAcquired && trail.lastUs >= expired.expiresUs - earlyExpiryUs
-            && (!next || trail.lastUs < next->lastUs))
-            next = &trail;
-    }
     m_mayAssume = true;
-    ++m_generation;
-    if (!next)
-        return;
-    lost.hasSuccessor = true;
-    lost.successor = next->peers.latest();
-    m_holds.push_back(assume(*next));
-    advance(effect.timeUs);
+    m_waits.noteHandover();
+    // The first attempt after the expiry succeeded, so it was the last attempt with its token.
+    if (const TokenTrail* next = m_waits.firstPossibleAcquisition(expired.expiresUs - earlyExpiryUs)) {
+        TracedHold& hold = m_holds.emplace_back(holdFromTrail(*next));
+        hold.isCertain = false;
+        m_mistakes.noteAcquisition(hold.peers.latest(), hold.token);
+        advance(effect.timeUs);
+    }
 }
 
 /// The assumed holder has shown that its attempt failed.
@@ -233,13 +277,8 @@ void KeyTrace::revokeAssumption()
     m_holds.clear();
     m_isKnown = false;
     m_mayAssume = false;
-    --m_acquisitions;
-    for (LostHold& lost : m_lostHolds) {
-        if (lost.successor == hold.peers.latest()) {
-            lost.successor.reset();
-            lost.hasSuccessor = false;
-        }
-    }
+    --m_counts.acquisitions;
+    m_mistakes.revokeSuccessor(hold.peers.latest());
     LockEffect attempt;
     attempt.timeUs = hold.sinceUs;
     attempt.expiresUs = hold.expiresUs;
@@ -247,21 +286,12 @@ void KeyTrace::revokeAssumption()
     noteFailure(attempt, hold.token);
 }
 
-/// A string has one holder, so evidence for one hold refutes the others.
-void KeyTrace::keepOnly(const TracedHold& hold)
-{
-    if (m_holds.size() > 1) {
-        m_acquisitions -= std::ranges::count_if(m_holds, [](const TracedHold& other) { return !other.isCertain; });
-        m_holds = { TracedHold(hold) };
-    }
-    m_isKnown = true;
-}
-
 bool KeyTrace::onAttempt(const LockEffect& effect, const TokenFacts& token)
 {
     const PeerRef& peer = effect.peer();
+    m_acquiringVerb = effect.verb;
     m_isReadAsCache = m_isReadAsCache || peer->lastReadKey == effect.keyId;
-    if (effect.expiresUs == traceNever && !effect.isAtomic)
+    if (effect.expiresUs == traceNever && !effect.isAtomic && !effect.isCounter)
         m_attemptWithoutTtlUs = effect.timeUs;
     const qint64 previousUs = std::exchange(m_attemptedUs, effect.timeUs);
     bool isAtExpiry = effect.timeUs < m_expiredUs + lateExpiryUs;
@@ -275,7 +305,8 @@ bool KeyTrace::onAttempt(const LockEffect& effect, const TokenFacts& token)
         const bool isRetry = !hold.isCertain && (hasSameToken || hold.peers.contains(peer));
         // The previous hold had not quite expired, and no other client has tried since.
         isAtExpiry = isRetry && hold.isAtExpiry && previousUs == hold.sinceUs && isAtExpiry;
-        m_hasSharedTokens = m_hasSharedTokens || (hold.isCertain && hasSameToken);
+        if (hold.isCertain && hasSameToken)
+            m_waits.noteSharedToken();
         peer->isShared = peer->isShared || (hold.isCertain && hold.peers.contains(peer));
         if (isRetry)
             revokeAssumption();
@@ -292,7 +323,7 @@ bool KeyTrace::onAttempt(const LockEffect& effect, const TokenFacts& token)
     hold.isAtExpiry = isAtExpiry;
     if (hold.isCertain) {
         noteChange(effect.timeUs);
-        endWait(peer, token);
+        confirm(hold);
     }
     return !hold.isCertain;
 }
@@ -308,7 +339,7 @@ bool KeyTrace::onGrant(const LockEffect& effect, const TokenFacts& token)
     }
     // In an unknown state, a script that looked for the token and then wrote it is more likely a renewal. It may still
     // be an acquisition, so the hold dates from now.
-    const bool wasWaiting = m_trails.contains(token.id);
+    const bool wasWaiting = m_waits.trail(token.id) != nullptr;
     if (!m_isKnown && effect.checkedOwner && !effect.asksToAcquire && !wasWaiting && (!isString || m_holds.empty())) {
         m_isShared = m_isShared || !m_holds.empty();
         m_isKnown = isString;
@@ -320,9 +351,9 @@ bool KeyTrace::onGrant(const LockEffect& effect, const TokenFacts& token)
     std::erase_if(m_holds, [&](const TracedHold& hold) { return isString || hold.token.id == 0; });
     m_isShared = m_isShared || !m_holds.empty();
     m_isKnown = m_isKnown || isString;
-    acquire(effect, token);
+    m_acquiringVerb = effect.verb;
+    confirm(acquire(effect, token));
     noteChange(effect.timeUs);
-    endWait(effect.peer(), token);
     return false;
 }
 
@@ -335,24 +366,6 @@ TracedHold* KeyTrace::holdOf(const LockEffect& effect, const TokenFacts& token)
     return found == m_holds.end() ? nullptr : &*found;
 }
 
-/// The token holds the key, so its last attempt succeeded.
-TracedHold* KeyTrace::holdFromTrail(const TokenFacts& token)
-{
-    const auto found = m_trails.find(token.id);
-    if (found == m_trails.end() || !token.isDistinct)
-        return nullptr;
-    const Trail trail = found->second;
-    TracedHold& hold = addHold(token, trail.lastUs);
-    hold.peers = trail.peers;
-    hold.expiresUs = trail.expiresUs;
-    hold.lastActiveUs = trail.lastUs;
-    hold.isExact = true;
-    ++m_acquisitions;
-    m_failedAttempts = std::max<qint64>(m_failedAttempts - 1, 0);
-    endWait(trail.peers.latest(), token);
-    return &hold;
-}
-
 /// The hold that a successful ownership check proves, created or corrected if the model disagrees. Null if the script's
 /// arguments match nothing that was observed.
 TracedHold* KeyTrace::provenHold(const LockEffect& effect, const TokenFacts& token)
@@ -361,25 +374,25 @@ TracedHold* KeyTrace::provenHold(const LockEffect& effect, const TokenFacts& tok
     const bool isWatched = token.id == 0 && effect.argumentIds.empty();
     if (!hold && isWatched && m_holds.size() == 1 && m_holds.front().isCertain)
         hold = &m_holds.front();
-    const auto lost = std::ranges::find_if(
-        m_lostHolds, [&](const LostHold& other) { return token.isDistinct && other.hold.token.id == token.id; });
-    if (!hold)
-        hold = holdFromTrail(token);
-    if (lost != m_lostHolds.end()) {
-        if (!hold)
-            hold = &m_holds.emplace_back(lost->hold);
-        m_lostHolds.erase(lost);
-    }
+    if (const TokenTrail* trail = m_waits.trail(token.id); !hold && trail && token.isDistinct)
+        hold = &(addHold(token, 0) = holdFromTrail(*trail));
+    if (const std::optional<TracedHold> lost = m_mistakes.recoverHold(token); lost && !hold)
+        hold = &(addHold(token, 0) = *lost);
     if (!hold)
         return nullptr;
     m_hasProtocol = m_hasProtocol || !isWatched || hold->token.isGenerated;
-    if (!std::exchange(hold->isCertain, true))
-        endWait(hold->peers.latest(), hold->token);
+    if (!hold->isCertain)
+        confirm(*hold);
     hold->peers.add(effect.peer());
     hold->isPeerCertain = true;
     if (effect.type != KeyType::String)
         return hold;
-    keepOnly(*hold);
+    // A string has one holder, so evidence for one hold refutes the others.
+    if (m_holds.size() > 1) {
+        m_counts.acquisitions -= std::ranges::count(m_holds, false, &TracedHold::isCertain);
+        m_holds = { TracedHold(*hold) };
+    }
+    m_isKnown = true;
     return &m_holds.front();
 }
 
@@ -409,8 +422,9 @@ void KeyTrace::onRenew(const LockEffect& effect, const TokenFacts& token)
 void KeyTrace::onRelease(const LockEffect& effect, const TokenFacts& token)
 {
     if (const TracedHold* hold = provenHold(effect, token)) {
-        endHold(*hold, effect.timeUs);
+        endHold(*hold, effect);
     } else {
+        ++m_counts.releases;
         if (!m_holds.empty() && !m_holds.front().isCertain)
             revokeAssumption();
         // The hold began before the trace.
@@ -429,14 +443,18 @@ bool KeyTrace::onConditional(const LockEffect& effect, const TokenFacts& token)
     if (hold && !hold->isCertain && effect.kind == LockEffect::Kind::ReleaseIf) {
         // Either the assumed holder released the key, or it never held it.
         m_hasProtocol = true;
-        endHold(*hold, effect.timeUs);
+        endHold(*hold, effect);
         m_isKnown = false;
         m_mayAssume = true;
         return false;
     }
     if (!hold)
         inferExpiredHold(effect, token);
-    if (!hold && (judgeLateUse(effect, token) || m_isKnown))
+    if (!hold && isLateUse(effect, token))
+        return true;
+    if (!hold && effect.isByDigest)
+        forget(effect.timeUs);
+    if (!hold && (m_isKnown || effect.isByDigest))
         return true;
     if (effect.kind == LockEffect::Kind::RenewIf) {
         onRenew(effect, token);
@@ -444,7 +462,7 @@ bool KeyTrace::onConditional(const LockEffect& effect, const TokenFacts& token)
     }
     if (hold)
         onRelease(effect, token);
-    else if (!m_trails.contains(token.id))
+    else if (!m_waits.trail(token.id))
         m_mayAssume = true;
     return !hold;
 }
@@ -458,17 +476,20 @@ void KeyTrace::onCheck(const LockEffect& effect, const TokenFacts& token)
         // A release after a failed attempt, as Redlock clients send it. A successful one would have deleted the key.
         revokeAssumption();
     } else if (hold && !effect.asksToAcquire) {
-        if (hold->peers.all().empty())
+        // Any script may receive a constant such as `1` as an argument.
+        const bool isFirstSign = hold->peers.all().empty() && hold->token.isDistinct;
+        if (isFirstSign)
             hold->isPeerCertain = false;
-        if (hold->peers.all().empty() || isSameHost(hold->peers.latest(), effect.peer())) {
+        if (isFirstSign || isSameHost(hold->peers.latest(), effect.peer())) {
             hold->peers.add(effect.peer());
             hold->lastActiveUs = effect.timeUs;
         }
     } else if (effect.asksToAcquire) {
         m_attemptedUs = effect.timeUs;
         m_mayAssume = false;
+        m_acquiringVerb = effect.verb;
         noteFailure(effect, token);
-    } else if (!judgeLateUse(effect, token) && effect.hasTtlArgument && effect.type == KeyType::String) {
+    } else if (!isLateUse(effect, token) && effect.hasTtlArgument && effect.type == KeyType::String) {
         noteFailure(effect, token, true);
     }
 }
@@ -480,22 +501,24 @@ void KeyTrace::onExpire(const LockEffect& effect)
     const bool isFirstTtl = m_holds.size() == 1 && m_holds.front().expiresUs == traceNever && m_holds.front().isExact
         && isSameHost(m_holds.front().peers.latest(), peer);
     if (followsAttempt && (peer->keyWithoutTtl == effect.keyId || isFirstTtl)) {
-        ++addIncident(TraceFinding::Kind::NonAtomicAcquire, TraceSeverity::Warning, TraceCertainty::Observed, peer)
+        ++m_mistakes
+              .addIncident(TraceFinding::Kind::NonAtomicAcquire, TraceSeverity::Warning, TraceCertainty::Observed, peer)
               .count;
     }
     for (TracedHold& hold : m_holds) {
         if (isFirstTtl) {
             hold.expiresUs = effect.expiresUs;
-            hold.leaseUs = effect.expiresUs == traceNever ? 0 : effect.expiresUs - effect.timeUs;
+            hold.leaseUs = m_leaseUs = effect.leaseUs();
             m_writtenUs = effect.timeUs;
             continue;
         }
-        const bool isRefusedClient = wasJustRefused(peer, effect.timeUs) || effect.isAtomic;
-        if (hold.peers.all().empty() && m_holds.size() == 1 && !isRefusedClient) {
+        // Some waiters set the TTL after every attempt, whether or not it succeeded.
+        const bool wasRefused = m_waits.wasJustRefused(peer, effect.timeUs) && !hold.peers.contains(peer);
+        if (hold.peers.all().empty() && m_holds.size() == 1 && !wasRefused && !effect.isAtomic) {
             hold.peers.add(peer);
             hold.isPeerCertain = false;
         }
-        if (isSameHost(hold.peers.latest(), peer))
+        if (isSameHost(hold.peers.latest(), peer) && !wasRefused)
             renew(hold, effect);
         hold.expiresUs = effect.expiresUs;
         m_writtenUs = effect.timeUs;
@@ -504,14 +527,16 @@ void KeyTrace::onExpire(const LockEffect& effect)
 
 void KeyTrace::onDelete(const LockEffect& effect)
 {
-    judgeDelete(effect);
+    m_mistakes.judgeDelete(effect, m_holds.size() == 1 ? &m_holds.front() : nullptr,
+        m_waits.wasJustRefused(effect.peer(), effect.timeUs), m_isShared);
     if (m_holds.size() == 1 && isSameHost(m_holds.front().peers.latest(), effect.peer())) {
         const TracedHold& hold = m_holds.front();
         ++m_ownDeletes;
         m_hasDeletedOwnToken = m_hasDeletedOwnToken || (hold.token.isGenerated && !m_isReadAsCache);
-        endWait(hold.peers.latest(), hold.token);
-        endHold(hold, effect.timeUs);
+        m_waits.endWait(hold.peers.latest(), hold.token);
+        endHold(hold, effect);
     } else if (!m_holds.empty()) {
+        ++m_counts.releases;
         ++m_otherDeletes;
     }
     m_holds.clear();
@@ -521,59 +546,94 @@ void KeyTrace::onDelete(const LockEffect& effect)
 
 bool KeyTrace::onOverwrite(const LockEffect& effect, const TokenFacts& token)
 {
-    if (m_holds.size() == 1 && m_holds.front().token.id == token.id
-        && (token.isDistinct || isSameHost(m_holds.front().peers.latest(), effect.peer()))) {
-        m_holds.front().peers.add(effect.peer());
-        renew(m_holds.front(), effect);
+    const PeerRef& peer = effect.peer();
+    TracedHold* hold = m_holds.size() == 1 && m_holds.front().token.id == token.id ? &m_holds.front() : nullptr;
+    const bool mayBeHolder = hold && isSameHost(hold->peers.latest(), peer)
+        && (hold->peers.contains(peer) || !m_waits.wasJustRefused(peer, effect.timeUs));
+    if (hold && (token.isDistinct || mayBeHolder)) {
+        if (!hold->isCertain)
+            confirm(*hold);
+        m_isKnown = true;
+        hold->peers.add(peer);
+        renew(*hold, effect);
         return true;
     }
     ++m_overwrites;
     m_holds.clear();
     m_isKnown = true;
-    acquire(effect, token).isPeerCertain = false;
+    confirm(acquire(effect, token));
+    m_holds.front().isPeerCertain = false;
     noteChange(effect.timeUs);
     return false;
 }
 
+bool KeyTrace::onReplace(const LockEffect& effect, const TokenFacts& token)
+{
+    if (needsReading()) {
+        forget(effect.timeUs);
+        return false;
+    }
+    const quint64 expectedId = traceTokenId(traceBytes(effect.expected));
+    if (!m_holds.empty() && (effect.expected.empty() || m_holds.front().token.id == expectedId))
+        return onOverwrite(effect, token);
+    return isLateUse(effect, effect.expected.empty() ? token : TokenFacts { expectedId });
+}
+
+void KeyTrace::onLook(const LockEffect& effect)
+{
+    if (effect.kind == LockEffect::Kind::Read)
+        m_mistakes.noteRead(effect.peer(), effect.timeUs);
+    if (effect.kind == LockEffect::Kind::Inspect)
+        m_waits.noteInspection(effect.peer());
+    else if (state() != TracedLock::State::Unknown)
+        m_waits.notePoll(effect, !m_holds.empty());
+}
+
+void KeyTrace::applyHolder(const KeyState::Holder& holder, qint64 readUs, qint64 idleSeconds)
+{
+    const qint64 expiresUs = readExpiryOf(holder, readUs);
+    const auto found
+        = std::ranges::find_if(m_holds, [&](const TracedHold& hold) { return hold.token.id == holder.token.id; });
+    const bool isNew = found == m_holds.end();
+    TracedHold* hold = !isNew ? &*found : &addHold(holder.token, std::min(m_changedUs, readUs));
+    if (const TokenTrail* trail = m_waits.trail(holder.token.id);
+        isNew && trail && holder.token.isDistinct && isSameExpiry(trail->expiresUs, expiresUs))
+        *hold = holdFromTrail(*trail);
+    // Without a distinct token or a TTL, nothing links the value to the attempt.
+    if (!hold->isCertain && !hold->token.isGenerated && holder.ttlMs < 0) {
+        hold->peers = {};
+        hold->lastActiveUs = 0;
+        --m_counts.acquisitions;
+    }
+    if (!hold->isCertain)
+        confirm(*hold);
+    hold->isExact = hold->isExact && !hold->peers.all().empty()
+        && (hold->lastRenewedUs > 0 || isSameExpiry(hold->expiresUs, expiresUs));
+    if (!hold->isExact && idleSeconds > 0)
+        hold->sinceUs = std::min(hold->sinceUs, readUs - idleSeconds * traceSecond);
+    hold->expiresUs = expiresUs;
+}
+
 bool KeyTrace::apply(const KeyState& state, qint64 readUs)
 {
-    const auto expiryOf = [readUs](const KeyState::Holder& holder) {
-        return holder.ttlMs < 0 ? traceNever : readUs + holder.ttlMs * traceMillisecond;
-    };
-    const bool mayHaveChanged = m_attemptedUs >= readUs
-        && std::ranges::all_of(state.holders, [&](const auto& holder) { return expiryOf(holder) <= m_attemptedUs; });
+    const bool mayHaveChanged = m_attemptedUs >= readUs && std::ranges::all_of(state.holders, [&](const auto& holder) {
+        return readExpiryOf(holder, readUs) <= m_attemptedUs;
+    });
     if (m_writtenUs >= readUs || mayHaveChanged)
         return false;
     advance(readUs);
     const auto isListed = [&](const TracedHold& hold) {
         return std::ranges::any_of(state.holders, [&](const KeyState::Holder& holder) {
             return holder.token.id == hold.token.id
-                && (hold.isCertain || hold.token.isGenerated || isSameExpiry(hold.expiresUs, expiryOf(holder)));
+                && (hold.isCertain || hold.token.isGenerated
+                    || isSameExpiry(hold.expiresUs, readExpiryOf(holder, readUs)));
         });
     };
     if (!m_holds.empty() && !m_holds.front().isCertain && !isListed(m_holds.front()))
         revokeAssumption();
     std::erase_if(m_holds, [&](const TracedHold& hold) { return !isListed(hold); });
-    for (const KeyState::Holder& holder : state.holders) {
-        const auto found
-            = std::ranges::find_if(m_holds, [&](const TracedHold& hold) { return hold.token.id == holder.token.id; });
-        TracedHold* hold = found != m_holds.end() ? &*found : nullptr;
-        if (const auto trail = m_trails.find(holder.token.id);
-            !hold && trail != m_trails.end() && isSameExpiry(trail->second.expiresUs, expiryOf(holder)))
-            hold = holdFromTrail(holder.token);
-        if (!hold)
-            hold = &addHold(holder.token, std::min(m_changedUs, readUs));
-        // Without a distinct token or a TTL, nothing links the value to the attempt.
-        if (!hold->isCertain && !hold->token.isGenerated && holder.ttlMs < 0)
-            hold->peers = {};
-        if (!std::exchange(hold->isCertain, true))
-            endWait(hold->peers.latest(), hold->token);
-        hold->isExact = hold->isExact && !hold->peers.all().empty()
-            && (hold->lastRenewedUs > 0 || isSameExpiry(hold->expiresUs, expiryOf(holder)));
-        if (!hold->isExact && state.idleSeconds > 0 && state.holders.size() == 1)
-            hold->sinceUs = std::min(hold->sinceUs, readUs - state.idleSeconds * traceSecond);
-        hold->expiresUs = expiryOf(holder);
-    }
+    for (const KeyState::Holder& holder : state.holders)
+        applyHolder(holder, readUs, state.holders.size() == 1 ? state.idleSeconds : -1);
     m_isShared = m_isShared || m_holds.size() > 1;
     m_isKnown = true;
     return true;
@@ -600,18 +660,16 @@ bool KeyTrace::isUsedAsLock() const
     if (m_hasProtocol || !hasPlainCycle())
         return m_hasProtocol;
     // Overlapping holds are contention too.
-    return m_failedAttempts > 0 || m_renewals > 0
-        || std::ranges::any_of(
-            m_incidents, [](const TracedIncident& incident) { return incident.severity == TraceSeverity::Critical; });
+    return m_waits.failedAttempts() > 0 || m_counts.renewals > 0
+        || std::ranges::any_of(m_mistakes.incidents(),
+            [](const TracedIncident& incident) { return incident.severity == TraceSeverity::Critical; });
 }
 
 size_t KeyTrace::approximateBytes() const
 {
     // An entry can keep connections alive that the peer table would otherwise drop.
     constexpr size_t perEntry = 700;
-    return perEntry
-        * (m_holds.size() + m_lostHolds.size() + m_trails.size() + m_waits.size() + m_incidents.size()
-            + m_reads.size());
+    return perEntry * (m_holds.size() + m_waits.entryCount() + m_mistakes.entryCount());
 }
 
 } // namespace lockscope

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "locks/keytype.h"
+#include "trace/commandtable.h"
 #include "trace/tracepeer.h"
 
 #include <limits>
@@ -16,22 +17,28 @@ inline constexpr qint64 traceNever = std::numeric_limits<qint64>::max();
 /// kinds leave the outcome open. The views are valid only during the call that receives the effect.
 struct LockEffect {
     enum class Kind : quint8 {
-        Attempt, ///< a conditional SET; it succeeded if the key was free
-        Grant, ///< a script wrote the token: an acquisition, or a renewal if the token already held the key
+        Attempt, ///< a conditional write; it succeeded if the key or member was free
+        Grant, ///< a script or a watched transaction wrote the token: an acquisition, or a renewal by the holder
         Renew, ///< the TTL was set after an ownership check
         Release, ///< the key or member was deleted after an ownership check
-        RenewIf, ///< SET IFEQ; it succeeded if the token held the key
+        RenewIf, ///< SET IFEQ with an unchanged value; it succeeded if the token held the key
         ReleaseIf, ///< DELEX, DELIFEQ or the removal of a member; it succeeded if the token held the key
         Check, ///< a script read the key and wrote nothing: a refused request, or a query
         Delete, ///< without an ownership check
         Expire, ///< without an ownership check
         Overwrite, ///< without an ownership check
+        Replace, ///< an Overwrite that succeeded if the key existed, and had the `expected` value if there is one
         Read, ///< GET outside a script
-        Peek, ///< EXISTS or TTL outside a script
+        Poll, ///< any other test of whether the key or member exists
+        Inspect, ///< a read of the TTL, type or size, as monitoring tools send it
+        Doubt, ///< a holder may have been added or removed
         Invalidate, ///< the key's state is no longer known
     };
+    /// When `expiresUs` replaces the current expiry time.
+    enum class TtlRule : quint8 { Always, Never, IfNone, IfAny, IfLater, IfEarlier };
 
     Kind kind = Kind::Check;
+    MonitorVerb verb = MonitorVerb::Script; ///< of the command that the client sent
     qint64 timeUs = 0;
     qint32 database = 0;
     std::string_view key;
@@ -39,19 +46,28 @@ struct LockEffect {
     KeyType type = KeyType::String;
     const PeerRef* client = nullptr;
     std::string_view token; ///< the value or member; for a script that wrote neither, its most token-like argument
+    std::string_view expected; ///< Replace only
+    std::string_view member; ///< the field or member that the command named first
+    /// Another field that was written at the same time, with its value. It helps to recognize the library.
+    std::pair<std::string_view, std::string_view> companion;
     std::span<const quint64> argumentIds; ///< traceTokenId() of each argument of the script
     qint64 expiresUs = traceNever;
+    TtlRule ttlRule = TtlRule::Always;
+    qint64 ttlArgument = 0; ///< Check: the script's only numeric argument, which may be a TTL; else 0
+    bool isOnMember = false; ///< the effect applies to `member` alone, and `token` is the member's value
+    bool isCounter = false; ///< Attempt: HINCRBY, which succeeded if it returned 1
+    bool isByDigest = false; ///< RenewIf: the command compared a digest, which may be that of another value
+    bool hasNoToken = false; ///< `token` only stands in for a value that identifies no holder
     bool isAtomic = false; ///< part of a script or a transaction
-    bool wasChecked = false; ///< Grant: the script read the key first
+    bool wasChecked = false; ///< Grant: the client read the key first
     bool checkedOwner = false; ///< Grant: the script read the value or a member, not only the key's existence
     bool asksToAcquire = false; ///< Check, Grant: the script tested whether the key is free
     bool hasTtlArgument = false; ///< Check: the script received a number, as acquire and renew scripts do
     bool readsTtl = false; ///< Check: the script read the TTL, as clients do that sleep until a notification
 
     [[nodiscard]] const PeerRef& peer() const { return *client; }
+    /// The TTL that the effect sets; 0 if it sets none.
+    [[nodiscard]] qint64 leaseUs() const { return expiresUs == traceNever ? 0 : expiresUs - timeUs; }
 };
-
-/// Whether a value looks like the identifier of one holder, as opposed to a flag, a number or data.
-[[nodiscard]] bool looksLikeLockToken(std::string_view value);
 
 } // namespace lockscope

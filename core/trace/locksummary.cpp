@@ -1,35 +1,79 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/locksummary.h"
 
+#include "trace/currentwaits.h"
+
 #include <algorithm>
+#include <unordered_set>
 
 namespace lockscope {
 
 namespace {
 
+constexpr qint64 longestTtlArgumentMs = qint64(24) * 3600 * 1000;
 /// CLIENT LIST and OBJECT IDLETIME count whole seconds.
 constexpr qint64 idleToleranceUs = 1500 * traceMillisecond;
 
-const ListedClient* listedClientAt(const NodeTrace& node, const QByteArray& address)
-{
-    if (!node.clients())
-        return nullptr;
-    const auto found = std::ranges::lower_bound(*node.clients(), address, {}, &ListedClient::address);
-    return found != node.clients()->end() && found->address == address ? &*found : nullptr;
-}
-
-/// Empty if CLIENT LIST is unavailable or older than the connection's last command.
-std::optional<bool> isPeerConnected(const NodeTrace& node, const TracePeer& peer)
-{
-    if (!node.clients() || peer.isAnonymous || peer.lastSeenUs > node.clientsListedUs())
-        return {};
-    return listedClientAt(node, peer.address) != nullptr;
-}
-
 bool canAcquireLock(const ListedClient& client)
 {
-    static const QList<QByteArray> commands { "set", "setnx", "eval", "evalsha", "fcall" };
-    return commands.contains(client.lastCommand) && !client.address.startsWith('/');
+    const MonitorVerb verb = monitorVerbOf(traceView(client.lastCommand));
+    return (verb == MonitorVerb::Set || verb == MonitorVerb::SetNx || verb == MonitorVerb::Script)
+        && !client.address.startsWith('/');
+}
+
+/// Whether the connection's last command can have been the acquisition of this lock.
+bool fitsAcquisition(const ListedClient& client, const TracedLockSummary& summary)
+{
+    const MonitorVerb verb = monitorVerbOf(traceView(client.lastCommand));
+    const MonitorVerb usual = summary.key->trace.acquiringVerb();
+    if ((client.database >= 0 && client.database != summary.lock.database) || !summary.key->member.isEmpty())
+        return false;
+    if (usual == MonitorVerb::Other)
+        return (verb == MonitorVerb::Script) == (summary.key->type != KeyType::String);
+    const QByteArray library = summary.lock.waiters.value(0).client.library;
+    return verb == usual && (library.isEmpty() || library == client.library);
+}
+
+/// How relevant a lock is beside the other members of its key.
+auto memberRank(const TracedLockSummary& summary)
+{
+    return std::tuple(!summary.waits.empty() || !summary.key->trace.mistakes().isEmpty(),
+        summary.lock.heldMs.value_or(-1), summary.key->touchedUs, summary.lock.id);
+}
+
+/// Whether the summary of a whole key says nothing that those of its members do not.
+bool isCoveredByMembers(const TracedLockSummary& whole, std::span<const TracedLockSummary* const> members)
+{
+    return !whole.key->isRecognised || std::ranges::all_of(whole.lock.tokenIds, [&](quint64 id) {
+        return std::ranges::any_of(members, [id](const TracedLockSummary* member) {
+            return member->key->isCounter || looksLikeLockToken(traceView(member->key->token))
+                || traceTokenId(member->key->member) == id;
+        });
+    });
+}
+
+/// Where members are locks of their own, keeps the most relevant one of each key and all that have a problem.
+void dropRedundantMembers(std::vector<TracedLockSummary>& summaries)
+{
+    std::unordered_map<quint64, std::vector<const TracedLockSummary*>> members;
+    for (const TracedLockSummary& summary : summaries) {
+        if (!summary.key->member.isEmpty())
+            members[traceKeyId(summary.lock.database, traceView(summary.lock.key))].push_back(&summary);
+    }
+    std::unordered_set<quint64> redundant;
+    for (const auto& [keyId, group] : members) {
+        const auto* best = *std::ranges::max_element(group, {}, [](const auto* one) { return memberRank(*one); });
+        for (const TracedLockSummary* member : group) {
+            if (member != best && !std::get<0>(memberRank(*member)))
+                redundant.insert(member->lock.id);
+        }
+    }
+    for (const TracedLockSummary& summary : summaries) {
+        if (const auto group = members.find(summary.lock.id);
+            group != members.end() && isCoveredByMembers(summary, group->second))
+            redundant.insert(summary.lock.id);
+    }
+    std::erase_if(summaries, [&](const TracedLockSummary& summary) { return redundant.contains(summary.lock.id); });
 }
 
 /// When the holder of an exclusive lock last wrote or accessed it before the trace; 0 if unknown.
@@ -60,7 +104,7 @@ bool couldWaiterHold(const TracedLockSummary& wanted, const TracedLockSummary& h
         if (hold && hold->token.owner != 0 && wait->token.owner != 0)
             return hold->token.owner == wait->token.owner;
         const PeerRef& peer = wait->peers.latest();
-        const ListedClient* listed = listedClientAt(*wanted.node, peer->address);
+        const ListedClient* listed = wanted.node->listedClient(peer->address);
         return !(listed && isYoungerThanLock(*listed, *wanted.node, held))
             && std::ranges::none_of(held.waits, [&peer](const TracedWait* own) { return own->peers.contains(peer); });
     });
@@ -70,7 +114,7 @@ TracedClient describeTracedPeer(
     const NodeTrace& node, const TracePeer& peer, const HostNames& names, const TokenFacts& token)
 {
     TracedClient client { peer.address, peer.name, peer.library, names.nameOf(peer.address), {} };
-    if (const ListedClient* listed = listedClientAt(node, peer.address)) {
+    if (const ListedClient* listed = node.listedClient(peer.address)) {
         client.name = listed->name;
         client.library = listed->library;
     }
@@ -102,13 +146,14 @@ std::vector<TracedLockSummary> NodeSummarizer::locks()
         const bool isIdleAndFree = key.trace.state() == TracedLock::State::Free && key.touchedUs == 0;
         if (isIdleAndFree && !key.isPinned)
             continue;
-        const bool isLock
-            = key.isLock() || (key.wasWritten && key.readUs == 0 && guessFamily(key).own == Verdict::Lock);
+        const bool mayBeGuessed = (key.wasWritten || !key.trace.holds().empty()) && !key.wasReadHeld;
+        const bool isLock = key.isLock() || (mayBeGuessed && guessFamily(key).own == Verdict::Lock);
         if (isLock && !m_node.isAuxiliary(key))
             summaries.push_back(summarize(id, key));
         else if (!isLock && key.trace.hasPlainCycle())
             ++m_doubtfulKeys;
     }
+    dropRedundantMembers(summaries);
     for (const TracedLockSummary& summary : summaries) {
         for (const TracedWait* wait : summary.waits) {
             if (wait->token.owner != 0)
@@ -116,15 +161,23 @@ std::vector<TracedLockSummary> NodeSummarizer::locks()
         }
     }
     for (TracedLockSummary& summary : summaries) {
-        if (summary.lock.holders.isEmpty() && summary.soleHold())
+        if (summary.lock.holders.isEmpty() && summary.soleHold() && summary.soleHold()->isCertain)
             guessHolder(summary);
     }
     guessIdleHolders(summaries);
     return summaries;
 }
 
+const TracedKey* NodeSummarizer::wholeKeyOf(const TracedKey& member) const
+{
+    const auto found = m_node.keys().all().find(traceKeyId(member.database, traceView(member.key)));
+    return found == m_node.keys().all().end() ? nullptr : &found->second;
+}
+
 FamilyMatch NodeSummarizer::guessFamily(const TracedKey& key) const
 {
+    if (const TracedKey* whole = key.isCounter ? wholeKeyOf(key) : nullptr; whole && whole->isRecognised)
+        return { whole->family, {}, Verdict::Lock };
     if (std::exchange(key.wasExamined, true))
         return key.guess;
     KeySample sample { key.key, {}, key.leaseMs };
@@ -135,7 +188,11 @@ FamilyMatch NodeSummarizer::guessFamily(const TracedKey& key) const
     } else {
         const auto score = double(sample.serverMs + std::max<qint64>(key.leaseMs, 0));
         sample.elements = { { key.token, key.type == KeyType::Hash ? "1" : "", score } };
-        sample.size = 1;
+        if (!key.member.isEmpty())
+            sample.elements = { { key.member, key.token, score } };
+        if (!key.companion.name.isEmpty())
+            sample.elements.push_back(key.companion);
+        sample.size = sample.elements.size();
     }
     key.guess = key.token.isEmpty() ? FamilyMatch() : m_registry.recognise(sample);
     return key.guess;
@@ -159,47 +216,58 @@ TracedLockSummary NodeSummarizer::summarize(quint64 id, const TracedKey& key) co
         lock.family = QStringLiteral("plain");
     lock.state = key.trace.state();
     lock.idleSeconds = key.idleSeconds;
-    lock.acquisitions = key.trace.acquisitions();
-    lock.renewals = key.trace.renewals();
-    lock.failedAttempts = key.trace.failedAttempts();
+    const KeyCounts& counts = key.trace.counts();
+    lock.acquisitions = counts.acquisitions;
+    lock.renewals = counts.renewals;
+    lock.releases = counts.releases;
+    lock.expiries = counts.expiries;
+    lock.contendedExpiries = counts.contendedExpiries;
+    lock.longestReleasedHoldMs = key.trace.longestReleasedHoldUs() / traceMillisecond;
+    lock.failedAttempts = key.trace.waits().failedAttempts();
     lock.queued = key.queued;
     addWaiters(summary);
     addHolds(summary);
     if (lock.state == TracedLock::State::Unknown && !lock.waiters.isEmpty())
         lock.state = TracedLock::State::Held;
+    addTimes(summary);
     return summary;
-}
-
-bool NodeSummarizer::isWaiting(const TracedWait& wait, const TracedKey& key) const
-{
-    if (wait.attempts == 0 || (wait.isAmbiguous && wait.attempts == 1))
-        return false;
-    const auto isAssumedHolder = [&wait](const TracedHold& hold) {
-        return !hold.isCertain && hold.sinceUs >= wait.lastUs && wait.token.isDistinct
-            && hold.token.id == wait.token.id;
-    };
-    if (std::ranges::any_of(key.trace.holds(), isAssumedHolder))
-        return false;
-    if (wait.parkedUntilUs > m_node.nowUs())
-        return !wait.parkedOn || isPeerConnected(m_node, *wait.parkedOn).value_or(true);
-    if (wait.readsTtl && key.queued > 0)
-        return true;
-    const qint64 intervalUs = wait.attempts > 1 ? (wait.lastUs - wait.sinceUs) / (wait.attempts - 1) : 0;
-    return m_node.nowUs() - wait.lastUs <= std::max(2 * traceSecond, 3 * intervalUs);
 }
 
 void NodeSummarizer::addWaiters(TracedLockSummary& summary) const
 {
-    for (const auto& [id, wait] : summary.key->trace.waits()) {
-        if (isWaiting(wait, *summary.key))
-            summary.waits.push_back(&wait);
+    for (const CurrentWait& current : currentWaits(m_node, summary.key->trace, summary.key->queued)) {
+        const TracedWait& wait = *current.wait;
+        // A single attempt does not show that the client has been waiting ever since.
+        const bool isBrief = current.attempts == 1 && wait.parkedUntilUs == 0 && !wait.readsTtl;
+        const qint64 waitingUs
+            = std::clamp<qint64>(m_node.nowUs() - current.sinceUs, 0, isBrief ? 2 * traceSecond : traceNever);
+        summary.waits.push_back(&wait);
+        summary.lock.waiters.append({ describeTracedPeer(m_node, *wait.peers.latest(), m_scope.names, wait.token),
+            wait.style, current.attempts, waitingUs / traceMillisecond, {} });
     }
-    std::ranges::sort(summary.waits, {},
-        [](const TracedWait* wait) { return std::pair(wait->sinceUs, wait->peers.latest()->address); });
+    summary.lock.onlyChecked = !summary.waits.empty() && std::ranges::all_of(summary.waits, &TracedWait::onlyReads);
+}
+
+void NodeSummarizer::addTimes(TracedLockSummary& summary) const
+{
+    TracedLock& lock = summary.lock;
+    const KeyTrace& trace = summary.key->trace;
+    qint64 leaseMs = trace.leaseUs() / traceMillisecond;
     for (const TracedWait* wait : summary.waits) {
-        summary.lock.waiters.append({ describeTracedPeer(m_node, *wait->peers.latest(), m_scope.names, wait->token),
-            wait->style, wait->attempts, std::max<qint64>(m_node.nowUs() - wait->sinceUs, 0) / traceMillisecond, {} });
+        // A refused script does not use its TTL argument. One that is in seconds is less than the remaining TTL.
+        const bool isTtl = lock.ttlMs && wait->ttlArgument >= std::max<qint64>(*lock.ttlMs, 1000)
+            && wait->ttlArgument <= longestTtlArgumentMs;
+        if (leaseMs <= 0)
+            leaseMs = wait->leaseUs > 0 ? wait->leaseUs / traceMillisecond : (isTtl ? wait->ttlArgument : 0);
     }
+    lock.leaseMs = leaseMs > 0 ? leaseMs : -1;
+    if (lock.state != TracedLock::State::Held)
+        return;
+    // Without a known hold, only the waiters show that the lock has not changed hands.
+    const qint64 heldUs = traceMillisecond * (lock.heldMs ? *lock.heldMs : lock.waiters.value(0).waitingMs);
+    const qint64 changedUs
+        = std::max(trace.changedUs(), lock.heldMs ? 0 : trace.lastPossibleAcquisitionUs(summary.waits));
+    lock.observedMs = std::max<qint64>(std::min(heldUs, m_node.nowUs() - changedUs), 0) / traceMillisecond;
 }
 
 qint64 NodeSummarizer::reportedMs(qint64 timeUs) const
@@ -222,13 +290,19 @@ void NodeSummarizer::addHolds(TracedLockSummary& summary) const
     for (const TracedHold& hold : holds) {
         if (hold.token.id != 0)
             lock.tokenIds.append(hold.token.id);
-        if (const PeerRef& peer = hold.peers.latest()) {
-            lock.holders.append({ describeTracedPeer(m_node, *peer, m_scope.names, hold.token),
-                hold.isCertain && hold.isPeerCertain ? TraceCertainty::Observed : TraceCertainty::Probable,
-                hold.token.id, reportedMs(hold.lastActiveUs), reportedMs(hold.lastRenewedUs),
-                isPeerConnected(m_node, *peer) });
-        }
+        // In a live trace, a reading confirms or refutes an assumed holder within a second.
+        const PeerRef& peer = hold.peers.latest();
+        if (!peer || (!hold.isCertain && m_node.isLive() && !summary.key->isUnreadable))
+            continue;
+        lock.holders.append({ describeTracedPeer(m_node, *peer, m_scope.names, hold.token),
+            hold.isCertain && hold.isPeerCertain ? TraceCertainty::Observed : TraceCertainty::Probable, hold.token.id,
+            hold.isCertain ? reportedMs(hold.lastActiveUs) : 0, reportedMs(hold.lastRenewedUs),
+            m_node.isConnected(*peer), hold.renewalIntervalUs / traceMillisecond });
     }
+    // A scan identifies the holder of a counter by another field.
+    if (const TracedKey* whole = summary.key->isCounter ? wholeKeyOf(*summary.key) : nullptr;
+        whole && whole->trace.holds().size() == 1 && !whole->trace.needsReading())
+        lock.tokenIds = { whole->trace.holds().front().token.id };
     const qint64 leaseUs = summary.waits.empty() ? 0 : summary.waits.front()->leaseUs;
     if (leaseUs > 0 && expiresUs != traceNever && expiresUs - leaseUs < m_node.firstUs())
         summary.presumedWriteUs = expiresUs - leaseUs;
@@ -258,7 +332,7 @@ void NodeSummarizer::guessHolder(TracedLockSummary& summary)
         summary.lock.holders.append(holder);
         return;
     }
-    if (!m_node.clients())
+    if (!m_node.clients() || traceTokenId(summary.key->token) != hold.token.id)
         return;
     if (!m_clientIndex) {
         std::vector<ServerClient> clients;
@@ -267,7 +341,7 @@ void NodeSummarizer::guessHolder(TracedLockSummary& summary)
         m_clientIndex.emplace(clients);
     }
     const std::optional<ClientIndex::Match> named = m_clientIndex->find(summary.key->token);
-    const ListedClient* client = named ? listedClientAt(m_node, named->address) : nullptr;
+    const ListedClient* client = named ? m_node.listedClient(named->address) : nullptr;
     if (client && !client->address.startsWith('/') && !isYoungerThanLock(*client, m_node, summary))
         addListedHolder(summary, *client);
 }
@@ -284,10 +358,14 @@ void NodeSummarizer::guessIdleHolders(std::vector<TracedLockSummary>& summaries)
         const TracedHold* hold = summary.soleHold();
         if (!hold || !summary.lock.holders.isEmpty() || hold->sinceUs > m_node.firstUs())
             continue;
-        const auto clients = idleClientsSince(lastLockWriteUs(summary));
+        std::vector<const ListedClient*> clients;
+        std::ranges::copy_if(idleClientsSince(lastLockWriteUs(summary)), std::back_inserter(clients),
+            [&summary](const ListedClient* client) { return fitsAcquisition(*client, summary); });
         for (const ListedClient* client : clients)
             ++matchedLocks[client];
-        if (clients.size() == 1 && !isYoungerThanLock(*clients.front(), m_node, summary))
+        // A contended lock is acquired just after the previous holder's release script, which looks the same.
+        const bool mayBeRelease = summary.key->trace.acquiringVerb() == MonitorVerb::Script;
+        if (clients.size() == 1 && !mayBeRelease && !isYoungerThanLock(*clients.front(), m_node, summary))
             guesses.emplace_back(&summary, clients.front());
     }
     for (const auto& guess : guesses) {

@@ -36,15 +36,16 @@ public:
     [[nodiscard]] qint64 doubtfulKeys() const { return m_doubtfulKeys; }
 
 private:
+    [[nodiscard]] const TracedKey* wholeKeyOf(const TracedKey& member) const;
     [[nodiscard]] FamilyMatch guessFamily(const TracedKey& key) const;
     [[nodiscard]] TracedLockSummary summarize(quint64 id, const TracedKey& key) const;
     void addWaiters(TracedLockSummary& summary) const;
     void addHolds(TracedLockSummary& summary) const;
+    void addTimes(TracedLockSummary& summary) const;
     void guessHolder(TracedLockSummary& summary);
     void guessIdleHolders(std::vector<TracedLockSummary>& summaries) const;
     void addListedHolder(TracedLockSummary& summary, const ListedClient& client) const;
     [[nodiscard]] std::span<const ListedClient* const> idleClientsSince(qint64 timeUs) const;
-    [[nodiscard]] bool isWaiting(const TracedWait& wait, const TracedKey& key) const;
     [[nodiscard]] qint64 reportedMs(qint64 timeUs) const;
 
     NodeTrace& m_node;

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/monitorparser.h"
 
+#include "base/letters.h"
+
 #include <algorithm>
 #include <charconv>
 #include <cstring>
-#include <unordered_map>
 
 namespace lockscope {
 
@@ -13,41 +14,6 @@ namespace {
 constexpr size_t monitorArenaBytes = size_t(128) * 1024;
 /// The year 2286: later timestamps could overflow when a TTL is added.
 constexpr quint64 latestMonitorSecond = 9'999'999'999;
-
-char monitorLowerCase(char c) { return c >= 'A' && c <= 'Z' ? char(c - 'A' + 'a') : c; }
-
-MonitorVerb monitorVerbOf(std::string_view name)
-{
-    using enum MonitorVerb;
-    static const std::unordered_map<std::string_view, MonitorVerb> verbs { { "auth", Housekeeping },
-        { "hello", Housekeeping }, { "select", Housekeeping }, { "info", Housekeeping }, { "script", Housekeeping },
-        { "time", Housekeeping }, { "echo", Housekeeping }, { "cluster", Housekeeping }, { "command", Housekeeping },
-        { "wait", Housekeeping }, { "waitaof", Housekeeping }, { "asking", Housekeeping }, { "role", Housekeeping },
-        { "multi", Multi }, { "exec", Exec }, { "discard", Exec }, { "unwatch", Unwatch }, { "flushdb", Flush },
-        { "flushall", Flush }, { "swapdb", Flush }, { "ping", Ping }, { "client", Client }, { "eval", Script },
-        { "evalsha", Script }, { "eval_ro", Script }, { "evalsha_ro", Script }, { "fcall", Script },
-        { "fcall_ro", Script }, { "watch", Watch }, { "set", Set }, { "setnx", SetNx }, { "msetnx", MSetNx },
-        { "setex", SetEx }, { "psetex", PSetEx }, { "getset", GetSet }, { "get", Get }, { "getrange", Get },
-        { "getdel", GetDel }, { "exists", Exists }, { "ttl", Ttl }, { "pttl", Ttl }, { "del", Del }, { "unlink", Del },
-        { "delex", DelEx }, { "delifeq", DelIfEq }, { "expire", Expire }, { "pexpire", PExpire },
-        { "expireat", ExpireAt }, { "pexpireat", PExpireAt }, { "persist", Persist }, { "rename", Rename },
-        { "renamenx", Rename }, { "move", Rename }, { "restore", Rename }, { "copy", Rename },
-        { "hexists", MemberRead }, { "hget", MemberRead }, { "hmget", MemberRead }, { "zscore", MemberRead },
-        { "zrank", MemberRead }, { "sismember", MemberRead }, { "hlen", MemberCount }, { "hkeys", MemberCount },
-        { "hgetall", MemberCount }, { "zcard", MemberCount }, { "zcount", MemberCount }, { "scard", MemberCount },
-        { "hset", HSet }, { "hmset", HSet }, { "hsetnx", HSet }, { "hincrby", HIncrBy }, { "zadd", ZAdd },
-        { "sadd", SAdd }, { "hdel", MemberRemove }, { "zrem", MemberRemove }, { "srem", MemberRemove },
-        { "blpop", BlockingPop }, { "brpop", BlockingPop }, { "brpoplpush", BlockingPop }, { "blmove", BlockingPop },
-        { "bzpopmin", BlockingPop }, { "bzpopmax", BlockingPop }, { "subscribe", Subscribe },
-        { "ssubscribe", Subscribe }, { "psubscribe", Subscribe }, { "unsubscribe", Unsubscribe },
-        { "sunsubscribe", Unsubscribe }, { "punsubscribe", Unsubscribe } };
-    std::array<char, 16> lower {};
-    if (name.size() > lower.size())
-        return Other;
-    std::ranges::transform(name, lower.begin(), monitorLowerCase);
-    const auto found = verbs.find(std::string_view(lower.data(), name.size()));
-    return found == verbs.end() ? Other : found->second;
-}
 
 /// Reads a decimal number and the separator after it from the front of `text`.
 bool takeMonitorNumber(std::string_view& text, quint64& number, std::string_view separator)
@@ -70,12 +36,8 @@ char monitorUnescaped(char c)
 
 } // namespace
 
-bool isMonitorWord(std::string_view text, std::string_view lowerCaseWord)
-{
-    return std::ranges::equal(text, lowerCaseWord, [](char a, char b) { return monitorLowerCase(a) == b; });
-}
-
-MonitorParser::MonitorParser(std::function<void(const MonitorLine&)> onLine, std::function<void()> onMalformed)
+MonitorParser::MonitorParser(
+    std::function<void(const MonitorLine&)> onLine, std::function<void(const MonitorLine*)> onMalformed)
     : m_onLine(std::move(onLine))
     , m_onMalformed(std::move(onMalformed))
     , m_arena(monitorArenaBytes)
@@ -148,7 +110,9 @@ bool MonitorParser::isHeaderBlank() const
     std::string_view text(m_header.data(), m_headerSize);
     while (text.ends_with('\r') || text.ends_with(' '))
         text.remove_suffix(1);
-    return text.empty() || text == "OK" || text == "+OK";
+    // Upstash sends each line as a bulk string.
+    const bool isLength = text.size() > 1 && text[0] == '$' && std::ranges::all_of(text.substr(1), isDigit);
+    return text.empty() || text == "OK" || text == "+OK" || isLength;
 }
 
 // 1700000000.123456 [0 10.0.3.7:51234]
@@ -163,12 +127,25 @@ bool MonitorParser::parseHeader()
     if (!takeMonitorNumber(text, seconds, ".") || seconds > latestMonitorSecond)
         return false;
     size_t digits = text.find(' ');
-    if (digits > 6 || !takeMonitorNumber(text, fraction, " [") || !takeMonitorNumber(text, database, " "))
+    if (digits > 9 || !takeMonitorNumber(text, fraction, " ["))
+        return false;
+    // Kvrocks prints its namespace instead of the database.
+    const size_t space = text.find(' ');
+    const bool isNamespace = space != std::string_view::npos && (text[0] == '_' || isLetter(text[0]));
+    if (isNamespace)
+        text.remove_prefix(space + 1);
+    else if (!takeMonitorNumber(text, database, " "))
         return false;
     if (database > quint64(std::numeric_limits<qint32>::max()) || text.size() < 3 || !text.ends_with("] "))
         return false;
     text.remove_suffix(2);
-    for (; digits < 6; ++digits)
+    // Neither Kvrocks nor Dragonfly pads the microseconds with zeros, and Dragonfly appends a 6.
+    m_hasTimeSuffix = fraction % 10 == 6 && (digits == 7 || (m_hasTimeSuffix && digits < 7));
+    if (m_hasTimeSuffix)
+        digits = 7;
+    for (; digits > 6; --digits)
+        fraction /= 10;
+    for (; digits < 6 && !isNamespace; ++digits)
         fraction *= 10;
     m_line.timeUs = qint64(seconds * 1'000'000 + fraction);
     m_line.database = qint32(database);
@@ -234,7 +211,8 @@ void MonitorParser::endArgument()
     else if (!isFull)
         m_arguments.push_back(argument);
     m_lastDiscarded = '"';
-    m_state = isFull || m_line.verb <= MonitorVerb::Flush ? State::Discarding : State::Between;
+    const bool hasEnough = needsNoArguments(m_line.verb) || (needsOnlyKey(m_line.verb) && !m_arguments.empty());
+    m_state = isFull || hasEnough ? State::Discarding : State::Between;
 }
 
 MonitorParser::Cursor MonitorParser::readBetween(Cursor at)
@@ -268,7 +246,7 @@ void MonitorParser::endLine(bool isValid)
     if (isValid)
         m_onLine(m_line);
     else
-        m_onMalformed();
+        m_onMalformed(m_hasVerb ? &m_line : nullptr);
     m_state = State::Header;
     m_headerSize = 0;
     m_arenaSize = 0;

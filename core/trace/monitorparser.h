@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "trace/commandtable.h"
+
 #include <QByteArrayView>
 
 #include <array>
@@ -11,49 +13,6 @@
 
 namespace lockscope {
 
-/// The commands that can affect a lock, grouped by effect. The parser discards the arguments of those up to `Flush`.
-enum class MonitorVerb : quint8 {
-    Other,
-    Housekeeping, ///< connection upkeep, which says nothing about the application's work
-    Multi,
-    Exec, ///< also DISCARD
-    Unwatch,
-    Flush, ///< also SWAPDB
-    Ping,
-    Client,
-    Script, ///< EVAL, EVALSHA, FCALL and their read-only forms
-    Watch,
-    Set,
-    SetNx,
-    MSetNx,
-    SetEx,
-    PSetEx,
-    GetSet,
-    Get,
-    GetDel,
-    Exists,
-    Ttl,
-    Del,
-    DelEx,
-    DelIfEq,
-    Expire,
-    PExpire,
-    ExpireAt,
-    PExpireAt,
-    Persist,
-    Rename, ///< also MOVE, RESTORE and COPY: the key's state becomes unknown
-    MemberRead,
-    MemberCount,
-    HSet,
-    HIncrBy,
-    ZAdd,
-    SAdd,
-    MemberRemove,
-    BlockingPop,
-    Subscribe,
-    Unsubscribe,
-};
-
 /// One command. The views are valid only during the handler call.
 struct MonitorLine {
     qint64 timeUs = 0; ///< server clock, microseconds since the epoch
@@ -63,16 +22,17 @@ struct MonitorLine {
     std::span<const std::string_view> arguments; ///< without the command name; unescaped, and clipped to the limits
 };
 
-/// Parses MONITOR output, from a socket or as redis-cli prints it, in chunks of any size. Memory use is constant
-/// whatever the line length. No I/O. Not thread-safe.
+/// Parses the MONITOR output of Redis and compatible servers, from a socket or as redis-cli prints it, in chunks of any
+/// size. Memory use is constant whatever the line length. No I/O. Not thread-safe.
 class MonitorParser {
 public:
     /// A longer argument is clipped to one byte more than this, so that the handler can detect the clipping.
     static constexpr size_t longestArgument = 1024;
     static constexpr size_t mostArguments = 512;
 
-    /// `onMalformed` is called for each line that is not MONITOR output; blank lines and `OK` are ignored.
-    MonitorParser(std::function<void(const MonitorLine&)> onLine, std::function<void()> onMalformed);
+    /// `onMalformed` is called for each line that is not MONITOR output. It receives the readable part of a damaged
+    /// command, or null if not even the command's name is readable. Blank lines, `OK` and RESP lengths are ignored.
+    MonitorParser(std::function<void(const MonitorLine&)> onLine, std::function<void(const MonitorLine*)> onMalformed);
 
     void feed(QByteArrayView bytes);
     /// Ends the input. Returns false if the input stops inside a line, which is then discarded.
@@ -95,7 +55,7 @@ private:
     void endLine(bool isValid);
 
     std::function<void(const MonitorLine&)> m_onLine;
-    std::function<void()> m_onMalformed;
+    std::function<void(const MonitorLine*)> m_onMalformed;
     State m_state = State::Header;
     MonitorLine m_line;
     std::array<char, 256> m_header {};
@@ -105,11 +65,9 @@ private:
     size_t m_argumentBegin = 0;
     std::vector<std::string_view> m_arguments;
     bool m_hasVerb = false;
+    bool m_hasTimeSuffix = false; // the server appends a digit to its timestamps
     char m_lastDiscarded = 0; // the last visible byte of a line whose arguments are discarded
     unsigned m_hexValue = 0;
 };
-
-/// Compares ASCII text with a lower-case word, ignoring case.
-[[nodiscard]] bool isMonitorWord(std::string_view text, std::string_view lowerCaseWord);
 
 } // namespace lockscope

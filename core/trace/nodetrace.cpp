@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/nodetrace.h"
 
-#include "families/valuekind.h"
-#include "locks/namewords.h"
+#include "base/plural.h"
+
+#include <QCoreApplication>
 
 #include <algorithm>
 
@@ -10,24 +11,8 @@ namespace lockscope {
 
 namespace {
 
-constexpr qint64 traceMemoryBudget = qint64(32) * 1024 * 1024;
 constexpr size_t mostQueuedReadings = 10'000;
 constexpr size_t mostTracedChannels = 10'000;
-
-qint64 tracedKeyBytes(const TracedKey& key)
-{
-    return qint64(sizeof(TracedKey) + key.trace.approximateBytes()) + key.key.size() + key.token.size();
-}
-
-/// Whether a value could be a lock's. Pages, objects and text are application data.
-bool mayBeLockValue(std::string_view value)
-{
-    if (value.size() > size_t(maximumTokenBytes))
-        return false;
-    const ValueSense sense = valueSenseOf(traceBytes(value));
-    return sense.namesHolder || (sense.kind != ValueKind::Data && sense.kind != ValueKind::Text)
-        || looksLikeLockToken(value);
-}
 
 /// `redisson_lock__channel:{NAME}` belongs to `NAME`, and `lock-signal:NAME` to `lock:NAME`.
 bool isSignalOf(std::string_view name, std::string_view key)
@@ -37,21 +22,44 @@ bool isSignalOf(std::string_view name, std::string_view key)
         || (colon != std::string_view::npos && name.ends_with(key.substr(colon)));
 }
 
+/// Keeps the evidence for recognizing a key that no reading has shown.
+void rememberTracedValue(TracedKey& key, const LockEffect& effect, std::string_view value)
+{
+    using enum LockEffect::Kind;
+    const bool writes = effect.kind == Attempt || effect.kind == Grant || effect.kind == Overwrite;
+    const bool isHolders = writes && !key.trace.holds().empty() && key.trace.holds().back().sinceUs == effect.timeUs;
+    const bool isFirst = !key.wasReadHeld && (key.token.isEmpty() || (writes && key.leaseMs < 0));
+    if (value.empty() || (!isHolders && !isFirst))
+        return;
+    key.token = traceBytes(value).toByteArray();
+    key.leaseMs = effect.expiresUs == traceNever ? -1 : effect.leaseUs() / traceMillisecond;
+    if (!effect.companion.first.empty())
+        key.companion
+            = { traceBytes(effect.companion.first).toByteArray(), traceBytes(effect.companion.second).toByteArray() };
+    key.wasExamined = key.wasExamined && key.guess.own == Verdict::Lock;
+}
+
+KeyState memberStateIn(const TracedKey& key, const TraceReading& reading)
+{
+    const std::string_view value = traceView(reading.sample.value);
+    if (!reading.exists || (key.isCounter && isUnlockedValue(value)))
+        return {};
+    TokenFacts token { traceTokenId(key.member) };
+    if (!key.isCounter && looksLikeLockToken(value))
+        token = TokenFacts::of(value, KeyType::String);
+    return { { { token, std::min(reading.sample.ttlMs, maximumTtlMs) } } };
+}
+
 } // namespace
 
 NodeTrace::NodeTrace(QString name, const TraceScope& scope, const FamilyRegistry& registry)
     : m_name(std::move(name))
-    , m_scope(scope)
     , m_registry(registry)
     , m_reader(*this, m_peers)
-    , m_parser([this](const MonitorLine& line) { onLine(line); },
-          [this] {
-              // The line may have been a release.
-              ++m_malformedLines;
-              m_reader.endScript();
-              if (m_lines > 0)
-                  onFlush();
-          })
+    , m_parser(
+          [this](const MonitorLine& line) { onLine(line); }, [this](const MonitorLine* line) { onMalformed(line); })
+    , m_keys(scope, registry)
+    , m_hasLongKeys(scope.key && size_t(scope.key->size()) > MonitorParser::longestArgument)
 {
 }
 
@@ -71,41 +79,47 @@ bool NodeTrace::finish()
 void NodeTrace::setTime(qint64 nowUs)
 {
     if (m_firstUs == 0)
-        m_firstUs = m_epochUs = nowUs;
+        m_keys.forget(m_firstUs = nowUs);
     m_nowUs = nowUs;
+}
+
+void NodeTrace::noteGap()
+{
+    m_reader.endScript();
+    m_isAtGap = true;
 }
 
 void NodeTrace::onLine(const MonitorLine& line)
 {
-    ++m_lines;
     // The clock was set back, or two captures were concatenated.
-    const bool isBackwards = line.timeUs < m_nowUs - traceSecond;
-    if (isBackwards)
-        m_reader.endScript();
+    if (line.timeUs < m_nowUs - traceSecond)
+        noteGap();
     setTime(line.timeUs);
-    if (isBackwards)
+    if (std::exchange(m_isAtGap, false) && m_lines > 0) {
+        ++m_gaps;
         onFlush();
+    }
+    ++m_lines;
     m_reader.read(line);
-    if (m_keyBytes > traceMemoryBudget)
-        evict();
+    m_keys.limitMemory(m_nowUs);
 }
 
-void NodeTrace::onFlush()
+void NodeTrace::onMalformed(const MonitorLine* line)
 {
-    ++m_epoch;
-    m_epochUs = m_nowUs;
+    ++m_malformedLines;
+    if (line)
+        return m_reader.readDamaged(*line);
+    // The line may have been any command.
+    m_reader.endScript();
+    onFlush();
 }
+
+void NodeTrace::onFlush() { m_keys.forget(m_nowUs); }
 
 void NodeTrace::onPing(std::string_view message)
 {
     if (m_onPing)
         m_onPing(message, m_nowUs);
-}
-
-bool NodeTrace::isNamedLock(QByteArrayView key) const
-{
-    return lockWordIn(key) >= LockWord::Semaphore || (m_scope.key && QByteArrayView(*m_scope.key) == key)
-        || m_registry.isDeclaredName(key);
 }
 
 bool NodeTrace::isAuxiliary(const TracedKey& key) const
@@ -116,85 +130,134 @@ bool NodeTrace::isAuxiliary(const TracedKey& key) const
             || (key.type == KeyType::Hash && m_registry.isAuxiliary(key.key, KeyType::SortedSet)));
 }
 
-TracedKey& NodeTrace::addKey(qint32 database, QByteArrayView key, KeyType type, bool isNamed)
+TracedLock::State NodeTrace::stateOf(quint64 keyId)
 {
-    // An evicted key may have changed holder unnoticed.
-    TracedKey added { KeyTrace(std::max(m_epochUs, m_evictedUs)), key.toByteArray(), database, type };
-    added.isNamedLock = isNamed;
-    added.isPinned = m_scope.key && QByteArrayView(*m_scope.key) == key;
-    added.epoch = m_epoch;
-    m_keyBytes += tracedKeyBytes(added);
-    return m_keys.try_emplace(traceKeyId(database, traceView(key)), std::move(added)).first->second;
-}
-
-/// Starts to follow a key if the effect is one that a lock library could cause.
-TracedKey* NodeTrace::admit(const LockEffect& effect)
-{
-    using enum LockEffect::Kind;
-    const bool isRelevant = effect.kind <= Check && !(effect.kind == ReleaseIf && effect.type != KeyType::String);
-    if (!isRelevant)
-        return nullptr;
-    const QByteArrayView key = traceBytes(effect.key);
-    const bool isNamed = isNamedLock(key);
-    if (!isNamed) {
-        const bool isPlainWrite = effect.kind == Grant && (!effect.wasChecked || effect.expiresUs == traceNever);
-        if (isPlainWrite || !(effect.kind == Attempt ? mayBeLockValue(effect.token) : looksLikeLockToken(effect.token)))
-            return nullptr;
-    }
-    return &addKey(effect.database, key, effect.type == KeyType::Other ? KeyType::Hash : effect.type, isNamed);
-}
-
-void NodeTrace::catchUp(TracedKey& key) const
-{
-    if (std::exchange(key.epoch, m_epoch) != m_epoch)
-        key.trace.forget(m_epochUs);
+    TracedKey* key = m_keys.find(keyId);
+    if (!key)
+        return TracedLock::State::Unknown;
+    key->trace.advance(m_nowUs);
+    return key->trace.needsReading() ? TracedLock::State::Unknown : key->trace.state();
 }
 
 bool NodeTrace::onEffect(const LockEffect& effect)
 {
     using enum LockEffect::Kind;
-    const auto found = m_keys.find(effect.keyId);
-    TracedKey* key = found != m_keys.end() ? &found->second : admit(effect);
+    if (effect.key.size() > MonitorParser::longestArgument) {
+        m_hasLongKeys = m_hasLongKeys || m_keys.isCandidate(effect);
+        return false;
+    }
+    if (effect.isOnMember)
+        return onMemberEffect(effect);
+    // A script that names a followed member concerns that member, even if it goes on to delete the whole key.
+    const TracedKey* named = m_keys.findMember(effect.keyId, effect.member);
+    const bool concernsAll = effect.kind == Delete || effect.kind == Expire || effect.kind == Inspect
+        || effect.kind >= Doubt || (!named && (effect.kind == Release || effect.kind == Renew));
+    bool isWaiting = false;
+    for (const quint64 id : m_keys.membersOf(effect.keyId)) {
+        if (concernsAll || (named && named->id == id))
+            isWaiting = applyToMember(*m_keys.find(id), effect) || isWaiting;
+    }
+    return named ? isWaiting : onKeyEffect(effect) || isWaiting;
+}
+
+bool NodeTrace::onKeyEffect(const LockEffect& effect)
+{
+    TracedKey* key = m_keys.find(effect.keyId);
+    if (!key && (key = m_keys.admit(effect)) == nullptr)
+        return false;
+    if (effect.kind == LockEffect::Kind::Grant && std::exchange(key->type, effect.type) != effect.type)
+        key->wasExamined = false;
+    return apply(*key, effect, effect.token);
+}
+
+bool NodeTrace::onMemberEffect(const LockEffect& effect)
+{
+    using enum LockEffect::Kind;
+    TracedKey* member = m_keys.findMember(effect.keyId, effect.member);
+    if (!member && (member = m_keys.admitMember(effect)) != nullptr)
+        adoptMember(*member, effect);
+    if (member)
+        return applyToMember(*member, effect);
+    // The member is not a lock of its own, but it may be a holder of the key.
+    TracedKey* key = effect.kind == Poll ? nullptr : m_keys.find(effect.keyId);
     if (!key)
         return false;
-    catchUp(*key);
-    const qint64 bytesBefore = tracedKeyBytes(*key);
-    const qint64 failuresBefore = key->trace.failedAttempts();
-    const bool isWaiting = key->trace.apply(effect);
-    key->touchedUs = effect.timeUs;
-    const bool writesToken = effect.kind == Attempt || effect.kind == Grant;
-    key->wasWritten = key->wasWritten || writesToken || effect.kind == Renew || effect.kind == Release
-        || key->trace.failedAttempts() > 0;
-    if (key->readUs == 0 && !effect.token.empty() && (key->token.isEmpty() || (writesToken && key->leaseMs < 0))) {
-        key->token = traceBytes(effect.token).toByteArray();
-        key->leaseMs = effect.expiresUs == traceNever ? -1 : (effect.expiresUs - effect.timeUs) / traceMillisecond;
-        key->wasExamined = false;
+    LockEffect whole = effect;
+    whole.token = effect.member;
+    const bool isHolder = std::ranges::any_of(key->trace.holds(),
+        [id = traceTokenId(traceBytes(effect.member))](const TracedHold& hold) { return hold.token.id == id; });
+    whole.kind
+        = !isHolder ? Doubt : (effect.kind == Delete ? ReleaseIf : (effect.kind == Invalidate ? Invalidate : Doubt));
+    apply(*key, whole, {});
+    return false;
+}
+
+/// Passes on what is known about the member's key.
+void NodeTrace::adoptMember(TracedKey& member, const LockEffect& effect)
+{
+    TracedKey* key = m_keys.find(effect.keyId);
+    // Only the rest of the hash can show whether a counter is a lock.
+    if (!key && member.isCounter && isLive())
+        requestReading(m_keys.add(effect.database, member.key, KeyType::Hash));
+    if (!key || key->trace.needsReading())
+        return;
+    for (const TracedHold& hold : key->trace.holds()) {
+        if (hold.token.id != traceTokenId(member.member))
+            continue;
+        const qint64 ttlMs = hold.expiresUs == traceNever ? -1 : (hold.expiresUs - m_nowUs) / traceMillisecond;
+        member.trace.apply({ { { { hold.token.id }, ttlMs } }, (m_nowUs - hold.sinceUs) / traceSecond }, m_nowUs);
     }
-    if (effect.kind == Grant && std::exchange(key->type, effect.type) != effect.type)
-        key->wasExamined = false;
-    const bool wasRefused = key->trace.failedAttempts() > failuresBefore || (effect.kind == Attempt && isWaiting);
-    if (wasRefused && m_recentlyRefused[m_refusals % m_recentlyRefused.size()] != effect.keyId)
-        m_recentlyRefused[++m_refusals % m_recentlyRefused.size()] = effect.keyId;
-    m_keyBytes += tracedKeyBytes(*key) - bytesBefore;
-    // A saved capture has no server to read from.
-    if (!m_name.isEmpty() && effect.kind <= Check && key->trace.needsReading()
-        && (key->isLock() || looksLikeLockToken(effect.token)))
-        requestReading(*key, effect.keyId);
+}
+
+/// A member that is a lock of its own behaves like a string key.
+bool NodeTrace::applyToMember(TracedKey& member, const LockEffect& effect)
+{
+    using enum LockEffect::Kind;
+    LockEffect own = effect;
+    own.type = KeyType::String;
+    own.hasNoToken = member.isCounter || !looksLikeLockToken(effect.token);
+    if (own.hasNoToken)
+        own.token = traceView(member.member);
+    const bool resets = effect.kind == Overwrite && member.isCounter;
+    member.isNamedLock = member.isNamedLock || resets;
+    if (effect.kind == ReleaseIf || (resets && isUnlockedValue(effect.token)))
+        own.kind = Delete;
+    if (effect.kind == Check && !effect.asksToAcquire && own.hasNoToken)
+        own.kind = Poll;
+    return apply(member, own, effect.token);
+}
+
+/// `value`: what the client wrote or compared, which can differ from the effect's token.
+bool NodeTrace::apply(TracedKey& key, const LockEffect& effect, std::string_view value)
+{
+    using enum LockEffect::Kind;
+    const qint64 bytesBefore = key.approximateBytes();
+    const qint64 failuresBefore = key.trace.waits().failedAttempts();
+    const bool isWaiting = key.trace.apply(effect);
+    const qint64 failures = key.trace.waits().failedAttempts();
+    key.touchedUs = effect.kind == Inspect ? key.touchedUs : effect.timeUs;
+    key.wasWritten = key.wasWritten || effect.kind <= Release || failures > 0;
+    rememberTracedValue(key, effect, value);
+    const bool wasRefused = failures > failuresBefore || (effect.kind == Attempt && isWaiting);
+    if (wasRefused && m_recentlyRefused[m_refusals % m_recentlyRefused.size()] != key.id)
+        m_recentlyRefused[++m_refusals % m_recentlyRefused.size()] = key.id;
+    m_keys.noteGrowth(key.approximateBytes() - bytesBefore);
+    if (isLive() && effect.kind != Inspect && key.trace.needsReading()
+        && (key.isLock() || key.isNamedLock || key.isCounter || looksLikeLockToken(value)))
+        requestReading(key);
     return isWaiting;
 }
 
 bool NodeTrace::onPark(const PeerRef& peer, std::string_view name, bool isSubscription, qint64 untilUs)
 {
     for (size_t age = 0; age < m_recentlyRefused.size() && age < m_refusals; ++age) {
-        const auto found = m_keys.find(m_recentlyRefused[(m_refusals - age) % m_recentlyRefused.size()]);
-        if (found == m_keys.end() || !isSignalOf(name, traceView(found->second.key)))
-            continue;
-        if (!found->second.trace.park(peer, isSubscription, untilUs))
+        TracedKey* key = m_keys.find(m_recentlyRefused[(m_refusals - age) % m_recentlyRefused.size()]);
+        if (!key || !isSignalOf(name, traceView(key->key)) || !key->trace.park(peer, isSubscription, untilUs))
             continue;
         if (m_keyOfChannel.size() >= mostTracedChannels)
             m_keyOfChannel.clear();
         if (isSubscription)
-            m_keyOfChannel[traceHash(name)] = found->first;
+            m_keyOfChannel[traceHash(name)] = key->id;
         return true;
     }
     return false;
@@ -203,88 +266,57 @@ bool NodeTrace::onPark(const PeerRef& peer, std::string_view name, bool isSubscr
 void NodeTrace::onUnsubscribe(const PeerRef& peer, std::string_view channel)
 {
     const auto known = m_keyOfChannel.find(traceHash(channel));
-    if (const auto found = m_keys.find(known == m_keyOfChannel.end() ? 0 : known->second); found != m_keys.end())
-        found->second.trace.unpark(peer);
+    if (TracedKey* key = known == m_keyOfChannel.end() ? nullptr : m_keys.find(known->second))
+        key->trace.unpark(peer);
 }
 
-/// Keeps the keys with findings, then the locks, then the other candidates; within each class the recently used.
-void NodeTrace::evict()
+void NodeTrace::requestReading(TracedKey& key)
 {
-    struct Rank {
-        int importance;
-        qint64 touchedUs;
-        quint64 id;
-        qint64 bytes;
-    };
-    std::vector<Rank> ranks;
-    ranks.reserve(m_keys.size());
-    qint64 total = 0;
-    for (const auto& [id, key] : m_keys) {
-        const int interest = (key.trace.incidents().empty() ? 0 : 2) + (key.trace.failedAttempts() > 0 ? 1 : 0);
-        const int held = key.trace.state() == TracedLock::State::Free ? 0 : 1;
-        const int importance = key.isPinned ? 100 : (key.isLock() ? 1 + 2 * interest + held : 0);
-        ranks.push_back({ importance, key.touchedUs, id, tracedKeyBytes(key) });
-        total += ranks.back().bytes;
-    }
-    m_keyBytes = total;
-    if (total <= traceMemoryBudget * 3 / 4)
-        return;
-    std::ranges::sort(ranks, {}, [](const Rank& rank) { return std::pair(rank.importance, rank.touchedUs); });
-    for (auto rank = ranks.begin(); m_keyBytes > traceMemoryBudget / 2; ++rank) {
-        m_keyBytes -= rank->bytes;
-        m_evictedLocks += rank->importance > 0 ? 1 : 0;
-        m_keys.erase(rank->id);
-    }
-    m_evictedUs = m_nowUs;
-}
-
-void NodeTrace::requestReading(TracedKey& key, quint64 id)
-{
-    if (key.isQueuedForReading || m_toRead.size() >= mostQueuedReadings)
+    if (key.isQueuedForReading || key.isUnreadable || m_toRead.size() >= mostQueuedReadings)
         return;
     key.isQueuedForReading = true;
-    m_toRead.push_back(id);
+    m_toRead.push_back(key.id);
 }
 
 void NodeTrace::addSeed(const TraceSeed& seed)
 {
-    TracedKey& key = addKey(seed.database, seed.key, seed.type, isNamedLock(seed.key));
-    const quint64 id = traceKeyId(seed.database, traceView(seed.key));
+    TracedKey& key = m_keys.add(seed.database, seed.key, seed.type);
     if (seed.family != FamilyId::None) {
         key.family = seed.family;
         key.type = seed.type;
         key.isRecognised = true;
-        m_seeds[id] = seed;
+        m_seeds[key.id] = seed;
     }
-    requestReading(key, id);
+    requestReading(key);
 }
 
 std::vector<TraceReadRequest> NodeTrace::takeReadRequests(size_t most)
 {
     std::vector<TraceReadRequest> requests;
     for (size_t left = m_toRead.size(); left > 0 && requests.size() < most; --left) {
-        const quint64 id = m_toRead.front();
+        TracedKey* key = m_keys.find(m_toRead.front());
         m_toRead.pop_front();
-        const auto found = m_keys.find(id);
-        if (found == m_keys.end())
+        if (!key)
             continue;
-        TracedKey& key = found->second;
-        if (key.readUs > 0 && m_nowUs - key.readUs < traceSecond / 2) {
-            m_toRead.push_back(id);
+        if (key->readUs > 0 && m_nowUs - key->readUs < traceSecond / 2) {
+            m_toRead.push_back(key->id);
             continue;
         }
-        key.isQueuedForReading = false;
-        if (key.trace.needsReading() && !isAuxiliary(key))
-            requests.push_back({ key.key, key.database, key.type });
+        key->isQueuedForReading = false;
+        if (key->trace.needsReading() && !isAuxiliary(*key))
+            requests.push_back({ key->key, key->database, key->type, key->member, key->leaseMs >= 0 });
     }
     return requests;
 }
 
-KeyState NodeTrace::stateOf(TracedKey& key, const TraceReading& reading, qint64 readUs) const
+KeyState NodeTrace::stateIn(TracedKey& key, const TraceReading& reading, qint64 readUs) const
 {
+    if (!key.member.isEmpty())
+        return memberStateIn(key, reading);
     KeyState state;
     if (!reading.exists)
         return state;
+    key.wasReadHeld = key.wasReadHeld || reading.hasContent;
     KeySample sample = reading.sample;
     sample.serverMs = readUs / traceMillisecond;
     const auto add = [&](const QByteArray& token, qint64 ttlMs) {
@@ -305,6 +337,14 @@ KeyState NodeTrace::stateOf(TracedKey& key, const TraceReading& reading, qint64 
             return state;
         for (const LockHolder& holder : lock.holders)
             add(holder.token, holder.ttlMs);
+    } else if (reading.isPartial) {
+        // The sample may lack the elements that the scan found.
+        for (const TracedHold& hold : key.trace.holds())
+            state.holders.push_back({ hold.token, std::min(sample.ttlMs, maximumTtlMs) });
+        if (const auto seed = m_seeds.find(key.id); seed != m_seeds.end() && state.holders.empty())
+            state.holders.push_back({ { seed->second.tokenId }, std::min(sample.ttlMs, maximumTtlMs) });
+    } else if (key.isRecognised && reading.hasContent) {
+        return state; // the key remains without its lock, as a session does
     } else {
         for (const KeyElement& element : sample.elements) {
             if (looksLikeLockToken(traceView(element.name)) || looksLikeLockToken(traceView(element.value)))
@@ -321,17 +361,20 @@ KeyState NodeTrace::stateOf(TracedKey& key, const TraceReading& reading, qint64 
 
 void NodeTrace::applyReading(const TraceReading& reading, qint64 readUs)
 {
-    const quint64 id = traceKeyId(reading.database, traceView(reading.sample.key));
-    const auto found = m_keys.find(id);
-    if (found == m_keys.end() || readUs < m_epochUs)
+    const quint64 id
+        = traceMemberId(traceKeyId(reading.database, traceView(reading.sample.key)), traceView(reading.member));
+    TracedKey* found = m_keys.find(id);
+    if (!found)
         return;
-    TracedKey& key = found->second;
-    catchUp(key);
+    TracedKey& key = *found;
+    key.isUnreadable = reading.isRefused;
+    if (reading.isRefused || readUs < m_keys.forgottenUs())
+        return requestReading(key);
     if (reading.exists && std::exchange(key.type, reading.sample.type) != reading.sample.type) {
         key.idleSeconds = reading.idleSeconds;
-        return requestReading(key, id);
+        return requestReading(key);
     }
-    KeyState state = stateOf(key, reading, readUs);
+    KeyState state = stateIn(key, reading, readUs);
     if (key.readUs == 0 && state.idleSeconds >= 0) {
         key.idleSeconds = state.idleSeconds = std::max(state.idleSeconds, key.idleSeconds);
         key.idleSinceUs = readUs - key.idleSeconds * traceSecond;
@@ -347,29 +390,83 @@ void NodeTrace::applyReading(const TraceReading& reading, qint64 readUs)
     key.readUs = readUs;
     key.wasWritten = key.wasWritten || key.isPinned;
     if (!key.trace.apply(state, readUs))
-        requestReading(key, id);
+        requestReading(key);
 }
 
-void NodeTrace::setClients(std::vector<ListedClient> clients)
+void NodeTrace::setClients(std::vector<ListedClient> clients, qint64 listedUs)
 {
     std::ranges::sort(clients, {}, &ListedClient::address);
     m_clients = std::move(clients);
-    m_clientsListedUs = m_nowUs;
+    m_clientsListedUs = listedUs > 0 ? listedUs : m_nowUs;
+}
+
+const ListedClient* NodeTrace::listedClient(const QByteArray& address) const
+{
+    if (!m_clients)
+        return nullptr;
+    const auto found = std::ranges::lower_bound(*m_clients, address, {}, &ListedClient::address);
+    return found != m_clients->end() && found->address == address ? &*found : nullptr;
+}
+
+std::optional<bool> NodeTrace::isConnected(const TracePeer& peer) const
+{
+    if (!m_clients || peer.isAnonymous)
+        return {};
+    if (listedClient(peer.address))
+        return true;
+    return peer.lastSeenUs > m_clientsListedUs ? std::nullopt : std::optional(false);
 }
 
 void NodeTrace::setQueued(qint32 database, const QByteArray& key, qint64 count)
 {
-    if (const auto found = m_keys.find(traceKeyId(database, traceView(key))); found != m_keys.end())
-        found->second.queued = count;
+    if (TracedKey* found = m_keys.find(traceKeyId(database, traceView(key))))
+        found->queued = count;
+}
+
+void NodeTrace::forgetKeys(const std::function<bool(const QByteArray&)>& matches)
+{
+    for (const auto& [id, key] : m_keys.all()) {
+        if (matches(key.key))
+            m_keys.find(id)->trace.forget(m_nowUs);
+    }
 }
 
 const std::unordered_map<quint64, TracedKey>& NodeTrace::settledKeys()
 {
-    for (auto& [id, key] : m_keys) {
-        catchUp(key);
-        key.trace.advance(m_nowUs);
+    m_keys.settle(m_nowUs);
+    return m_keys.all();
+}
+
+Coverage NodeTrace::coverage() const
+{
+    using Kind = BlindSpot::Kind;
+    Coverage coverage = Coverage::complete();
+    if (m_malformedLines > 0) {
+        coverage.add({ Kind::UnparsedInput,
+            QCoreApplication::translate("lockscope::Trace", "%n lines were skipped because they are not MONITOR output",
+                nullptr, pluralCount(m_malformedLines)) });
     }
-    return m_keys;
+    if (m_reader.areScriptsOpaque()) {
+        coverage.add({ Kind::UnparsedInput,
+            QCoreApplication::translate("lockscope::Trace",
+                "the MONITOR output contains script calls, but not the commands that the scripts ran") });
+    }
+    if (m_gaps > 0) {
+        coverage.add({ Kind::Gap,
+            QCoreApplication::translate(
+                "lockscope::Trace", "the MONITOR output is not continuous, so commands may be missing or repeated") });
+    }
+    if (m_hasLongKeys) {
+        coverage.add({ Kind::LongKeys,
+            QCoreApplication::translate("lockscope::Trace", "locks with keys longer than %1 bytes were not traced")
+                .arg(MonitorParser::longestArgument) });
+    }
+    const auto unreadable = std::ranges::count_if(m_keys.all(), [](const auto& entry) {
+        return entry.second.isUnreadable && (entry.second.isPinned || entry.second.isLock());
+    });
+    if (unreadable > 0)
+        coverage.add(unreadableKeysSpot(quint64(unreadable)));
+    return coverage;
 }
 
 } // namespace lockscope

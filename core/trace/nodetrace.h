@@ -1,40 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "families/familyregistry.h"
-#include "locks/tracerequest.h"
 #include "trace/effectreader.h"
-#include "trace/keytrace.h"
+#include "trace/tracedkeys.h"
 
 #include <deque>
 
 namespace lockscope {
-
-/// A key that is, or may turn out to be, a lock.
-struct TracedKey {
-    KeyTrace trace;
-    QByteArray key;
-    qint32 database = 0;
-    KeyType type = KeyType::String;
-    FamilyId family = FamilyId::None;
-    bool isRecognised = false; ///< a scan would list it
-    bool isNamedLock = false; ///< by its name, or because the operator named it
-    bool isPinned = false; ///< never evicted
-    bool wasWritten = false; ///< a client tried to acquire it, or a reading found it
-    bool isQueuedForReading = false;
-    quint64 epoch = 0;
-    qint64 touchedUs = 0;
-    qint64 readUs = 0;
-    qint64 idleSeconds = -1; ///< at the first reading
-    qint64 idleSinceUs = 0; ///< the last access before that reading; 0 if unknown
-    qint64 queued = -1;
-    QByteArray token {}; ///< the latest that was written or read, for recognition only
-    qint64 leaseMs = -1; ///< of that token
-    mutable bool wasExamined = false; ///< `guess` is up to date
-    mutable FamilyMatch guess {}; ///< from the commands, for a key that was not read
-
-    [[nodiscard]] bool isLock() const { return isRecognised || (isNamedLock && wasWritten) || trace.isUsedAsLock(); }
-};
 
 /// A lock that was known before the trace.
 struct TraceSeed {
@@ -52,6 +24,8 @@ struct TraceReadRequest {
     QByteArray key;
     qint32 database = 0;
     KeyType type = KeyType::String;
+    QByteArray member {}; ///< if set, only this field or member is read
+    bool hasFieldTtl = false; ///< clients give that field a TTL of its own
 };
 
 struct TraceReading {
@@ -60,10 +34,12 @@ struct TraceReading {
     bool exists = false;
     bool hasContent = false; ///< false if the key had another type than expected, or its content is not readable
     qint64 idleSeconds = -1;
+    QByteArray member {}; ///< of the request; `exists` and the sample's value and TTL are then the member's
+    bool isPartial = false; ///< the key may have more elements than the sample
+    bool isRefused = false; ///< the user may not read the key
 };
 
-/// Analyses the MONITOR output of one server. Memory use is bounded: when there are too many keys, the least relevant
-/// ones are dropped. No I/O. Not thread-safe.
+/// Analyzes the MONITOR output of one server. Memory use is bounded. No I/O. Not thread-safe.
 class NodeTrace final : private EffectSink {
 public:
     /// `scope` and `registry` outlive this object. `name` is empty for a saved capture.
@@ -74,6 +50,10 @@ public:
     void feed(QByteArrayView bytes);
     /// Ends the input. Returns false if it stops inside a line.
     bool finish();
+    /// Counts lines that a filter removed from the input because they are not MONITOR output.
+    void noteSkippedLines(qint64 count) { m_malformedLines += count; }
+    /// Commands may be missing before the next line, so the state of every key becomes unknown.
+    void noteGap();
 
     // Live traces add what a second connection reads.
     void addSeed(const TraceSeed& seed);
@@ -84,23 +64,35 @@ public:
     [[nodiscard]] std::vector<TraceReadRequest> takeReadRequests(size_t most);
     /// `readUs`: a server time just before the key was read.
     void applyReading(const TraceReading& reading, qint64 readUs);
-    void setClients(std::vector<ListedClient> clients);
+    /// `listedUs`: a server time before CLIENT LIST ran; 0 for the current time.
+    void setClients(std::vector<ListedClient> clients, qint64 listedUs = 0);
+    /// Makes the state of the matching keys unknown, for example because they have moved to another node.
+    void forgetKeys(const std::function<bool(const QByteArray&)>& matches);
     void setQueued(qint32 database, const QByteArray& key, qint64 count);
 
     /// Brings all keys up to the current time and returns them.
     [[nodiscard]] const std::unordered_map<quint64, TracedKey>& settledKeys();
     /// Whether the key is a library's bookkeeping beside a lock, such as a waiter queue.
     [[nodiscard]] bool isAuxiliary(const TracedKey& key) const;
+    [[nodiscard]] const FamilyRegistry& registry() const { return m_registry; }
+    [[nodiscard]] const TracedKeys& keys() const { return m_keys; }
     [[nodiscard]] const QString& name() const { return m_name; }
+    [[nodiscard]] bool isLive() const { return !m_name.isEmpty(); }
     [[nodiscard]] const PeerTable& peers() const { return m_peers; }
     [[nodiscard]] const std::optional<std::vector<ListedClient>>& clients() const { return m_clients; }
+    /// Null if CLIENT LIST is unavailable or does not contain the address.
+    [[nodiscard]] const ListedClient* listedClient(const QByteArray& address) const;
+    /// Empty if CLIENT LIST is unavailable, or older than the connection.
+    [[nodiscard]] std::optional<bool> isConnected(const TracePeer& peer) const;
+    /// What the input did not show, or what could not be followed.
+    [[nodiscard]] Coverage coverage() const;
     [[nodiscard]] qint64 clientsListedUs() const { return m_clientsListedUs; }
     [[nodiscard]] qint64 firstUs() const { return m_firstUs; }
     [[nodiscard]] qint64 nowUs() const { return m_nowUs; }
     [[nodiscard]] qint64 lines() const { return m_lines; }
     [[nodiscard]] qint64 malformedLines() const { return m_malformedLines; }
     [[nodiscard]] qint64 bytes() const { return m_bytes; }
-    [[nodiscard]] qint64 evictedLocks() const { return m_evictedLocks; }
+    [[nodiscard]] qint64 evictedLocks() const { return m_keys.evictedLocks(); }
 
 private:
     bool onEffect(const LockEffect& effect) override;
@@ -108,23 +100,24 @@ private:
     void onUnsubscribe(const PeerRef& peer, std::string_view channel) override;
     void onFlush() override;
     void onPing(std::string_view message) override;
+    [[nodiscard]] TracedLock::State stateOf(quint64 keyId) override;
     void onLine(const MonitorLine& line);
-    [[nodiscard]] bool isNamedLock(QByteArrayView key) const;
-    [[nodiscard]] TracedKey* admit(const LockEffect& effect);
-    TracedKey& addKey(qint32 database, QByteArrayView key, KeyType type, bool isNamed);
-    void catchUp(TracedKey& key) const;
-    void requestReading(TracedKey& key, quint64 id);
-    [[nodiscard]] KeyState stateOf(TracedKey& key, const TraceReading& reading, qint64 readUs) const;
-    void evict();
+    void onMalformed(const MonitorLine* line);
+    bool onKeyEffect(const LockEffect& effect);
+    [[nodiscard]] bool onMemberEffect(const LockEffect& effect);
+    void adoptMember(TracedKey& member, const LockEffect& effect);
+    bool applyToMember(TracedKey& member, const LockEffect& effect);
+    bool apply(TracedKey& key, const LockEffect& effect, std::string_view value);
+    void requestReading(TracedKey& key);
+    [[nodiscard]] KeyState stateIn(TracedKey& key, const TraceReading& reading, qint64 readUs) const;
 
     const QString m_name;
-    const TraceScope& m_scope;
     const FamilyRegistry& m_registry;
     PeerTable m_peers;
     EffectReader m_reader;
     MonitorParser m_parser;
     std::function<void(std::string_view, qint64)> m_onPing;
-    std::unordered_map<quint64, TracedKey> m_keys;
+    TracedKeys m_keys;
     std::unordered_map<quint64, TraceSeed> m_seeds; // until the first reading
     std::deque<quint64> m_toRead;
     std::array<quint64, 32> m_recentlyRefused {}; // a ring of keys
@@ -132,16 +125,14 @@ private:
     std::unordered_map<quint64, quint64> m_keyOfChannel;
     std::optional<std::vector<ListedClient>> m_clients;
     qint64 m_clientsListedUs = 0;
-    quint64 m_epoch = 0; // advances whenever the state of every key becomes unknown
-    qint64 m_epochUs = 0;
-    qint64 m_keyBytes = 0; // an estimate, recomputed at each eviction
     qint64 m_firstUs = 0;
     qint64 m_nowUs = 0;
     qint64 m_lines = 0;
     qint64 m_malformedLines = 0;
     qint64 m_bytes = 0;
-    qint64 m_evictedLocks = 0;
-    qint64 m_evictedUs = 0; // when keys were last dropped
+    qint64 m_gaps = 0;
+    bool m_isAtGap = false;
+    bool m_hasLongKeys = false;
 };
 
 } // namespace lockscope

@@ -19,6 +19,9 @@ namespace {
 
 constexpr Milliseconds loadSampleInterval { 400 };
 constexpr Milliseconds guardInterval { 100 };
+constexpr Milliseconds surveyInterval { 3000 };
+/// A larger CLIENT LIST, of about 1,500 clients, is read only at the start and at the end.
+constexpr qsizetype largestRepeatedSurvey = qsizetype(512) * 1024;
 constexpr size_t keysPerTraceRound = 100;
 /// A trace stops when this many of the recent rounds are this much slower than before it started. They need not be
 /// consecutive: a server that stalls repeatedly answers quickly in between.
@@ -246,19 +249,27 @@ void NodeTracer::completeRound()
         for (const TraceSeed& seed : std::exchange(m_seeds, {}))
             m_trace->addSeed(seed);
         beginRound();
-        listClients({});
     }
+    if (m_isMonitoring && steadyNow() >= m_nextSurveyAt)
+        survey({});
 }
 
-void NodeTracer::listClients(std::function<void()> done)
+/// Reads what the stream does not show, so that live reports contain the same facts as the final one.
+void NodeTracer::survey(std::function<void()> done)
 {
-    m_control.send({ "CLIENT", "LIST" }, [this, done = std::move(done)](const Result<ReplyView>& reply) {
+    m_nextSurveyAt = SteadyTime::max();
+    countQueuedClients(m_control, m_control.spec().database, *m_trace, m_trace->registry());
+    const auto onList = [this, done = std::move(done), sentUs = m_trace->nowUs()](const Result<ReplyView>& reply) {
         noteRefusal(reply, "+client|list");
         if (reply)
-            m_trace->setClients(parseListedClients(reply->bytes()));
+            m_trace->setClients(parseListedClients(reply->bytes()), sentUs);
+        // The first survey runs before the known locks have been read.
+        if (!reply || reply->bytes().size() <= largestRepeatedSurvey)
+            m_nextSurveyAt = steadyNow() + (++m_surveys == 1 ? surveyInterval / 6 : surveyInterval);
         if (done && (reply || reply.error().kind != ErrorKind::Cancelled))
             done();
-    });
+    };
+    m_control.send({ "CLIENT", "LIST" }, onList);
 }
 
 void NodeTracer::inspect(NodeTrace& trace, const std::vector<TraceSeed>& seeds, std::function<void()> done)
@@ -284,12 +295,6 @@ void NodeTracer::inspectNext(std::function<void()> done)
             m_trace->applyReading(reading, m_trace->nowUs());
         inspectNext(std::move(done));
     });
-}
-
-void NodeTracer::conclude(const FamilyRegistry& registry, std::function<void()> done)
-{
-    countQueuedClients(m_control, m_control.spec().database, *m_trace, registry);
-    listClients(std::move(done));
 }
 
 } // namespace lockscope

@@ -30,8 +30,8 @@ public:
     void inspect(NodeTrace& trace, const std::vector<TraceSeed>& seeds, std::function<void()> done);
     /// Disconnects MONITOR.
     void disconnectMonitor();
-    /// Reads the client list and the waiter queues, and calls `done`.
-    void conclude(const FamilyRegistry& registry, std::function<void()> done);
+    /// Reads the client list and the waiter queues, and calls `done` if it is set.
+    void survey(std::function<void()> done);
     /// The ACL rules that the server showed to be missing, such as `+client|list`.
     [[nodiscard]] const QStringList& missingPermissions() const { return m_missingPermissions; }
 
@@ -61,7 +61,6 @@ private:
     void onPing(std::string_view message, qint64 timeUs);
     void completeRound();
     void inspectNext(std::function<void()> done);
-    void listClients(std::function<void()> done);
     void noteRefusal(const Result<ReplyView>& reply, const char* permission);
     void stop(TraceStop reason, const QString& detail);
 
@@ -79,6 +78,8 @@ private:
     std::optional<Round> m_round;
     const QByteArray m_nonce;
     qint64 m_rounds = 0;
+    qint64 m_surveys = 0;
+    SteadyTime m_nextSurveyAt;
     std::bitset<16> m_slowRounds; // the latest rounds
     bool m_canListById = true;
     bool m_canReadInfo = true;

@@ -27,10 +27,16 @@ TracedLockSummary mergedTracedLock(std::span<TracedLockSummary> group, int quoru
     };
     const auto best = std::ranges::max_element(group, {}, [&](const TracedLockSummary& summary) {
         return std::tuple(std::min<qsizetype>(votesOf(summary), std::max(quorum, 1)),
-            !summary.key->trace.incidents().empty(), !summary.lock.holders.isEmpty());
+            !summary.key->trace.mistakes().isEmpty(), !summary.lock.holders.isEmpty(),
+            summary.lock.state != TracedLock::State::Unknown);
     });
     const bool lacksQuorum = best->lock.state == TracedLock::State::Held && votesOf(*best) < quorum;
     TracedLockSummary merged = std::move(*best);
+    for (auto other = group.begin(); other != group.end() && quorum <= 1; ++other) {
+        for (const auto count :
+            { &TracedLock::acquisitions, &TracedLock::renewals, &TracedLock::releases, &TracedLock::failedAttempts })
+            merged.lock.*count += other == best ? 0 : other->lock.*count;
+    }
     if (lacksQuorum) {
         merged.lock.state = TracedLock::State::Unknown;
         merged.lock.holders.clear();
@@ -92,7 +98,7 @@ void addTracedLocks(
     const auto rank = [&](size_t i) {
         const TracedLock& lock = locks[i].lock;
         return std::tuple<bool, bool, bool, qsizetype, bool, bool, qint64, const QByteArray&>(!isDeadlocked[i],
-            lock.waiters.isEmpty(), isBlocked[i], -lock.waiters.size(), locks[i].key->trace.incidents().empty(),
+            lock.waiters.isEmpty(), isBlocked[i], -lock.waiters.size(), locks[i].key->trace.mistakes().isEmpty(),
             !lock.hasActivity(), -lock.heldMs.value_or(-1000) / 1000, lock.key);
     };
     std::ranges::sort(order, {}, rank);
@@ -102,6 +108,19 @@ void addTracedLocks(
         else
             ++report.omittedLocks;
     }
+}
+
+void addTracedNode(TraceReport& report, const NodeTrace& node, qint64 clockOffsetMs)
+{
+    if (node.isLive())
+        report.nodes += node.name();
+    report.startedMs = node.firstUs() / traceMillisecond + clockOffsetMs;
+    report.durationMs = std::max(report.durationMs, (node.nowUs() - node.firstUs()) / traceMillisecond);
+    report.commands += node.lines();
+    report.bytes += node.bytes();
+    report.skippedLines += node.malformedLines();
+    report.omittedLocks += node.evictedLocks();
+    report.coverage.merge(node.coverage());
 }
 
 /// A blocking command appears in the stream only when it is sent.
@@ -157,6 +176,7 @@ TraceReport TraceAnalysis::report(bool isFinal, std::optional<qint64> localNowMs
 {
     TraceReport report;
     report.isFinal = isFinal;
+    report.coverage = Coverage::complete();
     TracedLocks locks;
     qint64 blockedClients = 0;
     qint64 doubtfulKeys = 0;
@@ -171,14 +191,7 @@ TraceReport TraceAnalysis::report(bool isFinal, std::optional<qint64> localNowMs
             locks = std::move(found);
         else
             std::ranges::move(found, std::back_inserter(locks));
-        if (!node->name().isEmpty())
-            report.nodes += node->name();
-        report.startedMs = node->firstUs() / traceMillisecond + offsetMs;
-        report.durationMs = std::max(report.durationMs, (node->nowUs() - node->firstUs()) / traceMillisecond);
-        report.commands += node->lines();
-        report.bytes += node->bytes();
-        report.skippedLines += node->malformedLines();
-        report.omittedLocks += node->evictedLocks();
+        addTracedNode(report, *node, offsetMs);
         blockedClients += blockedBeforeTrace(*node);
     }
     if (m_nodes.size() > 1)

@@ -91,7 +91,7 @@ void addIncidentFindings(
     for (const TracedLockSummary& summary : locks) {
         if (!summary.isSelected)
             continue;
-        for (const TracedIncident& incident : summary.key->trace.incidents()) {
+        for (const TracedIncident& incident : summary.key->trace.mistakes().incidents()) {
             const auto [entry, isNew]
                 = groups.try_emplace({ incident.kind, incident.severity, incident.culprit->host });
             auto& [finding, measureUs] = entry->second;
@@ -110,6 +110,33 @@ void addIncidentFindings(
     for (auto& [group, entry] : groups) {
         entry.first.evidence = incidentEvidence(entry.first, entry.second);
         findings.append(entry.first);
+    }
+}
+
+/// For leases that keep expiring although no holder has been seen to use its lock late.
+void addOverrunFindings(
+    QList<TraceFinding>& findings, const std::vector<TracedLockSummary>& locks, const HostNames& names)
+{
+    for (const TracedLockSummary& summary : locks) {
+        const KeyMistakes& mistakes = summary.key->trace.mistakes();
+        const TracedOverruns* overruns = mistakes.overruns();
+        if (!overruns || !summary.isSelected
+            || std::ranges::count(mistakes.incidents(), FindingKind::WorkOutlastsTtl, &TracedIncident::kind) > 0)
+            continue;
+        TraceFinding& finding = findings.emplace_back();
+        finding.kind = FindingKind::WorkOutlastsTtl;
+        finding.severity = TraceSeverity::Warning;
+        finding.certainty = TraceCertainty::Probable;
+        finding.keys = { summary.lock.key };
+        finding.count = overruns->count;
+        for (const PeerRef& holder : overruns->holders.all())
+            addFindingName(finding.clients, describeTracedPeer(*summary.node, *holder, names));
+        for (const PeerRef& waiter : overruns->waiters.all())
+            addFindingName(finding.victims, describeTracedPeer(*summary.node, *waiter, names));
+        finding.evidence = TraceFindingText::tr(
+            "%1 repeatedly expired after its TTL of %2 while other clients were waiting. The holders did not release "
+            "the lock, so they were probably still working when the next client acquired it.")
+                               .arg(tracedKeyText(summary.lock.key), tracedSpanText(overruns->leaseUs));
     }
 }
 
@@ -143,6 +170,10 @@ TraceFinding cycleFinding(const std::vector<TracedLockSummary>& locks, const Wai
             sentences
                 += TraceFindingText::tr("This finding assumes that each connection is used by a single thread. If "
                                         "several threads share a connection, confirm the finding with thread dumps.");
+        } else if (cycle.link == WaitEdge::Link::Process) {
+            sentences += TraceFindingText::tr(
+                "This finding assumes that each process holds one lock and waits for the other in the same thread. "
+                "Confirm the finding with thread dumps.");
         }
         finding.kind = FindingKind::Deadlock;
         finding.severity = TraceSeverity::Critical;
@@ -166,6 +197,7 @@ QList<TraceFinding> traceFindings(
             isExplained[edge.held] = cycle.link != WaitEdge::Link::Address;
     }
     addIncidentFindings(findings, locks, names);
+    addOverrunFindings(findings, locks, names);
     findings += blockingFindings(locks, isExplained);
     std::stable_sort(findings.begin(), findings.end(), [](const TraceFinding& a, const TraceFinding& b) {
         return std::tuple(b.severity, a.kind, b.count) < std::tuple(a.severity, b.kind, a.count);

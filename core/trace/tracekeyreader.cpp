@@ -48,13 +48,27 @@ void takeTracedContent(KeySample& sample, ReplyView reply)
     sample.size = sample.elements.size();
 }
 
-void readTracedKey(Connection& connection, const TraceReadRequest& request, const std::shared_ptr<bool>& isSelected,
-    const std::shared_ptr<std::vector<TraceReading>>& readings)
+void readTracedMember(
+    Connection& connection, const TraceReadRequest& request, const std::shared_ptr<TraceReading>& reading)
 {
-    const auto reading = std::make_shared<TraceReading>();
-    reading->database = request.database;
-    reading->sample.key = request.key;
-    reading->sample.type = request.type;
+    const char* name = request.type == KeyType::Hash ? "HGET" : (request.type == KeyType::Set ? "SISMEMBER" : "ZSCORE");
+    connection.send({ name, request.key, request.member }, [reading](const Result<ReplyView>& reply) {
+        reading->hasContent = reply.has_value();
+        reading->exists = reply && (reading->sample.type == KeyType::Set ? reply->toInteger() == 1 : !reply->isNil());
+        if (reading->exists && reading->sample.type == KeyType::Hash)
+            reading->sample.value = reply->toByteArray().left(maximumTokenBytes + 1);
+    });
+    if (request.hasFieldTtl && request.type == KeyType::Hash) {
+        connection.send(
+            { "HPTTL", request.key, "FIELDS", "1", request.member }, [reading](const Result<ReplyView>& reply) {
+                reading->sample.ttlMs = reply ? reply->at(0).toInteger(-1) : -1;
+            });
+    }
+}
+
+void readTracedContent(
+    Connection& connection, const TraceReadRequest& request, const std::shared_ptr<TraceReading>& reading)
+{
     // First, because reading the content resets the idle time on servers without CLIENT NO-TOUCH.
     connection.send({ "OBJECT", "IDLETIME", request.key },
         [reading](const Result<ReplyView>& reply) { reading->idleSeconds = reply ? reply->toInteger(-1) : -1; });
@@ -62,16 +76,35 @@ void readTracedKey(Connection& connection, const TraceReadRequest& request, cons
         reading->hasContent = reply.has_value();
         if (reply)
             takeTracedContent(reading->sample, *reply);
+        reading->isPartial = reading->sample.size >= quint64(maximumSampleElements) * 3 / 4;
     });
     connection.send({ "TYPE", request.key }, [reading](const Result<ReplyView>& reply) {
         if (reply && reply->bytes() != "none")
             reading->sample.type = keyTypeByName(reply->bytes());
     });
+}
+
+void readTracedKey(Connection& connection, const TraceReadRequest& request, const std::shared_ptr<bool>& isSelected,
+    const std::shared_ptr<std::vector<TraceReading>>& readings)
+{
+    const auto reading = std::make_shared<TraceReading>();
+    reading->database = request.database;
+    reading->sample.key = request.key;
+    reading->sample.type = request.type;
+    reading->member = request.member;
+    if (request.member.isEmpty())
+        readTracedContent(connection, request, reading);
+    else
+        readTracedMember(connection, request, reading);
     connection.send({ "PTTL", request.key }, [reading, isSelected, readings](const Result<ReplyView>& reply) {
-        if (!reply || !*isSelected)
+        const bool isMember = !reading->member.isEmpty();
+        reading->isRefused = !*isSelected || (!reply && reply.error().kind == ErrorKind::Permission)
+            || (reply && isMember && !reading->hasContent);
+        if (!reply && !reading->isRefused)
             return;
-        reading->sample.ttlMs = reply->toInteger();
-        reading->exists = reading->sample.ttlMs != -2;
+        if (reply && reading->sample.ttlMs < 0)
+            reading->sample.ttlMs = reply->toInteger();
+        reading->exists = reading->sample.ttlMs != -2 && (reading->exists || !isMember);
         readings->push_back(*reading);
     });
 }

@@ -7,6 +7,15 @@
 
 namespace lockscope {
 
+void TracePeer::noteWork(qint64 timeUs)
+{
+    constexpr qint64 longestBurstUs = 250 * traceMillisecond;
+    if (timeUs - burstUs > longestBurstUs)
+        previousBurstUs = std::exchange(burstUs, timeUs);
+    lastWorkUs = timeUs;
+    ++workCount;
+}
+
 void PeerSet::add(const PeerRef& peer)
 {
     constexpr size_t mostPeers = 8;
@@ -40,7 +49,8 @@ const PeerRef& PeerTable::peer(std::string_view address)
     }
     auto peer = std::make_shared<TracePeer>();
     peer->address = traceBytes(address).toByteArray();
-    peer->isAnonymous = address.starts_with("unix:");
+    // Upstash hides client addresses.
+    peer->isAnonymous = address.starts_with("unix:") || address == "0.0.0.0:0";
     peer->host = traceHash(peer->isAnonymous ? address : address.substr(0, address.rfind(':')));
     return m_peers.emplace(id, std::move(peer)).first->second;
 }
@@ -69,6 +79,8 @@ std::vector<ListedClient> parseListedClients(QByteArrayView list)
                 client.library = field.mid(equals + 1);
             else if (name == "cmd")
                 client.lastCommand = field.mid(equals + 1);
+            else if (name == "db")
+                client.database = field.mid(equals + 1).toInt();
             else if (name == "age")
                 client.ageSeconds = field.mid(equals + 1).toInt();
             else if (name == "idle")

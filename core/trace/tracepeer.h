@@ -29,7 +29,7 @@ inline constexpr qint64 traceSecond = 1'000'000;
 struct TracePeer {
     QByteArray address;
     quint64 host = 0; ///< hash of the address without its port
-    bool isAnonymous = false; ///< a Unix socket: all of its clients share one address
+    bool isAnonymous = false; ///< all clients share this address, as on a Unix socket
     bool isShared = false; ///< several threads were seen to use this connection at the same time
     bool isInTransaction = false;
     QByteArray name;
@@ -37,9 +37,15 @@ struct TracePeer {
     qint64 lastSeenUs = 0;
     qint64 lastWorkUs = 0; ///< the last command other than a retry, a renewal or housekeeping
     quint64 workCount = 0; ///< how many such commands there were
-    quint64 watchedKey = 0;
+    qint64 burstUs = 0; ///< when its latest group of such commands began
+    qint64 previousBurstUs = 0;
+    qint64 lastHandoverUs = 0; ///< when it last acquired or released a lock
+    std::vector<quint64> watchedKeys;
+    quint64 lastPolledKey = 0; ///< of its last GET, EXISTS or similar read
     quint64 lastReadKey = 0; ///< of its last GET outside a script
     quint64 keyWithoutTtl = 0; ///< of its last command, if that was a conditional SET without a TTL
+
+    void noteWork(qint64 timeUs);
 };
 using PeerRef = std::shared_ptr<TracePeer>;
 
@@ -67,6 +73,7 @@ public:
     /// The reference is valid until the next call.
     [[nodiscard]] const PeerRef& peer(std::string_view address);
     [[nodiscard]] const TracePeer* find(std::string_view address) const;
+    [[nodiscard]] const std::unordered_map<quint64, PeerRef>& all() const { return m_peers; }
 
 private:
     static constexpr size_t spareCapacity = 10'000;
@@ -81,6 +88,7 @@ struct ListedClient {
     QByteArray name;
     QByteArray library;
     QByteArray lastCommand;
+    qint32 database = -1; ///< -1 if unknown
     qint64 ageSeconds = -1; ///< -1 if unknown
     qint64 idleSeconds = 0;
     qint64 outputBytes = 0; ///< `omem`

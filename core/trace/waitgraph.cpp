@@ -11,6 +11,52 @@ using WaitLink = WaitEdge::Link;
 
 constexpr size_t mostEdgesPerIdentity = 16;
 constexpr size_t longestWaitCycle = 64;
+constexpr qint64 leastProcessStallUs = 10 * traceSecond;
+/// A blocked thread retries at least this often. A standby for a leader's lock usually does not.
+constexpr qint64 slowestBlockedRetryUs = 1500 * traceMillisecond;
+
+/// What the clients behind one host or process do with locks.
+struct LockUsage {
+    int waits = 0;
+    qint64 lastHandoverUs = 0;
+};
+using LockUsages = std::unordered_map<quint64, LockUsage>;
+
+quint64 processIdentity(const TokenFacts& token, const PeerSet& peers)
+{
+    return token.process == 0 || !peers.latest() ? 0 : token.process ^ peers.latest()->host;
+}
+
+LockUsages lockUsagesOf(const std::vector<TracedLockSummary>& locks)
+{
+    LockUsages usages;
+    std::vector<const NodeTrace*> nodes;
+    for (const TracedLockSummary& summary : locks) {
+        for (const TracedWait* wait : summary.waits) {
+            ++usages[wait->peers.latest()->host].waits;
+            ++usages[processIdentity(wait->token, wait->peers)].waits;
+        }
+        if (!summary.waits.empty() && std::ranges::find(nodes, summary.node) == nodes.end())
+            nodes.push_back(summary.node);
+    }
+    for (const NodeTrace* node : nodes) {
+        for (const auto& [id, peer] : node->peers().all()) {
+            if (const auto usage = usages.find(peer->host); usage != usages.end())
+                usage->second.lastHandoverUs = std::max(usage->second.lastHandoverUs, peer->lastHandoverUs);
+        }
+    }
+    return usages;
+}
+
+/// Whether the connections did no more work since `sinceUs` than a heartbeat that accompanies each renewal.
+bool havePeersOnlyHeartbeats(const PeerSet& peers, const TracedHold& hold, qint64 sinceUs)
+{
+    const qint64 leastGapUs = std::max(hold.renewalIntervalUs, traceSecond) * 4 / 5;
+    return std::ranges::all_of(peers.all(), [&](const PeerRef& peer) {
+        return !peer->isShared && peer->lastHandoverUs <= sinceUs
+            && (peer->previousBurstUs <= sinceUs || peer->burstUs - peer->previousBurstUs >= leastGapUs);
+    });
+}
 
 /// Whether the connections did nothing but retry and renew during the stall, as those of a blocked thread would.
 bool arePeersStalled(const PeerSet& peers, const NodeTrace& node, qint64 stallUs)
@@ -25,8 +71,32 @@ bool sharePeer(const PeerSet& a, const PeerSet& b)
     return std::ranges::any_of(a.all(), [&b](const PeerRef& peer) { return b.contains(peer); });
 }
 
+/// Whether the holder and the waiter, which share a host, are probably one blocked thread and its watchdog.
+bool isOneBlockedProcess(
+    const TracedHold& hold, const TracedWait& wait, const LockUsages& usages, qint64 nowUs, qint64 stallUs)
+{
+    const bool hasProcesses = hold.token.process != 0 && wait.token.process != 0;
+    const bool isSameProcess = hasProcesses && hold.token.process == wait.token.process;
+    // A thread cannot acquire a lock while it waits for another.
+    const bool hasTimes = isSameProcess && hold.token.createdUs != 0 && wait.token.createdUs != 0;
+    if ((hold.isExact && wait.sinceUs < hold.sinceUs) || (hasTimes && wait.token.createdUs < hold.token.createdUs))
+        return false;
+    const qint64 sinceUs = nowUs - stallUs + traceSecond / 2;
+    if (!hold.isCertain || !hold.isPeerCertain || (wait.parkedUntilUs == 0 && wait.intervalUs() > slowestBlockedRetryUs)
+        || !havePeersOnlyHeartbeats(hold.peers, hold, sinceUs) || !havePeersOnlyHeartbeats(wait.peers, hold, sinceUs))
+        return false;
+    if (!sharePeer(hold.peers, wait.peers)) {
+        const LockUsage& usage
+            = usages.at(isSameProcess ? processIdentity(wait.token, wait.peers) : wait.peers.latest()->host);
+        if (hasProcesses != isSameProcess || usage.waits > 1 || usage.lastHandoverUs > sinceUs)
+            return false;
+    }
+    const qint64 tokenAgeUs = hasTimes && !hold.isExact ? nowUs - wait.token.createdUs : 0;
+    return std::max(stallUs, tokenAgeUs) >= leastProcessStallUs;
+}
+
 std::optional<WaitEdge> waitEdgeOf(
-    const std::vector<TracedLockSummary>& locks, size_t held, size_t wanted, size_t waiter)
+    const std::vector<TracedLockSummary>& locks, const LockUsages& usages, size_t held, size_t wanted, size_t waiter)
 {
     const TracedHold& hold = *locks[held].soleHold();
     const TracedWait& wait = *locks[wanted].waits[waiter];
@@ -38,13 +108,16 @@ std::optional<WaitEdge> waitEdgeOf(
         edge.link = WaitLink::Thread;
         return hold.token.owner == wait.token.owner ? std::optional(edge) : std::nullopt;
     }
-    if (!isSameHost(hold.peers.latest(), wait.peers.latest()) || wait.peers.latest()->isAnonymous)
+    // A client that only reads may be watching the lock without needing it.
+    if (!isSameHost(hold.peers.latest(), wait.peers.latest()) || wait.peers.latest()->isAnonymous || wait.onlyReads)
         return {};
     // A client has a separate connection to each node.
     const bool isLinked = &holdNode != &waitNode || sharePeer(hold.peers, wait.peers);
     if (isLinked && hold.isCertain && arePeersStalled(hold.peers, holdNode, edge.stallUs)
         && arePeersStalled(wait.peers, waitNode, edge.stallUs))
         edge.link = WaitLink::Connection;
+    else if (isOneBlockedProcess(hold, wait, usages, waitNode.nowUs(), edge.stallUs))
+        edge.link = WaitLink::Process;
     return edge;
 }
 
@@ -56,6 +129,8 @@ std::vector<quint64> waitIdentities(const TokenFacts& token, const PeerSet& peer
     std::vector<quint64> identities;
     for (const PeerRef& peer : peers.all())
         identities.push_back(traceHash(traceView(peer->address)));
+    if (const quint64 process = processIdentity(token, peers))
+        identities.push_back(process);
     if (peers.latest())
         identities.push_back(peers.latest()->host);
     return identities;
@@ -76,7 +151,8 @@ public:
 
     [[nodiscard]] std::vector<WaitCycle> find()
     {
-        for (const WaitLink weakest : { WaitLink::Thread, WaitLink::Connection, WaitLink::Address }) {
+        for (const WaitLink weakest :
+            { WaitLink::Thread, WaitLink::Connection, WaitLink::Process, WaitLink::Address }) {
             m_weakest = weakest;
             m_wasVisited = m_isInCycle;
             for (size_t lock = 0; lock < m_locks.size(); ++lock)
@@ -102,8 +178,15 @@ private:
         if (a.link == WaitLink::Thread && b.link == WaitLink::Thread)
             return true;
         const auto isByHost = [this](const WaitEdge& edge) {
-            return edge.link == WaitLink::Address || m_locks[edge.held].node != m_locks[edge.wanted].node;
+            return edge.link == WaitLink::Address
+                || !sharePeer(m_locks[edge.held].soleHold()->peers, m_locks[edge.wanted].waits[edge.waiter]->peers);
         };
+        const auto processOf = [this](const WaitEdge& edge) {
+            const quint64 process = m_locks[edge.held].soleHold()->token.process;
+            return process == m_locks[edge.wanted].waits[edge.waiter]->token.process ? process : 0;
+        };
+        if (processOf(a) != 0 && processOf(b) != 0 && processOf(a) != processOf(b))
+            return true;
         const PeerSet& waitA = m_locks[a.wanted].waits[a.waiter]->peers;
         const PeerSet& waitB = m_locks[b.wanted].waits[b.waiter]->peers;
         const PeerSet& holdA = m_locks[a.held].soleHold()->peers;
@@ -170,6 +253,7 @@ std::vector<WaitEdge> findWaitEdges(const std::vector<TracedLockSummary>& locks)
                 held.push_back(i);
         }
     }
+    const LockUsages usages = lockUsagesOf(locks);
     std::vector<WaitEdge> edges;
     for (size_t wanted = 0; wanted < locks.size(); ++wanted) {
         for (size_t waiter = 0; waiter < locks[wanted].waits.size(); ++waiter) {
@@ -180,7 +264,7 @@ std::vector<WaitEdge> findWaitEdges(const std::vector<TracedLockSummary>& locks)
                     if (std::ranges::find(seen, held) != seen.end())
                         continue;
                     seen.push_back(held);
-                    if (const std::optional<WaitEdge> edge = waitEdgeOf(locks, held, wanted, waiter))
+                    if (const std::optional<WaitEdge> edge = waitEdgeOf(locks, usages, held, wanted, waiter))
                         edges.push_back(*edge);
                 }
             }

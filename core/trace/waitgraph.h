@@ -11,6 +11,9 @@ struct WaitEdge {
     enum class Link : quint8 {
         Thread, ///< their tokens name the same thread
         Connection, ///< they share a connection that does nothing else
+        /// Their tokens, a connection or a host suggest one process, nothing suggests a second thread that uses locks,
+        /// and the wait has lasted.
+        Process,
         Address, ///< they share only a host, or a connection that other threads use too
     };
 

@@ -28,7 +28,7 @@ ParsedMonitorOutput parseMonitorOutput(const QByteArray& text, qsizetype chunkSi
             parsed.origins += QByteArray::number(line.timeUs) + ' ' + QByteArray::number(line.database) + ' '
                 + QByteArray(line.client.data(), qsizetype(line.client.size()));
         },
-        [&parsed] { ++parsed.malformed; });
+        [&parsed](const MonitorLine*) { ++parsed.malformed; });
     for (qsizetype at = 0; at < text.size(); at += chunkSize)
         parser.feed(text.mid(at, chunkSize));
     parsed.isWhole = parser.finish();

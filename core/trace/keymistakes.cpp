@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "trace/keytrace.h"
+#include "trace/keymistakes.h"
 
 #include <algorithm>
 
@@ -8,6 +8,7 @@ namespace lockscope {
 namespace {
 
 constexpr size_t mostLostHolds = 16;
+constexpr size_t mostKeyReads = 16;
 constexpr size_t mostKeyIncidents = 32;
 /// A command this close to the modelled expiry may still have found the key.
 constexpr qint64 expiryDoubtUs = 5 * traceMillisecond;
@@ -16,7 +17,7 @@ TraceCertainty certaintyIf(bool isObserved) { return isObserved ? TraceCertainty
 
 } // namespace
 
-TracedIncident& KeyTrace::addIncident(
+TracedIncident& KeyMistakes::addIncident(
     TraceFinding::Kind kind, TraceSeverity severity, TraceCertainty certainty, const PeerRef& culprit)
 {
     const auto isSameKind
@@ -35,7 +36,7 @@ TracedIncident& KeyTrace::addIncident(
     return *found;
 }
 
-KeyTrace::LostHold& KeyTrace::loseHold(const TracedHold& hold, const PeerRef& deletedBy)
+KeyMistakes::LostHold& KeyMistakes::loseHold(const TracedHold& hold, const PeerRef& deletedBy)
 {
     if (m_lostHolds.size() == mostLostHolds)
         m_lostHolds.erase(m_lostHolds.begin());
@@ -45,9 +46,84 @@ KeyTrace::LostHold& KeyTrace::loseHold(const TracedHold& hold, const PeerRef& de
     return lost;
 }
 
-void KeyTrace::reportLateUse(const LostHold& lost, const LockEffect& effect)
+void KeyMistakes::noteFailure(const PeerRef& peer, const TokenFacts& token)
 {
-    const bool overlaps = lost.hasSuccessor && !m_isShared;
+    for (LostHold& lost : m_lostHolds) {
+        const bool isOwn = lost.hold.peers.contains(peer);
+        lost.hasPeerMovedOn = lost.hasPeerMovedOn || isOwn;
+        m_hasSurvivor = m_hasSurvivor || (isOwn && m_overruns.holders.contains(peer));
+    }
+    std::erase_if(
+        m_lostHolds, [&](const LostHold& lost) { return token.isDistinct && lost.hold.token.id == token.id; });
+}
+
+void KeyMistakes::noteAcquisition(const PeerRef& peer, const TokenFacts& token)
+{
+    noteFailure(peer, token);
+    for (LostHold& lost : m_lostHolds) {
+        if (!std::exchange(lost.hasSuccessor, true))
+            lost.successor = peer;
+    }
+}
+
+void KeyMistakes::noteRead(const PeerRef& peer, qint64 timeUs)
+{
+    std::erase_if(m_reads, [&](const auto& read) { return read.first == peer; });
+    if (m_reads.size() == mostKeyReads)
+        m_reads.erase(m_reads.begin());
+    m_reads.emplace_back(peer, timeUs);
+}
+
+/// A throttle or deduplication key is never released, and the client that set it keeps sending the same command. The
+/// holder of a lock stops retrying when it acquires the lock, and stays silent while it works.
+void KeyMistakes::noteExpiry(const TracedHold& hold, const PeerRef& waiter, bool isEverReleased)
+{
+    loseHold(hold, nullptr);
+    if (!hold.isCertain || !hold.isExact || !waiter)
+        return;
+    const bool hasStoppedRetrying
+        = !hold.hasRefusedHolder && hold.retryIntervalUs > 0 && hold.retryIntervalUs * 3 < hold.leaseUs;
+    if (isEverReleased || hasStoppedRetrying) {
+        ++m_overruns.count;
+        m_overruns.leaseUs = hold.leaseUs;
+        m_overruns.holders.add(hold.peers.latest());
+        m_overruns.waiters.add(waiter);
+    } else if (hold.hasRefusedHolder) {
+        ++m_throttledHolds;
+    }
+}
+
+const TracedOverruns* KeyMistakes::overruns() const
+{
+    // Two holders can crash in a row.
+    const bool isRepeated = m_overruns.count >= (m_hasSurvivor ? 2 : 3);
+    return isRepeated && m_overruns.count > 3 * m_throttledHolds ? &m_overruns : nullptr;
+}
+
+void KeyMistakes::revokeSuccessor(const PeerRef& peer)
+{
+    for (LostHold& lost : m_lostHolds) {
+        if (lost.successor == peer) {
+            lost.successor.reset();
+            lost.hasSuccessor = false;
+        }
+    }
+}
+
+std::optional<TracedHold> KeyMistakes::recoverHold(const TokenFacts& token)
+{
+    const auto lost = std::ranges::find_if(
+        m_lostHolds, [&](const LostHold& other) { return token.isDistinct && other.hold.token.id == token.id; });
+    if (lost == m_lostHolds.end())
+        return {};
+    TracedHold hold = std::move(lost->hold);
+    m_lostHolds.erase(lost);
+    return hold;
+}
+
+void KeyMistakes::reportLateUse(const LostHold& lost, const LockEffect& effect, bool isShared)
+{
+    const bool overlaps = lost.hasSuccessor && !isShared;
     TracedIncident& incident
         = addIncident(TraceFinding::Kind::WorkOutlastsTtl, overlaps ? TraceSeverity::Critical : TraceSeverity::Warning,
             certaintyIf(lost.hold.isCertain && !effect.peer()->isAnonymous), effect.peer());
@@ -57,7 +133,7 @@ void KeyTrace::reportLateUse(const LostHold& lost, const LockEffect& effect)
         incident.victims.add(lost.successor);
 }
 
-void KeyTrace::reportForeignRelease(
+void KeyMistakes::reportForeignRelease(
     LostHold& lost, const PeerRef& victim, TraceSeverity severity, TraceCertainty certainty)
 {
     if (const auto origin = std::exchange(lost.origin, nullptr))
@@ -75,9 +151,9 @@ void KeyTrace::reportForeignRelease(
     incident.victims.add(victim);
 }
 
-/// Judges a refused renewal or release. It shows a mistake only if its token once held the key: Redlock clients also
+/// A refusal shows a mistake only if its token once held the key: Redlock clients also
 /// send a release after each failed attempt.
-bool KeyTrace::judgeLateUse(const LockEffect& effect, const TokenFacts& token)
+KeyMistakes::LateUse KeyMistakes::judgeLateUse(const LockEffect& effect, const TokenFacts& token, bool isShared)
 {
     const auto lost = std::ranges::find_if(m_lostHolds, [&](const LostHold& other) {
         const TokenFacts& held = other.hold.token;
@@ -86,31 +162,30 @@ bool KeyTrace::judgeLateUse(const LockEffect& effect, const TokenFacts& token)
         return isNamed && (held.isDistinct || (other.hold.peers.contains(effect.peer()) && !other.hasPeerMovedOn));
     });
     if (lost == m_lostHolds.end())
-        return false;
+        return {};
+    LateUse use { true };
     if (!lost->deletedBy) {
         if (effect.timeUs <= lost->hold.expiresUs + expiryDoubtUs)
-            return true;
-        reportLateUse(*lost, effect);
+            return use;
+        reportLateUse(*lost, effect, isShared);
         if (!lost->hold.isCertain && !lost->hasPeerMovedOn)
-            endWait(lost->hold.peers.latest(), lost->hold.token);
+            use.assumedHold = lost->hold;
     } else {
         // A watchdog may renew once more just after its own process has deleted the key.
         const bool mayBeOwn = isSameHost(lost->deletedBy, effect.peer());
         const bool mayRenew = effect.hasTtlArgument || effect.kind == LockEffect::Kind::RenewIf;
         if (mayBeOwn && (mayRenew || lost->hold.peers.contains(lost->deletedBy)) && !lost->wasDeleterRefused)
-            return true;
+            return use;
         reportForeignRelease(*lost, effect.peer(), TraceSeverity::Critical, certaintyIf(lost->hold.isCertain));
     }
-    m_hasProtocol = true;
+    use.isMistake = true;
     m_lostHolds.erase(lost);
-    return true;
+    return use;
 }
 
-/// Judges a DEL that no ownership check protects, before it is applied.
-void KeyTrace::judgeDelete(const LockEffect& effect)
+void KeyMistakes::judgeDelete(const LockEffect& effect, const TracedHold* hold, bool wasRefused, bool isShared)
 {
     const PeerRef& peer = effect.peer();
-    const TracedHold* hold = m_holds.size() == 1 ? &m_holds.front() : nullptr;
     const bool mayBeHolder = hold && isSameHost(hold->peers.latest(), peer);
     const auto read = std::ranges::find_if(m_reads, [&](const auto& entry) { return entry.first == peer; });
     const auto own = std::ranges::find_if(m_lostHolds, [&](const LostHold& lost) {
@@ -144,23 +219,23 @@ void KeyTrace::judgeDelete(const LockEffect& effect)
     }
     if (isLate) {
         if (!own->deletedBy)
-            reportLateUse(*own, effect);
+            reportLateUse(*own, effect, isShared);
         else
             reportForeignRelease(*own, peer, TraceSeverity::Critical,
                 certaintyIf(own->hold.isCertain && !isSameHost(own->deletedBy, peer)));
         m_lostHolds.erase(own);
     }
     if (hold)
-        judgeForeignDelete(effect, *hold, isLate);
+        judgeForeignDelete(effect, *hold, isLate, wasRefused);
 }
 
-void KeyTrace::judgeForeignDelete(const LockEffect& effect, const TracedHold& hold, bool isDeleterLate)
+void KeyMistakes::judgeForeignDelete(
+    const LockEffect& effect, const TracedHold& hold, bool isDeleterLate, bool wasRefused)
 {
     const PeerRef& peer = effect.peer();
     const PeerRef& victim = hold.peers.latest();
     if (hold.peers.contains(peer) && !peer->isShared)
         return;
-    const bool wasRefused = wasJustRefused(peer, effect.timeUs);
     LostHold& lost = loseHold(hold, peer);
     lost.wasDeleterRefused = wasRefused && !peer->isShared && !peer->isAnonymous;
     // In the remaining cases, only the holder's next command can show whether it lost the lock.

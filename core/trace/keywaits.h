@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "locks/tracereport.h"
+#include "trace/lockeffect.h"
+#include "trace/tokenfacts.h"
+
+namespace lockscope {
+
+/// A connection, or a thread if the tokens name one, that failed to acquire the key or that polls it.
+struct TracedWait {
+    PeerSet peers;
+    TokenFacts token; ///< the latest
+    qint64 attempts = 0; ///< in the current wait; 0 if the client is not waiting
+    qint64 attemptsOnHold = 0; ///< of these, since the lock last changed hands
+    qint64 sinceUs = 0;
+    qint64 lastUs = 0;
+    qint64 longestGapUs = 0; ///< between two attempts
+    qint64 leaseUs = 0; ///< the TTL that it asked for; 0 if unknown
+    qint64 ttlArgument = 0; ///< see LockEffect
+    qint64 parkedUntilUs = 0; ///< it sleeps until a notification arrives, or until then
+    PeerRef parkedOn; ///< the connection that blocks or subscribes, if known
+    TracedWaiter::Style style = TracedWaiter::Style::Polling;
+    bool isAmbiguous = false; ///< one such attempt could also be a refused renewal
+    bool readsTtl = false;
+    bool repeatsToken = false; ///< it used one distinct token for several attempts
+    bool onlyReads = false; ///< the attempts are reads
+    bool hasWorked = false; ///< the connection did other work between two attempts
+    quint64 generation = 0;
+    quint64 workCount = 0;
+    qint64 streak = 0; ///< consecutive retries against one holder, or consecutive reads of the free key
+    // Busy retry.
+    qint64 retries = 0;
+    qint64 fastRetries = 0;
+    qint64 fastUs = 0; ///< the sum of their intervals
+
+    /// The mean time between attempts; 0 after only one.
+    [[nodiscard]] qint64 intervalUs() const { return attempts > 1 ? (lastUs - sinceUs) / (attempts - 1) : 0; }
+    /// Whether the client's own rhythm makes another attempt likely.
+    [[nodiscard]] bool isRetrying(qint64 nowUs) const;
+};
+
+/// The attempts of one token.
+struct TokenTrail {
+    PeerSet peers;
+    TokenFacts token;
+    quint64 waitId = 0;
+    quint64 generation = 0;
+    qint64 lastUs = 0;
+    qint64 expiresUs = traceNever; ///< if the last attempt succeeded
+    qint64 count = 0;
+    qint64 streak = 0;
+    bool mayHaveAcquired = false; ///< the last attempt counts as a failure only because the state was unknown
+};
+
+/// Records the clients that wait for one key. Memory use is bounded. No I/O. Not thread-safe.
+class KeyWaits {
+public:
+    using Table = std::unordered_map<quint64, TracedWait>;
+    /// What a failed attempt reveals beyond itself.
+    struct Failure {
+        bool repeatsUniqueToken = false; ///< as a waiter does; a rate limiter or deduplication key sees new values
+        const TracedWait* busyWait = nullptr; ///< set if the client retries too fast; valid until the next call
+        bool isBusyByToken = false;
+    };
+
+    /// `isStateKnown`: the attempt has certainly failed. `isAmbiguous`: it could also be a refused renewal.
+    Failure noteFailure(const LockEffect& effect, const TokenFacts& token, bool isStateKnown, bool isAmbiguous);
+    /// Records a read of the key while its state is known.
+    void notePoll(const LockEffect& effect, bool isHeld);
+    /// The client reads the TTL or the type, so its other reads are those of a monitoring tool.
+    void noteInspection(const PeerRef& peer) { m_observers.add(peer); }
+    void noteHandover() { ++m_generation; }
+    /// Several threads use one token, so a repeated token does not identify a thread.
+    void noteSharedToken() { m_hasSharedTokens = true; }
+    /// Ends the wait of a client that has acquired the key. Returns the mean time between its attempts if there were at
+    /// least three; else 0.
+    qint64 endWait(const PeerRef& peer, const TokenFacts& token);
+    /// An attempt that was counted as failed has succeeded.
+    void retractFailure() { m_failedAttempts = std::max<qint64>(m_failedAttempts - 1, 0); }
+    /// Marks the latest waiter on this peer's connection (blocking) or host (subscription). False if there is none.
+    bool park(const PeerRef& peer, bool isSubscription, qint64 untilUs);
+    void unpark(const PeerRef& peer);
+
+    [[nodiscard]] const TokenTrail* trail(quint64 tokenId) const;
+    /// Clears and returns TokenTrail::mayHaveAcquired of the token.
+    bool takePossibleAcquisition(quint64 tokenId);
+    void dropPossibleAcquisitions();
+    /// The earliest attempt at or after `timeUs` that may have succeeded; null if there is none.
+    [[nodiscard]] const TokenTrail* firstPossibleAcquisition(qint64 timeUs) const;
+    /// See KeyTrace::lastPossibleAcquisitionUs().
+    [[nodiscard]] qint64 lastPossibleAcquisitionUs(std::span<const TracedWait* const> waiting) const;
+
+    [[nodiscard]] const Table& attempts() const { return m_waits; }
+    /// The connections that read the key.
+    [[nodiscard]] const Table& polls() const { return m_polls; }
+    [[nodiscard]] bool isObserver(const PeerRef& peer) const;
+    [[nodiscard]] bool isPolling(const PeerRef& peer) const;
+    [[nodiscard]] bool wasJustRefused(const PeerRef& peer, qint64 nowUs) const;
+    [[nodiscard]] bool isForCurrentHold(const TracedWait& wait) const { return wait.generation == m_generation; }
+    /// A client other than `holder` that was retrying or parked at that time; null if there is none.
+    [[nodiscard]] PeerRef waiterAt(qint64 timeUs, const PeerSet& holder) const;
+    /// Whether the host's attempts with one-time tokens form one even rhythm, as those of one thread on a pool do.
+    [[nodiscard]] bool hasOneRhythm(quint64 host) const;
+    [[nodiscard]] bool hasConstantToken() const { return m_hasConstantToken; } ///< different hosts wrote one value
+    [[nodiscard]] qint64 failedAttempts() const { return m_failedAttempts; }
+    [[nodiscard]] size_t entryCount() const { return m_trails.size() + m_waits.size() + m_polls.size(); }
+
+private:
+    struct Rhythm {
+        qint64 lastUs = 0;
+        qint64 gapUs = 0;
+        qint64 gaps = 0;
+        qint64 evenGaps = 0; ///< about as long as the gap before
+    };
+
+    TokenTrail& trailOf(const PeerRef& peer, const TokenFacts& token, qint64 nowUs);
+    void addAttempt(TracedWait& wait, const LockEffect& effect, bool isSameRequest) const;
+    void measureRetry(TracedWait& wait, TokenTrail& trail, const LockEffect& effect, Failure& failure) const;
+    void measureRhythm(quint64 host, qint64 nowUs);
+
+    std::unordered_map<quint64, TokenTrail> m_trails;
+    Table m_waits;
+    Table m_polls;
+    std::unordered_map<quint64, Rhythm> m_rhythms; // by host
+    PeerSet m_observers;
+    quint64 m_generation = 1; // counts changes of holder
+    qint64 m_failedAttempts = 0;
+    bool m_hasSharedTokens = false;
+    bool m_hasConstantToken = false;
+};
+
+} // namespace lockscope

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "trace/commandeffects.h"
+
+#include <string>
+
+namespace lockscope {
+
+/// Reduces one script call to one effect for each key. A script is classified by the commands that it ran, never by
+/// its text or hash. Reused for all calls of a server. No I/O. Not thread-safe.
+class ScriptCall {
+public:
+    /// `line` is the EVAL, EVALSHA or FCALL.
+    void begin(const MonitorLine& line);
+    /// Adds a command that the script ran, with its effects.
+    void addStep(const MonitorLine& line, std::span<const CommandEffect> effects);
+
+    [[nodiscard]] bool hasSteps() const { return m_hasSteps; }
+    [[nodiscard]] size_t keyCount() const { return m_useCount; }
+    /// The effect on one of the keys, without a client; empty if the script did nothing to it that matters to a lock.
+    /// The views are valid until the next begin().
+    [[nodiscard]] std::optional<LockEffect> effect(size_t index) const;
+    /// Whether the key was one of several in an MSETNX whose outcome the script does not reveal.
+    [[nodiscard]] bool isJointAttempt(size_t index) const { return m_uses[index].isJoint && !m_uses[index].setsTtl; }
+
+private:
+    struct KeyFlags {
+        quint64 keyId = 0;
+        qint32 database = 0;
+        KeyType type = KeyType::String;
+        qint64 expiresUs = traceNever;
+        LockEffect::TtlRule ttlRule = LockEffect::TtlRule::Always;
+        std::optional<LockEffect::Kind> conditional; ///< a command that makes its own comparison
+        int memberReads = 0;
+        bool readsValue = false;
+        bool readsOwnMember = false; ///< one that the caller named
+        bool testsVacancy = false;
+        bool readsTtl = false;
+        bool attempts = false;
+        bool attemptsMember = false;
+        bool isJoint = false;
+        bool isByDigest = false;
+        bool writes = false;
+        bool removesMember = false;
+        bool deletes = false;
+        bool setsTtl = false;
+        bool changesMembers = false; ///< in a way that names no holder
+        bool changesKey = false; ///< in a way that is not modeled
+    };
+    /// What the script did to one key.
+    struct KeyUse : KeyFlags {
+        std::string key;
+        std::string token; ///< that the script wrote, removed or looked up
+        std::string expected;
+        std::string member; ///< the first that the script named
+        std::pair<std::string, std::string> companion;
+    };
+
+    void addArgument(std::string_view argument);
+    [[nodiscard]] KeyUse* useOf(qint32 database, std::string_view key);
+    static void addKeyStep(KeyUse& use, MonitorVerb verb, const CommandEffect& step);
+    void addMemberStep(KeyUse& use, MonitorVerb verb, std::span<const CommandEffect> steps) const;
+    void addMemberWrite(KeyUse& use, MonitorVerb verb, std::span<const CommandEffect> steps) const;
+    [[nodiscard]] std::string_view callersMember(std::span<const CommandEffect> steps) const;
+    [[nodiscard]] bool isArgument(std::string_view value) const;
+    [[nodiscard]] std::string_view likeliestToken() const;
+    [[nodiscard]] static std::optional<LockEffect::Kind> kindOf(const KeyUse& use, const LockEffect& effect);
+
+    qint64 m_callUs = 0;
+    bool m_hasSteps = false;
+    int m_numberCount = 0;
+    qint64 m_number = 0; // the last numeric argument
+    std::vector<quint64> m_argumentIds;
+    std::array<std::string, 8> m_candidates; // for the token; the first m_candidateCount are current
+    size_t m_candidateCount = 0;
+    std::vector<KeyUse> m_uses; // reused; the first m_useCount are current
+    size_t m_useCount = 0;
+};
+
+} // namespace lockscope

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "trace/tokenfacts.h"
+
+#include "base/letters.h"
+#include "families/tokenshape.h"
+#include "families/valuekind.h"
+#include "locks/keysample.h"
+#include "locks/tracereport.h"
+
+#include <algorithm>
+#include <charconv>
+
+namespace lockscope {
+
+namespace {
+
+TokenShape tracedShapeOf(std::string_view value)
+{
+    return value.size() < 4 || value.size() > size_t(maximumShapeBytes) ? TokenShape::None
+                                                                        : tokenShape(traceBytes(value));
+}
+
+bool isGeneratedToken(std::string_view value, TokenShape shape)
+{
+    if (shape != TokenShape::None && shape != TokenShape::Json)
+        return true;
+    if (value.size() < 4 || value.size() > size_t(maximumShapeBytes))
+        return false;
+    const ValueSense sense = valueSenseOf(traceBytes(value));
+    return sense.kind == ValueKind::Random || sense.kind == ValueKind::Holder || sense.namesHolder;
+}
+
+/// A flag, a small number or a plain word: every client may write the same one.
+bool isConstantToken(std::string_view token)
+{
+    const ValueKind kind = valueSenseOf(traceBytes(token)).kind;
+    if (kind == ValueKind::Word)
+        return token.size() <= 10 && (std::ranges::all_of(token, isSmall) || std::ranges::all_of(token, isCapital));
+    return kind <= ValueKind::Mark || kind == ValueKind::State || (kind == ValueKind::Number && token.size() < 7);
+}
+
+void readTokenProcess(TokenFacts& facts, std::string_view token, TokenShape shape)
+{
+    if (shape == TokenShape::TimeUuid) {
+        if (const std::optional<TimeUuid> uuid = decodeTimeUuid(traceBytes(token))) {
+            // The second half consists of the clock sequence and the node.
+            facts.process = traceHash(token.substr(token.size() - (token.size() == 32 ? 16 : 17)));
+            facts.createdUs = uuid->createdAt.toMSecsSinceEpoch() * traceMillisecond;
+        }
+    } else if (shape == TokenShape::HostAndPid) {
+        if (const std::optional<HostAndPid> process = decodeHostAndPid(traceBytes(token)))
+            facts.process = traceHash(traceView(process->host)) * 31 + traceHash(traceView(process->pid));
+    }
+}
+
+} // namespace
+
+TokenFacts TokenFacts::of(std::string_view token, KeyType type)
+{
+    constexpr size_t uuidSize = 36;
+    TokenFacts facts { traceTokenId(traceBytes(token)) };
+    // BullMQ's string tokens have the same form, but count jobs.
+    if (type != KeyType::String && token.size() > uuidSize + 1 && token[uuidSize] == ':'
+        && isDashedUuid(traceBytes(token.substr(0, uuidSize)))) {
+        const auto [end, error]
+            = std::from_chars(token.data() + uuidSize + 1, token.data() + token.size(), facts.thread);
+        facts.owner = error == std::errc() ? traceHash(token.substr(0, size_t(end - token.data()))) : 0;
+    }
+    const TokenShape shape = facts.owner != 0 ? TokenShape::Uuid : tracedShapeOf(token);
+    readTokenProcess(facts, token, shape);
+    facts.isGenerated = isGeneratedToken(token, shape);
+    facts.isDistinct = facts.isGenerated || !isConstantToken(token);
+    return facts;
+}
+
+bool looksLikeLockToken(std::string_view value) { return isGeneratedToken(value, tracedShapeOf(value)); }
+
+bool mayBeLockValue(std::string_view value)
+{
+    if (value.size() > size_t(maximumTokenBytes))
+        return false;
+    const ValueSense sense = valueSenseOf(traceBytes(value));
+    return sense.namesHolder || (sense.kind != ValueKind::Data && sense.kind != ValueKind::Text)
+        || looksLikeLockToken(value);
+}
+
+bool isUnlockedValue(std::string_view value)
+{
+    return value.size() <= 16 && valueSenseOf(traceBytes(value)).kind == ValueKind::Off;
+}
+
+} // namespace lockscope

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "locks/keytype.h"
+#include "trace/tracepeer.h"
+
+namespace lockscope {
+
+/// A token, reduced to what the analysis compares.
+struct TokenFacts {
+    quint64 id = 0; ///< traceTokenId(); 0 if unknown
+    bool isDistinct = false; ///< it identifies one holder; a constant such as `1` does not
+    bool isGenerated = false; ///< it looks like the token of a lock library
+    /// Identifies the thread of a member of the form `UUID:THREAD`, which a thread uses for all of its locks; else 0.
+    quint64 owner = 0;
+    quint32 thread = 0;
+    /// Identifies the process if the token contains a host and PID, or is a version 1 UUID; else 0. Depending on the
+    /// platform, the UUIDs of one process can differ in this, and those of all processes on a host can agree.
+    quint64 process = 0;
+    qint64 createdUs = 0; ///< by the client's clock, for a version 1 UUID; else 0
+
+    [[nodiscard]] static TokenFacts of(std::string_view token, KeyType type);
+};
+
+/// Whether a value looks like the identifier of one holder, as opposed to a flag, a number or data.
+[[nodiscard]] bool looksLikeLockToken(std::string_view value);
+/// Whether a value could be a lock's. Pages, objects and text are application data.
+[[nodiscard]] bool mayBeLockValue(std::string_view value);
+/// Whether a value says that nobody holds the lock, as `0` does.
+[[nodiscard]] bool isUnlockedValue(std::string_view value);
+
+} // namespace lockscope

@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "trace/tracedkeys.h"
+
+#include "locks/namewords.h"
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+constexpr qint64 traceMemoryBudget = qint64(32) * 1024 * 1024;
+/// A command for the whole key is applied to each of these.
+constexpr size_t mostTracedMembers = 64;
+
+bool isLockFieldName(QByteArrayView field)
+{
+    return lockWordIn(field) == LockWord::Lock && !nameSenseOf(field).ofMeasure;
+}
+
+} // namespace
+
+qint64 TracedKey::approximateBytes() const
+{
+    return qint64(sizeof(TracedKey) + trace.approximateBytes()) + key.size() + member.size() + token.size()
+        + companion.name.size() + companion.value.size();
+}
+
+TracedKeys::TracedKeys(const TraceScope& scope, const FamilyRegistry& registry)
+    : m_scope(scope)
+    , m_registry(registry)
+{
+}
+
+void TracedKeys::catchUp(TracedKey& key) const
+{
+    if (std::exchange(key.epoch, m_epoch) != m_epoch)
+        key.trace.forget(m_epochUs);
+}
+
+TracedKey* TracedKeys::find(quint64 id)
+{
+    const auto found = m_keys.find(id);
+    if (found == m_keys.end())
+        return nullptr;
+    catchUp(found->second);
+    return &found->second;
+}
+
+TracedKey* TracedKeys::findMember(quint64 keyId, std::string_view member)
+{
+    return member.empty() || membersOf(keyId).empty() ? nullptr : find(traceMemberId(keyId, member));
+}
+
+std::span<const quint64> TracedKeys::membersOf(quint64 keyId) const
+{
+    const auto found = m_members.find(keyId);
+    return found == m_members.end() ? std::span<const quint64>() : found->second;
+}
+
+bool TracedKeys::isLockName(QByteArrayView key) const
+{
+    return lockWordIn(key) >= LockWord::Semaphore || (m_scope.key && QByteArrayView(*m_scope.key) == key)
+        || m_registry.isDeclaredName(key);
+}
+
+TracedKey& TracedKeys::insert(quint64 id, qint32 database, QByteArrayView key, KeyType type)
+{
+    // An evicted key may have changed holder unnoticed.
+    TracedKey added { KeyTrace(std::max(m_epochUs, m_evictedUs)), key.toByteArray(), database, type, id };
+    added.isNamedLock = isLockName(key);
+    added.isPinned = m_scope.key && QByteArrayView(*m_scope.key) == key;
+    added.epoch = m_epoch;
+    m_bytes += added.approximateBytes();
+    return m_keys.try_emplace(id, std::move(added)).first->second;
+}
+
+TracedKey& TracedKeys::add(qint32 database, QByteArrayView key, KeyType type)
+{
+    return insert(traceKeyId(database, traceView(key)), database, key, type);
+}
+
+bool TracedKeys::isCandidate(const LockEffect& effect) const
+{
+    using enum LockEffect::Kind;
+    const QByteArrayView key = traceBytes(effect.key);
+    // A client that reads one key repeatedly may be waiting for it, or may check it before it writes without NX.
+    if (effect.kind == Read || effect.kind == Poll || effect.kind == Overwrite)
+        return effect.peer()->lastPolledKey == effect.keyId && mayBeLockValue(effect.token) && isLockName(key);
+    if (effect.kind > Check || (effect.kind == ReleaseIf && effect.type != KeyType::String))
+        return false;
+    if (isLockName(key))
+        return true;
+    if (effect.kind == Grant && (!effect.wasChecked || effect.expiresUs == traceNever))
+        return false;
+    const bool isBareWrite = effect.kind == Attempt || (effect.kind == Grant && effect.verb != MonitorVerb::Script);
+    return isBareWrite ? mayBeLockValue(effect.token) : looksLikeLockToken(effect.token);
+}
+
+TracedKey* TracedKeys::admit(const LockEffect& effect)
+{
+    if (!isCandidate(effect))
+        return nullptr;
+    return &insert(effect.keyId, effect.database, traceBytes(effect.key),
+        effect.type == KeyType::Other ? KeyType::Hash : effect.type);
+}
+
+/// Considers only the oldest member, so that a hash with endless new fields costs constant time.
+bool TracedKeys::makeRoomForMember(std::vector<quint64>& members)
+{
+    if (members.size() < mostTracedMembers)
+        return true;
+    std::rotate(members.begin(), members.begin() + 1, members.end());
+    const TracedKey& oldest = m_keys.at(members.back());
+    const bool isIdle = oldest.trace.state() == TracedLock::State::Free && oldest.trace.mistakes().isEmpty();
+    if (!isIdle && (oldest.isLock() || oldest.trace.waits().failedAttempts() > 0))
+        return false;
+    m_bytes -= oldest.approximateBytes();
+    m_keys.erase(members.back());
+    members.pop_back();
+    return true;
+}
+
+TracedKey* TracedKeys::admitMember(const LockEffect& effect)
+{
+    const QByteArrayView member = traceBytes(effect.member);
+    if (effect.kind != LockEffect::Kind::Attempt || member.isEmpty() || member.size() > maximumTokenBytes)
+        return nullptr;
+    const bool isField = effect.type == KeyType::Hash;
+    const bool isLockField = isField && isLockFieldName(member);
+    bool isPlausible = isLockField && effect.token == "1";
+    if (!isField) // members that look like tokens are the holders of one shared lock
+        isPlausible = isLockName(traceBytes(effect.key)) && !looksLikeLockToken(effect.member);
+    else if (!effect.isCounter)
+        isPlausible = !isUnlockedValue(effect.token) && (isLockField || mayBeLockValue(effect.token));
+    if (!isPlausible || !makeRoomForMember(m_members[effect.keyId]))
+        return nullptr;
+    const quint64 id = traceMemberId(effect.keyId, effect.member);
+    m_members[effect.keyId].push_back(id);
+    TracedKey& added = insert(id, effect.database, traceBytes(effect.key), effect.type);
+    added.member = member.toByteArray();
+    added.isCounter = effect.isCounter;
+    // Adding to a set and incrementing a field are too common for a name alone to make them locks.
+    added.isNamedLock = isField && (effect.isCounter ? added.isPinned : added.isNamedLock || isLockField);
+    return &added;
+}
+
+void TracedKeys::forget(qint64 nowUs)
+{
+    ++m_epoch;
+    m_epochUs = nowUs;
+}
+
+void TracedKeys::settle(qint64 nowUs)
+{
+    for (auto& [id, key] : m_keys) {
+        catchUp(key);
+        key.trace.advance(nowUs);
+    }
+}
+
+/// Keeps the keys with findings, then the locks, then the other candidates; within each class the recently used.
+void TracedKeys::limitMemory(qint64 nowUs)
+{
+    if (m_bytes <= traceMemoryBudget)
+        return;
+    struct Rank {
+        int importance;
+        qint64 touchedUs;
+        quint64 id;
+        qint64 bytes;
+    };
+    std::vector<Rank> ranks;
+    ranks.reserve(m_keys.size());
+    m_bytes = 0;
+    for (const auto& [id, key] : m_keys) {
+        const int interest
+            = (key.trace.mistakes().isEmpty() ? 0 : 2) + (key.trace.waits().failedAttempts() > 0 ? 1 : 0);
+        const int held = key.trace.state() == TracedLock::State::Free ? 0 : 1;
+        const int importance = key.isPinned ? 100 : (key.isLock() ? 1 + 2 * interest + held : 0);
+        ranks.push_back({ importance, key.touchedUs, id, key.approximateBytes() });
+        m_bytes += ranks.back().bytes;
+    }
+    if (m_bytes <= traceMemoryBudget * 3 / 4)
+        return;
+    std::ranges::sort(ranks, {}, [](const Rank& rank) { return std::pair(rank.importance, rank.touchedUs); });
+    for (auto rank = ranks.begin(); m_bytes > traceMemoryBudget / 2; ++rank) {
+        m_bytes -= rank->bytes;
+        m_evictedLocks += rank->importance > 0 ? 1 : 0;
+        m_keys.erase(rank->id);
+    }
+    for (auto& [keyId, members] : m_members)
+        std::erase_if(members, [this](quint64 id) { return !m_keys.contains(id); });
+    std::erase_if(m_members, [](const auto& entry) { return entry.second.empty(); });
+    m_evictedUs = nowUs;
+}
+
+} // namespace lockscope

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "families/familyregistry.h"
+#include "locks/tracerequest.h"
+#include "trace/keytrace.h"
+
+namespace lockscope {
+
+/// A key, or one member of a key, that is or may turn out to be a lock.
+struct TracedKey {
+    KeyTrace trace;
+    QByteArray key;
+    qint32 database = 0;
+    KeyType type = KeyType::String;
+    quint64 id = 0;
+    QByteArray member {}; ///< set if the lock is one field or member of the key, as with HSETNX
+    FamilyId family = FamilyId::None;
+    bool isRecognised = false; ///< a scan would list it
+    bool isNamedLock = false; ///< by its name, or because the operator named it
+    bool isPinned = false; ///< never evicted
+    bool isCounter = false; ///< a field that clients increment, and that locks its whole hash
+    bool wasWritten = false; ///< a client tried to acquire it, or a reading found it
+    bool wasReadHeld = false; ///< a reading has shown its content
+    bool isUnreadable = false; ///< the server refused a reading
+    bool isQueuedForReading = false;
+    quint64 epoch = 0;
+    qint64 touchedUs = 0;
+    qint64 readUs = 0;
+    qint64 idleSeconds = -1; ///< at the first reading
+    qint64 idleSinceUs = 0; ///< the last access before that reading; 0 if unknown
+    qint64 queued = -1;
+    QByteArray token {}; ///< the latest holder's if one is known, else the first that a client used
+    KeyElement companion {}; ///< see LockEffect
+    qint64 leaseMs = -1; ///< of that token
+    mutable bool wasExamined = false; ///< `guess` is up to date
+    mutable FamilyMatch guess {}; ///< from the commands, for a key that was not read
+
+    [[nodiscard]] bool isLock() const { return isRecognised || (isNamedLock && wasWritten) || trace.isUsedAsLock(); }
+    [[nodiscard]] qint64 approximateBytes() const;
+};
+
+/// Decides which keys of a server a trace follows. Memory use is bounded: when there are too many keys, the least
+/// relevant ones are dropped. No I/O. Not thread-safe.
+class TracedKeys {
+public:
+    /// Both references outlive this object.
+    TracedKeys(const TraceScope& scope, const FamilyRegistry& registry);
+
+    /// Null if the key is not followed. Pointers are valid until the next call of admitMember() or limitMemory().
+    [[nodiscard]] TracedKey* find(quint64 id);
+    [[nodiscard]] TracedKey* findMember(quint64 keyId, std::string_view member);
+    /// The ids of the key's members that are followed.
+    [[nodiscard]] std::span<const quint64> membersOf(quint64 keyId) const;
+    [[nodiscard]] const std::unordered_map<quint64, TracedKey>& all() const { return m_keys; }
+
+    /// Follows a key whatever its commands.
+    TracedKey& add(qint32 database, QByteArrayView key, KeyType type);
+    /// These start to follow a key or member if the effect is one that a lock library could cause; else null.
+    [[nodiscard]] TracedKey* admit(const LockEffect& effect);
+    [[nodiscard]] TracedKey* admitMember(const LockEffect& effect);
+    /// Whether admit() would follow the effect's key.
+    [[nodiscard]] bool isCandidate(const LockEffect& effect) const;
+
+    /// Makes the state of every key unknown.
+    void forget(qint64 nowUs);
+    /// Brings all keys up to that time.
+    void settle(qint64 nowUs);
+    void noteGrowth(qint64 bytes) { m_bytes += bytes; }
+    void limitMemory(qint64 nowUs);
+
+    [[nodiscard]] qint64 forgottenUs() const { return m_epochUs; }
+    [[nodiscard]] qint64 evictedLocks() const { return m_evictedLocks; }
+
+private:
+    [[nodiscard]] bool isLockName(QByteArrayView key) const;
+    TracedKey& insert(quint64 id, qint32 database, QByteArrayView key, KeyType type);
+    void catchUp(TracedKey& key) const;
+    [[nodiscard]] bool makeRoomForMember(std::vector<quint64>& members);
+
+    const TraceScope& m_scope;
+    const FamilyRegistry& m_registry;
+    std::unordered_map<quint64, TracedKey> m_keys;
+    std::unordered_map<quint64, std::vector<quint64>> m_members; // by the id of their key, oldest first
+    quint64 m_epoch = 0; // advances whenever the state of every key becomes unknown
+    qint64 m_epochUs = 0;
+    qint64 m_bytes = 0; // an estimate, recomputed at each eviction
+    qint64 m_evictedLocks = 0;
+    qint64 m_evictedUs = 0; // when keys were last dropped
+};
+
+/// Identifies a member of a key within one server.
+[[nodiscard]] inline quint64 traceMemberId(quint64 keyId, std::string_view member)
+{
+    return member.empty() ? keyId : keyId * 31 + traceHash(member);
+}
+
+} // namespace lockscope
