@@ -249,8 +249,9 @@ Result<int> TraceCommand::present(Session& session, const TraceReport& report)
         session.streams().err->write(errorText(error, name(), invocation().json));
         return traceRefusedStatus;
     }
-    if (report.stop != TraceStop::None && invocation().json)
-        session.note(report.stopDetail);
+    // The text report has a line for this.
+    if (invocation().json || invocation().quiet || invocation().verbose)
+        session.noteCoverage(report.coverage);
     return session.exitStatus(m_failsOnFindings && report.hasWarnings() ? traceFindingsStatus : 0);
 }
 

@@ -231,9 +231,7 @@ Coverage traceCoverageOf(const TraceReport* trace)
         return Coverage({ BlindSpot::Kind::TraceNotRun,
             FinderText::tr("MONITOR did not run, so deadlocks and some waiters and holders are not visible") });
     }
-    if (trace->stop != TraceStop::None)
-        return Coverage({ BlindSpot::Kind::TraceStopped, trace->stopDetail });
-    return Coverage::complete();
+    return trace->coverage;
 }
 
 } // namespace

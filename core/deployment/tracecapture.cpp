@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/tracecapture.h"
 
+#include "trace/capturefilter.h"
 #include "trace/traceanalysis.h"
 
 #include <QCoreApplication>
@@ -23,31 +24,17 @@ constexpr qsizetype captureChunkBytes = qsizetype(256) * 1024;
 /// Input without a single command after this much is something else. `tail -c` may cut a long first line.
 constexpr qint64 mostForeignBytes = qint64(8) * 1024 * 1024;
 
-/// Never quotes the input, which may be application data.
-QString foreignCaptureText(const QByteArray& head, bool isCutShort)
-{
-    const QByteArray text = head.trimmed();
-    if (text.isEmpty() || text == "OK" || text == "+OK")
-        return TraceCaptureText::tr("the capture contains no commands");
-    if (head.startsWith("\x1f\x8b") || head.startsWith("\x28\xb5\x2f\xfd") || head.startsWith("PK"))
-        return TraceCaptureText::tr("the file is compressed; decompress it, or pipe the decompressed text to '--in -'");
-    if (head.startsWith("\xff\xfe") || head.startsWith("\xfe\xff"))
-        return TraceCaptureText::tr("the file is UTF-16; convert it with: iconv -f UTF-16 -t UTF-8");
-    for (const char* error : { "NOPERM", "NOAUTH", "ERR", "(error)" }) {
-        if (text.startsWith(error))
-            return TraceCaptureText::tr(
-                "the file contains a Redis error, which indicates that the server refused MONITOR");
-    }
-    if (isCutShort && text.contains(" [") && text.contains("] \""))
-        return TraceCaptureText::tr("the capture ends in the middle of its first command");
-    return TraceCaptureText::tr("the file is not MONITOR output; create a capture with: redis-cli MONITOR > FILE");
-}
+struct CaptureInput {
+    QByteArray head; ///< the first bytes
+    qint64 size = 0;
+};
 
-/// Feeds the whole input to `node` and keeps its first bytes in `head`. Returns false if it was cancelled.
-Result<bool> feedCapture(int descriptor, NodeTrace& node, QByteArray& head, const std::function<bool()>& isCancelled)
+/// Feeds the whole input to the filter of `node`. Returns false if it was canceled.
+Result<bool> feedCapture(int descriptor, CaptureFilter& filter, const NodeTrace& node, CaptureInput& capture,
+    const std::function<bool()>& isCancelled)
 {
     QByteArray chunk(captureChunkBytes, Qt::Uninitialized);
-    while (node.lines() > 0 || node.bytes() < mostForeignBytes) {
+    while (node.lines() > 0 || capture.size < mostForeignBytes) {
         if (isCancelled && isCancelled())
             return false;
         pollfd input { descriptor, POLLIN, 0 };
@@ -59,10 +46,11 @@ Result<bool> feedCapture(int descriptor, NodeTrace& node, QByteArray& head, cons
         if (size < 0 && errno != EINTR && errno != EAGAIN)
             return fail(ErrorKind::Unreadable, qt_error_string(errno));
         QByteArrayView bytes(chunk.constData(), std::max<qsizetype>(size, 0));
-        if (head.isEmpty() && bytes.startsWith("\xef\xbb\xbf"))
+        if (capture.size == 0 && bytes.startsWith("\xef\xbb\xbf"))
             bytes = bytes.sliced(3);
-        head += bytes.first(std::min<qsizetype>(bytes.size(), 256 - head.size()));
-        node.feed(bytes);
+        capture.head += bytes.first(std::min<qsizetype>(bytes.size(), 256 - capture.head.size()));
+        capture.size += bytes.size();
+        filter.feed(bytes);
     }
     return true;
 }
@@ -80,31 +68,26 @@ Result<TraceReport> analyseCapture(
         return unreadable(file.errorString());
     TraceAnalysis analysis(scope);
     NodeTrace& node = analysis.addNode();
-    QByteArray head;
-    const Result<bool> isAtEnd = feedCapture(isStandardInput ? STDIN_FILENO : file.handle(), node, head, isCancelled);
+    CaptureFilter filter(node);
+    CaptureInput capture;
+    const Result<bool> isAtEnd
+        = feedCapture(isStandardInput ? STDIN_FILENO : file.handle(), filter, node, capture, isCancelled);
     if (!isAtEnd)
         return unreadable(isAtEnd.error().detail);
-    const bool isWhole = node.finish();
+    const bool isWhole = filter.finish();
     if (node.lines() == 0)
-        return *isAtEnd ? unreadable(foreignCaptureText(head, !isWhole)) : fail(ErrorKind::Cancelled);
+        return *isAtEnd ? unreadable(foreignCaptureText(capture.head, !isWhole)) : fail(ErrorKind::Cancelled);
     TraceReport report = analysis.report();
+    report.bytes = capture.size;
     if (!*isAtEnd) {
-        report.stop = TraceStop::Cancelled;
-        report.stopDetail = TraceCaptureText::tr("The analysis was canceled before the end of the capture.");
+        report.setStop(
+            TraceStop::Cancelled, TraceCaptureText::tr("The analysis was canceled before the end of the capture."));
     } else if (!isWhole) {
-        report.stop = TraceStop::TruncatedInput;
-        report.stopDetail
-            = TraceCaptureText::tr("The capture is truncated: its last line is incomplete and was ignored.");
-    }
-    if (report.skippedLines > 0) {
-        const QString skipped
-            = TraceCaptureText::tr("Lines skipped because they are not MONITOR output: %1.").arg(report.skippedLines);
-        if (report.stop == TraceStop::None) {
-            report.stop = TraceStop::MalformedInput;
-            report.stopDetail = skipped;
-        } else {
-            report.notes += skipped;
-        }
+        report.setStop(TraceStop::TruncatedInput,
+            TraceCaptureText::tr("The capture is truncated: its last line is incomplete and was ignored."));
+    } else if (report.skippedLines > 0) {
+        report.setStop(TraceStop::MalformedInput,
+            TraceCaptureText::tr("Lines skipped because they are not MONITOR output: %1.").arg(report.skippedLines));
     }
     return report;
 }

@@ -25,6 +25,7 @@ TraceRun::TraceRun(TraceRequest request, TraceSetting setting)
     , m_setting(std::move(setting))
     , m_analysis(m_request.scope, m_setting.map.isQuorumGroup() ? int(m_setting.map.quorum()) : 0, *m_setting.registry)
     , m_notes(m_setting.notes)
+    , m_coverage(m_setting.coverage)
 {
     const TopologyMap& map = m_setting.map;
     const int owner = m_request.scope.key && map.kind == Topology::Cluster ? map.masterOf(*m_request.scope.key) : -1;
@@ -69,7 +70,7 @@ void TraceRun::preflight(UniqueFunction<void(Result<TracePreflight>)> handler)
     m_onPreflight = std::move(handler);
     const std::function<void()> measured = afterAllNodes([this] { m_onPreflight(evaluateLoads()); });
     for (const Node& node : m_nodes)
-        node.tracer->measure(measured);
+        node.tracer->measure(m_setting.leadsOn, measured);
 }
 
 Result<TracePreflight> TraceRun::evaluateLoads() const
@@ -77,6 +78,8 @@ Result<TracePreflight> TraceRun::evaluateLoads() const
     TracePreflight preflight;
     bool isAnyUsable = false;
     for (const Node& node : m_nodes) {
+        if (const std::optional<Error>& redirection = node.tracer->redirection())
+            return fail(*redirection);
         const TraceNodeLoad& load = node.tracer->load();
         preflight.nodes += load;
         preflight.risks += traceRisksOf(load, m_request.duration);
@@ -112,6 +115,7 @@ void TraceRun::onPreflight(const Result<TracePreflight>& preflight)
         m_stopDetail = tr("%1 was not traced: %2")
                            .arg(node.tracer->load().node, errorMessage(error.value_or(makeError(ErrorKind::Connect))));
         m_notes += m_stopDetail;
+        m_coverage.add(unreachableNodeSpot(node.tracer->load().node));
         return true;
     });
     for (Node& node : m_nodes)
@@ -272,6 +276,18 @@ void TraceRun::stop(TraceStop reason, const QString& detail)
         QTimer::singleShot(0, this, &TraceRun::conclude);
 }
 
+void TraceRun::noteTopology(const TopologyMap& map)
+{
+    const TopologyMap& before = m_setting.map;
+    if (!map.isKnown() || m_phase > Phase::Monitoring)
+        return;
+    const auto isStillMaster = [&map](const MasterNode& master) { return map.indexOf(master.spec.endpoint()) >= 0; };
+    if (!std::ranges::all_of(before.masters, isStillMaster))
+        m_coverage.add(traceFailoverSpot());
+    else if (!m_request.scope.key && map.slotOwners != before.slotOwners)
+        m_coverage.add(traceSlotMoveSpot());
+}
+
 void TraceRun::conclude()
 {
     const std::function<void()> concluded = afterAllNodes([this] { finish(); });
@@ -282,15 +298,18 @@ void TraceRun::conclude()
 TraceReport TraceRun::report(bool isFinal)
 {
     TraceReport report = m_analysis.report(isFinal, m_endedMs.value_or(QDateTime::currentMSecsSinceEpoch()));
-    report.stop = m_stop;
-    report.stopDetail = m_stopDetail;
     report.refusal = m_refusal;
     report.auditId = m_auditId;
     report.notes = m_notes + report.notes;
     report.notes.removeAll(m_stopDetail);
     QStringList missing;
-    for (const Node& node : m_nodes)
+    report.coverage.merge(m_coverage);
+    for (const Node& node : m_nodes) {
         missing += node.tracer->missingPermissions();
+        report.coverage.merge(node.tracer->coverage());
+    }
+    if (m_stop != TraceStop::None)
+        report.setStop(m_stop, m_stopDetail);
     missing.removeDuplicates();
     if (!missing.isEmpty())
         report.notes += tr("This report is limited because the following ACL permissions are missing: %1")

@@ -18,6 +18,8 @@ struct TraceSetting {
     const FamilyRegistry* registry = nullptr; ///< outlives the trace
     std::vector<TraceSeed> seeds {};
     QStringList notes {}; ///< for the report
+    Coverage coverage = Coverage::complete(); ///< of the scan that found the seeds
+    bool leadsOn = false; ///< see WatchOptions
 };
 
 /// One preflight or one trace of a deployment. The handler is called once, from the event loop, unless the object is
@@ -33,6 +35,8 @@ public:
     void start(std::function<void(TraceReport)> progress, UniqueFunction<void(Result<TraceReport>)> handler);
     /// Disconnects MONITOR before it returns.
     void stop(TraceStop reason, const QString& detail = {});
+    /// Notes a failover or a slot move as a blind spot. The trace stays on the servers that it began with.
+    void noteTopology(const TopologyMap& map);
 
 private:
     enum class Phase : quint8 { Preparing, Monitoring, Concluding, Finished };
@@ -73,6 +77,7 @@ private:
     QString m_stopDetail;
     std::optional<Error> m_refusal;
     QStringList m_notes;
+    Coverage m_coverage;
     std::optional<qint64> m_endedMs;
     size_t m_startedNodes = 0;
     qint64 m_auditId = 0;

@@ -21,6 +21,22 @@ struct TraceServiceText {
 /// A trace reads 1,000 keys per second.
 constexpr size_t mostTraceSeeds = 2000;
 
+/// What the scan may have missed among the locks that no client accesses. The trace checks the servers itself.
+Coverage seedCoverageOf(const WatchStatus& status, bool isScanContinuing)
+{
+    using Kind = BlindSpot::Kind;
+    Coverage coverage = Coverage::complete();
+    for (const QList<BlindSpot> spots = coverageOf(status).blindSpots(); const BlindSpot& spot : spots) {
+        if (spot.kind == Kind::UnreadableKeys || spot.kind == Kind::SampledKeys || spot.kind == Kind::DatabasesLeftOut)
+            coverage.add(spot);
+    }
+    if (!status.completeness.complete && !isScanContinuing) {
+        coverage.add({ Kind::ScanUnfinished,
+            TraceServiceText::tr("the scan did not finish, so locks that no client accessed may be missing") });
+    }
+    return coverage;
+}
+
 } // namespace
 
 TraceService::TraceService(ServerTopology& topology, WatchEngine* watch, EvidenceKeeper& evidence,
@@ -32,6 +48,10 @@ TraceService::TraceService(ServerTopology& topology, WatchEngine* watch, Evidenc
     , m_options(options)
 {
     connect(&topology, &ServerTopology::changed, this, &TraceService::startWaiting);
+    connect(&topology, &ServerTopology::changed, this, [this] {
+        if (m_trace)
+            m_trace->noteTopology(m_topology.map());
+    });
     connect(&topology, &ServerTopology::errorChanged, this, &TraceService::startWaiting);
 }
 
@@ -57,12 +77,15 @@ void TraceService::collectSeeds()
         m_watch->stop();
 }
 
-TraceSetting TraceService::setting() const
+TraceSetting TraceService::setting(const TraceRequest& request) const
 {
     TraceSetting setting { m_topology.map(), m_gate, m_options.timeout, m_options.auditFile,
         m_options.watch.registry ? m_options.watch.registry : &FamilyRegistry::instance() };
+    setting.leadsOn = m_options.watch.leadsOn;
     if (!m_knownLocks)
         return setting;
+    if (!request.scope.key)
+        setting.coverage = seedCoverageOf(m_knownLocks->status, m_options.watch.follow);
     std::vector<const LockRecord*> locks;
     for (const SharedLock& lock : m_knownLocks->locks) {
         if (!isPossible(*lock))
@@ -80,7 +103,7 @@ TraceSetting TraceService::setting() const
                 = lock->idleSeconds() * 1000 + std::chrono::duration_cast<Milliseconds>(now - lock->firstSeen).count();
         setting.seeds.push_back(seed);
     }
-    if (kept != locks.end() || !m_knownLocks->status.completeness.complete)
+    if (kept != locks.end() || (!m_knownLocks->status.completeness.complete && m_options.watch.follow))
         setting.notes
             += TraceServiceText::tr("Locks that were not accessed during the trace may be missing from the report.");
     return setting;
@@ -93,7 +116,7 @@ void TraceService::preflight(const TraceRequest& request, Completion<TracePrefli
     m_waitingPreflight = [this, request, completion = std::move(completion)]() mutable {
         if (!m_topology.map().isKnown())
             return completion.finish(fail(m_topology.error().value_or(Error())));
-        m_preflight = std::make_unique<TraceRun>(request, setting());
+        m_preflight = std::make_unique<TraceRun>(request, setting(request));
         m_preflight->preflight([this, completion = std::move(completion)](Result<TracePreflight> result) mutable {
             completion.finish(std::move(result));
             m_preflight.release()->deleteLater();
@@ -116,7 +139,7 @@ void TraceService::trace(
         if (!m_topology.map().isKnown())
             return completion.finish(fail(m_topology.error().value_or(Error())));
         collectSeeds();
-        m_trace = std::make_unique<TraceRun>(request, setting());
+        m_trace = std::make_unique<TraceRun>(request, setting(request));
         m_knownLocks = m_options.watch.follow ? std::nullopt : m_knownLocks;
         const auto onProgress = [this, progress](const TraceReport& report) {
             m_evidence.add(report);

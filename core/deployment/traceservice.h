@@ -27,7 +27,7 @@ public:
 private:
     void startWaiting();
     void collectSeeds();
-    [[nodiscard]] TraceSetting setting() const;
+    [[nodiscard]] TraceSetting setting(const TraceRequest& request) const;
 
     ServerTopology& m_topology;
     WatchEngine* const m_watch;

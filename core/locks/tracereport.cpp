@@ -14,6 +14,63 @@ namespace lockscope {
 
 namespace {
 
+struct FindingKindRow {
+    TraceFinding::Kind kind;
+    const char* name;
+    const char* title;
+    const char* fix;
+};
+
+constexpr FindingKindRow findingKindRows[] = {
+    { TraceFinding::Kind::Deadlock, "deadlock", QT_TRANSLATE_NOOP("lockscope::Trace", "Deadlock"),
+        QT_TRANSLATE_NOOP("lockscope::Trace",
+            "Restart one of these clients or force-release one of the locks. To prevent deadlocks, always acquire "
+            "locks in the same order, and set a timeout on each wait.") },
+    { TraceFinding::Kind::ForeignRelease, "foreign_release",
+        QT_TRANSLATE_NOOP("lockscope::Trace", "Release of another client's lock"),
+        QT_TRANSLATE_NOOP("lockscope::Trace",
+            "Use a unique token for each acquisition, and release the lock only after acquiring it successfully. "
+            "Release it with a script that checks the token before deleting the key.") },
+    { TraceFinding::Kind::WorkOutlastsTtl, "work_outlasts_ttl",
+        QT_TRANSLATE_NOOP("lockscope::Trace", "Work outlasts the TTL"),
+        QT_TRANSLATE_NOOP("lockscope::Trace",
+            "Set a TTL that is longer than the work ever takes, or renew the lock while the "
+            "work runs. Use a fencing token if overlapping work can corrupt data.") },
+    { TraceFinding::Kind::NonAtomicRelease, "non_atomic_release",
+        QT_TRANSLATE_NOOP("lockscope::Trace", "Non-atomic release"),
+        QT_TRANSLATE_NOOP("lockscope::Trace",
+            "Compare and delete in one step: use a Lua script, DELEX IFEQ (Redis 8.4) or DELIFEQ (Valkey 9).") },
+    { TraceFinding::Kind::NonAtomicAcquire, "non_atomic_acquire",
+        QT_TRANSLATE_NOOP("lockscope::Trace", "Non-atomic acquire"),
+        QT_TRANSLATE_NOOP("lockscope::Trace", "Acquire the lock with one command: SET key token NX PX milliseconds.") },
+    { TraceFinding::Kind::BusyRetry, "busy_retry", QT_TRANSLATE_NOOP("lockscope::Trace", "Busy retry"),
+        QT_TRANSLATE_NOOP(
+            "lockscope::Trace", "Wait at least 10 ms between attempts, with exponential backoff and jitter.") },
+    { TraceFinding::Kind::SilentHolder, "silent_holder", QT_TRANSLATE_NOOP("lockscope::Trace", "Silent holder"),
+        QT_TRANSLATE_NOOP("lockscope::Trace",
+            "Check whether the holder is still running before you force-release the lock. A "
+            "longer trace can detect a holder that renews the lock infrequently.") },
+    { TraceFinding::Kind::Blocking, "blocking", QT_TRANSLATE_NOOP("lockscope::Trace", "Blocking"),
+        QT_TRANSLATE_NOOP(
+            "lockscope::Trace", "Inspect or restart the holder's process. A release would let a second worker in.") },
+    { TraceFinding::Kind::Abandoned, "abandoned", QT_TRANSLATE_NOOP("lockscope::Trace", "Abandoned"),
+        QT_TRANSLATE_NOOP(
+            "lockscope::Trace", "Confirm that the holder's work has stopped, and then release the lock.") },
+    { TraceFinding::Kind::Contention, "contention", QT_TRANSLATE_NOOP("lockscope::Trace", "Contention"),
+        QT_TRANSLATE_NOOP("lockscope::Trace",
+            "If the waits are too long, shorten the critical section or use finer-grained locks.") },
+};
+
+constexpr bool hasRowForEachFindingKind()
+{
+    for (size_t i = 0; i < std::size(findingKindRows); ++i) {
+        if (size_t(findingKindRows[i].kind) != i)
+            return false;
+    }
+    return std::size(findingKindRows) == size_t(TraceFinding::Kind::Contention) + 1;
+}
+static_assert(hasRowForEachFindingKind());
+
 class BlockingTreeBuilder {
 public:
     explicit BlockingTreeBuilder(const TraceReport& report)
@@ -63,6 +120,18 @@ private:
 
 } // namespace
 
+void TraceReport::setStop(TraceStop reason, const QString& detail)
+{
+    using Kind = BlindSpot::Kind;
+    stop = reason;
+    stopDetail = detail;
+    const bool isInput = reason == TraceStop::TruncatedInput || reason == TraceStop::MalformedInput;
+    const Kind kind = isInput ? Kind::UnparsedInput
+                              : (reason == TraceStop::MonitorRefused ? Kind::TraceNotRun : Kind::TraceStopped);
+    if (reason != TraceStop::MalformedInput || !coverage.has(kind))
+        coverage.add({ kind, detail.endsWith(u'.') ? detail.chopped(1) : detail });
+}
+
 bool TraceReport::hasWarnings() const
 {
     return std::ranges::any_of(
@@ -89,9 +158,7 @@ quint64 traceTokenId(QByteArrayView token)
 
 QLatin1StringView traceKindName(TraceFinding::Kind kind)
 {
-    static constexpr std::array names { "deadlock", "foreign_release", "work_outlasts_ttl", "non_atomic_release",
-        "non_atomic_acquire", "busy_retry", "silent_holder", "blocking", "abandoned", "contention" };
-    return QLatin1StringView(names[size_t(kind)]);
+    return QLatin1StringView(findingKindRows[size_t(kind)].name);
 }
 
 QLatin1StringView traceSeverityName(TraceSeverity severity)
@@ -114,15 +181,12 @@ QLatin1StringView traceStopName(TraceStop stop)
 
 QString traceKindTitle(TraceFinding::Kind kind)
 {
-    static constexpr std::array titles { QT_TRANSLATE_NOOP("lockscope::Trace", "Deadlock"),
-        QT_TRANSLATE_NOOP("lockscope::Trace", "Release of another client's lock"),
-        QT_TRANSLATE_NOOP("lockscope::Trace", "Work outlasts the TTL"),
-        QT_TRANSLATE_NOOP("lockscope::Trace", "Non-atomic release"),
-        QT_TRANSLATE_NOOP("lockscope::Trace", "Non-atomic acquire"),
-        QT_TRANSLATE_NOOP("lockscope::Trace", "Busy retry"), QT_TRANSLATE_NOOP("lockscope::Trace", "Silent holder"),
-        QT_TRANSLATE_NOOP("lockscope::Trace", "Blocking"), QT_TRANSLATE_NOOP("lockscope::Trace", "Abandoned"),
-        QT_TRANSLATE_NOOP("lockscope::Trace", "Contention") };
-    return QCoreApplication::translate("lockscope::Trace", titles[size_t(kind)]);
+    return QCoreApplication::translate("lockscope::Trace", findingKindRows[size_t(kind)].title);
+}
+
+QString traceKindFix(TraceFinding::Kind kind)
+{
+    return QCoreApplication::translate("lockscope::Trace", findingKindRows[size_t(kind)].fix);
 }
 
 QString tracedClientText(const TracedClient& client)

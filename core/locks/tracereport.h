@@ -157,6 +157,8 @@ struct TraceReport {
     Coverage coverage; ///< includes the reason for `stop`
 
     [[nodiscard]] bool isComplete() const { return isFinal && stop == TraceStop::None && coverage.isComplete(); }
+    /// Sets `stop` and `stopDetail`, and adds the corresponding blind spot.
+    void setStop(TraceStop reason, const QString& detail);
     /// Whether a finding has severity warning or critical.
     [[nodiscard]] bool hasWarnings() const;
     /// The lock with this key, or null. The pointer is valid as long as the report is unchanged.
@@ -184,6 +186,7 @@ struct BlockingRow {
 
 // Translated plain text.
 [[nodiscard]] QString traceKindTitle(TraceFinding::Kind kind);
+[[nodiscard]] QString traceKindFix(TraceFinding::Kind kind);
 /// `10.0.3.7:51234 (billing-7d9f, worker-3, ioredis)`, with control characters escaped.
 [[nodiscard]] QString tracedClientText(const TracedClient& client);
 

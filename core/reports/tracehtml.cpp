@@ -64,12 +64,8 @@ QByteArray traceToHtml(const TraceReport& report)
 {
     const QStringList origin = QStringList(rfc3339(QDateTime::fromMSecsSinceEpoch(report.startedMs))) + report.nodes;
     QString html = htmlElement("p", origin.join(QStringLiteral(", "))) + htmlElement("p", traceSummaryText(report));
-    if (report.stop != TraceStop::None) {
-        html += u"<section class=\"warning\">"
-            + htmlElement("p",
-                QCoreApplication::translate("lockscope::Trace", "The report is incomplete. %1").arg(report.stopDetail))
-            + u"</section>\n";
-    }
+    if (const QString coverage = traceCoverageText(report); !coverage.isEmpty())
+        html += u"<section class=\"warning\">" + htmlElement("p", coverage) + u"</section>\n";
     if (!report.findings.isEmpty())
         html += htmlElement("h2", QCoreApplication::translate("lockscope::Trace", "Findings"));
     for (const TraceFinding& finding : report.findings)

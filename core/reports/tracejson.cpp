@@ -2,7 +2,7 @@
 #include "reports/tracejson.h"
 
 #include "base/bytetext.h"
-#include "base/jsonwriter.h"
+#include "reports/coveragejson.h"
 
 #include <array>
 
@@ -178,6 +178,7 @@ QByteArray traceToJson(const TraceReport& report)
     json.beginObject();
     json.name("complete");
     json.boolean(report.isComplete());
+    writeBlindSpots(json, report.coverage);
     json.name("stopped_because");
     json.stringOrNull(traceStopName(report.stop));
     json.name("stop_detail");

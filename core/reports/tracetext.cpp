@@ -164,6 +164,19 @@ QString traceSummaryText(const TraceReport& report)
             QString::number(warnings));
 }
 
+QString traceCoverageText(const TraceReport& report)
+{
+    if (report.stop != TraceStop::None && report.coverage.blindSpots().size() < 2)
+        return TraceText::tr("The report is incomplete. %1").arg(report.stopDetail);
+    const QString summary = report.coverage.summary();
+    if (!report.coverage.isComplete()) {
+        const QString text = TraceText::tr("The report is incomplete: %1.").arg(summary);
+        const bool namesStop = report.stopDetail.startsWith(report.coverage.blindSpots().constFirst().message);
+        return namesStop || report.stopDetail.isEmpty() ? text : text + u' ' + report.stopDetail;
+    }
+    return summary.isEmpty() ? summary : TraceText::tr("Note: %1.").arg(summary);
+}
+
 QString traceFindingHeading(const TraceFinding& finding)
 {
     const std::array severities { TraceText::tr("info"), TraceText::tr("warning"), TraceText::tr("critical") };
@@ -217,8 +230,8 @@ QString traceToText(const TraceReport& report, int width, int mostLocks)
 {
     constexpr int mostContended = 3;
     QString text = traceSummaryText(report) + u'\n';
-    if (report.stop != TraceStop::None)
-        text += wrappedTraceText(TraceText::tr("The report is incomplete. %1").arg(report.stopDetail), 0, width);
+    if (const QString coverage = traceCoverageText(report); !coverage.isEmpty())
+        text += wrappedTraceText(coverage, 0, width);
     int contended = 0;
     for (const TraceFinding& finding : report.findings) {
         // The tree shows the same.
@@ -229,8 +242,10 @@ QString traceToText(const TraceReport& report, int width, int mostLocks)
         for (const auto& [label, value] : traceFindingFields(finding))
             text += wrappedTraceText(label.isEmpty() ? value : TraceText::tr("%1: %2").arg(label, value), 2, width);
     }
-    if (report.locks.isEmpty())
+    if (report.locks.isEmpty() && report.coverage.isComplete())
         text += u'\n' + TraceText::tr("No locks were observed.") + u'\n';
+    else if (report.locks.isEmpty())
+        text += u'\n' + TraceText::tr("The trace found no locks, but it may have missed some.") + u'\n';
     else
         text += u'\n' + TraceText::tr("Blocking tree") + u'\n' + tracedTreeText(report, mostLocks);
     for (const QString& note : report.notes)

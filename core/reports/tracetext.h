@@ -12,6 +12,8 @@ namespace lockscope {
 [[nodiscard]] QString tracePreflightText(const TracePreflight& preflight, const TraceRequest& request);
 /// One line: duration, commands, locks and findings.
 [[nodiscard]] QString traceSummaryText(const TraceReport& report);
+/// Why the trace stopped early, and what else it did not see, in one line. Empty if there is nothing to say.
+[[nodiscard]] QString traceCoverageText(const TraceReport& report);
 /// `Deadlock (critical, probable)`
 [[nodiscard]] QString traceFindingHeading(const TraceFinding& finding);
 /// The evidence, the lists that the evidence abbreviates, and the fix, as label and text. The evidence has no label.

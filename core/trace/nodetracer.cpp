@@ -1,17 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/nodetracer.h"
 
+#include "base/diagnosis.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
 #include "base/randomtoken.h"
 #include "redis/link/linkoptions.h"
 #include "redis/notouch.h"
-#include "redis/serverfacts.h"
+#include "redis/serverprobe.h"
+#include "redis/topology/neighbourcheck.h"
 #include "trace/tracekeyreader.h"
 #include "trace/tracesafety.h"
 
 #include <QDateTime>
 #include <QLocale>
+#include <QPointer>
 
 namespace lockscope {
 
@@ -55,24 +58,42 @@ NodeTracer::~NodeTracer()
     m_control.close();
 }
 
-void NodeTracer::measure(std::function<void()> done)
+void NodeTracer::measure(bool leadsOn, std::function<void()> done)
 {
     m_onMeasured = std::move(done);
-    connect(&m_control, &Connection::ready, this, [this] {
-        m_control.send({ "CONFIG", "GET", "client-output-buffer-limit" }, [this](const Result<ReplyView>& reply) {
-            m_load.bufferLimitBytes = reply ? normalBufferLimitOf(reply->at(1).toByteArray()) : -1;
-        });
-        m_control.send({ "INFO" }, [this, sentAt = steadyNow()](const Result<ReplyView>& reply) {
-            m_baseLatency = steadyNow() - sentAt;
-            noteRefusal(reply, "+info");
-            if (!reply)
-                return finishMeasuring(reply.error());
-            requestNoTouch(m_control, factsIn(reply->bytes()), [](bool /*isOn*/) {});
-            QTimer::singleShot(loadSampleInterval, this,
-                [this, info = reply->toByteArray(), at = steadyNow()] { sampleLoad(info, at); });
-        });
-    });
+    const auto onAddress = [self = QPointer(this)](const std::optional<Error>& redirection) {
+        if (!self || !self->m_onMeasured)
+            return;
+        self->m_redirection = redirection;
+        if (redirection)
+            self->finishMeasuring(redirection);
+        else
+            self->beginSampling();
+    };
+    const auto onFacts = [this, leadsOn, onAddress](const Result<ServerFacts>& facts) {
+        if (!facts)
+            return finishMeasuring(facts.error());
+        m_facts = *facts;
+        checkAddress(m_control, m_facts, leadsOn, m_timeout, onAddress);
+    };
+    connect(&m_control, &Connection::ready, this, [this, onFacts] { probeServer(m_control, onFacts, false); });
     m_control.open();
+}
+
+void NodeTracer::beginSampling()
+{
+    m_control.send({ "CONFIG", "GET", "client-output-buffer-limit" }, [this](const Result<ReplyView>& reply) {
+        m_load.bufferLimitBytes = reply ? normalBufferLimitOf(reply->at(1).toByteArray()) : -1;
+    });
+    m_control.send({ "INFO" }, [this, sentAt = steadyNow()](const Result<ReplyView>& reply) {
+        m_baseLatency = steadyNow() - sentAt;
+        noteRefusal(reply, "+info");
+        if (!reply)
+            return finishMeasuring(reply.error());
+        requestNoTouch(m_control, m_facts, [](bool /*isOn*/) {});
+        QTimer::singleShot(
+            loadSampleInterval, this, [this, info = reply->toByteArray(), at = steadyNow()] { sampleLoad(info, at); });
+    });
 }
 
 void NodeTracer::sampleLoad(const QByteArray& firstInfo, SteadyTime firstAt)
@@ -156,7 +177,11 @@ void NodeTracer::tick()
     }
     if (!m_round)
         return beginRound();
-    if (m_round->answeredAt && traceSpanSince(*m_round->answeredAt) > longestTraceStall) {
+    const bool isLate = m_round->answeredAt && traceSpanSince(*m_round->answeredAt) > longestTraceStall;
+    if (isLate && m_trace->malformedLines() > m_trace->lines()) {
+        stop(TraceStop::MalformedInput,
+            tr("The MONITOR output of %1 has a format that Lockscope cannot read.").arg(m_load.node));
+    } else if (isLate) {
         stop(TraceStop::OutputBuffer,
             tr("MONITOR output from %1 is delayed by more than %2, which means that the server is buffering the "
                "output.")
@@ -258,6 +283,7 @@ void NodeTracer::completeRound()
 void NodeTracer::survey(std::function<void()> done)
 {
     m_nextSurveyAt = SteadyTime::max();
+    checkRole();
     countQueuedClients(m_control, m_control.spec().database, *m_trace, m_trace->registry());
     const auto onList = [this, done = std::move(done), sentUs = m_trace->nowUs()](const Result<ReplyView>& reply) {
         noteRefusal(reply, "+client|list");
@@ -270,6 +296,77 @@ void NodeTracer::survey(std::function<void()> done)
             done();
     };
     m_control.send({ "CLIENT", "LIST" }, onList);
+}
+
+void NodeTracer::checkRole()
+{
+    if (m_canReadInfo) {
+        m_control.send({ "INFO", "replication" }, [this](const Result<ReplyView>& reply) {
+            const QByteArray role = reply ? infoField(reply->bytes(), "role") : QByteArray();
+            m_hasRoleChanged = m_hasRoleChanged || (!role.isEmpty() && role != m_facts.role);
+        });
+    }
+    if (m_facts.mode == "cluster" || m_control.spec().memberOf == Topology::Cluster) {
+        m_control.send({ "CLUSTER", "NODES" }, [this](const Result<ReplyView>& reply) {
+            if (reply)
+                compareSlots(reply->bytes());
+        });
+    }
+}
+
+// ID ADDRESS myself,master MASTER PING PONG EPOCH LINK 0-5460 5462 [5461->-ID]
+void NodeTracer::compareSlots(QByteArrayView clusterNodes)
+{
+    const QByteArrayView own = clusterNodes.sliced(std::max<qsizetype>(clusterNodes.indexOf(" myself,"), 0));
+    const qsizetype end = own.indexOf('\n');
+    const QList<QByteArray> ranges = (end < 0 ? own : own.first(end)).trimmed().toByteArray().split(' ').mid(6);
+    std::bitset<clusterSlotCount> served;
+    for (const QByteArray& range : ranges) {
+        m_haveSlotsMoved = m_haveSlotsMoved || range.startsWith('[');
+        const QList<QByteArray> bounds = range.split('-');
+        const uint last = std::min(bounds.last().toUInt(), uint(clusterSlotCount - 1));
+        for (uint slot = bounds.first().toUInt(); slot <= last && !range.startsWith('['); ++slot)
+            served.set(slot);
+    }
+    const std::bitset<clusterSlotCount> moved = served ^ m_slots.value_or(served);
+    m_slots = served;
+    if (moved.none())
+        return;
+    m_haveSlotsMoved = true;
+    // MONITOR does not show that a key has left. The new master's view remains valid, because it reads the key.
+    m_trace->forgetKeys([&](const QByteArray& key) { return !served.test(clusterSlotOf(key)); });
+}
+
+Coverage NodeTracer::coverage() const
+{
+    Coverage coverage = Coverage::complete();
+    for (const Error& trouble : m_facts.troubles) {
+        if (trouble.trouble == Trouble::ClusterNode && !(m_slots && m_slots->all())) {
+            coverage.add({ BlindSpot::Kind::PartialDeployment, errorMessage(trouble) });
+        } else if (trouble.trouble == Trouble::ReadOnlyReplica || trouble.trouble == Trouble::ReplicaWithoutData
+            || trouble.trouble == Trouble::ReplicaCutOff) {
+            coverage.add({ BlindSpot::Kind::Replica,
+                tr("%1 is a replica, which does not see clients or failed attempts; trace its master instead")
+                    .arg(m_load.node) });
+        }
+    }
+    if (m_hasRoleChanged)
+        coverage.add(traceFailoverSpot());
+    if (m_haveSlotsMoved)
+        coverage.add(traceSlotMoveSpot());
+    return coverage;
+}
+
+BlindSpot traceFailoverSpot()
+{
+    return { BlindSpot::Kind::Failover,
+        NodeTracer::tr("a failover occurred during the trace, and the new master was not traced") };
+}
+
+BlindSpot traceSlotMoveSpot()
+{
+    return { BlindSpot::Kind::SlotMove,
+        NodeTracer::tr("cluster slots moved during the trace, so the results for their locks may be incomplete") };
 }
 
 void NodeTracer::inspect(NodeTrace& trace, const std::vector<TraceSeed>& seeds, std::function<void()> done)

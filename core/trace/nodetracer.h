@@ -2,6 +2,8 @@
 #pragma once
 
 #include "redis/link/monitorstream.h"
+#include "redis/serverfacts.h"
+#include "redis/topology/topologymap.h"
 #include "trace/nodetrace.h"
 
 #include <QTimer>
@@ -20,7 +22,12 @@ public:
     ~NodeTracer() override;
 
     /// Connects and measures the load. Calls `done` once; load() is then valid, possibly with an error.
-    void measure(std::function<void()> done);
+    /// `leadsOn`: see checkAddress().
+    void measure(bool leadsOn, std::function<void()> done);
+    /// Set if the address is that of a Sentinel, or of a cluster that should be traced as a whole.
+    [[nodiscard]] const std::optional<Error>& redirection() const { return m_redirection; }
+    /// What the server's role hides from the trace.
+    [[nodiscard]] Coverage coverage() const;
     [[nodiscard]] const TraceNodeLoad& load() const { return m_load; }
     [[nodiscard]] bool isConnected() const { return m_control.isReady(); }
 
@@ -53,6 +60,7 @@ private:
         std::shared_ptr<std::vector<TraceReading>> readings = std::make_shared<std::vector<TraceReading>>();
     };
 
+    void beginSampling();
     void sampleLoad(const QByteArray& firstInfo, SteadyTime firstAt);
     void finishMeasuring(const std::optional<Error>& error);
     void tick();
@@ -61,6 +69,8 @@ private:
     void onPing(std::string_view message, qint64 timeUs);
     void completeRound();
     void inspectNext(std::function<void()> done);
+    void checkRole();
+    void compareSlots(QByteArrayView clusterNodes);
     void noteRefusal(const Result<ReplyView>& reply, const char* permission);
     void stop(TraceStop reason, const QString& detail);
 
@@ -70,6 +80,11 @@ private:
     NodeTrace* m_trace = nullptr;
     std::vector<TraceSeed> m_seeds;
     TraceNodeLoad m_load;
+    ServerFacts m_facts; // before the trace
+    std::optional<Error> m_redirection;
+    std::optional<std::bitset<clusterSlotCount>> m_slots; // that the node served at the latest survey
+    bool m_haveSlotsMoved = false;
+    bool m_hasRoleChanged = false;
     std::function<void()> m_onMeasured;
     QStringList m_missingPermissions;
     QTimer m_tick;
@@ -85,5 +100,8 @@ private:
     bool m_canReadInfo = true;
     bool m_isMonitoring = false;
 };
+
+[[nodiscard]] BlindSpot traceFailoverSpot();
+[[nodiscard]] BlindSpot traceSlotMoveSpot();
 
 } // namespace lockscope

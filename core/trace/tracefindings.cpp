@@ -13,40 +13,6 @@ namespace {
 
 using FindingKind = TraceFinding::Kind;
 
-QString traceFixOf(FindingKind kind)
-{
-    switch (kind) {
-    case FindingKind::Deadlock:
-        return TraceFindingText::tr(
-            "Restart one of these clients or force-release one of the locks. To prevent deadlocks, always acquire "
-            "locks in the same order, and set a timeout on each wait.");
-    case FindingKind::ForeignRelease:
-        return TraceFindingText::tr(
-            "Use a unique token for each acquisition, and release the lock only after acquiring it successfully. "
-            "Release it with a script that checks the token before deleting the key.");
-    case FindingKind::WorkOutlastsTtl:
-        return TraceFindingText::tr("Set a TTL that is longer than the work ever takes, or renew the lock while the "
-                                    "work runs. Use a fencing token if overlapping work can corrupt data.");
-    case FindingKind::NonAtomicRelease:
-        return TraceFindingText::tr(
-            "Compare and delete in one step: use a Lua script, DELEX IFEQ (Redis 8.4) or DELIFEQ (Valkey 9).");
-    case FindingKind::NonAtomicAcquire:
-        return TraceFindingText::tr("Acquire the lock with one command: SET key token NX PX milliseconds.");
-    case FindingKind::BusyRetry:
-        return TraceFindingText::tr("Wait at least 10 ms between attempts, with exponential backoff and jitter.");
-    case FindingKind::SilentHolder:
-        return TraceFindingText::tr("Check whether the holder is still running before you force-release the lock. A "
-                                    "longer trace can detect a holder that renews the lock infrequently.");
-    case FindingKind::Blocking:
-        return TraceFindingText::tr("Inspect or restart the holder's process. A release would let a second worker in.");
-    case FindingKind::Abandoned:
-        return TraceFindingText::tr("Confirm that the holder's work has stopped, and then release the lock.");
-    case FindingKind::Contention:
-        break;
-    }
-    return TraceFindingText::tr("If the waits are too long, shorten the critical section or use finer-grained locks.");
-}
-
 QString incidentEvidence(const TraceFinding& finding, qint64 measureUs)
 {
     const QString client = tracedClientText(finding.clients.first());
@@ -77,10 +43,17 @@ QString incidentEvidence(const TraceFinding& finding, qint64 measureUs)
         return TraceFindingText::tr("%1 acquired %2 without a TTL and set the TTL with a second command. If the client "
                                     "crashes in between, the lock never expires.")
             .arg(client, key);
-    default:
+    case FindingKind::BusyRetry:
         return TraceFindingText::tr("%1 tried to acquire %2 about %3 times per second.")
             .arg(client, key, QString::number(traceSecond / std::max<qint64>(measureUs, 1)));
+    case FindingKind::Deadlock:
+    case FindingKind::SilentHolder:
+    case FindingKind::Blocking:
+    case FindingKind::Abandoned:
+    case FindingKind::Contention:
+        break; // not the mistake of one client
     }
+    return {};
 }
 
 /// One finding for each mistake and host, however many keys and connections it involves.
@@ -205,7 +178,7 @@ QList<TraceFinding> traceFindings(
     std::map<FindingKind, qsizetype> counts;
     QList<TraceFinding> kept;
     for (TraceFinding& finding : findings) {
-        finding.fix = traceFixOf(finding.kind);
+        finding.fix = traceKindFix(finding.kind);
         if (++counts[finding.kind] <= mostFindingsOfKind)
             kept.append(finding);
     }

@@ -4,6 +4,7 @@
 #include "reports/tracehtml.h"
 #include "reports/tracejson.h"
 #include "reports/tracetext.h"
+#include "trace/capturefilter.h"
 #include "trace/traceanalysis.h"
 
 #include <QJsonDocument>
@@ -12,26 +13,34 @@ namespace lockscope {
 
 namespace {
 
-TraceReport traceInChunks(QByteArrayView bytes, qsizetype chunkSize)
+/// `Input` is NodeTrace&, as for a live stream, or CaptureFilter.
+template <typename Input> TraceReport traceInChunks(QByteArrayView bytes, qsizetype chunkSize)
 {
     TraceAnalysis analysis;
-    NodeTrace& node = analysis.addNode();
+    Input input(analysis.addNode());
     for (qsizetype at = 0; at < bytes.size(); at += chunkSize)
-        node.feed(bytes.sliced(at, std::min(chunkSize, bytes.size() - at)));
-    node.finish();
+        input.feed(bytes.sliced(at, std::min(chunkSize, bytes.size() - at)));
+    input.finish();
     return analysis.report();
+}
+
+template <typename Input> void checkTraceOf(QByteArrayView bytes)
+{
+    const TraceReport report = traceInChunks<Input>(bytes, bytes.size());
+    const QByteArray json = traceToJson(report);
+    fuzz::require(
+        json == traceToJson(traceInChunks<Input>(bytes, 7)), "the report does not depend on how the input is split");
+    fuzz::require(QJsonDocument::fromJson(json).isObject(), "the JSON report is valid");
+    fuzz::require(!traceToText(report).contains(u'\x1b'), "the text report has no escape sequences");
+    fuzz::require(!traceToHtml(report).contains("<script"), "the HTML report has no markup from the input");
 }
 
 } // namespace
 
 void fuzz::monitor(QByteArrayView bytes)
 {
-    const TraceReport report = traceInChunks(bytes, bytes.size());
-    const QByteArray json = traceToJson(report);
-    require(json == traceToJson(traceInChunks(bytes, 7)), "the report does not depend on how the input is split");
-    require(QJsonDocument::fromJson(json).isObject(), "the JSON report is valid");
-    require(!traceToText(report).contains(u'\x1b'), "the text report has no escape sequences");
-    require(!traceToHtml(report).contains("<script"), "the HTML report has no markup from the input");
+    checkTraceOf<NodeTrace&>(bytes);
+    checkTraceOf<CaptureFilter>(bytes);
 }
 
 } // namespace lockscope

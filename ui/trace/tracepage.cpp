@@ -259,9 +259,12 @@ void TracePage::showSummary(const TraceReport& report)
         : tr("Results for all locks, traced at %1.").arg(start);
     m_origin->setText(report.isFinal ? origin + u' ' + tr("Times are relative to the end of the trace.") : origin);
     QStringList details = report.notes;
-    if (report.stop != TraceStop::None)
-        details.prepend(tr("The report is incomplete. %1").arg(report.stopDetail));
-    const bool isCutShort = report.stop != TraceStop::None && report.stop != TraceStop::Cancelled;
+    if (const QString coverage = traceCoverageText(report); !coverage.isEmpty())
+        details.prepend(coverage);
+    const bool isCutShort = std::ranges::any_of(report.coverage.blindSpots(), [&report](const BlindSpot& spot) {
+        const bool isCancellation = spot.kind == BlindSpot::Kind::TraceStopped && report.stop == TraceStop::Cancelled;
+        return spot.couldChangeAnswer && !isCancellation;
+    });
     m_summary->showMessage(isCutShort ? Tone::Warning : Tone::Info, traceSummaryText(report), details.join(u'\n'));
 }
 

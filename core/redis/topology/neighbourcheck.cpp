@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redis/topology/neighbourcheck.h"
 
+#include "base/diagnosis.h"
 #include "redis/link/linkoptions.h"
 #include "redis/topology/clustertopology.h"
 
@@ -71,6 +72,22 @@ void NeighbourCheck::knock(const Connection& node, const QList<Endpoint>& places
     }
     for (const auto& neighbour : m_neighbours)
         neighbour->open();
+}
+
+void checkAddress(Connection& connection, const ServerFacts& facts, bool leadsOn, Milliseconds patience,
+    UniqueFunction<void(std::optional<Error>)> handler)
+{
+    for (const Error& trouble : facts.troubles) {
+        if (trouble.trouble == Trouble::Sentinel)
+            return handler(trouble);
+        if (trouble.trouble == Trouble::ClusterNode && leadsOn) {
+            new NeighbourCheck(connection, patience, [trouble, handler = std::move(handler)](bool isReached) mutable {
+                handler(isReached ? std::optional(trouble) : std::nullopt);
+            });
+            return;
+        }
+    }
+    handler({});
 }
 
 } // namespace lockscope

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "redis/link/inquiry.h"
+#include "redis/serverfacts.h"
 
 #include <vector>
 
@@ -21,5 +22,11 @@ private:
     std::vector<std::unique_ptr<Connection>> m_neighbours;
     qsizetype m_awaited = 0;
 };
+
+/// Checks whether an address leads elsewhere, for commands that do not start a watch. `facts` are from probeServer().
+/// `handler` is called once, possibly before this returns. It receives the error to pass to followedAddress() if the
+/// server is a Sentinel, or if `leadsOn` is set and the server is one node of a cluster that can be reached.
+void checkAddress(Connection& connection, const ServerFacts& facts, bool leadsOn, Milliseconds patience,
+    UniqueFunction<void(std::optional<Error>)> handler);
 
 } // namespace lockscope
