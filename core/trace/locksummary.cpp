@@ -4,7 +4,6 @@
 #include "trace/currentwaits.h"
 
 #include <algorithm>
-#include <unordered_set>
 
 namespace lockscope {
 
@@ -37,8 +36,8 @@ bool fitsAcquisition(const ListedClient& client, const TracedLockSummary& summar
 /// How relevant a lock is beside the other members of its key.
 auto memberRank(const TracedLockSummary& summary)
 {
-    return std::tuple(!summary.waits.empty() || !summary.key->trace.mistakes().isEmpty(),
-        summary.lock.heldMs.value_or(-1), summary.key->touchedUs, summary.lock.id);
+    return std::tuple(!summary.waits.empty(), summary.lock.heldMs.value_or(-1),
+        !summary.key->trace.mistakes().isEmpty(), summary.key->touchedUs, summary.lock.id);
 }
 
 /// Whether the summary of a whole key says nothing that those of its members do not.
@@ -52,28 +51,29 @@ bool isCoveredByMembers(const TracedLockSummary& whole, std::span<const TracedLo
     });
 }
 
-/// Where members are locks of their own, keeps the most relevant one of each key and all that have a problem.
+/// A report has one entry for each key. Where members are locks of their own, the most relevant one stands for the key.
 void dropRedundantMembers(std::vector<TracedLockSummary>& summaries)
 {
-    std::unordered_map<quint64, std::vector<const TracedLockSummary*>> members;
+    std::unordered_map<quint64, std::vector<const TracedLockSummary*>> groups;
+    const auto keyIdOf = [](const TracedLock& lock) { return traceKeyId(lock.database, traceView(lock.key)); };
     for (const TracedLockSummary& summary : summaries) {
         if (!summary.key->member.isEmpty())
-            members[traceKeyId(summary.lock.database, traceView(summary.lock.key))].push_back(&summary);
+            groups[keyIdOf(summary.lock)].push_back(&summary);
     }
-    std::unordered_set<quint64> redundant;
-    for (const auto& [keyId, group] : members) {
-        const auto* best = *std::ranges::max_element(group, {}, [](const auto* one) { return memberRank(*one); });
-        for (const TracedLockSummary* member : group) {
-            if (member != best && !std::get<0>(memberRank(*member)))
-                redundant.insert(member->lock.id);
-        }
+    if (groups.empty())
+        return;
+    for (const TracedLockSummary& whole : summaries) {
+        if (const auto group = groups.find(whole.lock.id);
+            group != groups.end() && !isCoveredByMembers(whole, group->second))
+            group->second.push_back(&whole);
     }
-    for (const TracedLockSummary& summary : summaries) {
-        if (const auto group = members.find(summary.lock.id);
-            group != members.end() && isCoveredByMembers(summary, group->second))
-            redundant.insert(summary.lock.id);
-    }
-    std::erase_if(summaries, [&](const TracedLockSummary& summary) { return redundant.contains(summary.lock.id); });
+    std::unordered_map<quint64, quint64> best;
+    for (const auto& [keyId, group] : groups)
+        best[keyId] = (*std::ranges::max_element(group, {}, [](const auto* one) { return memberRank(*one); }))->lock.id;
+    std::erase_if(summaries, [&](const TracedLockSummary& summary) {
+        const auto chosen = best.find(keyIdOf(summary.lock));
+        return chosen != best.end() && chosen->second != summary.lock.id;
+    });
 }
 
 /// When the holder of an exclusive lock last wrote or accessed it before the trace; 0 if unknown.
