@@ -21,18 +21,21 @@ struct TraceServiceText {
 /// A trace reads 1,000 keys per second.
 constexpr size_t mostTraceSeeds = 2000;
 
-/// What the scan may have missed among the locks that no client accesses. The trace checks the servers itself.
+/// What the scan may have missed among the locks that no client accesses. The trace checks roles and reachability
+/// itself.
 Coverage seedCoverageOf(const WatchStatus& status, bool isScanContinuing)
 {
     using Kind = BlindSpot::Kind;
     Coverage coverage = Coverage::complete();
     for (const QList<BlindSpot> spots = coverageOf(status).blindSpots(); const BlindSpot& spot : spots) {
-        if (spot.kind == Kind::UnreadableKeys || spot.kind == Kind::SampledKeys || spot.kind == Kind::DatabasesLeftOut)
+        const bool isUnfinished
+            = spot.kind == Kind::ScanUnfinished || spot.kind == Kind::Gap || spot.kind == Kind::UnreachableNode;
+        if (isUnfinished && !isScanContinuing) {
+            coverage.add({ Kind::ScanUnfinished,
+                TraceServiceText::tr("the scan did not finish, so locks that no client accessed may be missing") });
+        } else if (!isUnfinished && spot.kind != Kind::Replica) {
             coverage.add(spot);
-    }
-    if (!status.completeness.complete && !isScanContinuing) {
-        coverage.add({ Kind::ScanUnfinished,
-            TraceServiceText::tr("the scan did not finish, so locks that no client accessed may be missing") });
+        }
     }
     return coverage;
 }

@@ -124,7 +124,10 @@ std::string_view CaptureFilter::withoutPrefix(std::string_view line) const
         [](char a, char b) { return a == b || (isDigit(a) && isDigit(b)); });
     const bool isPrefixed = std::all_of(inPrefix, m_prefix.end(), [](char c) { return c == ' '; })
         && (inPrefix == m_prefix.end() || inLine == line.end());
-    return isPrefixed ? line.substr(size_t(inLine - line.begin())) : line;
+    const auto matched = size_t(inLine - line.begin());
+    // Text that was quoted or indented after it was wrapped has that part of the prefix on every line.
+    const size_t indent = std::min(m_prefix.find_first_not_of("> \t"), m_prefix.size());
+    return line.substr(isPrefixed ? matched : (matched >= indent ? indent : 0));
 }
 
 void CaptureFilter::beginLine(std::string_view line)

@@ -105,9 +105,14 @@ bool KeyTrace::apply(LockEffect effect)
 void KeyTrace::advance(qint64 nowUs)
 {
     for (size_t i = m_holds.size(); i-- > 0;) {
-        const TracedHold& hold = m_holds[i];
+        TracedHold& hold = m_holds[i];
         if (hold.expiresUs - earlyExpiryUs > nowUs)
             continue;
+        // A client that had been retrying, and then stayed away for a whole lease, did acquire the key.
+        if (!hold.isCertain && hold.isAtExpiry) {
+            confirm(hold);
+            hold.isCertain = hold.retryIntervalUs > 0 && hold.retryIntervalUs * 3 < hold.leaseUs;
+        }
         m_expiredUs = hold.expiresUs;
         m_changedUs = std::max(m_changedUs, std::min(hold.expiresUs, nowUs));
         const PeerRef waiter = m_waits.waiterAt(hold.expiresUs, hold.peers);

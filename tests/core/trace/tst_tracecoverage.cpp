@@ -261,7 +261,7 @@ void TraceCoverageTest::followsASentinelAndAdmitsReplicaAndFailover()
     QVERIFY(sentinels.waitUntilSettled());
     sentinels.servers().run(0, { "SET", "lock:a", firstHolderToken });
     CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
-    const QString sentinel = u"redis://" + sentinels.spec().endpoints.first().text();
+    const QString sentinel = u"redis://" + sentinels.spec().endpoints.last().text();
     const CliResult followed = cli.run(traceWords(sentinel, QStringLiteral("lock:a --json --duration 1s")));
     QVERIFY2(followed.json()[u"complete"].toBool() && !tracedEntry(followed, "locks", "key", "lock:a").isEmpty(),
         QByteArray(followed.out + followed.err).constData());
