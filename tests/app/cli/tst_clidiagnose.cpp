@@ -1,0 +1,226 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/contendedlock.h"
+#include "support/pseudoterminal.h"
+#include "support/realshell.h"
+#include "support/timetoken.h"
+
+#include <QFile>
+#include <QJsonDocument>
+
+using namespace lockscope;
+using namespace std::chrono_literals;
+
+namespace {
+
+constexpr QLatin1StringView program(LOCKSCOPE_CLI);
+
+QStringList words(const char* line) { return QString::fromLatin1(line).split(u' '); }
+
+QJsonObject firstProblem(const CliResult& result) { return result.json()[u"problems"].toArray().at(0).toObject(); }
+
+/// A lock without a TTL that nobody has accessed for two hours.
+void abandon(TraceFixture& fixture, const QByteArray& key, const QByteArray& token)
+{
+    fixture.client.run({ "SET", key, token });
+    fixture.client.run(
+        { "RESTORE", key, "0", fixture.client.run({ "DUMP", key }).text, "REPLACE", "IDLETIME", "7200" });
+}
+
+QByteArray contentsOf(const QString& path)
+{
+    QFile file(path);
+    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+}
+
+} // namespace
+
+class CliDiagnoseTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void everyCommandGivesTheSameVerdict();
+    void findsTheSandboxDeadlock();
+    void suggestedReleasesWorkAsPrinted();
+    void aHealthyWorkloadEndsEarlyAndQuietly();
+    void continuesWithoutMonitor_data();
+    void continuesWithoutMonitor();
+    void asksOnATerminal();
+    void reportsKeepTextAsText();
+    void failsWithoutAServer();
+    void admitsALostServer();
+};
+
+void CliDiagnoseTest::everyCommandGivesTheSameVerdict()
+{
+    TraceFixture fixture(program);
+    const QByteArray token = timeToken(15min);
+    const ContendedLock lock(fixture.server->port(), "lock:billing", "billing-worker-1", token);
+    const CliResult result = fixture.cli.run(words("diagnose --yes --force --duration 10s --json --fail-on-findings"));
+    QVERIFY2(result.status == 5, QByteArray(result.out + result.err).constData());
+    const QJsonObject problem = firstProblem(result);
+    QVERIFY(result.json()[u"traced"].toBool() && result.json()[u"complete"].toBool());
+    QCOMPARE(problem[u"kind"].toString(), u"blocking");
+    QCOMPARE(problem[u"holder"][u"addr"].toString(), lock.holder.address());
+    QCOMPARE(problem[u"waiters"].toInt(), 1);
+    QVERIFY(problem[u"next"][0][u"command"].isNull());
+    for (const QJsonObject& verdict : { fixture.cli.run(words("list --stuck --json")).json()[u"locks"][0].toObject(),
+             fixture.cli.run(words("show lock:billing --json")).json() }) {
+        QCOMPARE(verdict[u"problem"], problem[u"kind"]);
+        QCOMPARE(verdict[u"liveness"].toString(), u"alive");
+        QCOMPARE(verdict[u"liveness"], problem[u"liveness"]);
+        QCOMPARE(verdict[u"waiters"], problem[u"waiters"]);
+    }
+    for (const char* command :
+        { "show lock:billing", "show lock:billing --note", "force-release lock:billing --any-token --dry-run",
+            "diagnose --no-trace --duration 1s", "trace lock:billing --yes --force --duration 6s" }) {
+        const CliResult text = fixture.cli.run(words(command));
+        const QByteArray all = QByteArray(text.out + text.err).simplified();
+        for (const char* expected : { "Blocking", "billing-worker-1", "The holder is alive" })
+            QVERIFY2(all.contains(expected), QByteArray(command + QByteArray(": ") + all).constData());
+        QVERIFY2(all.contains(lock.waiter.address().toLatin1()), all.constData());
+    }
+    QVERIFY(!result.out.contains(token));
+}
+
+void CliDiagnoseTest::findsTheSandboxDeadlock()
+{
+    CliFixture cli(program);
+    const CliResult result
+        = cli.run(words("diagnose --uri sandbox:?workload=demo --yes --force --duration 15s --json"));
+    QVERIFY2(firstProblem(result)[u"kind"].toString() == u"deadlock", QByteArray(result.out + result.err).constData());
+    QCOMPARE(firstProblem(result)[u"liveness"].toString(), u"alive");
+    QCOMPARE(firstProblem(result)[u"next"][0][u"command"].toString().count(u"--expect-token"), 1);
+}
+
+void CliDiagnoseTest::suggestedReleasesWorkAsPrinted()
+{
+    TraceFixture fixture(program);
+    for (int i = 0; i < 12; ++i)
+        abandon(fixture, "lock:import:it's " + QByteArray::number(i), ContendedLock::token + QByteArray::number(i));
+    const QJsonObject problem = firstProblem(fixture.cli.run(words("diagnose --no-trace --duration 2s --json")));
+    QCOMPARE(problem[u"kind"].toString(), u"abandoned");
+    QCOMPARE(problem[u"keys"].toArray().size(), 12);
+    const QJsonArray steps = problem[u"next"].toArray();
+    QCOMPARE(steps.size(), 2);
+    // A new holder has taken one lock since the diagnosis.
+    const QByteArray retaken = problem[u"keys"].toArray().last().toString().toUtf8();
+    fixture.client.run({ "SET", retaken, ContendedLock::waiterToken });
+    const auto release = [&](int step, const char* more) {
+        return runInShell(
+            fixture.cli, program, QStringLiteral("sh"), steps[step][u"command"].toString() + QLatin1StringView(more));
+    };
+    QVERIFY(release(0, "").status != 0);
+    QCOMPARE(fixture.client.run({ "DBSIZE" }).number, 12);
+    const CliResult first = release(0, " --yes");
+    QVERIFY2(first.status == 0, first.err.constData());
+    QCOMPARE(fixture.client.run({ "DBSIZE" }).number, 2);
+    QCOMPARE(release(1, " --yes").status, 1);
+    QCOMPARE(fixture.client.run({ "GET", retaken }).text, ContendedLock::waiterToken);
+}
+
+void CliDiagnoseTest::aHealthyWorkloadEndsEarlyAndQuietly()
+{
+    TraceFixture fixture(program);
+    TracedApplication one(fixture.server->port());
+    TracedApplication other(fixture.server->port());
+    int round = 0;
+    const auto process = fixture.cli.start(words("diagnose --yes --force --json --fail-on-findings"));
+    const CliResult result = finishWhile(*process, [&] {
+        const QByteArray token = ContendedLock::token + QByteArray::number(++round);
+        (round % 2 ? one : other).tryLock("lock:orders", token);
+        QTest::qWait(50);
+        (round % 2 ? other : one).tryLock("lock:orders", ContendedLock::waiterToken);
+        (round % 2 ? one : other)
+            .run({ "EVAL", "if redis.call('get', KEYS[1]) == ARGV[1] then redis.call('del', KEYS[1]) end", "1",
+                "lock:orders", token });
+    });
+    QVERIFY2(result.status == 0 && result.json()[u"problems"].toArray().isEmpty(),
+        QByteArray(result.out + result.err).constData());
+    QVERIFY(result.json()[u"complete"].toBool());
+    QVERIFY(result.json()[u"duration_ms"].toInteger() < 40'000);
+    QVERIFY(fixture.waitUntilMonitored(false));
+}
+
+void CliDiagnoseTest::continuesWithoutMonitor_data()
+{
+    QTest::addColumn<QString>("option");
+    QTest::addColumn<bool>("isDenied");
+    QTest::newRow("not wanted") << QStringLiteral("--no-trace") << false;
+    QTest::newRow("no consent") << QStringLiteral("--force") << false;
+    QTest::newRow("no permission") << QStringLiteral("--yes") << true;
+}
+
+void CliDiagnoseTest::continuesWithoutMonitor()
+{
+    QFETCH(QString, option);
+    QFETCH(bool, isDenied);
+    TraceFixture fixture(program);
+    abandon(fixture, "lock:import", ContendedLock::token);
+    if (isDenied)
+        fixture.client.run({ "ACL", "SETUSER", "default", "-monitor" });
+    const CliResult result = fixture.cli.run(words("diagnose --duration 3s --json") << option);
+    QVERIFY2(result.status == 0, result.err.constData());
+    QCOMPARE(firstProblem(result)[u"kind"].toString(), u"abandoned");
+    QVERIFY(!result.json()[u"traced"].toBool(true) && !result.json()[u"complete"].toBool(true));
+    QVERIFY(!tracedEntry(result, "blind_spots", "kind", "trace_not_run").isEmpty());
+    QCOMPARE(result.err.contains("continues without"), option != u"--no-trace");
+    QCOMPARE(fixture.monitorCalls(), 0);
+}
+
+void CliDiagnoseTest::asksOnATerminal()
+{
+    TraceFixture fixture(program);
+    for (const bool agrees : { false, true }) {
+        PseudoTerminal terminal(200, 40);
+        const auto process
+            = terminal.start(program, words("diagnose --duration 3s --force"), fixture.cli.environment());
+        QVERIFY(terminal.waitFor("[y/N]"));
+        terminal.type(agrees ? "y\n" : "\n");
+        QVERIFY(terminal.waitFor(agrees ? "No problems found." : "the result is incomplete"));
+        QVERIFY(process->state() == QProcess::NotRunning || process->waitForFinished());
+        QCOMPARE(process->exitCode(), 0);
+        QCOMPARE(fixture.monitorCalls(), agrees ? 1 : 0);
+    }
+}
+
+void CliDiagnoseTest::reportsKeepTextAsText()
+{
+    TraceFixture fixture(program);
+    const auto save = [&fixture](const char* name) {
+        // Without NO-TOUCH, the previous run has reset the idle time.
+        abandon(fixture, "lock:<script>[x](y)\x1b[2J", ContendedLock::token);
+        const QString path = fixture.cli.path(QString::fromLatin1(name));
+        const CliResult result = fixture.cli.run(words("diagnose --no-trace --duration 1s --out") << path);
+        return result.out.contains('\x1b') ? QByteArray() : contentsOf(path);
+    };
+    const QByteArray html = save("incident.html");
+    QVERIFY2(html.contains("lock:&lt;script&gt;") && !html.contains("<script>"), html.constData());
+    const QByteArray markdown = save("incident.md");
+    QVERIFY2(markdown.contains("## `1. Abandoned  lock:<script>[x](y)\\x1b"), markdown.constData());
+    const QByteArray json = save("incident.json");
+    QCOMPARE(QJsonDocument::fromJson(json)[u"problems"][0][u"kind"].toString(), u"abandoned");
+    QVERIFY(!QByteArray(html + markdown + json).contains(ContendedLock::token));
+    QVERIFY(fixture.cli.run(words("diagnose --no-trace --out /dev/null/incident.md")).status != 0);
+}
+
+void CliDiagnoseTest::failsWithoutAServer()
+{
+    CliFixture cli(program);
+    const CliResult result
+        = cli.run(words("diagnose --yes --json --uri") << u"unix://" + cli.path(QStringLiteral("none.sock")));
+    QCOMPARE(result.status, 3);
+    QVERIFY(result.out.isEmpty());
+}
+
+void CliDiagnoseTest::admitsALostServer()
+{
+    TraceFixture fixture(program);
+    const auto process = fixture.cli.start(words("diagnose --yes --force --duration 6s --json"));
+    QVERIFY(fixture.waitUntilMonitored());
+    fixture.server.reset();
+    const CliResult result = CliFixture::finish(*process);
+    QVERIFY2(result.status == 0 && !result.json()[u"complete"].toBool(true),
+        QByteArray(result.out + result.err).constData());
+}
+
+QTEST_GUILESS_MAIN(CliDiagnoseTest)
+#include "tst_clidiagnose.moc"

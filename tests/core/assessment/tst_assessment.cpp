@@ -1,0 +1,251 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/assessmenttext.h"
+#include "assessment/observation.h"
+#include "assessment/problemtext.h"
+#include "families/familyregistry.h"
+#include "support/assessedlocks.h"
+
+#include <QTest>
+
+using namespace lockscope;
+using namespace std::chrono_literals;
+
+namespace {
+
+constexpr char randomToken[] = "3f6c1b0e9a7d4e2f8c5b6a1d0e9f7c3b";
+
+void setPolled(LockRecord& record, SteadyTime now)
+{
+    LockDoubts doubts;
+    doubts.polledSince = now - 5s;
+    doubts.lastPolled = now;
+    doubts.isPollingKnown = true;
+    record.extras.set(&LockExtras::doubts, std::make_shared<const LockDoubts>(doubts));
+}
+
+void setRhythm(LockRecord& record, SteadyTime lastBeat, Milliseconds period, SteadyTime now)
+{
+    RenewalRhythm rhythm;
+    rhythm.lastBeat = lastBeat;
+    rhythm.periodMs = quint32(period.count());
+    rhythm.overdue = beatsMissedBetween(lastBeat, now, rhythm.periodMs);
+    record.extras.set(&LockExtras::rhythm, std::make_shared<const RenewalRhythm>(rhythm));
+    record.renewals = 3;
+}
+
+} // namespace
+
+class AssessmentTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void contentionBecomesBlocking_data();
+    void contentionBecomesBlocking();
+    void oneLateRenewalIsNeitherAliveNorSilent();
+    void aMissingTtlAloneIsNoProblem();
+    void aLibraryThatAlwaysRenewsIsExpectedTo();
+    void pollingBlocksWithUnknownWaiters();
+    void anUnconfirmedHolderIsNeverAlive();
+    void aLeaderWithStandbysIsNoWarning();
+    void ranksByBlockedClientsAndGroupsByCause();
+    void releasesAreBoundAndBatched();
+    void tooManyCandidatesAreABlindSpot();
+    void observesUntilARenewalIsDue();
+};
+
+void AssessmentTest::contentionBecomesBlocking_data()
+{
+    QTest::addColumn<int>("observedS");
+    QTest::addColumn<int>("leaseS"); // that the waiters request; 0: unknown
+    QTest::addColumn<int>("remainingS");
+    QTest::addColumn<int>("renewedAgoS"); // -1: no renewal
+    QTest::addColumn<int>("longestHoldS");
+    QTest::addColumn<QString>("expected");
+    const auto row = [](const char* name, int observed, int lease, int remaining, int renewed, int longest,
+                         const char* expected) {
+        QTest::newRow(name) << observed << lease << remaining << renewed << longest << QString::fromLatin1(expected);
+    };
+    row("between two renewals", 10, 30, 20, -1, 0, "none/unknown/2");
+    row("busy holder", 10, 30, 28, 2, 0, "none/alive/2");
+    row("hung holder", 20, 30, 28, 2, 0, "blocking/alive/2");
+    row("holds are usually long", 20, 30, 28, 2, 12, "none/alive/2");
+    row("killed before the trace", 10, 600, 500, -1, 0, "blocking/silent/2");
+    row("acquired just before the trace", 10, 600, 589, -1, 0, "none/unknown/2");
+    row("nothing tells the age", 6, 0, 500, -1, 0, "blocking/unknown/2");
+    row("renews at the last moment", 20, 30, 5, -1, 0, "blocking/unknown/2");
+}
+
+void AssessmentTest::contentionBecomesBlocking()
+{
+    QFETCH(int, observedS);
+    QFETCH(int, leaseS);
+    QFETCH(int, remainingS);
+    QFETCH(int, renewedAgoS);
+    QFETCH(int, longestHoldS);
+    QFETCH(QString, expected);
+    AssessedLocks locks;
+    locks.put("lock:a", randomToken, remainingS * 1000);
+    TracedLock traced = locks.traced("lock:a", observedS * 1000, 2);
+    traced.leaseMs = leaseS > 0 ? leaseS * 1000 : -1;
+    traced.longestReleasedHoldMs = longestHoldS * 1000;
+    locks.ledger.add(locks.report({ renewedAgoS < 0 ? traced : locks.renewedBy(traced, "w1", renewedAgoS * 1000) }));
+    QCOMPARE(locks.summary("lock:a"), expected);
+    QCOMPARE(isProbablyStuck(locks.shown("lock:a")), expected.startsWith(u"blocking"));
+}
+
+void AssessmentTest::oneLateRenewalIsNeitherAliveNorSilent()
+{
+    for (const auto& [agoS, expected] :
+        { std::pair(2, "none/alive/-1"), { 6, "none/unknown/-1" }, { 20, "abandoned/silent/-1" } }) {
+        AssessedLocks locks;
+        LockRecord& record = locks.put("lock:a", randomToken, (30 - agoS) * 1000);
+        record.lease = 30s;
+        setRhythm(record, locks.clock.now() - std::chrono::seconds(agoS), 2s, locks.clock.now());
+        QCOMPARE(locks.summary("lock:a"), QLatin1StringView(expected));
+    }
+}
+
+void AssessmentTest::aMissingTtlAloneIsNoProblem()
+{
+    AssessedLocks locks;
+    locks.put("lock:new", randomToken, -1);
+    locks.put("lock:old", randomToken, -1).setIdleSeconds(7200);
+    QCOMPARE(locks.summary("lock:new"), u"none/unknown/-1");
+    QVERIFY(isProbablyStuck(locks.shown("lock:new")));
+    QCOMPARE(locks.summary("lock:old"), u"abandoned/silent/-1");
+    QVERIFY(stuckScore(locks.shown("lock:old")) > stuckScore(locks.shown("lock:new")));
+    QCOMPARE(locks.finder.diagnose(nullptr, locks.now()).otherSuspects, 1U);
+}
+
+void AssessmentTest::aLibraryThatAlwaysRenewsIsExpectedTo()
+{
+    for (const auto& [family, expected] :
+        { std::pair("rq", "abandoned/silent/-1"), { "redisson", "none/unknown/-1" } }) {
+        AssessedLocks locks;
+        locks.put("scheduler", "4711", 28'000).family = FamilyRegistry::instance().byName(family);
+        // The application may have chosen this short TTL.
+        QCOMPARE(locks.summary("scheduler"), u"none/unknown/-1");
+        locks.clock.advance(20s);
+        locks.edit("scheduler").verifiedAt = locks.clock.now();
+        QCOMPARE(locks.summary("scheduler"), QLatin1StringView(expected));
+    }
+}
+
+void AssessmentTest::pollingBlocksWithUnknownWaiters()
+{
+    AssessedLocks locks;
+    setPolled(locks.put("lock:a", randomToken, 3'600'000), locks.clock.now());
+    QCOMPARE(locks.summary("lock:a"), u"none/unknown/-1");
+    // No record changes, so the ledger itself must publish the new verdict.
+    locks.clock.advance(16s);
+    QCOMPARE(assess(locks.shown("lock:a")).problem, ProblemKind::Blocking);
+    QCOMPARE(locks.verdict("lock:a").certainty, TraceCertainty::Probable);
+    // A trace shows that the accesses come from a client that is not waiting.
+    locks.ledger.add(locks.report({ locks.traced("lock:a", 25'000, 0) }));
+    QCOMPARE(locks.summary("lock:a"), u"none/unknown/0");
+}
+
+void AssessmentTest::anUnconfirmedHolderIsNeverAlive()
+{
+    AssessedLocks locks;
+    locks.put("lock:a", randomToken, 30'000);
+    locks.ledger.add(locks.report({ locks.renewedBy(locks.traced("lock:a", 20'000, 5), "w1", 1000) }));
+    QCOMPARE(locks.summary("lock:a"), u"blocking/alive/5");
+    locks.edit("lock:a").state = LockState::Stale;
+    locks.clock.advance(10min);
+    QCOMPARE(locks.summary("lock:a"), u"blocking/unknown/5");
+    QCOMPARE(locks.verdict("lock:a").heldFor, 20s);
+}
+
+void AssessmentTest::aLeaderWithStandbysIsNoWarning()
+{
+    AssessedLocks locks;
+    locks.put("cron:leader", randomToken, 30'000);
+    locks.ledger.add(locks.report({ locks.renewedBy(locks.traced("cron:leader", 20'000, 2), "w1", 1000) }));
+    QVERIFY(!isProbablyStuck(locks.shown("cron:leader")));
+    QVERIFY(!locks.finder.diagnose(nullptr, locks.now()).hasWarnings());
+}
+
+void AssessmentTest::ranksByBlockedClientsAndGroupsByCause()
+{
+    AssessedLocks locks;
+    for (int i = 0; i < 30; ++i)
+        locks.put("lock:import:" + QByteArray::number(i), "web-1:4711:" + QByteArray::number(i), -1)
+            .setIdleSeconds(7200);
+    for (const char* key : { "lock:one", "lock:five", "lock:x", "lock:y" })
+        locks.put(key, QByteArray(randomToken) + key, 30'000);
+    const TracedLock x = locks.renewedBy(locks.traced("lock:x", 20'000, 1), "x", 1000);
+    const TracedLock y = locks.renewedBy(locks.traced("lock:y", 20'000, 1), "yy", 1000);
+    const TraceReport report = locks.report(
+        { locks.traced("lock:one", 20'000, 1), locks.traced("lock:five", 20'000, 5), x, y }, { deadlockFinding(x, y) });
+    locks.ledger.add(report);
+    locks.publish();
+    const ProblemReport found = locks.finder.diagnose(&report, locks.now());
+    QStringList lines;
+    for (const Problem& problem : found.problems)
+        lines += QStringLiteral("%1 %2 %3")
+                     .arg(problemKindName(problem.kind), problemSubject(problem), QString::number(problem.waiters));
+    QCOMPARE(lines.join(u'\n'),
+        u"deadlock lock:x, lock:y 2\nblocking lock:five 5\nblocking lock:one 1\nabandoned 30 locks like lock:import:* "
+        u"-1");
+    QVERIFY(found.problems.back().isOneProcess);
+    QVERIFY(found.wasTraced);
+    QVERIFY(locks.finder.diagnose(nullptr, locks.now()).coverage.has(BlindSpot::Kind::TraceNotRun));
+}
+
+void AssessmentTest::releasesAreBoundAndBatched()
+{
+    AssessedLocks locks;
+    for (int i = 0; i < 25; ++i)
+        locks.put("lock:import:" + QByteArray::number(i), randomToken + QByteArray::number(i), -1).setIdleSeconds(7200);
+    locks.put("lock:hung", randomToken, 30'000);
+    locks.ledger.add(locks.report({ locks.renewedBy(locks.traced("lock:hung", 20'000, 5), "w1", 1000) }));
+    locks.publish();
+    const ProblemReport found = locks.finder.diagnose(nullptr, locks.now());
+    QCOMPARE(found.problems.size(), 2U);
+    // Releasing the lock of a live holder is never suggested.
+    for (const NextStep& step : nextSteps(found.problems[0], {}, 10))
+        QVERIFY(step.command.isEmpty());
+    QList<qsizetype> sizes;
+    for (const NextStep& step : nextSteps(found.problems[1], {}, 10)) {
+        sizes += step.command.count(u"lock:import:");
+        QCOMPARE(step.command.count(u"--expect-token"), sizes.last());
+        QVERIFY(!step.command.contains(QLatin1StringView(randomToken)) && !step.command.contains(u"--yes"));
+    }
+    QCOMPARE(sizes, QList<qsizetype>({ 10, 10, 5 }));
+}
+
+void AssessmentTest::tooManyCandidatesAreABlindSpot()
+{
+    AssessedLocks locks;
+    for (int i = 0; i <= ProblemFinder::mostCandidates; ++i)
+        locks.put("lock:" + QByteArray::number(i), randomToken, -1);
+    locks.put("lock:hung", randomToken, 30'000);
+    locks.ledger.add(locks.report({ locks.traced("lock:hung", 20'000, 5) }));
+    locks.publish();
+    const ProblemReport found = locks.finder.diagnose(nullptr, locks.now());
+    QVERIFY(found.coverage.has(BlindSpot::Kind::NotChecked));
+    QCOMPARE(found.problems.size(), 1U);
+}
+
+void AssessmentTest::observesUntilARenewalIsDue()
+{
+    AssessedLocks locks;
+    locks.put("lock:a", randomToken, 5000);
+    const auto isOpen = [&](const TracedLock& lock, qint64 durationMs) {
+        TraceReport report = locks.report({ lock });
+        report.startedMs = locks.now().wallMs - (report.durationMs = durationMs);
+        return needsMoreObservation(report, defaultDiagnosisDuration);
+    };
+    QVERIFY(isOpen(locks.traced("lock:a", 25'000, 2), 25'000));
+    QVERIFY(!isOpen(locks.renewedBy(locks.traced("lock:a", 25'000, 2), "w1", 4000), 25'000));
+    // A client that retries every ten seconds has not been seen yet.
+    QVERIFY(isOpen(locks.renewedBy(locks.traced("lock:a", 12'000, 0), "w1", 4000), 12'000));
+    TracedLock handedOver = locks.traced("lock:a", 1000, 2);
+    QVERIFY(isOpen(handedOver, 3000));
+    QVERIFY(!isOpen(handedOver, 9000));
+    handedOver.expiries = 1;
+    QVERIFY(isOpen(handedOver, 9000));
+}
+
+QTEST_GUILESS_MAIN(AssessmentTest)
+#include "tst_assessment.moc"

@@ -1,0 +1,243 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/assessmenttext.h"
+#include "assessment/evidencejson.h"
+#include "assessment/problemtext.h"
+#include "support/assessedlocks.h"
+#include "support/testseed.h"
+
+#include <QFile>
+#include <QTest>
+
+using namespace lockscope;
+using namespace std::chrono_literals;
+
+namespace {
+
+constexpr char firstToken[] = "3f6c1b0e9a7d4e2f8c5b6a1d0e9f7c3b";
+constexpr char secondToken[] = "a81e5c7d2b9f4e6a0c3d8b7f1e5a9c2d";
+
+void traceDeadlock(AssessedLocks& locks)
+{
+    locks.put("lock:x", firstToken, 30'000);
+    locks.put("lock:y", secondToken, 30'000);
+    TracedLock x = locks.renewedBy(locks.traced("lock:x", 25'000, 1), "transfer-a", 1000);
+    TracedLock y = locks.renewedBy(locks.traced("lock:y", 25'000, 1), "transfer-bb", 1000);
+    x.leaseMs = y.leaseMs = 30'000;
+    locks.ledger.add(locks.report({ x, y }, { deadlockFinding(x, y) }));
+    locks.publish();
+}
+
+/// Gives `next` what another process would read from the file, `later` after it was saved.
+void restart(AssessedLocks& before, AssessedLocks& next, Milliseconds later)
+{
+    const QByteArray stored = evidenceToJson(before.ledger.entries(), before.now());
+    next.clock.advance(before.clock.now() - next.clock.now() + later);
+    next.ledger.merge(evidenceFromJson(stored, next.now()).value());
+}
+
+} // namespace
+
+class EvidenceLedgerTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void aShorterTraceKeepsADeadlock();
+    void aLongTraceWithoutWaitersEndsADeadlock();
+    void releasingOneLockEndsTheDeadlock();
+    void theNextHoldInheritsNothing_data();
+    void theNextHoldInheritsNothing();
+    void evidenceReachesTheNextProcess();
+    void aStoredDeadlockNeedsAllItsLocks();
+    void aRecurringTokenNeedsTheSameDeadline();
+    void aShortLeaseOutlastsItsHold();
+    void aDeletedPodIsGone();
+    void readsTheSampleFile();
+    void survivesDamagedFiles();
+};
+
+void EvidenceLedgerTest::aShorterTraceKeepsADeadlock()
+{
+    AssessedLocks locks;
+    traceDeadlock(locks);
+    for (const int waiters : { 1, 0 }) {
+        locks.clock.advance(6s);
+        locks.ledger.add(locks.report({ locks.traced("lock:x", 5000, waiters) }));
+        QCOMPARE(locks.summary("lock:x"), u"deadlock/alive/1");
+        QVERIFY(locks.shown("lock:x").extras->owner.startsWith(u"transfer-a ("));
+    }
+}
+
+void EvidenceLedgerTest::aLongTraceWithoutWaitersEndsADeadlock()
+{
+    AssessedLocks locks;
+    traceDeadlock(locks);
+    locks.clock.advance(25s);
+    locks.ledger.add(locks.report({ locks.renewedBy(locks.traced("lock:x", 24'000, 0), "transfer-a", 1000) }));
+    QCOMPARE(locks.summary("lock:x"), u"none/alive/0");
+}
+
+void EvidenceLedgerTest::releasingOneLockEndsTheDeadlock()
+{
+    AssessedLocks locks;
+    traceDeadlock(locks);
+    locks.remove("lock:y");
+    QVERIFY(locks.verdict("lock:x").problem != ProblemKind::Deadlock);
+    for (const Problem& problem : locks.finder.diagnose(nullptr, locks.now()).problems)
+        QVERIFY(problem.kind != ProblemKind::Deadlock);
+}
+
+void EvidenceLedgerTest::theNextHoldInheritsNothing_data()
+{
+    QTest::addColumn<QByteArray>("token");
+    QTest::addColumn<QByteArray>("next");
+    QTest::newRow("random") << QByteArray(firstToken) << QByteArray(secondToken);
+    QTest::newRow("constant") << QByteArray("1") << QByteArray("1");
+    QTest::newRow("process") << QByteArray("web-1:4711") << QByteArray("web-1:4711");
+}
+
+void EvidenceLedgerTest::theNextHoldInheritsNothing()
+{
+    QFETCH(QByteArray, token);
+    QFETCH(QByteArray, next);
+    AssessedLocks locks;
+    locks.put("lock:a", token, 30'000);
+    locks.ledger.add(locks.report({ locks.renewedBy(locks.traced("lock:a", 20'000, 5), "w1", 1000) }));
+    QCOMPARE(locks.summary("lock:a"), u"blocking/alive/5");
+    locks.remove("lock:a");
+    locks.put("lock:a", next, 30'000);
+    QCOMPARE(locks.summary("lock:a"), u"none/unknown/-1");
+    QVERIFY(locks.shown("lock:a").extras->owner.isEmpty());
+    AssessedLocks later;
+    restart(locks, later, 1s);
+    later.put("lock:a", next, 29'000);
+    QCOMPARE(later.summary("lock:a"), u"none/unknown/-1");
+}
+
+void EvidenceLedgerTest::evidenceReachesTheNextProcess()
+{
+    AssessedLocks locks;
+    traceDeadlock(locks);
+    const QByteArray stored = evidenceToJson(locks.ledger.entries(), locks.now());
+    QVERIFY(!stored.contains(firstToken) && !stored.contains(secondToken));
+    AssessedLocks next;
+    restart(locks, next, 2min);
+    // One read of the TTL shows that the first holder still renews, and that the second has stopped.
+    next.put("lock:x", firstToken, 26'000);
+    next.put("lock:y", secondToken, 1000);
+    QCOMPARE(next.summary("lock:x"), u"deadlock/alive/1");
+    QCOMPARE(next.verdict("lock:x").quietFor, 4s);
+    QCOMPARE(next.verdict("lock:x").heldFor, 145s);
+    QCOMPARE(next.verdict("lock:y").quietFor, 29s);
+}
+
+void EvidenceLedgerTest::aStoredDeadlockNeedsAllItsLocks()
+{
+    AssessedLocks locks;
+    traceDeadlock(locks);
+    for (const bool isReacquired : { false, true }) {
+        AssessedLocks next;
+        restart(locks, next, 10s);
+        next.put("lock:x", firstToken, 26'000);
+        if (isReacquired)
+            next.put("lock:y", firstToken, 26'000);
+        QVERIFY(next.verdict("lock:x").problem != ProblemKind::Deadlock);
+    }
+}
+
+void EvidenceLedgerTest::aRecurringTokenNeedsTheSameDeadline()
+{
+    AssessedLocks locks;
+    locks.put("lock:a", "web-1|4711", 3'600'000);
+    locks.ledger.add(locks.report({ locks.traced("lock:a", 20'000, 2) }));
+    locks.publish();
+    for (const auto& [ttlMs, expected] :
+        { std::pair(3'300'000, "blocking/silent/2"), { 3'599'000, "none/unknown/-1" } }) {
+        AssessedLocks next;
+        restart(locks, next, 5min);
+        next.put("lock:a", "web-1|4711", ttlMs);
+        QCOMPARE(next.summary("lock:a"), QLatin1StringView(expected));
+    }
+}
+
+void EvidenceLedgerTest::aShortLeaseOutlastsItsHold()
+{
+    AssessedLocks locks;
+    locks.put("lock:a", firstToken, 2000);
+    TraceFinding finding;
+    finding.kind = TraceFinding::Kind::WorkOutlastsTtl;
+    finding.severity = TraceSeverity::Critical;
+    finding.keys = { "lock:a" };
+    locks.ledger.add(locks.report({ locks.traced("lock:a", 1000, 0) }, { finding }));
+    locks.remove("lock:a");
+    locks.put("lock:a", secondToken, 2000);
+    QCOMPARE(locks.verdict("lock:a").problem, ProblemKind::LeaseTooShort);
+    TracedLock corrected = locks.traced("lock:a", 500, 0);
+    corrected.releases = 5;
+    locks.ledger.add(locks.report({ corrected }));
+    QVERIFY(!locks.verdict("lock:a").problem);
+}
+
+void EvidenceLedgerTest::aDeletedPodIsGone()
+{
+    AssessedLocks locks;
+    locks.put("lock:a", firstToken, 600'000);
+    locks.ledger.add(locks.report({ locks.renewedBy(locks.traced("lock:a", 20'000, 2), "", 9000) }));
+    HostNames names;
+    names.add(QStringLiteral("10.0.3.7"), QStringLiteral("billing-7d9f"));
+    locks.ledger.applyNames(names);
+    QVERIFY(holderName(locks.shown("lock:a")).startsWith(u"billing-7d9f (10.0.3.7:"));
+    QCOMPARE(locks.summary("lock:a"), u"blocking/alive/2");
+    names = {};
+    names.addFormer(QStringLiteral("10.0.3.7"), QStringLiteral("billing-7d9f"));
+    locks.ledger.applyNames(names);
+    QCOMPARE(locks.summary("lock:a"), u"abandoned/gone/2");
+}
+
+void EvidenceLedgerTest::readsTheSampleFile()
+{
+    QFile file(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/assessment/evidence-1.json"));
+    QVERIFY(file.open(QIODevice::ReadOnly));
+    AssessedLocks locks;
+    locks.clock.advance(3s);
+    locks.ledger.merge(evidenceFromJson(file.readAll(), locks.now()).value());
+    locks.put("lock:billing:run", firstToken, 26'000);
+    QCOMPARE(locks.summary("lock:billing:run"), u"blocking/alive/5");
+    QCOMPARE(holderName(locks.shown("lock:billing:run")), u"billing-worker-1 (10.0.3.7:51234)");
+    QCOMPARE(evidenceFromJson(R"({"version":2})", locks.now()).error().kind, ErrorKind::NotSupported);
+}
+
+/// The sanitizers check that no stored value overflows a clock.
+void EvidenceLedgerTest::survivesDamagedFiles()
+{
+    AssessedLocks locks;
+    traceDeadlock(locks);
+    const QByteArrayList fields = evidenceToJson(locks.ledger.entries(), locks.now()).split(',');
+    const QByteArrayList values { "-1", "0", "9223372036854775807", "-9223372036854775807", "null", "[]", "{}", "\"x\"",
+        "1e300" };
+    QRandomGenerator random(testSeed());
+    int accepted = 0;
+    for (int round = 0; round < 300; ++round) {
+        QByteArrayList damaged = fields;
+        for (int i = 0; i < 4; ++i) {
+            QByteArray& field = damaged[random.bounded(damaged.size())];
+            if (!field.contains('[') && !field.contains(']') && !field.contains('}'))
+                field = field.left(field.indexOf("\":") + 2) + values[random.bounded(values.size())];
+        }
+        AssessedLocks next;
+        const Result<LedgerEntries> entries = evidenceFromJson(damaged.join(','), next.now());
+        accepted += entries ? 1 : 0;
+        next.ledger.merge(entries.value_or(LedgerEntries()));
+        next.put("lock:x", firstToken, 26'000);
+        next.put("lock:y", secondToken, 26'000);
+        next.publish();
+        next.ledger.add(next.report({ next.traced("lock:x", 5000, 0) }));
+        next.publish();
+        for (const Problem& problem : next.finder.diagnose(nullptr, next.now()).problems) {
+            QVERIFY(!problemSummary(problem).isEmpty() && !nextSteps(problem, {}, 10).isEmpty());
+            QVERIFY(problem.verdict.heldFor >= 0ms && !problemHolderText(problem, next.clock.now()).contains(u"-1 s"));
+        }
+    }
+    QVERIFY(accepted > 100);
+}
+
+QTEST_GUILESS_MAIN(EvidenceLedgerTest)
+#include "tst_evidenceledger.moc"

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "assessment/evidenceledger.h"
+#include "assessment/problemfinder.h"
+#include "support/steppedclock.h"
+
+namespace lockscope {
+
+/// A watch and a trace without a server: the locks pass through an EvidenceLedger to a ProblemFinder, as in the engine.
+class AssessedLocks {
+public:
+    /// Lists a lock that is first seen now. A negative TTL is none.
+    LockRecord& put(const QByteArray& key, const QByteArray& token, qint64 ttlMs)
+    {
+        LockRecord& record = m_listed[key] = LockRecord();
+        record.id = { ++m_slots, 1 };
+        record.key = key;
+        record.token = token;
+        record.confidence = 1.0F;
+        record.firstSeen = record.verifiedAt = clock.now();
+        record.deadline = ttlMs < 0 ? noDeadline : clock.now() + Milliseconds(ttlMs);
+        record.state = ttlMs < 0 ? LockState::NoTtl : LockState::Held;
+        record.lease = Milliseconds(std::max<qint64>(ttlMs, 0));
+        m_changed.append(key);
+        return record;
+    }
+    LockRecord& edit(const QByteArray& key)
+    {
+        m_changed.append(key);
+        return m_listed[key];
+    }
+    void remove(const QByteArray& key) { m_removed.push_back(m_listed.take(key).id); }
+
+    /// What a trace of this length, which ends now, saw of a listed lock. The holder did not show itself.
+    [[nodiscard]] TracedLock traced(const QByteArray& key, qint64 observedMs, int waiters) const
+    {
+        const LockRecord record = m_listed.value(key);
+        TracedLock lock;
+        lock.key = key;
+        lock.state = TracedLock::State::Held;
+        lock.heldMs = lock.observedMs = observedMs;
+        lock.tokenIds = { traceTokenId(record.token) };
+        if (record.hasDeadline())
+            lock.ttlMs = record.remaining(clock.now()).count();
+        for (int i = 0; i < waiters; ++i) {
+            TracedWaiter& waiter = lock.waiters.emplace_back();
+            waiter.client.address = key + "-waiter:" + QByteArray::number(i);
+            waiter.attempts = 3;
+            waiter.waitingMs = observedMs;
+        }
+        return lock;
+    }
+    [[nodiscard]] TracedLock renewedBy(TracedLock lock, const QByteArray& name, qint64 agoMs) const
+    {
+        TracedHolder& holder = lock.holders.emplace_back();
+        holder.client.address = "10.0.3.7:" + QByteArray::number(40'000 + name.size());
+        holder.client.name = name;
+        holder.tokenId = lock.tokenIds.first();
+        holder.lastActiveMs = holder.lastRenewedMs = now().wallMs - agoMs;
+        return lock;
+    }
+    [[nodiscard]] TraceReport report(const QList<TracedLock>& locks, const QList<TraceFinding>& findings = {}) const
+    {
+        TraceReport result;
+        result.isFinal = true;
+        result.durationMs = locks.first().observedMs;
+        result.startedMs = now().wallMs - result.durationMs;
+        result.locks = locks;
+        result.findings = findings;
+        return result;
+    }
+
+    /// Sends the changes so far through the ledger.
+    void publish()
+    {
+        LockDelta delta;
+        delta.status.link = LinkState::Ready;
+        delta.status.completeness.complete = true;
+        delta.removed = std::exchange(m_removed, {});
+        for (const QByteArray& key : std::exchange(m_changed, {})) {
+            if (m_listed.contains(key))
+                delta.changed.emplace_back(m_listed.value(key));
+        }
+        const auto find = [this](const LockPlace& place) {
+            return m_listed.contains(place.second) ? SharedLock(m_listed.value(place.second)) : SharedLock();
+        };
+        ledger.review(find);
+        ledger.apply(delta, find);
+        finder.take(delta);
+        for (const SharedLock& lock : delta.changed)
+            m_shown.insert(lock->key, lock);
+    }
+    /// The record as a consumer of the deltas has it.
+    [[nodiscard]] const LockRecord& shown(const QByteArray& key)
+    {
+        publish();
+        return *m_shown[key];
+    }
+    [[nodiscard]] Assessment verdict(const QByteArray& key) { return assess(shown(key), clock.now()); }
+    /// `problem/liveness/waiters`
+    [[nodiscard]] QString summary(const QByteArray& key)
+    {
+        const Assessment result = verdict(key);
+        return QStringLiteral("%1/%2/%3")
+            .arg(result.problem ? problemKindName(*result.problem) : QLatin1StringView("none"),
+                livenessName(result.liveness), QString::number(result.waiters));
+    }
+    [[nodiscard]] EvidenceMoment now() const { return EvidenceMoment::of(clock); }
+
+    SteppedClock clock;
+    EvidenceLedger ledger { clock };
+    ProblemFinder finder;
+
+private:
+    QHash<QByteArray, LockRecord> m_listed;
+    QHash<QByteArray, SharedLock> m_shown;
+    QList<QByteArray> m_changed;
+    std::vector<LockId> m_removed;
+    quint32 m_slots = 0;
+};
+
+/// A deadlock of two locks, as a trace reports it.
+inline TraceFinding deadlockFinding(const TracedLock& one, const TracedLock& other)
+{
+    TraceFinding finding;
+    finding.kind = TraceFinding::Kind::Deadlock;
+    finding.severity = TraceSeverity::Critical;
+    finding.keys = { one.key, other.key };
+    finding.clients = { one.holders.first().client, other.holders.first().client };
+    finding.evidence = QStringLiteral("The holders wait for each other.");
+    return finding;
+}
+
+} // namespace lockscope
