@@ -39,7 +39,7 @@ bool isBlockingPollers(const LockRecord& record)
 {
     const LockDoubts* doubts = record.extras->doubts.get();
     return doubts && doubts->isPolled() && doubts->holdLength() != HoldLength::LikePeers
-        && !(record.extras->rhythm && isLeaderName(record.key));
+        && !(record.extras->rhythm && isLeaderName(record.key)) && assess(record).isContended;
 }
 
 } // namespace
@@ -86,6 +86,10 @@ bool holdsFor(const AlertRule& rule, const LockRecord& record, SteadyTime now)
         break;
     case AlertCondition::Polled:
         if (!isBlockingPollers(record))
+            return false;
+        break;
+    case AlertCondition::Deadlock:
+        if (!record.extras->evidence || assess(record, now).problem != ProblemKind::Deadlock)
             return false;
         break;
     case AlertCondition::NoTtl:

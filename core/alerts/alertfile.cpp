@@ -172,13 +172,14 @@ void AlertFileParser::beginSection(const QString& line)
     m_rule.line = m_line;
 }
 
-/// `no-ttl`, `lease-expired` and `polled` were shipped after users could name their own rules so. Such a section has a
+/// The rules from `no-ttl` on were shipped after users could name their own rules so. Such a section has a
 /// filter or another condition, and keeps its meaning: it replaces the shipped rule instead of inheriting from it.
 void AlertFileParser::keepOwnRuleOfLaterName()
 {
     const bool isLaterName = m_rule.name == alertConditionName(AlertCondition::NoTtl)
         || m_rule.name == alertConditionName(AlertCondition::LeaseExpired)
-        || m_rule.name == alertConditionName(AlertCondition::Polled);
+        || m_rule.name == alertConditionName(AlertCondition::Polled)
+        || m_rule.name == alertConditionName(AlertCondition::Deadlock);
     const auto has = [this](const char* key) { return m_seen.contains(QString::fromLatin1(key)); };
     if (!isLaterName || (has("condition") ? m_rule.name == alertConditionName(m_rule.condition) : !has("filter")))
         return;
@@ -187,6 +188,7 @@ void AlertFileParser::keepOwnRuleOfLaterName()
     m_rule.condition = has("condition") ? m_rule.condition : defaults.condition;
     m_rule.wait = has("for") ? m_rule.wait : defaults.wait;
     m_rule.keep = has("keep") ? m_rule.keep : defaults.keep;
+    m_rule.severity = has("severity") ? m_rule.severity : defaults.severity;
     m_rule.about = has("about") ? m_rule.about : defaults.about;
 }
 
@@ -249,7 +251,8 @@ void AlertFileParser::readEntry(const QString& line)
 void AlertFileParser::readRule(const QString& key, const QString& value)
 {
     static const QStringList known { QStringLiteral("filter"), QStringLiteral("condition"), QStringLiteral("for"),
-        QStringLiteral("keep"), QStringLiteral("severity"), QStringLiteral("about"), QStringLiteral("enabled") };
+        QStringLiteral("keep"), QStringLiteral("severity"), QStringLiteral("about"), QStringLiteral("enabled"),
+        QStringLiteral("trace") };
     switch (known.indexOf(key)) {
     case 0:
         return readFilter(value);
@@ -264,11 +267,13 @@ void AlertFileParser::readRule(const QString& key, const QString& value)
     case 5:
         m_rule.about = value;
         return;
-    case 6: {
+    case 6:
+    case 7: {
         const QString word = value.toLower();
-        m_rule.isOn = word == QLatin1StringView("yes") || word == QLatin1StringView("true");
-        if (!m_rule.isOn && word != QLatin1StringView("no") && word != QLatin1StringView("false"))
-            fault(AlertText::tr("'enabled' must be yes or no"));
+        const bool isYes = word == QLatin1StringView("yes") || word == QLatin1StringView("true");
+        (key == u"trace" ? m_rule.traces : m_rule.isOn) = isYes;
+        if (!isYes && word != QLatin1StringView("no") && word != QLatin1StringView("false"))
+            fault(AlertText::tr("'%1' must be yes or no").arg(key));
         return;
     }
     default:
@@ -421,7 +426,7 @@ QByteArray alertFileTemplate()
 #for = 30s
 
 # Change or disable a default rule by using its name: holder-gone, lost, fence-back,
-# renewals-missed, waiters, held-long, no-ttl, lease-expired or polled.
+# renewals-missed, waiters, held-long, no-ttl, lease-expired, polled or deadlock.
 
 #[rule waiters]
 #condition = waiters 50

@@ -7,6 +7,7 @@
 
 #include <QFile>
 #include <QFileInfo>
+#include <QPointer>
 
 #include <algorithm>
 
@@ -213,17 +214,73 @@ void AlertKeeper::plan()
         m_save.start(m_saveDelay);
 }
 
+QList<HookTask> AlertKeeper::tasksOf(const Notice& notice) const
+{
+    QList<HookTask> tasks;
+    for (const AlertHook& hook : m_hookList) {
+        if (hook.wants(notice))
+            tasks += HookTask { hook, notice };
+    }
+    return tasks;
+}
+
+bool AlertKeeper::startTrace(const Notice& notice)
+{
+    const auto asksForTrace
+        = [&notice](const AlertRule& rule) { return rule.traces && notice.rules.contains(rule.name); };
+    if (!m_options.trace || m_traced || notice.state != NoticeState::Firing || notice.silenced
+        || std::ranges::none_of(m_judge.rules(), asksForTrace))
+        return false;
+    const auto onTraced = [self = QPointer(this)](const QString& failure) {
+        if (self)
+            self->finishTrace(failure);
+    };
+    if (!m_options.trace(notice, onTraced))
+        return false;
+    m_traced = notice;
+    save();
+    return true;
+}
+
+void AlertKeeper::finishTrace(const QString& failure)
+{
+    if (!m_traced)
+        return;
+    Notice notice = *std::exchange(m_traced, std::nullopt);
+    const QList<Notice> active = m_judge.activeNotices(moment());
+    if (const auto current = std::ranges::find(active, notice.id, &Notice::id); current != active.end()) {
+        notice.locks = current->locks;
+        notice.holder = current->holder;
+        notice.cause = current->cause;
+        notice.evidence = current->evidence;
+        notice.mend = current->mend;
+        notice.trace = current->trace;
+    }
+    if (!failure.isEmpty())
+        notice.evidence += u' ' + AlertText::tr("The rule's trace did not complete: %1").arg(failure);
+    send({ notice });
+}
+
 void AlertKeeper::tell(const QList<Notice>& notices)
+{
+    QList<Notice> due;
+    for (const Notice& notice : notices) {
+        // The messages about one alert must stay in order.
+        if (m_traced && m_traced->id == notice.id)
+            due += *std::exchange(m_traced, std::nullopt);
+        if (!startTrace(notice))
+            due += notice;
+    }
+    send(due);
+}
+
+void AlertKeeper::send(const QList<Notice>& notices)
 {
     if (notices.isEmpty())
         return;
     QList<HookTask> tasks;
-    for (const Notice& notice : notices) {
-        for (const AlertHook& hook : std::as_const(m_hookList)) {
-            if (hook.wants(notice))
-                tasks += HookTask { hook, notice };
-        }
-    }
+    for (const Notice& notice : notices)
+        tasks += tasksOf(notice);
     // On the disk first: who is killed now tells it when he comes back.
     m_open = tasks;
     save();
@@ -286,7 +343,7 @@ void AlertKeeper::save()
         state.remarks.lines += m_faults;
     state.notices = m_judge.notices(now);
     state.runs = m_runs;
-    state.open = m_hooks.open() + m_open;
+    state.open = m_hooks.open() + m_open + (m_traced ? tasksOf(*m_traced) : QList<HookTask>());
     state.open.removeIf([](const HookTask& task) { return task.isRepeat; });
     m_savedChanges = m_judge.changes();
     const Status saved = saveAlertState(m_options.files, state, m_isForWindow ? QByteArray("{}") : m_judge.memory(now));

@@ -13,10 +13,15 @@ namespace lockscope {
 class AlertKeeper final : public QObject {
     Q_OBJECT
 public:
+    /// Receives why the trace failed or ended early; empty if it ran to its end.
+    using TraceHandler = std::function<void(const QString&)>;
     struct Options {
         AlertSetting setting;
         QString rulesFile; ///< need not be there
         AlertFiles files;
+        /// Traces the locks of a notice whose rule asks for it, and then calls the handler from the event loop. Returns
+        /// false if no trace may start now. If this is empty, rules cannot trace.
+        std::function<bool(const Notice&, TraceHandler)> trace {};
     };
     /// Errors: Taken (another program judges this server), Storage, Unreadable, NotSupported (what was kept is of a
     /// later version), Usage (a fault in the rules).
@@ -57,6 +62,10 @@ private:
     /// Whether the silences or their error have changed.
     [[nodiscard]] bool readSilences();
     void tell(const QList<Notice>& notices);
+    void send(const QList<Notice>& notices);
+    [[nodiscard]] bool startTrace(const Notice& notice);
+    void finishTrace(const QString& failure);
+    [[nodiscard]] QList<HookTask> tasksOf(const Notice& notice) const;
     void repeat();
     void noteRun(const HookRun& run);
     void look();
@@ -87,6 +96,7 @@ private:
     quint64 m_savedChanges = 0; ///< of the judge
     std::optional<Error> m_saveError;
     QList<HookTask> m_open; ///< that are about to be begun
+    std::optional<Notice> m_traced; ///< is sent when its trace has ended
     bool m_isBegun = false;
 };
 

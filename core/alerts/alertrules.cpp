@@ -14,7 +14,7 @@ using namespace std::chrono_literals;
 
 constexpr std::array severityNames { "info", "warning", "critical" };
 constexpr std::array conditionNames { "any", "held-long", "holder-gone", "renewals-missed", "waiters", "fence-back",
-    "lost", "more-than", "fewer-than", "no-ttl", "lease-expired", "polled" };
+    "lost", "more-than", "fewer-than", "no-ttl", "lease-expired", "polled", "deadlock" };
 static_assert(conditionNames.size() == size_t(alertConditionCount));
 
 AlertRule shippedRule(const char* name, const char* about, AlertCondition condition, qint64 number = 0)
@@ -106,6 +106,11 @@ QList<AlertRule> shippedAlertRules()
         AlertCondition::Polled);
     polled.wait = 2min;
     rules += polled;
+    AlertRule deadlock = shippedRule("deadlock",
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "is part of a deadlock that a trace has found"),
+        AlertCondition::Deadlock);
+    deadlock.severity = AlertSeverity::Critical;
+    rules += deadlock;
     return rules;
 }
 

@@ -20,10 +20,11 @@ enum class AlertCondition : quint8 {
     NoTtl, ///< it has no TTL and has been held for a minute, which is unusual for its name
     LeaseExpired, ///< this many leases of its key pattern have expired under their holders in a row
     Polled, ///< other clients keep accessing it, and its holder does not change
+    Deadlock, ///< a trace has found it in a deadlock
 };
-inline constexpr int alertConditionCount = int(AlertCondition::Polled) + 1;
+inline constexpr int alertConditionCount = int(AlertCondition::Deadlock) + 1;
 /// `any`, `held-long`, `holder-gone`, `renewals-missed`, `waiters`, `fence-back`, `lost`, `more-than`, `fewer-than`,
-/// `no-ttl`, `lease-expired`, `polled`.
+/// `no-ttl`, `lease-expired`, `polled`, `deadlock`.
 [[nodiscard]] QLatin1StringView alertConditionName(AlertCondition condition);
 
 struct AlertRule {
@@ -37,6 +38,7 @@ struct AlertRule {
     Milliseconds keep { 0 }; ///< it goes on firing for so long after the condition has ended
     AlertSeverity severity = AlertSeverity::Warning;
     bool isOn = true;
+    bool traces = false; ///< `trace`: the recorder traces the locks before it sends the alert
     bool isShipped = false; ///< its name is one of those that come with the program
     int line = 0; ///< in the operator's file, from 1; 0: as it was shipped
 };
@@ -76,7 +78,7 @@ struct AlertFileContents {
 };
 
 inline constexpr qsizetype maximumAlertFileBytes = 1024 * 1024;
-inline constexpr int maximumAlertRules = 203; ///< the shipped ones included
+inline constexpr int maximumAlertRules = 204; ///< the shipped ones included
 
 /// The rules that are on from the start.
 [[nodiscard]] QList<AlertRule> shippedAlertRules();

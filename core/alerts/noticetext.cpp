@@ -3,6 +3,7 @@
 
 #include "alerts/alertcondition.h"
 #include "alerts/alerttext.h"
+#include "assessment/assessmenttext.h"
 #include "base/bytetext.h"
 #include "base/durationtext.h"
 #include "base/typedbytes.h"
@@ -52,6 +53,8 @@ constexpr ConditionWords conditionWords[] = {
     { QT_TRANSLATE_NOOP("lockscope::Alerts", "clients are probably waiting for %1, and its holder does not change"),
         QT_TRANSLATE_NOOP(
             "lockscope::Alerts", "clients are probably waiting for %1 locks whose holders do not change") },
+    { QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 is part of a deadlock"),
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks are deadlocked") },
 };
 static_assert(std::size(conditionWords) == size_t(alertConditionCount));
 
@@ -60,6 +63,20 @@ bool needsTrace(AlertCondition condition)
 {
     return condition == AlertCondition::HeldLong || condition == AlertCondition::NoTtl
         || condition == AlertCondition::WaitersPile || condition == AlertCondition::Polled;
+}
+
+QStringList verdictSentences(const LockRecord& record, SteadyTime now)
+{
+    const Assessment verdict = assess(record, now);
+    QStringList sentences;
+    if (verdict.problem)
+        sentences += AlertText::tr("%1: %2.").arg(problemKindTitle(*verdict.problem), problemPhrase(verdict));
+    if (const QString name = holderName(record); !name.isEmpty())
+        sentences += AlertText::tr("Holder: %1.").arg(name);
+    sentences += livenessText(record, verdict, now);
+    if (verdict.waiters > 0)
+        sentences += AlertText::tr("Waiters: %1.").arg(waitersText(record, verdict, now));
+    return sentences;
 }
 
 class NoticeWriter {
@@ -215,6 +232,9 @@ QString NoticeWriter::evidenceOf(const AlertFinding& finding) const
             + AlertText::tr("Other clients have been polling the key for at least %1.")
                   .arg(
                       durationText(std::chrono::duration_cast<Milliseconds>(doubts->lastPolled - doubts->polledSince)));
+    const HoldEvidence* evidence = record.extras->evidence.get();
+    if (evidence && evidence->isTraced() && !finding.endedHoldMs)
+        return text + u' ' + verdictSentences(record, m_moment.now).join(u' ');
     if (record.extras->waiters > 0)
         text += QLatin1Char(' ') + AlertText::tr("Waiters: %1.").arg(record.extras->waiters);
     return text;
@@ -303,13 +323,19 @@ void NoticeWriter::writeCommands()
         return;
     }
     const AlertCondition condition = m_rules[finding.rule].condition;
-    if (needsTrace(condition) || condition == AlertCondition::LeaseExpired)
+    const HoldEvidence* evidence = finding.lock->extras->evidence.get();
+    const bool isTraced = evidence && evidence->isTraced();
+    if (!isTraced && (needsTrace(condition) || condition == AlertCondition::LeaseExpired))
         m_notice.trace = command(SuggestedCommand("trace").key(worst.key).database(worst.database));
-    if (needsTrace(condition))
+    if (!isTraced && needsTrace(condition))
         m_notice.evidence += QLatin1Char(' ')
             + AlertText::tr("Without a trace, Lockscope cannot tell a stuck holder from a busy one. Run a trace before "
                             "you release the lock.");
     if (finding.isOver())
+        return;
+    // As in a diagnosis, the lock of a live holder is released only to break a deadlock.
+    if (const Assessment verdict = assess(*finding.lock, m_moment.now);
+        verdict.problem == ProblemKind::Blocking && verdict.liveness == Liveness::Alive && isTraced)
         return;
     SuggestedCommand release("force-release");
     const LockRecord& record = *finding.lock;
@@ -342,6 +368,9 @@ Notice NoticeWriter::write()
 
 QString whoHolds(const LockRecord& record)
 {
+    // The holders of a deadlock differ, but its locks have one cause.
+    if (record.extras->evidence && assess(record).problem == ProblemKind::Deadlock)
+        return {};
     static const QString between = QStringLiteral(" · ");
     const QString owner = record.extras->owner.section(between, 0, 0);
     const bool isNumber = owner.startsWith(QLatin1StringView("pid ")) || owner.startsWith(QLatin1StringView("thread "))

@@ -2,6 +2,7 @@
 #include "assessment/assessment.h"
 
 #include "families/leasedefaults.h"
+#include "locks/leadername.h"
 #include "locks/suspicion.h"
 
 #include <algorithm>
@@ -206,7 +207,8 @@ void measureHold(Assessment& verdict, const LockRecord& record, SteadyTime now)
 bool isBlocking(const Assessment& verdict, const LockRecord& record, SteadyTime now)
 {
     const HoldEvidence& evidence = evidenceIn(record);
-    if (!verdict.isContended || verdict.heldFor < 2 * evidence.longestHold)
+    const bool isUsual = record.extras->doubts && record.extras->doubts->holdLength() == HoldLength::LikePeers;
+    if (!verdict.isContended || isUsual || verdict.heldFor < 2 * evidence.longestHold)
         return false;
     if (evidence.waiterCount > 0 && elapsedSince(evidence.waitingSince, now) < evidenceSlack)
         return false;
@@ -242,8 +244,7 @@ Assessment::Cause abandonedCause(const Assessment& verdict, const LockRecord& re
 /// Standby processes wait for a leader's lock for as long as the leader runs.
 bool isHealthyLeader(const Assessment& verdict, const LockRecord& record)
 {
-    const QByteArray name = record.key.left(256).toLower();
-    return verdict.liveness == Liveness::Alive && (name.contains("leader") || name.contains("election"));
+    return verdict.liveness == Liveness::Alive && isLeaderName(record.key);
 }
 
 bool adoptFinding(Assessment& verdict, const LockRecord& record, ProblemKind kind)

@@ -5,6 +5,7 @@
 #include "base/logging.h"
 #include "base/textfile.h"
 #include "base/workerpool.h"
+#include "deployment/alerttracer.h"
 #include "deployment/alertwatch.h"
 #include "deployment/markfile.h"
 #include "deployment/recordingplace.h"
@@ -122,6 +123,10 @@ Status WatchSession::startAlerts()
     options.setting.target = m_options.target;
     options.rulesFile = m_options.rulesFile;
     options.files = AlertFiles::beside(standardRecording(m_options.masters));
+    m_tracer = std::make_unique<AlertTracer>(*m_deployment);
+    options.trace = [this](const Notice& notice, AlertKeeper::TraceHandler handler) {
+        return m_tracer->trace(notice, std::move(handler));
+    };
     return AlertKeeper::start(options).map(
         [this](std::unique_ptr<AlertKeeper> keeper) { m_alerts = std::move(keeper); });
 }

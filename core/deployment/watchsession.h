@@ -11,6 +11,7 @@
 
 namespace lockscope {
 
+class AlertTracer;
 class AlertWatch;
 struct WatchOptions;
 
@@ -58,6 +59,7 @@ private:
     const QPointer<Deployment> m_deployment;
     const Options m_options;
     const std::shared_ptr<HoldHistory> m_holds; // null: nothing is learned, or nothing is kept
+    std::unique_ptr<AlertTracer> m_tracer; // with m_alerts
     std::unique_ptr<AlertKeeper> m_alerts;
     LockMeter m_meter;
     QTimer m_pull;
