@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/lockmeter.h"
 
+#include "assessment/assessment.h"
 #include "base/version.h"
 #include "families/familyregistry.h"
 #include "locks/coverage.h"
@@ -43,6 +44,15 @@ void writeBlindSpotMetrics(MetricsWriter& writer, const Coverage& coverage)
              Spot::Gap, Spot::UnreadableKeys, Spot::SampledKeys, Spot::DatabasesLeftOut }) {
         const QLatin1StringView name = blindSpotName(kind);
         writer.sample(coverage.has(kind), { { "kind", { name.data(), name.size() } } });
+    }
+}
+
+void writeProblemMetrics(MetricsWriter& writer, const std::array<quint64, problemKindCount>& locks)
+{
+    writer.begin(Kind::Gauge, "lockscope_problem_locks", "Locks with a problem of this kind.");
+    for (size_t kind = 0; kind < locks.size(); ++kind) {
+        const QLatin1StringView name = problemKindName(ProblemKind(kind));
+        writer.sample(double(locks[kind]), { { "kind", { name.data(), name.size() } } });
     }
 }
 
@@ -100,15 +110,20 @@ void LockMeter::take(const LockDelta& delta)
 void LockMeter::writeFamilies(MetricsWriter& writer)
 {
     std::array<Present, mostFamilies> present;
+    std::array<quint64, problemKindCount> problems {};
     const SteadyTime now = m_clock.now();
     m_locks.each([&](const SharedLock& lock) {
         Present& family = present[placeOf(lock->family)];
         ++family.byState[size_t(lock->state)];
+        if (const Assessment verdict = mayHaveProblem(*lock) ? assess(*lock, now) : Assessment();
+            verdict.problem && verdict.severity != TraceSeverity::Info)
+            ++problems[size_t(*verdict.problem)];
         if (lock->state != LockState::Minority)
             family.oldest = std::max(family.oldest, lock->heldFor(now));
         if (lock->extras->waiters >= 0)
             family.waiters = std::max<qint64>(family.waiters, 0) + lock->extras->waiters;
     });
+    writeProblemMetrics(writer, problems);
     writer.begin(Kind::Gauge, "lockscope_locks", "Live locks.");
     for (size_t i = 0; i < m_counts.size(); ++i) {
         for (size_t state = 0; state < lockStateCount; ++state) {

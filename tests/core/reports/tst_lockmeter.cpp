@@ -57,10 +57,12 @@ void LockMeterTest::locksAreCountedByFamilyAndState()
     QVERIFY(text.contains("\nlockscope_locks{family=\"redisson\",state=\"held\"} 1\n"));
     QVERIFY(text.contains("\nlockscope_oldest_hold_seconds{family=\"plain\"} 90\n"));
     QVERIFY(!text.contains("lockscope_waiters{")); // nobody knows
+    QVERIFY(text.contains("\nlockscope_problem_locks{kind=\"deadlock\"} 0\n"));
 
     LockRecord next = lock(2, "plain"); // has the slot of one that went, whose removal comes late
     next.id.generation = 2;
     next.extras.set(&LockExtras::waiters, 4);
+    next.firstSeen -= 20s;
     LockDelta later;
     later.removed = { { 1, 1 }, { 3, 1 } };
     later.changed = { next };
@@ -72,6 +74,7 @@ void LockMeterTest::locksAreCountedByFamilyAndState()
     QVERIFY2(text.contains("\nlockscope_locks{family=\"plain\",state=\"held\"} 1\n"), text.constData());
     QVERIFY(!text.contains("no_ttl"));
     QVERIFY(text.contains("\nlockscope_waiters{family=\"plain\"} 4\n"));
+    QVERIFY(text.contains("\nlockscope_problem_locks{kind=\"blocking\"} 1\n"));
 
     LockDelta anew;
     anew.reset = true;
