@@ -58,7 +58,9 @@ def get(words: list[str], everything: list[dict[str, Any]], local: list[dict[str
     elif words[0] == "secret":
         require("secrets")
         found = [item for item in local if item["kind"] == "Secret" and item["metadata"]["name"] == words[1]]
-        print(json.dumps(found[0]) if found else refuse(f'Error from server (NotFound): secrets "{words[1]}" not found'))
+        if not found:
+            refuse(f'Error from server (NotFound): secrets "{words[1]}" not found')
+        print(json.dumps(found[0]))
     else:
         kinds = words[0].split(",")
         for kind in kinds + (["cluster-wide"] if "--all-namespaces" in words else []):
