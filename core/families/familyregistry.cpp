@@ -27,6 +27,9 @@ namespace lockscope {
 namespace {
 
 constexpr const char* serialisedRule = QT_TRANSLATE_NOOP("lockscope::Rules", "the contents of a serialized value");
+constexpr const char* lacksOnlyTtl = QT_TRANSLATE_NOOP(
+    "lockscope::Doubts", "the key would be a lock if it had a TTL; without one, it may be ordinary data");
+constexpr const char* lostTtlRule = QT_TRANSLATE_NOOP("lockscope::Rules", "the name and value of a lock, but no TTL");
 constexpr float likely = 0.5F;
 constexpr size_t mostFamilies = FamilySet().size() - 1;
 
@@ -219,6 +222,29 @@ Result<std::shared_ptr<const FamilyRegistry>> FamilyRegistry::withDeclared(
     }
     result->indexNames();
     return std::shared_ptr<const FamilyRegistry>(std::move(result));
+}
+
+FamilyMatch FamilyRegistry::recogniseWithLostTtl(const KeySample& sample, const FamilySet& served) const
+{
+    constexpr qint64 usualTtlMs = 30'000;
+    constexpr double longestStoredTtlMs = 3'600'000;
+    constexpr qsizetype longestTime = 20;
+    if (sample.ttlMs >= 0)
+        return {};
+    KeySample timed = sample;
+    timed.explicitMatch = false;
+    timed.ttlMs = usualTtlMs;
+    FamilyMatch match = bestMatch(timed, served);
+    // Some locks store their deadline, and are recognized by a TTL that agrees with it.
+    const double stored = sample.value.size() <= longestTime ? sample.value.toDouble() : 0;
+    const double leftMs = (isEpochMs(stored) ? stored : stored * 1000) - double(sample.serverMs);
+    if (match.recognition.confidence < likely && sample.serverMs > 0 && leftMs > 0 && leftMs < longestStoredTtlMs) {
+        timed.ttlMs = qint64(leftMs);
+        match = bestMatch(timed, served);
+    }
+    if (match.recognition.confidence < likely)
+        return {};
+    return { match.id, { lostTtlConfidence, lostTtlRule, lacksOnlyTtl }, Verdict::Possible };
 }
 
 FamilyMatch FamilyRegistry::recognise(const KeySample& sample, const FamilySet& served) const

@@ -11,6 +11,9 @@
 
 namespace lockscope {
 
+/// Of FamilyRegistry::recogniseWithLostTtl(); below that of every other rule.
+inline constexpr float lostTtlConfidence = 0.1F;
+
 class DeclaredFamily;
 
 /// Families by id.
@@ -53,6 +56,9 @@ public:
     [[nodiscard]] QByteArray tellingKey(const KeySample& sample) const;
     /// Whether some family says that this key is one of its own and no lock.
     [[nodiscard]] bool isAuxiliary(QByteArrayView key, KeyType type) const;
+    /// For a key that recognise() rejects: a possible lock if it would be a lock with a TTL. A client that crashes
+    /// between SETNX and EXPIRE leaves such a key.
+    [[nodiscard]] FamilyMatch recogniseWithLostTtl(const KeySample& sample, const FamilySet& served = {}) const;
     /// What a key that was recognised as this family's says, with the number of all holders where only some were read.
     [[nodiscard]] LockReading read(FamilyId id, const KeySample& sample) const;
     /// The queue that may be left of a lock which is gone; empty: of none such a thing is left.

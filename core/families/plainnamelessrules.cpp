@@ -278,9 +278,24 @@ Recognition weighValue(const StringEvidence& seen, const NameSense& name)
     return isShort ? Recognition { 0.5F, rule, "", true } : Recognition { 0.3F, rule, livesLong, true };
 }
 
-} // namespace
+/// Random tokens can be short, and can look like words by chance: Verrou's are about 11 characters in base 36.
+bool mayBeShortToken(const StringEvidence& seen)
+{
+    constexpr qsizetype shortest = 8;
+    constexpr qsizetype longest = 32;
+    constexpr qint64 longestWordMs = 30'000;
+    const QByteArray& value = seen.sample.value;
+    const bool isUnknown = seen.value.kind == ValueKind::Word || seen.value.kind == ValueKind::Holder;
+    if (!isUnknown || !seen.isShortLived() || value.size() < shortest || value.size() > longest)
+        return false;
+    if (!isAlphanumeric(value))
+        return value.size() >= 2 * shortest && std::ranges::any_of(value, isCapital)
+            && std::ranges::all_of(value, [](char c) { return isLetter(c) || isDigit(c) || c == '-' || c == '_'; });
+    return value.size() >= 2 * shortest || std::ranges::any_of(value, isDigit)
+        || (seen.livesAtMost(longestWordMs) && !nameSenseOf(seen.sample.key).ofData);
+}
 
-Recognition weighNameless(const StringEvidence& seen)
+Recognition weighNameAndValue(const StringEvidence& seen)
 {
     const bool isTimedWord = seen.value.kind == ValueKind::Word && seen.hasTtl;
     if (seen.value.recordsLock || seen.value.recordsWork)
@@ -300,6 +315,15 @@ Recognition weighNameless(const StringEvidence& seen)
         return byValue;
     const Recognition operation = weighOperation(seen, name);
     return operation.confidence >= std::max(byValue.confidence, 0.1F) ? operation : byValue;
+}
+
+} // namespace
+
+Recognition weighNameless(const StringEvidence& seen)
+{
+    const Recognition recognition = weighNameAndValue(seen);
+    return recognition.confidence <= 0 && mayBeShortToken(seen) ? doubted(0.2F, tokenAndTtl, nameIsNeutral)
+                                                                : recognition;
 }
 
 } // namespace lockscope

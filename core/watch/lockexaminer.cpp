@@ -40,8 +40,17 @@ FamilyMatch LockExaminer::recognise(const KeyReading& reading, const LockRecord*
         sample.longestTtlMs = known->lease.count();
     }
     const FamilyMatch match = m_registry->recognise(sample, m_served);
-    const bool wanted = m_families.isEmpty() || m_families.contains(match.id);
-    return wanted ? match : FamilyMatch();
+    return wants(match.id) ? match : FamilyMatch();
+}
+
+FamilyMatch LockExaminer::recogniseNew(const KeyReading& reading) const
+{
+    KeySample sample = reading.sample;
+    sample.explicitMatch = m_explicitMatch;
+    FamilyMatch match = m_registry->recognise(sample, m_served);
+    if (match.id == FamilyId::None)
+        match = m_registry->recogniseWithLostTtl(sample, m_served);
+    return wants(match.id) ? match : FamilyMatch();
 }
 
 LockReading LockExaminer::readAs(FamilyId family, const KeyReading& reading) const
@@ -82,7 +91,7 @@ void LockExaminer::examineMarked(LockLook& look) const
 bool LockExaminer::examine(LockLook& look, const LockRecord* known) const
 {
     if (!known || !isStill(look, *known)) {
-        look.match = recognise(look.reading, nullptr);
+        look.match = recogniseNew(look.reading);
         if (look.match.id == FamilyId::None)
             return false;
         look.lock = readAs(look.match.id, look.reading);

@@ -45,6 +45,9 @@ public:
     void examineMarked(LockLook& look) const;
     /// `known`: its habits count as evidence.
     [[nodiscard]] FamilyMatch recognise(const KeyReading& reading, const LockRecord* known) const;
+    /// The same for a key that is not known, and also if it lacks only a TTL.
+    [[nodiscard]] FamilyMatch recogniseNew(const KeyReading& reading) const;
+    [[nodiscard]] bool wants(FamilyId family) const { return m_families.isEmpty() || m_families.contains(family); }
 
 private:
     [[nodiscard]] LockReading readAs(FamilyId family, const KeyReading& reading) const;

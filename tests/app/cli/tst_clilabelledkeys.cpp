@@ -21,6 +21,8 @@ private Q_SLOTS:
     void recallAndPrecisionHold();
     void samplingLosesNoLock_data() { recallAndPrecisionHold_data(); }
     void samplingLosesNoLock();
+    void losingItsTtlHidesNoLock_data() { recallAndPrecisionHold_data(); }
+    void losingItsTtlHidesNoLock();
     void samplingLosesNoRuleExample();
     void cachedFlagsAndIdentifiersAreNotListed();
 };
@@ -197,6 +199,21 @@ void CliLabelledKeysTest::cachedFlagsAndIdentifiersAreNotListed()
         const CliResult result = cli.run({ QStringLiteral("list"), QStringLiteral("--json") });
         QCOMPARE(listedLockKeys(result).values(), QByteArrayList { "flush:orders" });
     }
+}
+
+void CliLabelledKeysTest::losingItsTtlHidesNoLock()
+{
+    QFile file(QStringLiteral(LOCKSCOPE_SOURCE_DIR "/tests/core/families/corpus/")
+        + QString::fromLatin1(QTest::currentDataTag()));
+    QVERIFY(file.open(QIODevice::ReadOnly));
+    CliFixture cli(QStringLiteral(LOCKSCOPE_CLI));
+    while (!file.atEnd())
+        createLabelledKey(cli, QJsonDocument::fromJson(file.readLine()).object());
+    QSet<QByteArray> listed = listedLockKeys(cli.run({ QStringLiteral("list"), QStringLiteral("--json") }));
+    listed.removeIf([&cli](const QByteArray& key) { return cli.ask({ "PERSIST", key }) != "1"; });
+    QVERIFY(listed.size() > 5);
+    const CliResult after = cli.run({ QStringLiteral("list"), QStringLiteral("--json"), QStringLiteral("--possible") });
+    QCOMPARE((listed - listedLockKeys(after)).values(), QByteArrayList());
 }
 
 QTEST_GUILESS_MAIN(CliLabelledKeysTest)

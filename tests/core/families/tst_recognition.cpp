@@ -5,6 +5,7 @@
 #include "families/familyfile.h"
 #include "families/familyregistry.h"
 #include "families/nameindex.h"
+#include "support/testseed.h"
 #include "support/testsupport.h"
 
 #include <QRandomGenerator>
@@ -20,6 +21,8 @@ private Q_SLOTS:
     void theIndexFindsWhatMatches();
     void tokensBeginAsTheirExpressionSays();
     void theOperatorsWordIsWeighedApart();
+    void losingItsTtlNeverHidesALock();
+    void defaultTokensAreAtLeastPossibleLocks();
 };
 
 namespace {
@@ -30,6 +33,14 @@ QByteArray pieced(QRandomGenerator& random, const QList<QByteArray>& pieces, int
     QByteArray text;
     for (int i = random.bounded(most + 1); i > 0; --i)
         text += pieces[random.bounded(int(pieces.size()))];
+    return text;
+}
+
+QByteArray randomTextOf(QRandomGenerator& random, QByteArrayView alphabet, int size)
+{
+    QByteArray text;
+    while (text.size() < size)
+        text += alphabet[random.bounded(int(alphabet.size()))];
     return text;
 }
 
@@ -104,6 +115,59 @@ void RecognitionTest::theOperatorsWordIsWeighedApart()
         changed += verdictAt(named.recognition.confidence) != own ? 1 : 0;
     }
     QVERIFY(changed > 100);
+}
+
+void RecognitionTest::losingItsTtlNeverHidesALock()
+{
+    const QList<QByteArray> names { "lock", ":", ":", "_", "order", "7", "mutex", "config", "state", "metrics", "cron",
+        "running", "flush", "leader", "session", "cache", "login", "owner", "bull:q:1:lock", "l:", "arq:in-progress:" };
+    const QList<QByteArray> values { "", "1", "true", "locked", "running", "913544", "1798000060000", "1798000900",
+        "f47ac10b-58cc-4372-a567-000000000012", "web-1:4711", "worker-3", "{\"locked_by\":\"ann\"}",
+        "\"f47ac10b-58cc-4372-a567-000000000012\"", "0123456789abcdef0123456789abcdef", "held by ann", "dcxlxoeb1ie" };
+    const QList<qint64> ttls { 500, 30'000, 60'000, 290'000, 900'000, 7'000'000, 86'400'000 };
+    const FamilyRegistry& registry = FamilyRegistry::builtIn();
+    QRandomGenerator random(testSeed());
+    int listed = 0;
+    for (int i = 0; i < 5000; ++i) {
+        KeySample sample { pieced(random, names, 5), values[random.bounded(int(values.size()))],
+            ttls[random.bounded(int(ttls.size()))] };
+        sample.serverMs = 1'798'000'000'000;
+        if (verdictAt(registry.recognise(sample).recognition.confidence) != Verdict::Lock)
+            continue;
+        ++listed;
+        const QByteArray about = sample.key + " = " + sample.value + ", " + QByteArray::number(sample.ttlMs);
+        sample.ttlMs = -1;
+        QVERIFY2(registry.recognise(sample).id != FamilyId::None
+                || registry.recogniseWithLostTtl(sample).own == Verdict::Possible,
+            about.constData());
+    }
+    QVERIFY(listed > 500);
+}
+
+void RecognitionTest::defaultTokensAreAtLeastPossibleLocks()
+{
+    const QByteArray digits = "0123456789";
+    const QByteArray small = "abcdefghijklmnopqrstuvwxyz";
+    const QByteArray letters = small + small.toUpper();
+    struct Format {
+        QByteArray alphabet;
+        int size;
+    };
+    // Verrou, go-zero, Laravel, redis-plus-plus, nanoid, bsm/redislock, and hexadecimal tokens.
+    const QList<Format> formats { { digits + small, 10 }, { digits + small, 11 }, { digits + small, 12 },
+        { letters, 16 }, { digits + letters, 16 }, { digits + letters, 20 }, { digits + letters + "-_", 21 },
+        { digits + letters + "-_", 22 }, { digits + "abcdef", 32 }, { digits + "abcdef", 40 } };
+    const QList<QByteArray> names { "send-newsletter", "account.alice", "order.processing.42", "volume-7", "payouts" };
+    QRandomGenerator random(testSeed());
+    for (int i = 0; i < 5000; ++i) {
+        const Format& format = formats[random.bounded(int(formats.size()))];
+        const KeySample sample { names[random.bounded(int(names.size()))],
+            randomTextOf(random, format.alphabet, format.size), 1 + random.bounded(30'000) };
+        bool isNumber = false;
+        (void)sample.value.toLongLong(&isNumber); // a few in a million are digits only
+        QVERIFY2(isNumber || FamilyRegistry::builtIn().recognise(sample).own != Verdict::None,
+            QByteArray(sample.key + " = " + sample.value).constData());
+    }
 }
 
 QTEST_GUILESS_MAIN(RecognitionTest)
