@@ -253,7 +253,6 @@ void NodeWatcher::watchHere(const ServerFacts& facts)
     m_isNoTouchOn = false;
     requestNoTouch(m_connection, facts, [this](bool isOn) {
         m_isNoTouchOn = isOn;
-        m_verifier.setNoTouch(isOn);
         updateReadEffect();
     });
     if (!m_options.follow) {
@@ -391,6 +390,7 @@ void NodeWatcher::updateReadEffect()
 {
     const ServerFacts& facts = m_roleCheck.facts();
     m_passes.setReadEffect(m_isNoTouchOn ? ReadEffect::None : readEffectOf(facts), facts.memoryPolicy.endsWith("lfu"));
+    m_verifier.polls().setServer(m_isNoTouchOn, facts.role == "slave");
 }
 
 void NodeWatcher::refresh(bool deep)

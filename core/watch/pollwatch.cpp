@@ -82,7 +82,7 @@ void PollWatch::reset()
 
 bool PollWatch::canObserve(const LockRecord& record) const
 {
-    if (m_queue.isIdleTimeRefused() || verdictAt(record.confidence) != Verdict::Lock
+    if (m_isReplica || m_queue.isIdleTimeRefused() || verdictAt(record.confidence) != Verdict::Lock
         || m_tracker.registry().family(record.family).storesOtherData())
         return false;
     if (hasIntegerToken(record) && (m_sharesIntegers || m_isRefCountRefused))
@@ -104,9 +104,10 @@ bool PollWatch::takeEarlyCheck(const LockStore::Slot& slot, SteadyTime now)
         return false;
     const LockRecord& record = slot.record();
     SteadyTime::duration interval = firstEarlyCheck;
-    if (const RenewalRhythm* rhythm = record.extras->rhythm.get(); rhythm && rhythm->periodMs > 0)
-        interval = std::min(firstEarlyCheck, Milliseconds(rhythm->periodMs) * 3 / 4);
-    else if (!rhythm && !m_isEager)
+    if (const RenewalRhythm* rhythm = record.extras->rhythm.get())
+        interval = rhythm->periodMs == 0 ? firstEarlyCheck / 2
+                                         : std::min(firstEarlyCheck, Milliseconds(rhythm->periodMs) * 3 / 5);
+    else if (!m_isEager)
         interval = std::max(interval, 2 * (slot.verifiedAt - record.firstSeen));
     const bool isWanted = isActive(record) || (m_isEager && m_tracker.store().size() <= mostFollowedLocks);
     if (rest < interval || !isWanted || follows(record.id) || !canObserve(record))

@@ -28,7 +28,12 @@ public:
 
     /// The connection is new. Conclusions are kept until new samples replace them.
     void reset();
-    void setNoTouch(bool isOn) { m_isNoTouchOn = isOn; }
+    /// Valid until reset(). Waiters poll the master, so a replica's idle times do not show them.
+    void setServer(bool isNoTouchOn, bool isReplica)
+    {
+        m_isNoTouchOn = isNoTouchOn;
+        m_isReplica = isReplica;
+    }
     void setRoutine(Routine routine) { m_routine = routine; }
     [[nodiscard]] Routine routine() const { return m_routine; }
 
@@ -87,6 +92,7 @@ private:
     int m_earlyChecks = 0; // left until the next sample()
     int m_quietLocks = 0; // published, ever
     bool m_isNoTouchOn = false;
+    bool m_isReplica = false;
     bool m_isCounting = false; // INFO is in flight
     bool m_hasCounters = true; // until a reply shows otherwise
     bool m_isInfoRefused = false;

@@ -25,6 +25,7 @@ public:
     [[nodiscard]] VerifyQueue& queue() { return m_queue; }
     [[nodiscard]] const VerifyQueue& queue() const { return m_queue; }
     [[nodiscard]] LossCheck& lossCheck() { return m_lossCheck; }
+    [[nodiscard]] PollWatch& polls() { return m_polls; }
     [[nodiscard]] KnownNonLocks& settled() { return m_nonLocks; }
 
     /// The link is up: deadlines are watched and known locks read again.
@@ -35,8 +36,6 @@ public:
     void handleEvent(const KeyEvent& event, bool heardAll);
     /// How changes are heard from now on.
     void setHearing(ListenMode mode);
-    /// Whether CLIENT NO-TOUCH is on, until the next start().
-    void setNoTouch(bool isOn) { m_polls.setNoTouch(isOn); }
     /// How many changes of keys that are hardly locks were left to the next pass.
     [[nodiscard]] quint64 deferred() const { return m_deferred; }
     void verifyKeys(const QList<QByteArray>& keys);

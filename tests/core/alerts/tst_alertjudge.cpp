@@ -206,6 +206,7 @@ class TestAlertJudge : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void healthyLocksAreSilent();
+    void pollingFiresUnlessItIsNormal();
     void stormOfOneHolderIsOneNotice();
     void conditionWithTimeIsPendingFirst();
     void shortTroubleIsNotTold();
@@ -267,6 +268,42 @@ private Q_SLOTS:
     void ageStopsWhileTheServerIsSilent();
     void restartDoesNotTurnAnUpperBoundIntoALowerBound();
 };
+
+void TestAlertJudge::pollingFiresUnlessItIsNormal()
+{
+    ToldWatch watch;
+    const auto polled = [&watch](const QByteArray& key, quint32 usualHolds) {
+        LockRecord record = watch.lock(key);
+        LockDoubts doubts;
+        doubts.polledSince = doubts.lastPolled = record.verifiedAt = watch.moment().now;
+        doubts.isPollingKnown = true;
+        doubts.usualHolds = usualHolds;
+        record.extras.set(&LockExtras::doubts, std::make_shared<const LockDoubts>(doubts));
+        record.extras.set(&LockExtras::rhythm, std::make_shared<const RenewalRhythm>());
+        return record;
+    };
+    watch.change(polled("lock:billing", 0));
+    watch.change(polled("lock:leader", 0));
+    watch.change(polled("lock:usual", 20));
+    watch.wait(3min);
+    QCOMPARE(noticeOfRule(watch, "polled").state, NoticeState::Firing);
+    QCOMPARE(noticeOfRule(watch, "polled").keyCount, quint64(1));
+    // After a restart, the new watch has no evidence yet.
+    watch.change(polled("lock:billing", 0));
+    watch.take();
+    watch.restart();
+    watch.setLink(LinkState::Ready, false);
+    LockRecord found = watch.lock("lock:billing");
+    found.verifiedAt = watch.moment().now;
+    watch.change(found);
+    QCOMPARE(watch.wait(20s).size(), 0);
+    QCOMPARE(noticeOfRule(watch, "polled").state, NoticeState::Firing);
+    LockDoubts quiet;
+    quiet.isPollingKnown = true;
+    found.extras.set(&LockExtras::doubts, std::make_shared<const LockDoubts>(quiet));
+    watch.change(found);
+    QCOMPARE(watch.wait(1min).value(0).state, NoticeState::Resolved);
+}
 
 void TestAlertJudge::healthyLocksAreSilent()
 {

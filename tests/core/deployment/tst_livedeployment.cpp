@@ -21,6 +21,7 @@ private Q_SLOTS:
     void whatIsNotSupportedIsSaidAtOnce();
     void deltasComeOneAtATime();
     void allIsToldAnewOnRequest();
+    void aForceReleaseIsMarkedWhenAllIsTold();
     void operationsSentBeforeTheLinkIsReadyWork();
     void whoWatchesActsOnALinkThatStands_data();
     void whoWatchesActsOnALinkThatStands();
@@ -130,6 +131,30 @@ void LiveDeploymentTest::allIsToldAnewOnRequest()
     QCOMPARE(all->changed.size(), size_t(1));
     QCOMPARE(all->changed.front()->key, QByteArray("lock:a"));
     QVERIFY(all->status.completeness.complete);
+}
+
+void LiveDeploymentTest::aForceReleaseIsMarkedWhenAllIsTold()
+{
+    ask({ "SET", "lock:a", "t", "PX", "60000" });
+    const auto deployment = open();
+    VERIFY_RESULT(await(deployment->completeSnapshot()));
+    // No delta is taken, so the release stays in the watch.
+    VERIFY_RESULT(await(deployment->forceRelease({ { { "lock:a", FamilyId::None, "t" } }, QStringLiteral("stuck") })));
+    QTRY_VERIFY(await(deployment->completeSnapshot()).value().locks.empty());
+    deployment->tellAll();
+    VERIFY_RESULT(await(deployment->completeSnapshot())); // the engine has got the request
+    std::vector<LockEvent> events;
+    const auto release = [&] {
+        if (const std::optional<LockDelta> delta = deployment->takeDelta())
+            events.insert(events.end(), delta->events.begin(), delta->events.end());
+        return std::ranges::find(events, LockEventKind::Released, &LockEvent::kind);
+    };
+    const auto isReleased = [&] {
+        const auto found = release();
+        return found != events.end();
+    };
+    QTRY_VERIFY(isReleased());
+    QVERIFY(release()->forced);
 }
 
 void LiveDeploymentTest::operationsSentBeforeTheLinkIsReadyWork()

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/durationtext.h"
 #include "lockdetails/lockdetailspanel.h"
+#include "lockdetails/lockfacts.h"
 #include "lockdetails/valueviewer.h"
 #include "locktable/filterbar.h"
 #include "ui/windowfixture.h"
@@ -62,6 +64,7 @@ private Q_SLOTS:
     void goesWithItsServer();
     void aSelectionInTheDetailsStays();
     void allOfOneHolder();
+    void theIdleTimeLeavesOutOwnReads();
     void theSelectedLockIsToldAsVisible();
 };
 
@@ -251,6 +254,24 @@ void TestValueViewer::allOfOneHolder()
     fixture.action(ActionId::ShowHolder)->trigger();
     QCOMPARE(fixture.window.filterBar()->text(), QStringLiteral("holder==\"holder*x\""));
     QTRY_COMPARE(fixture.window.model()->rowCount(), 2);
+}
+
+void TestValueViewer::theIdleTimeLeavesOutOwnReads()
+{
+    const SteadyTime now = steadyNow();
+    LockRecord lock;
+    lock.firstSeen = lock.verifiedAt = now - 3min;
+    lock.setIdleSeconds(120);
+    LockInspection seen;
+    seen.exists = true;
+    seen.idleSeconds = 14; // since Lockscope's previous read
+    LockFacts facts(SystemClock::instance());
+    facts.showLook(seen);
+    facts.show(lock, {}, now, false);
+    const QList<QLabel*> labels = facts.findChildren<QLabel*>();
+    const auto idle = std::ranges::find(labels, QStringLiteral("Idle:"), &QLabel::accessibleName);
+    QVERIFY(idle != labels.end());
+    QCOMPARE((*idle)->text(), durationText(5min));
 }
 
 void TestValueViewer::theSelectedLockIsToldAsVisible()

@@ -256,8 +256,8 @@ void ReleaseJourneyTest::showsAllLocksOfAHolder()
     m_window->view()->selectLock(m_window->model()->recordAt(0)->id);
     m_window->registry().action(ActionId::ShowHolder)->trigger();
     QTRY_COMPARE_WITH_TIMEOUT(m_window->model()->liveRowCount(), 30, patience);
-    QVERIFY2(m_window->filterBar()->text().contains(m_window->model()->recordAt(0)->extras->owner),
-        qPrintable(m_window->filterBar()->text()));
+    const QString filter = m_window->filterBar()->text();
+    QVERIFY2(filter.startsWith(u"holder==process/") && filter.endsWith(u":991"), qPrintable(filter));
 }
 
 void ReleaseJourneyTest::detailsRepeatNothingAndFreezeWithoutTheServer()
