@@ -1,36 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/state/locktracker.h"
 
-// How LockTracker collects the evidence for decideEnding() and reports the result.
+// How LockTracker reports the endings of holds.
 
 namespace lockscope {
-
-namespace {
-
-using namespace std::chrono_literals;
-
-/// How long before its invalidation is processed a change may have happened, in addition to a round trip.
-constexpr auto invalidationAge = 250ms;
-/// Tolerance for an acquisition time that is derived from the remaining TTL.
-constexpr auto derivedStartTolerance = 50ms;
-
-bool isKeyGone(const KeyReading& reading)
-{
-    return reading.outcome == KeyReading::Outcome::Missing || reading.outcome == KeyReading::Outcome::Hidden;
-}
-
-} // namespace
 
 void LockTracker::noteAnnouncement(QByteArrayView key, KeyVerb verb, bool isLockName)
 {
     using Known = AnnouncedHolds::Known;
     const LockStore::Slot* slot = find(key);
-    if (!m_options.keepEvents || (!slot && !isLockName && m_announced.familyOfName(key) == FamilyId::None))
+    if (!m_options.keepEvents || (!slot && !isLockName && m_endings.announced().familyOfName(key) == FamilyId::None))
         return;
     const Known known = !slot                      ? Known::Nothing
         : slot->record().state == LockState::Stale ? Known::StaleHolder
                                                    : Known::Holder;
-    m_announced.note(key, verb, known, m_clock.now());
+    m_endings.announced().note(key, verb, known, m_clock.now());
     if (!slot && isFinal(verb))
         reportMissing(key);
 }
@@ -38,16 +22,16 @@ void LockTracker::noteAnnouncement(QByteArrayView key, KeyVerb verb, bool isLock
 /// The announced holds of a key that is neither in the table nor on the server.
 void LockTracker::reportMissing(QByteArrayView key)
 {
-    const FamilyId remembered = m_announced.familyOfName(key);
-    const bool isTouched = m_announced.firstTouch(key).has_value();
-    const std::vector<UnreadHold> holds = m_announced.takeOfMissing(key, remembered != FamilyId::None);
+    const FamilyId remembered = m_endings.announced().familyOfName(key);
+    const bool isTouched = m_endings.announced().firstTouch(key).has_value();
+    const std::vector<UnreadHold> holds = m_endings.announced().takeOfMissing(key, remembered != FamilyId::None);
     if (holds.empty())
         return;
     // Client tracking does not name the database.
     const bool mayBeElsewhere = isTouched && m_hasOtherDatabases;
-    if (remembered == FamilyId::None && (mayBeElsewhere || !m_options.families.isEmpty()))
+    if (remembered == FamilyId::None && (mayBeElsewhere || !m_classifier.wantsAllFamilies()))
         return;
-    if (m_options.marks.isEmpty() || m_options.marks.markOf(m_database, key.toByteArray(), {}) != KeyMark::None)
+    if (!m_classifier.isMarkedAsData(key))
         reportUnread(key, remembered == FamilyId::None ? registry().byName("plain") : remembered, holds);
 }
 
@@ -83,103 +67,24 @@ void LockTracker::reportUnread(QByteArrayView key, FamilyId family, const std::v
 void LockTracker::confirmHolder(const LockRecord& record, const ChangeHints& hints)
 {
     const bool isAfterEnd = hints.finalVerb != KeyVerb::Ignored;
-    const quint32 holds = m_announced.confirmHolder(record.key, isAfterEnd);
+    const quint32 holds = m_endings.announced().confirmHolder(record.key, isAfterEnd);
     if (isAfterEnd && hints.isOvertaken)
-        m_announced.noteOvertakenRead(record.key);
-    const bool isFirstConfirmation = record.renewals == 0 && m_clock.now() - record.firstSeen < 1s;
+        m_endings.announced().noteOvertakenRead(record.key);
+    const bool isFirstConfirmation = record.renewals == 0 && m_clock.now() - record.firstSeen < std::chrono::seconds(1);
     if (holds > 0 && isFirstConfirmation && record.type == KeyType::String && record.acquiredAt != unknownTime
         && record.hasDeadline())
         m_watched.events->noteMissed(2 * quint64(holds));
 }
 
-/// `fresh`: the lease of the new holder, if there is one.
-bool LockTracker::endedAtDeadline(
-    const LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints, const LeaseEnd* fresh) const
-{
-    if (slot.deadline == noDeadline)
-        return false;
-    const SteadyTime due = slot.deadline - std::chrono::microseconds(slot.uncertaintyUs);
-    // The invalidation is a round trip closer to the change than the read is.
-    const std::optional<SteadyTime> touch = hints.touched ? m_announced.firstTouch(reading.sample.key) : std::nullopt;
-    const bool isRenewing = slot.record().renewals > 0;
-    if ((touch && !isRenewing ? *touch : reading.receivedAt) < due)
-        return false;
-    if (!fresh || hints.byEvent || fresh->at == noDeadline)
-        return true;
-    // Nothing was announced. With leases of equal length, the new TTL shows whether the holder changed earlier.
-    const bool isSameLength = fresh->at - reading.sentAt >= Milliseconds(slot.record().lease) / 2;
-    return m_hearsChanges
-        || (isSameLength && fresh->at - Milliseconds(slot.record().lease) >= due - derivedStartTolerance);
-}
-
-KeyVerb LockTracker::endingVerb(QByteArrayView key, KeyVerb latest) const
-{
-    return m_announced.endOfKnown(key).value_or(latest);
-}
-
-Disappearance LockTracker::disappearanceOf(
-    const LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints) const
-{
-    Disappearance gone;
-    gone.firstSeen = slot.record().firstSeen;
-    gone.aliveAt = slot.verifiedAt;
-    gone.noticedAt = reading.receivedAt;
-    gone.isString = slot.record().type == KeyType::String;
-    gone.isReplaced = !isKeyGone(reading);
-    gone.isStale = slot.record().state == LockState::Stale;
-    const std::optional<SteadyTime> touch = m_announced.firstTouch(reading.sample.key);
-    gone.isTouched = hints.touched || touch;
-    gone.isUnannounced = m_hearsChanges && !hints.byEvent && !gone.isTouched && !gone.isStale;
-    gone.evictionsAreAnnounced = hints.verbsHeard;
-    // After a flush, the first touch is the next holder's, and says nothing about this one.
-    if (touch && hints.touched && !gone.isStale && !gone.isReplaced)
-        gone.aliveAt = std::max(gone.aliveAt, *touch - (reading.receivedAt - reading.sentAt) - invalidationAge);
-    return gone;
-}
-
 std::optional<Disappearance> LockTracker::unexplainedEnd(const KeyReading& reading, const ChangeHints& hints)
 {
-    const bool isPresent = reading.outcome == KeyReading::Outcome::Present;
-    const bool mayBeOver = reading.outcome == KeyReading::Outcome::Missing
-        || (isPresent && reading.sample.type == KeyType::String && isTokenKnown(reading));
-    const LockStore::Slot* slot = mayBeOver && m_options.keepEvents ? find(reading.sample.key) : nullptr;
-    if (!slot
-        || (isPresent
-            && (!slot->record().hasToken || slot->record().extras->holders
-                || slot->record().token == reading.sample.value)))
-        return {};
-    if (endingVerb(reading.sample.key, hints.finalVerb) != KeyVerb::Ignored
-        || endedAtDeadline(*slot, reading, hints, nullptr))
-        return {};
-    return disappearanceOf(*slot, reading, hints);
-}
-
-EndEvidence LockTracker::evidenceOf(
-    const LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints, const LeaseEnd* fresh) const
-{
-    EndEvidence evidence;
-    evidence.verb = endingVerb(reading.sample.key, hints.finalVerb);
-    evidence.isReplaced = fresh != nullptr;
-    evidence.isOverwritten = hints.byEvent && !hints.touched;
-    evidence.isStale = slot.record().state == LockState::Stale;
-    if (evidence.verb != KeyVerb::Ignored) {
-        evidence.isVerbAmbiguous = m_announced.isEndAmbiguous(reading.sample.key);
-        evidence.isDue = !evidence.isStale && slot.deadline != noDeadline && slot.deadline <= reading.receivedAt;
-        return evidence;
-    }
-    const bool isDue = endedAtDeadline(slot, reading, hints, fresh);
-    // A structure may outlive the lease of its last holder.
-    evidence.hasLapsed
-        = isDue && !fresh && reading.outcome == KeyReading::Outcome::Present && slot.record().type != KeyType::String;
-    evidence.isDue = isDue && (fresh || isKeyGone(reading) || evidence.hasLapsed);
-    if (!isDue && (fresh || isKeyGone(reading)))
-        evidence.loss = m_losses.verdictOn(disappearanceOf(slot, reading, hints));
-    return evidence;
+    const LockStore::Slot* slot = m_options.keepEvents ? find(reading.sample.key) : nullptr;
+    return slot ? m_endings.unexplainedEnd(*slot, reading, hints) : std::nullopt;
 }
 
 void LockTracker::removeGone(LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints)
 {
-    const EndEvidence evidence = evidenceOf(slot, reading, hints, nullptr);
+    const EndEvidence evidence = m_endings.evidenceOf(slot, reading, hints, nullptr);
     if (evidence.verb == KeyVerb::Ignored && evidence.isDue && isKeyGone(reading) && awaitVerb(slot, hints))
         return;
     const LockEventSource source = evidence.verb != KeyVerb::Ignored ? LockEventSource::Notification
@@ -198,7 +103,7 @@ void LockTracker::removeAnnounced(LockStore::Slot& slot, KeyVerb verb)
     ChangeHints hints;
     hints.finalVerb = verb;
     hints.byEvent = true;
-    remove(slot, decideEnding(evidenceOf(slot, missing, hints, nullptr)), LockEventSource::Notification);
+    remove(slot, decideEnding(m_endings.evidenceOf(slot, missing, hints, nullptr)), LockEventSource::Notification);
 }
 
 void LockTracker::remove(LockStore::Slot& slot, const HoldEnding& ending, LockEventSource source)
@@ -207,23 +112,15 @@ void LockTracker::remove(LockStore::Slot& slot, const HoldEnding& ending, LockEv
     const QByteArray key = record.key;
     const FamilyId family = record.family;
     const bool countsTouches = record.type == KeyType::String && record.renewals == 0;
-    noteEnding(ending);
+    m_endings.noteEnding(ending, m_clock.now());
     if (m_options.keepEvents) {
         m_watched.events->push(eventOf(record, ending, source));
         if (verdictAt(record.confidence) == Verdict::Lock)
-            m_announced.rememberName(key, family);
+            m_endings.announced().rememberName(key, family);
     }
     noteHold(record, ending, m_clock.now());
     drop(slot);
-    reportUnread(key, family, m_announced.takeAfterEnd(key, countsTouches));
-}
-
-void LockTracker::noteEnding(const HoldEnding& ending)
-{
-    if (ending.kind == LockEventKind::Forgotten && ending.loss != LossCause::Flush)
-        ++m_forgotten;
-    if (!ending.inGap && (ending.kind == LockEventKind::Released || ending.kind == LockEventKind::HolderChanged))
-        m_losses.noteRelease(m_clock.now());
+    reportUnread(key, family, m_endings.announced().takeAfterEnd(key, countsTouches));
 }
 
 LockEvent LockTracker::eventOf(const LockRecord& record, const HoldEnding& ending, LockEventSource source) const

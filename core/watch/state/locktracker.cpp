@@ -111,7 +111,9 @@ LockEventSource LockTracker::sourceOf(const ChangeHints& hints)
 LockTracker::LockTracker(const Clock& clock, Options options, WatchedLocks books)
     : m_clock(clock)
     , m_options(std::move(options))
-    , m_examiner(*m_options.registry, m_options.families, m_options.explicitMatch)
+    , m_classifier({ m_options.possible, m_options.explicitMatch, m_options.families, m_options.keepDeadlines,
+                       m_options.marks, m_options.registry },
+          [this](const QByteArray& key) { return knows(key); })
     , m_watched(std::move(books))
     , m_store(*m_watched.store)
     , m_deadlines(clock.now())
@@ -121,6 +123,7 @@ LockTracker::LockTracker(const Clock& clock, Options options, WatchedLocks books
 void LockTracker::setPlace(qint32 database, quint16 node)
 {
     m_database = database;
+    m_classifier.setDatabase(database);
     m_node = node;
 }
 
@@ -174,7 +177,7 @@ bool LockTracker::confirmSeen(QByteArrayView key, SteadyTime since)
         && (slot->record().state == LockState::Held || slot->record().state == LockState::NoTtl);
     if (isSure) {
         slot->pass = m_pass;
-        countPossible(slot->record().key, verdictAt(slot->record().confidence));
+        m_classifier.countPossible(slot->record().key, verdictAt(slot->record().confidence));
         m_unreadable.confirm(key);
     }
     return isSure;
@@ -205,7 +208,7 @@ bool LockTracker::apply(const KeyReading& reading, const ChangeHints& hints)
         if (!slot && reading.outcome == KeyReading::Outcome::Missing)
             reportMissing(reading.sample.key);
         else if (!slot)
-            m_announced.forget(reading.sample.key);
+            m_endings.announced().forget(reading.sample.key);
         if (!slot || !owns(*slot))
             return false;
         // SCAN names also what the ACL hides: what it leaves out is not there.
@@ -218,20 +221,21 @@ bool LockTracker::apply(const KeyReading& reading, const ChangeHints& hints)
         }
         return false;
     }
-    observeRenewal(reading, slot);
+    if (m_classifier.observeRenewal(reading, slot ? &slot->record() : nullptr) && slot)
+        --slot->families; // examined again
     LockLook look { reading, hints, {}, {}, {} };
     if (slot && slot->families != m_families) {
         reexamine(*slot, look);
     } else if (slot && isSameString(slot->record(), reading)) {
         look.deadline = leaseEndOf(reading, { reading.sample.ttlMs, reading.sample.ttlMs });
-        countPossible(slot->record().key, verdictAt(slot->record().confidence));
+        m_classifier.countPossible(slot->record().key, verdictAt(slot->record().confidence));
         update(*slot, look);
-    } else if (!examine(look, slot ? &slot->record() : nullptr)) {
+    } else if (!m_classifier.classify(look, slot ? &slot->record() : nullptr)) {
         if (slot)
             removeGone(*slot, reading, hints);
         else if (look.match.id != FamilyId::None)
             m_idleTimes.keep(reading);
-        m_announced.forget(reading.sample.key);
+        m_endings.announced().forget(reading.sample.key);
         return false;
     } else if (slot) {
         update(*slot, look);
@@ -244,7 +248,7 @@ bool LockTracker::apply(const KeyReading& reading, const ChangeHints& hints)
 /// A known lock, with other families than before: whoever holds it, that is no transition.
 void LockTracker::reexamine(LockStore::Slot& slot, LockLook& look)
 {
-    if (!examine(look, nullptr)) {
+    if (!m_classifier.classify(look, nullptr)) {
         drop(slot);
         return;
     }
@@ -307,10 +311,10 @@ void LockTracker::setHolder(LockRecord& record, const LockLook& look)
 void LockTracker::insert(const LockLook& look)
 {
     const bool isString = look.reading.sample.type == KeyType::String;
-    reportUnread(
-        look.reading.sample.key, look.match.id, m_announced.takeBeforeHolder(look.reading.sample.key, isString));
+    reportUnread(look.reading.sample.key, look.match.id,
+        m_endings.announced().takeBeforeHolder(look.reading.sample.key, isString));
     if (look.hints.isOvertaken)
-        m_announced.noteOvertakenRead(look.reading.sample.key);
+        m_endings.announced().noteOvertakenRead(look.reading.sample.key);
     ++m_holdersSeen;
     LockRecord record;
     record.key = look.reading.sample.key;
@@ -395,10 +399,11 @@ void LockTracker::setOtherHolders(LockStore::Slot& slot, const LockLook& look)
 
 void LockTracker::changeHolder(LockStore::Slot& slot, const LockLook& look)
 {
-    const EndEvidence evidence = evidenceOf(slot, look.reading, look.hints, &look.deadline);
+    const EndEvidence evidence = m_endings.evidenceOf(slot, look.reading, look.hints, &look.deadline);
     const HoldEnding ending = decideEnding(evidence);
     const bool countsTouches = slot.record().type == KeyType::String && slot.record().renewals == 0;
-    if (ending.kind != LockEventKind::HolderChanged || m_announced.hasUnread(slot.record().key, countsTouches)) {
+    if (ending.kind != LockEventKind::HolderChanged
+        || m_endings.announced().hasUnread(slot.record().key, countsTouches)) {
         // The key was free in between, so this is another lock.
         const HoldEnding released { LockEventKind::Released, false, ending.loss, ending.inGap };
         remove(slot, ending.kind == LockEventKind::HolderChanged ? released : ending,
@@ -417,10 +422,10 @@ void LockTracker::changeHolder(LockStore::Slot& slot, const LockLook& look)
     m_store.touch(slot);
     setDeadline(slot, look.deadline);
     ++m_holdersSeen;
-    noteEnding(ending);
-    m_announced.noteHandover(slot.record().key);
+    m_endings.noteEnding(ending, m_clock.now());
+    m_endings.announced().noteHandover(slot.record().key);
     if (look.hints.isOvertaken)
-        m_announced.noteOvertakenRead(slot.record().key);
+        m_endings.announced().noteOvertakenRead(slot.record().key);
     if (!m_options.keepEvents)
         return;
     LockEvent event = eventOf(slot.record(), ending, sourceOf(look.hints));
@@ -433,7 +438,7 @@ void LockTracker::reconsider(LockStore::Slot& slot, const KeyReading& reading)
 {
     // Some libraries are told by their habit to renew, and some by the length of their lease.
     LockRecord& record = m_store.edit(slot);
-    const FamilyMatch match = m_examiner.recognise(reading, &record);
+    const FamilyMatch match = m_classifier.examiner().recognise(reading, &record);
     if (match.id == FamilyId::None || match.id == record.family || match.recognition.confidence <= record.confidence)
         return;
     takeMatch(record, match);
@@ -508,7 +513,7 @@ void LockTracker::forgetAwaited(const LockStore::Slot& slot)
 LockTracker::Removal LockTracker::removeByEvent(QByteArrayView key, KeyVerb verb)
 {
     LockStore::Slot* slot = find(key);
-    m_possible.forget(key);
+    m_classifier.possible().forget(key);
     m_unreadable.forget(key);
     if (!slot)
         return Removal::NotKnown;
@@ -518,7 +523,7 @@ LockTracker::Removal LockTracker::removeByEvent(QByteArrayView key, KeyVerb verb
         ? record.firstSeen > *m_notifiedUntil
         : now - record.firstSeen < (record.acquiredAt == unknownTime ? Milliseconds(lateNews) : socketSkew);
     if (mayBeNext)
-        m_announced.noteEarlyEnd(key);
+        m_endings.announced().noteEarlyEnd(key);
     if (mayBeNext || (m_options.keysMove && verb == KeyVerb::Deleted) || now - slot->verifiedAt < socketSkew)
         return Removal::Doubtful;
     removeAnnounced(*slot, verb);
@@ -536,7 +541,7 @@ void LockTracker::drop(LockStore::Slot& slot)
 
 void LockTracker::markAllStale()
 {
-    m_announced.clear();
+    m_endings.announced().clear();
     for (quint32 index = 0; index < m_store.slotCount(); ++index) {
         LockStore::Slot& slot = m_store.slot(index);
         if (owns(slot))

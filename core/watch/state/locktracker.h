@@ -1,17 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "locks/keymarks.h"
 #include "locks/lockage.h"
-#include "watch/lockexaminer.h"
-#include "watch/scanning/keycounter.h"
-#include "watch/state/announcedholds.h"
-#include "watch/state/behaviourevidence.h"
 #include "watch/state/deadlinequeue.h"
-#include "watch/state/holdending.h"
+#include "watch/state/holdendings.h"
 #include "watch/state/holdhistory.h"
 #include "watch/state/idlememory.h"
-#include "watch/state/similarkeys.h"
+#include "watch/state/keyclassifier.h"
 #include "watch/state/watchedlocks.h"
 
 #include <unordered_map>
@@ -44,6 +39,8 @@ public:
     };
 
     LockTracker(const Clock& clock, Options options, WatchedLocks books = {});
+    ~LockTracker() = default;
+    Q_DISABLE_COPY_MOVE(LockTracker)
 
     /// The lock of this key, if it is of this place.
     [[nodiscard]] LockStore::Slot* find(QByteArrayView key);
@@ -58,20 +55,15 @@ public:
         m_deadlines.prefetch(m_store.prefetch(m_database, keys));
     }
     /// Whether the operator has marked this key, or Lockscope has acquired it.
-    [[nodiscard]] bool isMarked(QByteArrayView key) const
-    {
-        return !m_options.marks.isEmpty()
-            && m_options.marks.entryOf(m_database, QByteArray::fromRawData(key.data(), key.size()))
-            != KeyMarks::Entry();
-    }
+    [[nodiscard]] bool isMarked(QByteArrayView key) const { return m_classifier.isMarked(key); }
     /// The type of a known lock; String of others.
     [[nodiscard]] KeyType typeOf(QByteArrayView key);
-    [[nodiscard]] const FamilyRegistry& registry() const { return *m_options.registry; }
+    [[nodiscard]] const FamilyRegistry& registry() const { return m_classifier.registry(); }
     /// Whether a key that is not known, and reads so, could be a lock.
     [[nodiscard]] bool mayBeLock(const KeyReading& reading) const { return familyOf(reading) != FamilyId::None; }
     [[nodiscard]] FamilyId familyOf(const KeyReading& reading) const
     {
-        return m_examiner.recognise(reading, nullptr).id;
+        return m_classifier.examiner().recogniseNew(reading).id;
     }
     [[nodiscard]] LockStore& store() { return m_store; }
     [[nodiscard]] const LockStore& store() const { return m_store; }
@@ -85,7 +77,7 @@ public:
     /// Another server has our locks from now on: of their holders' connections it is not known yet.
     void forgetHolderLinks();
     /// Libraries that the server has served: evidence for what is recognised from now on.
-    void setServed(const FamilySet& families) { m_examiner.setServed(families); }
+    void setServed(const FamilySet& families) { m_classifier.setServed(families); }
     /// Other families from now on; outlives this object. Each known lock is examined anew when it is read next: that
     /// one is told of silently, since on the server nothing has changed.
     void setRegistry(const FamilyRegistry& registry);
@@ -96,7 +88,7 @@ public:
     void showPossible(bool show);
     /// What is known of single keys has changed for this one: it has to be read.
     void useMarks(const KeyMarks& marks, const QByteArray& key);
-    [[nodiscard]] const KeyCounter& possible() const { return m_possible; }
+    [[nodiscard]] const KeyCounter& possible() const { return m_classifier.possible(); }
     [[nodiscard]] const KeyCounter& unreadable() const { return m_unreadable; }
     /// Why the first of them was not, in the server's words to the last pass that met one.
     [[nodiscard]] const std::optional<Error>& refusal() const { return m_refusal; }
@@ -120,10 +112,10 @@ public:
     /// The table is whole: what appears from now on is new.
     void completePass();
     /// Evidence of evictions, flushes, restarts and failovers. It outlives the connection and the server.
-    [[nodiscard]] LossEvidence& losses() { return m_losses; }
+    [[nodiscard]] LossEvidence& losses() { return m_endings.losses(); }
     [[nodiscard]] quint64 holdersSeen() const { return m_holdersSeen; } ///< holds that were read, ever
     /// Whether notifications or client tracking announce every change.
-    void setHearsChanges(bool hears) { m_hearsChanges = hears; }
+    void setHearsChanges(bool hears) { m_endings.setHearsChanges(hears); }
     /// Every notification for a change before this time has arrived. Empty: unknown.
     void setNotifiedUntil(std::optional<SteadyTime> time) { m_notifiedUntil = time; }
     /// Whether other databases of the server have keys. Client tracking does not say which database changed.
@@ -132,7 +124,7 @@ public:
     void noteAnnouncement(QByteArrayView key, KeyVerb verb, bool isLockName);
     /// If the reading shows a hold that ended before its deadline without a notification: what is known about it.
     [[nodiscard]] std::optional<Disappearance> unexplainedEnd(const KeyReading& reading, const ChangeHints& hints);
-    [[nodiscard]] quint64 forgotten() const { return m_forgotten; } ///< so many locks, ever
+    [[nodiscard]] quint64 forgotten() const { return m_endings.forgotten(); } ///< so many locks, ever
     /// A lease that ends later than before although nobody told of a renewal may come from a server's clock that was
     /// set back: it waits until explainDeadlines() says how far that went since it was last asked (0: not at all).
     void doubtClock(bool doubted) { m_doubtsClock = doubted; }
@@ -170,17 +162,6 @@ public:
 
 private:
     void countUnreadable(const KeyReading& reading, const ChangeHints& hints);
-    void countPossible(const QByteArray& key, Verdict verdict);
-    [[nodiscard]] bool askCompany(LockLook& look);
-    void observeRenewal(const KeyReading& reading, LockStore::Slot* slot);
-    /// Raises the verdict in `look` if the key's behaviour supports it. Returns false if the key is still not a lock.
-    [[nodiscard]] bool weighBehaviour(LockLook& look, bool isRecognised);
-    /// Appends the possible locks that contain the token of a known lock; they have to be read again.
-    void findSharedTokens(std::vector<QByteArray>& keys);
-    void findRegistries();
-    void nameRegistry(LockLook& look) const;
-    /// As LockExaminer does, and counts what may be a lock. False: it has no place in the table.
-    [[nodiscard]] bool examine(LockLook& look, const LockRecord* known);
     void examineAllAnew();
     /// Whether a key that is not in the table yet has become a lock just now.
     [[nodiscard]] bool isAcquired(const LockLook& look) const;
@@ -213,25 +194,17 @@ private:
     [[nodiscard]] QString ownerOf(const LockRecord& record) const;
     void remove(LockStore::Slot& slot, const HoldEnding& ending, LockEventSource source);
     void removeAnnounced(LockStore::Slot& slot, KeyVerb verb);
-    void noteEnding(const HoldEnding& ending);
     void confirmHolder(const LockRecord& record, const ChangeHints& hints);
     void reportMissing(QByteArrayView key);
     void reportUnread(QByteArrayView key, FamilyId family, const std::vector<UnreadHold>& holds);
-    [[nodiscard]] KeyVerb endingVerb(QByteArrayView key, KeyVerb latest) const;
-    [[nodiscard]] bool endedAtDeadline(
-        const LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints, const LeaseEnd* fresh) const;
-    [[nodiscard]] Disappearance disappearanceOf(
-        const LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints) const;
-    [[nodiscard]] EndEvidence evidenceOf(
-        const LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints, const LeaseEnd* fresh) const;
     [[nodiscard]] LockEvent eventOf(
         const LockRecord& record, LockEventKind kind, LockEventSource source, bool certain) const;
     [[nodiscard]] LockEvent eventOf(const LockRecord& record, const HoldEnding& ending, LockEventSource source) const;
     void addEvent(const LockRecord& record, LockEventKind kind, LockEventSource source);
 
     const Clock& m_clock;
-    Options m_options;
-    LockExaminer m_examiner;
+    const Options m_options; ///< m_classifier has the current marks, registry and `possible`
+    KeyClassifier m_classifier;
     qint32 m_database = 0;
     quint16 m_node = 0;
     const WatchedLocks m_watched;
@@ -253,26 +226,17 @@ private:
     std::unordered_map<quint32, Unexplained> m_unexplained; ///< by slot
     bool m_doubtsClock = false;
     SteadyTime m_clockToldAt {}; ///< when explainDeadlines() was called last
-    quint64 m_forgotten = 0;
     quint64 m_holdersSeen = 0;
     std::optional<SteadyTime> m_notifiedUntil;
-    LossEvidence m_losses;
-    AnnouncedHolds m_announced;
+    HoldEndings m_endings;
     SteadyTime m_passStartedAt {};
     SteadyTime m_completePassStartedAt {}; ///< a lock that is new in the table did not exist at some time since then
-    bool m_hearsChanges = false;
     bool m_hasOtherDatabases = false;
     bool m_firstPassDone = false;
-    bool m_isCompanyKnown = false; ///< a pass has come upon all keys
     QByteArray m_newlyMarked;
-    SimilarKeys m_similar;
     IdleMemory m_idleTimes;
     IdleTimeFacts m_idleTimeFacts;
     bool m_isReadOnce = false;
-    BehaviourEvidence m_behaviour;
-    bool m_isNewlyEvident = false; ///< the current reading revealed a lock that already existed
-    QSet<size_t> m_registries; ///< of Spring Integration: LockTracker::registryOf()
-    KeyCounter m_possible;
     KeyCounter m_unreadable;
     std::optional<Error> m_refusal;
     bool m_isRefusalOld = true; ///< from before this pass

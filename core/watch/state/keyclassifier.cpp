@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "watch/state/locktracker.h"
+#include "watch/state/keyclassifier.h"
 
 #include "families/bytetests.h"
 #include "families/plainfamily.h"
@@ -9,10 +9,8 @@
 
 #include <algorithm>
 #include <bit>
+#include <string_view>
 #include <vector>
-
-// What LockTracker makes of keys that are no sure locks: it counts them, and keeps them only where somebody wants to
-// see them.
 
 namespace lockscope {
 
@@ -24,6 +22,12 @@ constexpr const char* othersAreData
     = QT_TRANSLATE_NOOP("lockscope::Doubts", "keys with similar names are too numerous or too long-lived to be locks");
 constexpr const char* littleSpeaks = QT_TRANSLATE_NOOP(
     "lockscope::Doubts", "the key matches this lock format, but other data can have the same format");
+
+constexpr const char* onlyRenewed = QT_TRANSLATE_NOOP(
+    "lockscope::Doubts", "the key is renewed regularly like a lock, but its name and value do not suggest a lock");
+
+constexpr float confidenceByBehaviour = 0.6F;
+constexpr float confidenceByRenewalOnly = 0.3F;
 
 // A job has a few locks with a long TTL or weak evidence; many such keys of one form are data. Both limits are below
 // the number of similar keys that KeySelector reads where reads affect eviction.
@@ -73,96 +77,31 @@ private:
 
 } // namespace
 
-void LockTracker::beginPass(quint32 pass)
+KeyClassifier::KeyClassifier(Options options, KnownTest isKnown)
+    : m_options(std::move(options))
+    , m_isKnown(std::move(isKnown))
+    , m_examiner(*m_options.registry, m_options.families, m_options.explicitMatch)
 {
-    // After a failover the new watcher numbers its scans from 1 again. A repeated number would make every known lock
-    // count as seen, and the missing ones would stay in the table.
-    const auto numbered = quint16(pass % 0xffff + 1);
-    m_pass = numbered > m_pass ? numbered : quint16(m_pass % 0xffff + 1);
-    m_passStartedAt = m_clock.now();
-    m_possible.beginPass();
-    m_unreadable.beginPass();
-    m_isRefusalOld = true;
 }
 
-void LockTracker::completePass()
-{
-    m_firstPassDone = true;
-    m_completePassStartedAt = m_passStartedAt;
-    m_isCompanyKnown = true;
-    findRegistries();
-    m_possible.endPass();
-    m_unreadable.endPass();
-}
-
-std::vector<QByteArray> LockTracker::takePostponed()
-{
-    m_isCompanyKnown = true;
-    std::vector<QByteArray> keys = m_similar.takePostponed();
-    findSharedTokens(keys);
-    return keys;
-}
-
-void LockTracker::setRegistry(const FamilyRegistry& registry)
+void KeyClassifier::setRegistry(const FamilyRegistry& registry)
 {
     m_options.registry = &registry;
     m_examiner.setRegistry(registry);
-    examineAllAnew();
 }
 
-void LockTracker::showPossible(bool show)
+bool KeyClassifier::isMarked(QByteArrayView key) const
 {
-    if (std::exchange(m_options.possible, show) != show)
-        examineAllAnew();
+    return !m_options.marks.isEmpty()
+        && m_options.marks.entryOf(m_database, QByteArray::fromRawData(key.data(), key.size())) != KeyMarks::Entry();
 }
 
-void LockTracker::useMarks(const KeyMarks& marks, const QByteArray& key)
+bool KeyClassifier::isMarkedAsData(QByteArrayView key) const
 {
-    m_options.marks = marks;
-    m_newlyMarked = key;
-    if (LockStore::Slot* slot = find(key))
-        --slot->families; // examined anew when it is read
+    return !m_options.marks.isEmpty() && m_options.marks.markOf(m_database, key.toByteArray(), {}) == KeyMark::None;
 }
 
-bool LockTracker::isAcquired(const LockLook& look) const
-{
-    if (look.hints.finalVerb != KeyVerb::Ignored)
-        return true;
-    // Another server now has this address. What its first scan finds may have been there for a long time.
-    if (m_losses.isAfterServerChange() && !look.hints.byEvent)
-        return false;
-    if (m_isNewlyEvident)
-        return false;
-    // Before the first pass has ended, a `set` may be the extension of a lock that was not reached yet.
-    return m_firstPassDone && (look.hints.byEvent || look.reading.sample.key != m_newlyMarked);
-}
-
-void LockTracker::examineAllAnew()
-{
-    // What the next pass finds may have been there for long: nobody knew that it was a lock.
-    m_firstPassDone = false;
-    ++m_families;
-}
-
-void LockTracker::countUnreadable(const KeyReading& reading, const ChangeHints& hints)
-{
-    const QByteArray& key = reading.sample.key;
-    const bool isRefused = reading.error->kind == ErrorKind::Permission
-        && (reading.outcome == KeyReading::Outcome::Hidden || !reading.hasValue);
-    // SCAN names also what the ACL hides: what it leaves out is not there.
-    const bool isThere = !hints.unnamed && hints.finalVerb == KeyVerb::Ignored;
-    if (isRefused && isThere) {
-        if (std::exchange(m_isRefusalOld, false))
-            m_refusal = *reading.error;
-        m_unreadable.note(key);
-    } else {
-        m_unreadable.forget(key);
-    }
-    if (reading.outcome != KeyReading::Outcome::Present)
-        m_possible.forget(key);
-}
-
-void LockTracker::countPossible(const QByteArray& key, Verdict verdict)
+void KeyClassifier::countPossible(const QByteArray& key, Verdict verdict)
 {
     if (verdict == Verdict::Possible)
         m_possible.note(key);
@@ -170,14 +109,81 @@ void LockTracker::countPossible(const QByteArray& key, Verdict verdict)
         m_possible.forget(key);
 }
 
-void LockTracker::confirmCounted(QByteArrayView key)
+std::vector<QByteArray> KeyClassifier::takePostponed()
 {
-    m_possible.confirm(key);
-    m_unreadable.confirm(key);
+    m_isCompanyKnown = true;
+    return m_similar.takePostponed();
+}
+
+void KeyClassifier::endScan(LockStore& store, const SlotTest& isOwn)
+{
+    m_isCompanyKnown = true;
+    findRegistries(store, isOwn);
+    m_possible.endPass();
+}
+
+bool KeyClassifier::observeRenewal(const KeyReading& reading, const LockRecord* known)
+{
+    const KeySample& sample = reading.sample;
+    m_isNewlyEvident = false;
+    if (!m_options.observesRenewals || sample.ttlMs < 0 || !isTokenKnown(reading) || (known && !isPossible(*known))
+        || !mayBeRenewedLock(sample))
+        return false;
+    const SteadyTime deadline = leaseEndOf(reading, { sample.ttlMs, sample.ttlMs }).at;
+    m_isNewlyEvident = m_behaviour.noteLease(sample.key, sample.value, deadline, reading.receivedAt);
+    return m_isNewlyEvident;
+}
+
+/// Raises the verdict by one step if the key's behavior supports it. Returns false if the key is still not a lock.
+bool KeyClassifier::weighBehaviour(LockLook& look, bool isRecognised)
+{
+    const KeySample& sample = look.reading.sample;
+    Recognition& recognition = look.match.recognition;
+    if (sample.type != KeyType::String || (isRecognised && verdictAt(recognition.confidence) == Verdict::Lock))
+        return isRecognised;
+    // A key without a TTL that repeats a lock's token is more likely to be a reference to that lock.
+    if (isRecognised && sample.ttlMs < 0 && recognition.confidence <= lostTtlConfidence)
+        return true;
+    const bool isRenewed = m_behaviour.isRenewed(sample.key) && mayBeRenewedLock(sample);
+    if (!isRecognised) {
+        const FamilyId plain = registry().byName("plain");
+        if (!isRenewed || registry().isAuxiliary(sample.key, sample.type) || !m_examiner.wants(plain))
+            return false;
+        look.match = { plain, { confidenceByRenewalOnly, "", onlyRenewed }, Verdict::Possible };
+        look.lock = registry().read(plain, sample);
+        look.deadline = leaseEndOf(look.reading, { sample.ttlMs, sample.ttlMs });
+        return true;
+    }
+    const bool isShared = m_behaviour.sharesToken(sample.key, sample.value);
+    // A key that was listed for its renewals alone stays a possible lock.
+    if ((isRenewed && recognition.doubt != std::string_view(onlyRenewed)) || isShared) {
+        m_isNewlyEvident = m_isNewlyEvident || (isShared && !look.hints.byEvent);
+        recognition = { confidenceByBehaviour, recognition.rule };
+        look.match.own = Verdict::Lock;
+    } else if (mayShareLockToken(sample)) {
+        m_behaviour.noteToken(sample.key, sample.value);
+    }
+    return true;
+}
+
+std::vector<QByteArray> KeyClassifier::takeKeysWithSharedTokens(const LockStore& store)
+{
+    std::vector<QByteArray> keys;
+    for (quint32 index = 0; index < store.slotCount() && m_behaviour.hasTokens(); ++index) {
+        const LockStore::Slot& slot = store.slot(index);
+        if (!slot.alive || verdictOf(slot.record()) != Verdict::Lock || !slot.record().hasToken)
+            continue;
+        m_behaviour.matchToken(slot.record().token, keys);
+        if (const auto& holders = slot.record().extras->holders) {
+            for (const LockHolder& holder : *holders)
+                m_behaviour.matchToken(holder.token, keys);
+        }
+    }
+    return keys;
 }
 
 /// True: the others of its form have a say, and were not all seen yet.
-bool LockTracker::askCompany(LockLook& look)
+bool KeyClassifier::askCompany(LockLook& look)
 {
     Recognition& recognition = look.match.recognition;
     const QByteArray& key = look.reading.sample.key;
@@ -190,7 +196,7 @@ bool LockTracker::askCompany(LockLook& look)
     if (recognition.isWeak || look.reading.sample.ttlMs > longestNamelessMs) {
         // Postponed keys are not in the store yet.
         m_similar.noteOneOfFew(key, recognition.isWeak ? mostWeakLocks : mostLongLeases,
-            [this](const QByteArray& other) { return !m_isCompanyKnown || knows(other); });
+            [this](const QByteArray& other) { return !m_isCompanyKnown || m_isKnown(other); });
     }
     if (m_similar.isLongLived(key)) {
         recognition.confidence = leastLockConfidence / 2;
@@ -202,18 +208,17 @@ bool LockTracker::askCompany(LockLook& look)
 }
 
 /// Other libraries leave such a UUID as well, but a new one for each lock.
-void LockTracker::findRegistries()
+void KeyClassifier::findRegistries(LockStore& store, const SlotTest& isOwn)
 {
     const FamilyId plain = m_options.registry->byName("plain");
     const FamilyId spring = m_options.registry->byName("spring-integration");
-    const bool isWanted = m_options.families.isEmpty() || m_options.families.contains(spring);
-    if (spring == FamilyId::None || !isWanted)
+    if (spring == FamilyId::None || !m_examiner.wants(spring))
         return;
-    FirstSlots first(std::min(m_store.size(), mostRegistries));
-    for (quint32 index = 0; index < m_store.slotCount() && first.count() < mostRegistries; ++index) {
-        m_store.prefetch(index + LockStore::prefetchDistance);
-        const LockStore::Slot& slot = m_store.slot(index);
-        if (!owns(slot) || slot.record().family != plain || slot.deadline == noDeadline)
+    FirstSlots first(std::min(store.size(), mostRegistries));
+    for (quint32 index = 0; index < store.slotCount() && first.count() < mostRegistries; ++index) {
+        store.prefetch(index + LockStore::prefetchDistance);
+        const LockStore::Slot& slot = store.slot(index);
+        if (!isOwn(slot) || slot.record().family != plain || slot.deadline == noDeadline)
             continue;
         const size_t registry = registryOf(slot.record().key, slot.record().token);
         if (registry == 0)
@@ -224,13 +229,13 @@ void LockTracker::findRegistries()
             continue;
         m_registries.insert(registry);
         for (const quint32 which : { other, index }) {
-            m_store.edit(m_store.slot(which)).family = spring;
-            m_store.touch(m_store.slot(which));
+            store.edit(store.slot(which)).family = spring;
+            store.touch(store.slot(which));
         }
     }
 }
 
-void LockTracker::nameRegistry(LockLook& look) const
+void KeyClassifier::nameRegistry(LockLook& look) const
 {
     if (m_registries.isEmpty() || look.lock.holders.empty())
         return;
@@ -239,7 +244,7 @@ void LockTracker::nameRegistry(LockLook& look) const
         look.match.id = m_options.registry->byName("spring-integration");
 }
 
-bool LockTracker::examine(LockLook& look, const LockRecord* known)
+bool KeyClassifier::classify(LockLook& look, const LockRecord* known)
 {
     const QByteArray& key = look.reading.sample.key;
     const std::optional<KeyMark> mark

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "watch/state/holdendings.h"
+
+namespace lockscope {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// How long before its invalidation is processed a change may have happened, in addition to a round trip.
+constexpr auto invalidationAge = 250ms;
+/// Tolerance for an acquisition time that is derived from the remaining TTL.
+constexpr auto derivedStartTolerance = 50ms;
+
+} // namespace
+
+bool isKeyGone(const KeyReading& reading)
+{
+    return reading.outcome == KeyReading::Outcome::Missing || reading.outcome == KeyReading::Outcome::Hidden;
+}
+
+/// `fresh`: the lease of the new holder, if there is one.
+bool HoldEndings::endedAtDeadline(
+    const LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints, const LeaseEnd* fresh) const
+{
+    if (slot.deadline == noDeadline)
+        return false;
+    const SteadyTime due = slot.deadline - std::chrono::microseconds(slot.uncertaintyUs);
+    // The invalidation is a round trip closer to the change than the read is.
+    const std::optional<SteadyTime> touch = hints.touched ? m_announced.firstTouch(reading.sample.key) : std::nullopt;
+    const bool isRenewing = slot.record().renewals > 0;
+    if ((touch && !isRenewing ? *touch : reading.receivedAt) < due)
+        return false;
+    if (!fresh || hints.byEvent || fresh->at == noDeadline)
+        return true;
+    // Nothing was announced. With leases of equal length, the new TTL shows whether the holder changed earlier.
+    const bool isSameLength = fresh->at - reading.sentAt >= Milliseconds(slot.record().lease) / 2;
+    return m_hearsChanges
+        || (isSameLength && fresh->at - Milliseconds(slot.record().lease) >= due - derivedStartTolerance);
+}
+
+KeyVerb HoldEndings::endingVerb(QByteArrayView key, KeyVerb latest) const
+{
+    return m_announced.endOfKnown(key).value_or(latest);
+}
+
+Disappearance HoldEndings::disappearanceOf(
+    const LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints) const
+{
+    Disappearance gone;
+    gone.firstSeen = slot.record().firstSeen;
+    gone.aliveAt = slot.verifiedAt;
+    gone.noticedAt = reading.receivedAt;
+    gone.isString = slot.record().type == KeyType::String;
+    gone.isReplaced = !isKeyGone(reading);
+    gone.isStale = slot.record().state == LockState::Stale;
+    const std::optional<SteadyTime> touch = m_announced.firstTouch(reading.sample.key);
+    gone.isTouched = hints.touched || touch;
+    gone.isUnannounced = m_hearsChanges && !hints.byEvent && !gone.isTouched && !gone.isStale;
+    gone.evictionsAreAnnounced = hints.verbsHeard;
+    // After a flush, the first touch is the next holder's, and says nothing about this one.
+    if (touch && hints.touched && !gone.isStale && !gone.isReplaced)
+        gone.aliveAt = std::max(gone.aliveAt, *touch - (reading.receivedAt - reading.sentAt) - invalidationAge);
+    return gone;
+}
+
+std::optional<Disappearance> HoldEndings::unexplainedEnd(
+    const LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints) const
+{
+    const bool isPresent = reading.outcome == KeyReading::Outcome::Present;
+    const bool mayBeOver = reading.outcome == KeyReading::Outcome::Missing
+        || (isPresent && reading.sample.type == KeyType::String && isTokenKnown(reading));
+    if (!mayBeOver
+        || (isPresent
+            && (!slot.record().hasToken || slot.record().extras->holders
+                || slot.record().token == reading.sample.value)))
+        return {};
+    if (endingVerb(reading.sample.key, hints.finalVerb) != KeyVerb::Ignored
+        || endedAtDeadline(slot, reading, hints, nullptr))
+        return {};
+    return disappearanceOf(slot, reading, hints);
+}
+
+EndEvidence HoldEndings::evidenceOf(
+    const LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints, const LeaseEnd* fresh) const
+{
+    EndEvidence evidence;
+    evidence.verb = endingVerb(reading.sample.key, hints.finalVerb);
+    evidence.isReplaced = fresh != nullptr;
+    evidence.isOverwritten = hints.byEvent && !hints.touched;
+    evidence.isStale = slot.record().state == LockState::Stale;
+    if (evidence.verb != KeyVerb::Ignored) {
+        evidence.isVerbAmbiguous = m_announced.isEndAmbiguous(reading.sample.key);
+        evidence.isDue = !evidence.isStale && slot.deadline != noDeadline && slot.deadline <= reading.receivedAt;
+        return evidence;
+    }
+    const bool isDue = endedAtDeadline(slot, reading, hints, fresh);
+    // A structure may outlive the lease of its last holder.
+    evidence.hasLapsed
+        = isDue && !fresh && reading.outcome == KeyReading::Outcome::Present && slot.record().type != KeyType::String;
+    evidence.isDue = isDue && (fresh || isKeyGone(reading) || evidence.hasLapsed);
+    if (!isDue && (fresh || isKeyGone(reading)))
+        evidence.loss = m_losses.verdictOn(disappearanceOf(slot, reading, hints));
+    return evidence;
+}
+
+void HoldEndings::noteEnding(const HoldEnding& ending, SteadyTime now)
+{
+    if (ending.kind == LockEventKind::Forgotten && ending.loss != LossCause::Flush)
+        ++m_forgotten;
+    if (!ending.inGap && (ending.kind == LockEventKind::Released || ending.kind == LockEventKind::HolderChanged))
+        m_losses.noteRelease(now);
+}
+
+} // namespace lockscope

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "watch/lockexaminer.h"
+#include "watch/state/announcedholds.h"
+#include "watch/state/holdending.h"
+#include "watch/state/lockstore.h"
+
+namespace lockscope {
+
+/// Whether the reading shows that the key does not exist, or is no longer visible.
+[[nodiscard]] bool isKeyGone(const KeyReading& reading);
+
+/// Collects the evidence for decideEnding() in one database: announcements, deadlines and the server's losses. No I/O;
+/// one thread.
+class HoldEndings {
+public:
+    /// Whether notifications or client tracking announce every change.
+    void setHearsChanges(bool hears) { m_hearsChanges = hears; }
+    [[nodiscard]] AnnouncedHolds& announced() { return m_announced; }
+    [[nodiscard]] LossEvidence& losses() { return m_losses; }
+    [[nodiscard]] const LossEvidence& losses() const { return m_losses; }
+
+    /// What is known about the end of the hold in `slot`. `fresh`: the lease of a new holder; null if there is none.
+    [[nodiscard]] EndEvidence evidenceOf(
+        const LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints, const LeaseEnd* fresh) const;
+    /// If the reading shows that the hold ended before its deadline without a notification: what is known about it.
+    [[nodiscard]] std::optional<Disappearance> unexplainedEnd(
+        const LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints) const;
+    /// Call for every ending that was decided.
+    void noteEnding(const HoldEnding& ending, SteadyTime now);
+    [[nodiscard]] quint64 forgotten() const { return m_forgotten; } ///< locks lost in restarts and failovers, ever
+
+private:
+    [[nodiscard]] KeyVerb endingVerb(QByteArrayView key, KeyVerb latest) const;
+    [[nodiscard]] bool endedAtDeadline(
+        const LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints, const LeaseEnd* fresh) const;
+    [[nodiscard]] Disappearance disappearanceOf(
+        const LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints) const;
+
+    AnnouncedHolds m_announced;
+    LossEvidence m_losses;
+    quint64 m_forgotten = 0;
+    bool m_hearsChanges = false;
+};
+
+} // namespace lockscope

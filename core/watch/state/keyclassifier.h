@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "locks/keymarks.h"
+#include "watch/lockexaminer.h"
+#include "watch/scanning/keycounter.h"
+#include "watch/state/behaviourevidence.h"
+#include "watch/state/lockstore.h"
+#include "watch/state/similarkeys.h"
+
+#include <functional>
+
+namespace lockscope {
+
+/// Decides which keys of one database belong in the table: by their family, the operator's marks, similar keys and
+/// their behavior. Counts the possible locks. No I/O; one thread.
+class KeyClassifier {
+public:
+    struct Options {
+        bool possible = false; ///< possible locks belong in the table too
+        bool explicitMatch = false; ///< the operator named the keys that count as locks
+        QList<FamilyId> families {}; ///< only these; empty: all
+        bool observesRenewals = true; ///< false for a single scan
+        KeyMarks marks {};
+        const FamilyRegistry* registry = &FamilyRegistry::instance(); ///< outlives the classifier
+    };
+    using KnownTest = std::function<bool(const QByteArray& key)>;
+    using SlotTest = std::function<bool(const LockStore::Slot&)>;
+
+    /// `isKnown`: whether a key is in the table.
+    KeyClassifier(Options options, KnownTest isKnown);
+
+    void setDatabase(qint32 database) { m_database = database; }
+    void setRegistry(const FamilyRegistry& registry);
+    void setServed(const FamilySet& families) { m_examiner.setServed(families); }
+    void setMarks(const KeyMarks& marks) { m_options.marks = marks; }
+    /// True if that changes the setting.
+    bool showPossible(bool show) { return std::exchange(m_options.possible, show) != show; }
+
+    [[nodiscard]] const FamilyRegistry& registry() const { return *m_options.registry; }
+    [[nodiscard]] const LockExaminer& examiner() const { return m_examiner; }
+    [[nodiscard]] bool wantsAllFamilies() const { return m_options.families.isEmpty(); }
+    /// Whether the operator has marked this key, or Lockscope has acquired it.
+    [[nodiscard]] bool isMarked(QByteArrayView key) const;
+    [[nodiscard]] bool isMarkedAsData(QByteArrayView key) const;
+
+    /// Call for every reading of a value, before classify(). `known` may be null. True if the key's renewals have just
+    /// become evidence, so that a known key has to be classified again.
+    bool observeRenewal(const KeyReading& reading, const LockRecord* known);
+    /// Completes `look`. False: the key does not belong in the table, or not yet.
+    [[nodiscard]] bool classify(LockLook& look, const LockRecord* known);
+    /// Whether the latest reading revealed a lock that already existed.
+    [[nodiscard]] bool isNewlyEvident() const { return m_isNewlyEvident; }
+
+    [[nodiscard]] KeyCounter& possible() { return m_possible; }
+    [[nodiscard]] const KeyCounter& possible() const { return m_possible; }
+    void countPossible(const QByteArray& key, Verdict verdict);
+
+    /// Keys whose verdict depends on similar keys. Read them again once a scan has seen all keys.
+    [[nodiscard]] std::vector<QByteArray> takePostponed();
+    /// Possible locks that contain the token of a lock in `store`. They have to be read again.
+    [[nodiscard]] std::vector<QByteArray> takeKeysWithSharedTokens(const LockStore& store);
+    /// Also corrects the family of own locks whose shared tokens reveal their library.
+    void endScan(LockStore& store, const SlotTest& isOwn);
+
+private:
+    [[nodiscard]] bool askCompany(LockLook& look);
+    [[nodiscard]] bool weighBehaviour(LockLook& look, bool isRecognised);
+    void findRegistries(LockStore& store, const SlotTest& isOwn);
+    void nameRegistry(LockLook& look) const;
+
+    Options m_options;
+    const KnownTest m_isKnown;
+    LockExaminer m_examiner;
+    qint32 m_database = 0;
+    SimilarKeys m_similar;
+    BehaviourEvidence m_behaviour;
+    QSet<size_t> m_registries; // of Spring Integration
+    KeyCounter m_possible;
+    bool m_isCompanyKnown = false; // a scan has seen all keys
+    bool m_isNewlyEvident = false;
+};
+
+} // namespace lockscope
