@@ -162,10 +162,10 @@ bool areEarlierWaitersValid(const LockRecord& record, SteadyTime now)
     if (evidence.waitersSeenAt == unknownTime)
         return false;
     const Milliseconds age = elapsedSince(evidence.waitersSeenAt, now);
-    if (doubts && doubts->isPolled())
-        return evidence.waiterCount != 0;
     if (evidence.waiterCount == 0 && !evidence.wasPolled)
         return age <= freshWaiters;
+    if (doubts && doubts->isPolled())
+        return true;
     const bool hasPollingStopped = doubts && doubts->isPollingKnown && (evidence.doWaitersPoll || evidence.wasPolled);
     return age <= (hasPollingStopped ? freshWaiters : oldestWaiters);
 }
@@ -177,7 +177,9 @@ void countWaiters(Assessment& verdict, const LockRecord& record, SteadyTime now)
     // The library's own queue is more recent than a trace, but it omits clients that poll.
     verdict.waiters = std::max(record.extras->waiters, isValid ? evidence.waiterCount : -1);
     // Any client that reads the key looks like polling. A trace can tell them apart, so its recent count prevails.
-    const bool hasTraceSeenNone = evidence.waiterCount == 0 && elapsedSince(evidence.tracedUntil, now) <= freshWaiters;
+    const bool hasTraceSeenNone = evidence.waiterCount == 0 && evidence.isTraced()
+        && elapsedSince(evidence.tracedUntil, now) <= freshWaiters
+        && elapsedSince(evidence.quietSince, evidence.tracedUntil) >= blockingHold;
     const bool isPolled = !hasTraceSeenNone
         && ((record.extras->doubts && record.extras->doubts->isPolled()) || (isValid && evidence.wasPolled));
     verdict.isContended = verdict.waiters > 0 || isPolled;

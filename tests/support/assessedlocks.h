@@ -3,6 +3,7 @@
 
 #include "assessment/evidenceledger.h"
 #include "assessment/problemfinder.h"
+#include "families/familyregistry.h"
 #include "support/steppedclock.h"
 
 namespace lockscope {
@@ -17,6 +18,7 @@ public:
         record.id = { ++m_slots, 1 };
         record.key = key;
         record.token = token;
+        record.family = FamilyRegistry::instance().byName("plain");
         record.confidence = 1.0F;
         record.firstSeen = record.verifiedAt = clock.now();
         record.deadline = ttlMs < 0 ? noDeadline : clock.now() + Milliseconds(ttlMs);
