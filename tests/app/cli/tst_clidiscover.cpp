@@ -60,11 +60,11 @@ void CliDiscoverTest::jsonIsWhatTheContractSays()
     QCOMPARE(result.err, QByteArray());
     const QJsonObject document = result.json();
     QCOMPARE(document.keys(),
-        (QStringList { QStringLiteral("complete"), QStringLiteral("dbs_left_out"), QStringLiteral("dbs_with_keys"),
-            QStringLiteral("keys_expected"), QStringLiteral("keys_read"), QStringLiteral("keys_scanned"),
-            QStringLiteral("possible"), QStringLiteral("proposals"), QStringLiteral("sampled_out"),
-            QStringLiteral("server"), QStringLiteral("taken_at"), QStringLiteral("unreadable"),
-            QStringLiteral("unreadable_keys") }));
+        (QStringList { QStringLiteral("blind_spots"), QStringLiteral("complete"), QStringLiteral("dbs_left_out"),
+            QStringLiteral("dbs_with_keys"), QStringLiteral("keys_expected"), QStringLiteral("keys_read"),
+            QStringLiteral("keys_scanned"), QStringLiteral("possible"), QStringLiteral("proposals"),
+            QStringLiteral("sampled_out"), QStringLiteral("server"), QStringLiteral("taken_at"),
+            QStringLiteral("unreadable"), QStringLiteral("unreadable_keys") }));
     QCOMPARE(document.value(QLatin1StringView("complete")).toBool(), true);
     QCOMPARE(document.value(QLatin1StringView("keys_scanned")).toInt(), 57);
     QCOMPARE(document.value(QLatin1StringView("keys_expected")).toInt(), 57);
