@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "doctor/vulnerabilities.h"
 
+#include "redis/link/servertraits.h"
+
 #include <QFile>
 
 #include <algorithm>
@@ -60,21 +62,10 @@ bool isSameBranch(const ServerVersion& first, const ServerVersion& second)
 
 std::optional<ServerVersion> parseServerVersion(const QByteArray& text)
 {
-    const QList<QByteArray> parts = text.split('.');
-    ServerVersion version {};
-    if (parts.size() < 3)
+    const QVersionNumber version = ServerTraits::of({}, text, {}).version;
+    if (version.segmentCount() < 3)
         return {};
-    for (qsizetype i = 0; i < 3; ++i) {
-        QByteArray digits = parts.at(i);
-        const auto end
-            = std::find_if(digits.cbegin(), digits.cend(), [](char letter) { return letter < '0' || letter > '9'; });
-        digits.truncate(end - digits.cbegin());
-        bool ok = false;
-        version[size_t(i)] = digits.toInt(&ok);
-        if (!ok)
-            return {};
-    }
-    return version;
+    return ServerVersion { version.majorVersion(), version.minorVersion(), version.microVersion() };
 }
 
 QByteArray versionText(const ServerVersion& version)

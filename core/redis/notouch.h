@@ -12,12 +12,6 @@ enum class ReadEffect : quint8 { None, KeysWithTtl, AllKeys };
 /// The effect of a read without CLIENT NO-TOUCH. An unknown policy counts as the worst case.
 [[nodiscard]] ReadEffect readEffectOf(const ServerFacts& facts);
 
-/// Whether the server has CLIENT NO-TOUCH and is known to survive it. Some versions of Redis and Valkey crash if a key
-/// is looked up for such a client outside a command (redis/redis#14415), which a cluster node does while it migrates
-/// the key's slot. The affected patch releases are not documented, so a cluster node needs Redis 8.4 or Valkey 9.
-/// Uses `flavour`, `version` and `mode`; false if the version or the mode is unknown.
-[[nodiscard]] bool isNoTouchSafe(const ServerFacts& facts);
-
 /// Sends HELLO unless its reply is already known. Calls `next` exactly once, also after an error, and possibly before
 /// returning.
 void identifyServer(

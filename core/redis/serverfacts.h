@@ -3,6 +3,7 @@
 
 #include "base/clock.h"
 #include "base/error.h"
+#include "redis/link/servertraits.h"
 
 #include <QList>
 #include <QMap>
@@ -41,6 +42,8 @@ struct ServerFacts {
     qint64 keysInDatabase = -1; ///< DBSIZE
     SteadyTime::duration roundTrip {}; ///< of a PING
     QList<Error> troubles; ///< that it tells of itself (servertroubles.h)
+
+    [[nodiscard]] ServerTraits traits() const { return ServerTraits::of(flavour, version, mode); }
 };
 
 /// Reads an INFO answer, or the sections of one that there are.

@@ -7,7 +7,6 @@
 
 #include <QCoreApplication>
 #include <QPointer>
-#include <QVersionNumber>
 
 #include <algorithm>
 
@@ -78,8 +77,8 @@ void ServerRoleCheck::noteDatabases()
 {
     const bool hasOwn = m_facts.databases.contains(m_connection.spec().database);
     m_tracker.setHasOtherDatabases(m_facts.databases.size() > (hasOwn ? 1 : 0));
-    m_tracker.setIdleTimeFacts({ m_facts.flavour == "redis" || m_facts.flavour == "valkey",
-        QVersionNumber::fromString(QLatin1StringView(m_facts.version)) < QVersionNumber(7, 2), m_facts.scripts != 0,
+    const ServerTraits traits = m_facts.traits();
+    m_tracker.setIdleTimeFacts({ traits.isRedisOrValkey(), traits.version < QVersionNumber(7, 2), m_facts.scripts != 0,
         m_facts.lastForkSeconds, m_facts.uptimeSeconds });
 }
 

@@ -82,6 +82,7 @@ public:
     std::deque<Pending> pending;
     std::deque<HeldBack> heldBack;
     ClosedCommands closedCommands;
+    std::optional<ServerTraits> traits; ///< empty until the server has replied to HELLO on this link
     NoTouchMode noTouch;
     bool isHelloQueued = false; ///< by greetBefore(), on this link
     bool awaitsHello = false; ///< later commands are held back until the reply shows how to send them
@@ -92,6 +93,7 @@ public:
 
 void Connection::Private::linkReady()
 {
+    traits.reset();
     noTouch = {};
     isHelloQueued = awaitsHello = false;
     checkPulse(steadyNow(), {});
@@ -111,8 +113,8 @@ void Connection::Private::linkReplied(ReplyView reply)
     pending.pop_front();
     if (closedCommands.hasSuspects())
         closedCommands.noteAnswer(answered.name);
-    if (answered.name == "HELLO")
-        noTouch.noteGreeting(reply);
+    if (answered.name == "HELLO" && !traits)
+        noTouch.noteServer(traits.emplace(ServerTraits::fromHello(reply)));
     if (answered.handler && reply.isError()) {
         Error error = errorFromReply(reply.toByteArray(), link.endpoint());
         error.command = answered.name;
@@ -130,7 +132,7 @@ void Connection::Private::linkReplied(ReplyView reply)
 void Connection::Private::write(const Command& command, ReplyHandler handler, Milliseconds timeout)
 {
     if (link.options().keepsIdleTimes) {
-        awaitsHello = awaitsHello || (isHelloQueued && !noTouch.isGreeted() && command.name() == "HELLO");
+        awaitsHello = awaitsHello || (isHelloQueued && !traits && command.name() == "HELLO");
         switchNoTouchFor(command.name());
     }
     if (link.options().asking)
@@ -152,7 +154,7 @@ void Connection::Private::write(const Command& command, ReplyHandler handler, Mi
 
 void Connection::Private::greetBefore(const QByteArray& name)
 {
-    if (noTouch.isGreeted() || isHelloQueued || !NoTouchMode::isTouchingRead(name))
+    if (traits || isHelloQueued || !NoTouchMode::isTouchingRead(name))
         return;
     isHelloQueued = true;
     // Unlike INFO, HELLO needs no permission.
@@ -372,7 +374,7 @@ const ConnectionSpec& Connection::spec() const { return d->link.spec(); }
 
 bool Connection::findsClosedCommands() const { return d->link.options().findsClosedCommands; }
 
-bool Connection::isGreeted() const { return isReady() && d->noTouch.isGreeted(); }
+std::optional<ServerTraits> Connection::traits() const { return isReady() ? d->traits : std::nullopt; }
 
 bool Connection::supportsNoTouch() const { return isReady() && d->noTouch.isSupported(); }
 

@@ -9,6 +9,7 @@
 #include "redis/commandgate.h"
 #include "redis/connectionuri.h"
 #include "redis/link/reply.h"
+#include "redis/link/servertraits.h"
 
 #include <QObject>
 
@@ -93,8 +94,9 @@ public:
     [[nodiscard]] bool isReady() const { return state() == State::Ready; }
     [[nodiscard]] const ConnectionSpec& spec() const;
     [[nodiscard]] bool findsClosedCommands() const; ///< ConnectionOptions::findsClosedCommands
-    /// Whether the server has replied to HELLO on the current link, and whether it can then be sent CLIENT NO-TOUCH.
-    [[nodiscard]] bool isGreeted() const;
+    /// Empty until the server has replied to HELLO on the current link; a reconnection may lead to another server.
+    [[nodiscard]] std::optional<ServerTraits> traits() const;
+    /// Whether the traits allow CLIENT NO-TOUCH, and the server has not refused it.
     [[nodiscard]] bool supportsNoTouch() const;
     [[nodiscard]] TrafficCounters traffic() const;
     /// Another one to the same server, through the same gate and with the same options; not open yet.

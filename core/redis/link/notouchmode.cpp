@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redis/link/notouchmode.h"
 
-#include "redis/notouch.h"
+#include "redis/commandgate.h"
+
+#include <QSet>
 
 namespace lockscope {
 
@@ -13,23 +15,6 @@ bool NoTouchMode::isTouchingRead(const QByteArray& command)
         "DBSIZE", "INFO", "TIME", "ROLE", "LASTSAVE", "COMMAND" };
     return CommandGate::isKnownRead(command) && !untouching.contains(command)
         && (!command.contains(' ') || command.startsWith("XINFO"));
-}
-
-void NoTouchMode::noteGreeting(ReplyView reply)
-{
-    if (std::exchange(m_isGreeted, true))
-        return;
-    ServerFacts facts;
-    for (qsizetype i = 0; reply.isArray() && i + 1 < reply.size(); i += 2) {
-        const QByteArrayView field = reply.at(i).bytes();
-        if (field == "server")
-            facts.flavour = reply.at(i + 1).toByteArray();
-        else if (field == "version")
-            facts.version = reply.at(i + 1).toByteArray();
-        else if (field == "mode")
-            facts.mode = reply.at(i + 1).toByteArray();
-    }
-    m_isSupported = isNoTouchSafe(facts);
 }
 
 std::optional<bool> NoTouchMode::switchFor(const QByteArray& command)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "redis/link/reply.h"
+#include "redis/link/servertraits.h"
 
 #include <optional>
 
@@ -14,9 +14,7 @@ public:
     /// Whether a command counts as an access to a key that it reads.
     [[nodiscard]] static bool isTouchingRead(const QByteArray& command);
 
-    /// Takes the reply to HELLO, or an error reply.
-    void noteGreeting(ReplyView reply);
-    [[nodiscard]] bool isGreeted() const { return m_isGreeted; }
+    void noteServer(const ServerTraits& traits) { m_isSupported = traits.isNoTouchSafe(); }
     [[nodiscard]] bool isSupported() const { return m_isSupported; }
 
     /// The mode to set before `command`; no value if the mode is already right. Assumes that the caller sets it.
@@ -26,7 +24,6 @@ public:
     void noteFailure(bool isPermanent);
 
 private:
-    bool m_isGreeted = false;
     bool m_isSupported = false;
     std::optional<bool> m_isOn = false; ///< no value: unknown
 };

@@ -44,8 +44,8 @@ double shareOfScan(quint64 position) { return std::ldexp(double(position), -64);
 bool suitsSplitScan(const ServerFacts& facts)
 {
     const bool isValkey = facts.flavour == "valkey";
-    const QVersionNumber version = QVersionNumber::fromString(QString::fromLatin1(facts.version));
-    const bool isKnown = (isValkey || facts.flavour == "redis") && version.majorVersion() >= 5
+    const QVersionNumber version = facts.traits().version;
+    const bool isKnown = facts.traits().isRedisOrValkey() && version.majorVersion() >= 5
         && version.majorVersion() <= (isValkey ? 9 : 8);
     // From Redis 7.4 and Valkey 8, a cluster node has one table for each slot, and the slot is part of the cursor.
     const bool hasOneTable = facts.mode == "standalone" || (facts.mode == "cluster" && version < QVersionNumber(7, 3));

@@ -13,6 +13,7 @@ class NoTouchTest : public QObject {
 private Q_SLOTS:
     void isSafeOnlyWhereItCannotCrashTheServer_data();
     void isSafeOnlyWhereItCannotCrashTheServer();
+    void anUnknownPolicyIsAffectedByReads();
     void eachLinkIsIdentifiedBeforeTheModeIsUsed();
     void theModeIsLeftAfterABusyServerRefusedThat();
 
@@ -43,7 +44,20 @@ void NoTouchTest::isSafeOnlyWhereItCannotCrashTheServer()
     facts.flavour = words.at(0);
     facts.version = words.at(1);
     facts.mode = words.at(2);
-    QCOMPARE(isNoTouchSafe(facts), isSafe);
+    QCOMPARE(facts.traits().isNoTouchSafe(), isSafe);
+}
+
+void NoTouchTest::anUnknownPolicyIsAffectedByReads()
+{
+    ServerFacts facts;
+    for (const char* policy : { "", "eviction", "allkeys-lfu" }) {
+        facts.memoryPolicy = policy;
+        QCOMPARE(readEffectOf(facts), ReadEffect::AllKeys);
+    }
+    for (const char* policy : { "noeviction", "volatile-ttl", "allkeys-random", "allkeys-lrm" }) {
+        facts.memoryPolicy = policy;
+        QCOMPARE(readEffectOf(facts), ReadEffect::None);
+    }
 }
 
 void NoTouchTest::eachLinkIsIdentifiedBeforeTheModeIsUsed()
