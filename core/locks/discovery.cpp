@@ -22,6 +22,9 @@ Coverage coverageOf(const DiscoveryReport& report)
         coverage.add({ BlindSpot::Kind::LongKeys,
             QCoreApplication::translate("lockscope::Coverage", "%n keys were not read because their names are too long",
                 nullptr, pluralCount(report.longLockNames)) });
+    if (report.movedKeys > 0)
+        coverage.add({ BlindSpot::Kind::SlotMove,
+            QCoreApplication::translate("lockscope::Coverage", "some keys moved to another node during the scan") });
     if (report.isOneOfQuorum)
         coverage.add({ BlindSpot::Kind::PartialDeployment,
             QCoreApplication::translate("lockscope::Coverage", "only one master of the quorum was scanned"), false });

@@ -66,6 +66,7 @@ struct DiscoveryReport {
     quint64 keysRead = 0;
     bool isCutShort = false; ///< a bound of DiscoveryOptions left keys unread
     quint64 longLockNames = 0; ///< keys whose names suggest a lock but are too long to be read
+    quint64 movedKeys = 0; ///< keys that moved to another cluster node before they were read
     bool isOneOfQuorum = false; ///< only one of several independent masters was scanned
     /// The server, and how much was seen: complete only where every key of the database was scanned and every one that
     /// `matches` lets through was read.

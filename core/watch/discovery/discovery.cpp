@@ -266,8 +266,8 @@ void Discovery::endScan(bool whole)
 
 void Discovery::request(const QByteArray& key)
 {
-    // The queue reads a key once, however often it is requested.
-    if (m_queue.contains(key))
+    // A rescan returns keys again, and the queue reads a key once, however often it is requested.
+    if (m_queue.contains(key) || m_read.contains(key))
         return;
     ++m_chosen;
     ChangeHints hints;
@@ -330,7 +330,14 @@ void Discovery::handleReading(const KeyReading& reading)
         finish(fail(*reading.error));
         return;
     }
+    // A node that is importing a slot serves its keys only after ASKING.
+    if (reading.outcome == Outcome::Elsewhere && reading.error->serverCode == "MOVED" && !m_asked.contains(key)) {
+        m_asked.insert(key);
+        m_queue.request(key, VerifyQueue::Priority::Unknown, {}, true);
+        return;
+    }
     ++m_answered;
+    m_movedKeys += reading.outcome == Outcome::Elsewhere ? 1 : 0;
     const bool isSkipped = std::exchange(m_skipped, m_selector.sampler().skipped()) < m_selector.sampler().skipped();
     if (reading.outcome == Outcome::Hidden) {
         m_hidden.note(key);
@@ -340,6 +347,7 @@ void Discovery::handleReading(const KeyReading& reading)
         m_grouper.add(key, {}, -1);
     } else if (reading.outcome == Outcome::Present) {
         ++m_keysRead;
+        m_read.insert(key);
         const FamilyMatch match = m_examiner.recognise(reading, nullptr);
         m_server.possible += match.own == Verdict::Possible ? 1 : 0;
         m_lastLock = match.id != FamilyId::None && match.own != Verdict::None ? key : QByteArray();
@@ -402,6 +410,7 @@ void Discovery::finishReading()
     report.keysRead = m_keysRead;
     report.isCutShort = !m_wholeScan || !m_wholeRead;
     report.longLockNames = m_longLockNames;
+    report.movedKeys = m_movedKeys;
     m_server.sampledOut = m_selector.sampler().skipped();
     m_server.unreadable = m_hidden.count();
     m_server.unreadableKeys = m_hidden.names();

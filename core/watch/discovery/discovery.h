@@ -80,9 +80,12 @@ private:
     QByteArray m_lastLock; ///< the key that was just read, if it is a lock
     QTimer m_allRead;
     QSet<QByteArray> m_names; ///< a key may come twice
+    QSet<QByteArray> m_read; ///< keys whose values were read
+    QSet<QByteArray> m_asked; ///< keys that were requested again with ASKING
     std::map<QByteArray, QList<QByteArray>> m_kinds; ///< names to choose from
     quint64 m_keysScanned = 0;
     quint64 m_longLockNames = 0;
+    quint64 m_movedKeys = 0;
     quint64 m_skipped = 0; ///< the sampler's count before the current reading
     quint64 m_chosen = 0; ///< keys to be read
     quint64 m_answered = 0;

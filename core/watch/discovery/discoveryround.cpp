@@ -38,6 +38,7 @@ void addReport(DiscoveryReport& sum, const DiscoveryReport& report)
     // Shares are of all that was read, everywhere.
     sum.keysRead += report.keysRead;
     sum.isCutShort = sum.isCutShort || report.isCutShort;
+    sum.movedKeys += report.movedKeys;
     sum.longLockNames += report.longLockNames;
     for (auto family = report.withoutTtl.begin(); family != report.withoutTtl.end(); ++family)
         sum.withoutTtl.insert(

@@ -47,6 +47,8 @@ constexpr ReportingCommand liveCommands[] = {
     { "discover --json", "KEY" },
     { "doctor --json", "\"check\":\"ttl\",\"severity\":\"warning\"" },
     { "wait KEY --for 0 --json", "\"free\":false" },
+    { "diagnose --no-trace --duration 1s --json", "KEY" },
+    { "force-release --filter state:no_ttl --dry-run --json", "KEY" },
 };
 
 constexpr ReportingCommand recordedCommands[] = {
