@@ -244,10 +244,13 @@ void CaptureFilter::addOtherLine(std::string_view text)
     if (text.empty() || isLength || text.starts_with("```") || text.starts_with("~~~"))
         return;
     // OK is the reply to MONITOR, so another capture begins here.
-    const bool isRestart = text == "OK" || text == "+OK" || text == "\"OK\"";
-    m_otherLines += isRestart ? 0 : 1;
+    if (text == "OK" || text == "+OK" || (text.ends_with("\"OK\"") && text.find('"') + 4 == text.size())) {
+        m_hasGap = true;
+        return;
+    }
+    ++m_otherLines;
     m_hasFragment = m_hasFragment || containsCaptureWord(text, { "\" \"", "] \"" }) || isCutCaptureHeader(text);
-    m_hasGap = m_hasGap || isRestart || text == "--" || text.ends_with('"')
+    m_hasGap = m_hasGap || text == "--" || text.ends_with('"')
         || containsCaptureWord(text, { "...", "\xe2\x80\xa6", "snip", "truncated", "omitted", "Error: ", "^C" });
 }
 

@@ -174,7 +174,8 @@ void CliTraceTest::reportsADamagedCapture()
     QCOMPARE(cut.status, 0);
     QCOMPARE(cut.json()[u"complete"].toBool(true), false);
     QCOMPARE(cut.json()[u"stopped_because"].toString(), u"truncated_input");
-    const CliResult mixed = cli.run(words("trace --in - --json"), "PRIVATE noise\n" + buggyCapture());
+    const CliResult mixed = cli.run(
+        words("trace --in - --json"), buggyCapture() + "PRIVATE noise\n1790000001.000000 [0 10.0.3.7:4000] \"PING\"\n");
     QCOMPARE(mixed.json()[u"stopped_because"].toString(), u"malformed_input");
     QCOMPARE(mixed.json()[u"skipped_lines"].toInt(), 1);
     QCOMPARE(mixed.json()[u"findings"].toArray().size(), 1);
