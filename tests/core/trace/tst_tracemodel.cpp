@@ -141,16 +141,19 @@ void TraceModelTest::tableCoversTheServersCommands()
     const auto namesIn = [&fixture](const char* category) {
         QByteArrayList names;
         for (const auto reply = fixture.client.run({ "ACL", "CAT", category }); const auto& name : reply.items)
-            names += name.text.split('|').first();
+            names += name.text;
         return names;
     };
     const QByteArrayList writes = namesIn("write");
+    const QByteArrayList hiddenFromMonitor = namesIn("admin");
     QByteArrayList wrong;
     for (const char* category : { "string", "hash", "set", "sortedset", "keyspace", "bitmap", "list" }) {
         const QByteArrayList names = namesIn(category);
         QVERIFY(names.size() > 5);
         for (const QByteArray& name : names) {
-            const MonitorVerb verb = monitorVerbOf(traceView(name));
+            if (hiddenFromMonitor.contains(name))
+                continue;
+            const MonitorVerb verb = monitorVerbOf(traceView(name.split('|').constFirst()));
             const auto info = fixture.client.run({ "COMMAND", "INFO", name }).items.at(0).items;
             const bool hasSeveralKeys = info.at(3).number != info.at(4).number;
             const bool takesSeveral = canChangeSeveralKeys(verb) || verb == MonitorVerb::BlockingPop;
