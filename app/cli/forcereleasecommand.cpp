@@ -373,8 +373,13 @@ Result<Selection> ForceReleaseCommand::selectNamed(Session& session)
                 review.choose(i, holderTokens(lock.found.holders));
             if (const std::optional<KeyMark> mark = MarkFile().markOf(server, lock.found))
                 review.setMark(i, *mark);
+            // A fingerprint has only now turned out to stand for a shared token.
+            if (review.lacksWatch(i) && review.forecast(i).isSent())
+                review.setPending(i);
         }
     });
+    if (const Status looked = lookAtLocks(session, *named.release); !looked)
+        return fail(looked.error());
     named.holds.noteUnreadHolders(named.release->review());
     if (m_act == LockAct::KillConnection)
         chooseClient(*named.release, m_client);
