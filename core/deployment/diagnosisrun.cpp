@@ -5,6 +5,8 @@
 #include "watch/discovery/keytemplate.h"
 #include "watch/watchoptions.h"
 
+#include <QCoreApplication>
+
 namespace lockscope {
 
 void DiagnosisRun::configure(WatchOptions& options, const std::optional<QByteArray>& key)
@@ -36,11 +38,35 @@ void DiagnosisRun::pull()
     const std::optional<LockDelta> delta = m_deployment.takeDelta();
     if (!delta)
         return;
+    noteExpiries(*delta);
     m_locks.apply(*delta);
     m_finder.take(*delta);
     m_wasConnected = m_wasConnected || delta->status.link == LinkState::Ready;
     if (!m_wasConnected && delta->status.link == LinkState::Lost && !m_failure)
         m_failure = delta->status.error;
+}
+
+void DiagnosisRun::noteExpiries(const LockDelta& delta)
+{
+    constexpr int conclusiveExpiries = 3;
+    for (const LockEvent& event : delta.events) {
+        m_hasSeenExpiry = m_hasSeenExpiry || event.kind == LockEventKind::Expired;
+        const SharedLock* lock = m_locks.find(event.id);
+        const auto streak = m_streaks.take(event, lock ? &**lock : nullptr, steadyNow());
+        if (!streak || streak->expiries < conclusiveExpiries || m_shortLease)
+            continue;
+        TraceFinding finding;
+        finding.kind = TraceFinding::Kind::WorkOutlastsTtl;
+        finding.evidence = QCoreApplication::translate("lockscope::Assessment",
+            "Several holds in a row expired without being released. A throttle that is meant to expire looks the "
+            "same.");
+        finding.fix = traceKindFix(finding.kind);
+        Problem& problem = m_shortLease.emplace();
+        problem.kind = ProblemKind::LeaseTooShort;
+        problem.database = event.database;
+        problem.keys = { event.key };
+        problem.finding = finding;
+    }
 }
 
 void DiagnosisRun::onProgress(const TraceReport& report)
@@ -54,7 +80,7 @@ void DiagnosisRun::onProgress(const TraceReport& report)
 bool DiagnosisRun::isSettled() const
 {
     const ObservationTime time { elapsed(), m_limit };
-    if (!time.isMinimumOver() || !m_locks.status().completeness.complete)
+    if (!time.isMinimumOver() || (m_hasSeenExpiry && !m_shortLease) || !m_locks.status().completeness.complete)
         return false;
     const SteadyTime now = steadyNow();
     bool isOpen = false;
@@ -76,6 +102,13 @@ ProblemReport DiagnosisRun::diagnosis() const
     ProblemReport result
         = m_finder.diagnose(m_trace ? &*m_trace : nullptr, EvidenceMoment::of(SystemClock::instance()));
     result.duration = elapsed();
+    // A trace sees whether the holders return to their expired locks, so its result prevails.
+    const auto isShortLease = [](const Problem& problem) { return problem.kind == ProblemKind::LeaseTooShort; };
+    if (m_shortLease && !result.wasTraced && std::ranges::none_of(result.problems, isShortLease)) {
+        const auto isLessUrgent
+            = [](const Problem& problem) { return !problem.isContended || problem.severity == TraceSeverity::Info; };
+        result.problems.insert(std::ranges::find_if(result.problems, isLessUrgent), *m_shortLease);
+    }
     if (m_key)
         std::erase_if(result.problems, [this](const Problem& problem) { return !problem.keys.contains(*m_key); });
     return result;

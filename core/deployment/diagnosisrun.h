@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "alerts/expirystreaks.h"
 #include "assessment/problemfinder.h"
 #include "deployment/deployment.h"
 #include "locks/lockmirror.h"
@@ -35,6 +36,7 @@ public:
 
 private:
     void pull();
+    void noteExpiries(const LockDelta& delta);
     void onProgress(const TraceReport& report);
     [[nodiscard]] Milliseconds elapsed() const;
 
@@ -45,6 +47,9 @@ private:
     LockMirror m_locks;
     ProblemFinder m_finder;
     std::optional<TraceReport> m_trace;
+    ExpiryStreaks m_streaks;
+    std::optional<Problem> m_shortLease; // as the watch sees it, by the criteria of the lease-expired alert
+    bool m_hasSeenExpiry = false;
     std::optional<Error> m_failure;
     bool m_wasConnected = false;
 };

@@ -43,6 +43,7 @@ private Q_SLOTS:
     void aHealthyWorkloadEndsEarlyAndQuietly();
     void continuesWithoutMonitor_data();
     void continuesWithoutMonitor();
+    void findsAShortLeaseWithoutMonitor();
     void asksOnATerminal();
     void reportsKeepTextAsText();
     void failsWithoutAServer();
@@ -164,6 +165,19 @@ void CliDiagnoseTest::continuesWithoutMonitor()
     QVERIFY(!tracedEntry(result, "blind_spots", "kind", "trace_not_run").isEmpty());
     QCOMPARE(result.err.contains("continues without"), option != u"--no-trace");
     QCOMPARE(fixture.monitorCalls(), 0);
+}
+
+void CliDiagnoseTest::findsAShortLeaseWithoutMonitor()
+{
+    TraceFixture fixture(program);
+    int attempt = 0;
+    const auto process = fixture.cli.start(words("diagnose --no-trace --json"));
+    const CliResult result = finishWhile(*process, [&] {
+        const QByteArray token = QByteArray(ContendedLock::token).first(26) + QByteArray::number(100'000 + ++attempt);
+        fixture.client.run({ "SET", "lock:billing", token, "NX", "PX", "1500" });
+    });
+    QVERIFY2(firstProblem(result)[u"kind"].toString() == u"lease_too_short", result.out.constData());
+    QCOMPARE(firstProblem(result)[u"certainty"].toString(), u"probable");
 }
 
 void CliDiagnoseTest::asksOnATerminal()
