@@ -2,8 +2,8 @@
 #include "demo/demoworkload.h"
 
 #include "demo/democlient.h"
-#include "demo/demodeadlock.h"
 #include "demo/demofamilies.h"
+#include "demo/demoincident.h"
 
 #include <QTimer>
 
@@ -101,6 +101,7 @@ DemoWorkload::DemoWorkload(const QList<ConnectionSpec>& specs, QObject* parent)
     for (DemoRole& role : allRoles())
         m_clients.push_back(new DemoClient(servers, std::move(role), this));
     m_families = new DemoFamilies(*servers.first(), specs.first(), this);
+    m_incident = new DemoIncident(specs, gate, this);
 }
 
 DemoWorkload::~DemoWorkload() = default;
@@ -135,15 +136,13 @@ void DemoWorkload::begin()
     }
     connect(m_families, &DemoFamilies::acted, this, &DemoWorkload::noteArrival);
     m_families->start();
-    QList<Connection*> servers;
-    for (const auto& connection : m_connections)
-        servers.append(connection.get());
-    (new DemoDeadlock(servers, this))->start();
+    connect(m_incident, &DemoIncident::staged, this, &DemoWorkload::noteArrival);
+    m_incident->start();
 }
 
 void DemoWorkload::noteArrival()
 {
-    if (++m_arrived == m_clients.size() + 1)
+    if (++m_arrived == m_clients.size() + 2)
         Q_EMIT inFullSwing();
 }
 

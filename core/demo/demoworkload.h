@@ -12,6 +12,7 @@ namespace lockscope {
 
 class DemoClient;
 class DemoFamilies;
+class DemoIncident;
 
 /// Live traffic for the sandbox: some sixty clients on one connection that take, renew, contend for, release and lose
 /// locks like the services of a shop, 50 to 100 keyspace events a second, among keys that are no locks. Over several
@@ -37,8 +38,9 @@ private:
     std::vector<std::unique_ptr<Connection>> m_connections;
     std::vector<DemoClient*> m_clients; // children
     DemoFamilies* m_families; // child
+    DemoIncident* m_incident; // child
     qsizetype m_populated = 0; // servers
-    size_t m_arrived = 0; // clients, and the families as one
+    size_t m_arrived = 0; // clients, the families as one, and the incident as one
 };
 
 } // namespace lockscope

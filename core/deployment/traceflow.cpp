@@ -8,6 +8,28 @@ namespace {
 /// The operator must consent to current figures, however long the question has been on screen.
 constexpr Milliseconds traceRemeasureInterval { 5000 };
 
+void nameTracedClients(TracedLock& lock, const HostNames& names)
+{
+    for (TracedHolder& holder : lock.holders)
+        holder.client.host = names.nameOf(holder.client.address);
+    for (TracedWaiter& waiter : lock.waiters)
+        waiter.client.host = names.nameOf(waiter.client.address);
+}
+
+void applyHostNames(TraceReport& report, const HostNames& names)
+{
+    for (TracedLock& lock : report.locks)
+        nameTracedClients(lock, names);
+    for (TraceFinding& finding : report.findings) {
+        for (QList<TracedClient>* clients : { &finding.clients, &finding.victims }) {
+            for (TracedClient& client : *clients)
+                client.host = names.nameOf(client.address);
+        }
+        for (DeadlockStep& step : finding.cycle)
+            step.client.host = names.nameOf(step.client.address);
+    }
+}
+
 } // namespace
 
 TraceFlow::TraceFlow(QObject* parent)
@@ -41,10 +63,8 @@ void TraceFlow::setDeployment(Deployment* deployment)
     m_request.scope = {};
     m_report.reset();
     m_error.reset();
-    m_locks = {};
     setStep(Step::Idle);
     Q_EMIT reportChanged();
-    Q_EMIT locksChanged();
     runAfterStop();
 }
 
@@ -82,11 +102,9 @@ void TraceFlow::setNames(const HostNames& names)
     m_request.scope.names = names;
     if (m_report)
         applyHostNames(*m_report, names);
-    m_locks.applyNames(names);
     if (m_deployment)
         m_deployment->useHostNames(names);
     Q_EMIT reportChanged();
-    Q_EMIT locksChanged();
 }
 
 void TraceFlow::measure()
@@ -132,10 +150,8 @@ void TraceFlow::showReport(TraceReport report)
 {
     if (!m_request.scope.names.isEmpty()) // otherwise the pod names stay
         applyHostNames(report, m_request.scope.names);
-    m_locks.add(report);
     m_report = std::move(report);
     Q_EMIT reportChanged();
-    Q_EMIT locksChanged();
 }
 
 void TraceFlow::finish(const Result<TraceReport>& report)
@@ -178,12 +194,6 @@ void TraceFlow::runAfterStop()
 {
     for (const std::function<void()>& next : std::exchange(m_afterStop, {}))
         next();
-}
-
-void TraceFlow::take(const LockDelta& delta)
-{
-    if (m_locks.dropEnded(delta))
-        Q_EMIT locksChanged();
 }
 
 } // namespace lockscope

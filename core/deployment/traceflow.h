@@ -2,7 +2,6 @@
 #pragma once
 
 #include "deployment/deployment.h"
-#include "reports/locktraces.h"
 
 #include <QPointer>
 #include <QTimer>
@@ -39,8 +38,6 @@ public:
     }
     /// Stops a running trace. `next` runs once MONITOR is disconnected; immediately if no trace is running.
     void suspend(std::function<void()> next);
-    /// Drops the results of the holds that the delta ends.
-    void take(const LockDelta& delta);
 
     [[nodiscard]] Step step() const { return m_step; }
     [[nodiscard]] const TraceRequest& request() const { return m_request; }
@@ -53,12 +50,10 @@ public:
     [[nodiscard]] const std::optional<QByteArray>& reportKey() const { return m_reportKey; }
     [[nodiscard]] const QDateTime& reportStart() const { return m_reportStart; } ///< by this machine's clock
     [[nodiscard]] const std::optional<Error>& error() const { return m_error; } ///< of the last check or trace
-    [[nodiscard]] const LockTraces& locks() const { return m_locks; }
 
 Q_SIGNALS:
     void changed(); ///< step(), request(), preflight() or error()
     void reportChanged();
-    void locksChanged();
 
 private:
     void measure();
@@ -76,7 +71,6 @@ private:
     std::optional<QByteArray> m_reportKey;
     QDateTime m_reportStart;
     std::optional<Error> m_error;
-    LockTraces m_locks;
     QTimer m_remeasure;
     std::vector<std::function<void()>> m_afterStop;
 };

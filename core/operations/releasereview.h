@@ -138,6 +138,12 @@ public:
     void setPending(qsizetype index);
     void setLook(qsizetype index, const Result<LockInspection>& inspection);
     void setImpact(qsizetype index, const Result<ReleaseImpact>& impact);
+    /// Replaces ReleaseImpact::known with a later record of the same hold. Does nothing before the impact is read.
+    void setKnown(qsizetype index, const SharedLock& hold)
+    {
+        if (std::optional<ReleaseImpact>& impact = m_candidates[index].impact)
+            impact->known = hold;
+    }
     /// Uses the impact of one lock to predict the server's refusals for other locks of the family.
     void setServerFacts(FamilyId family, ReleaseImpact impact);
     void setExcluded(qsizetype index, bool excluded);

@@ -178,7 +178,7 @@ void HistoryMaker::noteOwners()
     const LargeVector<HeldInterval>& intervals = m_history->intervals;
     const auto note = [this](TokenPrint token) {
         const RecordedHolder* told = m_reader->holderOf(token);
-        if (told && !told->owner.isEmpty() && !m_history->owners.contains(token))
+        if (told && !told->owner.isEmpty() && told->owner.size() >= m_history->owners.value(token).size())
             m_history->owners.insert(token, told->owner);
         if (told && !told->tokenPrefix.isEmpty())
             m_history->tokenPrefixes.insert(token, told->tokenPrefix);

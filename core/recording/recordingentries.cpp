@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "recording/recordingentries.h"
 
+#include "assessment/assessmenttext.h"
 #include "base/bringnear.h"
 #include "families/familyregistry.h"
 #include "locks/fencing.h"
@@ -246,6 +247,7 @@ void EntryWriter::restart(qint64 nowMs)
 {
     m_texts.clear();
     m_told.clear();
+    m_tracedClients.clear();
     m_status.clear();
     m_nowMs = 0;
     setTime(nowMs);
@@ -300,8 +302,30 @@ void EntryWriter::tell(FamilyId family, const QByteArray& token)
         m_out.four(print);
         m_out.bytes(holder.tokenPrefix);
     }
-    if (holder.owner.isEmpty() && !holder.fence)
+    if (!holder.owner.isEmpty() || holder.fence)
+        writeHolder(print, holder);
+}
+
+/// Records the client that a trace has identified as one more hint about its token.
+void EntryWriter::tellTracedClient(const LockRecord& record)
+{
+    constexpr qsizetype shortestUniqueToken = 16; // every holder may write the same short token
+    const HoldEvidence* evidence = record.extras->evidence.get();
+    if (!evidence || evidence->holders.size() != 1 || !record.hasToken || record.token.size() < shortestUniqueToken
+        || (record.extras->holders && record.extras->holders->size() > 1))
         return;
+    const TokenPrint print = m_tokens.printOf(record.token);
+    const QString client = tracedOwnerText(evidence->holders.first(), {});
+    if (std::exchange(m_tracedClients[print], client) == client)
+        return;
+    tell(record.family, record.token);
+    RecordedHolder holder = m_tokens.holderOf(record.family, record.token);
+    holder.owner.prepend({ "owner", client });
+    writeHolder(print, holder);
+}
+
+void EntryWriter::writeHolder(TokenPrint print, const RecordedHolder& holder)
+{
     begin(HolderTag);
     m_out.four(print);
     m_out.number(holder.fence ? quint64(*holder.fence) + 1 : 0);
@@ -337,6 +361,7 @@ void EntryWriter::lock(const LockRecord& record, const LockRecord* before, Stead
         nothing.hasToken = false;
         return nothing;
     }();
+    tellTracedClient(record);
     const quint64 fields = before ? changedFields(record, *before)
                                   : changedFields(record, fresh) | FirstSeenField | VerifiedField | WholeField;
     if (fields == 0)

@@ -78,6 +78,8 @@ private:
     void begin(quint8 tag);
     [[nodiscard]] quint64 textNumber(const QByteArray& text);
     void tell(FamilyId family, const QByteArray& token);
+    void tellTracedClient(const LockRecord& record);
+    void writeHolder(TokenPrint print, const RecordedHolder& holder);
     void optionalTime(bool isKnown, SteadyTime time, SteadyTime now);
     void extras(const LockRecord& record, quint64 fields, SteadyTime now);
 
@@ -87,6 +89,7 @@ private:
     qint64 m_nowMs = 0;
     QHash<QByteArray, quint64> m_texts;
     QSet<TokenPrint> m_told; // holders
+    QHash<TokenPrint, QString> m_tracedClients;
     QByteArray m_status;
 };
 

@@ -121,38 +121,6 @@ QString actLine(const AuditEntry& entry)
     return line;
 }
 
-QString traceSection(const LockTrace& trace)
-{
-    QString section = QStringLiteral("\n### ") + NoteText::tr("Trace") + u"\n\n";
-    const auto line = [&section](const QString& subject, const QString& text) {
-        section += QStringLiteral("- **%1** %2\n").arg(subject, text);
-    };
-    line(NoteText::tr("Observed until:"), instantText(trace.observedUntilMs));
-    for (const TracedHolder& holder : trace.lock.holders.mid(0, mostNotedHolders)) {
-        QString text = markdownCode(tracedClientText(holder.client));
-        if (holder.lastRenewedMs > 0)
-            text = NoteText::tr("%1, last renewal at %2").arg(text, instantText(holder.lastRenewedMs));
-        else if (holder.lastActiveMs > 0)
-            text = NoteText::tr("%1, last active at %2").arg(text, instantText(holder.lastActiveMs));
-        line(holder.certainty == TraceCertainty::Observed ? NoteText::tr("Observed holder:")
-                                                          : NoteText::tr("Probable holder:"),
-            text);
-    }
-    if (trace.lock.holders.isEmpty())
-        line(NoteText::tr("Holder:"), NoteText::tr("not identified"));
-    for (const TracedWaiter& waiter : trace.lock.waiters.mid(0, mostNotedHolders))
-        line(NoteText::tr("Waiter:"), markdownCode(tracedClientText(waiter.client)));
-    if (trace.lock.waiters.size() > mostNotedHolders)
-        line(NoteText::tr("Waiters in total:"), QString::number(trace.lock.waiters.size()));
-    if (!trace.seesWaiters)
-        line(NoteText::tr("Limitation:"), NoteText::tr("MONITOR did not run, so waiters that poll are not visible."));
-    for (const TraceFinding& problem : trace.problems) {
-        line(NoteText::tr("Finding:"), traceFindingHeading(problem) + u' ' + markdownText(problem.evidence));
-        line(NoteText::tr("Fix:"), markdownText(problem.fix));
-    }
-    return section;
-}
-
 QString codeSpan(const QString& shown)
 {
     if (shown.trimmed().isEmpty())
@@ -246,8 +214,6 @@ QString incidentNote(const IncidentFacts& facts)
     // A link needs the exact key, so it is left out if the key contains a password.
     if (!facts.link.isEmpty() && withMaskedUrls(seen.key) == seen.key)
         line(NoteText::tr("Open it:"), markdownCode(facts.link));
-    if (facts.trace)
-        note += traceSection(*facts.trace);
     if (!facts.holds.isEmpty())
         note += QStringLiteral("\n### ") + NoteText::tr("Who had it") + u"\n\n";
     for (const NotedHold& hold : facts.holds)

@@ -4,7 +4,6 @@
 #include "audit/auditentry.h"
 #include "operations/lockoperation.h"
 #include "recording/lockhistory.h"
-#include "reports/locktraces.h"
 
 namespace lockscope {
 
@@ -27,7 +26,6 @@ struct IncidentFacts {
     qint64 nowMs = 0; ///< wall clock; while the server does not answer, when all this was true last
     qint64 unansweredMs = 0; ///< wall clock: the server was asked then, and did not answer; 0: it did
     QList<NotedHold> holds {}; ///< who had it last, the newest last; none where nothing was recorded
-    std::optional<LockTrace> trace {}; ///< of the current hold; empty if it was not traced
 };
 
 /// Of the last day. No recording: none. Blocks while it reads.

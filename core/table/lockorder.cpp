@@ -49,6 +49,17 @@ int lockSeverity(const LockRecord& lock)
     return lock.state == LockState::Minority ? std::max(stuck, noQuorum) : stuck;
 }
 
+std::optional<ProblemKind> lockProblem(const LockRecord& lock)
+{
+    if (!mayHaveProblem(lock))
+        return std::nullopt;
+    const Assessment verdict = assess(lock);
+    return verdict.severity == TraceSeverity::Info || verdict.problem == ProblemKind::Misuse ? std::nullopt
+                                                                                             : verdict.problem;
+}
+
+bool blocksClients(const LockRecord& lock) { return lockProblem(lock) && stuckScore(lock) >= lowestBlockingScore; }
+
 quint64 textRank(QByteArrayView text)
 {
     uchar head[8] = {};

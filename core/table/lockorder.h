@@ -44,6 +44,11 @@ private:
 
 /// 0 where nothing is wrong, up to 4; by the record alone, and in steps so wide that it seldom changes.
 [[nodiscard]] int lockSeverity(const LockRecord& lock);
+/// The problem that the lock's row names as its state; empty if there is none, or if it is no reason to act on this
+/// hold.
+[[nodiscard]] std::optional<ProblemKind> lockProblem(const LockRecord& lock);
+/// Whether the lock has a problem that keeps clients waiting.
+[[nodiscard]] bool blocksClients(const LockRecord& lock);
 /// The first eight bytes, big-endian, so that they compare like the text.
 [[nodiscard]] quint64 textRank(QByteArrayView text);
 

@@ -36,20 +36,6 @@ void AlertControl::setFilter(const QString& text)
     m_panel->setHasFilter(!m_filter.isEmpty());
 }
 
-QHash<LockId, QString> AlertControl::noticedLocks() const
-{
-    QHash<LockId, QString> locks;
-    for (const Notice& notice : m_alerts.notices()) {
-        if (notice.state != NoticeState::Firing || notice.silenced)
-            continue;
-        for (const NoticedLock& lock : notice.locks) {
-            if (lock.id.isValid())
-                locks.insert(lock.id, presentableNotice(notice).cause);
-        }
-    }
-    return locks;
-}
-
 void AlertControl::openSilences(const QString& noticeId)
 {
     auto* dialog = new SilencesDialog(m_alerts, m_alerts.find(noticeId), m_window);

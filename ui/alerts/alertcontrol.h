@@ -27,11 +27,9 @@ public:
     void setFilter(const QString& text);
     /// Opens the rule form with a new rule for that filter.
     void alertOnFilter() { openRules(m_filter); }
-    /// Those that alerts name, each with the first line of its alert.
-    [[nodiscard]] QHash<LockId, QString> noticedLocks() const;
 
 Q_SIGNALS:
-    void noticesChanged(); ///< noticedLocks(), too
+    void noticesChanged();
     void panelWanted();
     void lockWanted(const lockscope::NoticedLock& lock); ///< to be shown and selected
 

@@ -5,10 +5,10 @@
 #include "base/bytetext.h"
 #include "base/typedbytes.h"
 #include "common/clipboard.h"
-#include "common/elidedlabel.h"
 #include "common/icons.h"
 #include "common/labels.h"
 #include "common/listkeys.h"
+#include "common/lockactionbar.h"
 #include "common/locktext.h"
 #include "common/messagestrip.h"
 #include "common/plaintip.h"
@@ -17,14 +17,12 @@
 
 #include <QBoxLayout>
 #include <QEvent>
-#include <QFontDatabase>
 #include <QHeaderView>
 #include <QLabel>
 #include <QListWidget>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QSplitter>
-#include <QToolButton>
 #include <QTreeWidget>
 
 namespace lockscope {
@@ -115,6 +113,7 @@ AlertsPanel::AlertsPanel(AlertWatch& alerts, QWidget* parent)
     , m_cause(selectableLabel(this))
     , m_evidence(selectableLabel(this))
     , m_locks(new QListWidget(this))
+    , m_actions(new LockActionBar(this))
     , m_silence(new QPushButton(tr("&Silence this…"), this))
     , m_filterRule(new QPushButton(tr("Alert &on this filter…"), this))
     , m_buttons(new QWidget(this))
@@ -163,6 +162,8 @@ AlertsPanel::AlertsPanel(AlertWatch& alerts, QWidget* parent)
         if (const Notice* notice = m_alerts.find(m_shownId))
             copyText(presentableNotice(*notice).cause);
     });
+    m_actions->takeKeysOf(m_list);
+    m_actions->takeKeysOf(m_locks);
     connect(&Presentation::instance(), &Presentation::changed, this, &AlertsPanel::fill);
     connect(&m_alerts, &AlertWatch::changed, this, [this] {
         if (isVisible())
@@ -193,26 +194,6 @@ QLayout* AlertsPanel::buildBar()
     return bar;
 }
 
-QWidget* AlertsPanel::commandRow(const QString& name, const QString& title, ElidedLabel*& line)
-{
-    auto* row = new QWidget(this);
-    line = new ElidedLabel(row);
-    line->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
-    line->setMuted(true);
-    auto* copy = new QToolButton(row);
-    copy->setIcon(themedIcon(QStringLiteral("copy")));
-    copy->setAutoRaise(true);
-    copy->setToolTip(title);
-    copy->setAccessibleName(title);
-    connect(copy, &QToolButton::clicked, this, [line] { copyText(line->text()); });
-    auto* layout = new QHBoxLayout(row);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(new QLabel(name, row));
-    layout->addWidget(line, 1);
-    layout->addWidget(copy);
-    return row;
-}
-
 QWidget* AlertsPanel::buildDetails()
 {
     auto* details = new QWidget(this);
@@ -231,10 +212,15 @@ QWidget* AlertsPanel::buildDetails()
     layout->setContentsMargins(8, 4, 8, 4);
     layout->addLayout(top);
     layout->addWidget(m_evidence);
+    layout->addWidget(m_actions, 0, Qt::AlignLeading);
     layout->addWidget(m_locks);
-    layout->addWidget(commandRow(tr("Inspect:"), tr("Copy the command that shows details"), m_look));
-    layout->addWidget(commandRow(tr("Trace:"), tr("Copy the command that finds the holder and the waiters"), m_trace));
-    layout->addWidget(commandRow(tr("Fix:"), tr("Copy the suggested command"), m_mend));
+    m_actions->setCommands([this] {
+        const Notice* notice = m_alerts.find(m_shownId);
+        return notice ? QList<LockActionBar::Command> { { tr("Command to inspect"), notice->look },
+            { tr("Command to trace"), notice->trace }, { tr("Command to fix"), notice->mend } }
+                      : QList<LockActionBar::Command>();
+    });
+    connect(m_locks, &QListWidget::itemSelectionChanged, this, &AlertsPanel::showSubject);
     layout->addStretch();
     m_details = new QScrollArea(this);
     m_details->setFrameShape(QFrame::NoFrame);
@@ -323,10 +309,28 @@ void AlertsPanel::fill()
     showNotice();
 }
 
+// The actions apply to the selected lock, or else to all locks that the alert names.
+void AlertsPanel::showSubject()
+{
+    LockSubject subject;
+    const Notice* notice = m_alerts.find(m_shownId);
+    const int selected = m_locks->selectedItems().isEmpty() ? -1 : m_locks->currentRow();
+    for (int row = 0; notice && row < notice->locks.size(); ++row) {
+        if (selected < 0 || row == selected)
+            subject.locks.append({ notice->locks[row].key, notice->locks[row].database });
+    }
+    if (notice && notice->state == NoticeState::Resolved)
+        subject.mostReleased = 0; // any holder now is another one
+    m_actions->setSubject(subject);
+}
+
 void AlertsPanel::showNotice()
 {
     const QTreeWidgetItem* item = m_list->currentItem();
-    m_shownId = item ? item->data(0, noticeRole).toString() : QString();
+    const QString id = item ? item->data(0, noticeRole).toString() : QString();
+    if (std::exchange(m_shownId, id) != id)
+        m_locks->clearSelection();
+    showSubject();
     const Notice* found = m_alerts.find(m_shownId);
     m_details->setVisible(found);
     if (!found)
@@ -347,13 +351,6 @@ void AlertsPanel::showNotice()
     m_locks->setVisible(!notice.locks.isEmpty());
     if (m_locks->count() > 0)
         m_locks->setFixedHeight(m_locks->count() * m_locks->sizeHintForRow(0) + 2 * m_locks->frameWidth());
-    const auto show = [](ElidedLabel* line, const QString& command) {
-        line->setText(command);
-        line->parentWidget()->setVisible(!command.isEmpty());
-    };
-    show(m_look, notice.look);
-    show(m_trace, notice.trace);
-    show(m_mend, notice.mend);
     m_silence->setDisabled(Presentation::isOn());
     m_silence->setVisible(notice.state != NoticeState::Resolved && notice.rule != QLatin1StringView("blind"));
 }

@@ -15,11 +15,11 @@ class QTreeWidget;
 namespace lockscope {
 
 class AlertWatch;
-class ElidedLabel;
+class LockActionBar;
 class MessageStrip;
 
 /// What is wrong with the locks that are watched: a line a cause, and beside it the evidence, the worst locks and the
-/// commands that help.
+/// actions on them.
 class AlertsPanel final : public QWidget {
     Q_OBJECT
 public:
@@ -48,7 +48,7 @@ private:
     [[nodiscard]] QWidget* buildDetails();
     void fill();
     void showNotice();
-    [[nodiscard]] QWidget* commandRow(const QString& name, const QString& title, ElidedLabel*& line);
+    void showSubject();
 
     AlertWatch& m_alerts;
     QLabel* m_summary;
@@ -59,9 +59,7 @@ private:
     QLabel* m_cause;
     QLabel* m_evidence;
     QListWidget* m_locks;
-    ElidedLabel* m_look = nullptr;
-    ElidedLabel* m_trace = nullptr;
-    ElidedLabel* m_mend = nullptr;
+    LockActionBar* m_actions;
     QPushButton* m_silence;
     QPushButton* m_filterRule;
     QWidget* m_buttons;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/locktext.h"
 
+#include "assessment/assessmenttext.h"
 #include "base/bytetext.h"
 #include "base/durationtext.h"
 #include "common/figure.h"
@@ -26,24 +27,8 @@ QString heldWord() { return QCoreApplication::translate("lockscope::LockColumns"
 
 QString heldReason(const LockRecord& record, SteadyTime now)
 {
-    QString reason = QCoreApplication::translate("lockscope::LockText", "The key exists. %1 of its %2 TTL remains.")
-                         .arg(durationText(record.remaining(now)), durationText(record.lease));
-    if (record.extras->rhythm && record.extras->rhythm->overdue > 0) {
-        reason += QLatin1Char(' ')
-            + QCoreApplication::translate(
-                "lockscope::LockText", "Renewals by this holder: %1. Renewals have since stopped.")
-                  .arg(record.renewals);
-    } else if (record.renewals > 0) {
-        reason += QLatin1Char(' ')
-            + QCoreApplication::translate(
-                "lockscope::LockText", "Renewals by this holder: %1. The holder or its watchdog is alive.")
-                  .arg(record.renewals);
-    } else {
-        reason += QLatin1Char(' ')
-            + QCoreApplication::translate(
-                "lockscope::LockText", "No renewal was observed. If the holder is dead, the lock will expire.");
-    }
-    return reason;
+    return QCoreApplication::translate("lockscope::LockText", "The key exists. %1 of its %2 TTL remains.")
+        .arg(durationText(record.remaining(now)), durationText(record.lease));
 }
 
 QString votesReason(const LockRecord& record)
@@ -85,7 +70,9 @@ Tone lockTone(const LockRecord& record)
 {
     if (record.state == LockState::Stale || isPossible(record))
         return Tone::Neutral;
-    return lockSeverity(record) > 0 ? Tone::Danger : Tone::Info;
+    if (lockSeverity(record) == 0)
+        return Tone::Info;
+    return record.state == LockState::Minority || blocksClients(record) ? Tone::Danger : Tone::Warning;
 }
 
 LockStanding lockStanding(const LockRecord& record)
@@ -102,8 +89,13 @@ LockStanding lockStanding(const LockRecord& record)
             ? QCoreApplication::translate("lockscope::LockColumns", "split")
             : QCoreApplication::translate("lockscope::LockColumns", "no quorum");
         standing.icon = QStringLiteral("warning");
-    } else if (standing.tone == Tone::Danger) {
-        standing.word = suspicionTitle(suspicionsOf(record).front().kind);
+    } else if (const std::optional<ProblemKind> problem = lockProblem(record)) {
+        standing.word = problemKindTitle(*problem).toLower();
+        standing.icon = QStringLiteral("warning");
+    } else if (const std::vector<Suspicion> suspicions
+               = standing.tone == Tone::Info ? std::vector<Suspicion>() : suspicionsOf(record);
+               !suspicions.empty()) {
+        standing.word = suspicionTitle(suspicions.front().kind);
         standing.icon = QStringLiteral("warning");
     }
     if (record.extras->votes) // of independent masters
@@ -203,13 +195,12 @@ QString lockWhyText(const LockRecord& record, LinkState link, SteadyTime now)
     QStringList lines { lockStateReason(record, link, now) };
     lines += QCoreApplication::translate("lockscope::LockText", "The server confirmed the token and TTL %1 ago.")
                  .arg(ageText(record.verifiedAt, now));
-    if (record.state != LockState::Held && record.state != LockState::Quorum)
-        lines += record.renewals > 0
-            ? QCoreApplication::translate("lockscope::LockText", "Held for %1; renewals by this holder: %2.")
-                  .arg(heldText(record, now))
-                  .arg(record.renewals)
-            : QCoreApplication::translate("lockscope::LockText", "Held for %1; no renewal observed.")
-                  .arg(heldText(record, now));
+    const Assessment verdict = assess(record, now);
+    if (verdict.problem)
+        lines.prepend(QCoreApplication::translate("lockscope::LockText", "%1: %2", "kind of problem and its evidence")
+                          .arg(problemKindTitle(*verdict.problem), problemPhrase(verdict)));
+    lines += QCoreApplication::translate("lockscope::LockText", "Held for %1.").arg(heldText(record, now));
+    lines += livenessText(record, verdict, now);
     lines += lockConfidenceText(record);
     return lines.join(QLatin1Char('\n'));
 }

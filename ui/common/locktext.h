@@ -20,7 +20,8 @@ struct LockStanding {
     Tone tone = Tone::Info;
 };
 [[nodiscard]] LockStanding lockStanding(const LockRecord& record);
-/// Its colour alone; cheap. Danger for faults, whatever is left of its lease.
+/// Its colour alone; cheap. Danger if it blocks clients or has no quorum, and Warning if it is otherwise possibly
+/// stuck.
 [[nodiscard]] Tone lockTone(const LockRecord& record);
 /// Why the lock is in this state, with the facts used, in one or two sentences.
 [[nodiscard]] QString lockStateReason(const LockRecord& record, LinkState link, SteadyTime now);

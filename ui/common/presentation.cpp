@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/presentation.h"
 
+#include "locks/holdevidence.h"
+
 #include <memory>
 
 namespace lockscope {
@@ -38,6 +40,21 @@ LockRecord presentable(const LockRecord& lock)
         auto doubts = std::make_shared<LockDoubts>(*lock.extras->doubts);
         doubts->identity = doubts->address = word;
         shown.extras.set(&LockExtras::doubts, std::move(doubts));
+    }
+    if (lock.extras->evidence) {
+        auto evidence = std::make_shared<HoldEvidence>(*lock.extras->evidence);
+        evidence->waiters.clear();
+        for (TracedHolder& holder : evidence->holders)
+            holder.client = {};
+        // The verdict needs only these properties of a finding. Its other parts name clients.
+        for (TraceFinding& finding : evidence->findings) {
+            TraceFinding plain;
+            plain.kind = finding.kind;
+            plain.severity = finding.severity;
+            plain.certainty = finding.certainty;
+            finding = plain;
+        }
+        shown.extras.set(&LockExtras::evidence, std::move(evidence));
     }
     if (lock.extras->votes) {
         auto votes = std::make_shared<LockVotes>(*lock.extras->votes);

@@ -10,15 +10,16 @@ SessionTrace::SessionTrace(Session* session)
     : QObject(session)
     , m_session(*session)
     , m_flow(new TraceFlow(this))
+    , m_problems(new ProblemWatch(*m_flow, this))
 {
-    connect(session, &Session::deploymentChanged, this, [this] { m_flow->setDeployment(m_session.deployment()); });
+    connect(session, &Session::deploymentChanged, this, [this] {
+        m_flow->setDeployment(m_session.deployment());
+        m_problems->clear();
+    });
     connect(session, &Session::statusChanged, this, &SessionTrace::followRefusal);
-    connect(session, &Session::momentChanged, this, &SessionTrace::locksChanged);
-    connect(m_flow, &TraceFlow::locksChanged, this, &SessionTrace::locksChanged);
     connect(&Presentation::instance(), &Presentation::changed, this, [this] {
         if (Presentation::isOn())
             m_flow->cancel();
-        Q_EMIT locksChanged();
     });
 }
 
@@ -50,16 +51,28 @@ void SessionTrace::prepare(const LockRecord* lock)
 {
     if (!refusal().isEmpty())
         return;
-    const WatchStatus& status = m_session.status();
     if (lock)
         m_flow->prepare(lock->key, { lock->database });
     else
-        m_flow->prepare({}, status.databases.isEmpty() ? QList<qint32> { status.database } : status.databases);
+        m_flow->prepare({}, watchedDatabases());
 }
 
-LockTraces SessionTrace::locks() const
+void SessionTrace::diagnose()
 {
-    return m_session.past() || Presentation::isOn() ? LockTraces() : m_flow->locks();
+    if (refusal().isEmpty())
+        m_problems->diagnose(watchedDatabases());
+}
+
+QList<qint32> SessionTrace::watchedDatabases() const
+{
+    const WatchStatus& status = m_session.status();
+    return status.databases.isEmpty() ? QList<qint32> { status.database } : status.databases;
+}
+
+const LockRecord* SessionTrace::latest(const LockRecord& hold) const
+{
+    const LockRecord* lock = m_findLock && !m_session.past() ? m_findLock(hold.id) : nullptr;
+    return lock && lock->key == hold.key && lock->token == hold.token ? lock : nullptr;
 }
 
 } // namespace lockscope

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "deployment/traceflow.h"
+#include "deployment/problemwatch.h"
 
 namespace lockscope {
 
 class Session;
 
-/// The trace of one window, and the part of its results that may be shown. GUI thread.
+/// The trace and the problems of one tab. GUI thread.
 class SessionTrace final : public QObject {
     Q_OBJECT
 public:
@@ -15,22 +15,28 @@ public:
     explicit SessionTrace(Session* session);
 
     [[nodiscard]] TraceFlow& flow() const { return *m_flow; }
+    [[nodiscard]] ProblemWatch& problems() const { return *m_problems; }
     /// Why no trace can start now, translated; empty if one can.
     [[nodiscard]] QString refusal() const;
     /// Asks for consent to trace this lock, or all locks if it is null. Does nothing if there is a refusal.
     void prepare(const LockRecord* lock);
-    /// Empty while a past time is shown, and in presentation mode.
-    [[nodiscard]] LockTraces locks() const;
+    void diagnose(); ///< as prepare(), for a diagnosis
+    /// `find` returns the table's record, or null.
+    void setLockFinder(std::function<const LockRecord*(LockId)> find) { m_findLock = std::move(find); }
+    /// The same hold with the latest evidence; null if it has ended. Valid until the next delta.
+    [[nodiscard]] const LockRecord* latest(const LockRecord& hold) const;
 
 Q_SIGNALS:
-    void locksChanged();
     void refusalChanged();
 
 private:
     void followRefusal();
+    [[nodiscard]] QList<qint32> watchedDatabases() const;
 
     const Session& m_session;
     TraceFlow* m_flow;
+    ProblemWatch* m_problems;
+    std::function<const LockRecord*(LockId)> m_findLock;
     QString m_refusal;
 };
 

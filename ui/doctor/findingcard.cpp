@@ -4,6 +4,7 @@
 #include "common/clipboard.h"
 #include "common/icons.h"
 #include "common/labels.h"
+#include "common/lockactionbar.h"
 #include "reports/doctorreporttext.h"
 
 #include <QFontDatabase>
@@ -80,6 +81,12 @@ FindingCard::FindingCard(const Finding& finding, bool showNodes, QWidget* parent
         if (!finding.summary.isEmpty())
             texts->addLayout(buildSummary(details));
         texts->addWidget(details);
+    }
+    if (finding.check == "ttl" && finding.severity == Severity::Warning) {
+        auto* actions = new LockActionBar(this);
+        actions->setSubject({ {}, QStringLiteral("state:no_ttl") });
+        actions->takeKeysOf(this);
+        texts->addWidget(actions, 0, Qt::AlignLeading);
     }
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(band + 12, isCompact() ? 7 : 12, 12, isCompact() ? 7 : 12);

@@ -3,6 +3,7 @@
 
 #include "activity/activitycolumns.h"
 #include "activity/activitymodel.h"
+#include "assessment/assessmenttext.h"
 #include "base/bytetext.h"
 #include "common/badge.h"
 #include "common/bytesview.h"
@@ -11,11 +12,9 @@
 #include "common/livetext.h"
 #include "common/locktext.h"
 #include "common/presentation.h"
-#include "common/sessiontrace.h"
 #include "lockdetails/holdertext.h"
 #include "lockdetails/lockfacts.h"
 #include "lockdetails/locksummary.h"
-#include "lockdetails/locktracebox.h"
 #include "lockdetails/rhythmstrip.h"
 #include "locks/listentext.h"
 
@@ -91,10 +90,6 @@ LockDetailsPanel::LockDetailsPanel(const Session& session, const Actions& action
         if (m_record)
             showLock(LockRecord(*m_record));
     });
-    connect(&session.trace(), &SessionTrace::locksChanged, this, [this] {
-        if (m_record)
-            refresh();
-    });
     m_lookDelay->setSingleShot(true);
     connect(m_lookDelay, &QTimer::timeout, this, &LockDetailsPanel::look);
     connect(m_tick, &QTimer::timeout, this, [this] {
@@ -134,7 +129,6 @@ QWidget* LockDetailsPanel::buildPage(const Actions& actions)
     column->addLayout(top);
     column->addWidget(m_key);
     column->addWidget(m_summary);
-    column->addWidget(new LockTraceBox(m_session.trace(), this));
     column->addWidget(m_more);
     column->addWidget(buildRest(actions));
     column->addStretch();
@@ -219,7 +213,7 @@ QWidget* LockDetailsPanel::buildSuspicions()
     auto* layout = new QVBoxLayout(m_suspicionBox);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(4);
-    layout->addWidget(headingLabel(tr("Possibly stuck"), m_suspicionBox));
+    layout->addWidget(headingLabel(tr("Evidence"), m_suspicionBox));
     layout->addWidget(m_suspicions);
     return m_suspicionBox;
 }
@@ -353,11 +347,10 @@ void LockDetailsPanel::refresh()
     const LockStanding standing
         = m_gone ? LockStanding { tr("Gone"), QStringLiteral("state-gone"), Tone::Neutral } : lockStanding(lock);
     m_state->setState(standing.tone, standing.icon, standing.word);
-    const LockTraces& traces = m_session.trace().locks();
     if (m_gone)
         m_summary->showGone(goneText());
     else
-        m_summary->show(traces.annotated(lock).value_or(lock), now, traces.find(*m_record).has_value());
+        m_summary->show(lock, now);
     setLiveText(m_reason, reasonText(now));
     m_key->setBytes(lock.key);
     // A recorded lock has no meaningful times or token in the live view, nor has a live one in the past.
@@ -381,11 +374,10 @@ void LockDetailsPanel::refreshHabits(const LockRecord& lock, SteadyTime now)
     m_rhythm->parentWidget()->setVisible(lock.hasDeadline() || lock.extras->rhythm);
     m_rhythm->show(lock, m_gone, now);
     setLiveText(m_rhythmWords, rhythmText(lock, now));
-    QStringList evidence;
-    for (const Suspicion& suspicion : suspicionsOf(lock)) {
-        if (suspicion.kind != SuspicionKind::NoTtl) // the state explanation covers it
-            evidence += suspicionEvidence(lock, suspicion.kind, now);
-    }
+    QStringList evidence = evidenceTexts(lock, assess(lock, now), now);
+    if (!lock.hasDeadline()) // the state explanation covers it
+        evidence.removeAll(suspicionEvidence(lock, SuspicionKind::NoTtl, now));
+    evidence.removeAll(QString());
     m_suspicionBox->setVisible(!m_gone && !evidence.isEmpty());
     setLiveText(m_suspicions, evidence.join(QLatin1Char('\n')));
 }

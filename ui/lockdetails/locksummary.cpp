@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lockdetails/locksummary.h"
 
+#include "assessment/assessmenttext.h"
+#include "assessment/problemtext.h"
 #include "base/bytetext.h"
 #include "common/elidedlabel.h"
 #include "common/labels.h"
@@ -10,7 +12,6 @@
 
 #include <QGridLayout>
 #include <QLabel>
-#include <QLocale>
 #include <QVBoxLayout>
 
 namespace lockscope {
@@ -18,13 +19,6 @@ namespace lockscope {
 namespace {
 
 constexpr int summaryTokenCharacters = 40;
-/// Until the renewal interval is known, a renewal counts as a sign of life for this long.
-constexpr std::chrono::seconds loneRenewalValidity { 30 };
-
-QString agoText(SteadyTime then, SteadyTime now)
-{
-    return calmDurationText(std::chrono::duration_cast<Milliseconds>(now - then));
-}
 
 QString whoText(const LockRecord& lock)
 {
@@ -34,81 +28,47 @@ QString whoText(const LockRecord& lock)
                          : LockSummary::tr("Cannot identify the holder");
 }
 
-struct LifeEvidence {
-    HolderLife life = HolderLife::Unknown;
-    QString text;
-};
-
-LifeEvidence lifeEvidence(const LockRecord& lock, SteadyTime now)
+QString problemAdvice(const SharedLock& lock, const Assessment& verdict)
 {
-    const RenewalRhythm* rhythm = lock.extras->rhythm.get();
-    const LockDoubts* doubts = lock.extras->doubts.get();
-    if (lock.state == LockState::Stale)
-        return { HolderLife::Unknown, LockSummary::tr("Unknown: the server has not confirmed this lock.") };
-    if (rhythm && rhythm->overdue > 0)
-        return { HolderLife::MayBeDead,
-            LockSummary::tr("The holder may be dead: it renewed the lock every %1, but stopped %2 ago.")
-                .arg(calmDurationText(Milliseconds(rhythm->periodMs)), agoText(rhythm->lastBeat, now)) };
-    if (doubts && doubts->link == HolderLink::Gone && !(rhythm && rhythm->lastBeat > doubts->goneSince))
-        return { HolderLife::MayBeDead,
-            LockSummary::tr("The holder may be dead: its connection was last seen %1 ago.")
-                .arg(agoText(doubts->lastConnected, now)) };
-    if (rhythm && (rhythm->periodMs > 0 || now - rhythm->lastBeat <= loneRenewalValidity))
-        return { HolderLife::Alive,
-            LockSummary::tr("The holder is alive: it renewed the lock %1 ago.").arg(agoText(rhythm->lastBeat, now)) };
-    if (doubts && doubts->link == HolderLink::Connected)
-        return { HolderLife::Alive,
-            LockSummary::tr("The holder is probably alive: %1 is connected.").arg(displayText(doubts->identity, 60)) };
-    return { HolderLife::Unknown,
-        rhythm ? LockSummary::tr("Unknown: the last renewal was %1 ago.").arg(agoText(rhythm->lastBeat, now))
-               : LockSummary::tr("Unknown: no renewal observed.") };
-}
-
-QString lockAdviceText(LockAdvice advice)
-{
-    switch (advice) {
-    case LockAdvice::MayBeNoLock:
-        return LockSummary::tr("This key may not be a lock.");
-    case LockAdvice::AwaitConnection:
-        return LockSummary::tr("This is the last known state. Wait until the connection is restored.");
-    case LockAdvice::NoQuorum:
-        return LockSummary::tr("Too few masters report this holder, so the lock is not held.");
-    case LockAdvice::CheckHolder:
-        return LockSummary::tr(
-            "This lock may be stuck. Use Trace to check the holder before you force-release the lock.");
-    case LockAdvice::Trace:
-        return LockSummary::tr("Use Trace to see whether the holder is active and who is waiting.");
-    case LockAdvice::ReadTrace:
-    case LockAdvice::HolderIsActive:
-        break;
-    }
-    return {};
+    Problem problem;
+    problem.kind = *verdict.problem;
+    problem.severity = verdict.severity;
+    problem.keys = { lock->key };
+    problem.locks = { lock };
+    problem.verdict = verdict;
+    if (verdict.finding)
+        problem.finding = *verdict.finding;
+    QStringList steps;
+    for (const QList<NextStep> all = nextSteps(problem, {}, 1); const NextStep& step : all)
+        steps += step.text;
+    return steps.join(u' ');
 }
 
 } // namespace
 
-HolderLife holderLife(const LockRecord& lock, SteadyTime now) { return lifeEvidence(lock, now).life; }
-
-QString holderLifeText(const LockRecord& lock, SteadyTime now) { return lifeEvidence(lock, now).text; }
-
-LockAdvice lockAdvice(const LockRecord& lock, SteadyTime now, bool isTraced)
+QString lockAdvice(const SharedLock& lock, SteadyTime now)
 {
     if (isPossible(lock))
-        return LockAdvice::MayBeNoLock;
-    if (lock.state == LockState::Stale)
-        return LockAdvice::AwaitConnection;
-    if (lock.state == LockState::Minority)
-        return LockAdvice::NoQuorum;
-    if (isTraced)
-        return LockAdvice::ReadTrace;
-    const HolderLife life = holderLife(lock, now);
-    if (isProbablyStuck(lock) || life == HolderLife::MayBeDead)
-        return LockAdvice::CheckHolder;
-    return life == HolderLife::Unknown || lock.extras->waiters > 0 ? LockAdvice::Trace : LockAdvice::HolderIsActive;
+        return LockSummary::tr("This key may not be a lock.");
+    if (lock->state == LockState::Stale)
+        return LockSummary::tr("This is the last known state. Wait until the connection is restored.");
+    if (lock->state == LockState::Minority)
+        return LockSummary::tr("Too few masters report this holder, so the lock is not held.");
+    const Assessment verdict = assess(lock, now);
+    if (verdict.problem)
+        return problemAdvice(lock, verdict);
+    if (isProbablyStuck(lock))
+        return LockSummary::tr(
+            "This lock may be stuck. Use Trace to check the holder before you force-release the lock.");
+    const bool isTraced = lock->extras->evidence && lock->extras->evidence->isTraced();
+    if (!isTraced && (verdict.liveness != Liveness::Alive || verdict.isContended))
+        return LockSummary::tr("Use Trace to see whether the holder is active and who is waiting.");
+    return {};
 }
 
 LockSummary::LockSummary(QWidget* parent)
     : QWidget(parent)
+    , m_problem(textLabel({}, this))
     , m_rows(new QWidget(this))
     , m_holder(new ElidedLabel(m_rows))
     , m_advice(textLabel({}, this))
@@ -116,6 +76,8 @@ LockSummary::LockSummary(QWidget* parent)
     QFont font = m_holder->font();
     font.setWeight(QFont::DemiBold);
     m_holder->setFont(font);
+    m_problem->setFont(font);
+    m_problem->setObjectName(QStringLiteral("problem"));
     m_holder->setElideMode(Qt::ElideMiddle); // tokens differ at both ends
     m_advice->setObjectName(QStringLiteral("advice"));
     m_advice->setAccessibleName(tr("Action"));
@@ -143,30 +105,34 @@ LockSummary::LockSummary(QWidget* parent)
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 4, 0, 4);
     layout->setSpacing(8);
+    layout->addWidget(m_problem);
     layout->addWidget(m_rows);
     layout->addWidget(m_advice);
 }
 
-void LockSummary::show(const LockRecord& lock, SteadyTime now, bool isTraced)
+void LockSummary::show(const LockRecord& lock, SteadyTime now)
 {
+    const Assessment verdict = assess(lock, now);
+    setLiveText(m_problem,
+        verdict.problem ? tr("%1: %2", "kind of problem and its evidence")
+                              .arg(problemKindTitle(*verdict.problem), problemPhrase(verdict))
+                        : QString());
+    m_problem->setVisible(verdict.problem.has_value());
     m_rows->show();
     m_holder->setText(whoText(lock));
     setLiveText(m_values[Held], heldText(lock, now));
     setLiveText(m_values[Remaining], lock.hasDeadline() ? remainingText(lock, now) : tr("no TTL"));
-    const bool areWaitersKnown = lock.extras->waiters >= 0 && lock.state != LockState::Stale;
-    setLiveText(m_values[Waiters], areWaitersKnown ? QLocale().toString(lock.extras->waiters) : tr("unknown"));
-    const LifeEvidence evidence = lifeEvidence(lock, now);
-    setLiveText(m_values[Life],
-        isTraced && evidence.life == HolderLife::Unknown && lock.state != LockState::Stale
-            ? tr("See the trace results below.")
-            : evidence.text);
-    const QString advice = lockAdviceText(lockAdvice(lock, now, isTraced));
+    const QString waiters = lock.state == LockState::Stale ? QString() : waitersText(lock, verdict, now);
+    setLiveText(m_values[Waiters], waiters.isEmpty() ? tr("unknown") : waiters);
+    setLiveText(m_values[Life], livenessText(lock, verdict, now));
+    const QString advice = lockAdvice(lock, now);
     setLiveText(m_advice, advice);
     m_advice->setHidden(advice.isEmpty());
 }
 
 void LockSummary::showGone(const QString& how)
 {
+    m_problem->hide();
     m_rows->hide();
     setLiveText(m_advice, how);
     m_advice->show();
@@ -176,6 +142,7 @@ void LockSummary::forgetSelections()
 {
     for (QLabel* value : m_values)
         clearSelection(value);
+    clearSelection(m_problem);
     clearSelection(m_advice);
 }
 

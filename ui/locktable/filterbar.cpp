@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locktable/filterbar.h"
 
+#include "assessment/assessment.h"
 #include "common/characterwidth.h"
 #include "common/figure.h"
 #include "common/icons.h"
@@ -28,10 +29,7 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr int stuckIconSize = 16;
 constexpr int leastCharacters = 28; // of the filter, whatever stands beside it
-
-QString stuckWord() { return QStringLiteral("stuck:"); }
 
 QStringList typedWords()
 {
@@ -51,6 +49,8 @@ QStringList typedWords()
         QStringLiteral("missed>0"), QStringLiteral("stuck:") };
     for (int kind = 0; kind < suspicionKindCount; ++kind)
         words += QStringLiteral("stuck:") + suspicionName(SuspicionKind(kind));
+    for (int kind = 0; kind < int(ProblemKind::Misuse); ++kind)
+        words += QStringLiteral("stuck:") + problemKindName(ProblemKind(kind));
     return words;
 }
 
@@ -62,7 +62,6 @@ FilterBar::FilterBar(QWidget* returnFocusTo, QWidget* parent)
     , m_edit(new QLineEdit(this))
     , m_counts(new QLabel(this))
     , m_remarks(new QLabel(this))
-    , m_stuck(new QToolButton(this))
     , m_possible(new QToolButton(this))
     , m_row(new QHBoxLayout(this))
 {
@@ -70,13 +69,6 @@ FilterBar::FilterBar(QWidget* returnFocusTo, QWidget* parent)
     m_row->addWidget(m_edit, 1);
     m_row->setSpacing(8);
     m_row->addWidget(m_counts);
-    m_row->addWidget(m_stuck);
-    m_stuck->setObjectName(QStringLiteral("stuckButton"));
-    m_stuck->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    m_stuck->setToolTip(
-        tr("Locks that may be stuck: no TTL, a disconnected holder, or missed renewals. Click to show only these."));
-    m_stuck->hide();
-    connect(m_stuck, &QToolButton::clicked, this, &FilterBar::toggleStuck);
     m_row->addWidget(m_possible);
     m_possible->setCheckable(true);
     m_possible->setToolTip(
@@ -119,21 +111,6 @@ void FilterBar::setCounts(qsizetype shown, qsizetype total, Picture picture)
     m_picture = picture;
     showCounts();
 }
-
-void FilterBar::setStuck(qsizetype locks)
-{
-    const QColor color = currentColors().danger;
-    QPalette palette = m_stuck->palette();
-    if (palette.color(QPalette::ButtonText) != color) {
-        palette.setColor(QPalette::ButtonText, color);
-        m_stuck->setPalette(palette);
-        m_stuck->setIcon(tintedPixmap(QStringLiteral("warning"), color, stuckIconSize, devicePixelRatioF()));
-    }
-    m_stuck->setText(tr("%Ln possibly stuck", "locks", int(locks)));
-    m_stuck->setVisible(locks > 0 || m_edit->text() == stuckWord());
-}
-
-void FilterBar::toggleStuck() { setText(m_edit->text() == stuckWord() ? QString() : stuckWord()); }
 
 void FilterBar::setPossible(quint64 keys)
 {

@@ -28,8 +28,6 @@ public:
     };
     /// How many locks pass, of how many.
     void setCounts(qsizetype shown, qsizetype total, Picture picture);
-    /// How many may be stuck; a press on the number shows them alone, and another one all again.
-    void setStuck(qsizetype locks);
     /// How many keys may be locks; a switch beside the count shows them.
     void setPossible(quint64 keys);
     /// How many locks the filter hides only because their age is unknown; shown among the remarks.
@@ -60,7 +58,6 @@ protected:
 private:
     void publish();
     void showCounts();
-    void toggleStuck();
     bool escape();
 
     QWidget* m_returnFocusTo;
@@ -68,7 +65,6 @@ private:
     QLabel* m_counts;
     QLabel* m_remarks;
     QString m_filterRemarks;
-    QToolButton* m_stuck;
     QToolButton* m_possible;
     quint64 m_possibleKeys = 0;
     qsizetype m_shown = 0;

@@ -79,9 +79,8 @@ void LockCellDelegate::paint(QPainter* painter, const QStyleOptionViewItem& opti
     if (ending)
         painter->setOpacity(endedRowOpacity(std::chrono::duration_cast<Milliseconds>(model->now() - ending->at)));
     // A lock that ended is not held any longer.
-    const std::optional<LockRecord> traced = ending ? std::nullopt : model->traced(*lock);
-    const Cell cell { traced ? *traced : *lock, ending ? ending->at : model->now(),
-        option.rect.adjusted(margin, 0, -margin, 0), text, tone, isSelected, ending, !ending && model->isOwn(*lock) };
+    const Cell cell { *lock, ending ? ending->at : model->now(), option.rect.adjusted(margin, 0, -margin, 0), text,
+        tone, isSelected, ending, !ending && model->isOwn(*lock) };
     painter->setPen(text);
     paintCell(*painter, option, index, cell);
     painter->restore();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locktable/lockcolumns.h"
 
+#include "assessment/assessmenttext.h"
 #include "base/bytetext.h"
 #include "base/durationtext.h"
 #include "common/figure.h"
@@ -9,6 +10,7 @@
 #include "common/presentation.h"
 #include "families/familyregistry.h"
 #include "locks/suspicion.h"
+#include "table/lockorder.h"
 
 #include <QCoreApplication>
 
@@ -77,10 +79,12 @@ QString rhythmCell(const LockRecord& lock)
 
 QString suspicionCell(const LockRecord& lock)
 {
-    const int score = suspicionScore(lock);
+    const int score = stuckScore(lock);
     if (score == 0)
         return QStringLiteral("–");
     QStringList words;
+    if (const std::optional<ProblemKind> problem = lockProblem(lock))
+        words += problemKindTitle(*problem).toLower();
     for (const Suspicion& suspicion : suspicionsOf(lock))
         words += suspicionTitle(suspicion.kind);
     return QStringLiteral("%1 · ").arg(score) + words.join(QStringLiteral(", "));

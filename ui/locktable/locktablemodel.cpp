@@ -2,7 +2,6 @@
 #include "locktable/locktablemodel.h"
 
 #include "base/workerpool.h"
-#include "reports/locktraces.h"
 #include "table/lockview.h"
 
 #include <QElapsedTimer>
@@ -69,8 +68,6 @@ public:
     quint64 generation = 0; // of the arrangement that is awaited
     quint32 reviewSlot = 0;
     QSet<std::pair<QByteArray, QByteArray>> ownTokens;
-    QHash<LockId, QString> noticed; // by alerts, and why
-    LockTraces traces;
     QList<NodeStatus> nodes;
     LinkState link = LinkState::Connecting;
     std::optional<FamilyId> firstFamily;
@@ -460,27 +457,6 @@ bool LockTableModel::isOwn(const LockRecord& lock) const
 {
     return !d->ownTokens.isEmpty() && lock.hasToken && d->ownTokens.contains({ lock.key, lock.token });
 }
-
-void LockTableModel::setTraces(const LockTraces& traces)
-{
-    if (traces.isEmpty() && d->traces.isEmpty())
-        return;
-    d->traces = traces;
-    d->announceValues(0, rowCount() - 1);
-}
-
-std::optional<LockRecord> LockTableModel::traced(const LockRecord& lock) const { return d->traces.annotated(lock); }
-
-void LockTableModel::setNoticed(const QHash<LockId, QString>& locks)
-{
-    if (d->noticed == locks)
-        return;
-    d->noticed = locks;
-    if (rowCount() > 0)
-        Q_EMIT dataChanged(index(0, int(LockColumn::State)), index(rowCount() - 1, int(LockColumn::State)));
-}
-
-QString LockTableModel::notice(const LockRecord& lock) const { return d->noticed.value(lock.id); }
 
 QString LockTableModel::nodeName(const LockRecord& lock) const
 {

@@ -18,8 +18,6 @@
 
 namespace lockscope {
 
-class LockTraces;
-
 /// The lock table for views: a thin adapter over LockView (core/table), which owns rows, order and filter. Locks that
 /// come and go within seconds have one row a pattern of names, behind all others. GUI thread.
 class LockTableModel final : public QAbstractTableModel {
@@ -73,12 +71,6 @@ public:
     /// Key and token of each lock that this window holds itself.
     void setOwnTokens(const QSet<std::pair<QByteArray, QByteArray>>& tokens);
     [[nodiscard]] bool isOwn(const LockRecord& lock) const;
-    /// Shows traced holders and waiters in the cells. Filter, order and groups use the records themselves.
-    void setTraces(const LockTraces& traces);
-    [[nodiscard]] std::optional<LockRecord> traced(const LockRecord& lock) const; ///< empty: no result applies
-    /// Locks that an alert is about, each with what is wrong.
-    void setNoticed(const QHash<LockId, QString>& locks);
-    [[nodiscard]] QString notice(const LockRecord& lock) const; ///< empty: there is none
     [[nodiscard]] QString nodeName(const LockRecord& lock) const; ///< by the last delta
     /// Whether locks of more than one library have been listed since the last reset.
     [[nodiscard]] bool hasSeveralFamilies() const;

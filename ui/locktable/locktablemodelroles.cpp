@@ -79,14 +79,6 @@ QVariant LockTableModel::data(const QModelIndex& index, int role) const
         return endedCellData(*this, *end, LockColumn(index.column()), role, now());
     if (lock && role == Qt::DisplayRole && index.column() == int(LockColumn::Owner) && isOwn(*lock))
         return ownHolderText();
-    const std::optional<LockRecord> annotated = lock ? traced(*lock) : std::nullopt;
-    lock = annotated ? &*annotated : lock;
-    const bool isExplained = role == Qt::ToolTipRole || role == Qt::AccessibleTextRole;
-    if (const QString why = lock && isExplained && index.column() == int(LockColumn::State) ? notice(*lock) : QString();
-        !why.isEmpty()) {
-        const QString text = tr("Alert: %1").arg(why) + QLatin1Char('\n') + lockSentence(*lock, now());
-        return role == Qt::ToolTipRole ? plainTip(text) : text;
-    }
     return lock ? cellData(*this, *lock, LockColumn(index.column()), role, now()) : QVariant();
 }
 

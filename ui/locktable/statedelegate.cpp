@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locktable/statedelegate.h"
 
-#include "common/icons.h"
 #include "common/locktext.h"
 #include "locktable/lockcolumns.h"
-#include "locktable/locktablemodel.h"
 
 #include <QPainter>
 
@@ -21,7 +19,9 @@ void paintGlyph(QPainter& painter, const QRectF& square, Tone tone, const QColor
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(Qt::NoPen);
     painter.setBrush(color);
-    if (tone == Tone::Danger) {
+    if (tone == Tone::Warning) {
+        painter.drawEllipse(square.adjusted(1, 1, -1, -1));
+    } else if (tone == Tone::Danger) {
         painter.drawPolygon(
             QPolygonF({ QPointF(square.center().x(), square.top()), square.bottomRight(), square.bottomLeft() }));
     } else if (tone == Tone::Neutral) {
@@ -37,19 +37,13 @@ void paintGlyph(QPainter& painter, const QRectF& square, Tone tone, const QColor
 } // namespace
 
 void StateDelegate::paintCell(
-    QPainter& painter, const QStyleOptionViewItem& option, const QModelIndex& index, const Cell& cell) const
+    QPainter& painter, const QStyleOptionViewItem& option, const QModelIndex& /*index*/, const Cell& cell) const
 {
     const QRect glyph(cell.rect.left(), cell.rect.top() + (cell.rect.height() - glyphSide) / 2, glyphSide, glyphSide);
     paintGlyph(painter, glyph, cell.tone, cell.toned());
-    if (cell.tone == Tone::Danger)
+    if (cell.tone == Tone::Danger || cell.tone == Tone::Warning)
         painter.setPen(cell.toned());
-    QRect word = cell.rect.adjusted(glyphSpace, 0, 0, 0);
-    if (!cell.ending && !static_cast<const LockTableModel*>(index.model())->notice(cell.lock).isEmpty()) {
-        word.setRight(word.right() - glyphSide - 2);
-        painter.drawPixmap(word.right() + 3, glyph.top(),
-            tintedPixmap(QStringLiteral("notifications"), painter.pen().color(), glyphSide,
-                painter.device()->devicePixelRatioF()));
-    }
+    const QRect word = cell.rect.adjusted(glyphSpace, 0, 0, 0);
     drawCellText(painter, option,
         { cell.ending ? lockEndText(*cell.ending) : lockStanding(cell.lock).word, word,
             Qt::AlignLeading | Qt::AlignVCenter });

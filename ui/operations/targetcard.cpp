@@ -9,7 +9,6 @@
 #include "common/formrow.h"
 #include "common/locktext.h"
 #include "families/ownerhints.h"
-#include "lockdetails/locksummary.h"
 #include "operations/acttext.h"
 #include "operations/holderpicker.h"
 #include "operations/releasetext.h"
@@ -59,20 +58,19 @@ bool isRenewed(const ReleaseCandidate& candidate)
         && found.at + Milliseconds(found.ttlMs) > candidate.seen.deadline + std::chrono::seconds(1);
 }
 
-/// What the table says of the holder's life is said here, too, and first; that the connections tell nothing is no news
-/// then.
-void tellLife(ImpactLine& line, const ReleaseCandidate& candidate)
+/// The preview as of the latest read of the lock.
+ImpactLines currentImpactLines(const ReleaseCandidate& candidate)
 {
-    const LockExtras& known = *candidate.seen.extras;
-    const bool isTold = known.rhythm || (known.doubts && known.doubts->link != HolderLink::Unknown);
-    if (!isTold && !isRenewed(candidate))
-        return;
-    const QString life = isRenewed(candidate)
-        ? TargetCard::tr("The holder is alive: it renewed the lock after you selected it.")
-        : holderLifeText(candidate.seen, SystemClock::instance().now());
-    const HolderEvidence::Verdict verdict = candidate.impact->evidence.verdict;
-    const bool isNews = verdict == HolderEvidence::Verdict::Connected || verdict == HolderEvidence::Verdict::NotSeen;
-    line.text = isNews ? QString(life + QLatin1Char('\n') + line.text) : life;
+    ReleaseImpact impact = *candidate.impact;
+    impact.seen.at = std::max(impact.seen.at, candidate.found.at);
+    if (!impact.known && candidate.look == ReleaseCandidate::Look::Same)
+        impact.known = candidate.seen;
+    ImpactLines lines = impactLines(impact);
+    if (isRenewed(candidate) && !lines.alive.worrying) {
+        lines.alive.text = TargetCard::tr("The holder is alive: it renewed the lock after you selected it.");
+        lines.alive.worrying = true;
+    }
+    return lines;
 }
 
 /// Whether the holder that was shown has the lock no more.
@@ -233,11 +231,9 @@ void TargetCard::showImpact(const ReleaseCandidate& candidate)
 {
     ImpactLines facts;
     if (candidate.impact && candidate.impact->seen.exists && !candidate.result) {
-        facts = impactLines(*candidate.impact);
+        facts = currentImpactLines(candidate);
         if (m_isUnconfirmed)
             facts.alive.text = tr("Unknown: the server has not confirmed this lock.");
-        else
-            tellLife(facts.alive, candidate);
         if (m_isBrief)
             facts.fencing = {};
         if (m_isBrief && candidate.impact->seen.waiters <= 0)

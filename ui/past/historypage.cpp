@@ -7,6 +7,7 @@
 #include "common/icons.h"
 #include "common/labels.h"
 #include "common/listkeys.h"
+#include "common/lockactionbar.h"
 #include "common/messagestrip.h"
 #include "common/savedialog.h"
 #include "common/taborder.h"
@@ -69,6 +70,7 @@ HistoryPage::HistoryPage(const QString& auditFile, QWidget* parent)
     , m_model(new HistoryModel(this))
     , m_message(new MessageStrip(this))
     , m_view(new QTableView(this))
+    , m_actions(new LockActionBar(this))
     , m_empty(new QLabel(m_view->viewport()))
     , m_count(new QLabel(this))
     , m_coverage(new QLabel(this))
@@ -89,6 +91,7 @@ HistoryPage::HistoryPage(const QString& auditFile, QWidget* parent)
     layout->addWidget(buildFilters());
     layout->addWidget(m_message);
     layout->addWidget(m_view, 1);
+    layout->addWidget(m_actions, 0, Qt::AlignLeading);
     layout->addWidget(m_coverage);
     layout->addWidget(buildPrefixHint());
     layout->addWidget(buildButtons());
@@ -228,6 +231,9 @@ void HistoryPage::buildView()
         if (const HeldInterval* held = m_model->holdAt(m_view->currentIndex().row()))
             copyBytes(m_model->history()->locks[held->lock].key);
     });
+    m_actions->takeKeysOf(m_view);
+    connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, &HistoryPage::showSubject);
+    connect(m_model, &QAbstractItemModel::modelReset, this, &HistoryPage::showSubject);
     m_coverage->setObjectName(QStringLiteral("historyCoverage"));
     m_coverage->setTextFormat(Qt::PlainText);
     m_coverage->setWordWrap(true);
@@ -236,6 +242,18 @@ void HistoryPage::buildView()
     m_empty->setForegroundRole(QPalette::PlaceholderText);
     auto* layout = new QVBoxLayout(m_view->viewport());
     layout->addWidget(m_empty);
+}
+
+void HistoryPage::showSubject()
+{
+    LockSubject subject;
+    if (const HeldInterval* held = m_model->holdAt(m_view->currentIndex().row())) {
+        const RecordedName& lock = m_model->history()->locks[held->lock];
+        subject.locks.append({ lock.key, lock.database });
+        if (held->ended != HoldEnd::StillHeld)
+            subject.mostReleased = 0; // any holder now is another one
+    }
+    m_actions->setSubject(subject);
 }
 
 void HistoryPage::layOutColumns()
@@ -363,6 +381,7 @@ void HistoryPage::showState()
     const bool isFiltered = !m_key->text().isEmpty() || !m_holder->text().isEmpty() || m_onlyLock->isChecked();
     m_empty->setVisible(isEmpty);
     m_save->setEnabled(!isEmpty);
+    m_actions->setHidden(m_isOpened); // a file has no live locks
     if (m_reader->file().isEmpty())
         m_empty->setText(tr("Connect to a server or open a recording to see its history."));
     else if (!m_isRead)

@@ -16,6 +16,7 @@ class QTimer;
 
 namespace lockscope {
 
+class LockActionBar;
 class MessageStrip;
 
 /// Who held what, when, for how long, and how it ended: of one lock, or of all that a filter lets through; and the same
@@ -60,12 +61,14 @@ private:
     void fitColumns();
     void chooseFile();
     void showState();
+    void showSubject();
     [[nodiscard]] HistoryQuery query() const;
 
     HistoryReader* m_reader;
     HistoryModel* m_model;
     MessageStrip* m_message;
     QTableView* m_view;
+    LockActionBar* m_actions;
     QLabel* m_empty;
     QLabel* m_count;
     QLabel* m_coverage;

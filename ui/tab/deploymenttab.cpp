@@ -40,6 +40,8 @@
 #include "tab/pagelist.h"
 #include "tab/pastcontrol.h"
 #include "tab/presentationswitch.h"
+#include "tab/problemcontrol.h"
+#include "tab/requestcontrol.h"
 #include "tab/serverwindows.h"
 #include "tab/statuspanel.h"
 #include "tab/tablecontrol.h"
@@ -100,6 +102,7 @@ DeploymentTab::DeploymentTab(const Services& services, const ActionRegistry& app
     auto* serverWindows = new ServerWindows(context, m_connection->connector());
     connect(serverWindows, &ServerWindows::recordingRequested, this, &DeploymentTab::recordingRequested);
     new TraceControl(context, *m_table, *details());
+    new RequestControl(context, *m_table, *m_guide, *m_operations);
     buildLocksPage(context);
     buildCentre();
     buildStatusBar();
@@ -182,8 +185,9 @@ void DeploymentTab::openGoTo(JumpScope scope)
 
 void DeploymentTab::buildLocksPage(const WindowContext& context)
 {
+    const auto* problems = new ProblemControl(context, connector(), *m_table);
     auto* page = new LocksPage(context,
-        { filterBar(), filterBar()->remarks(), m_connection->completeness(), view(), details(),
+        { problems->panel(), filterBar(), filterBar()->remarks(), m_connection->completeness(), view(), details(),
             m_operations->holdings(), m_table->groups(), m_past->timeline(), m_activityPanel });
     connect(details(), &LockDetailsPanel::lockChanged, page,
         [this, page] { page->setHasLock(details()->lock().has_value()); });
@@ -323,7 +327,6 @@ void DeploymentTab::wireAlerts()
         m_pages->open(ActionId::ShowAlerts);
     });
     connect(m_alerts, &AlertControl::noticesChanged, this, &DeploymentTab::updateSummary);
-    connect(m_alerts, &AlertControl::noticesChanged, this, [this] { model()->setNoticed(m_alerts->noticedLocks()); });
     connect(m_alerts, &AlertControl::lockWanted, this, [this](const NoticedLock& lock) {
         m_pages->open(ActionId::FocusTable);
         if (model()->record(lock.id))
@@ -403,7 +406,7 @@ void DeploymentTab::followDeployment()
 
 void DeploymentTab::showDelta(LockDelta&& delta)
 {
-    m_session->trace().flow().take(delta);
+    m_session->trace().problems().take(delta);
     const auto events = std::make_shared<const std::vector<LockEvent>>(std::exchange(delta.events, {}));
     m_activity->append(events);
     details()->appendEvents(events);

@@ -5,7 +5,6 @@
 #include "base/workerpool.h"
 #include "common/clipboard.h"
 #include "common/messagestrip.h"
-#include "common/sessiontrace.h"
 #include "connections/connector.h"
 #include "connections/locklink.h"
 #include "deployment/auditbook.h"
@@ -86,7 +85,6 @@ void LockShare::copyNote(const LockRecord& lock, const QString& recording)
     facts.sinceMs = wallTimeOf(lock.surelyHeldSince());
     facts.impact.seen = inspectionOf(lock, m_session.status(), SystemClock::instance().now());
     const auto write = [this, recording](IncidentFacts known, bool isFresh) {
-        known.trace = m_session.trace().locks().find(known.impact.seen);
         NoteJob job { recording, std::move(known) };
         runInPool<NoteJob>(
             this, std::move(job), &readHolds, [this, isFresh](const NoteJob& done) { writeNote(done.facts, isFresh); });

@@ -5,6 +5,7 @@
 #include "common/labels.h"
 #include "common/settings.h"
 #include "locktable/filterbar.h"
+#include "problems/problempanel.h"
 #include "tab/pagelist.h"
 
 #include <QBoxLayout>
@@ -67,6 +68,7 @@ QSplitter* splitterOf(Qt::Orientation orientation, std::initializer_list<QWidget
 LocksPage::LocksPage(const WindowContext& context, const Parts& parts)
     : QWidget(context.window)
     , m_context(context)
+    , m_problems(parts.problems)
     , m_timeline(parts.timeline)
     , m_activity(parts.activity)
 {
@@ -74,6 +76,7 @@ LocksPage::LocksPage(const WindowContext& context, const Parts& parts)
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
+    layout->addWidget(m_problems);
     layout->addLayout(buildToolBar(parts));
     layout->addWidget(parts.remarks);
     buildSplitters(parts);
@@ -98,9 +101,10 @@ QLayout* LocksPage::buildToolBar(const Parts& parts)
     actions->setSpacing(6);
     actions->addWidget(parts.completeness);
     actions->addStretch();
-    for (const ActionId id : { ActionId::Trace, ActionId::Acquire, ActionId::ForceRelease }) {
+    for (const ActionId id : { ActionId::Diagnose, ActionId::Acquire, ActionId::ForceRelease }) {
         auto* button = new QToolButton(this);
         button->setDefaultAction(m_context.registry.action(id));
+        button->setObjectName(button->defaultAction()->objectName() + QStringLiteral("Tool"));
         button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
         actions->addWidget(button);
     }
@@ -274,6 +278,7 @@ void LocksPage::adaptToWidth()
 {
     if (!m_rows)
         return;
+    m_problems->setRoom(height());
     const bool isNarrow = width() < (height() < lowLocksPage ? narrowestSideBySide : narrowLocksPage);
     const bool hasText = !m_alertButton->isHidden() && m_alertButton->toolButtonStyle() != Qt::ToolButtonIconOnly;
     const int filterRow

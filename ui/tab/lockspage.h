@@ -12,14 +12,16 @@ class QToolButton;
 namespace lockscope {
 
 class FilterBar;
+class ProblemPanel;
 
-/// Lays out the Locks page: the toolbar, the table, and the panels around the table. In a narrow window, the toolbar
-/// wraps and the details move below the table, so that the table keeps its main columns.
+/// Lays out the Locks page: the problems, the toolbar, the table, and the panels around the table. In a narrow window,
+/// the toolbar wraps and the details move below the table, so that the table keeps its main columns.
 class LocksPage final : public QWidget {
     Q_OBJECT
 public:
     /// The page takes ownership of these widgets.
     struct Parts {
+        ProblemPanel* problems;
         FilterBar* filter;
         QWidget* remarks;
         QWidget* completeness;
@@ -65,6 +67,7 @@ private:
     QWidget* m_details = nullptr;
     QWidget* m_holdings = nullptr;
     QWidget* m_groups = nullptr;
+    ProblemPanel* m_problems;
     QWidget* m_timeline;
     QWidget* m_activity;
     bool m_hasLock = false;

@@ -62,7 +62,7 @@ QList<QMenu*> makeMainMenus(const ActionRegistry& registry, const SharedMenus& s
         { { Id::NewWindow, Id::Connect, Id::Connections, Id::OpenRecording, Id::TrySandbox },
             { Id::SaveConnection, Id::ArmWrites }, { Id::Preferences }, { Id::CloseTab, Id::Quit } });
     QMenu* lock = withActions(new QMenu(DeploymentTab::tr("&Lock"), owner), registry,
-        { { Id::Acquire, Id::ForceRelease, Id::Trace },
+        { { Id::Diagnose, Id::FocusProblems, Id::ExportIncident }, { Id::Acquire, Id::ForceRelease, Id::Trace },
             { Id::Look, Id::Why, Id::ShowValue, Id::ShowHolder, Id::ShowLockHistory } });
     if (shared.copy) {
         lock->addSeparator();

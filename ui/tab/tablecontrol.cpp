@@ -296,7 +296,6 @@ void TableControl::showCounts()
     if (health == Health::Scanning || health == Health::Rescanning)
         picture = FilterBar::Picture::Scanning;
     m_filterBar->setPossible(status.possible);
-    m_filterBar->setStuck(m_model->stuckCount());
     m_filterBar->setCounts(m_model->liveRowCount(), m_model->totalCount(), picture);
 }
 

@@ -22,20 +22,11 @@ TraceControl::TraceControl(const WindowContext& context, TableControl& table, co
     context.pages.addPage(ActionId::Trace, [this] { return makePage(); });
     connect(context.registry.action(ActionId::Trace), &QAction::triggered, this, &TraceControl::propose);
     connect(&context.session.trace(), &SessionTrace::refusalChanged, this, &TraceControl::updateAction);
-    connect(&context.session.trace(), &SessionTrace::locksChanged, this, &TraceControl::updateTable);
+    context.session.trace().setLockFinder([model = table.model()](LockId id) { return model->record(id); });
     updateAction();
 }
 
-QWidget* TraceControl::makePage()
-{
-    auto* page = new TracePage(m_context.session, m_context.window);
-    connect(page, &TracePage::lockActivated, this, [this](const QByteArray& key, qint32 database) {
-        if (!m_table.select(key, database))
-            m_table.tellMissing(key);
-        m_context.pages.open(ActionId::FocusTable);
-    });
-    return page;
-}
+QWidget* TraceControl::makePage() { return new TracePage(m_context.session, m_context.window); }
 
 void TraceControl::propose()
 {
@@ -50,13 +41,6 @@ void TraceControl::updateAction()
     QAction* action = m_context.registry.action(ActionId::Trace);
     action->setEnabled(refusal.isEmpty());
     action->setToolTip(refusal.isEmpty() ? m_tip : refusal);
-}
-
-void TraceControl::updateTable()
-{
-    const LockTraces traces = m_context.session.trace().locks();
-    m_table.model()->setTraces(traces);
-    m_table.view()->setColumnWanted(LockColumn::Waiters, traces.hasWaiters());
 }
 
 } // namespace lockscope

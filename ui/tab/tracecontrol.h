@@ -8,7 +8,7 @@ namespace lockscope {
 class LockDetailsPanel;
 class TableControl;
 
-/// Connects the Trace action to the trace page, and the trace's results to the table. GUI thread.
+/// Connects the Trace action to the trace page. GUI thread.
 class TraceControl final : public QObject {
     Q_OBJECT
 public:
@@ -19,7 +19,6 @@ private:
     [[nodiscard]] QWidget* makePage();
     void propose();
     void updateAction();
-    void updateTable();
 
     const WindowContext m_context;
     TableControl& m_table;

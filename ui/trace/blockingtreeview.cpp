@@ -75,10 +75,14 @@ BlockingTreeView::BlockingTreeView(QWidget* parent)
     setIndentation(18);
     header()->setSectionsMovable(false);
     new ListKeys(this, this, [this] { copyCurrentRow(); });
-    connect(this, &QTreeWidget::itemActivated, this, [this](const QTreeWidgetItem* item) {
-        if (const QVariant key = item->data(Role, blockingKeyRole); key.isValid())
-            Q_EMIT lockActivated(key.toByteArray(), item->data(Role, blockingDatabaseRole).toInt());
-    });
+}
+
+LockSubject BlockingTreeView::currentLock() const
+{
+    const QVariant key = currentItem() ? currentItem()->data(Role, blockingKeyRole) : QVariant();
+    if (!key.isValid())
+        return {};
+    return { { { key.toByteArray(), currentItem()->data(Role, blockingDatabaseRole).toInt() } } };
 }
 
 void BlockingTreeView::showReport(const TraceReport& report)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "common/lockrequest.h"
 #include "locks/tracereport.h"
 
 #include <QTreeWidget>
@@ -16,9 +17,7 @@ public:
     explicit BlockingTreeView(QWidget* parent);
     /// Keeps the scroll position and the current row.
     void showReport(const TraceReport& report);
-
-Q_SIGNALS:
-    void lockActivated(const QByteArray& key, qint32 database);
+    [[nodiscard]] LockSubject currentLock() const; ///< empty if the current row has none
 
 private:
     void fill(const TraceReport& report);

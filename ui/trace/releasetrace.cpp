@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/releasetrace.h"
 
+#include "assessment/assessmenttext.h"
 #include "base/bytetext.h"
 #include "common/icons.h"
 #include "common/labels.h"
@@ -9,7 +10,6 @@
 #include "deployment/lockrelease.h"
 #include "trace/traceconsent.h"
 
-#include <QDateTime>
 #include <QLabel>
 #include <QPushButton>
 #include <QVBoxLayout>
@@ -21,19 +21,16 @@ namespace {
 constexpr qsizetype mostReleaseWarnings = 3;
 constexpr int longestReleaseTraceKey = 60;
 
-std::optional<LockTrace> traceOfCandidate(const LockTraces& traces, const ReleaseCandidate& candidate)
+/// The table's record of the hold that the server has just confirmed; null if there is none.
+const LockRecord* latestOfCandidate(const SessionTrace& trace, const ReleaseCandidate& candidate)
 {
-    using Look = ReleaseCandidate::Look;
-    if (candidate.excluded || candidate.look == Look::Gone)
-        return {};
-    // The server's newest reply decides which token holds the lock.
-    return candidate.look == Look::Same || candidate.look == Look::HolderChanged ? traces.find(candidate.found)
-                                                                                 : traces.find(candidate.seen);
+    return candidate.excluded || candidate.look != ReleaseCandidate::Look::Same ? nullptr
+                                                                                : trace.latest(candidate.seen);
 }
 
 } // namespace
 
-ReleaseTrace::ReleaseTrace(SessionTrace& trace, const LockRelease& release, QWidget* parent)
+ReleaseTrace::ReleaseTrace(SessionTrace& trace, LockRelease& release, QWidget* parent)
     : QWidget(parent)
     , m_trace(trace)
     , m_release(release)
@@ -53,12 +50,11 @@ ReleaseTrace::ReleaseTrace(SessionTrace& trace, const LockRelease& release, QWid
     layout->addWidget(new TraceConsent(trace.flow(), this));
 
     connect(m_button, &QPushButton::clicked, this, &ReleaseTrace::prepare);
-    connect(&trace, &SessionTrace::locksChanged, this, &ReleaseTrace::refresh);
     connect(&trace, &SessionTrace::refusalChanged, this, &ReleaseTrace::refresh);
     connect(&trace.flow(), &TraceFlow::changed, this, &ReleaseTrace::refresh);
     connect(&release, &LockRelease::changed, this, &ReleaseTrace::refresh);
     auto* tick = new QTimer(this);
-    connect(tick, &QTimer::timeout, this, &ReleaseTrace::refresh);
+    connect(tick, &QTimer::timeout, this, &ReleaseTrace::followEvidence);
     tick->start(std::chrono::seconds(1));
     refresh();
 }
@@ -76,6 +72,17 @@ void ReleaseTrace::cancel()
         m_trace.flow().cancel();
 }
 
+// The preview reads its evidence once, but a trace or a renewal can change the verdict while the dialog is open.
+void ReleaseTrace::followEvidence()
+{
+    m_release.decide([this](ReleaseReview& review) {
+        for (qsizetype i = 0; i < review.count(); ++i) {
+            if (const LockRecord* hold = latestOfCandidate(m_trace, review.at(i)))
+                review.setKnown(i, *hold);
+        }
+    });
+}
+
 void ReleaseTrace::refresh()
 {
     const ReleaseReview& review = m_release.review();
@@ -84,32 +91,23 @@ void ReleaseTrace::refresh()
     m_button->setEnabled(m_trace.refusal().isEmpty());
     m_button->setToolTip(m_trace.refusal());
 
-    const LockTraces traces = m_trace.locks();
-    const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
+    // The preview has the evidence and its age. This warning only keeps the verdict in view.
     QStringList holders;
-    QStringList context;
-    bool hasHolder = false;
     for (qsizetype i = 0; i < review.count() && !review.finished(); ++i) {
-        const std::optional<LockTrace> trace = traceOfCandidate(traces, review.at(i));
-        if (!trace || (review.count() > 1 && trace->lock.holders.isEmpty()))
-            continue;
-        hasHolder = hasHolder || !trace->lock.holders.isEmpty();
-        const QStringList sentences = tracedHolderSentences(*trace, nowMs);
-        if (review.count() == 1) {
-            holders = sentences;
-            context = tracedContextLines(*trace, nowMs);
-        } else {
-            holders += tr("%1: %2").arg(displayText(trace->lock.key, longestReleaseTraceKey), sentences.first());
-        }
+        const LockRecord* hold = latestOfCandidate(m_trace, review.at(i));
+        const bool isTraced = hold && hold->extras->evidence && !hold->extras->evidence->holders.isEmpty();
+        if (isTraced && assess(*hold, SystemClock::instance().now()).liveness == Liveness::Alive)
+            holders += tr("%1 holds %2 and is alive.")
+                           .arg(holderName(*hold), displayText(hold->key, longestReleaseTraceKey));
     }
-    if (review.count() > 1 && holders.size() > mostReleaseWarnings) {
-        context += tr("More locks with an identified holder: %1").arg(holders.size() - mostReleaseWarnings);
+    if (const qsizetype others = holders.size() - mostReleaseWarnings; others > 0) {
         holders.resize(mostReleaseWarnings);
+        holders += tr("More locks with a live holder: %1").arg(others);
     }
     if (holders.isEmpty())
         m_warning->clear();
     else
-        m_warning->showMessage(hasHolder ? Tone::Warning : Tone::Info, holders.join(u'\n'), context.join(u'\n'));
+        m_warning->showMessage(Tone::Warning, holders.join(u'\n'));
 }
 
 } // namespace lockscope

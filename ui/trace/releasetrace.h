@@ -16,7 +16,7 @@ class ReleaseTrace final : public QWidget {
     Q_OBJECT
 public:
     /// `trace` and `release` outlive it.
-    ReleaseTrace(SessionTrace& trace, const LockRelease& release, QWidget* parent);
+    ReleaseTrace(SessionTrace& trace, LockRelease& release, QWidget* parent);
 
     /// The warning, for the dialog to place where it cannot scroll out of view.
     [[nodiscard]] MessageStrip* warning() const { return m_warning; }
@@ -25,10 +25,11 @@ public:
 
 private:
     void prepare();
+    void followEvidence();
     void refresh();
 
     SessionTrace& m_trace;
-    const LockRelease& m_release;
+    LockRelease& m_release;
     MessageStrip* m_warning;
     QWidget* m_offer;
     QPushButton* m_button;

@@ -4,6 +4,7 @@
 #include "base/bytetext.h"
 #include "common/badge.h"
 #include "common/labels.h"
+#include "common/lockactionbar.h"
 #include "common/messagestrip.h"
 #include "reports/tracetext.h"
 #include "trace/deadlockgraph.h"
@@ -37,6 +38,7 @@ TraceFindingCard::TraceFindingCard(QWidget* parent)
     , m_culprits(textLabel({}, this))
     , m_victims(textLabel({}, this))
     , m_fix(textLabel({}, this))
+    , m_actions(new LockActionBar(this))
     , m_graph(new DeadlockGraph(this))
     , m_form(new QFormLayout)
     , m_columns(new QBoxLayout(QBoxLayout::TopToBottom, this))
@@ -55,6 +57,7 @@ TraceFindingCard::TraceFindingCard(QWidget* parent)
     texts->setSpacing(8);
     texts->addWidget(m_heading, 0, Qt::AlignLeading);
     texts->addLayout(m_form);
+    texts->addWidget(m_actions, 0, Qt::AlignLeading);
     m_columns->setContentsMargins(16, 10, 14, 12);
     m_columns->setSpacing(18);
     m_columns->addLayout(texts, 1);
@@ -68,7 +71,7 @@ void TraceFindingCard::setField(QLabel* field, const QString& text)
     m_form->labelForField(field)->setHidden(text.isEmpty());
 }
 
-void TraceFindingCard::showFinding(const TraceFinding& finding)
+void TraceFindingCard::showFinding(const TraceFinding& finding, const TraceReport& report)
 {
     m_tone = std::array { Tone::Info, Tone::Warning, Tone::Danger }[size_t(finding.severity)];
     m_heading->setState(m_tone, toneIcon(m_tone), traceFindingHeading(finding));
@@ -85,6 +88,14 @@ void TraceFindingCard::showFinding(const TraceFinding& finding)
     setField(m_culprits, findingClientsText(finding.clients));
     setField(m_victims, findingClientsText(finding.victims));
     setField(m_fix, finding.fix);
+    LockSubject subject;
+    for (const TracedLock& lock : report.locks) {
+        if (finding.keys.contains(lock.key))
+            subject.locks.append({ lock.key, lock.database });
+    }
+    if (finding.kind == TraceFinding::Kind::Deadlock)
+        subject.mostReleased = 1; // enough to break the cycle
+    m_actions->setSubject(subject);
     m_graph->setCycle(finding.cycle);
     m_graph->setHidden(finding.cycle.isEmpty());
     update();

@@ -14,13 +14,14 @@ namespace lockscope {
 
 class Badge;
 class DeadlockGraph;
+class LockActionBar;
 
 /// One finding: evidence, culprit, victim and fix, and the graph of a deadlock.
 class TraceFindingCard final : public QWidget {
     Q_OBJECT
 public:
     explicit TraceFindingCard(QWidget* parent);
-    void showFinding(const TraceFinding& finding);
+    void showFinding(const TraceFinding& finding, const TraceReport& report);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -36,6 +37,7 @@ private:
     QLabel* m_culprits;
     QLabel* m_victims;
     QLabel* m_fix;
+    LockActionBar* m_actions;
     DeadlockGraph* m_graph;
     QFormLayout* m_form;
     QBoxLayout* m_columns;

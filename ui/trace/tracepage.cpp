@@ -7,6 +7,7 @@
 #include "base/workerpool.h"
 #include "common/icons.h"
 #include "common/labels.h"
+#include "common/lockactionbar.h"
 #include "common/messagestrip.h"
 #include "common/presentation.h"
 #include "common/savedialog.h"
@@ -72,6 +73,7 @@ TracePage::TracePage(const Session& session, QWidget* parent)
     , m_cardColumn(new QVBoxLayout)
     , m_moreFindings(textLabel({}, this))
     , m_tree(new BlockingTreeView(this))
+    , m_actions(new LockActionBar(this))
     , m_offer(new QWidget(this))
     , m_offeredKeys(new QComboBox(this))
 {
@@ -94,6 +96,7 @@ TracePage::TracePage(const Session& session, QWidget* parent)
     layout->addWidget(m_summary);
     layout->addWidget(m_empty, 1);
     layout->addWidget(buildResults(), 1);
+    layout->addWidget(m_actions, 0, Qt::AlignLeading);
     layout->addWidget(buildOffer());
     orderTabs(layout);
 
@@ -106,7 +109,6 @@ TracePage::TracePage(const Session& session, QWidget* parent)
         m_namesFile.clear();
         setLock({});
     });
-    connect(m_tree, &BlockingTreeView::lockActivated, this, &TracePage::lockActivated);
     setLock({});
     refreshReport();
 }
@@ -148,6 +150,10 @@ QWidget* TracePage::buildResults()
     m_findings->setFrameShape(QFrame::NoFrame);
     m_findings->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_findings->setAccessibleName(tr("Findings"));
+    m_actions->setObjectName(QStringLiteral("treeActions"));
+    m_actions->takeKeysOf(m_tree);
+    connect(m_tree, &QTreeWidget::currentItemChanged, this, [this] { m_actions->setSubject(m_tree->currentLock()); });
+    connect(m_tree, &QTreeWidget::itemActivated, this, [this] { m_actions->request(LockRequest::Action::Show); });
     m_results->setChildrenCollapsible(false);
     m_results->addWidget(m_findings);
     m_results->addWidget(m_tree);
@@ -238,6 +244,8 @@ void TracePage::refreshReport()
     m_origin->setVisible(report != nullptr);
     m_results->setVisible(report != nullptr);
     m_tree->showReport(report ? *report : TraceReport());
+    m_actions->setVisible(report != nullptr);
+    m_actions->setSubject(m_tree->currentLock());
     showFindings(report ? *report : TraceReport());
     if (report) {
         showSummary(*report);
@@ -285,7 +293,7 @@ void TracePage::showFindings(const TraceReport& report)
             m_cards += new TraceFindingCard(m_findings->widget());
             m_cardColumn->addWidget(m_cards.constLast());
         }
-        m_cards.at(i)->showFinding(*findings.at(i));
+        m_cards.at(i)->showFinding(*findings.at(i), report);
     }
     m_moreFindings->setText(
         tr("Additional findings: %1. Save the report to see all findings.").arg(findings.size() - count));

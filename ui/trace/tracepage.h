@@ -17,6 +17,7 @@ class QVBoxLayout;
 namespace lockscope {
 
 class BlockingTreeView;
+class LockActionBar;
 class MessageStrip;
 class Session;
 class SessionTrace;
@@ -38,9 +39,6 @@ public:
     void exportTo(const QString& path);
     /// Reads a file in hosts format in the background. The page shows the outcome.
     void loadNames(const QString& path);
-
-Q_SIGNALS:
-    void lockActivated(const QByteArray& key, qint32 database);
 
 protected:
     void closeEvent(QCloseEvent* event) override;
@@ -84,6 +82,7 @@ private:
     QList<TraceFindingCard*> m_cards;
     QLabel* m_moreFindings;
     BlockingTreeView* m_tree;
+    LockActionBar* m_actions; // for the tree's current row
     QWidget* m_offer;
     QComboBox* m_offeredKeys;
 };

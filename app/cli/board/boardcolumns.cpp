@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/board/boardcolumns.h"
 
+#include "assessment/assessmenttext.h"
 #include "base/durationtext.h"
 #include "cli/clitext.h"
 #include "cli/locktext.h"
@@ -53,6 +54,8 @@ std::vector<ColumnRule> rulesFor(int cells, const std::vector<LockColumn>& chose
 
 QString boardStateText(const LockRecord& lock)
 {
+    if (const std::optional<ProblemKind> problem = lockProblem(lock); problem && lock.state != LockState::Stale)
+        return problemKindTitle(*problem).toLower();
     if (isProbablyStuck(lock) && lock.state != LockState::Stale)
         return Cli::tr("stuck?");
     const LockVotes* votes = lock.extras->votes.get();

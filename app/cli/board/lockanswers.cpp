@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/board/lockanswers.h"
 
+#include "assessment/assessmenttext.h"
 #include "base/bytetext.h"
 #include "cli/board/boardcolumns.h"
 #include "cli/clitext.h"
 #include "cli/locktext.h"
 #include "locks/lockage.h"
-#include "locks/suspicion.h"
 #include "operations/acttext.h"
 
 #include <QDateTime>
@@ -76,20 +76,20 @@ QString heldSinceText(const LockRecord* watched, const ReleaseImpact* impact, St
             mayBeOver ? QLatin1Char('>') + held : held);
 }
 
-/// The best evidence first: what was seen of its renewals, then what the list of connections tells.
-QList<LockAnswer> isAlive(const LockRecord* watched, const ImpactLine& connections, SteadyTime now)
+/// The release preview, with the watch's latest evidence. Before the preview is read, the verdict stands alone.
+ImpactLines previewLines(const LockRecord* watched, const ReleaseImpact* impact, SteadyTime now)
 {
-    QList<LockAnswer> answers;
-    for (const Suspicion& suspicion : watched ? suspicionsOf(*watched) : std::vector<Suspicion>())
-        answers += { {}, suspicionEvidence(*watched, suspicion.kind, now), TextStyle::Warning };
-    if (watched && watched->extras->rhythm)
-        answers += { {}, rhythmText(*watched, now) };
-    if (!connections.text.isEmpty())
-        answers += { {}, connections.text };
-    if (answers.isEmpty())
-        answers += { {}, Cli::tr("unknown: no renewal was observed") };
-    answers.first().question = Cli::tr("Alive?");
-    return answers;
+    if (!impact) {
+        ImpactLines lines;
+        lines.alive = { Cli::tr("Alive?"), livenessText(*watched, assess(*watched, now), now) };
+        return lines;
+    }
+    ReleaseImpact latest = *impact;
+    if (watched) {
+        latest.known = *watched;
+        latest.seen.at = now;
+    }
+    return impactLines(latest);
 }
 
 QString endsText(const LockRecord* watched, const ReleaseImpact* impact, SteadyTime now)
@@ -110,9 +110,14 @@ QList<LockAnswer> lockAnswers(const LockRecord* watched, const ReleaseImpact* im
     QList<LockAnswer> answers = whoHolds(watched, impact);
     if (impact && !impact->seen.exists)
         return answers;
-    ImpactLines facts = impact ? impactLines(*impact) : ImpactLines();
+    ImpactLines facts = previewLines(watched, impact, now);
     answers += { Cli::tr("Held since"), heldSinceText(watched, impact, now, nowMs) };
-    answers += isAlive(watched, std::exchange(facts.alive, {}), now);
+    for (ImpactLine* line : { &facts.problem, &facts.client, &facts.alive }) {
+        if (const ImpactLine fact = std::exchange(*line, {}); !fact.text.isEmpty())
+            answers += { fact.subject, fact.text, fact.worrying ? TextStyle::Warning : TextStyle::Plain };
+    }
+    for (const QString& evidence : watched ? evidenceTexts(*watched, assess(*watched, now), now) : QStringList())
+        answers += { {}, evidence, TextStyle::Warning };
     answers += { Cli::tr("Expires"), endsText(watched, impact, now),
         watched && !watched->hasDeadline() ? TextStyle::Warning : TextStyle::Plain };
     for (const ImpactLine& fact : facts.all())

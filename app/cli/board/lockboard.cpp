@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/board/lockboard.h"
 
+#include "assessment/problemtext.h"
 #include "base/bytetext.h"
 #include "base/durationtext.h"
 #include "base/plural.h"
 #include "base/workerpool.h"
 #include "cli/board/boardtexts.h"
 #include "cli/board/pastplayer.h"
+#include "cli/board/problemlines.h"
 #include "cli/clitext.h"
 #include "cli/locktext.h"
 #include "cli/pastoptions.h"
@@ -22,13 +24,14 @@ namespace {
 
 constexpr auto drawnSoon = 200ms;
 constexpr auto drawnAnyway = 1000ms;
-constexpr int topLines = 4; // title, status, counts, column titles
+constexpr int statusLines = 3; // title, status, counts
+constexpr int mostProblemLines = 3;
 constexpr qint64 jumpMs = 10'000;
 constexpr int wheelRows = 3;
 
 TextStyle rowStyle(const LockRecord& lock)
 {
-    if (isProbablyStuck(lock))
+    if (blocksClients(lock))
         return TextStyle::Bad;
     return lockSeverity(lock) > 0 ? TextStyle::Warning : TextStyle::Plain;
 }
@@ -65,6 +68,7 @@ LockBoard::LockBoard(const TableChoice& choice, Deployment* deployment, PastPlay
     m_trace.setDeployment(deployment);
     connect(&m_trace, &TraceFlow::changed, this, &LockBoard::draw);
     connect(&m_trace, &TraceFlow::reportChanged, this, &LockBoard::draw);
+    connect(&m_problems, &ProblemWatch::changed, &m_soon, qOverload<>(&QTimer::start));
     arrange();
 }
 
@@ -92,7 +96,8 @@ void LockBoard::stopProcess()
 void LockBoard::take(LockDelta&& delta)
 {
     m_status = delta.status;
-    m_trace.take(delta);
+    if (m_deployment)
+        m_problems.take(delta);
     m_table.take(std::move(delta), now());
     if (!m_soon.isActive())
         m_soon.start();
@@ -117,7 +122,9 @@ void LockBoard::onPressed(const TerminalInput& input)
     } else if (m_filterLine) {
         takeForFilter(input);
     } else if (m_traceScreen ? m_traceScreen->take(input.withViKeys()) : m_page && m_page->take(input)) {
-        // done
+        // The problems appear above the table while a diagnosis runs.
+        if (m_problems.isDiagnosing() && m_trace.step() == TraceFlow::Step::Running)
+            m_traceScreen.reset();
     } else if (input.is(U'q') || input.is(U'Q')) {
         Q_EMIT endWanted();
     } else if (input.is(U'?') || input.is(U'h')) {
@@ -209,6 +216,8 @@ void LockBoard::takeForTable(const TerminalInput& input)
         return openPage();
     if (input.kind == Kind::Click || input.kind == Kind::DoubleClick)
         return click(input.cell, input.kind == Kind::DoubleClick);
+    if (input.kind == Kind::Escape && m_problems.isDiagnosing())
+        return m_trace.cancel();
     if (input.kind == Kind::Escape) {
         m_filter.clear();
         m_isStuckOnly = false;
@@ -224,6 +233,10 @@ void LockBoard::takeForTable(const TerminalInput& input)
     case U'!':
         m_isStuckOnly = !m_isStuckOnly;
         return arrange();
+    case U'd':
+        return diagnose();
+    case U'p':
+        return openProblems();
     case U's':
         return openSort();
     case U'g':
@@ -243,7 +256,7 @@ void LockBoard::takeForTable(const TerminalInput& input)
 void LockBoard::moveBy(const TerminalInput& input)
 {
     using Kind = TerminalInput::Kind;
-    const int page = std::max(1, m_terminal.size().height() - topLines - 2);
+    const int page = std::max(1, m_terminal.size().height() - topLines() - 2);
     switch (input.kind) {
     case Kind::Up:
         return m_table.moveBy(-1);
@@ -268,7 +281,7 @@ void LockBoard::moveBy(const TerminalInput& input)
 
 void LockBoard::click(QPoint cell, bool isDouble)
 {
-    if (cell.y() == topLines - 1) {
+    if (cell.y() == topLines() - 1) {
         int left = gutter();
         for (const BoardColumn& column : shownColumns()) {
             left += column.width + boardColumnGap;
@@ -276,8 +289,9 @@ void LockBoard::click(QPoint cell, bool isDouble)
                 return sortBy(column.column);
         }
     }
-    const qsizetype row = m_table.visibleRows(m_terminal.size().height() - topLines - 1).first + cell.y() - topLines;
-    if (cell.y() < topLines || row >= m_table.view().rowCount())
+    const qsizetype row
+        = m_table.visibleRows(m_terminal.size().height() - topLines() - 1).first + cell.y() - topLines();
+    if (cell.y() < topLines() || row >= m_table.view().rowCount())
         return;
     const bool wasChosen = row == m_table.chosenRow();
     m_table.choose(row);
@@ -338,6 +352,43 @@ void LockBoard::closeTrace()
 {
     m_traceScreen.reset();
     m_trace.cancel();
+}
+
+void LockBoard::diagnose()
+{
+    if (!m_deployment || m_trace.step() == TraceFlow::Step::Running)
+        return;
+    m_traceScreen.emplace(m_trace);
+    m_problems.diagnose(m_status.databases.isEmpty() ? QList<qint32> { m_status.database } : m_status.databases);
+}
+
+void LockBoard::openProblems()
+{
+    if (!m_deployment)
+        return;
+    const ProblemReport& report = m_problems.diagnosis();
+    QStringList lines;
+    for (const QList<LockAnswer> all = problemLines(report, qsizetype(report.problems.size()));
+         const LockAnswer& line : all)
+        lines += line.text;
+    m_menuProblems = report.problems;
+    m_menuKind = MenuKind::Problems;
+    m_menu.emplace(diagnosisSummary(report), lines);
+}
+
+void LockBoard::openProblem(const Problem& problem)
+{
+    QList<LockRecord> locks;
+    for (const SharedLock& lock : problem.locks) {
+        if (lock->id.isValid())
+            locks += *lock;
+    }
+    if (locks.isEmpty())
+        showPage(std::make_unique<LockPage>(*m_deployment, problem.keys.first()));
+    else if (locks.size() == 1 || problem.kind == ProblemKind::Deadlock) // one release breaks a cycle
+        showPage(std::make_unique<LockPage>(*m_deployment, locks.first(), m_status, LockFilter()));
+    else
+        showPage(std::make_unique<LockPage>(*m_deployment, locks, m_status, LockFilter()));
 }
 
 void LockBoard::openHelp()
@@ -402,6 +453,8 @@ void LockBoard::chooseFromMenu()
     m_menu.reset();
     if (m_menuKind == MenuKind::Sort)
         return sortBy(LockColumn(chosen));
+    if (m_menuKind == MenuKind::Problems && !isEmpty)
+        return openProblem(m_menuProblems.at(size_t(chosen)));
     if (m_menuKind != MenuKind::Groups || isEmpty)
         return;
     m_filter = m_groupWords.at(chosen);
@@ -424,13 +477,13 @@ void LockBoard::draw()
     m_terminal.setCursor({});
     if (m_menu) {
         m_menu->draw(m_terminal,
-            m_menuKind == MenuKind::Help       ? Cli::tr("press any key to go back")
-                : m_menuKind == MenuKind::Sort ? Cli::tr("Enter sort   Esc back")
-                                               : Cli::tr("Enter open   Tab group by holder or name   Esc back"));
+            m_menuKind == MenuKind::Help           ? Cli::tr("press any key to go back")
+                : m_menuKind == MenuKind::Problems ? Cli::tr("Enter open   Esc back")
+                : m_menuKind == MenuKind::Sort     ? Cli::tr("Enter sort   Esc back")
+                                                   : Cli::tr("Enter open   Tab group by holder or name   Esc back"));
     } else if (m_traceScreen) {
         m_traceScreen->draw(m_terminal, m_deployment->writeAccess().environment == Environment::Production);
     } else if (m_page) {
-        m_page->setTraces(m_trace.locks());
         if (m_page->lock().isValid())
             m_page->follow(m_table.view().record(m_page->lock()));
         m_page->draw(m_terminal, now(), m_player ? m_player->nowMs() : QDateTime::currentMSecsSinceEpoch());
@@ -446,24 +499,29 @@ void LockBoard::draw()
 void LockBoard::drawTable()
 {
     const QSize size = m_terminal.size();
+    const QList<LockAnswer> problems
+        = problemLines(m_problems.diagnosis(), std::min(mostProblemLines, size.height() / 8));
+    m_problemLines = int(problems.size());
+    for (int i = 0; i < m_problemLines; ++i)
+        m_terminal.write(statusLines + i, 0, size.width(), problems.at(i).text, problems.at(i).style);
     const std::vector<BoardColumn> columns = shownColumns();
-    const RowRun rows = m_table.visibleRows(std::max(1, size.height() - topLines - 1));
+    const RowRun rows = m_table.visibleRows(std::max(1, size.height() - topLines() - 1));
     drawTop(size.width());
     int left = gutter();
-    m_terminal.write(topLines - 1, 0, size.width(), {}, TextStyle::Bar);
+    m_terminal.write(topLines() - 1, 0, size.width(), {}, TextStyle::Bar);
     for (const BoardColumn& column : columns) {
         const bool isSorted = column.column == m_sort.column;
         const QString arrow = m_sort.order == Qt::AscendingOrder ? QStringLiteral("\u2191") : QStringLiteral("\u2193");
         const QString title
             = isSorted ? QString(boardColumnTitle(column.column) + arrow) : boardColumnTitle(column.column);
         const int width = column.width + (isSorted ? 1 : 0);
-        m_terminal.write(topLines - 1, left, width, fitted(title, width, column.isRightAligned),
+        m_terminal.write(topLines() - 1, left, width, fitted(title, width, column.isRightAligned),
             isSorted ? TextStyle::Marked : TextStyle::Bar);
         left += column.width + boardColumnGap;
     }
     std::vector<LockId> visible;
     for (qsizetype i = 0; i < rows.count; ++i) {
-        drawRow(topLines + int(i), rows.first + i, columns);
+        drawRow(topLines() + int(i), rows.first + i, columns);
         if (const LockRecord* lock = m_table.view().recordAt(rows.first + i))
             visible.push_back(lock->id);
     }
@@ -478,8 +536,7 @@ void LockBoard::drawRow(int line, qsizetype row, const std::vector<BoardColumn>&
 {
     const LockView& view = m_table.view();
     const bool isGhost = view.isGhost(row);
-    const std::optional<LockRecord> traced = isGhost ? std::nullopt : m_trace.locks().annotated(*view.recordAt(row));
-    const LockRecord& lock = traced ? *traced : *view.recordAt(row);
+    const LockRecord& lock = *view.recordAt(row);
     const bool isChosen = row == m_table.chosenRow();
     const int width = m_terminal.size().width();
     const TextStyle style = isChosen ? TextStyle::Bar : isGhost ? TextStyle::Faint : TextStyle::Plain;
@@ -495,6 +552,8 @@ void LockBoard::drawRow(int line, qsizetype row, const std::vector<BoardColumn>&
         m_terminal.write(
             line, gutter(), columns.front().width, boardCell(lock, LockColumn::State, m_status, now()), rowStyle(lock));
 }
+
+int LockBoard::topLines() const { return statusLines + m_problemLines + 1; }
 
 int LockBoard::gutter() const { return m_selection.count() > 0 ? 2 : 0; }
 
@@ -514,6 +573,8 @@ QStringList LockBoard::tableKeys() const
     QStringList keys { Cli::tr("Enter details"), Cli::tr("r release"), Cli::tr("t trace"), Cli::tr("/ filter"),
         Cli::tr("x select"), Cli::tr("! stuck"), Cli::tr("s sort"), Cli::tr("g groups"), Cli::tr("Space pause"),
         Cli::tr("? help"), Cli::tr("q quit") };
+    if (m_problemLines > 0)
+        keys.insert(2, Cli::tr("p problems  d diagnose"));
     if (m_undoable)
         keys.prepend(Cli::tr("u restore"));
     return keys;
@@ -534,7 +595,10 @@ QString LockBoard::stateText() const
                                                           .arg(m_table.heldBack())
                               + QStringLiteral(" - "))
                                             : QString();
-    return still + linkText(m_status);
+    const QString diagnosing = m_problems.isDiagnosing()
+        ? QString(Cli::tr("DIAGNOSING (press Esc to stop)") + QStringLiteral(" - "))
+        : QString();
+    return still + diagnosing + linkText(m_status);
 }
 
 QString LockBoard::countText() const
@@ -578,13 +642,13 @@ void LockBoard::drawBottom(const RowRun& rows)
     const int line = size.height() - 1;
     const bool isNothing = all == 0 && m_deployment;
     if (isNothing && m_filter.trimmed().isEmpty() && healthOf(m_status) == Health::Live)
-        m_terminal.write(topLines + 1, 0, size.width(),
+        m_terminal.write(topLines() + 1, 0, size.width(),
             m_isStuckOnly ? Cli::tr("No locks appear to be stuck.")
                           : Cli::tr("No locks are held. New locks appear here."));
     else if (const QStringList errors = LockFilter::parse(m_filter).errors(); !errors.isEmpty())
-        m_terminal.write(topLines + 1, 0, size.width(), errors.first(), TextStyle::Warning);
+        m_terminal.write(topLines() + 1, 0, size.width(), errors.first(), TextStyle::Warning);
     else if (isNothing && !m_filter.trimmed().isEmpty())
-        m_terminal.write(topLines + 1, 0, size.width(),
+        m_terminal.write(topLines() + 1, 0, size.width(),
             m_status.completeness.complete
                 ? Cli::tr("No locks match. Press Enter to look up the key '%1' on the server").arg(m_filter.trimmed())
                 : Cli::tr("No locks match yet. The scan is still in progress"));

@@ -9,7 +9,7 @@
 #include "cli/board/lockpage.h"
 #include "cli/board/tracescreen.h"
 #include "cli/tablechoice.h"
-#include "deployment/traceflow.h"
+#include "deployment/problemwatch.h"
 #include "table/lockgroups.h"
 
 #include <QTimer>
@@ -43,7 +43,7 @@ Q_SIGNALS:
     void changed(); ///< isSending()
 
 private:
-    enum class MenuKind : quint8 { Help, Sort, Groups };
+    enum class MenuKind : quint8 { Help, Sort, Groups, Problems };
 
     LockBoard(const TableChoice& choice, Deployment* deployment, PastPlayer* player, QString title);
     [[nodiscard]] SteadyTime now() const;
@@ -62,6 +62,9 @@ private:
     void closePage();
     void openTrace(bool ofAllLocks);
     void closeTrace();
+    void diagnose();
+    void openProblems();
+    void openProblem(const Problem& problem);
     void openHelp();
     void openSort();
     void openGroups(LockGrouping grouping);
@@ -73,6 +76,7 @@ private:
     void drawTop(int width);
     void drawRow(int line, qsizetype row, const std::vector<BoardColumn>& columns);
     void drawBottom(const RowRun& rows);
+    [[nodiscard]] int topLines() const; ///< above the first row
     [[nodiscard]] int gutter() const; ///< cells before the first column, for the selection marks
     [[nodiscard]] std::vector<BoardColumn> shownColumns() const;
     [[nodiscard]] QStringList tableKeys() const;
@@ -100,6 +104,9 @@ private:
     std::unique_ptr<LockPage> m_page;
     std::unique_ptr<LockPage> m_undoable; // the last closed page that has locks to restore
     TraceFlow m_trace;
+    ProblemWatch m_problems { m_trace };
+    std::vector<Problem> m_menuProblems; // as the menu shows them
+    int m_problemLines = 0; // as last drawn
     std::optional<TraceScreen> m_traceScreen; // covers the table and the page
     QByteArray m_results; // of pages that are closed
     CommandTarget m_commandTarget;

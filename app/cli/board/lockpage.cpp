@@ -375,14 +375,6 @@ QList<LockAnswer> LockPage::answers(SteadyTime now, qint64 nowMs) const
     QList<LockAnswer> answers = lockAnswers(watched, impact ? &*impact : nullptr, now, nowMs);
     if (!impact)
         answers += { {}, Cli::tr("reading\u2026"), TextStyle::Faint };
-    if (const std::optional<LockTrace> trace = m_traces.find(candidate.found)) {
-        QList<LockAnswer> traced;
-        const QStringList lines = tracedHolderSentences(*trace, nowMs) + tracedContextLines(*trace, nowMs);
-        for (const QString& line : lines)
-            traced += { traced.isEmpty() ? Cli::tr("Trace") : QString(), line,
-                traced.isEmpty() ? TextStyle::Warning : TextStyle::Plain };
-        answers = traced + answers;
-    }
     return offersHolderChoice(candidate) ? m_holders.lines(m_release->review()) + answers : answers;
 }
 

@@ -7,7 +7,6 @@
 #include "connections/suggestedcommand.h"
 #include "deployment/lockrelease.h"
 #include "operations/release/releaseselection.h"
-#include "reports/locktraces.h"
 
 namespace lockscope::cli {
 
@@ -28,7 +27,6 @@ public:
     [[nodiscard]] LockId lock() const { return m_lock ? m_lock->id : LockId(); }
     [[nodiscard]] const QByteArray& key() const { return m_key; }
     [[nodiscard]] std::optional<qint32> database() const; ///< empty if the watch does not know the lock
-    void setTraces(const LockTraces& traces) { m_traces = traces; }
     void follow(const LockRecord* lock); ///< as the watch believes it now; null: it has ended
     void draw(Terminal& terminal, SteadyTime now, qint64 nowMs); ///< `nowMs`: the wall clock then
     /// Whether the key meant something here; else it is the board's.
@@ -89,7 +87,6 @@ private:
     Question m_question = Question::None;
     LineEditor m_line;
     HolderList m_holders;
-    LockTraces m_traces;
     QString m_reason;
     QString m_message;
     QString m_lastReason; ///< of the last release that was sent

@@ -49,6 +49,7 @@ class BoardTraceTest : public QObject {
 private Q_SLOTS:
     void needsConsentAndForce();
     void showsResultsWhileTheTokenHolds();
+    void diagnosesAndListsProblems();
     void disconnectsBeforeSuspending();
 };
 
@@ -82,12 +83,25 @@ void BoardTraceTest::showsResultsWhileTheTokenHolds()
     QVERIFY(board.press("\x1b", "r release"));
     QVERIFY(board.terminal.waitForScreen(holder));
     board.terminal.type("\r");
-    QVERIFY(board.terminal.waitForScreen(holder + u" (billing) renewed this lock"));
+    QVERIFY(board.terminal.waitForScreen(u"billing (" + holder + u')') && board.shows("The holder is alive"));
     board.lock.stop();
     board.fixture.client.run({ "SET", "lock:invoices", "successor", "PX", "300000" });
     QVERIFY(board.terminal.waitUntilGone(holder));
     QVERIFY(board.press("\x1b", "g groups") && board.shows("successor"));
     QVERIFY(!board.terminal.picture().text().contains(holder));
+    QCOMPARE(board.quit(), 0);
+}
+
+void BoardTraceTest::diagnosesAndListsProblems()
+{
+    TracedBoard board;
+    QVERIFY(board.shows("lock:invoices") && board.press("d", "y start"));
+    QCOMPARE(board.fixture.monitorCalls(), 0);
+    QVERIFY(board.press("y", "DIAGNOSING"));
+    QVERIFY2(QTest::qWaitFor([&board] { return board.shows("1 client waiting, no handover"); }, 60'000),
+        qPrintable(board.terminal.picture().text()));
+    QVERIFY(board.shows("blocking"));
+    QVERIFY(board.press("p", "1 problem found") && board.press("\r", "The holder is alive"));
     QCOMPARE(board.quit(), 0);
 }
 

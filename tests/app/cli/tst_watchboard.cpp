@@ -397,7 +397,7 @@ void WatchBoardTest::coloursAreLeftOut()
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("stuck?")));
     board->terminal.type("\x1b[B"); // the chosen row has no colour of its own
     QVERIFY(board->terminal.waitForScreen(QStringLiteral(">2 s")) || !hasColours);
-    QCOMPARE(board->terminal.output().contains("\x1b[31m") || board->terminal.output().contains(";31m"), hasColours);
+    QCOMPARE(board->terminal.output().contains("\x1b[33m") || board->terminal.output().contains(";33m"), hasColours);
     board->terminal.type("q");
     QCOMPARE(CliFixture::finish(*board->process).status, 0);
 }

@@ -124,8 +124,6 @@ void AlertsPanelTest::aLockInTroubleIsToldQuietly()
     QTRY_VERIFY(notices()->isVisible());
     QCOMPARE(notices()->topLevelItemCount(), 1);
     QCOMPARE(notices()->topLevelItem(0)->text(0), QStringLiteral("critical"));
-    const LockRecord* lock = m_fixture->window.model()->record(id);
-    QVERIFY(lock && !m_fixture->window.model()->notice(*lock).isEmpty());
     auto* locks = part<QListWidget>("noticedLocks");
     QVERIFY2(locks->item(0)->text().contains(QStringLiteral("lock:payments")), qPrintable(locks->item(0)->text()));
     Q_EMIT locks->itemActivated(locks->item(0));

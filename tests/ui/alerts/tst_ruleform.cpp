@@ -178,7 +178,7 @@ void RuleFormTest::presentationModeHidesHoldersAndServers()
     QTRY_VERIFY_WITH_TIMEOUT(textsOf(*control.panel()).contains(u"secret-host"), patienceMs);
     QVERIFY(textsOf(*control.panel()).contains(server));
     Presentation::instance().setOn(true);
-    const QString shown = textsOf(*control.panel()) + control.noticedLocks().values().join(u' ');
+    const QString shown = textsOf(*control.panel());
     QVERIFY2(shown.contains(u"lock:payments") && !shown.contains(u"secret-host") && !shown.contains(server),
         qPrintable(shown));
 }

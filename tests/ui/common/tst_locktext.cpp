@@ -42,12 +42,13 @@ void TestLockText::saysWhy_data()
     QTest::addColumn<QStringList>("facts");
     QTest::newRow("held") << LockState::Held << LinkState::Ready
                           << QStringList { QStringLiteral("12.0 s"), QStringLiteral("30.0 s"),
-                                 QStringLiteral("No renewal was observed"),
+                                 QStringLiteral("no renewal for at least 1 m 05 s"),
                                  QStringLiteral("confirmed the token and TTL 3.0 s ago"),
                                  QStringLiteral("(95% confidence)") };
     QTest::newRow("no TTL") << LockState::NoTtl << LinkState::Ready
                             << QStringList { QStringLiteral("has no TTL"), QStringLiteral("3.0 s ago"),
-                                   QStringLiteral("Held for 1 m 05 s; no renewal observed") };
+                                   QStringLiteral("Held for 1 m 05 s"),
+                                   QStringLiteral("no renewal for at least 1 m 05 s") };
     QTest::newRow("due") << LockState::Due << LinkState::Ready
                          << QStringList { QStringLiteral("expired 1.2 s ago"),
                                 QStringLiteral("Waiting for the server to confirm") };

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lockdetails/locksummary.h"
 
+#include "assessment/assessmenttext.h"
 #include "common/locktext.h"
 
+#include <QLabel>
 #include <QTest>
 
 using namespace lockscope;
@@ -12,8 +14,8 @@ using namespace std::chrono_literals;
 class LockSummaryTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void theBestEvidenceCounts();
-    void onlyFaultsAreRed();
+    void showsTheVerdictOfTheCore();
+    void onlyBlockingLocksAreRed();
     void theAdviceFits();
     void unknownNeverReadsAsHealthy();
 
@@ -47,27 +49,23 @@ LockRecord LockSummaryTest::renewed(quint16 overdue) const
     return record;
 }
 
-void LockSummaryTest::theBestEvidenceCounts()
+void LockSummaryTest::showsTheVerdictOfTheCore()
 {
-    QVERIFY(holderLifeText(lock(), m_now).startsWith(QStringLiteral("Unknown")));
-    QVERIFY(holderLifeText(renewed(0), m_now)
-                .startsWith(QStringLiteral("The holder is alive: it renewed the lock 3.0 s ago")));
-    QVERIFY(holderLifeText(renewed(2), m_now)
-                .startsWith(QStringLiteral("The holder may be dead: it renewed the lock every")));
-    LockDoubts doubts;
-    doubts.link = HolderLink::Gone;
-    doubts.lastConnected = m_now - 8s;
-    doubts.goneSince = m_now - 6s;
-    LockRecord gone = lock();
-    gone.extras.set(&LockExtras::doubts, std::make_shared<const LockDoubts>(doubts));
-    QVERIFY(
-        holderLifeText(gone, m_now).startsWith(QStringLiteral("The holder may be dead: its connection was last seen")));
-    // Whoever renews since then is alive, on whatever connection.
-    gone.extras.set(&LockExtras::rhythm, renewed(0).extras->rhythm);
-    QVERIFY(holderLifeText(gone, m_now).startsWith(QStringLiteral("The holder is alive")));
+    // One late renewal, with most of the lease left, is no reason to doubt the holder.
+    LockRecord late = renewed(1);
+    late.deadline = m_now + 27s;
+    late.verifiedAt = m_now;
+    QCOMPARE(lockTone(late), Tone::Info);
+    QVERIFY(!lockAdvice(late, m_now).contains(u"stuck"));
+    LockSummary summary;
+    for (const LockRecord& record : { lock(), renewed(0), late, renewed(2) }) {
+        summary.show(record, m_now);
+        QCOMPARE(summary.findChild<QLabel*>(QStringLiteral("signsOfLife"))->text(),
+            livenessText(record, assess(record, m_now), m_now));
+    }
 }
 
-void LockSummaryTest::onlyFaultsAreRed()
+void LockSummaryTest::onlyBlockingLocksAreRed()
 {
     QCOMPARE(lockTone(lock()), Tone::Info);
     QCOMPARE(lockStanding(lock()).word, QStringLiteral("held"));
@@ -77,9 +75,14 @@ void LockSummaryTest::onlyFaultsAreRed()
     LockRecord endless = lock();
     endless.deadline = noDeadline;
     endless.state = LockState::NoTtl;
-    QCOMPARE(lockTone(endless), Tone::Danger);
+    QCOMPARE(lockTone(endless), Tone::Warning);
     QCOMPARE(lockStanding(endless).word, QStringLiteral("no TTL"));
-    QCOMPARE(lockStanding(renewed(2)).word, QStringLiteral("renewals missing"));
+    QCOMPARE(lockTone(renewed(2)), Tone::Warning);
+    LockRecord blocking = lock();
+    blocking.verifiedAt = m_now;
+    blocking.extras.set(&LockExtras::waiters, 3);
+    QCOMPARE(lockTone(blocking), Tone::Danger);
+    QCOMPARE(lockStanding(blocking).word, QStringLiteral("blocking"));
     LockRecord stale = endless;
     stale.state = LockState::Stale;
     QCOMPARE(lockTone(stale), Tone::Neutral);
@@ -87,36 +90,29 @@ void LockSummaryTest::onlyFaultsAreRed()
 
 void LockSummaryTest::theAdviceFits()
 {
-    QCOMPARE(lockAdvice(renewed(0), m_now, false), LockAdvice::HolderIsActive);
-    QCOMPARE(lockAdvice(renewed(2), m_now, false), LockAdvice::CheckHolder);
-    LockRecord endless = lock();
-    endless.deadline = noDeadline;
-    endless.state = LockState::NoTtl;
-    QCOMPARE(lockAdvice(endless, m_now, false), LockAdvice::CheckHolder);
+    QCOMPARE(lockAdvice(renewed(0), m_now), QString());
+    QVERIFY(lockAdvice(renewed(2), m_now).contains(u"release the lock"));
     LockRecord contended = renewed(0);
     contended.extras.set(&LockExtras::waiters, 3);
-    QCOMPARE(lockAdvice(contended, m_now, false), LockAdvice::Trace);
-    QCOMPARE(lockAdvice(contended, m_now, true), LockAdvice::ReadTrace);
+    QVERIFY(lockAdvice(contended, m_now).contains(u"second worker"));
     LockRecord minority = renewed(0);
     minority.state = LockState::Minority;
-    QCOMPARE(lockAdvice(minority, m_now, false), LockAdvice::NoQuorum);
+    QVERIFY(lockAdvice(minority, m_now).startsWith(u"Too few masters"));
 }
 
 void LockSummaryTest::unknownNeverReadsAsHealthy()
 {
-    QCOMPARE(lockAdvice(lock(), m_now, false), LockAdvice::Trace);
+    QVERIFY(lockAdvice(lock(), m_now).startsWith(u"Use Trace"));
     LockRecord unconfirmed = renewed(0);
     unconfirmed.state = LockState::Stale;
-    QCOMPARE(holderLife(unconfirmed, m_now), HolderLife::Unknown);
-    QCOMPARE(holderLifeText(unconfirmed, m_now + 1h), holderLifeText(unconfirmed, m_now));
+    QVERIFY(lockAdvice(unconfirmed, m_now).startsWith(u"This is the last known state"));
     // One renewal has no interval, so it can never become overdue.
     RenewalRhythm once;
     once.lastBeat = m_now;
     LockRecord renewedOnce = lock();
     renewedOnce.extras.set(&LockExtras::rhythm, std::make_shared<const RenewalRhythm>(once));
-    QCOMPARE(holderLife(renewedOnce, m_now + 1s), HolderLife::Alive);
-    QCOMPARE(holderLife(renewedOnce, m_now + 1h), HolderLife::Unknown);
-    QCOMPARE(lockAdvice(renewedOnce, m_now + 1h, false), LockAdvice::Trace);
+    QCOMPARE(lockAdvice(renewedOnce, m_now + 500ms), QString());
+    QVERIFY(lockAdvice(renewedOnce, m_now + 1h).startsWith(u"Use Trace"));
 }
 
 QTEST_MAIN(LockSummaryTest)

@@ -212,6 +212,7 @@ void openEverything(WindowFixture& fixture)
         case ActionId::CloseTab:
         case ActionId::NextTab:
         case ActionId::PreviousTab:
+        case ActionId::ExportIncident:
         case ActionId::OpenRecording: // the platform's dialog
         case ActionId::ThemeLight:
         case ActionId::ThemeDark:

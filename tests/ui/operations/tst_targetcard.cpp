@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/assessmenttext.h"
 #include "base/bytetext.h"
 #include "common/bytesview.h"
 #include "families/familyregistry.h"
@@ -102,8 +103,9 @@ void TargetCardTest::theHolderLivesAsTheTableSays()
     rhythm.overdue = 2;
     rhythm.lastBeat = SystemClock::instance().now() - 30s;
     seen.seen.extras.set(&LockExtras::rhythm, std::make_shared<const RenewalRhythm>(rhythm));
-    QVERIFY2(lifeOf(seen).startsWith(QStringLiteral("The holder may be dead")), qPrintable(lifeOf(seen)));
-    QVERIFY(!lifeOf(seen).contains(QStringLiteral("Unknown")));
+    const SteadyTime now = seen.seen.verifiedAt = seen.found.at = SystemClock::instance().now();
+    QCOMPARE(lifeOf(seen), livenessText(seen.seen, assess(seen.seen, now), now));
+    QVERIFY2(lifeOf(seen).contains(QStringLiteral("30 s ago")), qPrintable(lifeOf(seen)));
     // Renewed while somebody looks: that counts more than what was missed before.
     seen.seen.deadline = SystemClock::instance().now() + 5s;
     QVERIFY2(lifeOf(seen).startsWith(QStringLiteral("The holder is alive: it renewed")), qPrintable(lifeOf(seen)));

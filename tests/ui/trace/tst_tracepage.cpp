@@ -7,6 +7,7 @@
 #include "lockdetails/lockdetailspanel.h"
 #include "operations/forcereleasecontroller.h"
 #include "operations/forcereleasedialog.h"
+#include "problems/problempanel.h"
 #include "support/contendedlock.h"
 #include "trace/blockingtreeview.h"
 #include "trace/deadlockgraph.h"
@@ -154,7 +155,6 @@ private Q_SLOTS:
     void showsResultsWhileTheTokenHolds();
     void resultsStateTheirOwnScopeAndTime();
     void keepsAHolderUntilItsHoldEnds();
-    void keepsAResultThatALaterTraceCouldNotRead();
     void tracesFromTheForceReleaseDialog();
     void stopsWhenThePageOrConnectionCloses();
     void hidesResultsInPresentationModeAndHistory();
@@ -200,19 +200,19 @@ void TracePageTest::showsResultsWhileTheTokenHolds()
     TracedWindow ui;
     const QByteArray key = "lock:<b>invoices</b>";
     ContendedLock lock(ui.fixture.server->port(), key, "<i>billing</i>");
-    const QString holder = lock.holder.address() + u" (<i>billing</i>)";
+    const QString holder = u"<i>billing</i> (" + lock.holder.address() + u')';
     QVERIFY(ui.open() && ui.select(key) && ui.trace(lock));
     QVERIFY(ui.fixture.waitUntilMonitored(false));
     QCOMPARE(ui.flow().request().scope.key, key);
-    QCOMPARE(ui.cell(key, LockColumn::Owner), holder);
-    QCOMPARE(ui.cell(key, LockColumn::Waiters), u"1");
+    QTRY_COMPARE_WITH_TIMEOUT(ui.cell(key, LockColumn::Owner), holder, tracePatience);
+    QTRY_COMPARE_WITH_TIMEOUT(ui.cell(key, LockColumn::Waiters), u"1", tracePatience);
     QVERIFY(!ui.window.view()->isColumnHidden(int(LockColumn::Waiters)));
     keepTracePictures(ui.window, QStringLiteral("trace-window"), { { 1024, 640 }, { 1600, 900 } });
     const QString note = ui.note();
     ui.trigger(ActionId::ForceRelease);
     const ForceReleaseDialog* dialog = ui.window.forceRelease()->dialog();
     QTRY_VERIFY_WITH_TIMEOUT(dialog->review().allLooked(), tracePatience);
-    QVERIFY(visibleText(*dialog).contains(holder + u" renewed this lock"));
+    QVERIFY(visibleText(*dialog).contains(holder + u" holds " + QString::fromUtf8(key) + u" and is alive"));
     for (const QString& text : { visibleText(*ui.window.details()), note, visibleText(*dialog) })
         QVERIFY2(text.contains(holder) && text.contains(lock.waiter.address()), qPrintable(text));
     QVERIFY(note.contains(u'`' + holder + u'`'));
@@ -228,26 +228,6 @@ void TracePageTest::showsResultsWhileTheTokenHolds()
     QVERIFY(ui.select(key));
     for (const QString& text : { allText(*ui.window.details()), ui.note() })
         QVERIFY2(!text.isEmpty() && !text.contains(holder) && !text.contains(lock.waiter.address()), qPrintable(text));
-}
-
-void TracePageTest::keepsAResultThatALaterTraceCouldNotRead()
-{
-    LockRecord record;
-    record.key = "lock:a";
-    record.token = "token";
-    record.hasToken = true;
-    LockTraces traces;
-    for (const auto state : { TracedLock::State::Held, TracedLock::State::Unknown, TracedLock::State::Free }) {
-        TraceReport report;
-        report.isFinal = true;
-        TracedLock& lock = report.locks.emplace_back();
-        lock.key = record.key;
-        lock.state = state;
-        if (state == TracedLock::State::Held)
-            lock.tokenIds = { traceTokenId(record.token) };
-        traces.add(report);
-        QCOMPARE(traces.find(record).has_value(), state != TracedLock::State::Free);
-    }
 }
 
 void TracePageTest::resultsStateTheirOwnScopeAndTime()
@@ -288,7 +268,7 @@ void TracePageTest::keepsAHolderUntilItsHoldEnds()
     // The holder is silent during the second trace.
     ui.trigger(ActionId::Trace);
     QVERIFY(ui.consent(ui.page()) && ui.fixture.waitUntilMonitored() && ui.cancel(ui.page()));
-    QCOMPARE(ui.cell("lock:a", LockColumn::Owner), QString(lock.holder.address() + u" (billing)"));
+    QCOMPARE(ui.cell("lock:a", LockColumn::Owner), QString(u"billing (" + lock.holder.address() + u')'));
     // Some libraries use the same token for every hold.
     ui.fixture.client.run({ "DEL", "lock:a" });
     lock.waiter.tryLock("lock:a", ContendedLock::token);
@@ -309,7 +289,8 @@ void TracePageTest::tracesFromTheForceReleaseDialog()
     QCOMPARE(ui.fixture.monitorCalls(), 0);
     QVERIFY(ui.consent(*ui.button(dialog, "startTrace").parentWidget()));
     QTRY_VERIFY_WITH_TIMEOUT(
-        visibleText(dialog).contains(lock.holder.address() + u" (billing) renewed this lock"), tracePatience);
+        visibleText(dialog).contains(u"billing (" + lock.holder.address() + u") holds lock:invoices and is alive"),
+        tracePatience);
     keepTracePictures(dialog, QStringLiteral("trace-release"), { { 720, 600 } });
     dialog.reject();
     QVERIFY(ui.fixture.waitUntilMonitored(false));
@@ -346,10 +327,10 @@ void TracePageTest::hidesResultsInPresentationModeAndHistory()
             .contains(u"billing");
     };
     const QAction* action = ui.window.registry().action(ActionId::Trace);
-    QVERIFY(showsHolder());
+    QTRY_VERIFY_WITH_TIMEOUT(showsHolder(), tracePatience);
     auto* session = ui.window.findChild<Session*>();
     session->showMoment(PastMoment { QDateTime::currentMSecsSinceEpoch() - 1, ui.window.status(), {} });
-    QVERIFY(!showsHolder() && !action->isEnabled());
+    QVERIFY(ui.window.findChild<ProblemPanel*>()->isHidden() && !action->isEnabled());
     session->showMoment({});
     QVERIFY(showsHolder());
 
@@ -392,7 +373,7 @@ void TracePageTest::namesSavesAndOffersKeys()
     keepTracePictures(ui.page(), QStringLiteral("trace-offer"), { { 1024, 640 } });
     buttonIn(ui.page(), QStringLiteral("Mark as lock"))->click();
     QVERIFY(!offered->isVisible() && ui.select("cache:report"));
-    QVERIFY(ui.cell("cache:report", LockColumn::Owner).contains(u"billing-7d9f"));
+    QTRY_VERIFY_WITH_TIMEOUT(ui.cell("cache:report", LockColumn::Owner).contains(u"billing-7d9f"), tracePatience);
 }
 
 void TracePageTest::drawsTheSandboxDeadlock()
@@ -400,6 +381,9 @@ void TracePageTest::drawsTheSandboxDeadlock()
     TracedWindow ui;
     ui.window.connectTo({ *parseConnectionUri(QStringLiteral("sandbox:?workload=demo")), false, {} });
     QVERIFY(ui.select("lock:account:alice"));
+    QVERIFY(ui.reaches(TraceFlow::Step::Running)); // the demo diagnoses itself
+    ui.flow().cancel();
+    QVERIFY(ui.reaches(TraceFlow::Step::Idle));
     ui.trigger(ActionId::Trace);
     // A screenshot needs a complete trace of the default duration.
     if (qEnvironmentVariableIsEmpty("LOCKSCOPE_SCREENS_DIR")) {

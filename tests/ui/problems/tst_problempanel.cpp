@@ -1,0 +1,424 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/assessmenttext.h"
+#include "common/lockactionbar.h"
+#include "common/presentation.h"
+#include "common/session.h"
+#include "common/sessiontrace.h"
+#include "lockdetails/lockdetailspanel.h"
+#include "locktable/filterbar.h"
+#include "operations/armdialog.h"
+#include "operations/forcereleasecontroller.h"
+#include "past/historypage.h"
+#include "problems/problempanel.h"
+#include "problems/problemrow.h"
+#include "support/tracefixture.h"
+#include "trace/blockingtreeview.h"
+#include "trace/tracefindingcard.h"
+#include "ui/onscreen.h"
+#include "ui/shell/overlaps.h"
+#include "ui/shell/shellfixture.h"
+#include "ui/tabinshell.h"
+
+#include <QApplication>
+#include <QClipboard>
+#include <QFileDialog>
+#include <QLineEdit>
+#include <QMenu>
+#include <QTableView>
+#include <QToolButton>
+#include <QUuid>
+
+#include <deque>
+
+using namespace Qt::StringLiterals;
+
+namespace lockscope {
+
+namespace {
+
+constexpr int incidentPatience = 60'000;
+constexpr int stagedChunks = 30;
+
+/// A deadlock, a hung holder with five waiters, and abandoned locks, all with random tokens on a default server.
+class StagedIncident {
+public:
+    explicit StagedIncident(TraceFixture& server)
+    {
+        for (const char* name : { "transfer-a", "transfer-b", "billing-worker-1", "w2", "w3", "w4", "w5", "w6" }) {
+            m_clients.emplace_back(server.server->port()).run({ "CLIENT", "SETNAME", name });
+            m_tokens += QUuid::createUuid().toByteArray(QUuid::Id128);
+        }
+        for (size_t i = 0; i < held.size(); ++i)
+            m_clients[i].tryLock(held[i], m_tokens[qsizetype(i)]);
+        for (int i = 0; i < stagedChunks; ++i) {
+            server.client.run({ "EVAL",
+                "redis.call('set', KEYS[1], ARGV[1]) "
+                "redis.call('restore', KEYS[1], 0, redis.call('dump', KEYS[1]), 'REPLACE', 'IDLETIME', 7200)",
+                "1", "lock:import:chunk:" + QByteArray::number(i), QUuid::createUuid().toByteArray(QUuid::Id128) });
+        }
+        QObject::connect(&m_timer, &QTimer::timeout, &m_timer, [this] { step(); });
+        m_timer.start(200);
+    }
+
+private:
+    static constexpr std::array held { "lock:account:alice", "lock:account:bob", "lock:billing:run" };
+
+    void step()
+    {
+        for (size_t i = 0; m_steps % 10 == 0 && i < held.size(); ++i)
+            m_clients[i].renew(held[i], m_tokens[qsizetype(i)]);
+        ++m_steps;
+        m_clients[0].tryLock(held[1], m_tokens[0]);
+        m_clients[1].tryLock(held[0], m_tokens[1]);
+        for (size_t i = held.size(); i < m_clients.size(); ++i)
+            m_clients[i].tryLock(held[2], m_tokens[qsizetype(i)]);
+    }
+
+    std::deque<TracedApplication> m_clients;
+    QByteArrayList m_tokens;
+    QTimer m_timer;
+    int m_steps = 0;
+};
+
+ProblemRow* problemRowOf(const DeploymentTab& tab, ProblemKind kind)
+{
+    for (ProblemRow* row : tab.findChildren<ProblemRow*>()) {
+        if (!row->isHidden() && row->problem().kind == kind)
+            return row;
+    }
+    return nullptr;
+}
+
+QToolButton* actionIn(const QWidget* place, const char* name)
+{
+    return place->findChild<QToolButton*>(QString::fromLatin1(name));
+}
+
+QString namesIn(const QWidget& place)
+{
+    QStringList texts;
+    for (const QWidget* widget : place.findChildren<QWidget*>()) {
+        if (widget->isVisible())
+            texts << widget->accessibleName() << widget->toolTip() << widget->property("text").toString();
+    }
+    return texts.join(u'\n');
+}
+
+} // namespace
+
+/// One incident on a production server, from the diagnosis to the release. The functions build on each other.
+class ProblemPanelTest final : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void initTestCase();
+    void cleanup();
+    void cleanupTestCase();
+    void diagnoseAsksBeforeItTraces();
+    void oneClickExplainsAllThreeProblems();
+    void rowsAndDetailsHaveTheSameVerdict();
+    void releaseNeedsWritesToBeEnabled();
+    void eachReleaseOpensByClickAndByKeyboard();
+    void otherPagesHaveTheSameActions();
+    void historyNamesTheHolder();
+    void commandsAreCopiedAndTheIncidentIsExported();
+    void presentationModeHidesClients();
+    void nothingOverlaps();
+    void aBatchNeedsItsConfirmation();
+    void aHealthyServerIsOneLine();
+    void theDemoDiagnosesItself();
+
+private:
+    [[nodiscard]] ProblemRow* row(ProblemKind kind) const { return problemRowOf(*m_tab, kind); }
+    [[nodiscard]] TraceFlow& flow() const { return *m_tab->findChild<TraceFlow*>(); }
+    [[nodiscard]] ForceReleaseDialog* dialog() const
+    {
+        ForceReleaseDialog* shown = m_tab->forceRelease()->dialog();
+        return shown && shown->isVisible() ? shown : nullptr;
+    }
+    /// The first key in the release dialog, which this closes; empty if none is open.
+    [[nodiscard]] QByteArray takeDialogKey() const;
+
+    std::unique_ptr<TraceFixture> m_server;
+    std::unique_ptr<StagedIncident> m_incident;
+    std::unique_ptr<ShellFixture> m_fixture;
+    DeploymentTab* m_tab = nullptr;
+};
+
+void ProblemPanelTest::initTestCase()
+{
+    applyTheme(ThemeMode::Light);
+    m_server = std::make_unique<TraceFixture>(QStringLiteral(LOCKSCOPE_CLI));
+    m_incident = std::make_unique<StagedIncident>(*m_server);
+    m_fixture = std::make_unique<ShellFixture>();
+    m_tab = m_fixture->shell->openSaved(
+        m_fixture->save(u"orders"_s, m_server->server->tcpSpec(), Environment::Production));
+    QTRY_COMPARE_WITH_TIMEOUT(m_tab->model()->totalCount(), stagedChunks + 3, incidentPatience);
+}
+
+void ProblemPanelTest::cleanup()
+{
+    Presentation::instance().setOn(false);
+    (void)takeDialogKey();
+    m_tab->pages().open(ActionId::FocusTable);
+}
+
+void ProblemPanelTest::cleanupTestCase()
+{
+    m_fixture.reset();
+    m_incident.reset();
+    m_server.reset();
+}
+
+QByteArray ProblemPanelTest::takeDialogKey() const
+{
+    const QByteArray key = dialog() ? dialog()->review().at(0).seen.key : QByteArray();
+    if (dialog())
+        dialog()->reject();
+    m_fixture->shell->activateWindow();
+    return QTest::qWaitForWindowActive(m_fixture->shell.get()) ? key : QByteArray();
+}
+
+void ProblemPanelTest::diagnoseAsksBeforeItTraces()
+{
+    QTRY_VERIFY_WITH_TIMEOUT(row(ProblemKind::Abandoned), incidentPatience);
+    QVERIFY(QTest::qWaitForWindowActive(m_fixture->shell.get()));
+    QTest::keyClick(m_tab->view(), Qt::Key_F7);
+    QTRY_COMPARE_WITH_TIMEOUT(flow().step(), TraceFlow::Step::AwaitingConsent, incidentPatience);
+    QCOMPARE(QApplication::focusWidget(), m_fixture->visible("startTrace"));
+    keepPicture(*m_fixture->shell, u"problems-consent"_s);
+    QVERIFY(m_fixture->click("cancelTrace"));
+    QCOMPARE(m_server->monitorCalls(), 0);
+}
+
+void ProblemPanelTest::oneClickExplainsAllThreeProblems()
+{
+    QTRY_VERIFY_WITH_TIMEOUT(m_fixture->visible("diagnoseNow"), incidentPatience);
+    keepPicture(*m_fixture->shell, u"problems-offer"_s);
+    QCOMPARE(m_server->monitorCalls(), 0);
+    QVERIFY(m_fixture->click("diagnoseNow"));
+    QTRY_VERIFY_WITH_TIMEOUT(flow().report() && flow().report()->isFinal, incidentPatience);
+    QCOMPARE(m_server->monitorCalls(), 1);
+    QTRY_VERIFY_WITH_TIMEOUT(
+        row(ProblemKind::Deadlock) && row(ProblemKind::Blocking) && row(ProblemKind::Abandoned), incidentPatience);
+    const QString deadlock = namesIn(*row(ProblemKind::Deadlock));
+    QVERIFY2(deadlock.contains(u"transfer-a") && deadlock.contains(u"transfer-b"), qPrintable(deadlock));
+    const QString blocking = namesIn(*row(ProblemKind::Blocking));
+    QVERIFY2(blocking.contains(u"billing-worker-1") && blocking.contains(u"alive"), qPrintable(blocking));
+    QCOMPARE(row(ProblemKind::Blocking)->problem().waiters, 5);
+    QCOMPARE(row(ProblemKind::Abandoned)->problem().keys.size(), stagedChunks);
+    QVERIFY(
+        row(ProblemKind::Abandoned)->y() > std::max(row(ProblemKind::Deadlock)->y(), row(ProblemKind::Blocking)->y()));
+}
+
+void ProblemPanelTest::rowsAndDetailsHaveTheSameVerdict()
+{
+    const auto cell
+        = [this](int line, LockColumn column) { return m_tab->model()->index(line, int(column)).data().toString(); };
+    QTRY_COMPARE(cell(2, LockColumn::State), u"blocking"_s);
+    QCOMPARE(cell(0, LockColumn::State), u"deadlock"_s);
+    QCOMPARE(cell(3, LockColumn::State), u"abandoned"_s);
+    QVERIFY(cell(2, LockColumn::Owner).startsWith(u"billing-worker-1"));
+    QVERIFY(m_tab->view()->isColumnHidden(int(LockColumn::Family)));
+    actionIn(row(ProblemKind::Abandoned), "showLocks")->click();
+    QCOMPARE(m_tab->view()->selectedLocks().size(), stagedChunks);
+    actionIn(row(ProblemKind::Blocking), "showLocks")->click();
+    QCOMPARE(m_tab->details()->lock()->key, "lock:billing:run");
+    QVERIFY(m_fixture->visible<QLabel>("problem")->text().startsWith(u"Blocking: 5 clients waiting"));
+    QVERIFY(m_fixture->visible<QLabel>("signsOfLife")->text().contains(u"is alive"));
+}
+
+void ProblemPanelTest::releaseNeedsWritesToBeEnabled()
+{
+    actionIn(row(ProblemKind::Blocking), "releaseLocks")->click();
+    auto* question = m_tab->findChild<ArmDialog*>();
+    QVERIFY(question && !dialog());
+    question->findChild<QLineEdit*>()->setText(u"INC-1"_s);
+    buttonIn(*question, u"Enable writes"_s)->click();
+    QTRY_VERIFY_WITH_TIMEOUT(dialog() && dialog()->review().allLooked(), incidentPatience);
+    const QString preview = visibleText(*dialog());
+    QVERIFY2(preview.contains(u"billing-worker-1") && preview.count(u"renewed the lock") == 1, qPrintable(preview));
+    keepPicture(*dialog(), u"problems-release"_s);
+    QCOMPARE(takeDialogKey(), "lock:billing:run");
+}
+
+void ProblemPanelTest::eachReleaseOpensByClickAndByKeyboard()
+{
+    for (const ProblemKind kind : { ProblemKind::Deadlock, ProblemKind::Blocking, ProblemKind::Abandoned }) {
+        QTest::mouseClick(actionIn(row(kind), "releaseLocks"), Qt::LeftButton);
+        QVERIFY(row(kind)->problem().keys.contains(takeDialogKey()));
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_F7, Qt::ShiftModifier);
+        for (int tabs = 0; tabs < 12 && !row(kind)->isAncestorOf(QApplication::focusWidget()); ++tabs)
+            QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Delete);
+        QVERIFY(row(kind)->problem().keys.contains(takeDialogKey()));
+    }
+}
+
+void ProblemPanelTest::otherPagesHaveTheSameActions()
+{
+    const QWidget* trace = m_tab->pages().open(ActionId::Trace);
+    keepPicture(*m_fixture->shell, u"problems-trace"_s);
+    actionIn(trace->findChild<TraceFindingCard*>(), "releaseLocks")->click();
+    QVERIFY(takeDialogKey().startsWith("lock:"));
+    auto* tree = trace->findChild<BlockingTreeView*>();
+    tree->setCurrentItem(tree->topLevelItem(0));
+    tree->setFocus();
+    QTest::keyClick(tree, Qt::Key_Delete);
+    QCOMPARE(takeDialogKey(), tree->currentLock().locks.first().key);
+    QTest::keyClick(tree, Qt::Key_F6);
+    QCOMPARE(flow().request().scope.key, tree->currentLock().locks.first().key);
+    flow().cancel();
+
+    const QWidget* doctor = m_tab->pages().open(ActionId::ShowDoctor);
+    QTRY_VERIFY_WITH_TIMEOUT(actionIn(doctor, "releaseLocks"), incidentPatience);
+    actionIn(doctor, "releaseLocks")->click();
+    QVERIFY(takeDialogKey().startsWith("lock:import:chunk:"));
+
+    const QWidget* alerts = m_tab->pages().open(ActionId::ShowAlerts);
+    QTRY_VERIFY_WITH_TIMEOUT(actionIn(alerts, "releaseLocks")->isEnabled(), incidentPatience);
+    keepPicture(*m_fixture->shell, u"problems-alerts"_s);
+    QVERIFY(!namesIn(*alerts).contains(u"lockscope-cli"));
+    QTest::keyClick(alerts->findChild<QWidget*>(u"notices"_s), Qt::Key_Delete);
+    QVERIFY(takeDialogKey().startsWith("lock:"));
+    actionIn(alerts, "showLocks")->click();
+    QVERIFY(m_tab->view()->isVisible() && m_tab->view()->hasLiveSelection());
+}
+
+void ProblemPanelTest::historyNamesTheHolder()
+{
+    auto* page = qobject_cast<HistoryPage*>(m_tab->pages().open(ActionId::ShowHistory));
+    for (QLineEdit* edit : page->findChildren<QLineEdit*>()) {
+        if (edit->accessibleName() == u"Holder")
+            edit->setText(u"billing-worker-1"_s);
+    }
+    QTRY_COMPARE_WITH_TIMEOUT(page->model()->rowCount(), 1, incidentPatience);
+    QVERIFY(page->model()->index(0, HistoryModel::Holder).data().toString().startsWith(u"billing-worker-1"));
+    page->view()->setCurrentIndex(page->model()->index(0, 0));
+    keepPicture(*m_fixture->shell, u"problems-history"_s);
+    QTest::keyClick(page->view(), Qt::Key_Delete);
+    QCOMPARE(takeDialogKey(), "lock:billing:run");
+}
+
+void ProblemPanelTest::commandsAreCopiedAndTheIncidentIsExported()
+{
+    QMenu* copy = actionIn(row(ProblemKind::Abandoned), "copyLocks")->menu();
+    Q_EMIT copy->aboutToShow();
+    copy->actions().constLast()->trigger();
+    QCOMPARE(QGuiApplication::clipboard()->text().count(u"lockscope-cli force-release"), 3);
+
+    QVERIFY(m_fixture->click("exportIncidentButton"));
+    QFile file(m_fixture->folder.filePath(u"incident.md"_s));
+    auto* chooser = m_tab->findChild<QFileDialog*>();
+    Q_EMIT chooser->fileSelected(file.fileName());
+    chooser->close();
+    QTRY_VERIFY_WITH_TIMEOUT(file.exists(), incidentPatience);
+    QVERIFY(file.open(QIODevice::ReadOnly));
+    const QByteArray text = file.readAll();
+    QVERIFY2(
+        text.contains("transfer-a") && text.contains("billing-worker-1") && text.contains("INC-1"), text.constData());
+}
+
+void ProblemPanelTest::presentationModeHidesClients()
+{
+    actionIn(row(ProblemKind::Deadlock), "showLocks")->click();
+    actionIn(m_tab, "moreDetails")->setChecked(true);
+    Presentation::instance().setOn(true);
+    QVERIFY(row(ProblemKind::Deadlock));
+    const QString shown = namesIn(*m_tab);
+    actionIn(m_tab, "moreDetails")->setChecked(false);
+    QVERIFY2(!shown.contains(u"transfer-") && !shown.contains(u"billing-worker") && !shown.contains(u"127.0.0.1"),
+        qPrintable(shown));
+}
+
+void ProblemPanelTest::nothingOverlaps()
+{
+    ShellWindow& shell = *m_fixture->shell;
+    actionIn(row(ProblemKind::Blocking), "showLocks")->click();
+    m_fixture->action(ActionId::ShowTimeline)->setChecked(true);
+    m_fixture->action(ActionId::CopyLink)->trigger();
+    for (const QSize size : { QSize(720, 640), QSize(960, 500), QSize(1280, 800) }) {
+        shell.resize(size);
+        for (const bool isAsking : { false, true }) {
+            if (isAsking)
+                m_fixture->action(ActionId::Diagnose)->trigger();
+            QTRY_COMPARE_WITH_TIMEOUT(
+                flow().step(), isAsking ? TraceFlow::Step::AwaitingConsent : TraceFlow::Step::Idle, incidentPatience);
+            QCoreApplication::processEvents();
+            QTRY_VERIFY2(overlapsIn(shell).isEmpty(), qPrintable(overlapsIn(shell).join(u'\n')));
+            keepPicture(shell, u"problems-%1-%2"_s.arg(size.width()).arg(int(isAsking)));
+            QCOMPARE(shell.size(), size);
+            QVERIFY(isAsking
+                || m_tab->view()->viewport()->visibleRegion().boundingRect().height()
+                    >= 2 * m_tab->view()->rowHeight(0));
+        }
+        flow().cancel();
+    }
+    m_fixture->action(ActionId::ShowTimeline)->setChecked(false);
+}
+
+void ProblemPanelTest::aBatchNeedsItsConfirmation()
+{
+    QCOMPARE(actionIn(row(ProblemKind::Abandoned), "releaseLocks")->text(), u"Release 30…"_s);
+    actionIn(row(ProblemKind::Abandoned), "releaseLocks")->click();
+    QTRY_VERIFY_WITH_TIMEOUT(dialog() && dialog()->review().allLooked(), incidentPatience);
+    QCOMPARE(dialog()->review().count(), 10); // the safety limit
+    auto* reason = dialog()->findChild<QLineEdit*>();
+    reason->selectAll();
+    QTest::keyClicks(reason, u"importer crashed"_s);
+    QTest::keyClick(reason, Qt::Key_Return);
+    QVERIFY(dialog() && reason->text() == u"importer crashed");
+    QVERIFY(!buttonIn(*dialog(), u"Force-release"_s)->isEnabled());
+    QCOMPARE(m_server->client.run({ "DBSIZE" }).number, stagedChunks + 3);
+}
+
+void ProblemPanelTest::aHealthyServerIsOneLine()
+{
+    m_server->cli.ask({ "SET", "lock:orders:1", "7f9c2ba4e88f827d616045507605853e", "PX", "600000" });
+    const ShellFixture other;
+    const DeploymentTab* tab = other.shell->openAddress({ m_server->cli.server().spec() });
+    QTRY_COMPARE_WITH_TIMEOUT(tab->model()->rowCount(), 1, incidentPatience);
+    const auto* panel = tab->findChild<ProblemPanel*>();
+    QTRY_VERIFY_WITH_TIMEOUT(namesIn(*panel).contains(u"No problems"), incidentPatience);
+    QVERIFY(panel->height() < 2 * panel->fontMetrics().height());
+    keepPicture(*other.shell, u"problems-none"_s);
+}
+
+void ProblemPanelTest::theDemoDiagnosesItself()
+{
+    m_fixture->shell->hide();
+    Settings settings = Settings::inMemory();
+    TabInShell host(
+        [this](const ConnectionChoice& choice) -> Result<std::unique_ptr<Deployment>> {
+            DeploymentOptions options;
+            options.specs = choice.masters();
+            options.auditFile = m_server->cli.auditFile();
+            options.hasWindow = true;
+            WatchSession::configure(options.watch);
+            return LiveDeployment::create(options).map(
+                [](std::unique_ptr<LiveDeployment> made) -> std::unique_ptr<Deployment> { return made; });
+        },
+        settings);
+    host.window.connectTo({ *parseConnectionUri(u"sandbox:?workload=demo"_s), false, {} });
+    const auto says = [&host](ProblemKind kind, QStringView text) {
+        const ProblemRow* shown = problemRowOf(host.window, kind);
+        return shown && namesIn(*shown).contains(text);
+    };
+    QTRY_VERIFY_WITH_TIMEOUT(says(ProblemKind::Deadlock, u"transfer-a")
+            && says(ProblemKind::Blocking, u"billing-worker-1") && says(ProblemKind::Abandoned, u"12 locks"),
+        incidentPatience);
+    if (!qEnvironmentVariableIsEmpty("LOCKSCOPE_SCREENS_DIR")) { // the README's picture
+        QTRY_COMPARE_WITH_TIMEOUT(host.window.findChild<TraceFlow*>()->step(), TraceFlow::Step::Idle, incidentPatience);
+        actionIn(problemRowOf(host.window, ProblemKind::Blocking), "showLocks")->click();
+        for (const ThemeMode mode : { ThemeMode::Dark, ThemeMode::Light }) {
+            applyTheme(mode);
+            QTest::qWait(1200);
+            keepPicture(host.shell, u"lockscope-"_s + themeModeName(mode));
+        }
+    }
+    m_fixture->shell->show();
+}
+
+} // namespace lockscope
+
+QTEST_MAIN(lockscope::ProblemPanelTest)
+#include "tst_problempanel.moc"

@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "common/lockactionbar.h"
+
+#include "base/bytetext.h"
+#include "common/clipboard.h"
+#include "common/icons.h"
+#include "common/presentation.h"
+
+#include <QCoreApplication>
+#include <QHBoxLayout>
+#include <QKeyEvent>
+#include <QMenu>
+#include <QToolButton>
+
+namespace lockscope {
+
+LockActionBar::LockActionBar(QWidget* parent, bool isCompact)
+    : QWidget(parent)
+    , m_copyMenu(new QMenu(this))
+{
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(4);
+    setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    m_show = addButton("showLocks", tr("Show"), QStringLiteral("details"), true);
+    m_show->setToolTip(tr("Show in the lock table"));
+    m_trace = addButton("traceLocks", tr("Trace…"), QStringLiteral("trace"), !isCompact);
+    m_trace->setToolTip(tr("Find the holder and the waiters (F6)"));
+    m_release = addButton("releaseLocks", tr("Release…"), QStringLiteral("force-release"), true);
+    m_release->setToolTip(tr("Review and force-release (Del)"));
+    m_copy = addButton("copyLocks", tr("Copy as"), QStringLiteral("copy"), !isCompact);
+    m_copy->setToolTip(tr("Copy as"));
+    m_copy->setPopupMode(QToolButton::InstantPopup);
+    m_copy->setMenu(m_copyMenu);
+    if (isCompact) { // the buttons of several rows line up
+        m_release->setText(tr("Release %1…").arg(999));
+        m_release->setMinimumWidth(m_release->sizeHint().width());
+    }
+    connect(m_show, &QToolButton::clicked, this, [this] { request(LockRequest::Action::Show); });
+    connect(m_trace, &QToolButton::clicked, this, [this] { request(LockRequest::Action::Trace); });
+    connect(m_release, &QToolButton::clicked, this, [this] { request(LockRequest::Action::Release); });
+    connect(m_copyMenu, &QMenu::aboutToShow, this, &LockActionBar::fillCopyMenu);
+    takeKeysOf(this);
+    setSubject({});
+}
+
+QToolButton* LockActionBar::addButton(const char* name, const QString& text, const QString& icon, bool hasText)
+{
+    auto* button = new QToolButton(this);
+    button->setObjectName(QString::fromLatin1(name));
+    button->setText(text);
+    button->setIcon(themedIcon(icon));
+    button->setToolButtonStyle(hasText ? Qt::ToolButtonTextBesideIcon : Qt::ToolButtonIconOnly);
+    layout()->addWidget(button);
+    return button;
+}
+
+void LockActionBar::setSubject(const LockSubject& subject)
+{
+    m_subject = subject;
+    const qsizetype released
+        = subject.mostReleased < 0 ? subject.locks.size() : std::min(subject.locks.size(), subject.mostReleased);
+    m_release->setText(released > 1 ? tr("Release %1…").arg(released) : tr("Release…"));
+    m_release->setEnabled(!subject.isEmpty() && subject.mostReleased != 0);
+    m_show->setEnabled(!subject.isEmpty());
+    m_trace->setEnabled(!subject.isEmpty());
+    m_copy->setEnabled(!subject.locks.isEmpty() || m_commands);
+}
+
+void LockActionBar::takeKeysOf(QWidget* widget) { widget->installEventFilter(this); }
+
+void LockActionBar::request(LockRequest::Action action)
+{
+    if (m_subject.isEmpty())
+        return;
+    LockRequest event(action, m_subject);
+    event.ignore();
+    for (QWidget* receiver = parentWidget(); receiver && !event.isAccepted(); receiver = receiver->parentWidget())
+        QCoreApplication::sendEvent(receiver, &event);
+}
+
+bool LockActionBar::eventFilter(QObject* watched, QEvent* event)
+{
+    if (event->type() != QEvent::ShortcutOverride && event->type() != QEvent::KeyPress)
+        return QWidget::eventFilter(watched, event);
+    const auto* key = static_cast<QKeyEvent*>(event);
+    const bool isRelease = key->matches(QKeySequence::Delete);
+    if (!isRelease && (key->key() != Qt::Key_F6 || m_subject.isEmpty()))
+        return false;
+    // Del is taken even without a subject: the window's shortcut would aim at the table's selection.
+    if (event->type() == QEvent::KeyPress && (!isRelease || m_release->isEnabled()))
+        request(isRelease ? LockRequest::Action::Release : LockRequest::Action::Trace);
+    event->accept();
+    return true;
+}
+
+void LockActionBar::fillCopyMenu()
+{
+    m_copyMenu->clear();
+    QStringList keys;
+    for (const LockSubject::Lock& lock : std::as_const(m_subject.locks))
+        keys += displayText(lock.key);
+    QList<Command> entries { { tr("Keys"), keys.join(u'\n') } };
+    if (m_commands && !Presentation::isOn()) // commands name the server
+        entries += m_commands();
+    for (const Command& entry : std::as_const(entries)) {
+        if (!entry.second.isEmpty())
+            m_copyMenu->addAction(entry.first, this, [text = entry.second] { copyText(text); });
+    }
+}
+
+} // namespace lockscope

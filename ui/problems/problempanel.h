@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "connections/suggestedcommand.h"
+
+#include <QWidget>
+
+class QToolButton;
+class QVBoxLayout;
+
+namespace lockscope {
+
+class ElidedLabel;
+class ProblemRow;
+class Session;
+class TraceConsent;
+
+/// The worst problems of a deployment, above the table, with the question and the progress of Diagnose. Without
+/// problems it is one line. It only displays the session's ProblemWatch. GUI thread.
+class ProblemPanel final : public QWidget {
+    Q_OBJECT
+public:
+    /// `session` and `exportAction` outlive it.
+    ProblemPanel(const Session& session, QAction* exportAction, QWidget* parent);
+
+    void setCommandTarget(const CommandTarget& target) { m_target = target; } ///< of copied commands
+    /// The height of the page in pixels. In a low page, the panel has fewer and lower rows.
+    void setRoom(int height);
+    /// Shows the server's load and asks for consent.
+    void askToDiagnose();
+    /// Diagnoses with consent already given. If the safety check has anything to report, the panel asks anyway.
+    void diagnoseNow();
+    void focusFirstProblem();
+
+Q_SIGNALS:
+    void suspectsWanted(); ///< the table is to show the possibly stuck locks
+
+private:
+    [[nodiscard]] QLayout* buildFooter(QAction* exportAction);
+    void startIfSafe();
+    void refresh();
+    void showRows(qsizetype count, bool isCompact);
+    void showFooter(qsizetype shownProblems);
+
+    const Session& m_session;
+    CommandTarget m_target;
+    QVBoxLayout* m_column;
+    QList<ProblemRow*> m_rows;
+    QWidget* m_question; // holds m_consent, which shows itself for any trace
+    TraceConsent* m_consent;
+    ElidedLabel* m_summary;
+    QToolButton* m_offer;
+    QToolButton* m_next;
+    QToolButton* m_suspects;
+    QToolButton* m_export;
+    qsizetype m_first = 0; // the index of the first problem on screen
+    int m_room = QWIDGETSIZE_MAX;
+    bool m_hasConsent = false;
+    bool m_isLatestTrace = false; // so its error belongs here
+};
+
+} // namespace lockscope

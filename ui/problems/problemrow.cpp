@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "problems/problemrow.h"
+
+#include "assessment/assessmenttext.h"
+#include "assessment/problemtext.h"
+#include "common/badge.h"
+#include "common/elidedlabel.h"
+#include "common/lockactionbar.h"
+#include "common/messagestrip.h"
+#include "common/plaintip.h"
+#include "common/presentation.h"
+#include "operations/safetysettings.h"
+
+#include <QBoxLayout>
+#include <QPainter>
+
+namespace lockscope {
+
+namespace {
+
+/// Red is reserved for problems that block clients.
+Tone toneOfProblem(const Problem& problem)
+{
+    if (problem.severity == TraceSeverity::Info)
+        return Tone::Info;
+    return problem.kind == ProblemKind::Deadlock || problem.isContended ? Tone::Danger : Tone::Warning;
+}
+
+QString commandsForProblem(const Problem& problem, const CommandTarget& target)
+{
+    QStringList commands;
+    for (const QList<NextStep> steps = nextSteps(problem, target, SafetySettings::read().maximumLocksPerAct);
+         const NextStep& step : steps)
+        commands += step.command;
+    commands.removeAll(QString());
+    return commands.join(u'\n');
+}
+
+} // namespace
+
+ProblemRow::ProblemRow(const CommandTarget& target, QWidget* parent)
+    : QWidget(parent)
+    , m_kind(new Badge(this))
+    , m_summary(new ElidedLabel(this))
+    , m_holder(new ElidedLabel(this))
+    , m_actions(new LockActionBar(this, true))
+{
+    m_holder->setMuted(true);
+    m_actions->setCommands([this, &target] {
+        return QList<LockActionBar::Command> { { tr("Suggested commands"), commandsForProblem(m_problem, target) } };
+    });
+    // All rows start their text at the same place.
+    int widest = 0;
+    for (const ProblemKind kind : { ProblemKind::Deadlock, ProblemKind::Blocking, ProblemKind::Abandoned }) {
+        m_kind->setState(Tone::Danger, toneIcon(Tone::Danger), problemKindTitle(kind));
+        widest = std::max(widest, m_kind->sizeHint().width());
+    }
+    auto* kindColumn = new QVBoxLayout;
+    kindColumn->setSpacing(0);
+    kindColumn->addStrut(widest);
+    kindColumn->addWidget(m_kind, 0, Qt::AlignVCenter | Qt::AlignLeading);
+    auto* texts = new QVBoxLayout;
+    texts->setSpacing(0);
+    texts->addWidget(m_summary);
+    texts->addWidget(m_holder);
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(8, 3, 8, 4);
+    row->setSpacing(8);
+    row->addLayout(kindColumn);
+    row->addLayout(texts, 1);
+    row->addWidget(m_actions);
+    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
+    setFocusProxy(m_actions->findChild<QWidget*>(QStringLiteral("showLocks")));
+}
+
+void ProblemRow::showProblem(const Problem& problem, SteadyTime now, bool isCompact)
+{
+    m_problem = problem;
+    const bool hidesClients = Presentation::isOn();
+    if (hidesClients && m_problem.finding)
+        m_problem.finding->clients.clear();
+    const Tone tone = toneOfProblem(problem);
+    m_kind->setState(tone, toneIcon(tone), problemKindTitle(problem.kind));
+    // The clients of a deadlock say more than its keys, and a long line is cut at the end.
+    const bool namesClients = problem.kind == ProblemKind::Deadlock;
+    const QString subject = problemSubject(m_problem);
+    const QString summary = problemSummary(m_problem);
+    m_summary->setText(namesClients ? summary : tr("%1: %2", "locks and their problem").arg(subject, summary));
+    const QString holder = hidesClients ? QString() : problemHolderText(problem, now);
+    m_holder->setText(namesClients ? subject : holder);
+    m_holder->setHidden(isCompact || m_holder->text().isEmpty());
+    QStringList lines { subject, summary };
+    if (!hidesClients)
+        lines << holder << problemEvidence(problem, now);
+    lines.removeAll(QString());
+    m_summary->setToolTip(plainTip(lines.join(u'\n')));
+    setAccessibleName(m_kind->text() + u'\n' + m_summary->text());
+    m_actions->setAccessibleName(accessibleName());
+    showSubject();
+}
+
+void ProblemRow::showSubject()
+{
+    LockSubject subject;
+    for (const SharedLock& lock : m_problem.locks)
+        subject.locks.append({ lock->key, lock->database, lock->id.isValid() ? lock : SharedLock() });
+    for (const QByteArray& key : subject.locks.isEmpty() ? m_problem.keys : QList<QByteArray>())
+        subject.locks.append({ key, m_problem.database });
+    if (m_problem.kind == ProblemKind::Deadlock)
+        subject.mostReleased = 1; // enough to break the cycle
+    else if (m_problem.kind == ProblemKind::Misuse || m_problem.kind == ProblemKind::LeaseTooShort)
+        subject.mostReleased = 0;
+    m_actions->setSubject(subject);
+}
+
+void ProblemRow::paintEvent(QPaintEvent*)
+{
+    QPainter painter(this);
+    painter.fillRect(rect(), currentColors().base);
+    painter.fillRect(0, height() - 1, width(), 1, currentColors().border);
+}
+
+} // namespace lockscope

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "assessment/problemreport.h"
+#include "common/theme.h"
+#include "connections/suggestedcommand.h"
+
+#include <QWidget>
+
+namespace lockscope {
+
+class Badge;
+class ElidedLabel;
+class LockActionBar;
+
+/// One problem: its kind, what is wrong, its holder, and the actions on its locks.
+class ProblemRow final : public QWidget {
+    Q_OBJECT
+public:
+    /// `target` is what copied commands connect to, and outlives this object.
+    ProblemRow(const CommandTarget& target, QWidget* parent);
+
+    /// `isCompact` leaves the holder to the tool tip.
+    void showProblem(const Problem& problem, SteadyTime now, bool isCompact);
+    [[nodiscard]] const Problem& problem() const { return m_problem; }
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+
+private:
+    void showSubject();
+
+    Problem m_problem;
+    Badge* m_kind;
+    ElidedLabel* m_summary;
+    ElidedLabel* m_holder;
+    LockActionBar* m_actions;
+};
+
+} // namespace lockscope

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "tab/windowcontext.h"
+
+namespace lockscope {
+
+class Connector;
+class ProblemPanel;
+class TableControl;
+
+/// Connects the problem panel to the Diagnose and Export incident actions, and to the table. GUI thread.
+class ProblemControl final : public QObject {
+    Q_OBJECT
+public:
+    /// `connector` and `table` outlive it.
+    ProblemControl(const WindowContext& context, const Connector& connector, TableControl& table);
+
+    [[nodiscard]] ProblemPanel* panel() const { return m_panel; } ///< for the tab to place
+
+private:
+    void followDeployment();
+    void followStatus();
+    void followProblems();
+    void askForFile();
+
+    const WindowContext m_context;
+    const Connector& m_connector;
+    TableControl& m_table;
+    ProblemPanel* m_panel;
+    bool m_isDemoPending = false; // the demo is diagnosed once, as soon as its locks are listed
+};
+
+} // namespace lockscope

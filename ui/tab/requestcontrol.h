@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "common/lockrequest.h"
+#include "tab/windowcontext.h"
+
+namespace lockscope {
+
+class Guide;
+class OperationControl;
+class TableControl;
+
+/// Carries out the Show, Trace and Release requests of all pages of a tab. GUI thread.
+class RequestControl final : public QObject {
+    Q_OBJECT
+public:
+    /// All arguments outlive it.
+    RequestControl(const WindowContext& context, TableControl& table, Guide& guide, OperationControl& operations);
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    void show(const LockSubject& subject);
+    void trace(const LockSubject& subject);
+    void release(const LockSubject& subject);
+    /// The listed locks of the subject in its order, including those that the table's filter hides.
+    [[nodiscard]] QList<LockRecord> listedLocks(const LockSubject& subject) const;
+
+    const WindowContext m_context;
+    TableControl& m_table;
+    Guide& m_guide;
+    OperationControl& m_operations;
+};
+
+} // namespace lockscope
