@@ -409,7 +409,9 @@ void RestoreTest::whatWasLeftToItsHolderIsNotPutBack()
     VERIFY_RESULT(results);
     QCOMPARE(results->first().outcome, outcome);
     ask({ "DEL", "lock:a" }); // as its holder does in the end
-    QVERIFY(!await(deployment->restore({ results->first().auditId, {}, false, false })));
+    const auto restored = await(deployment->restore({ results->first().auditId, {}, false, false }));
+    const bool changedTtl = outcome == ReleaseOutcome::Done && LockAct(act) != LockAct::KillConnection;
+    QVERIFY(changedTtl ? restored && restored->outcome == RestoreOutcome::KeyExists : !restored);
     QCOMPARE(number({ "EXISTS", "lock:a" }), 0);
 }
 

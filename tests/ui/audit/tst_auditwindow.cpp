@@ -241,6 +241,8 @@ void AuditWindowTest::restoreAsksAndActs()
     const auto* reason = dialog->findChild<QLineEdit*>();
     QTRY_VERIFY(reason->height() >= reason->sizeHint().height()); // the dialog has made room for the message
     auto* restore = named<QPushButton>(*dialog, QStringLiteral("&Restore"));
+    QVERIFY(reason->text().startsWith(u"undo: "));
+    dialog->findChild<QLineEdit*>()->clear();
     QVERIFY(!restore->isEnabled());
     QTest::keyClicks(dialog->findChild<QLineEdit*>(), QStringLiteral("it was alive"));
     QTRY_VERIFY(restore->isEnabled());

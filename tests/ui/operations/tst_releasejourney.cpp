@@ -149,7 +149,7 @@ void ReleaseJourneyTest::releasesInBatchesAndRestoresInOneStep()
     QTRY_VERIFY_WITH_TIMEOUT(restore->isFinished(), patience);
     QCOMPARE(m_cli->ask({ "DBSIZE" }), QByteArray("13"));
     QCOMPARE(m_cli->ask({ "MGET", "lock:import:4", "lock:import:12" }), QByteArray("importer-3:17:1 " + tokenOf(12)));
-    QVERIFY(offer()->text().contains(QStringLiteral("lock:import:4")));
+    QTRY_VERIFY_WITH_TIMEOUT(!offer()->isVisible(), patience); // the remaining lock has a new holder
 }
 
 void ReleaseJourneyTest::reportsWhoReleasedAndClearsTheOffer()
