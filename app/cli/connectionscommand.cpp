@@ -163,7 +163,7 @@ Result<int> addConnection(Session& session, const QString& path)
         return fail(saved.error());
     if (exists)
         return usage(Cli::tr("a connection with this name already exists. Remove it first, or choose another name"));
-    if (connection->passwordSource == PasswordSource::Ask
+    if (connection->passwordSource == PasswordSource::Ask && connection->specs.constFirst().kubeSecret.isEmpty()
         && !session.invocation().deployment.specs.constFirst().password.isEmpty())
         session.note(Cli::tr("the password was not saved, so you will be prompted for it. To avoid the prompt, add the "
                              "connection with --password-command"));
