@@ -47,7 +47,7 @@ constexpr ReportingCommand liveCommands[] = {
     { "discover --json", "KEY" },
     { "doctor --json", "\"check\":\"ttl\",\"severity\":\"warning\"" },
     { "wait KEY --for 0 --json", "\"free\":false" },
-    { "diagnose --no-trace --duration 1s --json", "KEY" },
+    { "trace --duration 1s --yes --force --json", "KEY" },
     { "force-release --filter state:no_ttl --dry-run --json", "KEY" },
 };
 
@@ -254,6 +254,10 @@ void CliCoverageTest::everyCommandFindsTheLockOrAdmitsTheBlindSpot()
         return;
     check(liveCommands);
     const CliResult listed = run(QStringLiteral("list --json"));
+    // One second without a TTL is not a problem yet, so diagnose only has to admit what the listing could not see.
+    const CliResult diagnosed = run(QStringLiteral("diagnose --no-trace --duration 1s --json"));
+    for (const QString& kind : blindSpotsIn(listed))
+        QVERIFY2(diagnosed.status == 3 || blindSpotsIn(diagnosed).contains(kind), diagnosed.out.constData());
     const CliResult quiet = run(QStringLiteral("list --quiet"));
     QCOMPARE(listed.json().value(u"complete").toBool(), blindSpotsIn(listed, true).isEmpty() && listed.status == 0);
     QCOMPARE(quiet.err.contains("incomplete") || quiet.status != 0, !listed.json().value(u"complete").toBool());
