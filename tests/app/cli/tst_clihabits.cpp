@@ -374,9 +374,10 @@ void CliHabitsTest::pipedListIsPlain()
     m_cli->ask({ "SET", "lock:z", token });
     m_cli->setEnvironment(QStringLiteral("COLUMNS"), QStringLiteral("40"));
     const QString table = QString::fromUtf8(run(QStringLiteral("list")).out);
-    const QRegularExpression expected(QStringLiteral("^STATE   KEY     FAMILY +TOKEN {29}OWNER  REMAINING +HELD\n"
-                                                     "held    lock:a  \\S+ +%1 .*\nno_ttl  lock:z  \\S+ +%1 .*\n$")
-                                          .arg(QLatin1StringView(token)));
+    static const QRegularExpression expected(
+        QStringLiteral("^STATE   KEY     FAMILY +TOKEN {29}OWNER  REMAINING +HELD\n"
+                       "held    lock:a  \\S+ +%1 .*\nno_ttl  lock:z  \\S+ +%1 .*\n$")
+            .arg(QLatin1StringView(token)));
     QVERIFY2(table.contains(expected), qPrintable(table));
     const CliResult stuck = run(QStringLiteral("list --stuck"));
     static const QRegularExpression suspect(QStringLiteral("^ *\\d+  lock:z  .*\n     no_ttl: .*\n$"));
