@@ -230,6 +230,8 @@ void CliRecordingsTest::nothingAbortsWithoutThreads()
     DeltaWriter writer(tokens);
     writer.writeTo(std::move(*SegmentWriter::open(m_file, {}, 1000)));
     LockDelta delta;
+    delta.status.link = LinkState::Ready;
+    delta.status.completeness.complete = true;
     for (quint32 slot = 0; slot < 3000; ++slot) { // more than is read without a second thread
         LockRecord record;
         record.id = { slot, 1 };
