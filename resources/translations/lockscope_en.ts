@@ -19,16 +19,6 @@
     </message>
 </context>
 <context>
-    <name>lockscope::AlertControl</name>
-    <message numerus="yes">
-        <source>%Ln alerts. Click for details and suggested actions.</source>
-        <translation>
-            <numerusform>%Ln alert. Click for details and suggested actions.</numerusform>
-            <numerusform>%Ln alerts. Click for details and suggested actions.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>lockscope::AlertRulesDialog</name>
     <message numerus="yes">
         <source>%Ln alerts would fire if these conditions persist:</source>
@@ -76,6 +66,72 @@
     </message>
 </context>
 <context>
+    <name>lockscope::Assessment</name>
+    <message numerus="yes">
+        <source>the holder is gone, %n clients waiting</source>
+        <translation>
+            <numerusform>the holder is gone, %n client waiting</numerusform>
+            <numerusform>the holder is gone, %n clients waiting</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n clients waiting, no handover for about %1</source>
+        <translation>
+            <numerusform>%n client waiting, no handover for about %1</numerusform>
+            <numerusform>%n clients waiting, no handover for about %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n clients waiting, no handover for at least %1</source>
+        <translation>
+            <numerusform>%n client waiting, no handover for at least %1</numerusform>
+            <numerusform>%n clients waiting, no handover for at least %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n locks like %1</source>
+        <translation>
+            <numerusform>%n lock like %1</numerusform>
+            <numerusform>%n locks like %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n locks, including %1</source>
+        <translation>
+            <numerusform>%n lock, including %1</numerusform>
+            <numerusform>%n locks, including %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n problems found.</source>
+        <translation>
+            <numerusform>%n problem found.</numerusform>
+            <numerusform>%n problems found.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Confirm that the holder&apos;s work has stopped, and then release the locks.</source>
+        <translation>
+            <numerusform>Confirm that the holder&apos;s work has stopped, and then release the lock.</numerusform>
+            <numerusform>Confirm that the holder&apos;s work has stopped, and then release the locks.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other locks are possibly stuck; list --stuck shows the evidence.</source>
+        <translation>
+            <numerusform>%n other lock is possibly stuck; list --stuck shows the evidence.</numerusform>
+            <numerusform>%n other locks are possibly stuck; list --stuck shows the evidence.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more problems are not shown. Use --verbose to show all.</source>
+        <translation>
+            <numerusform>%n more problem is not shown. Use --verbose to show all.</numerusform>
+            <numerusform>%n more problems are not shown. Use --verbose to show all.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>lockscope::AuditWindow</name>
     <message numerus="yes">
         <source>%Ln entries</source>
@@ -110,6 +166,17 @@
         <translation>
             <numerusform>Problem: %1. The preceding %2 row is intact. Preserve the file and find out who had access to it.</numerusform>
             <numerusform>Problem: %1. The preceding %2 rows are intact. Preserve the file and find out who had access to it.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::BannerArea</name>
+    <message numerus="yes">
+        <source>%Ln more</source>
+        <comment>messages</comment>
+        <translation>
+            <numerusform>%Ln more</numerusform>
+            <numerusform>%Ln more</numerusform>
         </translation>
     </message>
 </context>
@@ -290,13 +357,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>PARTIAL: %1; %2 keys scanned in %3; some keys could not be read</source>
-        <translation>
-            <numerusform>PARTIAL: %1; %2 key scanned in %3; some keys could not be read</numerusform>
-            <numerusform>PARTIAL: %1; %2 keys scanned in %3; some keys could not be read</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 of %2 masters up</source>
         <translation>
             <numerusform>%1 of %2 master up</numerusform>
@@ -363,6 +423,20 @@
         <translation>
             <numerusform>%1 event was dropped because the buffer was full</numerusform>
             <numerusform>%1 events were dropped because the buffer was full</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>PARTIAL: %1; %2 keys scanned in %3; %4</source>
+        <translation>
+            <numerusform>PARTIAL: %1; %2 key scanned in %3; %4</numerusform>
+            <numerusform>PARTIAL: %1; %2 keys scanned in %3; %4</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n messages were not printed because the output was blocked</source>
+        <translation>
+            <numerusform>%n message was not printed because the output was blocked</numerusform>
+            <numerusform>%n messages were not printed because the output was blocked</numerusform>
         </translation>
     </message>
 </context>
@@ -487,6 +561,44 @@
     </message>
 </context>
 <context>
+    <name>lockscope::Coverage</name>
+    <message numerus="yes">
+        <source>%1 (and %n more blind spots)</source>
+        <translation>
+            <numerusform>%1 (and %n more blind spot)</numerusform>
+            <numerusform>%1 (and %n more blind spots)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n databases with keys were not scanned</source>
+        <translation>
+            <numerusform>%n database with keys was not scanned</numerusform>
+            <numerusform>%n databases with keys were not scanned</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n keys could not be read and may include locks</source>
+        <translation>
+            <numerusform>%n key could not be read and may be a lock</numerusform>
+            <numerusform>%n keys could not be read and may include locks</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>the search stopped at its limit after reading %n keys</source>
+        <translation>
+            <numerusform>the search stopped at its limit after reading %n key</numerusform>
+            <numerusform>the search stopped at its limit after reading %n keys</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n keys were not read because their names are too long</source>
+        <translation>
+            <numerusform>%n key was not read because its name is too long</numerusform>
+            <numerusform>%n keys were not read because their names are too long</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>lockscope::DataSize</name>
     <message numerus="yes">
         <source>%n bytes</source>
@@ -578,6 +690,13 @@
             <numerusform>%1 of %2 locks (%3), found in %4</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n keys; %1</source>
+        <translation>
+            <numerusform>%n key; %1</numerusform>
+            <numerusform>%n keys; %1</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::FamiliesDialog</name>
@@ -637,14 +756,6 @@
         <translation>
             <numerusform>%1 of %Ln row</numerusform>
             <numerusform>%1 of %Ln rows</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln possibly stuck</source>
-        <comment>locks</comment>
-        <translation>
-            <numerusform>%Ln possibly stuck</numerusform>
-            <numerusform>%Ln possibly stuck</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -912,6 +1023,42 @@
     </message>
 </context>
 <context>
+    <name>lockscope::ProblemPanel</name>
+    <message numerus="yes">
+        <source>%Ln more</source>
+        <comment>problems</comment>
+        <translation>
+            <numerusform>%Ln more</numerusform>
+            <numerusform>%Ln more</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln possibly stuck</source>
+        <comment>locks</comment>
+        <translation>
+            <numerusform>%Ln possibly stuck</numerusform>
+            <numerusform>%Ln possibly stuck</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::ReleaseSelection</name>
+    <message numerus="yes">
+        <source>%n locks were skipped because their age is unproven (%1): %2</source>
+        <translation>
+            <numerusform>%n lock was skipped because its age is unproven (%1): %2</numerusform>
+            <numerusform>%n locks were skipped because their age is unproven (%1): %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more locks have an unknown age and may also match: %1</source>
+        <translation>
+            <numerusform>%n more lock has an unknown age and may also match: %1</numerusform>
+            <numerusform>%n more locks have an unknown age and may also match: %1</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>lockscope::RunView</name>
     <message numerus="yes">
         <source>%1 sections</source>
@@ -1054,6 +1201,13 @@
             <numerusform>%1 keys</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>The run stopped making progress: clients waited for %n locks for up to %1, and nobody acquired them again.</source>
+        <translation>
+            <numerusform>The run stopped making progress: clients waited for %n lock for up to %1, and nobody acquired it again.</numerusform>
+            <numerusform>The run stopped making progress: clients waited for %n locks for up to %1, and nobody acquired them again.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::StressLab</name>
@@ -1135,6 +1289,16 @@
     </message>
 </context>
 <context>
+    <name>lockscope::Trace</name>
+    <message numerus="yes">
+        <source>%n lines were skipped because they are not MONITOR output</source>
+        <translation>
+            <numerusform>%n line was skipped because it is not MONITOR output</numerusform>
+            <numerusform>%n lines were skipped because they are not MONITOR output</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>lockscope::UndoOffer</name>
     <message numerus="yes">
         <source>%Ln locks</source>
@@ -1151,6 +1315,13 @@
         <translation>
             <numerusform>%n more lock has an unknown age and may also match.</numerusform>
             <numerusform>%n more locks have an unknown age and may also match.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more locks have an unknown age and may also match</source>
+        <translation>
+            <numerusform>%n more lock has an unknown age and may also match</numerusform>
+            <numerusform>%n more locks have an unknown age and may also match</numerusform>
         </translation>
     </message>
 </context>

@@ -507,6 +507,38 @@
         <source>&apos;databases&apos; must be &apos;all&apos; or a list such as 0,3-5</source>
         <translation>&apos;databases&apos; 必须是 &apos;all&apos; 或 0,3-5 这样的列表</translation>
     </message>
+    <message>
+        <source>The Kubernetes Secret was not imported: %1</source>
+        <translation>未导入 Kubernetes Secret：%1</translation>
+    </message>
+    <message>
+        <source>connected with kubectl through %1</source>
+        <translation>已使用 kubectl 通过 %1 连接</translation>
+    </message>
+    <message>
+        <source>the context name &apos;%1&apos; is not supported. Rename the context so that it has no spaces or commas and does not begin with a hyphen</source>
+        <translation>不支持上下文名称“%1”。请重命名该上下文，使其不含空格或逗号，且不以连字符开头</translation>
+    </message>
+    <message>
+        <source>no password was found in the Secret %1. Use NAME:KEY with one of these keys: %2</source>
+        <translation>在 Secret %1 中未找到密码。请使用 NAME:KEY 并指定以下键之一：%2</translation>
+    </message>
+    <message>
+        <source>a Kubernetes target cannot be combined with a Unix socket, the sandbox, SSH or another target</source>
+        <translation>Kubernetes 目标不能与 Unix 套接字、沙箱、SSH 或另一个目标同时使用</translation>
+    </message>
+    <message>
+        <source>a Kubernetes Secret requires a Kubernetes target (--kube)</source>
+        <translation>使用 Kubernetes Secret 时必须指定 Kubernetes 目标（--kube）</translation>
+    </message>
+    <message>
+        <source>a Kubernetes Secret must be given as NAME or NAME:KEY</source>
+        <translation>Kubernetes Secret 的格式必须是 NAME 或 NAME:KEY</translation>
+    </message>
+    <message>
+        <source>enter a valid context and namespace</source>
+        <translation>请输入有效的上下文和命名空间</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::AcquireDialog</name>
@@ -1216,6 +1248,30 @@
         <source>Show the holders of each lock over time; drag the timeline to view an earlier time</source>
         <translation>显示每个锁在不同时间的持有者；拖动时间线可回看过去</translation>
     </message>
+    <message>
+        <source>&amp;Diagnose…</source>
+        <translation>诊断(&amp;D)…</translation>
+    </message>
+    <message>
+        <source>Trace all locks for up to 45 seconds, and list the problems</source>
+        <translation>追踪所有锁（最长 45 秒）并列出问题</translation>
+    </message>
+    <message>
+        <source>Go to the &amp;problems</source>
+        <translation>转到问题列表(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Move the focus to the worst problem</source>
+        <translation>将焦点移到最严重的问题</translation>
+    </message>
+    <message>
+        <source>&amp;Export incident…</source>
+        <translation>导出事故报告(&amp;E)…</translation>
+    </message>
+    <message>
+        <source>Save the problems, holders, timeline and operator actions in one file</source>
+        <translation>将问题、持有者、时间线和操作记录保存到一个文件</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ActivityModel</name>
@@ -1667,15 +1723,6 @@
     </message>
 </context>
 <context>
-    <name>lockscope::AlertControl</name>
-    <message numerus="yes">
-        <source>%Ln alerts. Click for details and suggested actions.</source>
-        <translation>
-            <numerusform>%Ln 个告警。点击查看详情和建议操作。</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>lockscope::AlertRulesDialog</name>
     <message>
         <source>&amp;Save</source>
@@ -1856,10 +1903,6 @@
     <message>
         <source>&apos;%1&apos; is already set on line %2</source>
         <translation>“%1”已在第 %2 行设置</translation>
-    </message>
-    <message>
-        <source>&apos;enabled&apos; must be yes or no</source>
-        <translation>“enabled”应为 yes 或 no</translation>
     </message>
     <message>
         <source>&apos;limit&apos; must be a duration from 1s to 1h</source>
@@ -2174,10 +2217,6 @@
         <translation>当前 Redis 用户无权读取某些可能是锁的键</translation>
     </message>
     <message>
-        <source>some databases were not scanned</source>
-        <translation>部分数据库未扫描</translation>
-    </message>
-    <message>
         <source>No alert can fire for a lock that Lockscope cannot read.</source>
         <translation>Lockscope 无法读取的锁不会触发告警。</translation>
     </message>
@@ -2198,6 +2237,54 @@
         <translation>
             <numerusform>%1；另有 %n 个锁受到影响</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; must be yes or no</source>
+        <translation>“%1”必须为 yes 或 no</translation>
+    </message>
+    <message>
+        <source>The rule&apos;s trace did not complete: %1</source>
+        <translation>该规则的追踪未完成：%1</translation>
+    </message>
+    <message>
+        <source>some lock events were not evaluated, because too many arrived at once</source>
+        <translation>同时到达的锁事件过多，部分事件未被评估</translation>
+    </message>
+    <message>
+        <source>is being polled by other clients, and its holder does not change</source>
+        <translation>正被其他客户端轮询，且持有者一直未变</translation>
+    </message>
+    <message>
+        <source>is part of a deadlock that a trace has found</source>
+        <translation>属于追踪发现的死锁</translation>
+    </message>
+    <message>
+        <source>clients are probably waiting for %1, and its holder does not change</source>
+        <translation>可能有客户端在等待 %1，且其持有者一直未变</translation>
+    </message>
+    <message>
+        <source>clients are probably waiting for %1 locks whose holders do not change</source>
+        <translation>可能有客户端在等待 %1 个持有者一直未变的锁</translation>
+    </message>
+    <message>
+        <source>%1 is part of a deadlock</source>
+        <translation>%1 处于死锁中</translation>
+    </message>
+    <message>
+        <source>%1 locks are deadlocked</source>
+        <translation>%1 个锁处于死锁中</translation>
+    </message>
+    <message>
+        <source>%1: %2.</source>
+        <translation>%1：%2。</translation>
+    </message>
+    <message>
+        <source>Holder: %1.</source>
+        <translation>持有者：%1。</translation>
+    </message>
+    <message>
+        <source>Other clients have been polling the key for at least %1.</source>
+        <translation>其他客户端轮询该键已至少 %1。</translation>
     </message>
 </context>
 <context>
@@ -2299,30 +2386,6 @@
         <translation>告警</translation>
     </message>
     <message>
-        <source>Inspect:</source>
-        <translation>查看：</translation>
-    </message>
-    <message>
-        <source>Copy the command that shows details</source>
-        <translation>复制用于显示详情的命令</translation>
-    </message>
-    <message>
-        <source>Trace:</source>
-        <translation>追踪：</translation>
-    </message>
-    <message>
-        <source>Copy the command that finds the holder and the waiters</source>
-        <translation>复制用于查找持有者和等待者的命令</translation>
-    </message>
-    <message>
-        <source>Fix:</source>
-        <translation>修复：</translation>
-    </message>
-    <message>
-        <source>Copy the suggested command</source>
-        <translation>复制建议的命令</translation>
-    </message>
-    <message>
         <source>No alerts are firing</source>
         <translation>没有正在触发的告警</translation>
     </message>
@@ -2333,6 +2396,18 @@
     <message>
         <source>Alert &amp;on this filter…</source>
         <translation>按此筛选条件告警(&amp;O)…</translation>
+    </message>
+    <message>
+        <source>Command to inspect</source>
+        <translation>查看命令</translation>
+    </message>
+    <message>
+        <source>Command to trace</source>
+        <translation>追踪命令</translation>
+    </message>
+    <message>
+        <source>Command to fix</source>
+        <translation>修复命令</translation>
     </message>
 </context>
 <context>
@@ -2436,6 +2511,351 @@
     <message>
         <source>Publishes a request to release the lock. If the holder subscribes to these requests, it can release the lock itself.</source>
         <translation>发布一条释放锁的请求。如果持有者订阅了此类请求，它可以自行释放锁。</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::Assessment</name>
+    <message>
+        <source>The holder is gone: its pod no longer exists.</source>
+        <translation>持有者已消失：其 Pod 已不存在。</translation>
+    </message>
+    <message>
+        <source>The holder is gone: its connection %1 was last seen %2 ago.</source>
+        <translation>持有者已消失：其连接 %1 最后一次出现在 %2 前。</translation>
+    </message>
+    <message>
+        <source>The holder is gone: its connection closed, and the lock has not been renewed for %1.</source>
+        <translation>持有者已消失：其连接已关闭，且锁已有 %1 未续期。</translation>
+    </message>
+    <message>
+        <source>Unknown: the server has not confirmed this lock.</source>
+        <translation>未知：服务器尚未确认此锁。</translation>
+    </message>
+    <message>
+        <source>Unknown: the holder was last active %1 ago.</source>
+        <translation>未知：持有者最后一次活动在 %1 前。</translation>
+    </message>
+    <message>
+        <source>Probably still connected: %1. No renewal was observed.</source>
+        <translation>可能仍处于连接状态：%1。未观察到续期。</translation>
+    </message>
+    <message>
+        <source>Unknown: no renewal was observed.</source>
+        <translation>未知：未观察到续期。</translation>
+    </message>
+    <message numerus="yes">
+        <source>the holder is gone, %n clients waiting</source>
+        <translation>
+            <numerusform>持有者已消失，%n 个客户端在等待</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the holder is gone</source>
+        <translation>持有者已消失</translation>
+    </message>
+    <message>
+        <source>renewals stopped at least %1 ago</source>
+        <translation>续期已停止至少 %1</translation>
+    </message>
+    <message>
+        <source>held much longer than similar locks, no renewal for at least %1</source>
+        <translation>持有时间远超同类锁，至少 %1 未续期</translation>
+    </message>
+    <message>
+        <source>no TTL, held for at least %1 without activity</source>
+        <translation>无 TTL，已持有至少 %1 且无活动</translation>
+    </message>
+    <message>
+        <source>Deadlock</source>
+        <translation>死锁</translation>
+    </message>
+    <message>
+        <source>Blocking</source>
+        <translation>阻塞</translation>
+    </message>
+    <message>
+        <source>Lease too short</source>
+        <translation>租约太短</translation>
+    </message>
+    <message>
+        <source>Abandoned</source>
+        <translation>已遗弃</translation>
+    </message>
+    <message>
+        <source>Misuse</source>
+        <translation>误用</translation>
+    </message>
+    <message>
+        <source>less than 1 s</source>
+        <translation>不到 1 秒</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 秒</translation>
+    </message>
+    <message>
+        <source>probably %1</source>
+        <translation>可能是 %1</translation>
+    </message>
+    <message>
+        <source>The holder is alive: it renewed the lock %1 ago.</source>
+        <translation>持有者存活：%1 前为锁续期过。</translation>
+    </message>
+    <message>
+        <source>The holder is alive: it checked its lock %1 ago.</source>
+        <translation>持有者存活：它在 %1 前检查过该锁。</translation>
+    </message>
+    <message>
+        <source>The holder is silent: it renewed the lock every %1, but stopped %2 ago.</source>
+        <translation>持有者静默：它原本每 %1 续期一次，但在 %2 前停止了。</translation>
+    </message>
+    <message>
+        <source>The holder is silent: no renewal for at least %1. It may still be working.</source>
+        <translation>持有者静默：至少 %1 未续期。它可能仍在工作。</translation>
+    </message>
+    <message>
+        <source>Probably: other clients keep accessing the key while the lock does not change.</source>
+        <translation>很可能有：锁没有变化，但其他客户端在持续访问该键。</translation>
+    </message>
+    <message>
+        <source>No waiters detected.</source>
+        <translation>未检测到等待者。</translation>
+    </message>
+    <message>
+        <source>%1 waiting</source>
+        <translation>%1 个在等待</translation>
+    </message>
+    <message>
+        <source>%1 waiting: %2</source>
+        <translation>%1 个在等待：%2</translation>
+    </message>
+    <message>
+        <source>%1 waiting as of %2 ago: %3</source>
+        <translation>%2 前有 %1 个在等待：%3</translation>
+    </message>
+    <message>
+        <source>the holders wait for each other</source>
+        <translation>持有者互相等待</translation>
+    </message>
+    <message>
+        <source>clients are probably waiting, no handover for at least %1</source>
+        <translation>很可能有客户端在等待，至少 %1 未更换持有者</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n clients waiting, no handover for about %1</source>
+        <translation>
+            <numerusform>%n 个客户端在等待，约 %1 未更换持有者</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n clients waiting, no handover for at least %1</source>
+        <translation>
+            <numerusform>%n 个客户端在等待，至少 %1 未更换持有者</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the lock expires while its holder is still working</source>
+        <translation>持有者仍在工作时锁就已过期</translation>
+    </message>
+    <message>
+        <source>The age assumes that the holder requested the same TTL as the other clients (%1).</source>
+        <translation>该持有时长假定持有者请求的 TTL 与其他客户端相同（%1）。</translation>
+    </message>
+    <message>
+        <source>The waiters only check the key. None of them tried to acquire the lock.</source>
+        <translation>等待者只是检查该键，均未尝试获取锁。</translation>
+    </message>
+    <message>
+        <source>The holder&apos;s connection has closed, but the holder may be using another one.</source>
+        <translation>持有者的连接已关闭，但持有者可能在使用其他连接。</translation>
+    </message>
+    <message>
+        <source>The last trace of this lock ended %1 ago.</source>
+        <translation>该锁的上一次追踪在 %1 前结束。</translation>
+    </message>
+    <message>
+        <source>MONITOR did not run, so deadlocks and some waiters and holders are not visible</source>
+        <translation>未运行 MONITOR，因此无法看到死锁以及部分等待者和持有者</translation>
+    </message>
+    <message>
+        <source>Only the first %1 possibly stuck locks were assessed</source>
+        <translation>仅评估了前 %1 个可能卡住的锁</translation>
+    </message>
+    <message>
+        <source>Release batch %1 of %2.</source>
+        <translation>释放第 %1 批（共 %2 批）。</translation>
+    </message>
+    <message>
+        <source>Run diagnose again for the remaining locks.</source>
+        <translation>再次运行 diagnose 以处理其余的锁。</translation>
+    </message>
+    <message>
+        <source>No action is needed if the waiters are standby processes.</source>
+        <translation>如果等待者是备用进程，则无需处理。</translation>
+    </message>
+    <message>
+        <source>Trace the lock to identify its holder and waiters.</source>
+        <translation>追踪该锁以确定其持有者和等待者。</translation>
+    </message>
+    <message>
+        <source>Inspect or restart the holder&apos;s process. A release would let a second worker in.</source>
+        <translation>请检查或重启持有者的进程。释放该锁会让第二个工作进程同时进入。</translation>
+    </message>
+    <message>
+        <source>Check whether the holder is still running. If it is not, release the lock.</source>
+        <translation>请检查持有者是否仍在运行。如果已不再运行，请释放该锁。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n locks like %1</source>
+        <translation>
+            <numerusform>%n 个形如 %1 的锁</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n locks, including %1</source>
+        <translation>
+            <numerusform>%n 个锁，包括 %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 and %2 wait for each other</source>
+        <translation>%1 与 %2 互相等待</translation>
+    </message>
+    <message>
+        <source>One process, not identified. %1</source>
+        <translation>同一个进程，身份未确定。%1</translation>
+    </message>
+    <message>
+        <source>One process: %1. %2</source>
+        <translation>同一个进程：%1。%2</translation>
+    </message>
+    <message>
+        <source>Not identified. %1</source>
+        <translation>身份未确定。%1</translation>
+    </message>
+    <message>
+        <source>%1. %2</source>
+        <translation>%1。%2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n problems found.</source>
+        <translation>
+            <numerusform>发现 %n 个问题。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No problems found.</source>
+        <translation>未发现问题。</translation>
+    </message>
+    <message>
+        <source>No problems found so far, but the result is incomplete.</source>
+        <translation>目前未发现问题，但结果不完整。</translation>
+    </message>
+    <message>
+        <source>Restart one of these clients, or release one of the locks to break the cycle.</source>
+        <translation>请重启其中一个客户端，或释放其中一个锁以打破循环。</translation>
+    </message>
+    <message>
+        <source>To prevent deadlocks, always acquire locks in the same order.</source>
+        <translation>为避免死锁，请始终按相同的顺序获取锁。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Confirm that the holder&apos;s work has stopped, and then release the locks.</source>
+        <translation>
+            <numerusform>请确认持有者的工作已停止，然后释放锁。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Several holds in a row expired without being released. A throttle that is meant to expire looks the same.</source>
+        <translation>连续多次持有都是未释放而过期。本就应当过期的限流键也会有同样的表现。</translation>
+    </message>
+    <message>
+        <source>Holder</source>
+        <translation>持有者</translation>
+    </message>
+    <message>
+        <source>Job</source>
+        <translation>任务</translation>
+    </message>
+    <message>
+        <source>Waiters</source>
+        <translation>等待者</translation>
+    </message>
+    <message>
+        <source>Evidence</source>
+        <translation>证据</translation>
+    </message>
+    <message>
+        <source>This command releases the first batch. Use --verbose to show all batches.</source>
+        <translation>此命令释放第一批。使用 --verbose 可显示所有批次。</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>下一步</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other locks are possibly stuck; list --stuck shows the evidence.</source>
+        <translation>
+            <numerusform>另有 %n 个锁可能卡住；list --stuck 可显示证据。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not seen: %1</source>
+        <translation>未观察到：%1</translation>
+    </message>
+    <message>
+        <source>Locks held: %1. Observed with MONITOR for %2.</source>
+        <translation>被持有的锁：%1 个。使用 MONITOR 观察了 %2。</translation>
+    </message>
+    <message>
+        <source>Locks held: %1. Observed without MONITOR for %2.</source>
+        <translation>被持有的锁：%1 个。在未使用 MONITOR 的情况下观察了 %2。</translation>
+    </message>
+    <message>
+        <source>Locks held: %1.</source>
+        <translation>被持有的锁：%1 个。</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>摘要</translation>
+    </message>
+    <message>
+        <source>Server</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Environment</source>
+        <translation>环境</translation>
+    </message>
+    <message>
+        <source>Production</source>
+        <translation>生产</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>时间线</translation>
+    </message>
+    <message>
+        <source>Actions</source>
+        <translation>操作</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Lockscope diagnosis</source>
+        <translation>Lockscope 诊断</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more problems are not shown. Use --verbose to show all.</source>
+        <translation>
+            <numerusform>另有 %n 个问题未显示。使用 --verbose 可显示全部。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -2619,6 +3039,18 @@
     <message>
         <source>This holder&apos;s lock cannot be restored, because it has been acquired again since it was released.</source>
         <translation>无法恢复此持有者的锁，因为该锁在释放后已被再次获取。</translation>
+    </message>
+    <message>
+        <source>The lock is unchanged, so its previous TTL can be restored.</source>
+        <translation>该锁未发生变化，可以恢复其先前的 TTL。</translation>
+    </message>
+    <message>
+        <source>The lock has been renewed, released or acquired again since its TTL was changed.</source>
+        <translation>TTL 更改之后，该锁已被续期、释放或重新获取。</translation>
+    </message>
+    <message>
+        <source>undo: %1</source>
+        <translation>撤销：%1</translation>
     </message>
 </context>
 <context>
@@ -2952,6 +3384,20 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>There are no entries for this deployment. Select “All servers” to see the whole log.</source>
         <translation>当前部署没有记录。选择“所有服务器”可查看完整日志。</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::BannerArea</name>
+    <message>
+        <source>Show the next message</source>
+        <translation>显示下一条消息</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more</source>
+        <comment>messages</comment>
+        <translation>
+            <numerusform>还有 %Ln 条</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -4205,16 +4651,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>%2 个主节点中只有 %1 个一致：未达到法定多数，因此该锁未被持有</translation>
     </message>
     <message>
-        <source>unknown: neither the key nor the token identifies the holder</source>
-        <translation>未知：键和令牌都无法标识持有者</translation>
-    </message>
-    <message>
         <source>at most %1, based on the timestamp in the token</source>
         <translation>最多 %1，依据令牌中的时间戳</translation>
-    </message>
-    <message>
-        <source>unknown: no renewal was observed</source>
-        <translation>未知：未观察到续期</translation>
     </message>
     <message>
         <source>never: the lock has no TTL</source>
@@ -4239,10 +4677,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>no command was given</source>
         <translation>未指定命令</translation>
-    </message>
-    <message>
-        <source>list or import saved connections</source>
-        <translation>列出或导入已保存的连接</translation>
     </message>
     <message>
         <source>list the names that --connection accepts</source>
@@ -4549,10 +4983,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>没有可扫描的键</translation>
     </message>
     <message>
-        <source>%1 of %2 possibly stuck</source>
-        <translation>%1 个可能卡住，共 %2</translation>
-    </message>
-    <message>
         <source>list the current locks</source>
         <translation>列出当前的锁</translation>
     </message>
@@ -4571,10 +5001,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>--columns applies only to the table; --json always includes all fields</source>
         <translation>--columns 仅适用于表格；--json 始终包含所有字段</translation>
-    </message>
-    <message>
-        <source>locks may be missing: the recorder had not read all keys at that time</source>
-        <translation>可能缺少锁：当时录制器尚未读取所有键</translation>
     </message>
     <message>
         <source>the last renewal failed: %1</source>
@@ -4923,12 +5349,6 @@ are recorded here before anything is sent to a server.</source>
         </translation>
     </message>
     <message>
-        <source>VIOLATED: %1 overlaps, %2 lost updates, %3 deletions of another client&apos;s lock, %4 orphans, %5 in total
-</source>
-        <translation>违规：%1 次重叠，%2 次更新丢失，%3 次删除其他客户端的锁，%4 个孤儿锁，共 %5 次
-</translation>
-    </message>
-    <message>
         <source>expected a duration or a range such as 5ms..20ms, up to %1</source>
         <translation>应为时长或 5ms..20ms 这样的范围，最长 %1</translation>
     </message>
@@ -5019,10 +5439,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>expected a filter such as &apos;holder:web-3 ttl&lt;5m&apos;</source>
         <translation>应为筛选条件，例如 &apos;holder:web-3 ttl&lt;5m&apos;</translation>
-    </message>
-    <message>
-        <source>only locks that match a filter, such as &apos;holder:web-3 held&gt;10m&apos;</source>
-        <translation>只要符合的锁，写法与窗口相同：&apos;holder:web-3 held&gt;10m&apos;</translation>
     </message>
     <message>
         <source>sort by this column; prefix it with - for descending order</source>
@@ -5147,10 +5563,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>t trace</source>
         <translation>t 追踪</translation>
-    </message>
-    <message>
-        <source>Trace</source>
-        <translation>追踪</translation>
     </message>
     <message>
         <source>Measuring the server&apos;s traffic and free memory…</source>
@@ -5342,12 +5754,6 @@ are recorded here before anything is sent to a server.</source>
             <numerusform>不完整：此服务器上有 %1，其他服务器上可能还有；已扫描 %2 个键，用时 %3</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>PARTIAL: %1; %2 keys scanned in %3; some keys could not be read</source>
-        <translation>
-            <numerusform>不完整：%1；已扫描 %2 个键，用时 %3；部分键无法读取</numerusform>
-        </translation>
-    </message>
     <message>
         <source>record overnight to a separate file</source>
         <translation>整夜录制到单独的文件</translation>
@@ -5513,24 +5919,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>实时（客户端跟踪）：释放和过期由推断得出</translation>
     </message>
     <message>
-        <source>move down or up (you can also use the arrow keys, PgUp, PgDn, Home, End or the mouse)</source>
-        <translation>下移或上移（也可用方向键、PgUp、PgDn、Home、End 和鼠标）</translation>
-    </message>
-    <message>
-        <source>show the lock&apos;s holder, age and recent activity, and the effect of releasing it</source>
-        <translation>显示锁的持有者、持有时长、近期活动以及释放的影响</translation>
-    </message>
-    <message>
         <source>select or deselect this lock</source>
         <translation>选中或取消选中此锁</translation>
     </message>
     <message>
         <source>select or deselect all locks that match the filter</source>
         <translation>全选或全不选符合筛选条件的锁</translation>
-    </message>
-    <message>
-        <source>force-release this lock or the selected locks (shows a preview first)</source>
-        <translation>预览后强制释放此锁或选中的锁</translation>
     </message>
     <message>
         <source>release the next batch, using the same reason</source>
@@ -5541,24 +5935,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>撤销：恢复上次强制释放的锁</translation>
     </message>
     <message>
-        <source>trace this lock (t) or all locks (T) to find holders, waiters and locking bugs</source>
-        <translation>追踪此锁（t）或所有锁（T），查找持有者、等待者和加锁缺陷</translation>
-    </message>
-    <message>
-        <source>filter as you type, for example orders, holder:web-3, held&gt;10m or state:no_ttl</source>
-        <translation>输入即筛选，例如 orders、holder:web-3、held&gt;10m 或 state:no_ttl</translation>
-    </message>
-    <message>
         <source>move back or forward ten seconds (use &lt; and &gt; to move one minute)</source>
         <translation>后退或前进十秒（用 &lt; 和 &gt; 移动一分钟）</translation>
     </message>
     <message>
         <source>go back, clear the selection, or clear the filter</source>
         <translation>返回、取消选择或清除筛选</translation>
-    </message>
-    <message>
-        <source>the lock was already held when Lockscope started watching</source>
-        <translation>Lockscope 开始监视时该锁已被持有</translation>
     </message>
     <message>
         <source>possibly stuck; press Enter to see why</source>
@@ -5727,10 +6109,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>导出连接（不含密码），以便分享给同事</translation>
     </message>
     <message>
-        <source>there are no saved connections; you can create them in the Lockscope window</source>
-        <translation>没有已保存的连接；可在 Lockscope 窗口中创建</translation>
-    </message>
-    <message>
         <source>search every database, but only for keys that match a pattern</source>
         <translation>搜索所有数据库，但只查找与模式匹配的键</translation>
     </message>
@@ -5759,10 +6137,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>已清除 %3 数据库 %2 中 %1 的标记，将自动识别</translation>
     </message>
     <message>
-        <source>These locks were skipped because their age could not be verified: %1. To release one of them, pass its KEY and --expect-token TOKEN.</source>
-        <translation>以下锁因无法确认持有时长而被跳过：%1。如需释放其中某个锁，请指定其 KEY 和 --expect-token TOKEN。</translation>
-    </message>
-    <message>
         <source>preview the holder, its recent activity, and the effect of a release</source>
         <translation>预览持有者、其近期活动以及释放的影响</translation>
     </message>
@@ -5771,20 +6145,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>释放故障主机持有的所有锁</translation>
     </message>
     <message>
-        <source>release only if the lock is still held with this token</source>
-        <translation>仅当锁仍由此令牌持有时才释放</translation>
-    </message>
-    <message>
         <source>action to perform: release (default), shorten, add-ttl, take-over, hand-back or kill-connection; see also --ttl</source>
         <translation>要执行的操作：release（默认）、shorten、add-ttl、take-over、hand-back 或 kill-connection；另见 --ttl</translation>
     </message>
     <message>
         <source>new TTL, for actions that set one</source>
         <translation>新的 TTL，用于需要设置 TTL 的操作</translation>
-    </message>
-    <message>
-        <source>--expect-token requires a single KEY; with --match, each lock is checked against the token that the scan found</source>
-        <translation>--expect-token 只能用于单个 KEY；使用 --match 时，按扫描到的令牌逐个校验</translation>
     </message>
     <message>
         <source>watch demo locks on a temporary local server</source>
@@ -5829,10 +6195,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>--in requires --at to select a time within the recording</source>
         <translation>--in 需要用 --at 指定录制中的时间点</translation>
-    </message>
-    <message>
-        <source>values that contain … are truncated; use show KEY or list --json to see the full values. You can also pass a truncated value to other commands</source>
-        <translation>含 … 的值已被截断；用 show KEY 或 list --json 可查看完整值。截断的值也可以直接传给其他命令</translation>
     </message>
     <message>
         <source>the lock was lost while the command was running; sending SIGTERM now and SIGKILL in five seconds</source>
@@ -6169,10 +6531,6 @@ are recorded here before anything is sent to a server.</source>
         </translation>
     </message>
     <message>
-        <source>%1: only %2 of %3 holders were read. To release the lock of an unlisted holder, pass the KEY and --expect-token TOKEN</source>
-        <translation>%1：仅读取了 %3 个持有者中的 %2 个。要释放未列出的持有者的锁，请指定 KEY 和 --expect-token TOKEN</translation>
-    </message>
-    <message>
         <source>include possible locks, and show why each one might not be a lock</source>
         <translation>包含疑似锁，并显示各自可能不是锁的原因</translation>
     </message>
@@ -6183,10 +6541,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>show which locks were held the longest and which expired without being released</source>
         <translation>显示哪些锁持有最久，哪些锁未释放就已过期</translation>
-    </message>
-    <message>
-        <source>renewals cannot be detected from a single snapshot; use --duration 30 to observe renewals, hold times and connections before the locks are listed</source>
-        <translation>单次快照无法发现续期；使用 --duration 30 可在列出前观察续期、持有时长和连接</translation>
     </message>
     <message>
         <source>list the locks from the recording as of a past time, such as 03:12, 2h or 2026-03-01T12:00:00Z</source>
@@ -6281,6 +6635,512 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>this dry run determined the age of locks from their idle time. Reading a key resets its idle time if the server is older than Redis 7.2 (in a cluster, Redis 8.4 or Valkey 9) or the user lacks the +client|no-touch permission, so the real run may skip these locks. If that happens, pass each KEY and --expect-token TOKEN.</source>
         <translation>本次试运行根据空闲时间判断锁的持有时长。如果服务器版本低于 Redis 7.2（集群中为 Redis 8.4 或 Valkey 9），或用户缺少 +client|no-touch 权限，读取键会重置其空闲时间，实际运行时可能跳过这些锁。此时请逐个指定 KEY 和 --expect-token TOKEN。</translation>
+    </message>
+    <message>
+        <source>Waiting for %1</source>
+        <translation>正在等待 %1</translation>
+    </message>
+    <message>
+        <source>the alert rules are not being evaluated</source>
+        <translation>当前没有评估告警规则</translation>
+    </message>
+    <message>
+        <source>move down or up (also arrows, PgUp, PgDn, Home, End and the mouse)</source>
+        <translation>下移或上移（也可用方向键、PgUp、PgDn、Home、End 和鼠标）</translation>
+    </message>
+    <message>
+        <source>show the lock&apos;s details and the effect of releasing it</source>
+        <translation>显示锁的详情以及释放的影响</translation>
+    </message>
+    <message>
+        <source>preview and force-release this lock or the selected locks</source>
+        <translation>预览并强制释放此锁或选中的锁</translation>
+    </message>
+    <message>
+        <source>diagnose all locks (d), or list the problems and open one (p)</source>
+        <translation>诊断所有锁（d），或列出问题并打开其中一个（p）</translation>
+    </message>
+    <message>
+        <source>trace this lock (t) or all locks (T) to find holders and waiters</source>
+        <translation>追踪此锁（t）或所有锁（T），查找持有者和等待者</translation>
+    </message>
+    <message>
+        <source>filter as you type, for example orders, holder:web-3 or held&gt;10m</source>
+        <translation>边输入边筛选，例如 orders、holder:web-3 或 held&gt;10m</translation>
+    </message>
+    <message>
+        <source>the lock has been held for at least (&gt;) or at most (&lt;) this long</source>
+        <translation>该锁的持有时长至少（&gt;）或至多（&lt;）为此值</translation>
+    </message>
+    <message>
+        <source>unknown: neither the key nor the token contains an acquisition time</source>
+        <translation>未知：键和令牌都不包含获取时间</translation>
+    </message>
+    <message>
+        <source>Enter open   Esc back</source>
+        <translation>Enter 打开   Esc 返回</translation>
+    </message>
+    <message>
+        <source>p problems  d diagnose</source>
+        <translation>p 问题  d 诊断</translation>
+    </message>
+    <message>
+        <source>DIAGNOSING (press Esc to stop)</source>
+        <translation>正在诊断（按 Esc 停止）</translation>
+    </message>
+    <message>
+        <source>Not included</source>
+        <translation>未包含</translation>
+    </message>
+    <message>
+        <source>To release the skipped locks anyway, remove the age condition from the filter.</source>
+        <translation>如仍要释放被跳过的锁，请从筛选条件中移除持有时长条件。</translation>
+    </message>
+    <message>
+        <source>same as --uri</source>
+        <translation>等同于 --uri</translation>
+    </message>
+    <message>
+        <source>server host (default: 127.0.0.1)</source>
+        <translation>服务器主机（默认：127.0.0.1）</translation>
+    </message>
+    <message>
+        <source>server port (default: 6379)</source>
+        <translation>服务器端口（默认：6379）</translation>
+    </message>
+    <message>
+        <source>Unix socket of the server</source>
+        <translation>服务器的 Unix 套接字</translation>
+    </message>
+    <message>
+        <source>database number</source>
+        <translation>数据库编号</translation>
+    </message>
+    <message>
+        <source>has no effect, because clusters are detected automatically</source>
+        <translation>不起作用，因为会自动检测集群</translation>
+    </message>
+    <message>
+        <source>ACL username (audit has its own --user option)</source>
+        <translation>ACL 用户名（audit 命令有自己的 --user 选项）</translation>
+    </message>
+    <message>
+        <source>prompt for the password</source>
+        <translation>提示输入密码</translation>
+    </message>
+    <message>
+        <source>password; prefer --askpass or --password-file</source>
+        <translation>密码；建议使用 --askpass 或 --password-file</translation>
+    </message>
+    <message>
+        <source>do not warn about -a</source>
+        <translation>不显示关于 -a 的警告</translation>
+    </message>
+    <message>
+        <source>connect with TLS</source>
+        <translation>使用 TLS 连接</translation>
+    </message>
+    <message>
+        <source>CA certificate for verifying the server</source>
+        <translation>用于验证服务器的 CA 证书</translation>
+    </message>
+    <message>
+        <source>client certificate; --key then names its private key</source>
+        <translation>客户端证书；此时 --key 用于指定其私钥</translation>
+    </message>
+    <message>
+        <source>server name for TLS</source>
+        <translation>TLS 服务器名称</translation>
+    </message>
+    <message>
+        <source>do not verify the server&apos;s certificate</source>
+        <translation>不验证服务器证书</translation>
+    </message>
+    <message>
+        <source>print JSON, or do not fit the list to the terminal</source>
+        <translation>输出 JSON，或不按终端宽度调整列表</translation>
+    </message>
+    <message>
+        <source>%1 requires a value</source>
+        <translation>%1 需要指定值</translation>
+    </message>
+    <message>
+        <source>%1 does not take a value</source>
+        <translation>%1 不接受值</translation>
+    </message>
+    <message>
+        <source>-h, -p and -s cannot be used together with --uri or --connection</source>
+        <translation>-h、-p 和 -s 不能与 --uri 或 --connection 同时使用</translation>
+    </message>
+    <message>
+        <source>-h takes a host name; pass a URI with -u</source>
+        <translation>-h 用于指定主机名；请用 -u 指定 URI</translation>
+    </message>
+    <message>
+        <source>--tls cannot be used with a Unix socket</source>
+        <translation>--tls 不能用于 Unix 套接字</translation>
+    </message>
+    <message>
+        <source>--cacert, --cert, --sni and --insecure require --tls</source>
+        <translation>--cacert、--cert、--sni 和 --insecure 需要 --tls</translation>
+    </message>
+    <message>
+        <source>--cert requires --key with the private key&apos;s file</source>
+        <translation>--cert 需要同时用 --key 指定私钥文件</translation>
+    </message>
+    <message>
+        <source>nothing was released. To release another client&apos;s lock, use force-release. To release your own lock, use release with --token or --token-file</source>
+        <translation>未释放任何锁。要释放其他客户端的锁，请使用 force-release。要释放自己的锁，请使用 release 并指定 --token 或 --token-file</translation>
+    </message>
+    <message>
+        <source>STALLED</source>
+        <translation>已停滞</translation>
+    </message>
+    <message>
+        <source>expected a connection name, such as orders or shop/orders</source>
+        <translation>应为连接名称，例如 orders 或 shop/orders</translation>
+    </message>
+    <message>
+        <source>a connection with this name already exists. Remove it first, or choose another name</source>
+        <translation>已存在同名连接。请先将其删除，或选择其他名称</translation>
+    </message>
+    <message>
+        <source>the password was not saved, so you will be prompted for it. To avoid the prompt, add the connection with --password-command</source>
+        <translation>密码未保存，连接时会提示输入。要避免提示，请在添加连接时使用 --password-command</translation>
+    </message>
+    <message>
+        <source>added connection %1</source>
+        <translation>已添加连接 %1</translation>
+    </message>
+    <message>
+        <source>the password remains in the desktop keychain, which lockscope-cli cannot change</source>
+        <translation>密码仍保留在桌面密钥环中，lockscope-cli 无法更改密钥环</translation>
+    </message>
+    <message>
+        <source>removed connection %1</source>
+        <translation>已删除连接 %1</translation>
+    </message>
+    <message>
+        <source>list, add, remove or import saved connections</source>
+        <translation>列出、添加、删除或导入已保存的连接</translation>
+    </message>
+    <message>
+        <source>save a connection; --read-only, --match and --password-command are saved too</source>
+        <translation>保存连接；--read-only、--match 和 --password-command 也会一并保存</translation>
+    </message>
+    <message>
+        <source>expected &apos;connections add NAME --uri URI&apos; or &apos;connections remove NAME&apos;</source>
+        <translation>应为 &apos;connections add NAME --uri URI&apos; 或 &apos;connections remove NAME&apos;</translation>
+    </message>
+    <message>
+        <source>there are no saved connections; to add one, run &apos;connections add NAME --uri URI&apos;</source>
+        <translation>没有已保存的连接；要添加连接，请运行 &apos;connections add NAME --uri URI&apos;</translation>
+    </message>
+    <message>
+        <source>find the lock that is the problem, its holder, and what to do</source>
+        <translation>找出有问题的锁、其持有者以及处理方法</translation>
+    </message>
+    <message>
+        <source>list, watch and trace all locks, and report the problems</source>
+        <translation>列出、监视并追踪所有锁，然后报告问题</translation>
+    </message>
+    <message>
+        <source>diagnose one lock without running MONITOR</source>
+        <translation>在不运行 MONITOR 的情况下诊断一个锁</translation>
+    </message>
+    <message>
+        <source>the longest time to observe (default: 45s; at most 5m)</source>
+        <translation>最长观察时间（默认：45s；最多 5m）</translation>
+    </message>
+    <message>
+        <source>run MONITOR without asking for confirmation</source>
+        <translation>不经确认直接运行 MONITOR</translation>
+    </message>
+    <message>
+        <source>do not run MONITOR</source>
+        <translation>不运行 MONITOR</translation>
+    </message>
+    <message>
+        <source>also save the incident to this file (HTML for .html, Markdown for .md, otherwise JSON)</source>
+        <translation>同时将事件保存到此文件（.html 为 HTML，.md 为 Markdown，其余为 JSON）</translation>
+    </message>
+    <message>
+        <source>--no-trace cannot be used with --yes or --force</source>
+        <translation>--no-trace 不能与 --yes 或 --force 同时使用</translation>
+    </message>
+    <message>
+        <source>Scanning for locks</source>
+        <translation>正在扫描锁</translation>
+    </message>
+    <message>
+        <source>no terminal is available to confirm MONITOR, so the diagnosis continues without it (add --yes to allow it)</source>
+        <translation>没有可用于确认 MONITOR 的终端，因此诊断将在不使用 MONITOR 的情况下继续（添加 --yes 可允许使用）</translation>
+    </message>
+    <message>
+        <source>the diagnosis continues without MONITOR</source>
+        <translation>诊断将在不使用 MONITOR 的情况下继续</translation>
+    </message>
+    <message>
+        <source>Observing locks with MONITOR</source>
+        <translation>正在使用 MONITOR 观察锁</translation>
+    </message>
+    <message>
+        <source>%1 Use --force to accept the risk.</source>
+        <translation>%1 使用 --force 可接受此风险。</translation>
+    </message>
+    <message>
+        <source>the diagnosis continues without MONITOR: %1</source>
+        <translation>诊断将在不使用 MONITOR 的情况下继续：%1</translation>
+    </message>
+    <message>
+        <source>Observing locks</source>
+        <translation>正在观察锁</translation>
+    </message>
+    <message>
+        <source>No lock patterns were found in the keys that were read.</source>
+        <translation>在已读取的键中未找到锁的模式。</translation>
+    </message>
+    <message>
+        <source>use --deep to read every key</source>
+        <translation>使用 --deep 可读取所有键</translation>
+    </message>
+    <message>
+        <source>the selection is incomplete: %1</source>
+        <translation>选择不完整：%1</translation>
+    </message>
+    <message>
+        <source>to release the skipped locks anyway, add --unproven-age, or pass each KEY with --expect-token TOKEN</source>
+        <translation>如仍要释放被跳过的锁，请添加 --unproven-age，或逐个指定 KEY 和 --expect-token TOKEN</translation>
+    </message>
+    <message>
+        <source>let an age condition match the listed age, even if that age is unproven</source>
+        <translation>让持有时长条件匹配列表中显示的时长，即使该时长未经证实</translation>
+    </message>
+    <message>
+        <source>release only if the lock is still held with this token; give one for all keys, or one for each key</source>
+        <translation>仅当锁仍由此令牌持有时才释放；可为所有键指定一个，或为每个键各指定一个</translation>
+    </message>
+    <message>
+        <source>--expect-token requires a KEY; with --match, each lock is checked against the token that the scan found</source>
+        <translation>--expect-token 需要 KEY；使用 --match 时，每个锁都会与扫描时发现的令牌比对</translation>
+    </message>
+    <message>
+        <source>%1 keys require one --expect-token for all keys or one for each key, but %2 were given</source>
+        <translation>%1 个键需要一个通用的 --expect-token，或每个键各一个，但提供了 %2 个</translation>
+    </message>
+    <message>
+        <source>--unproven-age requires --filter</source>
+        <translation>--unproven-age 需要 --filter</translation>
+    </message>
+    <message>
+        <source>--ttl %1 means %1 milliseconds, so the lock will expire almost at once. For seconds, use --ttl %1s</source>
+        <translation>--ttl %1 表示 %1 毫秒，因此锁几乎会立即过期。如需以秒为单位，请使用 --ttl %1s</translation>
+    </message>
+    <message>
+        <source>Options from redis-cli and kubectl</source>
+        <translation>兼容 redis-cli 和 kubectl 的选项</translation>
+    </message>
+    <message>
+        <source>Run lockscope-cli help filter for the filter language.</source>
+        <translation>运行 lockscope-cli help filter 可查看筛选语法。</translation>
+    </message>
+    <message>
+        <source>the key, token or holder contains the text</source>
+        <translation>键、令牌或持有者包含该文本</translation>
+    </message>
+    <message>
+        <source>the key matches the pattern, or contains the text if it has no * or ?</source>
+        <translation>键匹配该模式；如果不含 * 或 ?，则表示键包含该文本</translation>
+    </message>
+    <message>
+        <source>the token or holder contains the text</source>
+        <translation>令牌或持有者包含该文本</translation>
+    </message>
+    <message>
+        <source>the whole token or holder matches, ignoring case</source>
+        <translation>整个令牌或持有者匹配，不区分大小写</translation>
+    </message>
+    <message>
+        <source>the key is exactly this text, including case</source>
+        <translation>键与该文本完全一致，区分大小写</translation>
+    </message>
+    <message>
+        <source>the lock has this state; family:, mode: and type: work the same way</source>
+        <translation>锁处于此状态；family:、mode: 和 type: 的用法相同</translation>
+    </message>
+    <message>
+        <source>compare the remaining TTL or the age, in ms, s, m, h or d</source>
+        <translation>比较剩余 TTL 或持有时长，单位为 ms、s、m、h 或 d</translation>
+    </message>
+    <message>
+        <source>compare a count: waiters, renewals, missed (renewals) or db</source>
+        <translation>比较数值：waiters、renewals、missed（错过的续期）或 db</translation>
+    </message>
+    <message>
+        <source>the lock is possibly stuck</source>
+        <translation>锁可能卡住</translation>
+    </message>
+    <message>
+        <source>the term does not match</source>
+        <translation>不匹配该条件</translation>
+    </message>
+    <message>
+        <source>A filter selects locks for --filter, alert rules and silences. Separate terms with spaces; a lock must match all of them. Put text that contains spaces in double quotes.</source>
+        <translation>筛选条件用于在 --filter、告警规则和静默中选择锁。 各条件之间用空格分隔，锁必须匹配所有条件。 包含空格的文本请用双引号括起来。</translation>
+    </message>
+    <message>
+        <source>Terms</source>
+        <translation>条件</translation>
+    </message>
+    <message>
+        <source>list the locks that web-3 has held for more than 10 minutes</source>
+        <translation>列出 web-3 持有超过 10 分钟的锁</translation>
+    </message>
+    <message>
+        <source>a pattern must match the whole key. To search within keys, use &apos;*%1*&apos;</source>
+        <translation>模式必须匹配整个键。要在键中搜索，请使用 &apos;*%1*&apos;</translation>
+    </message>
+    <message>
+        <source>PATTERN is the same as --match. On a terminal, possibly stuck locks come first, and the table is fitted to the width unless you add -o wide. Other commands accept a key or token that is truncated with …; show KEY and --json print the full values.</source>
+        <translation>PATTERN 等同于 --match。在终端中，可能卡住的锁排在最前面；除非添加 -o wide，否则表格会适应终端宽度。其他命令接受以 … 截断的键或令牌；show KEY 和 --json 会输出完整的值。</translation>
+    </message>
+    <message>
+        <source>%1 possibly stuck (total: %2)</source>
+        <translation>%1 个可能卡住（总计：%2）</translation>
+    </message>
+    <message>
+        <source>a single snapshot cannot show renewals. Add --duration 30s to observe them first</source>
+        <translation>单次快照无法显示续期。添加 --duration 30s 可先观察续期</translation>
+    </message>
+    <message>
+        <source>possibly stuck locks: %1. Add --stuck to see the evidence</source>
+        <translation>可能卡住的锁：%1。添加 --stuck 可查看依据</translation>
+    </message>
+    <message>
+        <source>keys that contain … are truncated. show KEY accepts a truncated key and prints the full one</source>
+        <translation>含有 … 的键已被截断。show KEY 接受截断的键，并输出完整的键</translation>
+    </message>
+    <message numerus="yes">
+        <source>PARTIAL: %1; %2 keys scanned in %3; %4</source>
+        <translation>
+            <numerusform>不完整：%1；已扫描 %2 个键，用时 %3；%4</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>--deployment cannot be combined with --kube or --kube-secret</source>
+        <translation>--deployment 不能与 --kube 或 --kube-secret 同时使用</translation>
+    </message>
+    <message>
+        <source>incomplete: %1</source>
+        <translation>不完整：%1</translation>
+    </message>
+    <message>
+        <source>  and key %1, which has the same token and expiry time</source>
+        <translation>  以及令牌和过期时间都相同的键 %1</translation>
+    </message>
+    <message>
+        <source>not restored: the lock has been renewed, released or acquired again since its TTL was changed</source>
+        <translation>未恢复：TTL 更改之后，该锁已被续期、释放或重新获取</translation>
+    </message>
+    <message>
+        <source>Selected keys: %1.</source>
+        <translation>已选择的键：%1。</translation>
+    </message>
+    <message>
+        <source>remaining %1</source>
+        <translation>剩余 %1</translation>
+    </message>
+    <message>
+        <source>Scanning keys</source>
+        <translation>正在扫描键</translation>
+    </message>
+    <message>
+        <source>Watching locks</source>
+        <translation>正在监视锁</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n messages were not printed because the output was blocked</source>
+        <translation>
+            <numerusform>由于输出被阻塞，有 %n 条消息未输出</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1; use --verbose to list all blind spots</source>
+        <translation>%1；使用 --verbose 可列出所有盲区</translation>
+    </message>
+    <message>
+        <source>ignoring URI options that apply only to other clients: %1</source>
+        <translation>已忽略仅适用于其他客户端的 URI 选项：%1</translation>
+    </message>
+    <message>
+        <source>-a and --askpass cannot be used together with --password-file or --password-command</source>
+        <translation>-a 和 --askpass 不能与 --password-file 或 --password-command 同时使用</translation>
+    </message>
+    <message>
+        <source>--kube-secret cannot be combined with another password option</source>
+        <translation>--kube-secret 不能与其他密码选项同时使用</translation>
+    </message>
+    <message>
+        <source>warning: a password given with -a can be exposed in the shell history and the process list. Use --askpass, --password-file or $REDISCLI_AUTH instead</source>
+        <translation>警告：通过 -a 指定的密码可能暴露在 shell 历史和进程列表中。请改用 --askpass、--password-file 或 $REDISCLI_AUTH</translation>
+    </message>
+    <message>
+        <source>--connection and --kube cannot be used together</source>
+        <translation>不能同时使用 --connection 和 --kube</translation>
+    </message>
+    <message>
+        <source>-n, --user and the TLS options cannot be used with a saved connection. Use --db to select another database</source>
+        <translation>-n、--user 和 TLS 选项不能用于已保存的连接。请使用 --db 选择其他数据库</translation>
+    </message>
+    <message>
+        <source>this server is saved as the production connection &apos;%1&apos;, but its protection applies only with --connection or --environment production</source>
+        <translation>此服务器已保存为生产连接“%1”，但只有使用 --connection 或 --environment production 时其保护才会生效</translation>
+    </message>
+    <message>
+        <source>connect through kubectl, for example shop/svc/redis or CONTEXT/NAMESPACE/POD</source>
+        <translation>通过 kubectl 连接，例如 shop/svc/redis 或 CONTEXT/NAMESPACE/POD</translation>
+    </message>
+    <message>
+        <source>read the password from this Kubernetes Secret</source>
+        <translation>从此 Kubernetes Secret 读取密码</translation>
+    </message>
+    <message>
+        <source>fingerprint</source>
+        <translation>指纹</translation>
+    </message>
+    <message>
+        <source>problem</source>
+        <translation>问题</translation>
+    </message>
+    <message>
+        <source>client</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>failed attempts: %1, interrupted attempts: %2, clients still waiting at the end: %3
+</source>
+        <translation>失败的尝试：%1，被中断的尝试：%2，结束时仍在等待的客户端：%3
+</translation>
+    </message>
+    <message>
+        <source>STALLED: %1
+</source>
+        <translation>已停滞：%1
+</translation>
+    </message>
+    <message>
+        <source>VIOLATED: %1 overlaps, %2 lost updates, %3 deletions of another client&apos;s lock, %4 orphans, %5 of other kinds, %6 in total
+</source>
+        <translation>出现违规：%1 次重叠，%2 次更新丢失，%3 次删除其他客户端的锁，%4 个孤儿锁，%5 次其他违规，共 %6 次
+</translation>
+    </message>
+    <message>
+        <source>only locks that match a filter, such as &apos;holder:web-3 held&gt;10m&apos; (see help filter)</source>
+        <translation>仅显示匹配筛选条件的锁，例如 &apos;holder:web-3 held&gt;10m&apos;（参见 help filter）</translation>
+    </message>
+    <message>
+        <source>%1 is a replica, and its master may still have the lock</source>
+        <translation>%1 是副本，该锁可能仍存在于其主节点上</translation>
     </message>
 </context>
 <context>
@@ -6380,6 +7240,10 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>not injected: %1</source>
         <translation>未注入：%1</translation>
+    </message>
+    <message>
+        <source>stalled</source>
+        <translation>已停滞</translation>
     </message>
 </context>
 <context>
@@ -6596,6 +7460,14 @@ are recorded here before anything is sent to a server.</source>
         <source>The number of locks that have changed since you paused the table. To resume, press Space in the table.</source>
         <translation>暂停表格以来发生变更的锁数。在表格中按空格可继续。</translation>
     </message>
+    <message>
+        <source>sampled, live</source>
+        <translation>已抽样，实时</translation>
+    </message>
+    <message>
+        <source>sampled</source>
+        <translation>已抽样</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ConnectionControl</name>
@@ -6614,6 +7486,13 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>history</source>
         <translation>历史</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::ConnectionDialogs</name>
+    <message>
+        <source>Another program is updating the connections. Try again.</source>
+        <translation>另一个程序正在更新连接列表，请重试。</translation>
     </message>
 </context>
 <context>
@@ -6850,6 +7729,14 @@ are recorded here before anything is sent to a server.</source>
         <source>only needed if you save the connection; for example, orders-production</source>
         <translation>仅保存连接时需要，例如 orders-production</translation>
     </message>
+    <message>
+        <source>Password source:</source>
+        <translation>密码来源：</translation>
+    </message>
+    <message>
+        <source>More options</source>
+        <translation>更多选项</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ConnectionFields</name>
@@ -7048,6 +7935,18 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Locks found on a replica are confirmed on the master before they are shown. If the replica is unreachable or lagging, Lockscope notifies you and scans the master instead.</source>
         <translation>在副本上找到的锁会先在主节点上确认再显示。如果副本无法访问或滞后，Lockscope 会改为扫描主节点并给出提示。</translation>
+    </message>
+    <message>
+        <source>Username</source>
+        <translation>用户名</translation>
+    </message>
+    <message>
+        <source>Kubernetes:</source>
+        <translation>Kubernetes：</translation>
+    </message>
+    <message>
+        <source>default: the Kubernetes target and its Redis port</source>
+        <translation>默认：Kubernetes 目标及其 Redis 端口</translation>
     </message>
 </context>
 <context>
@@ -7359,10 +8258,6 @@ are recorded here before anything is sent to a server.</source>
         <source>The connection&apos;s password will be removed when this window closes.</source>
         <translation>关闭此窗口时将移除该连接的密码。</translation>
     </message>
-    <message>
-        <source>Open in a ne&amp;w tab</source>
-        <translation>在新标签页中打开(&amp;W)</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln connections could not be read and were left unchanged in the file.</source>
         <translation>
@@ -7385,16 +8280,24 @@ are recorded here before anything is sent to a server.</source>
         <translation>无法读取已标记键的列表，因此您的标记未生效。</translation>
     </message>
     <message>
-        <source>Another program is updating the connections. Try again.</source>
-        <translation>另一个程序正在更新连接列表，请重试。</translation>
-    </message>
-    <message>
-        <source>This server was opened as production in another tab, so this tab has reconnected with writes disabled.</source>
-        <translation>此服务器已在另一个标签页中作为生产环境打开，因此本标签页已重新连接并禁用写入。</translation>
-    </message>
-    <message>
         <source>The locks that you held in this tab are no longer renewed and will expire.</source>
         <translation>您在本标签页中持有的锁不再续期，将会过期。</translation>
+    </message>
+    <message>
+        <source>Waiting for kubectl…</source>
+        <translation>正在等待 kubectl…</translation>
+    </message>
+    <message>
+        <source>This link leads to %1, which is neither open nor saved.</source>
+        <translation>此链接指向 %1，该目标既未打开也未保存。</translation>
+    </message>
+    <message>
+        <source>Links do not start kubectl. Connect with --kube or the connection form, then open the link again.</source>
+        <translation>链接不会启动 kubectl。请先使用 --kube 或连接表单建立连接，然后再次打开该链接。</translation>
+    </message>
+    <message>
+        <source>This server is marked as production, so this tab has reconnected with writes disabled.</source>
+        <translation>此服务器已标记为生产环境，因此本标签页已重新连接并禁用写入。</translation>
     </message>
 </context>
 <context>
@@ -7422,6 +8325,71 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>not a lock: this key stores a version or sequence number, which is reset if the key is deleted</source>
         <translation>不是锁：此键保存版本号或序列号，删除后会被重置</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::Coverage</name>
+    <message>
+        <source>%1 is a replica and may lag behind its master</source>
+        <translation>%1 是副本，可能落后于其主节点</translation>
+    </message>
+    <message>
+        <source>changes may have been missed, and the keys have not been scanned again yet</source>
+        <translation>可能遗漏了变更，且尚未重新扫描键</translation>
+    </message>
+    <message>
+        <source>the scan has not finished</source>
+        <translation>扫描尚未完成</translation>
+    </message>
+    <message>
+        <source>it is not known whether this result is complete</source>
+        <translation>无法确定此结果是否完整</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (and %n more blind spots)</source>
+        <translation>
+            <numerusform>%1（另有 %n 个盲区）</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n databases with keys were not scanned</source>
+        <translation>
+            <numerusform>有 %n 个包含键的数据库未扫描</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n keys could not be read and may include locks</source>
+        <translation>
+            <numerusform>有 %n 个键无法读取，其中可能有锁</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the server is unreachable</source>
+        <translation>无法访问服务器</translation>
+    </message>
+    <message>
+        <source>%1 is unreachable</source>
+        <translation>无法访问 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>the search stopped at its limit after reading %n keys</source>
+        <translation>
+            <numerusform>搜索在读取 %n 个键后达到上限并停止</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n keys were not read because their names are too long</source>
+        <translation>
+            <numerusform>有 %n 个键因名称过长而未读取</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>some keys moved to another node during the scan</source>
+        <translation>部分键在扫描期间迁移到了其他节点</translation>
+    </message>
+    <message>
+        <source>only one master of the quorum was scanned</source>
+        <translation>只扫描了仲裁组中的一个主节点</translation>
     </message>
 </context>
 <context>
@@ -7523,9 +8491,52 @@ are recorded here before anything is sent to a server.</source>
         <source>the sandbox requires redis-server (Debian: apt install redis-server)</source>
         <translation>沙箱需要 redis-server 程序（Debian：apt install redis-server）</translation>
     </message>
+</context>
+<context>
+    <name>lockscope::DeploymentTab</name>
     <message>
-        <source>%1 locks are selected, but the limit is %2 per action. Select fewer locks, or raise maximum-locks-per-act in the [safety] section of %3</source>
-        <translation>已选择 %1 个锁，但每次操作的上限为 %2 个。请减少数量，或在 %3 的 [safety] 节中提高 maximum-locks-per-act</translation>
+        <source>&amp;View</source>
+        <translation>视图(&amp;V)</translation>
+    </message>
+    <message>
+        <source>&amp;Page</source>
+        <translation>页面(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Pa&amp;nels</source>
+        <translation>面板(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Ta&amp;ble</source>
+        <translation>表格(&amp;B)</translation>
+    </message>
+    <message>
+        <source>&amp;Columns shown</source>
+        <translation>显示的列(&amp;C)</translation>
+    </message>
+    <message>
+        <source>&amp;Sort by</source>
+        <translation>排序依据(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Ti&amp;me</source>
+        <translation>时间(&amp;M)</translation>
+    </message>
+    <message>
+        <source>&amp;File</source>
+        <translation>文件(&amp;F)</translation>
+    </message>
+    <message>
+        <source>&amp;Lock</source>
+        <translation>锁(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;Tools</source>
+        <translation>工具(&amp;T)</translation>
+    </message>
+    <message>
+        <source>&amp;Help</source>
+        <translation>帮助(&amp;H)</translation>
     </message>
 </context>
 <context>
@@ -7573,14 +8584,6 @@ are recorded here before anything is sent to a server.</source>
 </context>
 <context>
     <name>lockscope::Diagnosis</name>
-    <message>
-        <source>connect to the whole cluster: %2</source>
-        <translation>请连接整个集群：%2</translation>
-    </message>
-    <message>
-        <source>nothing was changed; connect to the whole cluster: %2</source>
-        <translation>未做任何更改；请连接整个集群：%2</translation>
-    </message>
     <message>
         <source>connect to its master, %2</source>
         <translation>请连接其主节点 %2</translation>
@@ -7766,10 +8769,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>重试只会增加负载。请通过现有连接断开闲置的客户端，或提高客户端数上限</translation>
     </message>
     <message>
-        <source>the address was announced by %2. Connect through SSH (ssh=HOST in the URI), or configure the servers to announce a reachable address (cluster-announce-ip, replica-announce-ip)</source>
-        <translation>该地址由 %2 公布。请通过 SSH 连接（在 URI 中加 ssh=HOST），或让服务器公布可访问的地址（cluster-announce-ip、replica-announce-ip）</translation>
-    </message>
-    <message>
         <source>the server rejected the password that the password command returned</source>
         <translation>服务器拒绝了密码命令返回的密码</translation>
     </message>
@@ -7812,6 +8811,18 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>to write to it, stop the other program first</source>
         <translation>如需写入，请先停止另一个程序</translation>
+    </message>
+    <message>
+        <source>connect to the whole cluster: %2. If this is a forwarded port, use --kube or ssh=HOST instead, which reach every node</source>
+        <translation>请连接到整个集群：%2。如果这是转发的端口，请改用 --kube 或 ssh=HOST，它们可以访问每个节点</translation>
+    </message>
+    <message>
+        <source>nothing was changed; connect to the whole cluster: %2. If this is a forwarded port, use --kube or ssh=HOST instead, which reach every node</source>
+        <translation>未做任何更改；请连接到整个集群：%2。如果这是转发的端口，请改用 --kube 或 ssh=HOST，它们可以访问每个节点</translation>
+    </message>
+    <message>
+        <source>the address was announced by %2. Connect through Kubernetes (--kube) or SSH (ssh=HOST in the URI), or configure the servers to announce a reachable address (cluster-announce-ip, replica-announce-ip)</source>
+        <translation>该地址由 %2 通告。请通过 Kubernetes（--kube）或 SSH（在 URI 中使用 ssh=HOST）连接，或将服务器配置为通告可访问的地址（cluster-announce-ip、replica-announce-ip）</translation>
     </message>
 </context>
 <context>
@@ -8887,10 +9898,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>Sentinel 的时钟发生了跳变，或其进程停顿了两秒。30 秒后它会自动退出 TILT 模式。如果再次发生，请排查原因。</translation>
     </message>
     <message>
-        <source>a sample of %1 out of about %2 keys (values read: %3)</source>
-        <translation>样本：约 %2 个键中的 %1 个，其中读取了 %3 个</translation>
-    </message>
-    <message>
         <source>it is not known whether this release branch includes fixes for %1</source>
         <translation>不确定此版本分支是否已修复 %1</translation>
     </message>
@@ -9008,6 +10015,24 @@ are recorded here before anything is sent to a server.</source>
         <source>Slow commands were found in the slow log</source>
         <translation>慢日志中发现慢命令</translation>
     </message>
+    <message numerus="yes">
+        <source>%n keys; %1</source>
+        <translation>
+            <numerusform>%n 个键；%1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not every key was checked for a missing TTL</source>
+        <translation>未能检查所有键是否缺少 TTL</translation>
+    </message>
+    <message>
+        <source>The keys that were read include no lock without a TTL, but the other keys may.</source>
+        <translation>已读取的键中没有缺少 TTL 的锁，但其他键中可能有。</translation>
+    </message>
+    <message>
+        <source>To read every key, run lockscope-cli doctor --deep.</source>
+        <translation>要读取所有键，请运行 lockscope-cli doctor --deep。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::DoctorPage</name>
@@ -9072,10 +10097,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>运行检查(&amp;A)</translation>
     </message>
     <message>
-        <source>Checking the server and sampling its keys…</source>
-        <translation>正在检查服务器并对键进行抽样…</translation>
-    </message>
-    <message>
         <source>The checks have not run yet. They are read-only and take a few seconds.</source>
         <translation>尚未运行检查。检查是只读的，需要几秒钟。</translation>
     </message>
@@ -9094,6 +10115,14 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Your permissions, and the features they affect</source>
         <translation>您的权限及其影响的功能</translation>
+    </message>
+    <message>
+        <source>Checking the server and its keys…</source>
+        <translation>正在检查服务器及其键…</translation>
+    </message>
+    <message>
+        <source>Outdated: a server was disconnected or replaced after the checks at %1.</source>
+        <translation>结果已过时：在 %1 的检查之后，有服务器断开连接或被替换。</translation>
     </message>
 </context>
 <context>
@@ -9190,6 +10219,10 @@ are recorded here before anything is sent to a server.</source>
         <source>Missing permissions and their effects</source>
         <translation>缺少的权限及其影响</translation>
     </message>
+    <message>
+        <source>Incomplete: %1</source>
+        <translation>不完整：%1</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Doubts</name>
@@ -9264,6 +10297,10 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>the value may be a status rather than a lock</source>
         <translation>该值可能是状态，而不是锁</translation>
+    </message>
+    <message>
+        <source>the key would be a lock if it had a TTL; without one, it may be ordinary data</source>
+        <translation>该键如果有 TTL 就会被视为锁；没有 TTL 时，它可能只是普通数据</translation>
     </message>
 </context>
 <context>
@@ -9410,6 +10447,14 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Use Deep scan (Shift+F5) to read the keys that were skipped by sampling.</source>
         <translation>使用深度扫描（Shift+F5）可读取抽样时跳过的键。</translation>
+    </message>
+    <message>
+        <source>No matches among the keys that were read</source>
+        <translation>已读取的键中没有匹配项</translation>
+    </message>
+    <message>
+        <source>No locks were recorded at that time</source>
+        <translation>该时间没有记录到锁</translation>
     </message>
 </context>
 <context>
@@ -9700,6 +10745,18 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>the command was not retried, but it may have run; check the lock before you continue</source>
         <translation>命令未重试，但可能已经执行；请先检查锁再继续</translation>
+    </message>
+    <message>
+        <source>cannot connect through Kubernetes</source>
+        <translation>无法通过 Kubernetes 连接</translation>
+    </message>
+    <message>
+        <source>check that kubectl get pods works in this context and namespace and shows the target; docs/kubernetes.md lists the required permissions</source>
+        <translation>请检查 kubectl get pods 在此上下文和命名空间中能否运行并显示该目标；docs/kubernetes.md 列出了所需的权限</translation>
+    </message>
+    <message>
+        <source>this server is not part of a cluster. Connect to one master with redis://HOST:PORT, to Sentinels with redis-sentinel://HOST,HOST?master=NAME, or to a Redlock with one URI per master</source>
+        <translation>此服务器不属于集群。连接单个主节点请使用 redis://HOST:PORT，连接 Sentinel 请使用 redis-sentinel://HOST,HOST?master=NAME，连接 Redlock 请为每个主节点指定一个 URI</translation>
     </message>
 </context>
 <context>
@@ -10300,19 +11357,8 @@ are recorded here before anything is sent to a server.</source>
         <translation>目前 %1</translation>
     </message>
     <message>
-        <source>Locks that may be stuck: no TTL, a disconnected holder, or missed renewals. Click to show only these.</source>
-        <translation>可能卡住的锁：没有 TTL、持有者已断开或错过续期。点击可仅显示这些锁。</translation>
-    </message>
-    <message>
         <source>How the filter was interpreted</source>
         <translation>筛选条件的解析方式</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln possibly stuck</source>
-        <comment>locks</comment>
-        <translation>
-            <numerusform>%Ln 个可能卡住</numerusform>
-        </translation>
     </message>
     <message numerus="yes">
         <source>%Ln possible locks</source>
@@ -10503,6 +11549,14 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Sample only: %1</source>
         <translation>仅为抽样：%1</translation>
+    </message>
+    <message>
+        <source>No lock patterns were found in the keys that were read.</source>
+        <translation>在已读取的键中未找到锁的模式。</translation>
+    </message>
+    <message>
+        <source>Not every key was read.</source>
+        <translation>并非所有键都已读取。</translation>
     </message>
 </context>
 <context>
@@ -10819,6 +11873,18 @@ are recorded here before anything is sent to a server.</source>
         <source>Batch %1 of %2: %3 of the %4 selected locks (%5 remaining).</source>
         <translation>第 %1 批，共 %2 批：所选 %4 个锁中的 %3 个（剩余 %5 个）。</translation>
     </message>
+    <message>
+        <source>&amp;Force-release %1 keys</source>
+        <translation>强制释放 %1 个键(&amp;F)</translation>
+    </message>
+    <message>
+        <source>To release the skipped locks anyway, remove the age condition from the filter.</source>
+        <translation>如仍要释放被跳过的锁，请从筛选条件中移除持有时长条件。</translation>
+    </message>
+    <message>
+        <source>The selection is incomplete.</source>
+        <translation>选择不完整。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::GoToTimeDialog</name>
@@ -10876,10 +11942,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Held by you</source>
         <translation>由您持有</translation>
-    </message>
-    <message>
-        <source>&amp;Extend by %1</source>
-        <translation>延长 %1(&amp;E)</translation>
     </message>
     <message>
         <source>Released</source>
@@ -10948,6 +12010,10 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>expired or released</source>
         <translation>已过期或已释放</translation>
+    </message>
+    <message>
+        <source>R&amp;eset TTL to %1</source>
+        <translation>将 TTL 重置为 %1(&amp;E)</translation>
     </message>
 </context>
 <context>
@@ -11182,6 +12248,22 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Enable the server&apos;s keyspace notifications, which Lockscope needs.</source>
         <translation>在服务器上启用 Lockscope 所需的键空间通知。</translation>
+    </message>
+    <message>
+        <source>Connect through kubectl, for example shop/svc/redis or CONTEXT/NAMESPACE/POD.</source>
+        <translation>通过 kubectl 连接，例如 shop/svc/redis 或 CONTEXT/NAMESPACE/POD。</translation>
+    </message>
+    <message>
+        <source>Read the password from this Kubernetes Secret.</source>
+        <translation>从此 Kubernetes Secret 读取密码。</translation>
+    </message>
+    <message>
+        <source>--connection and --kube cannot be used together</source>
+        <translation>不能同时使用 --connection 和 --kube</translation>
+    </message>
+    <message>
+        <source>--kube-secret cannot be combined with another password option</source>
+        <translation>--kube-secret 不能与其他密码选项同时使用</translation>
     </message>
 </context>
 <context>
@@ -11865,10 +12947,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>无法读取锁，因此下一个持有者未知。</translation>
     </message>
     <message>
-        <source>These keys belong to the same lock and hold the same token: %1. Releasing the lock removes all of them.</source>
-        <translation>以下键属于同一个锁且保存相同的令牌：%1。释放该锁会删除所有这些键。</translation>
-    </message>
-    <message>
         <source>This user lacks the required access rights: %1 (to grant them: ACL SETUSER %2 %3)</source>
         <translation>此用户缺少所需的权限：%1（授予方法：ACL SETUSER %2 %3）</translation>
     </message>
@@ -11887,6 +12965,46 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>skipped: different holder</source>
         <translation>已跳过：持有者不同</translation>
+    </message>
+    <message>
+        <source>Problem</source>
+        <translation>问题</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>%1 (new TTL: %2)</source>
+        <translation>%1（新 TTL：%2）</translation>
+    </message>
+    <message>
+        <source>Every holder of this lock writes the same token, so the token check cannot tell a dead holder from a live successor. Make sure that no other client has acquired the lock.</source>
+        <translation>此锁的每个持有者都写入相同的令牌，因此令牌检查无法区分已终止的持有者和仍在运行的后继者。请确认没有其他客户端获取了该锁。</translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation>警告</translation>
+    </message>
+    <message>
+        <source>These keys have the same token and expiry time, and are released with this lock: %1.</source>
+        <translation>以下键的令牌和过期时间相同，将与此锁一起释放：%1。</translation>
+    </message>
+    <message>
+        <source>These keys have the same token and expiry time, but are not selected: %1.</source>
+        <translation>以下键的令牌和过期时间相同，但未被选中：%1。</translation>
+    </message>
+    <message>
+        <source>A client acquired the lock after %1. The token does not show which one.</source>
+        <translation>某个客户端在 %1 后获取了该锁。无法从令牌判断是哪个客户端。</translation>
+    </message>
+    <message>
+        <source>The release was undone after %1.</source>
+        <translation>该释放已在 %1 后被撤销。</translation>
     </message>
 </context>
 <context>
@@ -12087,58 +13205,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>本机的审计日志中没有此锁的条目。</translation>
     </message>
     <message>
-        <source>Trace</source>
-        <translation>追踪</translation>
-    </message>
-    <message>
-        <source>Observed until:</source>
-        <translation>观察截至：</translation>
-    </message>
-    <message>
-        <source>%1, last renewal at %2</source>
-        <translation>%1，最后续期于 %2</translation>
-    </message>
-    <message>
-        <source>%1, last active at %2</source>
-        <translation>%1，最后活动于 %2</translation>
-    </message>
-    <message>
-        <source>Observed holder:</source>
-        <translation>观察到的持有者：</translation>
-    </message>
-    <message>
-        <source>Probable holder:</source>
-        <translation>可能的持有者：</translation>
-    </message>
-    <message>
-        <source>Holder:</source>
-        <translation>持有者：</translation>
-    </message>
-    <message>
-        <source>not identified</source>
-        <translation>未识别</translation>
-    </message>
-    <message>
-        <source>Waiter:</source>
-        <translation>等待者：</translation>
-    </message>
-    <message>
-        <source>Waiters in total:</source>
-        <translation>等待者总数：</translation>
-    </message>
-    <message>
-        <source>Limitation:</source>
-        <translation>限制：</translation>
-    </message>
-    <message>
-        <source>Finding:</source>
-        <translation>发现：</translation>
-    </message>
-    <message>
-        <source>Fix:</source>
-        <translation>修复：</translation>
-    </message>
-    <message>
         <source>%1 or later (held for at most %2)</source>
         <translation>%1 或之后（最多持有 %2）</translation>
     </message>
@@ -12157,10 +13223,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>the holder information could not be read</source>
         <translation>无法读取持有者信息</translation>
-    </message>
-    <message>
-        <source>MONITOR did not run, so waiters that poll are not visible.</source>
-        <translation>MONITOR 未运行，因此看不到轮询的等待者。</translation>
     </message>
     <message>
         <source>never (the lock has no TTL)</source>
@@ -12262,6 +13324,37 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>No lock matches this truncated name. The text is used exactly as typed.</source>
         <translation>没有锁与此截断的名称匹配。将按输入的原文使用。</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::KubeFields</name>
+    <message>
+        <source>Context:</source>
+        <translation>上下文：</translation>
+    </message>
+    <message>
+        <source>Namespace:</source>
+        <translation>命名空间：</translation>
+    </message>
+    <message>
+        <source>Target:</source>
+        <translation>目标：</translation>
+    </message>
+    <message>
+        <source>Secret:</source>
+        <translation>Secret：</translation>
+    </message>
+    <message>
+        <source>default: current</source>
+        <translation>默认：当前上下文</translation>
+    </message>
+    <message>
+        <source>svc/NAME or a pod</source>
+        <translation>svc/NAME 或 Pod</translation>
+    </message>
+    <message>
+        <source>NAME[:KEY] of the password</source>
+        <translation>密码的 NAME[:KEY]</translation>
     </message>
 </context>
 <context>
@@ -12678,6 +13771,13 @@ are recorded here before anything is sent to a server.</source>
     </message>
 </context>
 <context>
+    <name>lockscope::Labels</name>
+    <message>
+        <source>Clear the text</source>
+        <translation>清除文本</translation>
+    </message>
+</context>
+<context>
     <name>lockscope::LanesView</name>
     <message numerus="yes">
         <source>%Ln clients, %1 to %2</source>
@@ -12866,6 +13966,68 @@ are recorded here before anything is sent to a server.</source>
     </message>
 </context>
 <context>
+    <name>lockscope::LockActionBar</name>
+    <message>
+        <source>Show</source>
+        <translation>显示</translation>
+    </message>
+    <message>
+        <source>Show in the lock table</source>
+        <translation>在锁列表中显示</translation>
+    </message>
+    <message>
+        <source>Trace…</source>
+        <translation>追踪…</translation>
+    </message>
+    <message>
+        <source>Find the holder and the waiters (F6)</source>
+        <translation>查找持有者和等待者（F6）</translation>
+    </message>
+    <message>
+        <source>Release…</source>
+        <translation>释放…</translation>
+    </message>
+    <message>
+        <source>Review and force-release (Del)</source>
+        <translation>检查并强制释放（Del）</translation>
+    </message>
+    <message>
+        <source>Copy as</source>
+        <translation>复制为</translation>
+    </message>
+    <message>
+        <source>Release %1…</source>
+        <translation>释放 %1 个…</translation>
+    </message>
+    <message>
+        <source>Keys</source>
+        <translation>键</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::LockAge</name>
+    <message>
+        <source>before Redis 7.2, scripts can give a new key an old idle time</source>
+        <translation>在 Redis 7.2 之前，脚本可能使新键带有旧的空闲时间</translation>
+    </message>
+    <message>
+        <source>a key that is written during a background save keeps its old idle time</source>
+        <translation>在后台保存期间写入的键会保留旧的空闲时间</translation>
+    </message>
+    <message>
+        <source>the idle time may be left over from an LFU eviction policy</source>
+        <translation>该空闲时间可能是 LFU 淘汰策略遗留的</translation>
+    </message>
+    <message>
+        <source>the idle time could not be verified on this server</source>
+        <translation>无法在此服务器上验证空闲时间</translation>
+    </message>
+    <message>
+        <source>the lock may have been acquired again with the same token</source>
+        <translation>该锁可能已用同一令牌重新获取</translation>
+    </message>
+</context>
+<context>
     <name>lockscope::LockColumns</name>
     <message>
         <source>%1 left</source>
@@ -12882,10 +14044,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>holder not readable</source>
         <translation>持有者不可读</translation>
-    </message>
-    <message>
-        <source>lock %1, %2, %3, %4</source>
-        <translation>锁 %1，%2，%3，%4</translation>
     </message>
     <message>
         <source>State</source>
@@ -13071,6 +14229,10 @@ are recorded here before anything is sent to a server.</source>
         <source>The remaining TTL. Sorts by expiry time; locks without a TTL come last.</source>
         <translation>剩余 TTL。按过期时间排序；没有 TTL 的锁排在最后。</translation>
     </message>
+    <message>
+        <source>lock %1, %2, %3, %4, held for %5</source>
+        <translation>锁 %1，%2，%3，%4，已持有 %5</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::LockDetailsPanel</name>
@@ -13143,10 +14305,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>可能卡住的证据</translation>
     </message>
     <message>
-        <source>Possibly stuck</source>
-        <translation>可能卡住</translation>
-    </message>
-    <message>
         <source>This is a fingerprint. Recordings do not store full tokens.</source>
         <translation>这是指纹。录制不保存完整的令牌。</translation>
     </message>
@@ -13181,6 +14339,10 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>The value is too long to be a token and was not read.</source>
         <translation>值太长，不可能是令牌，因此没有读取。</translation>
+    </message>
+    <message>
+        <source>Evidence</source>
+        <translation>证据</translation>
     </message>
 </context>
 <context>
@@ -13409,22 +14571,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>已持有</translation>
     </message>
     <message>
-        <source>The holder may be dead: it renewed the lock every %1, but stopped %2 ago.</source>
-        <translation>持有者可能已终止：原本每 %1 续期一次，但已在 %2 前停止续期。</translation>
-    </message>
-    <message>
-        <source>The holder may be dead: its connection was last seen %1 ago.</source>
-        <translation>持有者可能已终止：其连接最后一次出现是在 %1 前。</translation>
-    </message>
-    <message>
-        <source>The holder is alive: it renewed the lock %1 ago.</source>
-        <translation>持有者存活：%1 前为锁续期过。</translation>
-    </message>
-    <message>
-        <source>The holder is probably alive: %1 is connected.</source>
-        <translation>持有者很可能存活：%1 仍保持连接。</translation>
-    </message>
-    <message>
         <source>This key may not be a lock.</source>
         <translation>此键可能不是锁。</translation>
     </message>
@@ -13435,18 +14581,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Action</source>
         <translation>操作</translation>
-    </message>
-    <message>
-        <source>Unknown: the server has not confirmed this lock.</source>
-        <translation>未知：服务器尚未确认此锁。</translation>
-    </message>
-    <message>
-        <source>Unknown: the last renewal was %1 ago.</source>
-        <translation>未知：上次续期在 %1 前。</translation>
-    </message>
-    <message>
-        <source>Unknown: no renewal observed.</source>
-        <translation>未知：未观察到续期。</translation>
     </message>
     <message>
         <source>Too few masters report this holder, so the lock is not held.</source>
@@ -13485,12 +14619,13 @@ are recorded here before anything is sent to a server.</source>
         <translation>未知</translation>
     </message>
     <message>
-        <source>See the trace results below.</source>
-        <translation>见下方的追踪结果。</translation>
-    </message>
-    <message>
         <source>Cannot identify the holder</source>
         <translation>无法识别持有者</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>kind of problem and its evidence</comment>
+        <translation>%1：%2</translation>
     </message>
 </context>
 <context>
@@ -13507,8 +14642,9 @@ are recorded here before anything is sent to a server.</source>
 <context>
     <name>lockscope::LockTableModel</name>
     <message>
-        <source>Alert: %1</source>
-        <translation>告警：%1</translation>
+        <source>%1: %2</source>
+        <comment>column title and value</comment>
+        <translation>%1：%2</translation>
     </message>
 </context>
 <context>
@@ -13593,14 +14729,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>可能已到期</translation>
     </message>
     <message>
-        <source>Renewals by this holder: %1. Renewals have since stopped.</source>
-        <translation>此持有者的续期次数：%1。此后续期已停止。</translation>
-    </message>
-    <message>
-        <source>No renewal was observed. If the holder is dead, the lock will expire.</source>
-        <translation>未观察到续期。如果持有者已终止，该锁将会过期。</translation>
-    </message>
-    <message>
         <source>%1 of %2 masters report this holder; %3 are required.</source>
         <translation>%2 个主节点中有 %1 个报告此持有者；需要 %3 个。</translation>
     </message>
@@ -13645,14 +14773,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>服务器在 %1 前确认了令牌和 TTL。</translation>
     </message>
     <message>
-        <source>Held for %1; renewals by this holder: %2.</source>
-        <translation>已持有 %1；此持有者的续期次数：%2。</translation>
-    </message>
-    <message>
-        <source>Held for %1; no renewal observed.</source>
-        <translation>已持有 %1；未观察到续期。</translation>
-    </message>
-    <message>
         <source>at most %1</source>
         <translation>最多 %1</translation>
     </message>
@@ -13667,10 +14787,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Lost by the server</source>
         <translation>被服务器丢失</translation>
-    </message>
-    <message>
-        <source>Renewals by this holder: %1. The holder or its watchdog is alive.</source>
-        <translation>此持有者的续期次数：%1，说明持有者或其看门狗仍在运行。</translation>
     </message>
     <message>
         <source>This is inferred from the key&apos;s name and value. To confirm that the key is a lock, choose Mark as › A lock in the row&apos;s menu.</source>
@@ -13692,12 +14808,14 @@ are recorded here before anything is sent to a server.</source>
         <source>At the last check, %1 of %2 masters reported this holder; %3 are required. Some masters are unreachable, so it is unknown whether the lock is held.</source>
         <translation>上次检查时，%2 个主节点中有 %1 个报告此持有者；需要 %3 个。部分主节点无法访问，因此无法确定该锁是否被持有。</translation>
     </message>
-</context>
-<context>
-    <name>lockscope::LockTraceBox</name>
     <message>
-        <source>Trace results</source>
-        <translation>追踪结果</translation>
+        <source>%1: %2</source>
+        <comment>kind of problem and its evidence</comment>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Held for %1.</source>
+        <translation>已持有 %1。</translation>
     </message>
 </context>
 <context>
@@ -13705,53 +14823,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Close this panel</source>
         <translation>关闭此面板</translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::MainWindow</name>
-    <message>
-        <source>&amp;Lock</source>
-        <translation>锁(&amp;L)</translation>
-    </message>
-    <message>
-        <source>&amp;Columns shown</source>
-        <translation>显示的列(&amp;C)</translation>
-    </message>
-    <message>
-        <source>&amp;View</source>
-        <translation>视图(&amp;V)</translation>
-    </message>
-    <message>
-        <source>&amp;Help</source>
-        <translation>帮助(&amp;H)</translation>
-    </message>
-    <message>
-        <source>&amp;Sort by</source>
-        <translation>排序依据(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;Page</source>
-        <translation>页面(&amp;P)</translation>
-    </message>
-    <message>
-        <source>Pa&amp;nels</source>
-        <translation>面板(&amp;N)</translation>
-    </message>
-    <message>
-        <source>Ta&amp;ble</source>
-        <translation>表格(&amp;B)</translation>
-    </message>
-    <message>
-        <source>Ti&amp;me</source>
-        <translation>时间(&amp;M)</translation>
-    </message>
-    <message>
-        <source>&amp;File</source>
-        <translation>文件(&amp;F)</translation>
-    </message>
-    <message>
-        <source>&amp;Tools</source>
-        <translation>工具(&amp;T)</translation>
     </message>
 </context>
 <context>
@@ -13831,6 +14902,22 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>%1 buffered %2 of MONITOR output because the connection could not keep up with the traffic.</source>
         <translation>%1 已缓冲 %2 的 MONITOR 输出，因为连接速度跟不上当前流量。</translation>
+    </message>
+    <message>
+        <source>The MONITOR output of %1 has a format that Lockscope cannot read.</source>
+        <translation>Lockscope 无法读取 %1 的 MONITOR 输出格式。</translation>
+    </message>
+    <message>
+        <source>%1 is a replica, which does not see clients or failed attempts; trace its master instead</source>
+        <translation>%1 是副本，看不到客户端和失败的尝试；请改为追踪其主节点</translation>
+    </message>
+    <message>
+        <source>a failover occurred during the trace, and the new master was not traced</source>
+        <translation>追踪期间发生了故障转移，新的主节点未被追踪</translation>
+    </message>
+    <message>
+        <source>cluster slots moved during the trace, so the results for their locks may be incomplete</source>
+        <translation>追踪期间集群槽位发生了迁移，相关锁的结果可能不完整</translation>
     </message>
 </context>
 <context>
@@ -13918,6 +15005,10 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Another client may now hold the lock. Stop any work that depends on it.</source>
         <translation>该锁现在可能由其他客户端持有。请停止所有依赖该锁的工作。</translation>
+    </message>
+    <message>
+        <source>Force-release is not available.</source>
+        <translation>当前无法强制释放。</translation>
     </message>
 </context>
 <context>
@@ -14113,6 +15204,26 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>the server allows neither scripts (EVAL) nor transactions (WATCH, MULTI and EXEC), so the token cannot be checked atomically. Enable scripts or transactions, or release the lock from the application that holds it</source>
         <translation>服务器既不允许脚本（EVAL），也不允许事务（WATCH、MULTI 和 EXEC），因此无法以原子方式检查令牌。请启用脚本或事务，或从持有锁的应用程序中释放锁</translation>
+    </message>
+    <message>
+        <source>a failover is replacing the master that confirmed this action, so the new master may still have the lock unchanged</source>
+        <translation>故障转移正在替换确认此操作的主节点，因此新主节点上的锁可能仍未改变</translation>
+    </message>
+    <message>
+        <source>the token contains the client&apos;s name or address</source>
+        <translation>令牌包含该客户端的名称或地址</translation>
+    </message>
+    <message>
+        <source>the lock was acquired again or renewed with the same token after it was selected</source>
+        <translation>该锁在被选中之后已用同一令牌重新获取或续期</translation>
+    </message>
+    <message>
+        <source>the age of the lock is unproven: its token may be reused, and the key could not be watched (WATCH). Release the lock without an age condition</source>
+        <translation>锁的持有时长未经证实：其令牌可能被重复使用，且无法监视该键（WATCH）。请在不带持有时长条件的情况下释放该锁</translation>
+    </message>
+    <message>
+        <source>the server&apos;s memory is full, so it refuses transactions, and scripts are not allowed. The token cannot be checked atomically. Free some memory, allow EVAL, or release the lock without a token check (--any-token --yes)</source>
+        <translation>服务器内存已满，因此拒绝事务，且不允许使用脚本。无法以原子方式检查令牌。请释放部分内存、允许 EVAL，或不检查令牌直接释放该锁（--any-token --yes）</translation>
     </message>
 </context>
 <context>
@@ -14532,6 +15643,79 @@ are recorded here before anything is sent to a server.</source>
     </message>
 </context>
 <context>
+    <name>lockscope::ProblemControl</name>
+    <message>
+        <source>Export incident</source>
+        <translation>导出事故报告</translation>
+    </message>
+    <message>
+        <source>HTML, Markdown or JSON (*.html *.md *.json)</source>
+        <translation>HTML、Markdown 或 JSON (*.html *.md *.json)</translation>
+    </message>
+    <message>
+        <source>The incident was saved as %1.</source>
+        <translation>事故报告已保存为 %1。</translation>
+    </message>
+    <message>
+        <source>The file omits operator actions: %1</source>
+        <translation>文件中缺少操作记录：%1</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::ProblemPanel</name>
+    <message>
+        <source>Problems</source>
+        <translation>问题</translation>
+    </message>
+    <message>
+        <source>Run MONITOR to diagnose</source>
+        <translation>运行 MONITOR 进行诊断</translation>
+    </message>
+    <message>
+        <source>Starts a trace now. MONITOR slows the server and shows Lockscope all commands. If the safety check finds a risk, Lockscope asks first.</source>
+        <translation>立即开始追踪。MONITOR 会降低服务器性能，并使 Lockscope 看到所有命令。如果安全检查发现风险，Lockscope 会先请求确认。</translation>
+    </message>
+    <message>
+        <source>Show all possibly stuck locks in the table</source>
+        <translation>在列表中显示所有可能卡住的锁</translation>
+    </message>
+    <message>
+        <source>A trace of up to 45 s names holders and waiters, but slows the server.</source>
+        <translation>追踪（最长 45 秒）可确定持有者和等待者，但会降低服务器性能。</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <comment>result and its limit</comment>
+        <translation>%1（%2）</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more</source>
+        <comment>problems</comment>
+        <translation>
+            <numerusform>还有 %Ln 条</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln possibly stuck</source>
+        <comment>locks</comment>
+        <translation>
+            <numerusform>%Ln 个可能卡住</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::ProblemRow</name>
+    <message>
+        <source>Suggested commands</source>
+        <translation>建议的命令</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>locks and their problem</comment>
+        <translation>%1：%2</translation>
+    </message>
+</context>
+<context>
     <name>lockscope::RatePlot</name>
     <message>
         <source>%1/s</source>
@@ -14659,10 +15843,6 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Removes this job from the lock. If no other job holds the lock, the lock&apos;s digest, description and index entries are also deleted. In version 8 of the gem, a waiting job is woken. The removed job keeps running.</source>
         <translation>从锁中移除此作业。如果没有其他作业持有该锁，还会删除锁的摘要、描述和索引条目。在该 gem 的第 8 版中，会唤醒一个等待中的作业。被移除的作业继续运行。</translation>
-    </message>
-    <message>
-        <source>Deletes the key if it still holds this token. Also deletes the lock&apos;s other keys that hold the same token. The holder is not notified and may continue as if it held the lock.</source>
-        <translation>如果键仍保存此令牌，则删除该键，同时删除该锁中保存相同令牌的其他键。持有者不会收到通知，可能会像仍持有锁一样继续运行。</translation>
     </message>
     <message>
         <source>Deletes the job&apos;s lock if it still has this token. Bull&apos;s stalled-job check, which runs every 30 s, then requeues the job within two checks. If the worker is still running, the job runs twice.</source>
@@ -14967,6 +16147,26 @@ are recorded here before anything is sent to a server.</source>
         <source>unknown: the recording is corrupt %1</source>
         <translation>未知：%1的录制内容已损坏</translation>
     </message>
+    <message>
+        <source>other holds are not shown because this export contains only selected holders</source>
+        <translation>此导出文件仅包含选定的持有者，因此不显示其他持有记录</translation>
+    </message>
+    <message>
+        <source>locks may be missing: the recorder had not read all keys at that time</source>
+        <translation>可能缺少锁：当时录制器尚未读取所有键</translation>
+    </message>
+    <message>
+        <source>a recording keeps only the first %1 bytes of a key</source>
+        <translation>记录文件只保留键的前 %1 个字节</translation>
+    </message>
+    <message>
+        <source>no hold of that holder was recorded</source>
+        <translation>没有该持有者的持有记录</translation>
+    </message>
+    <message>
+        <source>the file was truncated</source>
+        <translation>文件已被截断</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::RecordingSign</name>
@@ -15118,14 +16318,6 @@ are recorded here before anything is sent to a server.</source>
         <translation>未安装 ssh（Debian 软件包：openssh-client）</translation>
     </message>
     <message>
-        <source>ssh was terminated by a signal</source>
-        <translation>ssh 被信号终止</translation>
-    </message>
-    <message>
-        <source>ssh exited</source>
-        <translation>ssh 已退出</translation>
-    </message>
-    <message>
         <source>the SSH host cannot reach the server or does not allow forwarding (AllowTcpForwarding, PermitOpen)</source>
         <translation>SSH 主机无法访问服务器，或不允许转发（AllowTcpForwarding、PermitOpen）</translation>
     </message>
@@ -15242,12 +16434,80 @@ are recorded here before anything is sent to a server.</source>
         <translation>%1 必须为“required”或“none”（“none”等同于 insecure=true）</translation>
     </message>
     <message>
-        <source>the text contains several server addresses. For a cluster, use redis-cluster://HOST:PORT,HOST:PORT. For a master with replicas, enter only the master&apos;s address</source>
-        <translation>文本包含多台服务器。集群请使用 redis-cluster://HOST:PORT,HOST:PORT；带副本的主节点只需输入主节点地址</translation>
-    </message>
-    <message>
         <source>these settings describe several servers: paste the lines for one server only</source>
         <translation>这些设置描述了多台服务器：请只粘贴其中一台服务器的配置行</translation>
+    </message>
+    <message>
+        <source>the text contains several independent servers. Connect to one server at a time</source>
+        <translation>文本中包含多台独立的服务器。请每次只连接一台服务器</translation>
+    </message>
+    <message>
+        <source>the option %1 is followed by text that is not a URI option. If the text is another server, connect to one server at a time</source>
+        <translation>选项 %1 后面的文本不是 URI 选项。如果该文本是另一台服务器，请每次只连接一台服务器</translation>
+    </message>
+    <message>
+        <source>the &apos;ssh&apos; and &apos;kube&apos; options cannot be used together</source>
+        <translation>不能同时使用“ssh”和“kube”选项</translation>
+    </message>
+    <message>
+        <source>the output of kubectl is too large</source>
+        <translation>kubectl 的输出过大</translation>
+    </message>
+    <message>
+        <source>%1 exited</source>
+        <translation>%1 已退出</translation>
+    </message>
+    <message>
+        <source>kubectl did not finish in time</source>
+        <translation>kubectl 未能及时完成</translation>
+    </message>
+    <message>
+        <source>the Kubernetes login is missing or has expired: %1</source>
+        <translation>尚未登录 Kubernetes，或登录已过期：%1</translation>
+    </message>
+    <message>
+        <source>a Kubernetes permission is missing: %1</source>
+        <translation>缺少 Kubernetes 权限：%1</translation>
+    </message>
+    <message>
+        <source>the address is not that of a pod or service in this namespace, and the pod cannot relay the connection. Name a pod that has sh and one of socat, bash or nc</source>
+        <translation>该地址不属于此命名空间中的 Pod 或服务，而目标 Pod 无法中继连接。请指定一个带有 sh 以及 socat、bash 或 nc 之一的 Pod</translation>
+    </message>
+    <message>
+        <source>kubectl is not installed, or is not in $PATH</source>
+        <translation>未安装 kubectl，或它不在 $PATH 中</translation>
+    </message>
+    <message>
+        <source>kubectl did not print a list of pods</source>
+        <translation>kubectl 未输出 Pod 列表</translation>
+    </message>
+    <message>
+        <source>no running pod matches %1 in the namespace %2</source>
+        <translation>命名空间 %2 中没有与 %1 匹配的运行中的 Pod</translation>
+    </message>
+    <message>
+        <source>the namespace %1 has no service named %2</source>
+        <translation>命名空间 %1 中没有名为 %2 的服务</translation>
+    </message>
+    <message>
+        <source>the service %1 selects no pods. Name a pod as the target, and give the service&apos;s address in the URI</source>
+        <translation>服务 %1 未选择任何 Pod。请指定一个 Pod 作为目标，并在 URI 中给出该服务的地址</translation>
+    </message>
+    <message>
+        <source>%1 has several ports, and none is named for Redis. Give the port in a URI, such as redis://%2:%3</source>
+        <translation>%1 有多个端口，且没有一个以 Redis 命名。请在 URI 中给出端口，例如 redis://%2:%3</translation>
+    </message>
+    <message>
+        <source>the service %1 has no port %2</source>
+        <translation>服务 %1 没有端口 %2</translation>
+    </message>
+    <message>
+        <source>a Kubernetes target must be [CONTEXT/]NAMESPACE/TARGET, where TARGET is a pod name, svc/NAME, sts/NAME or deploy/NAME</source>
+        <translation>Kubernetes 目标的格式必须是 [CONTEXT/]NAMESPACE/TARGET，其中 TARGET 是 Pod 名称、svc/NAME、sts/NAME 或 deploy/NAME</translation>
+    </message>
+    <message>
+        <source>%1 was terminated by a signal</source>
+        <translation>%1 被信号终止</translation>
     </message>
 </context>
 <context>
@@ -15499,6 +16759,49 @@ are recorded here before anything is sent to a server.</source>
         <source>A later check found that the lock was still held with the same token.</source>
         <translation>随后的检查发现该锁仍由同一令牌持有。</translation>
     </message>
+    <message>
+        <source>%1 keys have this token and expiry time, but the limit is %2 per action. To release only this key, select it with a filter or a pattern</source>
+        <translation>有 %1 个键具有此令牌和过期时间，但每次操作的上限为 %2 个。如只释放此键，请用筛选条件或模式选择它</translation>
+    </message>
+    <message>
+        <source>Outcome unknown: %1.</source>
+        <translation>结果未知：%1。</translation>
+    </message>
+    <message>
+        <source>Not released: %1.</source>
+        <translation>未释放：%1。</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::ReleaseSelection</name>
+    <message>
+        <source>these locks have too many holders to read, and the unread holders keep them: %1</source>
+        <translation>以下锁的持有者过多，无法全部读取，未读取的持有者将继续持有：%1</translation>
+    </message>
+    <message>
+        <source>only a bound of the age is known</source>
+        <translation>仅知道持有时长的界限</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n locks were skipped because their age is unproven (%1): %2</source>
+        <translation>
+            <numerusform>已跳过 %n 个锁，因为其持有时长未经证实（%1）：%2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more locks have an unknown age and may also match: %1</source>
+        <translation>
+            <numerusform>另有 %n 个锁的持有时长未知，也可能匹配：%1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The age of this lock is unproven: %1. To release it anyway, remove the age condition from the filter.</source>
+        <translation>此锁的持有时长未经证实：%1。如仍要释放，请从筛选条件中移除持有时长条件。</translation>
+    </message>
+    <message>
+        <source>%1 locks are selected, but the limit is %2 per action. Select fewer locks, or raise maximum-locks-per-act in the [safety] section of %3</source>
+        <translation>已选择 %1 个锁，但每次操作的上限为 %2 个。请减少数量，或在 %3 的 [safety] 节中提高 maximum-locks-per-act</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ReleaseTrace</name>
@@ -15511,12 +16814,12 @@ are recorded here before anything is sent to a server.</source>
         <translation>查明持有者是否仍在活动，以及谁在等待。</translation>
     </message>
     <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
+        <source>%1 holds %2 and is alive.</source>
+        <translation>%1 持有 %2，且仍在运行。</translation>
     </message>
     <message>
-        <source>More locks with an identified holder: %1</source>
-        <translation>其他已识别持有者的锁：%1</translation>
+        <source>More locks with a live holder: %1</source>
+        <translation>持有者仍在运行的其他锁：%1</translation>
     </message>
 </context>
 <context>
@@ -15540,6 +16843,13 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>Copies the report as CSV, with fingerprints instead of tokens</source>
         <translation>以 CSV 格式复制报告，并用指纹代替令牌</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::RequestControl</name>
+    <message>
+        <source>There is nothing to release: no such lock is listed now.</source>
+        <translation>没有可释放的锁：当前列表中没有这样的锁。</translation>
     </message>
 </context>
 <context>
@@ -15609,12 +16919,16 @@ are recorded here before anything is sent to a server.</source>
         <translation>此次释放无法撤销：%1。如需继续，请单独释放此锁并确认警告</translation>
     </message>
     <message>
-        <source>the lock consists of several keys, but only one key&apos;s value can be saved. The release also deletes %1</source>
-        <translation>该锁由多个键组成，但只能保存一个键的值。此次释放还会删除 %1</translation>
-    </message>
-    <message>
         <source>this action did not remove the lock, and its holder may have released it since then. Restoring it could leave a lock with no holder</source>
         <translation>此操作没有移除锁，持有者此后可能已将其释放。恢复可能留下一个没有持有者的锁</translation>
+    </message>
+    <message>
+        <source>entry %1 has already been restored by entry %2</source>
+        <translation>条目 %1 已由条目 %2 恢复</translation>
+    </message>
+    <message>
+        <source>entry %1 may already have been restored by entry %2, whose outcome is unknown</source>
+        <translation>条目 %1 可能已由条目 %2 恢复，但其结果未知</translation>
     </message>
 </context>
 <context>
@@ -16012,6 +17326,14 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>D&amp;elete</source>
         <translation>删除(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Other clients keep polling a lock</source>
+        <translation>其他客户端持续轮询某个锁</translation>
+    </message>
+    <message>
+        <source>A trace finds a deadlock</source>
+        <translation>追踪发现死锁</translation>
     </message>
 </context>
 <context>
@@ -16604,6 +17926,18 @@ are recorded here before anything is sent to a server.</source>
         <source>a cache entry prefixed with `_UpdateLock_`</source>
         <translation>前缀为 `_UpdateLock_` 的缓存条目</translation>
     </message>
+    <message>
+        <source>the name and value of a lock, but no TTL</source>
+        <translation>名称和值符合锁的特征，但没有 TTL</translation>
+    </message>
+    <message>
+        <source>the job&apos;s name, as stored by the library</source>
+        <translation>锁库存储的任务名称</translation>
+    </message>
+    <message>
+        <source>an ISO 8601 timestamp in the token</source>
+        <translation>令牌中的 ISO 8601 时间戳</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::RunView</name>
@@ -16781,13 +18115,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>%1:%2: unknown limit &apos;%3&apos; (expected maximum-locks-per-act)</source>
         <translation>%1:%2：未知的限制“%3”（应为 maximum-locks-per-act）</translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::SamplingStrip</name>
-    <message>
-        <source>Deep scan</source>
-        <translation>深度扫描</translation>
     </message>
 </context>
 <context>
@@ -17182,10 +18509,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>锁事件</translation>
     </message>
     <message>
-        <source>Keys to verify</source>
-        <translation>待验证的键</translation>
-    </message>
-    <message>
         <source>Round trip</source>
         <translation>往返时间</translation>
     </message>
@@ -17322,10 +18645,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>Notifications for watched keys, per second</source>
         <translation>每秒收到的被监视键的通知数</translation>
-    </message>
-    <message>
-        <source>Changed keys that have not been read yet</source>
-        <translation>已变更但尚未读取的键</translation>
     </message>
     <message>
         <source>Resume</source>
@@ -18398,6 +19717,12 @@ The lab runs virtual clients against the lock, injects the faults that you selec
             <numerusform>%1 个键</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>The run stopped making progress: clients waited for %n locks for up to %1, and nobody acquired them again.</source>
+        <translation>
+            <numerusform>运行已停滞：客户端等待 %n 个锁最长达 %1，此后没有任何客户端再获取到这些锁。</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::StressLab</name>
@@ -18943,10 +20268,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>选择之后此锁已续期：持有者或其看门狗仍在运行。</translation>
     </message>
     <message>
-        <source>expired</source>
-        <translation>已过期</translation>
-    </message>
-    <message>
         <source>Checking</source>
         <translation>正在检查</translation>
     </message>
@@ -19013,6 +20334,10 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>Unknown: the server has not confirmed this lock.</source>
         <translation>未知：服务器尚未确认此锁。</translation>
+    </message>
+    <message>
+        <source>no longer held by this holder</source>
+        <translation>已不再由此持有者持有</translation>
     </message>
 </context>
 <context>
@@ -19470,42 +20795,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>客户端竞争 %1。失败的尝试：%2。获取次数：%3。仍在等待：%4。</translation>
     </message>
     <message>
-        <source>less than 1 s</source>
-        <translation>不到 1 秒</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 秒</translation>
-    </message>
-    <message>
-        <source>probably %1</source>
-        <translation>可能是 %1</translation>
-    </message>
-    <message>
-        <source>%1 renewed this lock %2 ago (%3).</source>
-        <translation>%1 在 %2 前为此锁续期（%3）。</translation>
-    </message>
-    <message>
-        <source>%1 holds this lock and last used it %2 ago (%3).</source>
-        <translation>%1 持有此锁，最后一次使用是在 %2 前（%3）。</translation>
-    </message>
-    <message>
-        <source>%1 holds this lock (%2).</source>
-        <translation>%1 持有此锁（%2）。</translation>
-    </message>
-    <message>
-        <source>The trace did not identify the holder. The holder may still be running.</source>
-        <translation>追踪未能识别持有者。持有者可能仍在运行。</translation>
-    </message>
-    <message>
-        <source>Waiter: %1</source>
-        <translation>等待者：%1</translation>
-    </message>
-    <message>
-        <source>Finding: %1</source>
-        <translation>发现：%1</translation>
-    </message>
-    <message>
         <source>the file contains a Redis error, which indicates that the server refused MONITOR</source>
         <translation>文件包含 Redis 错误，说明服务器拒绝了 MONITOR</translation>
     </message>
@@ -19534,10 +20823,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>%1 有 %2 可用内存，但停滞的追踪可能使其缓冲 %3。届时服务器会淘汰键（包括锁）或拒绝写入。</translation>
     </message>
     <message>
-        <source>the file is compressed; decompress it, or pipe the decompressed text to &apos;--in -&apos;</source>
-        <translation>文件已压缩；请解压后通过管道传给 --in -</translation>
-    </message>
-    <message>
         <source>the capture ends in the middle of its first command</source>
         <translation>捕获内容在第一条命令结束之前被截断</translation>
     </message>
@@ -19552,10 +20837,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>line %1 must contain an IP address followed by a name, such as: 10.0.3.7 billing-1</source>
         <translation>第 %1 行必须包含 IP 地址和名称，例如：10.0.3.7 billing-1</translation>
-    </message>
-    <message>
-        <source>The trace ended %1 ago, so later activity is not shown.</source>
-        <translation>追踪已于 %1 前结束，不包含之后的活动。</translation>
     </message>
     <message>
         <source>%1 of memory free before reaching maxmemory (policy: %2)</source>
@@ -19618,18 +20899,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>%1 已占用一个 CPU 核心的 %2%，MONITOR 会进一步增加负载。</translation>
     </message>
     <message>
-        <source>Total holders identified: %1</source>
-        <translation>已识别的持有者总数：%1</translation>
-    </message>
-    <message>
-        <source>Total waiters: %1</source>
-        <translation>等待者总数：%1</translation>
-    </message>
-    <message>
-        <source>MONITOR did not run, so waiters that poll are not visible.</source>
-        <translation>MONITOR 未运行，因此看不到轮询的等待者。</translation>
-    </message>
-    <message>
         <source>total waiters: %1</source>
         <translation>等待者总数：%1</translation>
     </message>
@@ -19644,6 +20913,88 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>The holder of %1 is also inactive, so this may be a deadlock in which each holder is waiting for the other&apos;s lock. A trace can confirm this only if the holders renew their locks. Take thread dumps of the waiters to check.</source>
         <translation>%1 的持有者同样不活跃，因此这可能是双方互相等待对方的锁而形成的死锁。只有持有者为锁续期时，追踪才能确认这一点。请获取等待者的线程转储进行核实。</translation>
+    </message>
+    <message>
+        <source>the scan did not finish, so locks that no client accessed may be missing</source>
+        <translation>扫描未完成，因此可能遗漏没有客户端访问的锁</translation>
+    </message>
+    <message>
+        <source>Blocking</source>
+        <translation>阻塞</translation>
+    </message>
+    <message>
+        <source>Inspect or restart the holder&apos;s process. A release would let a second worker in.</source>
+        <translation>请检查或重启持有者的进程。释放该锁会让第二个工作进程同时进入。</translation>
+    </message>
+    <message>
+        <source>Abandoned</source>
+        <translation>已遗弃</translation>
+    </message>
+    <message>
+        <source>Confirm that the holder&apos;s work has stopped, and then release the lock.</source>
+        <translation>请确认持有者的工作已停止，然后释放该锁。</translation>
+    </message>
+    <message>
+        <source>ambiguous: %1</source>
+        <translation>不确定：%1</translation>
+    </message>
+    <message>
+        <source>The report is incomplete: %1.</source>
+        <translation>报告不完整：%1。</translation>
+    </message>
+    <message>
+        <source>Note: %1.</source>
+        <translation>注意：%1。</translation>
+    </message>
+    <message>
+        <source>The trace found no locks, but it may have missed some.</source>
+        <translation>追踪未发现锁，但可能有遗漏。</translation>
+    </message>
+    <message>
+        <source>%1: %2. %3</source>
+        <translation>%1：%2。%3</translation>
+    </message>
+    <message>
+        <source>the file is compressed with %1; decompress it, or pipe the decompressed text to &apos;--in -&apos;</source>
+        <translation>该文件已用 %1 压缩；请先解压，或将解压后的文本通过管道传给 &apos;--in -&apos;</translation>
+    </message>
+    <message>
+        <source>the file is %1, not MONITOR output; create a capture with: redis-cli MONITOR &gt; FILE</source>
+        <translation>该文件是 %1 格式，不是 MONITOR 输出；请用以下命令生成捕获内容：redis-cli MONITOR &gt; FILE</translation>
+    </message>
+    <message>
+        <source>the quotation marks in the capture were converted to HTML entities or curly quotes; use the original text</source>
+        <translation>捕获内容中的引号已被转换为 HTML 实体或弯引号；请使用原始文本</translation>
+    </message>
+    <message>
+        <source>the capture has times of day, as a profiler displays them, instead of Unix timestamps; create a capture with: redis-cli MONITOR &gt; FILE</source>
+        <translation>捕获内容使用的是分析器显示的时刻，而不是 Unix 时间戳；请用以下命令生成捕获内容：redis-cli MONITOR &gt; FILE</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n lines were skipped because they are not MONITOR output</source>
+        <translation>
+            <numerusform>已跳过 %n 行，因为这些行不是 MONITOR 输出</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the MONITOR output contains script calls, but not the commands that the scripts ran</source>
+        <translation>MONITOR 输出包含脚本调用，但不包含脚本执行的命令</translation>
+    </message>
+    <message>
+        <source>the MONITOR output is not continuous, so commands may be missing or repeated</source>
+        <translation>MONITOR 输出不连续，命令可能缺失或重复</translation>
+    </message>
+    <message>
+        <source>locks with keys longer than %1 bytes were not traced</source>
+        <translation>键长度超过 %1 字节的锁未被追踪</translation>
+    </message>
+    <message>
+        <source>%1 repeatedly expired after its TTL of %2 while other clients were waiting. The holders did not release the lock, so they were probably still working when the next client acquired it.</source>
+        <translation>在其他客户端等待期间，%1 多次在 %2 的 TTL 结束后过期。持有者没有释放该锁，因此下一个客户端获取锁时，原持有者可能仍在工作。</translation>
+    </message>
+    <message>
+        <source>This finding assumes that each process holds one lock and waits for the other in the same thread. Confirm the finding with thread dumps.</source>
+        <translation>此结论假定每个进程都在同一线程中持有一个锁并等待另一个锁。请通过线程转储确认。</translation>
     </message>
 </context>
 <context>
@@ -19765,10 +21116,6 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>%1 and its wait chain</source>
         <translation>%1 及其等待链</translation>
-    </message>
-    <message>
-        <source>The report is incomplete. %1</source>
-        <translation>报告不完整。%1</translation>
     </message>
     <message>
         <source>Save the trace</source>
@@ -19929,6 +21276,14 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <source>A lock can be restored until it is acquired again or its TTL elapses.</source>
         <translation>锁在被再次获取或 TTL 到期之前可以恢复。</translation>
     </message>
+    <message>
+        <source>TTL changed: %1.</source>
+        <translation>TTL 已更改：%1。</translation>
+    </message>
+    <message>
+        <source>The previous TTL can be restored until the lock is renewed or released.</source>
+        <translation>在锁被续期或释放之前，可以恢复先前的 TTL。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::UnknownAge</name>
@@ -19936,6 +21291,12 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <source>%n more locks have an unknown age and may also match.</source>
         <translation>
             <numerusform>另有 %n 个锁的持有时长未知，也可能匹配。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more locks have an unknown age and may also match</source>
+        <translation>
+            <numerusform>另有 %n 个锁的持有时长未知，也可能匹配</numerusform>
         </translation>
     </message>
 </context>
@@ -20404,6 +21765,10 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <source>includes only locks whose waiters can be counted</source>
         <translation>仅包含可统计等待者的锁</translation>
     </message>
+    <message>
+        <source>large groups of similar keys were sampled</source>
+        <translation>已对大量相似的键进行抽样</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Watch</name>
@@ -20412,6 +21777,10 @@ The lab runs virtual clients against the lock, injects the faults that you selec
         <translation>
             <numerusform>%n 个锁</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>the masters of a cluster do not form a Redlock</source>
+        <translation>同一集群的主节点不构成 Redlock</translation>
     </message>
 </context>
 </TS>
