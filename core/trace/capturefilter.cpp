@@ -132,10 +132,15 @@ std::string_view CaptureFilter::withoutPrefix(std::string_view line) const
 
 void CaptureFilter::beginLine(std::string_view line)
 {
-    const std::string_view text = withoutPrefix(line);
+    std::string_view text = withoutPrefix(line);
+    // The prefix is not known before the first command, whose header may be wrapped.
+    if (const std::string indent = m_carry.substr(0, m_carry.find_first_not_of("> \t"));
+        m_position == Position::NoCommand && text.starts_with(indent))
+        text.remove_prefix(indent.size());
     m_isLineUsed = true;
     // A line break inside the timestamp leaves a header that looks valid.
-    const bool mayCutTime = !m_carry.empty() && isDigit(m_carry.back()) && text.find_first_not_of("0123456789") < 10;
+    const size_t digits = text.find_first_not_of("0123456789");
+    const bool mayCutTime = !m_carry.empty() && isDigit(m_carry.back()) && digits < 10 && text[digits] == '.';
     if (!mayCutTime && beginCommand(line))
         return;
     if (continuesCommand(text))
@@ -214,11 +219,9 @@ void CaptureFilter::passOnPlain(std::string_view text)
     size_t size = 0;
     for (; size < text.size() && m_position < Position::Ended; ++size) {
         const char c = text[size];
-        if (m_position == Position::Escape) {
-            m_position = Position::Argument;
-        } else if (m_position == Position::Argument) {
+        if (m_position == Position::Argument) {
             m_position = c == '"' ? Position::Between : (c == '\\' ? Position::Escape : Position::Argument);
-        } else if (c == '"') {
+        } else if (m_position == Position::Escape || c == '"') {
             m_position = Position::Argument;
         } else if (c != ' ') {
             // ^C, markup or a comment may follow a command. Anything else, such as an ellipsis, replaces arguments.

@@ -109,7 +109,7 @@ void KeyTrace::advance(qint64 nowUs)
         if (hold.expiresUs - earlyExpiryUs > nowUs)
             continue;
         // A client that had been retrying, and then stayed away for a whole lease, did acquire the key.
-        if (!hold.isCertain) {
+        if (!hold.isCertain && hold.isAtExpiry) {
             confirm(hold);
             hold.isCertain = hold.retryIntervalUs > 0 && hold.retryIntervalUs * 3 < hold.leaseUs;
         }

@@ -49,7 +49,8 @@ struct LockEffect {
     std::string_view expected; ///< Replace only
     std::string_view member; ///< the field or member that the command named first
     /// Another field that was written at the same time, with its value. It helps to recognize the library.
-    std::pair<std::string_view, std::string_view> companion;
+    std::string_view companionField;
+    std::string_view companionValue;
     std::span<const quint64> argumentIds; ///< traceTokenId() of each argument of the script
     qint64 expiresUs = traceNever;
     TtlRule ttlRule = TtlRule::Always;

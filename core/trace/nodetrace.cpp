@@ -33,9 +33,9 @@ void rememberTracedValue(TracedKey& key, const LockEffect& effect, std::string_v
         return;
     key.token = traceBytes(value).toByteArray();
     key.leaseMs = effect.expiresUs == traceNever ? -1 : effect.leaseUs() / traceMillisecond;
-    if (!effect.companion.first.empty())
+    if (!effect.companionField.empty())
         key.companion
-            = { traceBytes(effect.companion.first).toByteArray(), traceBytes(effect.companion.second).toByteArray() };
+            = { traceBytes(effect.companionField).toByteArray(), traceBytes(effect.companionValue).toByteArray() };
     key.wasExamined = key.wasExamined && key.guess.own == Verdict::Lock;
 }
 

@@ -271,7 +271,8 @@ std::optional<LockEffect> ScriptCall::effect(size_t index) const
     effect.token = use.token.empty() && !hasWritten ? likeliestToken() : use.token;
     effect.expected = use.expected;
     effect.member = use.member;
-    effect.companion = { use.companion.first, use.companion.second };
+    effect.companionField = use.companion.first;
+    effect.companionValue = use.companion.second;
     effect.argumentIds = m_argumentIds;
     effect.expiresUs = use.expiresUs;
     effect.ttlRule = use.ttlRule;
