@@ -23,10 +23,10 @@ std::optional<LockRecord> EarlierHolds::take(const LockRecord& lock)
     if (m_isEmpty || !lock.hasDeadline())
         return {};
     const std::lock_guard guard(m_mutex);
-    const auto found = m_locks.constFind({ lock.database, lock.key });
-    if (found == m_locks.cend())
+    const auto found = m_locks.find({ lock.database, lock.key });
+    if (found == m_locks.end())
         return {};
-    const LockRecord earlier = *found;
+    LockRecord earlier = std::move(*found);
     m_locks.erase(found);
     m_isEmpty = m_locks.isEmpty();
     const bool isSameHold = lock.hasToken && hasFingerprint(lock.token, earlier.token)

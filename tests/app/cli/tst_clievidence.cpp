@@ -18,7 +18,8 @@ constexpr const char* evidenceToken = "5f0c2a9e7b1d4c3aa6e8d0b2f4a61c37";
 QByteArrayList keysListedIn(const CliResult& result)
 {
     QByteArrayList keys;
-    for (const QJsonValue& lock : result.json().value(u"locks").toArray())
+    const QJsonArray locks = result.json().value(u"locks").toArray();
+    for (const QJsonValue& lock : locks)
         keys += lock[u"key"].toString().toUtf8();
     std::sort(keys.begin(), keys.end());
     return keys;
