@@ -64,8 +64,8 @@ inline QPushButton* ReleaseFixture::button(const QString& text) const
         QString plain = candidate->text();
         plain.remove(QLatin1Char('&'));
         // Of several locks it says how many.
-        const bool isIt
-            = plain == text || (plain.startsWith(text + QLatin1Char(' ')) && plain.endsWith(QLatin1String(" locks")));
+        const bool isIt = plain == text || plain.startsWith(text + QLatin1String(" (new TTL: "))
+            || (plain.startsWith(text + QLatin1Char(' ')) && plain.endsWith(QLatin1String(" locks")));
         if (isIt && candidate->isVisibleTo(m_dialog))
             return candidate;
     }

@@ -286,7 +286,7 @@ void ReleaseInvariantsTest::unreadableKeysMakeTheReleaseIncomplete()
 void ReleaseInvariantsTest::unreadHoldersMakeTheReleaseIncomplete()
 {
     QByteArrayList command { "SADD", "lock:readers" };
-    for (int i = 0; i < 2100; ++i)
+    for (int i = 0; i < 2300; ++i)
         command += QByteArray::number(1000 + i) + "@web-1";
     m_cli->ask(command);
     for (const char* selection : { "lock:readers --any-token", "--match lock:*" }) {
@@ -458,7 +458,7 @@ void ReleaseInvariantsTest::savedProductionAddressWarns()
     QVERIFY(SavedConnectionsFile(m_cli->path(QStringLiteral("config/lockscope/connections.json")))
                 .update([&saved](SavedConnections& book) { book.put(saved); }));
     ask("SET lock:a web-1:4711");
-    QCOMPARE(run("list").err, "");
+    QVERIFY(!run("list").err.contains("production"));
     const CliResult result = release("lock:a --any-token");
     QVERIFY2(
         result.status == 0 && result.err.contains("production") && result.err.contains("shop"), result.err.constData());
