@@ -351,6 +351,9 @@ bool FamilyRegistry::isAuxiliary(QByteArrayView key, KeyType type) const
 
 LockReading FamilyRegistry::read(FamilyId id, const KeySample& sample) const
 {
+    // The elements can expire between the read of the size and their own.
+    if (sample.type != KeyType::String && sample.elements.empty())
+        return { .held = false };
     LockReading reading = family(id).read(sample);
     applyFieldTtls(family(id), sample, reading);
     const size_t others = sample.elements.size() - std::min(sample.elements.size(), reading.holders.size());

@@ -69,10 +69,12 @@ public:
 
     [[nodiscard]] LockReading read(const KeySample& sample) const override
     {
-        const double seconds = findOfRedisQueuedLocks(sample, "ts")->value.toDouble();
-        return { LockMode::Exclusive,
-            { { findOfRedisQueuedLocks(sample, "acq_id")->value, -1, 1, LockMode::Exclusive } }, true, std::nullopt,
-            qint64(seconds * 1000) };
+        const auto* holder = findOfRedisQueuedLocks(sample, "acq_id");
+        const auto* time = findOfRedisQueuedLocks(sample, "ts");
+        if (!holder || !time)
+            return { .held = false };
+        return { LockMode::Exclusive, { { holder->value, -1, 1, LockMode::Exclusive } }, true, std::nullopt,
+            qint64(time->value.toDouble() * 1000) };
     }
 
     [[nodiscard]] QList<OwnerHint> ownerHints(const QByteArray& token) const override
