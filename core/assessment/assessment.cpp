@@ -57,6 +57,10 @@ SteadyTime inferredWriteTime(const LockRecord& record, SteadyTime now)
 void findLastSign(Assessment& verdict, const LockRecord& record, SteadyTime now)
 {
     const HoldEvidence& evidence = evidenceIn(record);
+    if (evidence.isExtendedByOthers) {
+        verdict.quietFor = elapsedSince(evidence.quietSince, now);
+        return;
+    }
     verdict.lastSign = evidence.lastSign;
     verdict.wasRenewed = evidence.wasRenewed;
     verdict.renewalInterval = evidence.renewalInterval;

@@ -217,6 +217,8 @@ QStringList evidenceTexts(const LockRecord& record, const Assessment& verdict, S
         texts += AssessmentText::tr("The age assumes that the holder requested the same TTL as the other clients (%1).")
                      .arg(durationText(evidence->lease));
     }
+    if (evidence->isExtendedByOthers)
+        texts += AssessmentText::tr("Refused clients appear to be extending the TTL, so the lock will not expire.");
     if (verdict.waiters > 0 && evidence->doWaitersOnlyRead)
         texts += AssessmentText::tr("The waiters only check the key. None of them tried to acquire the lock.");
     if (evidence->holders.size() == 1 && !evidence->holders.first().isConnected.value_or(true)

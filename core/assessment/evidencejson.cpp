@@ -81,6 +81,7 @@ template <typename Archive> void storedFields(Archive& field, PlacedEntry& place
     field("quiet_since", hold.quietSince);
     field("last_sign", hold.lastSign);
     field("renewed", hold.wasRenewed);
+    field("extended_by_others", hold.isExtendedByOthers);
     field("renewal_interval_ms", hold.renewalInterval);
     field("lease_ms", hold.lease);
     field("longest_hold_ms", hold.longestHold);

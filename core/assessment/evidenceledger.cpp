@@ -169,9 +169,18 @@ void EvidenceLedger::addHold(const TracedLock& lock, const TraceReport& report, 
         else if (entry->traceStartedMs != report.startedMs)
             entry->beforeTrace = known;
     }
+    if (entry->tokenIds.isEmpty() || entry->traceStartedMs != report.startedMs)
+        entry->firstTracedDeadline = traced.deadline;
+    const bool hasHandovers = lock.acquisitions + lock.releases > 0;
+    traced.isExtendedByOthers = !hasHandovers && lock.renewals == 0 && traced.lastSign == unknownTime
+        && traced.waiterCount > 0 && !lock.onlyChecked && traced.deadline != noDeadline
+        && traced.deadline - 2 * ledgerSlack > entry->firstTracedDeadline;
     entry->tokenIds = lock.tokenIds;
     entry->traceStartedMs = report.startedMs;
     entry->hold = entry->beforeTrace ? accumulated(traced, *entry->beforeTrace) : traced;
+    // One reader or permit can stay while the others change hands.
+    if (hasHandovers)
+        entry->hold.heldSince = traced.heldSince;
     touch(place, *entry);
 }
 
@@ -217,6 +226,43 @@ void EvidenceLedger::applyNames(const HostNames& names)
         if (hasChanged)
             touch(it.key(), *it);
     }
+}
+
+void EvidenceLedger::correct(TraceReport& report) const
+{
+    for (TraceFinding& finding : report.findings) {
+        if (finding.kind != TraceFinding::Kind::SilentHolder)
+            continue;
+        const auto lock = std::ranges::find(std::as_const(report.locks), finding.keys.value(0), &TracedLock::key);
+        const auto entry
+            = lock == report.locks.cend() ? m_entries.cend() : m_entries.constFind({ lock->database, lock->key });
+        if (entry == m_entries.cend() || !entry->beforeTrace || entry->traceStartedMs != report.startedMs)
+            continue;
+        const LockRecord record = tracedRecord(*lock, entry->hold);
+        const Assessment verdict = assess(record);
+        if (verdict.liveness != Liveness::Alive)
+            continue;
+        if (verdict.finding) {
+            finding = *verdict.finding;
+            continue;
+        }
+        finding.kind = verdict.problem ? TraceFinding::Kind::Blocking : TraceFinding::Kind::Contention;
+        finding.severity = verdict.severity;
+        finding.evidence = livenessText(record, verdict, record.verifiedAt);
+        finding.fix = traceKindFix(finding.kind);
+        finding.clients.clear();
+        for (const TracedHolder& holder : entry->hold.holders)
+            finding.clients.append(holder.client);
+    }
+    // Each lock of a deadlock has brought the same finding.
+    QSet<QList<QByteArray>> cycles;
+    report.findings.removeIf([&cycles](const TraceFinding& finding) {
+        const bool isRepeated = finding.kind == TraceFinding::Kind::Deadlock && cycles.contains(finding.keys);
+        if (finding.kind == TraceFinding::Kind::Deadlock)
+            cycles.insert(finding.keys);
+        return isRepeated;
+    });
+    std::ranges::stable_sort(report.findings, std::greater(), &TraceFinding::severity);
 }
 
 void EvidenceLedger::merge(const LedgerEntries& stored)
@@ -267,6 +313,24 @@ bool EvidenceLedger::isSameHold(const Tracked& entry, const LockRecord& record) 
         || wasLongHeldRecently(hold, now);
 }
 
+/// Some clients use one random token for all their holds. After a long gap, such a token still identifies the holder,
+/// but only an unchanged deadline shows that the hold has continued.
+HoldEvidence EvidenceLedger::applicableEvidence(const Tracked& entry, const LockRecord& record) const
+{
+    const HoldEvidence& hold = entry.hold;
+    if ((record.id.isValid() && record.id == entry.id) || m_clock.now() - hold.observedUntil <= longestPresumedGap
+        || isSameDeadline(record.deadline, hold.deadline) || tokenShape(record.token) == TokenShape::TimeUuid)
+        return hold;
+    HoldEvidence holder;
+    holder.holders = hold.holders;
+    holder.lease = hold.lease;
+    holder.renewalInterval = hold.renewalInterval;
+    holder.observedUntil = hold.observedUntil;
+    holder.heldSince = record.firstSeen;
+    holder.deadline = hold.isExtendedByOthers ? noDeadline : hold.deadline;
+    return holder;
+}
+
 SharedLock EvidenceLedger::annotated(const SharedLock& lock) const
 {
     const auto entry = m_entries.constFind({ lock->database, lock->key });
@@ -277,7 +341,7 @@ SharedLock EvidenceLedger::annotated(const SharedLock& lock) const
     const bool hasMistakes = !entry->mistakes.isEmpty() && now - entry->mistakesSeenAt <= mistakeLifetime;
     if (!isHeld && !hasMistakes)
         return lock;
-    HoldEvidence evidence = isHeld ? entry->hold : HoldEvidence();
+    HoldEvidence evidence = isHeld ? applicableEvidence(*entry, *lock) : HoldEvidence();
     if (!entry->id.isValid() && isHeld && now - evidence.observedUntil > uncheckedDeadlockLifetime)
         evidence.findings.clear();
     if (hasMistakes)
@@ -313,13 +377,17 @@ void EvidenceLedger::observe(const LockRecord& record)
     Tracked* entry = isKnown ? &*known : isWaitedFor(record) ? entryFor(place) : nullptr;
     if (!entry || record.state == LockState::Stale)
         return;
+    if (isKnown && entry->id != record.id)
+        entry->hold = applicableEvidence(*entry, record);
     if (entry->id != record.id)
         m_listed.remove(std::exchange(entry->id, record.id));
     m_listed.insert(record.id, place);
     HoldEvidence watched;
     watched.observedUntil = record.verifiedAt;
     watched.deadline = record.deadline;
-    watched.heldSince = record.mode == LockMode::Exclusive ? record.surelyHeldSince() : record.firstSeen;
+    watched.heldSince = record.mode == LockMode::Exclusive ? record.surelyHeldSince()
+        : isKnown                                          ? entry->hold.heldSince
+                                                           : record.firstSeen;
     if (const RenewalRhythm* rhythm = record.extras->rhythm.get()) {
         watched.lastSign = rhythm->lastBeat;
         watched.wasRenewed = true;

@@ -40,6 +40,8 @@ public:
     void add(const TraceReport& report);
     /// Names the hosts of the clients that are known so far, and notes the holders whose pods are gone.
     void applyNames(const HostNames& names);
+    /// Corrects the findings of a report that was just added, where earlier evidence knows more about a holder.
+    void correct(TraceReport& report) const;
     /// Adds entries that an earlier or another process has stored, where they are more recent.
     void merge(const LedgerEntries& stored);
     /// Ends the hold of this key, because an operator has released it.
@@ -68,6 +70,7 @@ private:
     struct Tracked : LedgerEntry {
         LockId id; ///< of the record that the hold was last attached to; invalid if there was none
         qint64 traceStartedMs = 0; ///< identifies the latest trace that saw the hold
+        SteadyTime firstTracedDeadline = noDeadline; ///< in the first report of that trace
         std::optional<HoldEvidence> beforeTrace; ///< what was known before that trace
         std::pair<int, qint32> published { -1, -1 }; ///< the problem and the waiters that consumers last received
     };
@@ -79,6 +82,7 @@ private:
     void checkStoredDeadlocks(const Finder& find);
     [[nodiscard]] SharedLock publish(const SharedLock& lock);
     [[nodiscard]] bool isSameHold(const Tracked& entry, const LockRecord& record) const;
+    [[nodiscard]] HoldEvidence applicableEvidence(const Tracked& entry, const LockRecord& record) const;
     [[nodiscard]] Tracked* entryFor(const LockPlace& place);
     void endHold(const LockPlace& place);
     void touch(const LockPlace& place, Tracked& entry);

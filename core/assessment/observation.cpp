@@ -63,6 +63,15 @@ bool needsMoreObservation(const TraceReport& report, Milliseconds limit)
 {
     const ObservationTime time { Milliseconds(report.durationMs), limit };
     const EvidenceMoment end { SteadyTime() + 24h, report.startedMs + report.durationMs };
+    // A subscribed waiter shows itself only when it retries, which Redisson does once per TTL. Until then, a cycle
+    // through two such locks cannot be seen.
+    const auto hasHiddenWaiters = [&report](const TracedLock& lock) {
+        return lock.state == TracedLock::State::Held && lock.queued > lock.waiters.size() && lock.releases == 0
+            && !hasTraceFinding(report, lock.key, ProblemKind::Deadlock);
+    };
+    const auto isContended = [](const TracedLock& lock) { return lock.queued > 0 || !lock.waiters.isEmpty(); };
+    if (std::ranges::any_of(report.locks, hasHiddenWaiters) && std::ranges::count_if(report.locks, isContended) > 1)
+        return true;
     const auto isOpen = [&](const TracedLock& lock) {
         if (hasTraceFinding(report, lock.key, ProblemKind::Deadlock))
             return time.elapsed < deadlockTime;

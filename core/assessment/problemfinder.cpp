@@ -293,7 +293,7 @@ ProblemReport ProblemFinder::diagnose(const TraceReport* trace, const EvidenceMo
     }
     for (const NodeStatus& node : m_status.nodes)
         diagnosis.nodes += node.name;
-    diagnosis.lockCount = m_status.locks;
+    diagnosis.lockCount = std::max(m_status.locks, quint64(locks.size()));
     diagnosis.wasTraced = trace && trace->stop != TraceStop::MonitorRefused;
     diagnosis.duration = Milliseconds(trace ? trace->durationMs : 0);
     diagnosis.takenAt = now.steady;

@@ -30,7 +30,10 @@ void addTracedSigns(HoldEvidence& evidence, const TracedLock& lock, const Eviden
         const bool isCheck = active != unknownTime && (!evidence.isStartKnown || active > evidence.heldSince + 1s);
         evidence.lastSign = std::max({ evidence.lastSign, renewed, isCheck ? active : unknownTime });
         evidence.wasRenewed = evidence.wasRenewed || (renewed != unknownTime && renewed + 1s >= evidence.lastSign);
-        evidence.renewalInterval = std::max(evidence.renewalInterval, Milliseconds(holder.renewalIntervalMs));
+        // One write after the acquisition is no rhythm: some libraries shorten the TTL instead of releasing the lock.
+        const Milliseconds interval(holder.renewalIntervalMs);
+        if (!evidence.isStartKnown || (renewed != unknownTime && renewed - evidence.heldSince >= interval * 3 / 2))
+            evidence.renewalInterval = std::max(evidence.renewalInterval, interval);
     }
 }
 
@@ -77,7 +80,7 @@ HoldEvidence tracedEvidence(const TracedLock& lock, const EvidenceMoment& end, b
     evidence.heldSince = end.steady - Milliseconds(std::max(lock.heldMs.value_or(0), lock.observedMs));
     evidence.isStartKnown = lock.heldMs && lock.isHeldExact;
     // The oldest reader or permit says nothing about handovers among the others.
-    if (lock.tokenIds.size() > 1)
+    if (lock.tokenIds.size() > 1 || (!evidence.isStartKnown && lock.acquisitions + lock.releases > 0))
         evidence.heldSince = end.steady - Milliseconds(lock.observedMs);
     evidence.lease = Milliseconds(std::clamp<qint64>(lock.leaseMs, 0, maximumTtlMs));
     evidence.longestHold = Milliseconds(lock.longestReleasedHoldMs);
@@ -122,7 +125,13 @@ HoldEvidence accumulated(HoldEvidence later, const HoldEvidence& earlier)
     later.longestHold = std::max(later.longestHold, earlier.longestHold);
     later.renewalInterval = later.renewalInterval > 0ms ? later.renewalInterval : earlier.renewalInterval;
     later.tracedUntil = std::max(later.tracedUntil, earlier.tracedUntil);
-    if (later.lastSign != unknownTime)
+    const bool hasTracedSign = later.quietSince != unknownTime && later.lastSign != unknownTime;
+    if (!hasTracedSign && (later.isExtendedByOthers || earlier.isExtendedByOthers)) {
+        later.isExtendedByOthers = true;
+        later.lastSign = unknownTime;
+        later.quietSince = earliestKnown(later.quietSince, earlier.quietSince);
+    }
+    if (later.lastSign != unknownTime || later.isExtendedByOthers)
         return later;
     if (later.deadline == noDeadline || earlier.deadline == noDeadline || later.deadline <= earlier.deadline + 1s) {
         later.lastSign = earlier.lastSign;

@@ -63,7 +63,10 @@ QString evidenceFileOf(const QList<ConnectionSpec>& specs)
 {
     if (specs.first().topology == Topology::Sandbox)
         return {};
-    const QFileInfo recording(standardRecording(specs));
+    // One file serves all databases, however the command selects them.
+    QList<ConnectionSpec> server = specs;
+    server.first().database = 0;
+    const QFileInfo recording(standardRecording(server));
     return recording.path() + u'/' + recording.completeBaseName() + u".evidence.json";
 }
 
@@ -130,11 +133,12 @@ void EvidenceKeeper::onChanged()
         Q_EMIT newsAvailable();
 }
 
-void EvidenceKeeper::add(const TraceReport& report)
+void EvidenceKeeper::add(TraceReport& report)
 {
     load();
     m_ledger.add(report);
-    for (const TracedLock& lock : report.locks) {
+    m_ledger.correct(report);
+    for (const TracedLock& lock : std::as_const(report.locks)) {
         const LockPlace place(lock.database, lock.key);
         const bool isBlocked = lock.state == TracedLock::State::Held && !lock.waiters.isEmpty() && !lock.onlyChecked
             && lock.observedMs >= shortestDiscoveredHoldMs;

@@ -28,7 +28,8 @@ public:
 
     /// The file contains key names, so it is written only if the operator allows recordings. Initially false.
     void setMaySave(bool maySave) { m_maySave = maySave; }
-    void add(const TraceReport& report);
+    /// Also corrects the report by earlier evidence.
+    void add(TraceReport& report);
     void applyNames(const HostNames& names);
     /// An operator has released this lock.
     void forget(const LockPlace& place);

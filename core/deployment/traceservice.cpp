@@ -144,9 +144,9 @@ void TraceService::trace(
         collectSeeds();
         m_trace = std::make_unique<TraceRun>(request, setting(request));
         m_knownLocks = m_options.watch.follow ? std::nullopt : m_knownLocks;
-        const auto onProgress = [this, progress](const TraceReport& report) {
+        const auto onProgress = [this, progress](TraceReport report) {
             m_evidence.add(report);
-            progress(report);
+            progress(std::move(report));
         };
         m_trace->start(onProgress, [this, completion = std::move(completion)](Result<TraceReport> result) mutable {
             if (result)

@@ -28,6 +28,8 @@ struct HoldEvidence {
     SteadyTime quietSince = unknownTime; ///< the holder has been observed since then; see `lastSign`
     SteadyTime lastSign = unknownTime; ///< the latest renewal or passed ownership check
     bool wasRenewed = false; ///< false if the holder only checked its ownership
+    /// The TTL grew while a trace saw waiters but no renewal. Some clients set the TTL after every failed attempt.
+    bool isExtendedByOthers = false;
     Milliseconds renewalInterval { 0 };
     Milliseconds lease { 0 }; ///< the TTL that the lock's clients request
     Milliseconds longestHold { 0 }; ///< among the earlier holds that were released

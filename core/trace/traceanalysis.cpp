@@ -158,6 +158,20 @@ void addTraceNotes(TraceReport& report, qint64 blockedClients, qint64 doubtfulKe
     }
 }
 
+/// CLIENT LIST does not name the key of a BLPOP, which is how python-redis-lock and some semaphores wait.
+bool mayHaveBlockedWaiters(const TracedLockSummary& summary)
+{
+    const TracedLock& lock = summary.lock;
+    const NodeTrace& node = *summary.node;
+    if (!summary.isSelected || !node.clients() || lock.state != TracedLock::State::Held || !lock.waiters.isEmpty()
+        || lock.acquisitions > 0)
+        return false;
+    return std::ranges::any_of(*node.clients(), [&](const ListedClient& client) {
+        return client.isBlocked && client.lastCommand == "blpop" && client.database == lock.database
+            && !node.peers().find(traceView(client.address));
+    });
+}
+
 } // namespace
 
 TraceAnalysis::TraceAnalysis(TraceScope scope, int quorum, const FamilyRegistry& registry)
@@ -207,6 +221,11 @@ TraceReport TraceAnalysis::report(bool isFinal, std::optional<qint64> localNowMs
     const bool hasAnonymousClients = std::ranges::any_of(locks, [](const TracedLockSummary& summary) {
         return summary.isSelected && !summary.waits.empty() && summary.waits.front()->peers.latest()->isAnonymous;
     });
+    if (std::ranges::any_of(locks, mayHaveBlockedWaiters)) {
+        report.coverage.add({ BlindSpot::Kind::NotChecked,
+            QCoreApplication::translate(
+                "lockscope::Trace", "clients that were already blocked in BLPOP may be waiting for a lock") });
+    }
     addTracedLocks(report, locks, edges, cycles);
     addTraceNotes(report, blockedClients, m_scope.key ? 0 : doubtfulKeys, hasAnonymousClients);
     return report;

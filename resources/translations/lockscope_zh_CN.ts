@@ -2857,6 +2857,10 @@
             <numerusform>另有 %n 个问题未显示。使用 --verbose 可显示全部。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Refused clients appear to be extending the TTL, so the lock will not expire.</source>
+        <translation>被拒绝的客户端似乎在延长 TTL，因此该锁不会过期。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Audit</name>
@@ -20995,6 +20999,10 @@ The lab runs virtual clients against the lock, injects the faults that you selec
     <message>
         <source>This finding assumes that each process holds one lock and waits for the other in the same thread. Confirm the finding with thread dumps.</source>
         <translation>此结论假定每个进程都在同一线程中持有一个锁并等待另一个锁。请通过线程转储确认。</translation>
+    </message>
+    <message>
+        <source>clients that were already blocked in BLPOP may be waiting for a lock</source>
+        <translation>此前已阻塞在 BLPOP 中的客户端可能正在等待某个锁</translation>
     </message>
 </context>
 <context>

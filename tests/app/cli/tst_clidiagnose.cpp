@@ -46,6 +46,8 @@ private Q_SLOTS:
     void findsAShortLeaseWithoutMonitor();
     void asksOnATerminal();
     void reportsKeepTextAsText();
+    void admitsClientsThatWereAlreadyBlocked();
+    void evidenceReachesShowInAnotherDatabase();
     void failsWithoutAServer();
     void admitsALostServer();
 };
@@ -214,6 +216,30 @@ void CliDiagnoseTest::reportsKeepTextAsText()
     QCOMPARE(QJsonDocument::fromJson(json)[u"problems"][0][u"kind"].toString(), u"abandoned");
     QVERIFY(!QByteArray(html + markdown + json).contains(ContendedLock::token));
     QVERIFY(fixture.cli.run(words("diagnose --no-trace --out /dev/null/incident.md")).status != 0);
+}
+
+void CliDiagnoseTest::admitsClientsThatWereAlreadyBlocked()
+{
+    TraceFixture fixture(program);
+    fixture.client.run({ "SET", "lock:billing", ContendedLock::token, "EX", "600" });
+    BlockingClient waiter(fixture.server->socketPath());
+    waiter.queue({ "BLPOP", "lock-signal:billing", "600" });
+    waiter.flush();
+    QTRY_VERIFY(fixture.client.run({ "INFO", "clients" }).text.contains("blocked_clients:1"));
+    const CliResult result = fixture.cli.run(words("diagnose --yes --force --duration 3s --json"));
+    QVERIFY2(!result.json()[u"complete"].toBool(true) && result.out.contains("BLPOP"), result.out.constData());
+}
+
+void CliDiagnoseTest::evidenceReachesShowInAnotherDatabase()
+{
+    TraceFixture fixture(program);
+    TracedApplication holder(fixture.server->port());
+    holder.run({ "SELECT", "3" });
+    holder.tryLock("lock:billing", ContendedLock::token);
+    const auto process = fixture.cli.start(words("diagnose --db 3 --yes --force --duration 4s"));
+    finishWhile(*process, [&holder] { holder.renew("lock:billing", ContendedLock::token); });
+    const CliResult shown = fixture.cli.run(words("show lock:billing --db 3"));
+    QVERIFY2(shown.out.contains(holder.address().toLatin1()), shown.out.constData());
 }
 
 void CliDiagnoseTest::failsWithoutAServer()

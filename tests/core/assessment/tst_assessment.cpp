@@ -240,6 +240,10 @@ void AssessmentTest::observesUntilARenewalIsDue()
     QVERIFY(!isOpen(locks.renewedBy(locks.traced("lock:a", 25'000, 2), "w1", 4000), 25'000));
     // A client that retries every ten seconds has not been seen yet.
     QVERIFY(isOpen(locks.renewedBy(locks.traced("lock:a", 12'000, 0), "w1", 4000), 12'000));
+    TracedLock subscribed = locks.renewedBy(locks.traced("lock:a", 25'000, 0), "w1", 4000);
+    subscribed.queued = 1;
+    QVERIFY(!needsMoreObservation(locks.report({ subscribed }), defaultDiagnosisDuration));
+    QVERIFY(needsMoreObservation(locks.report({ subscribed, subscribed }), defaultDiagnosisDuration));
     TracedLock handedOver = locks.traced("lock:a", 1000, 2);
     QVERIFY(isOpen(handedOver, 3000));
     QVERIFY(!isOpen(handedOver, 9000));

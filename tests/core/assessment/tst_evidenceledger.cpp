@@ -48,6 +48,11 @@ private Q_SLOTS:
     void evidenceReachesTheNextProcess();
     void aStoredDeadlockNeedsAllItsLocks();
     void aRecurringTokenNeedsTheSameDeadline();
+    void aRandomTokenKeepsOnlyItsHolderAcrossALongGap();
+    void waitersThatExtendTheTtlAreNoSignOfLife();
+    void oneWriteAfterTheAcquisitionIsNoRhythm();
+    void rotatingPermitsAreNotBlocking();
+    void aShortTraceDoesNotCallALiveHolderSilent();
     void aShortLeaseOutlastsItsHold();
     void aDeletedPodIsGone();
     void readsTheSampleFile();
@@ -119,13 +124,13 @@ void EvidenceLedgerTest::evidenceReachesTheNextProcess()
     const QByteArray stored = evidenceToJson(locks.ledger.entries(), locks.now());
     QVERIFY(!stored.contains(firstToken) && !stored.contains(secondToken));
     AssessedLocks next;
-    restart(locks, next, 2min);
+    restart(locks, next, 50s);
     // One read of the TTL shows that the first holder still renews, and that the second has stopped.
     next.put("lock:x", firstToken, 26'000);
     next.put("lock:y", secondToken, 1000);
     QCOMPARE(next.summary("lock:x"), u"deadlock/alive/1");
     QCOMPARE(next.verdict("lock:x").quietFor, 4s);
-    QCOMPARE(next.verdict("lock:x").heldFor, 145s);
+    QCOMPARE(next.verdict("lock:x").heldFor, 75s);
     QCOMPARE(next.verdict("lock:y").quietFor, 29s);
 }
 
@@ -156,6 +161,78 @@ void EvidenceLedgerTest::aRecurringTokenNeedsTheSameDeadline()
         next.put("lock:a", "web-1|4711", ttlMs);
         QCOMPARE(next.summary("lock:a"), QLatin1StringView(expected));
     }
+}
+
+void EvidenceLedgerTest::aRandomTokenKeepsOnlyItsHolderAcrossALongGap()
+{
+    AssessedLocks locks;
+    traceDeadlock(locks);
+    AssessedLocks next;
+    restart(locks, next, 2min);
+    next.put("lock:x", firstToken, 26'000);
+    next.put("lock:y", secondToken, 26'000);
+    QCOMPARE(next.summary("lock:x"), u"none/alive/-1");
+    QVERIFY(holderName(next.shown("lock:x")).startsWith(u"transfer-a ("));
+}
+
+void EvidenceLedgerTest::waitersThatExtendTheTtlAreNoSignOfLife()
+{
+    AssessedLocks locks;
+    locks.put("lock:a", firstToken, 30'000);
+    for (int seconds = 1; seconds <= 40; ++seconds) {
+        locks.clock.advance(1s);
+        LockRecord& record = locks.edit("lock:a");
+        record.verifiedAt = locks.clock.now();
+        record.deadline = record.verifiedAt + 30s;
+        record.extras.set(&LockExtras::rhythm,
+            rhythmWithBeat(record.extras->rhythm.get(), { record.verifiedAt, 29'000, 30'000 }, false));
+        locks.ledger.add(locks.report({ locks.traced("lock:a", seconds * 1000, 2) }));
+        locks.publish();
+    }
+    QCOMPARE(locks.summary("lock:a"), u"blocking/silent/2");
+}
+
+void EvidenceLedgerTest::oneWriteAfterTheAcquisitionIsNoRhythm()
+{
+    AssessedLocks locks;
+    locks.put("lock:a", firstToken, 2500);
+    TracedLock lock = locks.renewedBy(locks.traced("lock:a", 6000, 0), "w1", 5500);
+    lock.isHeldExact = true;
+    lock.leaseMs = 8000;
+    lock.holders.first().renewalIntervalMs = 500;
+    locks.ledger.add(locks.report({ lock }));
+    QVERIFY(!locks.verdict("lock:a").problem);
+}
+
+void EvidenceLedgerTest::rotatingPermitsAreNotBlocking()
+{
+    AssessedLocks locks;
+    locks.put("semaphore:api", firstToken, 600'000).mode = LockMode::Semaphore;
+    for (int trace = 0; trace < 3; ++trace) {
+        locks.clock.advance(10s);
+        locks.edit("semaphore:api").verifiedAt = locks.clock.now();
+        TracedLock lock = locks.renewedBy(locks.traced("semaphore:api", 9000, 3), "w1", 1000);
+        lock.acquisitions = lock.releases = 30;
+        lock.observedMs = 200;
+        locks.ledger.add(locks.report({ lock }));
+        QVERIFY(!locks.verdict("semaphore:api").problem);
+    }
+}
+
+void EvidenceLedgerTest::aShortTraceDoesNotCallALiveHolderSilent()
+{
+    AssessedLocks locks;
+    traceDeadlock(locks);
+    locks.clock.advance(6s);
+    TraceFinding silent;
+    silent.kind = TraceFinding::Kind::SilentHolder;
+    silent.severity = TraceSeverity::Warning;
+    silent.keys = { "lock:x" };
+    TraceReport report = locks.report({ locks.traced("lock:x", 5000, 1) }, { silent });
+    locks.ledger.add(report);
+    locks.ledger.correct(report);
+    QCOMPARE(report.findings.size(), 1);
+    QCOMPARE(report.findings.first().kind, TraceFinding::Kind::Deadlock);
 }
 
 void EvidenceLedgerTest::aShortLeaseOutlastsItsHold()
