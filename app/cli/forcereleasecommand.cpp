@@ -390,6 +390,7 @@ Result<Selection> ForceReleaseCommand::selectMany(Session& session)
 {
     invocation().deployment.watch.possible = true; // what is left out is counted
     invocation().deployment.watch.maySplitScan = false;
+    invocation().deployment.watch.isDeepIfHarmless = true;
     const Result<LockSnapshot> snapshot = session.listOnce();
     if (!snapshot)
         return fail(snapshot.error());

@@ -443,7 +443,9 @@ void NodeWatcher::startPass(bool thorough)
     // Who was made a replica has forgotten his locks: that has to be known before they are missed.
     if (m_gap.wasEverWhole())
         m_roleCheck.ask();
-    m_passes.start(m_options.pace, thorough || m_isDeepWanted, m_options.deep || m_isDeepWanted);
+    const bool areReadsHarmless = m_isNoTouchOn || readEffectOf(m_roleCheck.facts()) == ReadEffect::None;
+    m_passes.start(m_options.pace, thorough || m_isDeepWanted,
+        m_options.deep || m_isDeepWanted || (m_options.isDeepIfHarmless && areReadsHarmless));
     searchFirst();
     Q_EMIT statusChanged();
 }

@@ -24,6 +24,7 @@ struct WatchOptions {
     bool deep = false; ///< reads every candidate key instead of sampling large groups
     DatabaseChoice databases; ///< none: the one of the URI
     Pace pace = Pace::Auto;
+    bool isDeepIfHarmless = false; ///< like `deep`, on servers where reads do not affect eviction
     bool maySplitScan = true; ///< false: every scan follows one cursor from 0, as the SCAN manual prescribes
     bool follow = true; ///< false: one pass and nothing else (lockscope-cli list)
     /// A node of a cluster whose other masters can be reached ends the watch with Trouble::ClusterNode, for whoever

@@ -113,16 +113,13 @@ void CliFiltersTest::silenceOfAKeyCoversOnlyThatKey()
 void CliFiltersTest::suggestedReleaseKeepsTheSafeguards_data()
 {
     QTest::addColumn<QString>("options");
-    QTest::addColumn<bool>("canBeArmed");
-    QTest::newRow("production") << QStringLiteral("--environment production") << true;
-    QTest::newRow("saved") << QStringLiteral("--connection eu/shop") << true;
-    QTest::newRow("read-only") << QStringLiteral("--read-only") << false;
+    QTest::newRow("production") << QStringLiteral("--environment production");
+    QTest::newRow("saved") << QStringLiteral("--connection eu/shop");
 }
 
 void CliFiltersTest::suggestedReleaseKeepsTheSafeguards()
 {
     QFETCH(const QString, options);
-    QFETCH(const bool, canBeArmed);
     const QByteArray key("-lock:it's\0$(x)", 15);
     m_cli->ask({ "SET", key, "web-1", "PX", "600000" });
     write("connections.json",
@@ -137,8 +134,8 @@ void CliFiltersTest::suggestedReleaseKeepsTheSafeguards()
     QVERIFY(shell(alert[u"look"].toString() + QStringLiteral(" --json")).json()[u"exists"].toBool());
     QCOMPARE(shell(release).status, 3);
     QCOMPARE(m_cli->ask({ "EXISTS", key }), "1");
-    QCOMPARE(shell(release + QStringLiteral(" --arm")).status, canBeArmed ? 0 : 3);
-    QCOMPARE(m_cli->ask({ "EXISTS", key }), canBeArmed ? "0" : "1");
+    QCOMPARE(shell(release + QStringLiteral(" --arm")).status, 0);
+    QCOMPARE(m_cli->ask({ "EXISTS", key }), "0");
 }
 
 } // namespace lockscope

@@ -63,10 +63,11 @@ void CliListTest::jsonIsWhatTheContractSays()
         QStringLiteral("expires_at"), QStringLiteral("family"), QStringLiteral("fence"), QStringLiteral("first_seen"),
         QStringLiteral("held_bound"), QStringLiteral("held_ms"), QStringLiteral("held_proven"),
         QStringLiteral("holder_count"), QStringLiteral("holders"), QStringLiteral("idle_s"), QStringLiteral("key"),
-        QStringLiteral("last_renewal"), QStringLiteral("missed_beats"), QStringLiteral("mode"), QStringLiteral("node"),
-        QStringLiteral("owner"), QStringLiteral("renewal_period_ms"), QStringLiteral("renewals"),
-        QStringLiteral("state"), QStringLiteral("suspicions"), QStringLiteral("token"), QStringLiteral("ttl_ms"),
-        QStringLiteral("type"), QStringLiteral("votes"), QStringLiteral("waiters") };
+        QStringLiteral("last_renewal"), QStringLiteral("liveness"), QStringLiteral("missed_beats"),
+        QStringLiteral("mode"), QStringLiteral("node"), QStringLiteral("owner"), QStringLiteral("problem"),
+        QStringLiteral("renewal_period_ms"), QStringLiteral("renewals"), QStringLiteral("state"),
+        QStringLiteral("suspicions"), QStringLiteral("token"), QStringLiteral("ttl_ms"), QStringLiteral("type"),
+        QStringLiteral("votes"), QStringLiteral("waiters") };
     QCOMPARE(lock.keys(), fields);
     QCOMPARE(
         lock.value(QLatin1StringView("token")).toString(), QStringLiteral("4f1c2b0e9d8a7b6c5d4e3f2a1b0c9d8e5f6a7b8c"));
