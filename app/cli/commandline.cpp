@@ -115,6 +115,27 @@ Status checkOptions(const QCommandLineParser& parser, const Command& command, co
     return {};
 }
 
+/// An unset shell variable leaves an option without its value, so that the option swallows the next one, or leaves it
+/// with an empty value. Neither may widen a release or turn a dry run into a real one.
+Status checkValues(const QCommandLineParser& parser, const Command& command, const std::vector<Option>& shared)
+{
+    const QStringList known = optionNames(command.options()) + optionNames(shared);
+    for (const QString& name : parser.optionNames()) {
+        const bool takesBytes = name == u"key" || name == u"mark" || name.endsWith(u"token");
+        for (const QString& value : takesBytes ? QStringList() : parser.values(name)) {
+            if (value.startsWith(dashDash) && known.contains(value.mid(dashDash.size())))
+                return usage(Cli::tr("--%1 requires a value, but is followed by %2").arg(name, value));
+        }
+    }
+    if (command.name() != u"force-release")
+        return {};
+    if (parser.values(QStringLiteral("match")).contains(QString()))
+        return usage(Cli::tr("--match requires a pattern; use '*' to select all locks"));
+    if (parser.values(QStringLiteral("filter")).size() > 1)
+        return usage(Cli::tr("--filter can be given only once; put all conditions into one filter"));
+    return {};
+}
+
 Status checkArguments(const Command& command)
 {
     using Argument = Command::Argument;
@@ -135,6 +156,8 @@ Status readCommand(const QCommandLineParser& parser, Command& command, const std
 {
     const std::vector<Option> shared = sharedOptions(command.invocation());
     Status status = checkOptions(parser, command, shared);
+    if (status)
+        status = checkValues(parser, command, shared);
     if (status && rest)
         status = command.takeRest(*rest);
     if (Invocation& typed = command.invocation();

@@ -7146,6 +7146,18 @@ are recorded here before anything is sent to a server.</source>
         <source>%1 is a replica, and its master may still have the lock</source>
         <translation>%1 是副本，该锁可能仍存在于其主节点上</translation>
     </message>
+    <message>
+        <source>--%1 requires a value, but is followed by %2</source>
+        <translation>--%1 需要一个值，但其后是 %2</translation>
+    </message>
+    <message>
+        <source>--match requires a pattern; use &apos;*&apos; to select all locks</source>
+        <translation>--match 需要一个模式；使用 &apos;*&apos; 可选择所有锁</translation>
+    </message>
+    <message>
+        <source>--filter can be given only once; put all conditions into one filter</source>
+        <translation>--filter 只能指定一次；请将所有条件写入同一个筛选器</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::CompareModel</name>
@@ -16805,6 +16817,10 @@ are recorded here before anything is sent to a server.</source>
     <message>
         <source>%1 locks are selected, but the limit is %2 per action. Select fewer locks, or raise maximum-locks-per-act in the [safety] section of %3</source>
         <translation>已选择 %1 个锁，但每次操作的上限为 %2 个。请减少数量，或在 %3 的 [safety] 节中提高 maximum-locks-per-act</translation>
+    </message>
+    <message>
+        <source>these locks were skipped because one scan cannot count their renewals or waiters: %1</source>
+        <translation>以下锁已被跳过，因为单次扫描无法统计其续期次数或等待者：%1</translation>
     </message>
 </context>
 <context>

@@ -49,6 +49,30 @@ BlindSpot unreadHoldersSpot(const QByteArrayList& keys)
             .arg(firstKeysText(keys)) };
 }
 
+/// Whether the filter's answer depends on renewals or waiters that nothing has counted.
+bool dependsOnUnmeasuredCount(const LockFilter& filter, const LockRecord& lock, SteadyTime now)
+{
+    constexpr quint16 many = 60'000;
+    if (filter.isEmpty() || (!lock.isReadOnce && lock.extras->waiters >= 0))
+        return false;
+    LockRecord probe = lock;
+    probe.confidence = leastLockConfidence / 2; // a possible lock is never stuck, so only the counts can differ
+    const bool isMatch = filter.accepts(probe, now);
+    for (const quint16 count : { quint16(0), quint16(1), many }) {
+        if (lock.extras->waiters < 0)
+            probe.extras.set(&LockExtras::waiters, count);
+        if (lock.isReadOnce) {
+            RenewalRhythm rhythm;
+            rhythm.missed = rhythm.overdue = count;
+            probe.renewals = count;
+            probe.extras.set(&LockExtras::rhythm, std::make_shared<const RenewalRhythm>(rhythm));
+        }
+        if (filter.accepts(probe, now) != isMatch)
+            return true;
+    }
+    return false;
+}
+
 QString unprovenAgeReason(AgeDoubt doubt)
 {
     return doubt == AgeDoubt::None ? SelectionText::tr("only a bound of the age is known") : ageDoubtText(doubt);
@@ -71,12 +95,15 @@ ReleaseSelection ReleaseSelection::ofListing(
     ReleaseSelection selection(status, rules, now);
     selection.m_coverage = coverageOf(status);
     const bool hasAgeCondition = !rules.filter.ageThresholds().isEmpty();
+    QByteArrayList unmeasured;
     for (const LockRecord& lock : locks) {
         // Data that only has a matching name is not even a possible lock, so no option selects it.
         if (verdictOf(lock) == Verdict::None && isPossible(lock))
             continue;
         if (verdictOf(lock) != Verdict::Lock && !rules.includesPossible)
             selection.m_possible += selection.matches(lock) ? 1 : 0;
+        else if (dependsOnUnmeasuredCount(rules.filter, lock, now))
+            unmeasured.append(lock.key);
         else if (hasAgeCondition)
             selection.addByAge(lock, false);
         else if (selection.matches(lock))
@@ -86,6 +113,11 @@ ReleaseSelection ReleaseSelection::ofListing(
         return std::tie(a.lock.key, a.lock.database) < std::tie(b.lock.key, b.lock.database);
     });
     selection.noteOmissions();
+    if (!unmeasured.isEmpty()) {
+        selection.m_coverage.add({ BlindSpot::Kind::NotChecked,
+            SelectionText::tr("these locks were skipped because one scan cannot count their renewals or waiters: %1")
+                .arg(firstKeysText(unmeasured)) });
+    }
     return selection;
 }
 

@@ -32,6 +32,8 @@ private Q_SLOTS:
     void unreadableKeysMakeTheReleaseIncomplete();
     void unreadHoldersMakeTheReleaseIncomplete();
     void bulkSelectionSamplesLikeList();
+    void aSlipInTheOptionsReleasesNothing();
+    void anUnmeasuredCountSelectsNothing();
     void undoRunsOnce();
     void undoRespectsReadersAndWriters();
     void ttlChangeIsUndoneForTheSameHoldOnly_data();
@@ -294,6 +296,27 @@ void ReleaseInvariantsTest::unreadHoldersMakeTheReleaseIncomplete()
         QVERIFY2(result.status == 1 && result.err.contains("too many holders"), result.err.constData());
     }
     QCOMPARE(release("lock:readers --expect-token " + ask("SRANDMEMBER lock:readers")).status, 0);
+}
+
+void ReleaseInvariantsTest::aSlipInTheOptionsReleasesNothing()
+{
+    ask("SET lock:orders web-3:4711 EX 600");
+    for (const char* options :
+        { "--filter held>1h --filter key:orders", "--match=", "--match lock:* --ticket --dry-run" }) {
+        QCOMPARE(release(options).status, 2);
+        QCOMPARE(ask("DBSIZE"), "1");
+    }
+}
+
+void ReleaseInvariantsTest::anUnmeasuredCountSelectsNothing()
+{
+    ask("SET lock:orders web-3:4711 EX 600");
+    for (const char* options :
+        { "--filter renewals==0", "--filter renewals>0", "--filter waiters>0", "--filter !waiters>0" }) {
+        QCOMPARE(release(options).status, 1);
+        QCOMPARE(ask("DBSIZE"), "1");
+    }
+    QCOMPARE(release("--filter stuck").status, 0);
 }
 
 void ReleaseInvariantsTest::bulkSelectionSamplesLikeList()
