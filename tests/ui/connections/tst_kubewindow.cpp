@@ -137,7 +137,7 @@ void KubeWindowTest::theFormOffersTargetsAndConnects()
     QCOMPARE(
         SecretSearch("c0rrect-h0rse-9481").inBytes(tabs + m_settings->recentUris().join(u' ').toUtf8(), u"settings"_s),
         QString());
-    QVERIFY(lockRedisCliText({}, m_host->window.status())
+    QVERIFY(lockRedisCliText(LockRecord(), m_host->window.status())
                 .startsWith(u"kubectl --context=prod --namespace=shop exec svc/redis -- redis-cli -n 0 "_s));
 }
 
