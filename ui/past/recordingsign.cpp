@@ -6,6 +6,7 @@
 #include "common/icons.h"
 #include "common/locktext.h"
 #include "common/plaintip.h"
+#include "common/presentation.h"
 #include "past/recordingkeeper.h"
 #include "recording/lockrecorder.h"
 
@@ -42,6 +43,7 @@ RecordingSign::RecordingSign(RecordingKeeper& keeper, QWidget* parent)
     connect(&keeper, &RecordingKeeper::changed, this, &RecordingSign::refresh);
     m_growth->setSingleShot(true);
     m_growth->setInterval(refreshInterval);
+    connect(&Presentation::instance(), &Presentation::changed, this, &RecordingSign::refresh);
     connect(m_growth, &QTimer::timeout, this, &RecordingSign::refresh);
     refresh();
 }
@@ -60,15 +62,15 @@ void RecordingSign::refresh()
     if (status->isWriting)
         return say(Tone::Neutral, QStringLiteral("recording"), tr("Recording: %1").arg(sizeText(status->fileBytes)),
             tr("Lock events are being recorded for history. This window has been recording since %1.").arg(since)
-                + QLatin1Char('\n') + status->file);
+                + QLatin1Char('\n') + presentable(status->file));
     if (status->error && status->error->kind == ErrorKind::Taken)
         return say(Tone::Neutral, QStringLiteral("recording"), tr("Recorded elsewhere"),
             tr("Another window or program is recording this connection. The history shown here comes from that "
                "recording.")
-                + QLatin1Char('\n') + status->file);
+                + QLatin1Char('\n') + presentable(status->file));
     say(Tone::Danger, QStringLiteral("danger"), tr("Recording failed"),
         tr("Lock events are not being saved. Retrying automatically.") + QLatin1Char('\n')
-            + (status->error ? errorMessage(*status->error) : status->file));
+            + presentable(status->error ? errorMessage(*status->error) : status->file));
 }
 
 void RecordingSign::say(Tone tone, const QString& icon, const QString& text, const QString& tip)

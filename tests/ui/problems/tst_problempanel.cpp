@@ -24,6 +24,7 @@
 #include <QFileDialog>
 #include <QLineEdit>
 #include <QMenu>
+#include <QRegularExpression>
 #include <QTableView>
 #include <QToolButton>
 #include <QUuid>
@@ -225,6 +226,8 @@ void ProblemPanelTest::rowsAndDetailsHaveTheSameVerdict()
     QCOMPARE(m_tab->details()->lock()->key, "lock:billing:run");
     QVERIFY(m_fixture->visible<QLabel>("problem")->text().startsWith(u"Blocking: 5 clients waiting"));
     QVERIFY(m_fixture->visible<QLabel>("signsOfLife")->text().contains(u"is alive"));
+    QTRY_COMPARE(m_tab->view()->selectedLocks().size(), 1);
+    keepPicture(*m_fixture->shell, u"lockscope-light"_s); // the README's picture
 }
 
 void ProblemPanelTest::releaseNeedsWritesToBeEnabled()
@@ -308,7 +311,8 @@ void ProblemPanelTest::commandsAreCopiedAndTheIncidentIsExported()
 
     QVERIFY(m_fixture->click("exportIncidentButton"));
     QFile file(m_fixture->folder.filePath(u"incident.md"_s));
-    auto* chooser = m_tab->findChild<QFileDialog*>();
+    auto* chooser = m_fixture->shell->findChild<QFileDialog*>();
+    QVERIFY(chooser);
     Q_EMIT chooser->fileSelected(file.fileName());
     chooser->close();
     QTRY_VERIFY_WITH_TIMEOUT(file.exists(), incidentPatience);
@@ -326,8 +330,9 @@ void ProblemPanelTest::presentationModeHidesClients()
     QVERIFY(row(ProblemKind::Deadlock));
     const QString shown = namesIn(*m_tab);
     actionIn(m_tab, "moreDetails")->setChecked(false);
-    QVERIFY2(!shown.contains(u"transfer-") && !shown.contains(u"billing-worker") && !shown.contains(u"127.0.0.1"),
-        qPrintable(shown));
+    const QStringList leaks
+        = shown.split(u'\n').filter(QRegularExpression(uR"(transfer-|billing-worker|127\.0\.0\.1)"_s));
+    QVERIFY2(leaks.isEmpty(), qPrintable(leaks.join(u'\n')));
 }
 
 void ProblemPanelTest::nothingOverlaps()
@@ -403,18 +408,11 @@ void ProblemPanelTest::theDemoDiagnosesItself()
         const ProblemRow* shown = problemRowOf(host.window, kind);
         return shown && namesIn(*shown).contains(text);
     };
-    QTRY_VERIFY_WITH_TIMEOUT(says(ProblemKind::Deadlock, u"transfer-a")
-            && says(ProblemKind::Blocking, u"billing-worker-1") && says(ProblemKind::Abandoned, u"12 locks"),
+    // The sandbox listens on a Unix socket, where MONITOR cannot tell clients apart, so it shows no client names.
+    QTRY_VERIFY_WITH_TIMEOUT(says(ProblemKind::Deadlock, u"thread 41")
+            && says(ProblemKind::Blocking, u"lock:billing:run") && says(ProblemKind::Abandoned, u"12 locks"),
         incidentPatience);
-    if (!qEnvironmentVariableIsEmpty("LOCKSCOPE_SCREENS_DIR")) { // the README's picture
-        QTRY_COMPARE_WITH_TIMEOUT(host.window.findChild<TraceFlow*>()->step(), TraceFlow::Step::Idle, incidentPatience);
-        actionIn(problemRowOf(host.window, ProblemKind::Blocking), "showLocks")->click();
-        for (const ThemeMode mode : { ThemeMode::Dark, ThemeMode::Light }) {
-            applyTheme(mode);
-            QTest::qWait(1200);
-            keepPicture(host.shell, u"lockscope-"_s + themeModeName(mode));
-        }
-    }
+    keepPicture(host.shell, u"problems-demo"_s);
     m_fixture->shell->show();
 }
 
