@@ -126,9 +126,9 @@ void FindLocksDialog::showReport(const Result<DiscoveryReport>& report)
     }
     for (const PatternProposal& proposal : report->proposals)
         addProposal(proposal);
+    const QString advice = tr("Search again while locks are held, or connect to another database on this server.");
     if (report->proposals.isEmpty())
-        m_message->showMessage(Tone::Info, tr("No lock patterns were found."),
-            tr("Search again while locks are held, or connect to another database on this server."));
+        m_message->showMessage(Tone::Info, tr("No lock patterns were found."), advice);
     const Completeness& whole = report->server.completeness;
     const QString counts = tr("%L1 of %L2 keys scanned, %L3 read", nullptr, pluralCount(whole.keysExpected))
                                .arg(whole.keysScanned)
@@ -140,7 +140,7 @@ void FindLocksDialog::showReport(const Result<DiscoveryReport>& report)
         m_message->showMessage(coverage.isComplete() ? Tone::Info : Tone::Warning,
             report->proposals.isEmpty() ? tr("No lock patterns were found in the keys that were read.")
                                         : tr("Not every key was read."),
-            coverage.summary());
+            report->proposals.isEmpty() ? coverage.summary() + u'\n' + advice : coverage.summary());
     if (m_list->topLevelItemCount() > 0)
         m_list->setCurrentItem(m_list->topLevelItem(0));
     m_list->setFocus();

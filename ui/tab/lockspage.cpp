@@ -293,8 +293,9 @@ void LocksPage::adaptToWidth()
         return;
     m_tableAndSide->setOrientation(orientation);
     m_side->setOrientation(isNarrow ? Qt::Horizontal : Qt::Vertical);
-    const int side = isNarrow ? height() * 2 / 5 : sidePanelWidth;
-    m_tableAndSide->setSizes({ side, side });
+    // Stacked details share the height with the table, so that both shrink when problems or banners appear.
+    m_tableAndSide->setStretchFactor(1, isNarrow ? 1 : 0);
+    m_tableAndSide->setSizes({ sidePanelWidth, sidePanelWidth });
 }
 
 } // namespace lockscope

@@ -60,9 +60,10 @@ QList<QMenu*> makeMainMenus(const ActionRegistry& registry, const SharedMenus& s
     using Id = ActionId;
     QMenu* file = withActions(new QMenu(DeploymentTab::tr("&File"), owner), registry,
         { { Id::NewWindow, Id::Connect, Id::Connections, Id::OpenRecording, Id::TrySandbox },
-            { Id::SaveConnection, Id::ArmWrites }, { Id::Preferences }, { Id::CloseTab, Id::Quit } });
+            { Id::SaveConnection, Id::ExportIncident, Id::ArmWrites }, { Id::Preferences },
+            { Id::CloseTab, Id::Quit } });
     QMenu* lock = withActions(new QMenu(DeploymentTab::tr("&Lock"), owner), registry,
-        { { Id::Diagnose, Id::FocusProblems, Id::ExportIncident }, { Id::Acquire, Id::ForceRelease, Id::Trace },
+        { { Id::Diagnose, Id::FocusProblems }, { Id::Acquire, Id::ForceRelease, Id::Trace },
             { Id::Look, Id::Why, Id::ShowValue, Id::ShowHolder, Id::ShowLockHistory } });
     if (shared.copy) {
         lock->addSeparator();

@@ -7,9 +7,13 @@
 #include "ui/livewindow.h"
 
 #include <QCheckBox>
+#include <QClipboard>
 #include <QComboBox>
+#include <QGuiApplication>
 #include <QLineEdit>
+#include <QMenu>
 #include <QPushButton>
+#include <QToolButton>
 #include <QTreeWidget>
 
 namespace lockscope {
@@ -176,9 +180,20 @@ void RuleFormTest::presentationModeHidesHoldersAndServers()
     live.action(ActionId::ShowAlerts)->trigger();
     const QString server = live.cli.server().socketPath();
     QTRY_VERIFY_WITH_TIMEOUT(textsOf(*control.panel()).contains(u"secret-host"), patienceMs);
-    QVERIFY(textsOf(*control.panel()).contains(server));
+    // The commands under "Copy as" name the server.
+    const auto copiedTexts = [&control] {
+        QMenu* menu = control.panel()->findChild<QToolButton*>(u"copyLocks"_s)->menu();
+        Q_EMIT menu->aboutToShow();
+        QString texts;
+        for (const QList<QAction*> actions = menu->actions(); QAction * action : actions) {
+            action->trigger();
+            texts += QGuiApplication::clipboard()->text() + u'\n';
+        }
+        return texts;
+    };
+    QVERIFY(copiedTexts().contains(server));
     Presentation::instance().setOn(true);
-    const QString shown = textsOf(*control.panel());
+    const QString shown = textsOf(*control.panel()) + copiedTexts();
     QVERIFY2(shown.contains(u"lock:payments") && !shown.contains(u"secret-host") && !shown.contains(server),
         qPrintable(shown));
 }

@@ -53,7 +53,8 @@ void LockSummaryTest::showsTheVerdictOfTheCore()
 {
     // One late renewal, with most of the lease left, is no reason to doubt the holder.
     LockRecord late = renewed(1);
-    late.deadline = m_now + 27s;
+    late.lease = 60s;
+    late.deadline = m_now + 57s;
     late.verifiedAt = m_now;
     QCOMPARE(lockTone(late), Tone::Info);
     QVERIFY(!lockAdvice(late, m_now).contains(u"stuck"));

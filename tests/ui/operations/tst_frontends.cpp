@@ -81,7 +81,9 @@ struct FrontEndsTest::LiveWindow {
                 if (const LockRecord* lock = tab.model()->recordAt(row); !lock || !wanted.accepts(*lock, steadyNow()))
                     return false;
             }
-            return tab.model()->rowCount() > 0 && tab.status().completeness.complete;
+            // The table inserts rows at intervals, so the last locks of a complete scan may not be rows yet.
+            return tab.model()->rowCount() > 0 && tab.status().completeness.complete
+                && tab.model()->heldBackCount() == 0;
         };
         if (!QTest::qWaitFor(isShown, patienceMs))
             return nullptr;
@@ -105,8 +107,10 @@ struct FrontEndsTest::LiveWindow {
         if (!button->isEnabled())
             return false;
         button->click();
+        // The dialog first reads a lock again if its last read is old. Until the reply, that lock is not a target.
+        const ReleaseReview& review = dialog.review();
         return QTest::qWaitFor(
-            [&] { return dialog.review().finished() || dialog.review().targetCount() == 0; }, patienceMs);
+            [&review] { return review.finished() || (review.allLooked() && review.targetCount() == 0); }, patienceMs);
     }
 
     Settings settings = Settings::inMemory();

@@ -36,6 +36,7 @@ ReleaseCandidate TargetCardTest::candidate(const QByteArray& family)
     ReleaseCandidate candidate;
     candidate.seen.key = "lock:a";
     candidate.seen.token = "token-a";
+    candidate.seen.firstSeen = SystemClock::instance().now();
     candidate.seen.deadline = SystemClock::instance().now() + 60s;
     candidate.look = ReleaseCandidate::Look::Same;
     candidate.found.exists = true;
