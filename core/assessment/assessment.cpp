@@ -369,8 +369,10 @@ int stuckScore(const LockRecord& record)
         return suspicion;
     if (verdict.problem == ProblemKind::Deadlock)
         return 100;
-    return verdict.isContended ? lowestBlockingScore + std::clamp(verdict.waiters, 0, 9)
-                               : std::max(suspicion, lowestProblemScore);
+    if (verdict.isContended)
+        return lowestBlockingScore + std::clamp(verdict.waiters, 0, 9);
+    // Weak suspicions keep their order when they are raised to the lowest score of a problem.
+    return std::max(suspicion, lowestProblemScore + suspicion / 20);
 }
 
 bool isProbablyStuck(const LockRecord& record) { return stuckScore(record) > 0 && !isPossible(record); }

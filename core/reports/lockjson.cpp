@@ -314,6 +314,9 @@ void writeInspectedFields(JsonWriter& json, const LockInspection& seen)
     json.integer(std::max<qint64>(seen.heldMs, 0));
     json.name("held_bound");
     json.string(heldBoundName(bound));
+    // A single read cannot prove an age that comes from the idle time.
+    json.name("held_proven");
+    json.boolean(seen.idleSeconds <= 1 || bound != HeldBound::AtLeast);
     json.name("renewals");
     json.integer(0);
     writeRhythm(json, nullptr, {});

@@ -99,6 +99,8 @@ void LockJsonTest::aLockHasEveryFieldOfTheContract()
         { QStringLiteral("last_renewal"), QJsonValue() },
         { QStringLiteral("missed_beats"), 0 },
         { QStringLiteral("suspicions"), QJsonArray() },
+        { QStringLiteral("liveness"), QStringLiteral("unknown") },
+        { QStringLiteral("problem"), QJsonValue::Null },
         { QStringLiteral("waiters"), QJsonValue::Null },
         { QStringLiteral("fence"), QJsonValue::Null },
         { QStringLiteral("state"), QStringLiteral("held") },
