@@ -6841,7 +6841,7 @@ are recorded here before anything is sent to a server.</source>
         <translation>没有已保存的连接；要添加连接，请运行 &apos;connections add NAME --uri URI&apos;</translation>
     </message>
     <message>
-        <source>find the lock that is the problem, its holder, and what to do</source>
+        <source>find the problem lock, its holder, and what to do</source>
         <translation>找出有问题的锁、其持有者以及处理方法</translation>
     </message>
     <message>
