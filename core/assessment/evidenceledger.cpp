@@ -427,8 +427,9 @@ SharedLock EvidenceLedger::publish(const SharedLock& lock)
 void EvidenceLedger::noteEndings(const LockDelta& delta)
 {
     if (delta.reset) {
-        for (const LockPlace& place : std::exchange(m_listed, {}))
+        for (const LockPlace& place : std::as_const(m_listed))
             m_entries[place].id = {};
+        m_listed.clear();
     }
     const EvidenceMoment now = EvidenceMoment::of(m_clock);
     const auto endAt = [this](const LockPlace& place, SteadyTime time) {

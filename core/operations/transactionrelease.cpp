@@ -216,7 +216,9 @@ void TransactionQueue::wake()
     const bool isFull = m_lock.error && m_lock.error->kind == ErrorKind::OutOfMemory;
     if (isFull && job.target.anyToken && !std::exchange(job.isMemoryFull, true)) {
         watch();
-    } else if (isFull) {
+        return;
+    }
+    if (isFull) {
         refuse(makeError(ErrorKind::NotSupported,
             OperationText::tr("the server's memory is full, so it refuses transactions, and scripts are not allowed. "
                               "The token cannot be checked atomically. Free some memory, allow EVAL, or release the "

@@ -147,15 +147,17 @@ void JsonFieldsTest::look()
     m_printed[QStringLiteral("A lock")] = objectsIn(list, "locks");
     m_printed[QStringLiteral("The server")] = { list.value(QLatin1StringView("server")).toObject() };
     const QStringList own { QStringLiteral("locks"), QStringLiteral("server") };
-    m_printed[QStringLiteral("What the list leaves out")] = { without(list, own) };
+    const QStringList coverage { QStringLiteral("complete"), QStringLiteral("blind_spots") };
+    m_printed[QStringLiteral("Coverage")] = { without(list, without(list, coverage).keys()) };
+    m_printed[QStringLiteral("What the list leaves out")] = { without(list, own + coverage) };
     const QStringList ofLocks = m_tables.value(QStringLiteral("A lock")).keys();
     m_printed[QStringLiteral("show")] = { without(ask(QStringLiteral("show lock:a")), ofLocks) };
-    const QStringList shared
-        = m_tables.value(QStringLiteral("What the list leaves out")).keys() + QStringList { own.last() };
+    const QStringList shared = m_tables.value(QStringLiteral("What the list leaves out")).keys()
+        + QStringList { own.last(), coverage.last() };
     m_printed[QStringLiteral("discover")] = { without(ask(QStringLiteral("discover")), shared) };
-    m_printed[QStringLiteral("doctor")] = { ask(QStringLiteral("doctor")) };
+    m_printed[QStringLiteral("doctor")] = { without(ask(QStringLiteral("doctor")), coverage) };
     m_printed[QStringLiteral("families")] = { ask(QStringLiteral("families")) };
-    m_printed[QStringLiteral("wait")] = { ask(QStringLiteral("wait lock:free --for 1s")) };
+    m_printed[QStringLiteral("wait")] = { without(ask(QStringLiteral("wait lock:free --for 1s")), coverage) };
 }
 
 void JsonFieldsTest::actOnOne()
@@ -222,7 +224,7 @@ void JsonFieldsTest::record()
     m_printed[QStringLiteral("history")] = holds(QStringLiteral("history"), "key");
     m_printed[QStringLiteral("history --stats")] = holds(QStringLiteral("history --stats"), "name");
     const QStringList asNow = m_tables.value(QStringLiteral("What the list leaves out")).keys()
-        + QStringList { QStringLiteral("locks"), QStringLiteral("server") };
+        + QStringList { QStringLiteral("locks"), QStringLiteral("server"), QStringLiteral("blind_spots") };
     m_printed[QStringLiteral("list --at")] = { without(ask(QStringLiteral("list --at now"), from), asNow) };
     ::kill(pid_t(recorder->processId()), SIGINT);
     (void)CliFixture::finish(*recorder);

@@ -23,10 +23,10 @@ std::optional<LockRecord> EarlierHolds::take(const LockRecord& lock)
     if (m_isEmpty || !lock.hasDeadline())
         return {};
     const std::lock_guard guard(m_mutex);
-    const auto found = m_locks.find({ lock.database, lock.key });
-    if (found == m_locks.end())
+    const auto found = m_locks.constFind({ lock.database, lock.key });
+    if (found == m_locks.constEnd())
         return {};
-    LockRecord earlier = std::move(*found);
+    LockRecord earlier = *found;
     m_locks.erase(found);
     m_isEmpty = m_locks.isEmpty();
     const bool isSameHold = lock.hasToken && hasFingerprint(lock.token, earlier.token)

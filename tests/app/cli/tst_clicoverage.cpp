@@ -27,7 +27,8 @@ QStringList blindSpotsIn(const CliResult& result, bool areDecisive = false)
 {
     QStringList kinds;
     for (const QJsonObject& line : result.lines()) {
-        for (const QJsonValue spot : line.value(u"blind_spots").toArray()) {
+        const QJsonArray spots = line.value(u"blind_spots").toArray();
+        for (const QJsonValue& spot : spots) {
             if (!areDecisive || spot[u"could_change_answer"].toBool())
                 kinds += spot[u"kind"].toString();
         }
@@ -292,8 +293,8 @@ void CliCoverageTest::doctorFindsALockBehindManyCacheKeys()
 {
     fillCache(50'000);
     const auto ttlFinding = [this](const QString& options) {
-        for (const QJsonValue finding :
-            run(QStringLiteral("doctor --json ") + options).json().value(u"findings").toArray()) {
+        const QJsonArray findings = run(QStringLiteral("doctor --json ") + options).json().value(u"findings").toArray();
+        for (const QJsonValue& finding : findings) {
             if (finding[u"check"].toString() == u"ttl")
                 return finding.toObject();
         }

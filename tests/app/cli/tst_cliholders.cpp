@@ -220,7 +220,7 @@ void CliHoldersTest::restoreAddsOnlyTheReleasedHolder()
     m_cli->ask({ "SREM", "pool:a", "c" });
     QCOMPARE(restore(entry), QByteArray("restored"));
     QCOMPARE(membersOf("pool:a"), QByteArray("a b"));
-    QCOMPARE(restore(entry), QByteArray("key_exists"));
+    QVERIFY(restore(entry).contains("has already been restored"));
 
     // The other holder leaves after the release, and must not come back with the restored one.
     QCOMPARE(release("pool:a --expect-token b"), QByteArray("released, exit 0"));

@@ -226,9 +226,12 @@ void CliSentinelTest::aFailoverDuringABatchIsReported()
     const auto process = m_cli->start(
         QStringLiteral("force-release --match lock:* --rate 1 --yes --json --reason test --watch-after 0").split(u' '));
     QTRY_COMPARE_WITH_TIMEOUT(ask(1, { "EXISTS", "lock:0" }), QByteArray("0"), patience);
-    QTRY_VERIFY_WITH_TIMEOUT(m_sentinels->ask(1, "SENTINEL FAILOVER mymaster").contains("OK"), patience);
+    // QTRY_VERIFY would evaluate the command again after it has succeeded.
+    QVERIFY(
+        QTest::qWaitFor([this] { return m_sentinels->ask(1, "SENTINEL FAILOVER mymaster").contains("OK"); }, patience));
     const CliResult result = CliFixture::finish(*process);
     QVERIFY2(result.status != 0 && result.out.contains("failover"), result.out.constData());
+    awaitNewMaster();
     const QJsonArray locks = result.json()[u"results"].toArray();
     for (const QJsonValue& lock : locks) {
         if (lock[u"outcome"].toString() == u"released")

@@ -47,7 +47,6 @@ Script answeringLook(const QByteArray& token)
     script.expect("OBJECT REFCOUNT").send(token.isEmpty() ? "$-1\r\n" : ":1\r\n");
     script.expect("MEMORY USAGE").send(token.isEmpty() ? "$-1\r\n" : ":90\r\n");
     script.expect("TYPE").send(token.isEmpty() ? "+none\r\n" : "+string\r\n");
-    script.expect("CLIENT NO-TOUCH").send("+OK\r\n");
     script.expect("STRLEN").send(':' + QByteArray::number(token.size()) + "\r\n");
     script.expect("GETRANGE").send('$' + QByteArray::number(token.size()) + "\r\n" + token + "\r\n");
     script.expect("PTTL").send(token.isEmpty() ? ":-2\r\n" : ":5000\r\n");

@@ -401,6 +401,11 @@ void ReleasePropertiesTest::checkRestore(
         if (restored->outcome == RestoreOutcome::KeyExists
             && (ask({ "TYPE", key }) == "string" || key.startsWith("line")))
             return;
+        // DistributedLock admits no reader while a writer holds the lock or waits for it.
+        if (key.endsWith(".readers") && before.contains({ key.chopped(7) + "writer", {} })) {
+            QCOMPARE(restored->outcome, RestoreOutcome::KeyExists);
+            return;
+        }
         QVERIFY2(restored->outcome == RestoreOutcome::Restored, key.constData());
     }
     // A member whose deadline has passed holds nothing, and disappears with the last live holder.

@@ -1163,6 +1163,7 @@ void RecordingTest::anExportOfOneHolderHasNoOtherHolder()
     const QByteArrayList tokens { "web-1:11:aaaa", "web-2:22:bbbb", "web-3:33:cccc" };
     QRandomGenerator random(testSeed());
     std::array<QByteArray, 4> holders;
+    std::array<LockRecord, 4> records;
     const qint64 startMs = wallMs();
     for (int step = 0; step < 300; ++step) {
         m_clock.advance(100ms);
@@ -1170,12 +1171,14 @@ void RecordingTest::anExportOfOneHolderHasNoOtherHolder()
         const QByteArray next = tokens[random.bounded(3)];
         const QByteArray key = "lock:" + QByteArray::number(slot);
         const QByteArray before = std::exchange(holders[slot], next);
+        if (before != next)
+            records[slot] = lock(key, next, slot);
         if (before.isEmpty()) {
-            happens(LockEventKind::Acquired, lock(key, next, slot));
+            happens(LockEventKind::Acquired, records[slot]);
         } else if (before != next) {
-            happens(LockEventKind::HolderChanged, lock(key, next, slot), before);
+            happens(LockEventKind::HolderChanged, records[slot], before);
         } else if (random.bounded(2) == 0) {
-            happens(LockEventKind::Renewed, lock(key, next, slot));
+            happens(LockEventKind::Renewed, records[slot]);
         } else {
             happens(LockEventKind::Released, lock(key, std::exchange(holders[slot], {}), slot));
         }

@@ -51,15 +51,15 @@ void ShellLayoutTest::showsOneBannerAtATime()
     };
     fixture.fakes.first()->lose(makeError(ErrorKind::Timeout));
     QTRY_COMPARE(shown().size(), 1);
-    const MessageStrip* trouble = shown().first();
+    const MessageStrip* trouble = shown().constFirst();
     QVERIFY(!fixture.visible("nextBanner"));
     tab->view()->selectLock(tab->model()->recordAt(0)->id);
     fixture.action(ActionId::CopyLink)->trigger();
     QCOMPARE(shown().size(), 1);
-    QCOMPARE(shown().first()->text(), u"Link copied."_s);
+    QCOMPARE(shown().constFirst()->text(), u"Link copied."_s);
     QVERIFY(fixture.click("nextBanner"));
     QCOMPARE(shown().size(), 1);
-    QCOMPARE(shown().first(), trouble);
+    QCOMPARE(shown().constFirst(), trouble);
 }
 
 void ShellLayoutTest::nothingOverlaps_data()
