@@ -6,6 +6,8 @@
 
 #include <QPainter>
 
+#include <utility>
+
 namespace lockscope {
 
 ElidedLabel::ElidedLabel(QWidget* parent)
@@ -27,8 +29,8 @@ void ElidedLabel::setText(const QString& text)
 
 void ElidedLabel::setElideMode(Qt::TextElideMode mode)
 {
-    m_mode = mode;
-    update();
+    if (std::exchange(m_mode, mode) != mode)
+        update();
 }
 
 void ElidedLabel::setMuted(bool muted)

@@ -78,7 +78,6 @@ LockSummary::LockSummary(QWidget* parent)
     m_holder->setFont(font);
     m_problem->setFont(font);
     m_problem->setObjectName(QStringLiteral("problem"));
-    m_holder->setElideMode(Qt::ElideMiddle); // tokens differ at both ends
     m_advice->setObjectName(QStringLiteral("advice"));
     m_advice->setAccessibleName(tr("Action"));
     auto* grid = new QGridLayout(m_rows);
@@ -119,6 +118,9 @@ void LockSummary::show(const LockRecord& lock, SteadyTime now)
                         : QString());
     m_problem->setVisible(verdict.problem.has_value());
     m_rows->show();
+    // A traced holder begins with its name. Tokens differ at both ends.
+    const bool isTraced = lock.extras->evidence && !lock.extras->evidence->holders.isEmpty();
+    m_holder->setElideMode(isTraced ? Qt::ElideRight : Qt::ElideMiddle);
     m_holder->setText(whoText(lock));
     setLiveText(m_values[Held], heldText(lock, now));
     setLiveText(m_values[Remaining], lock.hasDeadline() ? remainingText(lock, now) : tr("no TTL"));

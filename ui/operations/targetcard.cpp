@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/targetcard.h"
 
+#include "assessment/assessment.h"
 #include "base/bytetext.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
@@ -59,7 +60,7 @@ bool isRenewed(const ReleaseCandidate& candidate)
 }
 
 /// The preview as of the latest read of the lock.
-ImpactLines currentImpactLines(const ReleaseCandidate& candidate)
+ImpactLines currentImpactLines(const ReleaseCandidate& candidate, bool isBrief)
 {
     ReleaseImpact impact = *candidate.impact;
     impact.seen.at = std::max(impact.seen.at, candidate.found.at);
@@ -70,6 +71,11 @@ ImpactLines currentImpactLines(const ReleaseCandidate& candidate)
         lines.alive.text = TargetCard::tr("The holder is alive: it renewed the lock after you selected it.");
         lines.alive.worrying = true;
     }
+    if (isBrief)
+        lines.fencing = {};
+    // One read finds no clients that poll, so the verdict counts too.
+    if (isBrief && impact.seen.waiters <= 0 && !(impact.known && assess(*impact.known).isContended))
+        lines.waiting = {};
     return lines;
 }
 
@@ -231,13 +237,9 @@ void TargetCard::showImpact(const ReleaseCandidate& candidate)
 {
     ImpactLines facts;
     if (candidate.impact && candidate.impact->seen.exists && !candidate.result) {
-        facts = currentImpactLines(candidate);
+        facts = currentImpactLines(candidate, m_isBrief);
         if (m_isUnconfirmed)
             facts.alive.text = tr("Unknown: the server has not confirmed this lock.");
-        if (m_isBrief)
-            facts.fencing = {};
-        if (m_isBrief && candidate.impact->seen.waiters <= 0)
-            facts.waiting = {};
     }
     QList<ImpactLine> lines = facts.all();
     if (!candidate.found.nodes.isEmpty() && !candidate.result)

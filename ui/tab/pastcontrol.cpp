@@ -190,8 +190,9 @@ void PastControl::takeHistory(const SharedHistory& history, HistoryFollower::Wis
     m_timeline->setHistory(history);
     if (isFirst && m_openedFile.isEmpty())
         m_timeline->showLatest();
-    m_timeline->setEmptyText(
-        history->firstMs == 0 ? tr("Nothing has been recorded yet.") : tr("This recording contains no holds."));
+    // A read of only the gaps says nothing about holds.
+    const QString noHolds = m_isWhole ? tr("This recording contains no holds.") : QString();
+    m_timeline->setEmptyText(history->firstMs == 0 ? tr("Nothing has been recorded yet.") : noHolds);
     m_nextOverlap->setHidden(history->overlaps.empty());
     m_previousOverlap->setHidden(history->overlaps.size() < 2);
     if (isFirst && !m_openedFile.isEmpty()) {

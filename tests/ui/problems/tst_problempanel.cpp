@@ -52,10 +52,11 @@ public:
         for (size_t i = 0; i < held.size(); ++i)
             m_clients[i].tryLock(held[i], m_tokens[qsizetype(i)]);
         for (int i = 0; i < stagedChunks; ++i) {
-            server.client.run({ "EVAL",
-                "redis.call('set', KEYS[1], ARGV[1]) "
-                "redis.call('restore', KEYS[1], 0, redis.call('dump', KEYS[1]), 'REPLACE', 'IDLETIME', 7200)",
-                "1", "lock:import:chunk:" + QByteArray::number(i), QUuid::createUuid().toByteArray(QUuid::Id128) });
+            const QByteArray setIdleKey
+                = "redis.call('set', KEYS[1], ARGV[1]) "
+                  "redis.call('restore', KEYS[1], 0, redis.call('dump', KEYS[1]), 'REPLACE', 'IDLETIME', 7200)";
+            server.client.run({ "EVAL", setIdleKey, "1", "lock:import:chunk:" + QByteArray::number(i),
+                QUuid::createUuid().toByteArray(QUuid::Id128) });
         }
         QObject::connect(&m_timer, &QTimer::timeout, &m_timer, [this] { step(); });
         m_timer.start(200);

@@ -213,7 +213,7 @@ void TracePageTest::showsResultsWhileTheTokenHolds()
     const ForceReleaseDialog* dialog = ui.window.forceRelease()->dialog();
     QTRY_VERIFY_WITH_TIMEOUT(dialog->review().allLooked(), tracePatience);
     QVERIFY(visibleText(*dialog).contains(holder + u" holds " + QString::fromUtf8(key) + u" and is alive"));
-    for (const QString& text : { visibleText(*ui.window.details()), note, visibleText(*dialog) })
+    for (const QString& text : { allText(*ui.window.details()), note, visibleText(*dialog) })
         QVERIFY2(text.contains(holder) && text.contains(lock.waiter.address()), qPrintable(text));
     QVERIFY(note.contains(u'`' + holder + u'`'));
     for (const QList<QLabel*> labels = ui.window.findChildren<QLabel*>(); const QLabel* label : labels)
