@@ -406,8 +406,10 @@ void ProblemPanelTest::theDemoDiagnosesItself()
         settings);
     host.window.connectTo({ *parseConnectionUri(u"sandbox:?workload=demo"_s), false, {} });
     const auto says = [&host](ProblemKind kind, QStringView text) {
-        const ProblemRow* shown = problemRowOf(host.window, kind);
-        return shown && namesIn(*shown).contains(text);
+        // The demo has several problems of each kind.
+        return std::ranges::any_of(host.window.findChildren<ProblemRow*>(), [kind, text](const ProblemRow* shown) {
+            return !shown->isHidden() && shown->problem().kind == kind && namesIn(*shown).contains(text);
+        });
     };
     // The sandbox listens on a Unix socket, where MONITOR cannot tell clients apart, so it shows no client names.
     QTRY_VERIFY_WITH_TIMEOUT(says(ProblemKind::Deadlock, u"thread 41")
