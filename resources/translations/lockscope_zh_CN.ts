@@ -10054,7 +10054,7 @@ are recorded here before anything is sent to a server.</source>
     <name>lockscope::DoctorPage</name>
     <message>
         <source>Doctor</source>
-        <translation>诊断</translation>
+        <translation>体检</translation>
     </message>
     <message>
         <source>Findings</source>
@@ -15376,7 +15376,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Doctor</source>
-        <translation>诊断</translation>
+        <translation>体检</translation>
     </message>
     <message>
         <source>Stress</source>
@@ -17087,7 +17087,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Open Doctor to see which features are affected.</source>
-        <translation>打开“诊断”可查看受影响的功能。</translation>
+        <translation>打开“体检”可查看受影响的功能。</translation>
     </message>
 </context>
 <context>
