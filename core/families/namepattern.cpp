@@ -187,6 +187,12 @@ bool NamePattern::takes(const Element& element, char byte) const
 // Only the last star is ever lengthened: whatever an earlier one took beyond its shortest could be taken by a later.
 bool NamePattern::match(QByteArrayView name, QList<QByteArray>* taken) const
 {
+    // A scan matches every key, and most keys already differ in the part after the last star.
+    qsizetype last = name.size();
+    for (auto tail = m_elements.rbegin(); tail != m_elements.rend() && tail->kind != Kind::Star; ++tail) {
+        if (last == 0 || !takes(*tail, name[--last]))
+            return false;
+    }
     std::vector<std::pair<qsizetype, qsizetype>> spans(taken ? size_t(m_placeholders.size()) : 0);
     qsizetype at = 0;
     size_t element = 0;
@@ -205,8 +211,11 @@ bool NamePattern::match(QByteArrayView name, QList<QByteArray>* taken) const
             ++at;
             continue;
         } else if (star < m_elements.size() && starEnd < name.size()) {
-            at = ++starEnd;
             element = star + 1;
+            ++starEnd;
+            if (element < m_elements.size() && m_elements[element].kind == Kind::Byte)
+                starEnd = std::find(name.begin() + starEnd, name.end(), m_elements[element].byte) - name.begin();
+            at = starEnd;
         } else {
             return false;
         }
