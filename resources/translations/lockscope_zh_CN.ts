@@ -6965,7 +6965,7 @@ are recorded here before anything is sent to a server.</source>
         <translation>整个令牌或持有者匹配，不区分大小写</translation>
     </message>
     <message>
-        <source>the key is exactly this text, including case</source>
+        <source>the key matches this text exactly (case-sensitive)</source>
         <translation>键与该文本完全一致，区分大小写</translation>
     </message>
     <message>
@@ -7282,7 +7282,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>Progress of the comparison</source>
-        <translation>比较的进度</translation>
+        <translation>比较进度</translation>
     </message>
     <message>
         <source>Strategies</source>
@@ -14587,7 +14587,7 @@ are recorded here before anything is sent to a server.</source>
         <translation>已持有</translation>
     </message>
     <message>
-        <source>This key may not be a lock.</source>
+        <source>This key might not be a lock.</source>
         <translation>此键可能不是锁。</translation>
     </message>
     <message>
@@ -15051,7 +15051,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>; the lock is not held with this request&apos;s token</source>
-        <translation>；该锁并非以此请求的令牌持有</translation>
+        <translation>；此请求的令牌未持有该锁</translation>
     </message>
     <message>
         <source>; if the lock was acquired anyway, its token is %1</source>
@@ -17700,7 +17700,7 @@ are recorded here before anything is sent to a server.</source>
     </message>
     <message>
         <source>the value identifies a host and a process</source>
-        <translation>值包含主机和进程</translation>
+        <translation>该值标识了主机和进程</translation>
     </message>
     <message>
         <source>the key name indicates a job or an exclusive role, and the key has a TTL</source>

@@ -49,7 +49,7 @@ QString problemAdvice(const SharedLock& lock, const Assessment& verdict)
 QString lockAdvice(const SharedLock& lock, SteadyTime now)
 {
     if (isPossible(lock))
-        return LockSummary::tr("This key may not be a lock.");
+        return LockSummary::tr("This key might not be a lock.");
     if (lock->state == LockState::Stale)
         return LockSummary::tr("This is the last known state. Wait until the connection is restored.");
     if (lock->state == LockState::Minority)
