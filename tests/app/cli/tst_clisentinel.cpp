@@ -225,10 +225,20 @@ void CliSentinelTest::aFailoverDuringABatchIsReported()
     QTRY_VERIFY_WITH_TIMEOUT(isOnReplica("lock:9"), patience);
     const auto process = m_cli->start(
         QStringLiteral("force-release --match lock:* --rate 1 --yes --json --reason test --watch-after 0").split(u' '));
-    QTRY_COMPARE_WITH_TIMEOUT(ask(1, { "EXISTS", "lock:0" }), QByteArray("0"), patience);
-    // QTRY_VERIFY would evaluate the command again after it has succeeded.
-    QVERIFY(
-        QTest::qWaitFor([this] { return m_sentinels->ask(1, "SENTINEL FAILOVER mymaster").contains("OK"); }, patience));
+    QTRY_COMPARE_WITH_TIMEOUT(ask(1, { "EXISTS", "lock:1" }), QByteArray("0"), patience);
+    // On a busy machine, a failover can be aborted or outlast the batch, so the batch is suspended meanwhile.
+    ::kill(pid_t(process->processId()), SIGSTOP);
+    m_sentinels->ask(1, "SENTINEL SET mymaster failover-timeout 30000");
+    const QByteArray port = QByteArray::number(m_sentinels->servers().server(1).port());
+    const auto failOverOnce = [&] {
+        if (m_sentinels->ask(1, "SENTINEL GET-MASTER-ADDR-BY-NAME mymaster").contains(port))
+            return true;
+        m_sentinels->ask(1, "SENTINEL FAILOVER mymaster"); // refused while a failover is in progress
+        return false;
+    };
+    const bool isPromoted = QTest::qWaitFor(failOverOnce, 2 * patience);
+    ::kill(pid_t(process->processId()), SIGCONT);
+    QVERIFY(isPromoted);
     const CliResult result = CliFixture::finish(*process);
     QVERIFY2(result.status != 0 && result.out.contains("failover"), result.out.constData());
     awaitNewMaster();
