@@ -33,6 +33,7 @@ public:
 
     int starts = 0; ///< calls with the cursor 0
     int rangeStarts = 0;
+    int stepsBack = 0; ///< calls that continue at an earlier position than the previous call, as only a split scan does
 
 private:
     void accept()
@@ -57,6 +58,11 @@ private:
             words += word.toByteArray();
         const quint64 cursor = words.first() == "SCAN" ? words[1].toULongLong() : ScanSplit::mostRanges;
         starts += cursor == 0 ? 1 : 0;
+        if (words.first() == "SCAN") {
+            // Cursors are ordered by their reversed bits, so the lowest differing bit decides.
+            const quint64 difference = cursor ^ std::exchange(m_lastCursor, cursor);
+            stepsBack += cursor != 0 && difference != 0 && (cursor & difference & -difference) == 0 ? 1 : 0;
+        }
         // A sequential scan can reach a small cursor by chance, so the second attempt is left alone.
         if (starts < 2 && cursor > 0 && cursor < ScanSplit::mostRanges) {
             ++rangeStarts;
@@ -68,6 +74,7 @@ private:
     const QString m_path;
     const Rewrite m_rewrite;
     QLocalServer m_server;
+    quint64 m_lastCursor = 0;
     TcpProxy m_link;
 };
 
@@ -120,6 +127,7 @@ void CliScanSplitTest::noLockIsMissedWhateverTheCursors()
     QCOMPARE(list.json().value(u"locks").toArray().size(), lockCount);
     QVERIFY(list.json()[u"server"][u"complete"].toBool());
     QVERIFY(proxy.rangeStarts > 0);
+    QVERIFY(proxy.starts > 1 || proxy.stepsBack > 0);
     QCOMPARE(proxy.starts, replacement.isEmpty() && offset == 0 ? 1 : 2);
 }
 
@@ -140,7 +148,7 @@ void CliScanSplitTest::someScansStaySequential()
     CursorProxy proxy(cli, &sameCursor);
     const CliResult result = cli.run(command.split(u' '));
     QVERIFY2(result.out.contains("lock:1"), result.err.constData());
-    QVERIFY(proxy.rangeStarts <= 1); // one page can end at such a cursor by chance
+    QCOMPARE(proxy.stepsBack, 0);
 }
 
 void CliScanSplitTest::noKeyIsMissedWhileTheTableIsResized_data()
