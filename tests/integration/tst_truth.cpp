@@ -314,7 +314,9 @@ void TestTruth::pictureEqualsServer()
         Q_UNUSED(fixture.isWhole());
         const TrueTable truth = readTruth(fixture.client());
         Q_UNUSED(fixture.isWhole());
-        wrong = difference(truth, fixture.mirror().locks(), 40ms);
+        // A deadline is only as precise as the round trip that read it, and the engine waits while this thread is
+        // busy. The TTLs are spread over ten minutes, so a missed change still exceeds the tolerance.
+        wrong = difference(truth, fixture.mirror().locks(), 400ms);
         return wrong.isEmpty();
     };
     QElapsedTimer quiet;
